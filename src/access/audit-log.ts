@@ -1,4 +1,5 @@
 import type { Clock } from '../lib/clock.ts';
+import type { Log } from '../lib/log.ts';
 import type { Store } from '../store/store.ts';
 import type { Caller } from './caller.ts';
 import { redactInput } from './redaction.ts';
@@ -27,16 +28,10 @@ export interface AuditDenial {
   readonly code: string;
 }
 
-/** The subset of a pino logger that the audit log uses. */
-export interface AuditLogger {
-  info(fields: object, message: string): void;
-  warn(fields: object, message: string): void;
-}
-
 export interface AuditLogOptions {
   readonly store: Pick<Store, 'prisma'>;
   readonly clock: Clock;
-  readonly logger: AuditLogger;
+  readonly logger: Log<'info' | 'warn'>;
 }
 
 /** Records audit events in the database and in the server log. */
@@ -115,9 +110,21 @@ function createDenialRecorder({ store, clock, logger }: AuditLogOptions): {
       return undefined;
     }
   };
-  const create = async ({ caller, clientAddress, action, code }: AuditDenial): Promise<number | undefined> => {
+  const create = async ({
+    caller,
+    clientAddress,
+    action,
+    code,
+  }: AuditDenial): Promise<number | undefined> => {
     const actor = caller?.name ?? 'unknown';
-    const data = { actor, role: caller?.role, tokenId: caller?.tokenId, clientAddress, action, code } as const;
+    const data = {
+      actor,
+      role: caller?.role,
+      tokenId: caller?.tokenId,
+      clientAddress,
+      action,
+      code,
+    } as const;
     logger.info({ ...data, outcome: 'DENIED' }, 'Audit');
     const at = new Date(clock.now());
     const row = await write(() =>

@@ -87,7 +87,11 @@ async function requireToken(database: Database, id: number): Promise<ApiToken> {
 }
 
 function tokenRevokedError(id: number): AccessError {
-  return new AccessError('TOKEN_REVOKED', `Token ${id} has been revoked and cannot be rotated. Create a new token.`, ['id']);
+  return new AccessError(
+    'TOKEN_REVOKED',
+    `Token ${id} has been revoked and cannot be rotated. Create a new token.`,
+    ['id'],
+  );
 }
 
 /** Rejects unknown cluster IDs, because a typo would produce an unusable token. */

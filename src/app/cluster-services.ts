@@ -64,7 +64,12 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
     ? undefined
     : createJobServices({
         ...dependencies,
-        policies: new Map(config.clusters.map(({ id, replication }) => [id, replicationPolicySchema.nullish().parse(replication)])),
+        policies: new Map(
+          config.clusters.map(({ id, replication }) => [
+            id,
+            replicationPolicySchema.nullish().parse(replication),
+          ]),
+        ),
         families: listFamilyNames(config),
         intervals: {
           runMs: config.replicationInterval,
@@ -114,7 +119,8 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
       isStarted = true;
       reconcile();
       await replicator?.start({ shares: true });
-      if (replicator) configSync = runConfigSync(dependencies, config, { signal: stopping.signal, onChange: reconcile });
+      if (replicator)
+        configSync = runConfigSync(dependencies, config, { signal: stopping.signal, onChange: reconcile });
     },
     stop: async () => {
       stopping.abort();

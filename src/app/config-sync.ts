@@ -51,7 +51,10 @@ export async function runConfigSync(
     try {
       if (await syncIfStale(dependencies, config)) onChange();
     } catch (error) {
-      dependencies.logger.warn({ err: error }, 'Failed to sync clusters and families with the clusters file; will retry');
+      dependencies.logger.warn(
+        { err: error },
+        'Failed to sync clusters and families with the clusters file; will retry',
+      );
     }
     await dependencies.clock.sleep(syncIntervalMs, signal).catch(() => undefined);
   }

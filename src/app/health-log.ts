@@ -1,5 +1,6 @@
 import type { ClusterScanned, JobEvents, RunRow } from '../jobs/index.ts';
 import type { Clock } from '../lib/clock.ts';
+import type { Log } from '../lib/log.ts';
 
 /** A logged failure that is not yet resolved. */
 interface ActiveFailure {
@@ -24,20 +25,14 @@ const clusterErrorCodes = new Set([
   'TIMEOUT',
 ]);
 
-/** The subset of a pino logger that `HealthLog` uses. */
-export interface HealthLogger {
-  info(fields: object, message: string): void;
-  warn(fields: object, message: string): void;
-}
-
 /** Logs each cluster failure once, and again on recovery. */
 export class HealthLog {
-  readonly #logger: HealthLogger;
+  readonly #logger: Log<'info' | 'warn'>;
   readonly #clock: Clock;
   readonly #scans = new Map<string, ActiveFailure>();
   readonly #runs = new Map<string, ActiveFailure>();
 
-  constructor(logger: HealthLogger, clock: Clock) {
+  constructor(logger: Log<'info' | 'warn'>, clock: Clock) {
     this.#logger = logger;
     this.#clock = clock;
   }
@@ -67,7 +62,12 @@ export class HealthLog {
     if (outcome === 'FAILED' && clusterErrorCodes.has(errorCode ?? '')) return;
     const code = outcome === 'SUCCEEDED' ? undefined : (errorCode ?? outcome ?? 'FAILED');
     const text = `Run ${id} failed or partially failed`;
-    this.#logTransition(this.#runs, { clusterId, code, text, recoveryMessage: 'Cluster runs are succeeding again' });
+    this.#logTransition(this.#runs, {
+      clusterId,
+      code,
+      text,
+      recoveryMessage: 'Cluster runs are succeeding again',
+    });
   }
 
   #logTransition(
@@ -78,7 +78,13 @@ export class HealthLog {
       reason,
       text,
       recoveryMessage,
-    }: { clusterId: string; code: string | undefined; reason?: string; text: string; recoveryMessage: string },
+    }: {
+      clusterId: string;
+      code: string | undefined;
+      reason?: string;
+      text: string;
+      recoveryMessage: string;
+    },
   ): void {
     const previous = failures.get(clusterId);
     if (previous?.code === code) return;

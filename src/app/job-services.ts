@@ -23,7 +23,6 @@ import {
   recordStaleLocks,
   type Link,
   type LinkContext,
-  type LinkEndpoint,
   type LinkService,
   type LinksOptions,
 } from '../features/links/index.ts';
@@ -39,6 +38,7 @@ import {
 } from '../features/replication/index.ts';
 import { createRemoveStepHandler } from '../guests/index.ts';
 import type { JobHandlers, RunHandler } from '../jobs/index.ts';
+import type { NodeEndpoint } from '../lib/endpoint.ts';
 import { type ProxmoxClient, createProxmoxClient } from '../proxmox/client.ts';
 
 export interface JobServicesOptions
@@ -117,7 +117,7 @@ function createJobHandlers(runtime: ReplicationRuntime, links: LinkContext): Job
 function createLinkClientFactory({
   clock,
   random,
-}: JobServicesOptions): (link: Link, entry: LinkEndpoint) => ProxmoxClient {
+}: JobServicesOptions): (link: Link, entry: NodeEndpoint) => ProxmoxClient {
   return ({ to, token, fingerprint }, { host, port }) =>
     createProxmoxClient({
       connection: {

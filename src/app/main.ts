@@ -118,7 +118,8 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
       return { url };
     },
     reload: async (nextConfig) => {
-      const isRenewed = certificate && nextConfig.certificate && nextConfig.certificate.cert !== certificate.cert;
+      const isRenewed =
+        certificate && nextConfig.certificate && nextConfig.certificate.cert !== certificate.cert;
       if (isRenewed) server.useCertificate((certificate = nextConfig.certificate));
       const changes = await clusters.replace(nextConfig, () => recordConfigured(dependencies, nextConfig));
       server.clearResponseCache();
@@ -142,7 +143,10 @@ async function openConfigured({ config, logger, folder, signal }: TemplateHubOpt
     warn: (message) => logger.warn(message),
     secretKeys: config.secretKeys?.map((key) => key.reveal()),
   });
-  logger.info({ database: redactUrl(config.databaseUrl), applied: store.appliedMigrations }, 'Database opened');
+  logger.info(
+    { database: redactUrl(config.databaseUrl), applied: store.appliedMigrations },
+    'Database opened',
+  );
   for (const warning of config.warnings) logger.warn(warning);
   await encryptWebhookSecretsAtStartup(store, logger);
   return store;

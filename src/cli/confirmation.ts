@@ -24,7 +24,9 @@ export async function confirmByName(
   if (options.yes) return;
   const [name = ''] = names;
   if (options.json || !stdin?.isTTY || !stderr.isTTY)
-    throw new UsageError(`This would ${action}. Cannot prompt in non-interactive mode. Pass --yes to confirm.`);
+    throw new UsageError(
+      `This would ${action}. Cannot prompt in non-interactive mode. Pass --yes to confirm.`,
+    );
   const terminal = createInterface({ input: stdin, output: stderr });
   try {
     writeLine(stderr, `This will ${action}.`);

@@ -37,17 +37,13 @@ export type SettingOptions = { readonly [Name in keyof typeof overrides]?: strin
 
 const passwordInUrlMessage = `--database must not contain a password, because it is visible in the process list.\nSet DATABASE_URL or DATABASE_URL_FILE instead.`;
 
-/** Adds `--database`. */
 export function addDatabaseOption(command: Command): Command {
   return command.option('--database <url>', 'database URL (overrides DATABASE_URL)');
 }
 
 /** Adds `--database` and `--clusters`. */
 export function addStoreOptions(command: Command): Command {
-  return addDatabaseOption(command).option(
-    '--clusters <file>',
-    'clusters file (overrides CLUSTERS_FILE)',
-  );
+  return addDatabaseOption(command).option('--clusters <file>', 'clusters file (overrides CLUSTERS_FILE)');
 }
 
 /**

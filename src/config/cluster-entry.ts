@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { isProxmoxUser, formatToken, parseToken } from '../lib/account.ts';
-import { parseEndpoints, type Endpoint } from '../lib/endpoint.ts';
+import { parseEndpoints, type Endpoint, type NodeEndpoint } from '../lib/endpoint.ts';
 import { parseFingerprint } from '../lib/fingerprint.ts';
 
 const nonEmptyString = z.string().trim().min(1, 'must not be empty');
@@ -73,12 +73,6 @@ export type ClusterEntry = z.output<typeof clusterEntrySchema>;
 
 /** Valid keys, used to detect typos. */
 export const clusterEntryKeys: readonly string[] = Object.keys(clusterEntrySchema.shape);
-
-/** The API address of a cluster node. */
-export interface NodeEndpoint {
-  readonly host: string;
-  readonly port: number;
-}
 
 const defaultPort = 8006;
 

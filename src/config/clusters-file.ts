@@ -154,15 +154,16 @@ function readContent(document: Document): ParseResult {
     return { content: document.toJS() };
   } catch (error) {
     if (error instanceof ReferenceError || error instanceof YAMLError)
-      return { error: 'is not valid YAML: an alias ("*") is undefined or used too often; quote values that start with "*"' };
+      return {
+        error:
+          'is not valid YAML: an alias ("*") is undefined or used too often; quote values that start with "*"',
+      };
     throw error;
   }
 }
 
 function describeCode(code: ErrorCode): string {
-  return (
-    yamlErrorMessages[code] ?? `syntax error (${code}); quote values that contain special characters`
-  );
+  return yamlErrorMessages[code] ?? `syntax error (${code}); quote values that contain special characters`;
 }
 
 /** Locates a JSON syntax error with the YAML parser, if the input is also invalid YAML. */

@@ -39,10 +39,7 @@ export interface ClusterEntryContext {
 /**
  * Validates a cluster entry, adding issues and warnings to the context. Returns undefined if it is invalid.
  */
-export function readCluster(
-  raw: unknown,
-  context: ClusterEntryContext,
-): ClusterConfig | undefined {
+export function readCluster(raw: unknown, context: ClusterEntryContext): ClusterConfig | undefined {
   const before = context.issues.length;
   const entry = readEntry(raw, context);
   const policy = readPolicy(raw, context);
@@ -87,8 +84,7 @@ function isComplete(entry: Partial<ClusterEntry>): entry is ClusterEntry {
 }
 
 function readPolicy(raw: unknown, context: ClusterEntryContext): unknown {
-  const input =
-    typeof raw === 'object' && raw !== null && 'replication' in raw ? raw.replication : undefined;
+  const input = typeof raw === 'object' && raw !== null && 'replication' in raw ? raw.replication : undefined;
   const schema = context.replication ?? z.unknown();
   if (input === undefined || input === null) return undefined;
   const result = schema.safeParse(input);
@@ -100,10 +96,7 @@ function readPolicy(raw: unknown, context: ClusterEntryContext): unknown {
 
 type RawEntry = Readonly<Record<string, unknown>>;
 
-function checkCredentials(
-  input: RawEntry,
-  { offline, issues, where }: ClusterEntryContext,
-): void {
+function checkCredentials(input: RawEntry, { offline, issues, where }: ClusterEntryContext): void {
   const { token, user, password } = input;
   if (offline || token || (user && password)) return;
   const message = 'is missing; set "token", or both "user" and "password"';
@@ -113,10 +106,7 @@ function checkCredentials(
 /**
  * Warns about unknown keys. Only likely typos are printed, because other keys could be misplaced passwords.
  */
-function reportUnknownKeys(
-  input: RawEntry,
-  { where, warnings, issues }: ClusterEntryContext,
-): void {
+function reportUnknownKeys(input: RawEntry, { where, warnings, issues }: ClusterEntryContext): void {
   for (const [index, key] of Object.keys(input).entries()) {
     if (clusterEntryKeys.includes(key)) continue;
     const message = describeRenamedKey(key, clusterEntryKeys);
@@ -147,7 +137,10 @@ function readCaFile(file: string, context: ClusterEntryContext): string {
   try {
     const pem = readTextFile(resolve(context.folder, file), maxCertificateBytes);
     if (containsCertificates(pem)) return pem;
-    context.issues.push({ where: context.where('ca_file'), message: `${file} does not contain a valid PEM certificate` });
+    context.issues.push({
+      where: context.where('ca_file'),
+      message: `${file} does not contain a valid PEM certificate`,
+    });
   } catch (error) {
     context.issues.push({ where: context.where('ca_file'), message: describeFileError(error) });
   }

@@ -1,4 +1,4 @@
-import type { NodeEndpoint } from './cluster-entry.ts';
+import type { NodeEndpoint } from '../lib/endpoint.ts';
 import type { OidcConfig } from './oidc.ts';
 import type { Secret } from './secret.ts';
 

@@ -136,7 +136,10 @@ function describeCluster(before: ClusterConfig | undefined, after: ClusterConfig
 /** Labels and getters for the cluster settings that are compared on reload. */
 const clusterSettings: readonly (readonly [string, (cluster: ClusterConfig) => unknown])[] = [
   ['name', ({ name }) => name],
-  ['address', ({ host, port, alternatives, skipDuplicateCheck }) => [host, port, alternatives, skipDuplicateCheck]],
+  [
+    'address',
+    ({ host, port, alternatives, skipDuplicateCheck }) => [host, port, alternatives, skipDuplicateCheck],
+  ],
   ['credential', ({ user, password, token }) => [user, reveal(password), reveal(token)]],
   ['certificate', ({ tls }) => tls],
   ['replication policy', ({ replication }) => replication],

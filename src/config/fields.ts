@@ -23,7 +23,10 @@ export function booleanField(fallback: boolean): z.ZodType<boolean> {
 }
 
 /** Parses a list separated by commas or whitespace and validates each entry. */
-export function listField(isValid: (entry: string) => boolean, description: string): z.ZodType<readonly string[]> {
+export function listField(
+  isValid: (entry: string) => boolean,
+  description: string,
+): z.ZodType<readonly string[]> {
   return optionalString().transform((text, context) => {
     const entries = text?.split(/[,\s]+/).filter((entry) => entry !== '') ?? [];
     const invalid = entries.find((entry) => !isValid(entry));

@@ -1,7 +1,8 @@
 import { basename } from 'node:path';
 import { z } from 'zod';
+import type { NodeEndpoint } from '../lib/endpoint.ts';
 import { didYouMean } from '../lib/suggestions.ts';
-import { clusterEntrySchema, listNodeEndpoints, type NodeEndpoint } from './cluster-entry.ts';
+import { clusterEntrySchema, listNodeEndpoints } from './cluster-entry.ts';
 import { readFileContent } from './clusters-file.ts';
 import type { ClusterConfig, LinkConfig } from './config.ts';
 import type { Environment } from './environment.ts';
@@ -93,7 +94,10 @@ function readLink(raw: unknown, context: LinkEntryContext): LinkConfig | undefin
   const link = linkEntrySchema.strip().parse(raw);
   const [, target] = [findCluster('from', link, context), findCluster('to', link, context)];
   if (link.from === link.to)
-    issues.push({ where: locate('to'), message: 'must differ from the source cluster; use a policy to replicate within a cluster' });
+    issues.push({
+      where: locate('to'),
+      message: 'must differ from the source cluster; use a policy to replicate within a cluster',
+    });
   if (target === undefined || issues.length > before) return undefined;
   const fingerprint = chooseFingerprint(link, target, context);
   if (issues.length > before) return undefined;
@@ -136,13 +140,18 @@ function chooseFingerprint(
   if (tls.mode === 'fingerprint' && typeof tls.sha256 === 'string') return tls.sha256;
   if (tls.mode === 'system') return undefined;
   const reason =
-    tls.mode === 'fingerprint' ? `cluster ${id} has several fingerprints` : `cluster ${id} has no pinned fingerprint`;
+    tls.mode === 'fingerprint'
+      ? `cluster ${id} has several fingerprints`
+      : `cluster ${id} has no pinned fingerprint`;
   const message = `is required because ${reason}. Get the target node's SHA-256 fingerprint with: pvenode cert info`;
   issues.push({ where: locate('fingerprint'), message });
   return undefined;
 }
 
-function listLinkEndpoints(endpoints: LinkEntry['endpoints'], target: ClusterConfig): readonly NodeEndpoint[] {
+function listLinkEndpoints(
+  endpoints: LinkEntry['endpoints'],
+  target: ClusterConfig,
+): readonly NodeEndpoint[] {
   if (endpoints !== undefined) return listNodeEndpoints({ host: endpoints, port: undefined });
   return [{ host: target.host, port: target.port }, ...(target.alternatives ?? [])];
 }

@@ -1,8 +1,9 @@
 import { basename, dirname, resolve } from 'node:path';
 import { z } from 'zod';
+import type { NodeEndpoint } from '../lib/endpoint.ts';
 import { describeWorldReadable, isWorldReadable } from '../lib/file-permissions.ts';
 import { describeError } from '../lib/hub-error.ts';
-import { clusterEntrySchema, listNodeEndpoints, type NodeEndpoint } from './cluster-entry.ts';
+import { clusterEntrySchema, listNodeEndpoints } from './cluster-entry.ts';
 import { readClustersFile } from './clusters-file.ts';
 import {
   findDuplicateClusters,
@@ -89,11 +90,7 @@ export function loadConfig(options: LoadOptions): Config {
   };
 }
 
-function buildConfig(
-  settings: Settings,
-  clusters: ClusterConfig[],
-  warnings: string[],
-): Config {
+function buildConfig(settings: Settings, clusters: ClusterConfig[], warnings: string[]): Config {
   return {
     host: settings.HOST,
     port: settings.PORT,
@@ -165,7 +162,9 @@ function readPersistedOperations(
     return { documents: new Map(Object.entries(documents)), only };
   } catch (error) {
     const reason =
-      error instanceof z.ZodError ? 'expected a JSON object that maps IDs to documents' : describeError(error);
+      error instanceof z.ZodError
+        ? 'expected a JSON object that maps IDs to documents'
+        : describeError(error);
     context.issues.push({ where: 'PERSISTED_OPERATIONS', message: `cannot load ${file}: ${reason}` });
     return undefined;
   }

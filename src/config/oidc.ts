@@ -50,7 +50,10 @@ export function validateOidcSettings(settings: OidcSettings, issues: ConfigIssue
   const hasRoles = admins.length + operators.length + viewers.length > 0;
   if (issuer === undefined) {
     if (hasClientOrAudience || hasRoles)
-      issues.push({ where: 'OIDC_ISSUER', message: "is required for single sign-on; set it to the issuer's https:// URL" });
+      issues.push({
+        where: 'OIDC_ISSUER',
+        message: "is required for single sign-on; set it to the issuer's https:// URL",
+      });
     return;
   }
   if (!hasClientOrAudience)

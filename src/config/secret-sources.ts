@@ -106,8 +106,7 @@ function findSecret(name: string, { context, credentials }: SecretLookup): strin
   const { environment, folder, issues } = context;
   const file = environment[`${name}_FILE`]?.trim();
   if (environment[name]?.trim()) {
-    if (file)
-      issues.push({ where: `${name}_FILE`, message: `conflicts with ${name}; set only one of them` });
+    if (file) issues.push({ where: `${name}_FILE`, message: `conflicts with ${name}; set only one of them` });
     return undefined;
   }
   if (file) return readSecretFile(resolve(folder, file), { where: `${name}_FILE`, context });

@@ -29,8 +29,7 @@ interface FileStats {
 
 /** Throws a `HubError` unless `file` is a regular file of at most `limit` bytes. */
 export function checkFile(stats: FileStats, { file, limit }: { file: string; limit: number }): void {
-  if (stats.isDirectory())
-    throw new HubError('NO_FILE', `${file} is a directory; specify a file`);
+  if (stats.isDirectory()) throw new HubError('NO_FILE', `${file} is a directory; specify a file`);
   if (!stats.isFile())
     throw new HubError('NO_FILE', `${file} is a pipe, socket or device; use a regular file`);
   if (stats.size <= limit) return;

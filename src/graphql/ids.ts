@@ -30,7 +30,10 @@ export function parseId(type: string, id: string): number {
   const [, actualType, localId] = /^(\w+):(.*)$/s.exec(Buffer.from(id, 'base64').toString('utf8')) ?? [];
   if (actualType === type && localId !== undefined) return parseRowId(localId);
   const reason = actualType === undefined ? 'not a valid ID' : `an ID of type ${actualType}`;
-  throw new RequestError('BAD_USER_INPUT', `${JSON.stringify(id)} is ${reason}. Expected an ID of type ${type}.`);
+  throw new RequestError(
+    'BAD_USER_INPUT',
+    `${JSON.stringify(id)} is ${reason}. Expected an ID of type ${type}.`,
+  );
 }
 
 export interface IdArguments {

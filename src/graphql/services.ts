@@ -106,7 +106,8 @@ function guardReplicator(inner: ReplicationService, guard: AccessGuard): Replica
 function guardLinks(inner: LinkService, { clusters }: Caller, guard: AccessGuard): LinkService {
   const isVisible = ({ from, to }: Pick<Link, 'from' | 'to'>) =>
     clusters === null || (clusters.includes(from) && clusters.includes(to));
-  const requireOptionalCluster = (id: string | undefined) => (id === undefined ? undefined : guard.requireCluster(id));
+  const requireOptionalCluster = (id: string | undefined) =>
+    id === undefined ? undefined : guard.requireCluster(id);
   const requireLink = ({ from, to }: LinkKey) => ({
     from: guard.requireCluster(from),
     to: guard.requireCluster(to),

@@ -106,7 +106,9 @@ export function selectLinkedClones<Step extends Schedulable>({
   return ready.filter((step) => {
     const same = (key: string) => active.filter(({ storages }) => storages.includes(key)).length;
     // The source container is locked while it is cloned.
-    const locked = step.guestKind === 'lxc' && active.some(({ cloneSourceVmid }) => cloneSourceVmid === step.cloneSourceVmid);
+    const locked =
+      step.guestKind === 'lxc' &&
+      active.some(({ cloneSourceVmid }) => cloneSourceVmid === step.cloneSourceVmid);
     if (locked || step.storages.some((key) => same(key) >= maxLinkedClonesPerStorage)) return false;
     active.push(step);
     return true;

@@ -12,6 +12,7 @@ export { countCloned } from './copy-progress.ts';
 export {
   describeHidden,
   inspectVmid,
+  findGuestConfig,
   isVmidFree,
   type GuestInspection,
   type PresentGuest,

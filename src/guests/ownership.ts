@@ -32,7 +32,9 @@ export async function findOwnGuest(
     return ensureMarked(context, step, inspection);
   }
   if (ownership === 'LOCKED' && inspection.state === 'present') {
-    const nodes = [...new Set([inspection.address.node, step.targetNode, step.cloneSourceNode ?? step.targetNode])];
+    const nodes = [
+      ...new Set([inspection.address.node, step.targetNode, step.cloneSourceNode ?? step.targetNode]),
+    ];
     await awaitUnlock(context, step, { types: taskTypes, nodes, vmid });
     return undefined;
   }
@@ -155,8 +157,11 @@ export async function checkRepurposed(
     message: `Cannot remove guest ${address.vmid}: ${reason}, so it may contain user data.`,
   });
   if (regularGuestKinds.has(marker.kind))
-    return config.template ? notManaged('it was created as a regular guest but is now a template') : undefined;
-  if (!config.template && !halfMade) return notManaged('it was created as a template but is now a regular guest');
+    return config.template
+      ? notManaged('it was created as a regular guest but is now a template')
+      : undefined;
+  if (!config.template && !halfMade)
+    return notManaged('it was created as a template but is now a regular guest');
   const history = await readTaskHistory(client, address, { signal });
   const wasStarted = config.template ? wasStartedBetween(history) : history.starts.length > 0;
   return wasStarted ? notManaged('it was created as a template but has since been started') : undefined;
@@ -189,10 +194,7 @@ export async function ensureMarked(
   await updateGuestConfig(client, address, { set: { description }, digest: config.digest, signal });
   const inspection = await inspectVmid(client, address.vmid, signal);
   if (inspection.state === 'present' && inspection.marker?.token === step.token) {
-    logger.warn(
-      { stepId: step.id, vmid: address.vmid },
-      'Restored the missing lineage marker of a guest',
-    );
+    logger.warn({ stepId: step.id, vmid: address.vmid }, 'Restored the missing lineage marker of a guest');
     return inspection;
   }
   const message = `Cannot use guest ${address.vmid} on ${address.node}: Proxmox did not save the lineage marker in its notes.`;

@@ -44,7 +44,6 @@ export interface CloneStepSpec {
   recipe: CloneOptionsInput;
 }
 
-/** Specifies a step that removes a guest. */
 export interface RemoveStepSpec {
   kind: 'REMOVE';
   token: string;

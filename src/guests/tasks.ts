@@ -21,7 +21,10 @@ export async function awaitTask(context: StepContext, step: StepRow, upid: strin
   const { client, progress, signal } = context;
   const onProgress = createListener(context, step);
   const onUnreachable = (reason: string) =>
-    context.logger.warn({ stepId: step.id, upid }, `Cannot poll the task because its node is unreachable: ${reason}`);
+    context.logger.warn(
+      { stepId: step.id, upid },
+      `Cannot poll the task because its node is unreachable: ${reason}`,
+    );
   try {
     return await context.tracing.withSpan({ name: 'task', about: { upid, vmid: step.vmid } }, () =>
       waitForTask(client, { upid, signal, onProgress, onUnreachable }),

@@ -49,7 +49,6 @@ export const unknownFacts: ClusterFacts = {
 
 export interface FactsRequest {
   client: ProxmoxClient;
-  /** The guests to clone. */
   guests: readonly GuestRequirements[];
   /** Source and target nodes. */
   nodes: readonly string[];

@@ -1,6 +1,6 @@
 import type { Clock } from '../lib/clock.ts';
 import { abortable } from '../lib/concurrency.ts';
-import { formatEndpoint } from '../lib/endpoint.ts';
+import { formatEndpoint, type NodeEndpoint } from '../lib/endpoint.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { getClusterStatus } from '../proxmox/endpoints/cluster.ts';
 import { getClusterCaFingerprint } from '../proxmox/endpoints/nodes.ts';
@@ -9,15 +9,10 @@ import type { Call, CallOptions } from '../proxmox/http/call.ts';
 import { defaultPort } from '../proxmox/http/connection.ts';
 import type { Store } from '../store/store.ts';
 
-interface ClusterEndpoint {
-  readonly host: string;
-  readonly port: number;
-}
-
 /** A configured cluster and its endpoints. */
-export interface GuardedCluster extends ClusterEndpoint {
+export interface GuardedCluster extends NodeEndpoint {
   readonly id: string;
-  readonly alternatives?: readonly ClusterEndpoint[];
+  readonly alternatives?: readonly NodeEndpoint[];
   /** Exempts the cluster from duplicate detection. */
   readonly skipDuplicateCheck?: boolean;
 }
@@ -53,7 +48,10 @@ export class DuplicateClusterGuard {
 
   constructor(options: DuplicateClusterGuardOptions) {
     const { clock } = options;
-    this.#options = { ...options, entries: options.entries.filter(({ skipDuplicateCheck }) => !skipDuplicateCheck) };
+    this.#options = {
+      ...options,
+      entries: options.entries.filter(({ skipDuplicateCheck }) => !skipDuplicateCheck),
+    };
     this.#identities = createResultCache(clock, identityMaxAgeMs, (identity) => identity !== undefined);
     this.#duplicates = createResultCache(clock, comparisonMaxAgeMs);
     this.#initialLookups = createResultCache(clock, Infinity);
@@ -99,7 +97,9 @@ export class DuplicateClusterGuard {
     const index = entries.findIndex(({ id }) => id === client.clusterId);
     const earlier = entries.slice(0, Math.max(0, index));
     if (identity === undefined || earlier.length === 0) return undefined;
-    await Promise.all(earlier.filter(({ id }) => unidentified.has(id)).map(({ id }) => this.#identifyOnce(id)));
+    await Promise.all(
+      earlier.filter(({ id }) => unidentified.has(id)).map(({ id }) => this.#identifyOnce(id)),
+    );
     const same = new Set(await identityStore.find(identity));
     return earlier.find(({ id }) => same.has(id));
   }

@@ -56,7 +56,11 @@ export async function withHeartbeat(
 ): Promise<void> {
   const controller = new AbortController();
   const workSignal = AbortSignal.any([signal, controller.signal]);
-  const heartbeat = runHeartbeat(engine, { lease, signal: workSignal, onLost: (error) => controller.abort(error) });
+  const heartbeat = runHeartbeat(engine, {
+    lease,
+    signal: workSignal,
+    onLost: (error) => controller.abort(error),
+  });
   try {
     await work(workSignal);
   } finally {

@@ -50,7 +50,10 @@ export function createJournal(options: { store: Store; lease: Lease; events: Job
         const change = endsCopy(data) ? { ...data, bytesPerSecond: null, progressAt: null } : data;
         const updated = await database.replicationStep.update({ where: { id }, data: change });
         await afterWrite?.(database, updated);
-        return { step: updated, run: affectsRunTotals(data) ? await recount(database, updated.runId) : undefined };
+        return {
+          step: updated,
+          run: affectsRunTotals(data) ? await recount(database, updated.runId) : undefined,
+        };
       });
       events.emit('step', step);
       if (run !== undefined) events.emit('run', run);

@@ -138,7 +138,10 @@ function createMembership(options: MembershipOptions): Membership {
       // Backdate the expiry so that servers with slower clocks also see it as expired.
       const expiresAt = new Date(clock.now() - leaseMs);
       await server.updateMany({ where: { owner }, data: { expiresAt } }).catch((error: unknown) => {
-        logger.warn({ err: error }, 'Failed to deregister this server; other servers will take over when its heartbeat expires');
+        logger.warn(
+          { err: error },
+          'Failed to deregister this server; other servers will take over when its heartbeat expires',
+        );
       });
     },
   };

@@ -24,7 +24,11 @@ export async function findNextRun(
   return runs.find((run) =>
     isRunnable(
       { ...run, pausable: engine.handlers.runs[run.kind].pausable },
-      { isPaused, hasActiveSteps: activeRunIds.has(run.id), isDeferred: (deferredRuns.get(run.id) ?? 0) > now },
+      {
+        isPaused,
+        hasActiveSteps: activeRunIds.has(run.id),
+        isDeferred: (deferredRuns.get(run.id) ?? 0) > now,
+      },
     ),
   );
 }

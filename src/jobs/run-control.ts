@@ -19,8 +19,7 @@ export async function cancelRun(engine: JobRuntime, runId: number): Promise<RunR
     data: { cancelRequestedAt },
   });
   const run = await getRun(engine, runId);
-  if (count === 0)
-    throw new JobError('RUN_FINISHED', `Cannot cancel run ${runId}: it has already finished.`);
+  if (count === 0) throw new JobError('RUN_FINISHED', `Cannot cancel run ${runId}: it has already finished.`);
   announceRuns(engine, [run]);
   return run;
 }
@@ -35,7 +34,10 @@ export async function cancelRun(engine: JobRuntime, runId: number): Promise<RunR
 export async function retryRun(engine: Engine, runId: number, trigger: ManualTrigger): Promise<RunRow> {
   const run = await getRun(engine, runId);
   if (run.status !== 'FINISHED') {
-    throw new JobError('RUN_NOT_FINISHED', `Run ${runId} has not finished. Wait for it or cancel it before retrying.`);
+    throw new JobError(
+      'RUN_NOT_FINISHED',
+      `Run ${runId} has not finished. Wait for it or cancel it before retrying.`,
+    );
   }
   if (run.outcome === 'SUCCEEDED') {
     throw new JobError('NOTHING_TO_RETRY', `Run ${runId} succeeded, so there is nothing to retry.`);
@@ -112,7 +114,10 @@ async function waitFor<Result>(
   check: () => Promise<Result | undefined>,
 ): Promise<Result> {
   let changed = new AbortController();
-  const unsubscribers = [events.on('run', () => changed.abort()), events.on('remoteChange', () => changed.abort())];
+  const unsubscribers = [
+    events.on('run', () => changed.abort()),
+    events.on('remoteChange', () => changed.abort()),
+  ];
   try {
     for (;;) {
       changed = new AbortController();

@@ -69,7 +69,10 @@ async function awaitBackoff({ clock, signal }: StepContext, { notBefore }: StepR
 function toStepFailure(error: unknown, context: StepContext, step: StepRow): StepFailure {
   if (error instanceof StepFailure) return error;
   if (isProxmoxError(error)) return toFailure(error);
-  context.logger.error({ err: error, stepId: step.id, phase: step.phase }, 'Step interrupted by an unexpected error');
+  context.logger.error(
+    { err: error, stepId: step.id, phase: step.phase },
+    'Step interrupted by an unexpected error',
+  );
   throw error;
 }
 

@@ -138,7 +138,9 @@ async function startPlannedSteps(execution: Execution, steps: readonly StepRow[]
   const states = new Map(steps.map((step) => [step.token, step]));
   const ready = waiting.filter((step) => isDue(step, now) && isUnblocked(step, states));
   // A started step keeps its concurrency slot while it waits for a retry.
-  const backingOff = steps.filter((step) => !isFinal(step) && step.phase !== 'PLANNED' && !active.has(step.id));
+  const backingOff = steps.filter(
+    (step) => !isFinal(step) && step.phase !== 'PLANNED' && !active.has(step.id),
+  );
   const working = steps.filter(({ id }) => active.has(id));
   for (const step of selectSteps(handlers, { ready, running: [...working, ...backingOff], limits }))
     startStep(execution, step);

@@ -22,3 +22,12 @@ export const systemClock: Clock = {
     }
   },
 };
+
+/** Sleeps like `clock.sleep`, but resolves early instead of rejecting if the signal aborts. */
+export async function sleepUnlessAborted(clock: Clock, ms: number, signal?: AbortSignal): Promise<void> {
+  try {
+    await clock.sleep(ms, signal);
+  } catch (error) {
+    if (!signal?.aborted) throw error;
+  }
+}

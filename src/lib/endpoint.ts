@@ -6,6 +6,9 @@ export interface Endpoint {
   readonly port?: number;
 }
 
+/** The API address of a cluster node. */
+export type NodeEndpoint = Required<Endpoint>;
+
 const bracketed = /^\[(.*)\](?::(\d{1,5}))?$/;
 const plain = /^([^:]+)(?::(\d{1,5}))?$/;
 

@@ -4,7 +4,6 @@ interface Sleeper {
   readonly at: number;
   readonly order: number;
   readonly wake: () => void;
-  /** Removes the abort listener. */
   readonly removeListener: () => void;
 }
 
@@ -47,7 +46,12 @@ export class ManualClock implements Clock {
         removeListener();
         resolve();
       };
-      const sleeper: Sleeper = { at: this.#now + Math.max(0, ms), order: this.#order++, wake, removeListener };
+      const sleeper: Sleeper = {
+        at: this.#now + Math.max(0, ms),
+        order: this.#order++,
+        wake,
+        removeListener,
+      };
       signal?.addEventListener('abort', abort, { once: true });
       this.#sleepers.push(sleeper);
       this.#sleepers.sort((a, b) => a.at - b.at || a.order - b.order);

@@ -48,5 +48,7 @@ export function describeUnknownCluster(clusterId: string, candidates: readonly s
 
 /** Returns a message suffix that suggests the closest candidate or lists all candidates. */
 export function suggestAlternatives(input: string, candidates: readonly string[]): string {
-  return didYouMean(input, candidates) || (candidates.length > 0 ? `; available: ${candidates.join(', ')}` : '');
+  return (
+    didYouMean(input, candidates) || (candidates.length > 0 ? `; available: ${candidates.join(', ')}` : '')
+  );
 }

@@ -165,3 +165,13 @@ function readLines(file: string): string[] {
     throw error;
   }
 }
+
+/** Returns the plaintext, or undefined if the vault cannot decrypt the text. */
+export function tryDecrypt(vault: Vault, text: string): string | undefined {
+  try {
+    return vault.decrypt(text);
+  } catch (error) {
+    if (error instanceof SecretKeyError) return undefined;
+    throw error;
+  }
+}

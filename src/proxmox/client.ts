@@ -1,12 +1,13 @@
 import type { Clock, Random } from '../lib/clock.ts';
 import { createLimiter, type Limiter } from '../lib/concurrency.ts';
 import { HubError } from '../lib/hub-error.ts';
+import type { Log } from '../lib/log.ts';
 import type { Tracing } from '../telemetry/tracing.ts';
 import { isProxmoxError, type ProxmoxErrorCode } from './errors.ts';
 import type { Call } from './http/call.ts';
 import type { ProxmoxConnection } from './http/connection.ts';
 import { createHttpsTransport } from './http/https-transport.ts';
-import { Requester, type ClientLogger, type ClientTimeouts, type ObservedCall } from './http/requester.ts';
+import { Requester, type ClientTimeouts, type ObservedCall } from './http/requester.ts';
 import { withRetries } from './http/retry.ts';
 import type { Transport } from './http/transport.ts';
 import {
@@ -21,7 +22,7 @@ export interface ProxmoxClientOptions {
   connection: ProxmoxConnection;
   clock: Clock;
   random: Random;
-  logger?: ClientLogger;
+  logger?: Log<'debug' | 'warn'>;
   /** Called after each request finishes. */
   observe?: (call: ObservedCall) => void;
   tracing?: Tracing;

@@ -34,7 +34,8 @@ export interface Session {
  */
 export function createTokenSession(text: string): Session {
   const token = parseToken(text);
-  if (!token) throw new HubError('NO_CREDENTIALS', 'The API token must have the format user@realm!tokenid=secret.');
+  if (!token)
+    throw new HubError('NO_CREDENTIALS', 'The API token must have the format user@realm!tokenid=secret.');
   const plain = formatToken(token);
   const authorization: Authorization = {
     headers: { authorization: `PVEAPIToken=${plain}` },
@@ -127,9 +128,10 @@ export class TicketSession implements Session {
     const { clock, user, send } = this.#options;
     const at = clock.now();
     const parameters = { username: user, password };
-    const response = await send({ method: 'POST', path: '/access/ticket', parameters, schema: ticketResponse }, [
-      password,
-    ]);
+    const response = await send(
+      { method: 'POST', path: '/access/ticket', parameters, schema: ticketResponse },
+      [password],
+    );
     if (response.needsSecondFactor) throw secondFactorError(this.#options);
     this.#ticket = { ...response, at };
     return this.#ticket;

@@ -17,7 +17,9 @@ const schemas = {
   Templates: z.array(templateRow).describe('Templates sorted by ascending ID.'),
   NodeMap: nodesResponse.describe('The nodes that hold an original or its replicas.'),
   Channel: channelResponse.describe('The template to clone from.'),
-  Stats: statsResponse.describe('Template counts. Each template counts once: as a class template, replica or original, in that order of precedence.'),
+  Stats: statsResponse.describe(
+    'Template counts. Each template counts once: as a class template, replica or original, in that order of precedence.',
+  ),
   Error: errorResponse.describe('An error response.'),
 } as const;
 type SchemaName = keyof typeof schemas;
@@ -52,7 +54,10 @@ function describePaths(): OpenApiDocument['paths'] {
       ],
       response: 'Channel',
       others: {
-        404: describeResponse('Error', 'The family, channel or node does not exist, or the version is not on the node.'),
+        404: describeResponse(
+          'Error',
+          'The family, channel or node does not exist, or the version is not on the node.',
+        ),
         410: describeResponse('Error', 'The version was revoked.'),
       },
     }),
@@ -112,7 +117,10 @@ function describeRead({ response, others, headers: own, ...route }: RouteDescrip
           'Rate limit exceeded. Retry after the delay in the Retry-After header.',
         ),
         ...others,
-        500: describeResponse('Error', 'Internal server error. Search the server log for the X-Request-Id value.'),
+        500: describeResponse(
+          'Error',
+          'Internal server error. Search the server log for the X-Request-Id value.',
+        ),
       },
     },
   };
@@ -175,7 +183,11 @@ const nameParameter = {
 } as const;
 
 const securitySchemes = {
-  bearer: { type: 'http', scheme: 'bearer', description: 'An API token. Required if authentication is enabled.' },
+  bearer: {
+    type: 'http',
+    scheme: 'bearer',
+    description: 'An API token. Required if authentication is enabled.',
+  },
   basic: {
     type: 'http',
     scheme: 'basic',
@@ -185,7 +197,8 @@ const securitySchemes = {
 
 const headers = {
   ETag: {
-    description: 'Identifies this version of the response. Send it in If-None-Match for a conditional request.',
+    description:
+      'Identifies this version of the response. Send it in If-None-Match for a conditional request.',
     schema: { type: 'string' },
   },
   Warning: {

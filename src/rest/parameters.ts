@@ -23,9 +23,7 @@ export const clusterParameters = z.object({
   cluster_ip: text.optional().describe('Filter by cluster address.'),
   cluster_id: text
     .optional()
-    .describe(
-      'Filter by cluster ID. Takes precedence over cluster_ip. An unknown ID matches nothing.',
-    ),
+    .describe('Filter by cluster ID. Takes precedence over cluster_ip. An unknown ID matches nothing.'),
 });
 
 /** Parameters of GET /api/templates. */
@@ -33,7 +31,9 @@ export const listParameters = clusterParameters.extend({
   node: text.optional().describe('Filter by node name.'),
   vmid: integer.optional().describe('Filter by VMID.'),
   is_replica: booleanFlag.optional().describe('True returns only replicas; false excludes them.'),
-  is_class_template: booleanFlag.optional().describe('True returns only class templates; false excludes them.'),
+  is_class_template: booleanFlag
+    .optional()
+    .describe('True returns only class templates; false excludes them.'),
   class_id: integer.optional().describe('Filter by class ID.'),
 });
 

@@ -38,7 +38,6 @@ export interface RestRequest {
   /** The undecoded path, without the query string. */
   readonly path: string;
   readonly query: URLSearchParams;
-  /** The Accept header. */
   readonly accept?: string;
   readonly context: GraphqlContext;
   readonly signal?: AbortSignal;
@@ -204,7 +203,7 @@ function ambiguityWarning({
   if (otherClusters.length === 0) return undefined;
   const names = otherClusters.map((name) => name.replaceAll(/[^\x20-\x7e]|["\\]/g, '?')).join(', ');
   return {
-    warning: `299 - "VMID ${templateVmid} is an original in other clusters, too: ${names}. Name one by cluster_id."`,
+    warning: `299 - "VMID ${templateVmid} also exists in these clusters: ${names}. Specify cluster_id to select one."`,
   };
 }
 

@@ -98,7 +98,15 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
   const storeFor = createScopedStoreCache(store);
   const createContextFor = (unlimited: boolean) => (request: FastifyRequest, signal: AbortSignal) => {
     const { caller, id: requestId, ip: clientAddress } = request;
-    const requestInfo = { caller, clientAddress, audit, unlimited, trigger: 'MUTATION', requestId, signal } as const;
+    const requestInfo = {
+      caller,
+      clientAddress,
+      audit,
+      unlimited,
+      trigger: 'MUTATION',
+      requestId,
+      signal,
+    } as const;
     return createContext({ ...requestInfo, store: storeFor(caller), services, clock, server });
   };
   const shared = { cache, clock };

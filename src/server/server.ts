@@ -74,7 +74,8 @@ export async function isAuthUnconfigured(
 }
 
 export function getListeningPort(address: AddressInfo | string | null): number {
-  if (address === null || typeof address === 'string') throw new TypeError('The server is not listening on a TCP port');
+  if (address === null || typeof address === 'string')
+    throw new TypeError('The server is not listening on a TCP port');
   return address.port;
 }
 

@@ -17,11 +17,14 @@ export function traceRequests(app: FastifyInstance, tracing: Tracing): void {
     const kind = classifyRoute(route);
     if (!tracedRouteClasses.has(kind)) return next();
     const details = { 'http.request.method': method, 'http.route': route, 'template_hub.route_class': kind };
-    void tracing.withSpan({ name: `${method} ${route}`, kind: 'SERVER', headers, details }, async (annotate) => {
-      spanContexts.set(request, AsyncLocalStorage.snapshot());
-      next();
-      await waitForEnd(reply, annotate);
-    });
+    void tracing.withSpan(
+      { name: `${method} ${route}`, kind: 'SERVER', headers, details },
+      async (annotate) => {
+        spanContexts.set(request, AsyncLocalStorage.snapshot());
+        next();
+        await waitForEnd(reply, annotate);
+      },
+    );
   });
   app.addHook('preHandler', (request, _reply, next) => {
     const enter = spanContexts.get(request);

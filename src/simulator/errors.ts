@@ -46,7 +46,10 @@ export class HttpError extends HubError {
 /** The connection was refused or reset before a response was sent. */
 export class ConnectionDropped extends HubError {
   constructor(code: 'ECONNREFUSED' | 'ECONNRESET') {
-    super(code, code === 'ECONNREFUSED' ? 'connection refused' : 'connection reset before a response was sent');
+    super(
+      code,
+      code === 'ECONNREFUSED' ? 'connection refused' : 'connection reset before a response was sent',
+    );
   }
 }
 

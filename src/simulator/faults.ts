@@ -56,7 +56,7 @@ export const faultSchema = z.discriminatedUnion('kind', [
   z.object({
     kind: z.literal('copy-fails'),
     node: z.string().optional(),
-    message: z.string().default('No space remaining on device'),
+    message: z.string().default('No space left on device'),
   }),
   /** Each volume creation takes `ms` longer while the storage's lock is held. */
   z.object({

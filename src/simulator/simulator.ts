@@ -53,7 +53,9 @@ export interface Simulator extends SimulatorBackend {
  * @ src/simulator/throws {ZodError} If the world is invalid..ts
  */
 export function createSimulator({ world, clock, random, onRequest }: SimulatorOptions): Simulator {
-  const clusters = worldSchema.parse(world).clusters.map((definition) => buildCluster(definition, { clock, random }));
+  const clusters = worldSchema
+    .parse(world)
+    .clusters.map((definition) => buildCluster(definition, { clock, random }));
   const network = new Network(clusters, respond);
   const servers = new Map(clusters.map((cluster) => [cluster.id, createServer(cluster, network)]));
   const closers: (() => Promise<void>)[] = [];

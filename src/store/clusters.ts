@@ -41,7 +41,9 @@ async function insertNewClusters(
   clusters: readonly ConfiguredCluster[],
 ): Promise<void> {
   const where = { id: { in: clusters.map(({ id }) => id) } };
-  const existing = new Set((await prisma.cluster.findMany({ where, select: { id: true } })).map(({ id }) => id));
+  const existing = new Set(
+    (await prisma.cluster.findMany({ where, select: { id: true } })).map(({ id }) => id),
+  );
   const data = clusters.flatMap(({ id, name, host, port }) =>
     existing.has(id) ? [] : { id, name, host, port },
   );

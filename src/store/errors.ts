@@ -20,7 +20,11 @@ export function isUniqueViolation(error: unknown): boolean {
 }
 
 /** Wraps a SQLite error with its cause and remedy. A `HubError` is returned unchanged. */
-export function explainSqliteError(file: string, error: unknown, action: DatabaseAction = 'opened'): HubError {
+export function explainSqliteError(
+  file: string,
+  error: unknown,
+  action: DatabaseAction = 'opened',
+): HubError {
   if (error instanceof HubError) return error;
   const { code, reason, advice } = diagnoseSqlite(file, error);
   return new DatabaseError(code, `The database ${file} cannot be ${action}: ${reason}.\n${advice}`, {
@@ -39,14 +43,20 @@ const chooseFileAdvice =
 const restoreAdvice = 'Restore a backup, or choose another file with DATABASE_URL or --database.';
 
 function diagnoseSqlite(file: string, error: unknown): Diagnosis {
-  const pathProblem = (reason: string): Diagnosis => ({ code: 'DATABASE_PATH', reason, advice: chooseFileAdvice });
+  const pathProblem = (reason: string): Diagnosis => ({
+    code: 'DATABASE_PATH',
+    reason,
+    advice: chooseFileAdvice,
+  });
   const code = readErrorCode(error);
   if (isFolder(file)) return pathProblem('the path is a directory');
-  if (code === 'EEXIST' || code === 'ENOTDIR') return pathProblem('a component of the path is not a directory');
+  if (code === 'EEXIST' || code === 'ENOTDIR')
+    return pathProblem('a component of the path is not a directory');
   if (code === 'SQLITE_NOTADB') return pathProblem('the file is not a SQLite database');
   if (/^(EACCES|EPERM|SQLITE_PERM)$/.test(code)) return pathProblem('permission denied');
   if (code === 'EROFS') return pathProblem('the file system is read-only');
-  if (/^SQLITE_(CANTOPEN|READONLY)/.test(code)) return pathProblem('the file or its directory is not writable');
+  if (/^SQLITE_(CANTOPEN|READONLY)/.test(code))
+    return pathProblem('the file or its directory is not writable');
   if (/^(ENOSPC|SQLITE_FULL)$/.test(code))
     return { code: 'DATABASE_FULL', reason: 'the disk is full', advice: 'Free some disk space.' };
   if (/^SQLITE_(BUSY|LOCKED)/.test(code))
@@ -65,7 +75,8 @@ function diagnoseSqlite(file: string, error: unknown): Diagnosis {
     return {
       code: 'DATABASE_UNRECOGNIZED',
       reason: `it belongs to another program (${describeError(error)})`,
-      advice: 'Choose another file. To migrate a database from the legacy Python application, run: hub import <file>',
+      advice:
+        'Choose another file. To migrate a database from the legacy Python application, run: hub import <file>',
     };
   return pathProblem(describeError(error));
 }

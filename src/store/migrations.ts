@@ -89,7 +89,6 @@ export interface MigrationMismatch {
   readonly reason: string;
 }
 
-/** Selects the completed migrations. */
 export const selectAppliedMigrationsSql =
   'SELECT migration_name AS name, checksum FROM _prisma_migrations WHERE finished_at IS NOT NULL';
 

@@ -36,7 +36,10 @@ export async function retryTransaction<Result>(transact: TransactionAttempt<Resu
       });
     } catch (error) {
       const isDisconnected = !isCommitting && isBrokenConnection(error);
-      if (attempt === maxTransactionAttempts || !(isDisconnected || conflictErrorSchema.safeParse(error).success))
+      if (
+        attempt === maxTransactionAttempts ||
+        !(isDisconnected || conflictErrorSchema.safeParse(error).success)
+      )
         throw error;
       // Other pooled connections may have broken at the same time.
       if (isDisconnected) await delay(reconnectDelayMs);

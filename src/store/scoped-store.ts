@@ -86,14 +86,23 @@ function scopeRelations<Args extends object>(args: Args, model: string, context:
       Object.entries(selection).map(([name, requested]) => {
         const relation = relations?.get(name);
         if (!requested) return [name, requested];
-        if (name === '_count') return [name, scopeRelations(selectionSchema.parse(requested), model, context)];
+        if (name === '_count')
+          return [name, scopeRelations(selectionSchema.parse(requested), model, context)];
         return [name, relation ? scopeRelation(relation, requested, context) : requested];
       }),
     );
-  return { ...args, ...(select && { select: scopeAll(select) }), ...(include && { include: scopeAll(include) }) };
+  return {
+    ...args,
+    ...(select && { select: scopeAll(select) }),
+    ...(include && { include: scopeAll(include) }),
+  };
 }
 
-function scopeRelation({ model, isList }: Relation, requested: unknown, context: ScopeContext): SelectionArgs {
+function scopeRelation(
+  { model, isList }: Relation,
+  requested: unknown,
+  context: ScopeContext,
+): SelectionArgs {
   const inner = scopeRelations(requested === true ? {} : selectionSchema.parse(requested), model, context);
   const filter = getRowFilter(model, context);
   if (isList) return applyRowFilter(inner, filter);

@@ -19,7 +19,8 @@ import {
 } from '@opentelemetry/resources';
 import { BasicTracerProvider, BatchSpanProcessor, type SpanExporter } from '@opentelemetry/sdk-trace-node';
 import manifest from '../../package.json' with { type: 'json' };
-import type { SpanOptions, SpanSubject, Tracing, TracingLogger } from './tracing.ts';
+import type { Log } from '../lib/log.ts';
+import type { SpanOptions, SpanSubject, Tracing } from './tracing.ts';
 
 /** Default export timeout, short enough for the process to shut down within 10 seconds. */
 const exportTimeoutMs = 3000;
@@ -33,7 +34,7 @@ interface SpanScope {
 /** Creates an OTLP/HTTP tracer configured by the standard `OTEL_*` variables, without registering globals. */
 export function createTracing(
   environment: Readonly<Record<string, string | undefined>>,
-  logger: TracingLogger,
+  logger: Log<'info' | 'warn'>,
 ): Tracing {
   const configuredTimeout =
     environment['OTEL_EXPORTER_OTLP_TIMEOUT'] ?? environment['OTEL_EXPORTER_OTLP_TRACES_TIMEOUT'];
@@ -104,7 +105,7 @@ function getErrorType(error: unknown): string {
 }
 
 /** Logs export failures once, and again on recovery. OpenTelemetry does not report them by default. */
-function logExportFailures(exporter: SpanExporter, logger: TracingLogger): SpanExporter {
+function logExportFailures(exporter: SpanExporter, logger: Log<'info' | 'warn'>): SpanExporter {
   let isFailing = false;
   return {
     export: (spans, done) =>

@@ -1,9 +1,10 @@
-import { noTracing, type Tracing, type TracingLogger } from './tracing.ts';
+import type { Log } from '../lib/log.ts';
+import { noTracing, type Tracing } from './tracing.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Loads OpenTelemetry if an OTLP endpoint is configured. Otherwise returns a no-op tracer. */
-export async function loadTracing(environment: Environment, logger: TracingLogger): Promise<Tracing> {
+export async function loadTracing(environment: Environment, logger: Log<'info' | 'warn'>): Promise<Tracing> {
   if (!isTracingConfigured(environment)) return noTracing;
   const { createTracing } = await import('./open-telemetry.ts');
   return createTracing(environment, logger);

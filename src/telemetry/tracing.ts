@@ -50,9 +50,3 @@ export const noTracing: Tracing = {
   withSpan: (_span, work) => work(ignoreAnnotation),
   close: () => Promise.resolve(),
 };
-
-/** The subset of a pino logger that tracing uses. */
-export interface TracingLogger {
-  info(fields: object, message: string): void;
-  warn(fields: object, message: string): void;
-}

@@ -2,6 +2,7 @@ import { Webhook } from 'standardwebhooks';
 import { computeBackoff, type Backoff } from '../lib/backoff.ts';
 import type { Clock, Random } from '../lib/clock.ts';
 import { describeError } from '../lib/hub-error.ts';
+import type { Log } from '../lib/log.ts';
 import type { Vault } from '../lib/vault.ts';
 import type { Store } from '../store/store.ts';
 import { decodeStandardSecret } from './input.ts';
@@ -15,19 +16,13 @@ import {
 } from './outbox.ts';
 import type { WebhookTransport } from './transport.ts';
 
-/** The subset of a pino logger that the sender uses. */
-export interface WebhookLogger {
-  debug(fields: object, message: string): void;
-  warn(fields: object, message: string): void;
-}
-
 export interface DeliveryContext {
   readonly store: Store;
   readonly clock: Clock;
   readonly random: Random;
   readonly retry: WebhookRetryPolicy;
   readonly send: WebhookTransport;
-  readonly logger: WebhookLogger;
+  readonly logger: Log<'debug' | 'warn'>;
   /** Timeout per attempt. */
   readonly timeLimitMs: number;
   /** How long a claim prevents other servers from sending a delivery. */
@@ -95,11 +90,14 @@ async function failOrphanedDelivery(
   { store, clock }: DeliveryContext,
   { id }: ClaimedDelivery,
 ): Promise<void> {
-  const data = { failedAt: new Date(clock.now()), lastError: 'The change or event no longer exists in the database.' };
+  const data = {
+    failedAt: new Date(clock.now()),
+    lastError: 'The change or event no longer exists in the database.',
+  };
   await store.prisma.webhookDelivery.updateMany({ where: { id, deliveredAt: null }, data });
 }
 
-function logDelivery(logger: WebhookLogger, decision: DeliveryDecision, fields: object): void {
+function logDelivery(logger: Log<'debug' | 'warn'>, decision: DeliveryDecision, fields: object): void {
   if (decision === 'DELIVERED') logger.debug(fields, 'Webhook delivered');
   if (decision === 'RETRY') logger.debug(fields, 'Webhook delivery failed; will retry');
   if (decision === 'FAILED') logger.warn(fields, 'Webhook delivery failed permanently');

@@ -25,7 +25,10 @@ const url = z
   });
 const secret = z
   .string()
-  .min(minSecretLength, `must be at least ${minSecretLength} characters long; 32 random characters are recommended`)
+  .min(
+    minSecretLength,
+    `must be at least ${minSecretLength} characters long; 32 random characters are recommended`,
+  )
   .max(200, 'must be at most 200 characters long')
   .refine(
     (text) => !text.startsWith(standardPrefix) || (decodeStandardSecret(text)?.length ?? 0) >= minKeyBytes,

@@ -30,7 +30,12 @@ export function createChangeMessage(
     runId,
     detail,
   };
-  return createMessage({ id: String(delivery.id), webhookId: delivery.webhookId, event: kind, change: details });
+  return createMessage({
+    id: String(delivery.id),
+    webhookId: delivery.webhookId,
+    event: kind,
+    change: details,
+  });
 }
 
 /** Builds the message for a cluster, run or family event. */

@@ -1,4 +1,5 @@
-import { SecretKeyError } from '../lib/vault.ts';
+import type { Log } from '../lib/log.ts';
+import { tryDecrypt } from '../lib/vault.ts';
 import type { Store } from '../store/store.ts';
 
 export interface SecretEncryptionResult {
@@ -20,7 +21,7 @@ export async function encryptWebhookSecrets(store: Store): Promise<SecretEncrypt
   let sealed = 0;
   for (const { id, secret } of webhooks) {
     if (vault.isCurrent(secret)) continue;
-    const plaintext = tryDecrypt(() => vault.decrypt(secret));
+    const plaintext = tryDecrypt(vault, secret);
     if (plaintext === undefined) {
       unreadable.push(id);
       continue;
@@ -37,28 +38,17 @@ export async function encryptWebhookSecrets(store: Store): Promise<SecretEncrypt
 }
 
 /** Encrypts webhook secrets and warns about any that remain unreadable or in plaintext. */
-export async function encryptWebhookSecretsAtStartup(store: Store, logger: EncryptionLogger): Promise<void> {
+export async function encryptWebhookSecretsAtStartup(
+  store: Store,
+  logger: Log<'info' | 'warn'>,
+): Promise<void> {
   const { sealed, unreadable } = await encryptWebhookSecrets(store);
   if (sealed > 0) logger.info({ webhooks: sealed }, 'Encrypted webhook secrets with the current key');
   if (unreadable.length > 0) logger.warn({ webhooks: unreadable }, unreadableWarning);
   if (!store.vault.canEncrypt && (await store.prisma.webhook.count()) > 0) logger.warn({}, plaintextWarning);
 }
 
-interface EncryptionLogger {
-  info(fields: object, message: string): void;
-  warn(fields: object, message: string): void;
-}
-
 const unreadableWarning =
   'Cannot decrypt webhook secrets that were encrypted with a different key. Set SECRET_KEY_PREVIOUS to that key, or set new secrets on the webhooks';
 const plaintextWarning =
   'An older version stored webhook secrets in plaintext. To encrypt them, set the same SECRET_KEY (openssl rand -hex 32) on every server';
-
-function tryDecrypt(decrypt: () => string): string | undefined {
-  try {
-    return decrypt();
-  } catch (error) {
-    if (error instanceof SecretKeyError) return undefined;
-    throw error;
-  }
-}

@@ -1,12 +1,8 @@
 import type { Clock, Random } from '../lib/clock.ts';
 import { createWakeSignal } from '../lib/concurrency.ts';
+import type { Log } from '../lib/log.ts';
 import type { Store } from '../store/store.ts';
-import {
-  deliverInOrder,
-  type DeliveryContext,
-  type WebhookLogger,
-  type WebhookRetryPolicy,
-} from './delivery.ts';
+import { deliverInOrder, type DeliveryContext, type WebhookRetryPolicy } from './delivery.ts';
 import { enqueueDeliveries } from './fan-out.ts';
 import { findDueWebhooks, pruneDeliveries } from './outbox.ts';
 import type { WebhookTransport } from './transport.ts';
@@ -24,7 +20,7 @@ export interface WebhookSenderOptions {
   readonly store: Store;
   readonly clock: Clock;
   readonly random: Random;
-  readonly logger: WebhookLogger;
+  readonly logger: Log<'debug' | 'warn'>;
   readonly send: WebhookTransport;
   /** Defaults to 12 attempts over about three hours, 5 s to 1 h apart. */
   readonly retry?: WebhookRetryPolicy;
@@ -124,7 +120,10 @@ class Dispatcher {
       await deliverInOrder(this.#context, webhookId, this.#signal);
       this.#onFree();
     } catch (error) {
-      this.#context.logger.warn({ err: error, webhookId }, 'Failed to process webhook deliveries; will retry');
+      this.#context.logger.warn(
+        { err: error, webhookId },
+        'Failed to process webhook deliveries; will retry',
+      );
     } finally {
       this.#inFlight.delete(webhookId);
     }

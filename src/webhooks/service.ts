@@ -59,7 +59,10 @@ export interface CreateWebhookRequest extends CreateWebhookInput {
   readonly idempotencyKey?: string;
 }
 
-async function createWebhook(options: WebhookServiceOptions, request: CreateWebhookRequest): Promise<Webhook> {
+async function createWebhook(
+  options: WebhookServiceOptions,
+  request: CreateWebhookRequest,
+): Promise<Webhook> {
   const { idempotencyKey, ...input } = request;
   const { url, secret, kinds, events, clusterId } = parseWebhookInput(createWebhookSchema, input);
   const fields = { url, secret, kinds: serializeKinds(kinds), clusterId };

@@ -115,6 +115,7 @@ async function post(
 function describeFailure(error: unknown, timeLimitMs: number): string {
   if (!(error instanceof RequestError)) return describeError(error);
   if (error.cause instanceof AddressNotAllowedError) return error.cause.message;
-  if (error.code === 'ETIMEDOUT') return `The receiver did not send a complete response within ${timeLimitMs / 1000} s.`;
+  if (error.code === 'ETIMEDOUT')
+    return `The receiver did not send a complete response within ${timeLimitMs / 1000} s.`;
   return `The webhook request failed: ${error.message}`;
 }

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-/** Runs the examples of docs/library.md against the imported sample database. */
+/** Runs the examples of docs/reference/library.md against the imported sample database. */
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -9,7 +9,7 @@ import { findSample, legacyClusters, createTempFolder, runHub } from './support.
 const root = join(import.meta.dirname, '..', '..');
 const temp = createTempFolder();
 const examples = [
-  ...readFileSync(join(root, 'docs', 'library.md'), 'utf8').matchAll(/```ts\n([\s\S]*?)```/g),
+  ...readFileSync(join(root, 'docs/reference/library.md'), 'utf8').matchAll(/```ts\n([\s\S]*?)```/g),
 ].map(([, code = '']) => code);
 
 beforeAll(async () => {
@@ -53,7 +53,7 @@ it('every example is covered by a test', () => {
 });
 
 it('the docs never suggest installing the unrelated template-hub package from npm', () => {
-  const documents = ['README.md', ...readdirSync(join(root, 'docs')).map((name) => join('docs', name))];
+  const documents = ['README.md', ...readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' }).map((name) => join('docs', name))];
   const commands = documents
     .filter((name) => name.endsWith('.md'))
     .flatMap(

@@ -226,7 +226,7 @@ describe('validation', () => {
     'rejects the invalid listen address HOST=%s',
     (host) => {
       writeClusters([legacy]);
-      expect(findIssues({ HOST: host })).toEqual([expect.stringMatching(/^HOST: must be /)]);
+      expect(findIssues({ HOST: host })).toEqual([expect.stringMatching(/^HOST: must (be|not include a port)/)]);
     },
   );
 

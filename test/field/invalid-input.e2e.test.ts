@@ -33,7 +33,7 @@ describe('replicate plan and run', () => {
   it('explain that a VMID is a replica or not a template', async () => {
     expect((await field.hub('replicate', 'run', '--vmid', '9000')).code).toBe(0);
     const replica = await field.hub('replicate', 'plan', '--vmid', '100');
-    expect(replica.stderr).toMatch(/Template 100 of lab is a replica of 9000: ask for that/);
+    expect(replica.stderr).toMatch(/Template 100 in lab is a replica of 9000; request the original/);
     await field.control({
       do: 'add-guest',
       cluster: 'lab',

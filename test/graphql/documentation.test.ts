@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LoneAnonymousOperationRule, parse, specifiedRules, validate } from 'graphql';
 import { expect, test } from 'vitest';
@@ -15,13 +15,7 @@ function readExamples(file: string): string[] {
   return [...text.matchAll(/```graphql\n([\s\S]*?)```/g)].map(([, document = '']) => document);
 }
 
-const examples = [
-  'docs/graphql.md',
-  'docs/replication.md',
-  'docs/classes.md',
-  'docs/webhooks.md',
-  'README.md',
-].flatMap((file) => readExamples(file).map((document, index) => [`${file} ${index + 1}`, document] as const));
+const examples = globSync(['README.md', 'docs/**/*.md'], { cwd: root }).flatMap((file) => readExamples(file).map((document, index) => [`${file} ${index + 1}`, document] as const));
 const tabs = createGraphiqlTabs({ vmid: 9000, node: 'pve1' }).map(
   (document, index) => [`GraphiQL tab ${index + 1}`, document] as const,
 );

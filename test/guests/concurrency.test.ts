@@ -5,9 +5,9 @@ import { propertyRuns } from '../support/property-runs.ts';
 
 const limits = { perSource: 1, perTarget: 1, perStorage: 2, perCluster: 3 };
 
-function copy(from: string, to: string, more: Partial<Schedulable> = {}): Schedulable {
-  const place = { cloneSourceNode: from, targetNode: to, storages: [`${from}/local`, `${to}/local`] };
-  return { guestKind: 'qemu', sourceVmid: 100, cloneSourceVmid: 100, bytes: 10, ...place, ...more };
+function copy(from: string, to: string, overrides: Partial<Schedulable> = {}): Schedulable {
+  const location = { cloneSourceNode: from, targetNode: to, storages: [`${from}/local`, `${to}/local`] };
+  return { guestKind: 'qemu', sourceVmid: 100, cloneSourceVmid: 100, bytes: 10, ...location, ...overrides };
 }
 
 const anyCopy = fc
@@ -20,8 +20,8 @@ const anyCopy = fc
     replacesVmid: fc.option(fc.integer({ min: 900, max: 903 }), { nil: undefined }),
     shared: fc.boolean(),
   })
-  .map(({ from, to, sourceVmid, shared, ...more }) =>
-    copy(from, to, { ...more, sourceVmid, cloneSourceVmid: sourceVmid, ...(shared && { storages: ['san'] }) }),
+  .map(({ from, to, sourceVmid, shared, ...overrides }) =>
+    copy(from, to, { ...overrides, sourceVmid, cloneSourceVmid: sourceVmid, ...(shared && { storages: ['san'] }) }),
   );
 
 const someLimits = fc.record({
@@ -31,8 +31,8 @@ const someLimits = fc.record({
   perCluster: fc.integer({ min: 1, max: 8 }),
 });
 
-describe('chooseSteps', () => {
-  it('takes the longest first', () => {
+describe('selectFullClones', () => {
+  it('selects the largest copy first', () => {
     const ready = [copy('pve1', 'pve2', { bytes: 5 }), copy('pve1', 'pve3', { bytes: 50 })];
     expect(selectFullClones({ ready, running: [], limits })).toEqual([ready[1]]);
   });
@@ -46,7 +46,7 @@ describe('chooseSteps', () => {
     ).toBe('pve2');
   });
 
-  it('copies a container once at a time and replaces one replica of a source at a time', () => {
+  it('serializes copies of the same container and replacements for the same source', () => {
     const two = { ...limits, perSource: 2 };
     const containers = ['pve2', 'pve3'].map((to) => copy('pve1', to, { guestKind: 'lxc' }));
     expect(selectFullClones({ ready: containers, running: [], limits: two })).toHaveLength(1);
@@ -55,42 +55,42 @@ describe('chooseSteps', () => {
   });
 
   it.each<[string, Schedulable[], boolean]>([
-    ['nothing runs', [], true],
-    ['one runs from its node', [copy('pve1', 'pve8')], true],
-    ['two run from its node', [copy('pve1', 'pve8'), copy('pve1', 'pve7')], false],
-    ['one runs to its node', [copy('pve8', 'pve2')], true],
-    ['two run to its node', [copy('pve8', 'pve2'), copy('pve7', 'pve2')], false],
+    ['no copy is running', [], true],
+    ['one copy shares the source node', [copy('pve1', 'pve8')], true],
+    ['two copies share the source node', [copy('pve1', 'pve8'), copy('pve1', 'pve7')], false],
+    ['one copy shares the target node', [copy('pve8', 'pve2')], true],
+    ['two copies share the target node', [copy('pve8', 'pve2'), copy('pve7', 'pve2')], false],
     [
-      'two run on one of its storages',
+      'two copies share a storage',
       [7, 8].map((at) => copy(`pve${at}`, 'pve9', { storages: ['pve2/local'] })),
       false,
     ],
-    ['two run elsewhere', [copy('pve5', 'pve6'), copy('pve7', 'pve8')], true],
-    ['three run elsewhere', [copy('pve5', 'pve6'), copy('pve7', 'pve8'), copy('pve9', 'pve4')], false],
-  ])('with room for two at each place and three in all, when %s', (_, running, isBegun) => {
+    ['two unrelated copies are running', [copy('pve5', 'pve6'), copy('pve7', 'pve8')], true],
+    ['three unrelated copies are running', [copy('pve5', 'pve6'), copy('pve7', 'pve8'), copy('pve9', 'pve4')], false],
+  ])('applies limits of two per resource and three per cluster if %s', (_, running, isSelected) => {
     const some = { perSource: 2, perTarget: 2, perStorage: 2, perCluster: 3 };
     const ready = [copy('pve1', 'pve2')];
-    expect(selectFullClones({ ready, running, limits: some })).toEqual(isBegun ? ready : []);
+    expect(selectFullClones({ ready, running, limits: some })).toEqual(isSelected ? ready : []);
   });
 
   it.each<[string, Partial<Schedulable>, Partial<Schedulable>, boolean]>([
-    ['the same container', { guestKind: 'lxc' }, { guestKind: 'lxc' }, false],
-    ['another container', { guestKind: 'lxc' }, { guestKind: 'lxc', cloneSourceVmid: 101 }, true],
-    ['the same machine', {}, {}, true],
-    ['another replica of one source that is replaced', { replacesVmid: 900 }, { replacesVmid: 901 }, false],
-    ['a new replica', { replacesVmid: 900 }, {}, true],
-    ['a replica of another source', { replacesVmid: 900 }, { replacesVmid: 901, sourceVmid: 101 }, true],
-  ])('beside %s', (_, step, other, isBegun) => {
+    ['waits for a copy of the same container', { guestKind: 'lxc' }, { guestKind: 'lxc' }, false],
+    ['runs alongside a copy of another container', { guestKind: 'lxc' }, { guestKind: 'lxc', cloneSourceVmid: 101 }, true],
+    ['runs alongside a copy of the same VM', {}, {}, true],
+    ['waits for another replacement for the same source', { replacesVmid: 900 }, { replacesVmid: 901 }, false],
+    ['runs a replacement alongside a new replica', { replacesVmid: 900 }, {}, true],
+    ['runs alongside a replacement for another source', { replacesVmid: 900 }, { replacesVmid: 901, sourceVmid: 101 }, true],
+  ])('%s', (_, step, other, isSelected) => {
     const wide = { perSource: 9, perTarget: 9, perStorage: 9, perCluster: 9 };
     const chosen = selectFullClones({
       ready: [copy('pve1', 'pve2', step)],
       running: [copy('pve1', 'pve3', other)],
       limits: wide,
     });
-    expect(chosen).toHaveLength(isBegun ? 1 : 0);
+    expect(chosen).toHaveLength(isSelected ? 1 : 0);
   });
 
-  it('keeps every limit, what runs included', () => {
+  it('respects every limit, counting running steps', () => {
     fc.assert(
       fc.property(fc.array(anyCopy, { maxLength: 20 }), someLimits, (ready, some) => {
         const running = selectFullClones({ ready: ready.slice(0, 5), running: [], limits: some });
@@ -101,7 +101,7 @@ describe('chooseSteps', () => {
             0,
             ...Map.groupBy(keys, (key) => key)
               .values()
-              .map((one) => one.length),
+              .map((item) => item.length),
           );
         expect(all.length).toBeLessThanOrEqual(some.perCluster);
         expect(most(all.map(({ cloneSourceNode }) => cloneSourceNode))).toBeLessThanOrEqual(some.perSource);
@@ -111,7 +111,7 @@ describe('chooseSteps', () => {
     );
   });
 
-  it('never stands still while something could be done, and ends', () => {
+  it('eventually selects every step', () => {
     fc.assert(
       fc.property(fc.array(anyCopy, { maxLength: 20 }), someLimits, (steps, some) => {
         let ready = steps;
@@ -125,7 +125,7 @@ describe('chooseSteps', () => {
   });
 
   it('does not depend on the order of its input', () => {
-    // As in a plan, no (source, node) comes twice.
+    // As in a plan, each (source, node) pair is unique.
     const selector = ({ sourceVmid, targetNode }: Schedulable) => `${sourceVmid}/${targetNode}`;
     const shuffled = fc
       .uniqueArray(anyCopy, { maxLength: 12, selector })

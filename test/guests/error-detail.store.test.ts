@@ -5,7 +5,7 @@ import { buildWorld, clusterId } from '../features/replication/support/small-wor
 const message =
   "storage migration for 'data:100/vm-100-disk-0.qcow2' failed - no such logical volume pve/data";
 
-test('the step keeps the whole end of the failed log, also once the guest was taken back; a step that is done keeps none', async () => {
+test('keeps the task log tail of a failed step after rollback, and stores none for a successful step', async () => {
   const laboratory = await createLaboratory({ world: buildWorld({ nodes: 2, local: 1, shared: 0 }) });
   try {
     const fault = { kind: 'migration-breaks', when: 'early', message } as const;

@@ -8,7 +8,7 @@ let laboratory: Laboratory | undefined;
 vi.setConfig({ testTimeout: 90_000 });
 afterEach(() => laboratory?.close());
 
-/** A server that drops the notes of the calls whose paths match. */
+/** Drops the description from requests whose path matches. */
 function dropNotes(path: RegExp): (transport: Transport) => Transport {
   return (transport) => (request) => transport(path.test(request.path) ? withoutNotes(request) : request);
 }
@@ -16,7 +16,7 @@ function dropNotes(path: RegExp): (transport: Transport) => Transport {
 function withoutNotes(request: TransportRequest): TransportRequest {
   const form = new URLSearchParams(request.body);
   form.delete('description');
-  // A request to change nothing would be refused.
+  // Proxmox rejects an empty update.
   if ([...form.keys()].every((key) => key === 'digest') && request.method === 'PUT') form.set('onboot', '0');
   const body = form.toString();
   return { ...request, body, headers: { ...request.headers, 'content-length': String(body.length) } };
@@ -35,7 +35,7 @@ function guests({ simulator }: Laboratory) {
   return simulator.state().clusters[0]?.guests ?? [];
 }
 
-test('a clone that lost its notes is ours all the same: they are written again, and nothing is copied twice', async () => {
+test('restores the lineage marker of a clone that lost its notes, without copying again', async () => {
   const lab = await replicate(dropNotes(/\/clone$/));
   const replicas = guests(lab).filter(({ vmid }) => vmid >= 100 && vmid < 200);
   expect(replicas).toHaveLength(2);
@@ -48,7 +48,7 @@ test('a clone that lost its notes is ours all the same: they are written again, 
   expect(steps.map(({ phase }) => phase)).toEqual(['DONE', 'DONE']);
 });
 
-test('the same with the text that a clone inherits from its source, and with containers', async () => {
+test('restores the lineage marker on containers and on clones that inherited the source notes', async () => {
   const world = buildWorld({ nodes: 2, local: 1, shared: 0 });
   const [cluster] = world.clusters;
   const [template] = cluster?.guests ?? [];
@@ -70,7 +70,7 @@ test('the same with the text that a clone inherits from its source, and with con
   expect(lab.simulator.state().clusters[0]?.counts.clones).toBe(2);
 });
 
-test('a server that keeps no notes at all gets no replica, and keeps none of our guests', async () => {
+test('fails and rolls back if Proxmox never stores the notes', async () => {
   const lab = await replicate(dropNotes(/\/clone$|\/config$/), buildWorld({ nodes: 2, local: 1, shared: 0 }));
   const [step, ...others] = await lab.store.prisma.replicationStep.findMany();
   expect(others).toEqual([]);
@@ -83,7 +83,7 @@ test('a server that keeps no notes at all gets no replica, and keeps none of our
   expect(lab.simulator.state().clusters[0]?.counts.clones).toBe(1);
 });
 
-test('notes that are gone half way are written again; the copy goes on', async () => {
+test('restores notes that are deleted during a copy and continues', async () => {
   laboratory = await createLaboratory({ world: buildWorld({ nodes: 2, local: 1, shared: 0 }) });
   const lab = laboratory;
   const server = lab.boot();
@@ -102,7 +102,7 @@ test('notes that are gone half way are written again; the copy goes on', async (
   expect(lab.simulator.state().clusters[0]?.counts.clones).toBe(1);
 });
 
-test('a guest that somebody put in the place of ours is left alone', async () => {
+test('does not modify an unrelated guest that replaced the clone', async () => {
   laboratory = await createLaboratory({ world: buildWorld({ nodes: 2, local: 1, shared: 0 }) });
   const lab = laboratory;
   const server = lab.boot();
@@ -121,6 +121,6 @@ test('a guest that somebody put in the place of ours is left alone', async () =>
   const guest = { vmid, node: 'pve1', name, disks };
   await lab.simulator.control({ do: 'add-guest', cluster: clusterId, guest });
   await lab.drive(server.replicator.settled());
-  expect(guests(lab).find((one) => one.vmid === vmid)).toMatchObject({ node: 'pve1', template: false });
+  expect(guests(lab).find((item) => item.vmid === vmid)).toMatchObject({ node: 'pve1', template: false });
   expect(guests(lab).filter(({ node, template }) => node === 'pve2' && template)).toHaveLength(1);
 });

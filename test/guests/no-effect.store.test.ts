@@ -20,52 +20,52 @@ interface Outcome {
   steps: Awaited<ReturnType<Laboratory['store']['prisma']['replicationStep']['findMany']>>;
   calls: number;
   warnings: string[];
-  /** Driven milliseconds that it took. */
-  took: number;
+  /** Elapsed simulated time in milliseconds. */
+  elapsedMs: number;
   guests: number[];
 }
 
-/** Replicates one template against a server that does nothing of one kind. */
+/** Replicates one template while the given Proxmox call has no effect. */
 async function replicateOn(
   call: NoOpCall,
   world = buildWorld({ nodes: 2, local: 1, shared: 0 }),
 ): Promise<Outcome> {
-  const hollow = createNoOpTasks(call);
+  const noOp = createNoOpTasks(call);
   const warnings: string[] = [];
   const logger = { ...silentLogger, warn: (_: object, message: string) => void warnings.push(message) };
-  laboratory = await createLaboratory({ world, spoil: hollow.spoil, logger });
+  laboratory = await createLaboratory({ world, spoil: noOp.spoil, logger });
   const before = laboratory.clock.now();
   await laboratory.settle(laboratory.boot());
   const guests = (laboratory.simulator.state().clusters[0]?.guests ?? []).map(({ vmid }) => vmid);
   const steps = await laboratory.store.prisma.replicationStep.findMany({ orderBy: { id: 'asc' } });
-  return { steps, calls: hollow.count(), warnings, took: laboratory.clock.now() - before, guests };
+  return { steps, calls: noOp.count(), warnings, elapsedMs: laboratory.clock.now() - before, guests };
 }
 
 test.each([
-  ['a conversion', { method: 'POST', path: /\/template$/, type: 'qmtemplate' }, 'is no template'],
+  ['a conversion', { method: 'POST', path: /\/template$/, type: 'qmtemplate' }, 'is not a template'],
   ['a migration', { method: 'POST', path: /\/migrate$/, type: 'qmigrate' }, 'is still on pve1'],
 ] as const)(
-  '%s that ends well without effect is tried with growing pauses, then taken back',
+  'retries %s that succeeds without effect with backoff, then rolls back',
   async (_, call, missing) => {
-    const { steps, calls, warnings, took, guests } = await replicateOn(call);
+    const { steps, calls, warnings, elapsedMs, guests } = await replicateOn(call);
     expect(steps).toMatchObject([{ phase: 'FAILED', errorCode: 'NO_EFFECT', vmid: null }]);
     expect(steps[0]?.errorMessage).toContain(missing);
     expect(calls).toBe(attempts);
     expect(warnings.filter((line) => line.includes(missing))).toHaveLength(attempts);
     // 2 s, doubled each time up to five minutes, with jitter.
-    expect(took).toBeGreaterThan(60_000);
+    expect(elapsedMs).toBeGreaterThan(60_000);
     expect(guests.toSorted((a, b) => a - b)).toEqual([200, 9000]);
   },
 );
 
-test('a clone that ends well without effect is not made again and again', async () => {
-  const { steps, calls, took } = await replicateOn({ method: 'POST', path: /\/clone$/, type: 'qmclone' });
+test('limits retries of a clone that succeeds without effect', async () => {
+  const { steps, calls, elapsedMs } = await replicateOn({ method: 'POST', path: /\/clone$/, type: 'qmclone' });
   expect(steps).toMatchObject([{ phase: 'FAILED', errorCode: 'GUEST_VANISHED' }]);
   expect(calls).toBe(attempts);
-  expect(took).toBeGreaterThan(60_000);
+  expect(elapsedMs).toBeGreaterThan(60_000);
 });
 
-test('a conversion of a container, whose call names no task, is counted too', async () => {
+test('limits retries of an ineffective container conversion, which returns no UPID', async () => {
   const world = buildWorld({ nodes: 2, local: 0, shared: 0 });
   const content = ['images', 'rootdir'];
   world.clusters[0]?.storages?.push({ id: 'thin', type: 'lvmthin', content });
@@ -94,11 +94,11 @@ test.each([
     { method: 'POST', path: /\/snapshot$/, type: 'qmsnapshot' },
     'has no snapshot fresh',
   ],
-] as const)('%s that ends well without effect is counted', async (_, recipe, call, missing) => {
-  const hollow = createNoOpTasks(call);
+] as const)('limits retries of %s that succeeds without effect', async (_, recipe, call, missing) => {
+  const noOp = createNoOpTasks(call);
   laboratory = await createLaboratory({
     world: buildWorld({ nodes: 1, local: 1, shared: 0 }),
-    spoil: hollow.spoil,
+    spoil: noOp.spoil,
   });
   const server = laboratory.boot({ policy: { mode: 'ON_DEMAND' } });
   await laboratory.settle(server);
@@ -119,14 +119,14 @@ test.each([
   const finished = await laboratory.drive(server.replicator.finished(run?.id ?? 0));
   expect(finished).toMatchObject({ outcome: 'FAILED', errorCode: 'NO_EFFECT' });
   expect(finished?.errorMessage).toContain(missing);
-  expect(hollow.count()).toBe(attempts);
+  expect(noOp.count()).toBe(attempts);
 });
 
-test('a removal that ends well without effect is counted, and the guest stays in the books', async () => {
-  const hollow = createNoOpTasks({ method: 'DELETE', path: /\/qemu\/\d+$/, type: 'qmdestroy' });
+test('limits retries of a removal that succeeds without effect, and keeps the template row', async () => {
+  const noOp = createNoOpTasks({ method: 'DELETE', path: /\/qemu\/\d+$/, type: 'qmdestroy' });
   laboratory = await createLaboratory({
     world: buildWorld({ nodes: 2, local: 1, shared: 0 }),
-    spoil: hollow.spoil,
+    spoil: noOp.spoil,
   });
   const server = laboratory.boot();
   await laboratory.settle(server);
@@ -135,6 +135,6 @@ test('a removal that ends well without effect is counted, and the guest stays in
   const run = await laboratory.drive(server.replicator.removeReplicas(removal));
   const finished = await laboratory.drive(server.replicator.finished(run?.run?.id ?? 0));
   expect(finished).toMatchObject({ outcome: 'FAILED', errorCode: 'NO_EFFECT' });
-  expect(hollow.count()).toBe(attempts);
+  expect(noOp.count()).toBe(attempts);
   expect(await laboratory.store.prisma.template.count({ where: { vmid: replica.vmid } })).toBe(1);
 });

@@ -1,4 +1,4 @@
-/** Replicas that people have made machines of their own: they carry our marker still, and are left alone. */
+/** Tests that replicas repurposed by users are preserved, although they still have a lineage marker. */
 import { afterEach, describe, expect, test } from 'vitest';
 import { formatMarker } from '../../src/inventory/lineage/marker.ts';
 import { startGuest } from '../../src/proxmox/endpoints/guest-tasks.ts';
@@ -35,12 +35,12 @@ async function change(lab: Laboratory, vmid: number, config: Record<string, stri
   await lab.drive(lab.clock.sleep(60_000));
 }
 
-/** Lets time pass until so many minutes after the start; work that is due is done. */
+/** Advances the clock to `minutes` after the start, running any work that is due. */
 function waitUntil(lab: Laboratory, minutes: number): Promise<void> {
   return lab.drive(lab.clock.sleep(start + minutes * 60_000 - lab.clock.now()));
 }
 
-async function pass(lab: Laboratory, { replicator }: LabServer) {
+async function replicate(lab: Laboratory, { replicator }: LabServer) {
   const [run] = (await lab.drive(replicator.request({ trigger: 'COMMAND' }))) ?? [];
   return lab.drive(replicator.finished(run?.id ?? 0));
 }
@@ -51,12 +51,12 @@ function find(lab: Laboratory, vmid: number) {
 
 const rebuilt = { smbios1: 'uuid=00000000-0000-4000-8000-00000000beef' };
 
-// Half an hour of a run's polling.
-describe('a replica that is to go once quiet hours end', { timeout: 120_000 }, () => {
+// These tests simulate half an hour of polling.
+describe('a replica whose removal waits for quiet hours to end', { timeout: 120_000 }, () => {
   const world = buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 20 * 2 ** 30 });
   const policy = { quietHours: [{ from: '00:20', to: '00:50' }] };
 
-  /** A newer one is made while quiet hours begin: the removal of the old one, 100, waits. */
+  /** Starts a replacement just before quiet hours, so that the removal of replica 100 must wait. */
   async function holdRemoval() {
     const { lab, server } = await open(world, policy);
     await waitUntil(lab, 18);
@@ -68,7 +68,7 @@ describe('a replica that is to go once quiet hours end', { timeout: 120_000 }, (
     return { lab, removal };
   }
 
-  test('stays when a person has made it a machine meanwhile', async () => {
+  test('is kept if a user converts it to a VM in the meantime', async () => {
     const { lab, removal } = await holdRemoval();
     await change(lab, 100, { template: null, name: 'exam-server' });
     await waitUntil(lab, 55);
@@ -76,7 +76,7 @@ describe('a replica that is to go once quiet hours end', { timeout: 120_000 }, (
     expect(await removal()).toMatchObject({ phase: 'FAILED', errorCode: 'NOT_MANAGED' });
   });
 
-  test('goes when nobody has touched it', async () => {
+  test('is removed if it is unchanged', async () => {
     const { lab, removal } = await holdRemoval();
     await waitUntil(lab, 55);
     expect(find(lab, 100)).toBeUndefined();
@@ -84,30 +84,30 @@ describe('a replica that is to go once quiet hours end', { timeout: 120_000 }, (
   });
 });
 
-test('asked to remove a replica that is a machine by now, it says why that stays', async () => {
+test('reports NOT_MANAGED for the removal of a replica that was converted to a VM', async () => {
   const { lab, server } = await open(buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 }));
   await lab.simulator.control({ do: 'set-guest', cluster: clusterId, vmid: 100, config: { template: null } });
-  const order = { clusterId, vmids: [100], trigger: 'COMMAND', dryRun: true } as const;
-  expect(await lab.drive(server.replicator.removeReplicas(order))).toMatchObject({
+  const request = { clusterId, vmids: [100], trigger: 'COMMAND', dryRun: true } as const;
+  expect(await lab.drive(server.replicator.removeReplicas(request))).toMatchObject({
     remove: [],
     keep: [{ vmid: 100, reasonCode: 'NOT_MANAGED' }],
   });
 });
 
-test('while an original is no template, to be worked on, its replicas stay, whatever becomes of orphans', async () => {
+test('does not remove replicas as orphans while their original is temporarily a VM', async () => {
   const { lab, server } = await open(buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 }), {
     orphans: 'remove',
   });
   await change(lab, 9500, { template: null });
-  await pass(lab, server);
+  await replicate(lab, server);
   expect(find(lab, 100)).toMatchObject({ template: true });
   await lab.simulator.control({ do: 'remove-guest', cluster: clusterId, vmid: 9500 });
   await lab.drive(lab.clock.sleep(60_000));
-  await pass(lab, server);
+  await replicate(lab, server);
   expect(find(lab, 100)).toBeUndefined();
 });
 
-describe('a machine that was a replica, after the database was lost', () => {
+describe('a replica converted to a VM, after database loss', () => {
   async function loseDatabase(world: WorldInput, config: Record<string, string | null>, policy?: unknown) {
     const { lab, server } = await open(world, policy);
     expect(find(lab, 100)).toMatchObject({ template: true });
@@ -116,17 +116,17 @@ describe('a machine that was a replica, after the database was lost', () => {
     await lab.forgetDatabase();
     const next = lab.boot();
     await lab.settle(next);
-    await pass(lab, next);
+    await replicate(lab, next);
     return lab;
   }
 
-  /** Its disk lies on thick LVM, which has no bases. */
+  /** Builds a template on thick LVM, which has no base volumes. */
   function withoutBases(): WorldInput {
     const world = buildWorld({ nodes: 2, local: 0, shared: 0 });
     const [cluster] = world.clusters;
     const disk = { storage: 'thick', bytes: 2 ** 28 };
     const template = buildTemplate(9000, 'pve1', disk);
-    const disks = template.disks?.map((one) => ({ ...one, format: 'raw' as const }));
+    const disks = template.disks?.map((item) => ({ ...item, format: 'raw' as const }));
     cluster?.storages?.push({ id: 'thick', type: 'lvm', content: ['images'], total: 2 ** 42 });
     cluster?.guests?.push({ ...template, disks });
     return world;
@@ -136,20 +136,20 @@ describe('a machine that was a replica, after the database was lost', () => {
 
   test.each([
     ['with base volumes', shared, {}, undefined],
-    ['that is protected', shared, { protection: '1' }, undefined],
-    ['on a storage without bases', withoutBases(), {}, { fullCloneOnly: 'replicate' }],
-  ])('stays as it is: %s', async (_what, world, config, policy) => {
+    ['with protection enabled', shared, { protection: '1' }, undefined],
+    ['on a storage without base volumes', withoutBases(), {}, { fullCloneOnly: 'replicate' }],
+  ])('is left unchanged %s', async (_title, world, config, policy) => {
     const lab = await loseDatabase(world, config, policy);
     expect(find(lab, 100)).toMatchObject({ template: false, node: 'pve2' });
     expect(find(lab, 101)).toMatchObject({ template: true, node: 'pve2' });
   });
 });
 
-describe('a copy that a person takes while it is made', () => {
+describe('an incomplete copy', () => {
   test.each([
     ['starts it', { do: 'set-guest', vmid: 100, running: true }],
     ['takes a snapshot of it', { do: 'snapshot-guest', vmid: 100, name: 'mine' }],
-  ] as const)('is left to whoever %s, and another one is made', async (_what, taken) => {
+  ] as const)('is preserved and replaced by a new copy if a user %s', async (_title, taken) => {
     const lab = await createLaboratory({ world: buildWorld({ nodes: 2, shared: 0, foreign: [] }) });
     laboratory = lab;
     const settling = lab.settle(lab.boot());
@@ -162,7 +162,7 @@ describe('a copy that a person takes while it is made', () => {
   });
 });
 
-test('a machine that was a replica stays one when the database is older than the replica', async () => {
+test('does not convert a repurposed replica back to a template after an old database is restored', async () => {
   const { lab, server } = await open(buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 }));
   await lab.drive(server.replicator.stop());
   const { replicationRun, replicationStep } = lab.store.prisma;
@@ -174,13 +174,13 @@ test('a machine that was a replica stays one when the database is older than the
   expect(find(lab, 101)).toMatchObject({ template: true, node: 'pve2' });
 });
 
-test('a removal in a database that is older than the copy under its id leaves that copy', async () => {
+test('a removal step from a restored database keeps a newer copy with the same VMID', async () => {
   const { lab, server } = await open(buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 }));
-  // The replica 100 gives way to 101, and that one to another 100.
+  // Replica 100 is replaced by 101, which is then replaced by a new 100.
   for (const [round, ctime] of [1_720_000_001, 1_720_000_002].entries()) {
     await change(lab, 9500, { meta: `creation-qemu=9.0.2,ctime=${ctime}` });
     await waitUntil(lab, 20 * (round + 1));
-    await pass(lab, server);
+    await replicate(lab, server);
   }
   const { config } = find(lab, 100) ?? {};
   await lab.drive(server.replicator.stop());
@@ -194,7 +194,7 @@ test('a removal in a database that is older than the copy under its id leaves th
   expect(find(lab, 100)?.config).toEqual(config);
 });
 
-test('a replica that was started as a machine and made a template again is somebody’s, and stays', async () => {
+test('keeps a replica that a user started as a VM and converted back to a template', async () => {
   const { lab, server } = await open(buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 }));
   const client = server.clients.get(clusterId);
   await change(lab, 100, { template: null, name: 'golden' });
@@ -202,21 +202,21 @@ test('a replica that was started as a machine and made a template again is someb
   await lab.simulator.control({ do: 'set-guest', vmid: 100, running: false, config: { template: '1' } });
   await change(lab, 9500, rebuilt);
   await waitUntil(lab, 20);
-  await pass(lab, server);
+  await replicate(lab, server);
   expect(find(lab, 100)).toMatchObject({ template: true, name: 'golden' });
   const [plan] = (await lab.drive(server.replicator.plan({}))) ?? [];
   expect(plan?.keep).toMatchObject([{ vmid: 100, reasonCode: 'NOT_MANAGED' }]);
 });
 
-describe('a half-made copy that no step knows of', () => {
+describe('an untracked incomplete copy', () => {
   const generation = 'f'.repeat(16);
   const marker = { kind: 'replica', vmid: 300, source: 9500, generation, token: 'lost' } as const;
 
   test.each([
-    ['goes', {}, {}, false],
-    ['goes with the protection of its source', { protection: '1' }, { protection: '1' }, false],
-    ['stays once a person has protected it', {}, { protection: '1' }, true],
-  ])('%s', async (_what, original, copy, stays) => {
+    ['is removed', {}, {}, false],
+    ['is removed if it inherited protection from its source', { protection: '1' }, { protection: '1' }, false],
+    ['is kept if a user protected it', {}, { protection: '1' }, true],
+  ])('%s', async (_title, original, copy, stays) => {
     const half = machine(300, 'pve2', 'template-9500-replica');
     const description = formatMarker(marker);
     const foreign = [{ ...half, config: { ...half.config, ...copy, description } }];

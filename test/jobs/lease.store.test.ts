@@ -16,12 +16,12 @@ function acquire(owner: string) {
   return acquireLease({ store, clock, name: 'replication/lab', owner, leaseMs: 1000 });
 }
 
-test('one of many who try at once gets a lease', async () => {
+test('grants a lease to exactly one concurrent caller', async () => {
   const leases = await Promise.all(['a', 'b', 'c', 'd'].map((owner) => acquire(owner)));
   expect(leases.filter((lease) => lease !== undefined)).toHaveLength(1);
 });
 
-test('a lease that is kept alive is not taken over, one that expired is, and its former holder can write nothing', async () => {
+test('allows takeover only after expiry, and then rejects writes by the previous holder', async () => {
   const first = await acquire('a');
   await laboratory.clock.advance(700);
   await first?.renew();
@@ -39,18 +39,18 @@ test('a lease that is kept alive is not taken over, one that expired is, and its
   await laboratory.store.transaction((database) => second?.guard(database) ?? Promise.resolve());
 });
 
-test('a lease that was given back is free at once', async () => {
+test('a released lease is available immediately', async () => {
   await (await acquire('a'))?.release();
   expect(await acquire('b')).toBeDefined();
 });
 
-test('the lease of a process of this machine that is gone is free at once', async () => {
+test('the lease of a dead process on this host is available immediately', async () => {
   const { hostname } = await import('node:os');
   await acquire(`${hostname()}/${2 ** 22 + 1}/gone`);
   expect(await acquire('b')).toBeDefined();
 });
 
-test('nothing is known of a process in another container or on another machine that has the same name', async () => {
+test('does not take over the lease of another container or host with the same hostname', async () => {
   const { hostname } = await import('node:os');
   await acquire(`${hostname()}/${2 ** 22 + 1}/there/elsewhere`);
   expect(await acquire('b')).toBeUndefined();

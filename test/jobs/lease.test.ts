@@ -5,7 +5,7 @@ import { createProxmoxClient } from '../../src/proxmox/client.ts';
 import { getVersion } from '../../src/proxmox/endpoints/nodes.ts';
 import { stopTask } from '../../src/proxmox/endpoints/tasks.ts';
 
-test('what changes something is looked at when it is sent, not when it was asked for', async () => {
+test('checks the lease when a write request is sent, not when it is queued', async () => {
   const sent: string[] = [];
   const free = Promise.withResolvers<void>();
   const body = JSON.stringify({ data: { version: '9.0.1', release: '9.0', repoid: 'ab12' } });
@@ -26,12 +26,12 @@ test('what changes something is looked at when it is sent, not when it was asked
       if (!isHeld) throw new LeaseLostError('replication/lab');
     },
   });
-  const looking = getVersion(guarded);
+  const reading = getVersion(guarded);
   const stopping = stopTask(guarded, 'UPID:pve1:00001234:00000001:66000000:qmclone:9000:hub@pve:');
   isHeld = false;
   free.resolve();
   await expect(stopping).rejects.toBeInstanceOf(LeaseLostError);
-  expect(await looking).toMatchObject({ version: '9.0.1' });
+  expect(await reading).toMatchObject({ version: '9.0.1' });
   expect(await getVersion(guarded)).toMatchObject({ version: '9.0.1' });
   expect(sent).toEqual(['GET', 'GET']);
 });

@@ -12,7 +12,7 @@ import { createSimulatorTransport } from '../proxmox/support/simulator-transport
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';
 import { createScaledClock } from '../support/scaled-clock.ts';
 
-// A minute of real time passes between two looks: what happens sooner was told.
+// Polls are one real minute apart, so any faster reaction must come from a notification.
 const clock = createScaledClock(2);
 const intervals = { runMs: 0, pollMs: 120_000, leaseMs: 280_000 };
 const random = createRandom(1);
@@ -47,13 +47,13 @@ afterAll(async () => {
   await postgres.stop();
 });
 
-test('what is asked of one server is done by the one that works on the cluster, and both hear of it at once', async () => {
+test('the assigned server executes a run requested on another server, and both are notified of changes', async () => {
   const [store] = stores;
   if (store === undefined) throw new Error('no store');
   const servers = await readServers(store.prisma, clock.now());
   const other = servers.find(({ holds }) => holds.length === 0);
-  const asked = replicators.get(other?.owner ?? '');
-  const [run] = (await asked?.request({ clusterId, trigger: 'MUTATION' })) ?? [];
+  const requester = replicators.get(other?.owner ?? '');
+  const [run] = (await requester?.request({ clusterId, trigger: 'MUTATION' })) ?? [];
   const id = run?.id ?? 0;
   await vi.waitFor(async () => {
     const { owner } = await store.prisma.lease.findFirstOrThrow({
@@ -63,7 +63,7 @@ test('what is asked of one server is done by the one that works on the cluster, 
     expect(await store.prisma.replicationStep.count({ where: { phase: { not: 'PLANNED' } } })).toBe(1);
   }, 20_000);
   const cancelledAt = Date.now();
-  await asked?.cancel(id);
-  expect(await asked?.finished(id)).toMatchObject({ outcome: 'CANCELLED' });
+  await requester?.cancel(id);
+  expect(await requester?.finished(id)).toMatchObject({ outcome: 'CANCELLED' });
   expect(Date.now() - cancelledAt).toBeLessThan(30_000);
 }, 60_000);

@@ -36,7 +36,7 @@ async function readShares(): Promise<number[]> {
   return servers.map(({ holds }) => holds.length);
 }
 
-/** Whether each cluster was scanned within the last so many milliseconds. */
+/** Returns whether every cluster was scanned in the last `withinMs` milliseconds. */
 async function areScanned(withinMs: number): Promise<boolean> {
   const since = new Date(laboratory.clock.now() - withinMs);
   return (
@@ -44,7 +44,7 @@ async function areScanned(withinMs: number): Promise<boolean> {
   );
 }
 
-test('servers share the clusters; those of one that died are taken over within 35 s, of one that ended at once', async () => {
+test('reassigns clusters within 35 s of a server crash and immediately after a shutdown', async () => {
   const servers = [await start(), await start(), await start()];
   expect(await readShares()).toEqual([2, 2, 2]);
   await laboratory.drive(servers[0]?.replicator.settled() ?? Promise.resolve());
@@ -64,9 +64,9 @@ test('servers share the clusters; those of one that died are taken over within 3
   expect(await readShares()).toEqual([]);
 });
 
-test('a cluster that went to another server while it waited to be read is read there only', async () => {
+test('drops a queued scan if its cluster is reassigned to another server', async () => {
   await laboratory.close();
-  const [clusters, readAtOnce] = [24, 8];
+  const [clusters, concurrency] = [24, 8];
   let reads = 0;
   laboratory = await createLaboratory({
     world: buildClusters(Array.from({ length: clusters }, (_, index) => `lab${index}`)),
@@ -75,7 +75,7 @@ test('a cluster that went to another server while it waited to be read is read t
     spoil: (transport) => async (request) => {
       if (request.path.includes('/cluster/resources')) {
         reads += 1;
-        if (reads <= readAtOnce) await laboratory.clock.sleep(10 * second);
+        if (reads <= concurrency) await laboratory.clock.sleep(10 * second);
       }
       return transport(request);
     },
@@ -85,10 +85,10 @@ test('a cluster that went to another server while it waited to be read is read t
   await start();
   await laboratory.drive(laboratory.clock.sleep(30 * second));
   expect(await laboratory.store.prisma.cluster.count({ where: { lastScanAt: null } })).toBe(0);
-  expect(reads).toBeLessThanOrEqual(clusters + readAtOnce);
+  expect(reads).toBeLessThanOrEqual(clusters + concurrency);
 });
 
-test('a server that only does one thing takes no share', async () => {
+test('assigns no clusters to a process that does not join the membership', async () => {
   const { replicator } = laboratory.boot();
   await laboratory.drive(replicator.start());
   expect(await readShares()).toEqual([]);

@@ -9,7 +9,7 @@ function countShares(shared: ReadonlyMap<string, string>, owners: readonly strin
   return owners.map((owner) => [...shared.values()].filter((holder) => holder === owner).length);
 }
 
-test('every cluster has one server, and all have as many as any other, or one less', () => {
+test('assigns every cluster to one server and balances the counts', () => {
   fc.assert(
     fc.property(several(40), several(8), (clusters, servers) => {
       const [clusterIds, owners] = [names('c', clusters), names('s', servers)];
@@ -21,7 +21,7 @@ test('every cluster has one server, and all have as many as any other, or one le
   );
 });
 
-test('a cluster is only given to a server that is configured for it, and all servers come to the same answer', () => {
+test('assigns clusters deterministically and only to servers configured for them', () => {
   const ids = names('c', 12);
   const candidates = fc
     .array(fc.subarray(ids), { maxLength: 6 })
@@ -40,7 +40,7 @@ test('a cluster is only given to a server that is configured for it, and all ser
   );
 });
 
-test('a server that is started again gets the clusters that it had', () => {
+test('a restarted server gets the same clusters', () => {
   const clusterIds = names('c', 20);
   const share = (process: number) => {
     const owners = ['a.test/1/x', `b.test/${process}/token${process}`, 'c.test/3/z'];
@@ -50,7 +50,7 @@ test('a server that is started again gets the clusters that it had', () => {
   expect(share(7)).toEqual(share(8));
 });
 
-test('where a server dies most clusters of the others stay with them', () => {
+test('surviving servers keep most of their clusters if a server fails', () => {
   const clusterIds = names('c', 60);
   const share = (owners: readonly string[]) => assignClusters(owners.map((owner) => ({ owner, clusterIds })));
   const [before, after] = [share(['a', 'b', 'c', 'd']), share(['a', 'b', 'c'])];

@@ -16,7 +16,7 @@ afterEach(() => laboratory?.close());
 
 const bytes = 4 * 2 ** 30;
 
-/** Replicates two local templates and a shared one onto the other node, and keeps every row that was told of. */
+/** Replicates two local templates and one shared template, and collects every emitted row. */
 async function watch() {
   laboratory = await createLaboratory({ world: buildWorld({ nodes: 2, local: 2, shared: 1, bytes }) });
   const server = laboratory.boot();
@@ -45,17 +45,17 @@ function follow(
   replicator.events.on('run', (run) => void seen.runs.push(run));
 }
 
-test('figures of a run are true at every moment', async () => {
+test('reports consistent progress throughout a run', async () => {
   const { planned, steps, runs, times } = await watch();
   const ids = [...new Set(steps.map(({ id }) => id))];
   expect(ids).toHaveLength(3);
   for (const id of ids) {
     const own = steps.filter((step) => step.id === id);
     const [first] = own;
-    // The size that the plan shows.
+    // The total matches the planned size.
     expect(first?.bytesTotal).toBe(planned.get(`${first?.sourceVmid}@${first?.targetNode}`));
     expect(new Set(own.map(({ bytesTotal }) => bytesTotal)).size).toBe(1);
-    // It only grows, it says the same as the bytes, and it is seen on its way.
+    // The percentage never decreases, matches the byte counts and has intermediate values.
     const shares = own.map(measureStep);
     expect(shares).toEqual(shares.toSorted((a, b) => a - b));
     for (const [index, step] of own.entries())
@@ -63,7 +63,7 @@ test('figures of a run are true at every moment', async () => {
     expect(shares.filter((share) => share > 0 && share < 100).length).toBeGreaterThan(2);
     expect(own.at(-1)).toMatchObject({ phase: 'DONE', bytesPerSecond: null, progressAt: null });
   }
-  // Phases are those that happen: a template does not start, a clone that is handed over does not move.
+  // Only applicable phases appear: templates are not started, and direct clones are not migrated.
   const phases = (method: string) => new Set(steps.filter((step) => step.method === method).map(({ phase }) => phase));
   expect(phases('SHARED_TARGET')).toEqual(
     new Set(['CLONING', 'PREPARING', 'CONVERTING', 'REGISTERING', 'DONE']),
@@ -71,19 +71,19 @@ test('figures of a run are true at every moment', async () => {
   expect(phases('LOCAL_MIGRATE')).toEqual(
     new Set(['CLONING', 'PREPARING', 'MIGRATING', 'CONVERTING', 'REGISTERING', 'DONE']),
   );
-  // A run's percent moves while steps are under way, never back, and not only when one ends.
+  // Run progress also advances during steps and never decreases.
   const shares = runs.map(measureRun);
   expect(shares).toEqual(shares.toSorted((a, b) => a - b));
   expect(new Set(shares).size).toBeGreaterThan(10);
   expect(runs.some(({ bytesPerSecond }) => (bytesPerSecond ?? 0) > 2 ** 20)).toBe(true);
   expect(runs.at(-1)).toMatchObject({ outcome: 'SUCCEEDED', bytesDone: 3n * BigInt(2 * bytes) });
-  // Of a cluster, at most once a second.
+  // Progress is emitted at most once per second per cluster.
   const moments = [...new Set(times)];
   for (const [index, at] of moments.entries())
     if (index > 0) expect(at - (moments[index - 1] ?? 0)).toBeGreaterThanOrEqual(1000);
 });
 
-test("a run's row says at every commit what its steps say", async () => {
+test('the totals of a run match its steps after every commit', async () => {
   laboratory = await createLaboratory({ world: buildWorld({ nodes: 2, local: 2, shared: 1, bytes }) });
   const { store } = laboratory;
   const server = laboratory.boot();
@@ -96,9 +96,9 @@ test("a run's row says at every commit what its steps say", async () => {
     ]);
     if (run === null) return;
     const { stepsTotal, stepsDone, stepsFailed, bytesTotal, bytesDone } = run;
-    const said = { stepsTotal, stepsDone, stepsFailed, bytesTotal, bytesDone };
+    const fields = { stepsTotal, stepsDone, stepsFailed, bytesTotal, bytesDone };
     const sums = sumSteps(steps);
-    if (!isDeepStrictEqual(sums, said)) differences.push({ said, sums });
+    if (!isDeepStrictEqual(sums, fields)) differences.push({ said: fields, sums });
     compared += 1;
   };
   const checks: Promise<void>[] = [];

@@ -14,7 +14,7 @@ import { buildRun, buildStep } from '../features/replication/support/rows.ts';
 const start = Date.UTC(2026, 0, 1);
 const gibibyte = 1024n ** 3n;
 
-test('a quarter of the bytes in a minute means three minutes more', () => {
+test('estimates three more minutes after copying a quarter in one minute', () => {
   const steps = [buildStep({ phase: 'CLONING', bytesTotal: 400n, bytesDone: 100n })];
   expect(computeProgress(buildRun(), steps, start + 60_000)).toEqual({
     runId: 1,
@@ -28,7 +28,7 @@ test('a quarter of the bytes in a minute means three minutes more', () => {
   });
 });
 
-test('a pace that was just heard of counts more than the average; an old one is none', () => {
+test('estimates from the recent rate and falls back to the average if that rate is stale', () => {
   const copying = { bytesTotal: 1000n, bytesDone: 500n, bytesPerSecond: 50 };
   const run = buildRun({ ...copying, progressAt: new Date(start + 60_000) });
   expect(estimateRunEnd(run, start + 61_000)).toBe(start + 71_000);
@@ -41,15 +41,15 @@ test('a pace that was just heard of counts more than the average; an old one is 
   expect(estimateRunEnd(buildRun({ ...run, status: 'QUEUED' }), start + 61_000)).toBeUndefined();
 });
 
-test('too little has been copied to say when it ends; and an unfinished run is never at 100', () => {
-  const begun = [buildStep({ bytesTotal: 1000n, bytesDone: 1n })];
-  expect(computeProgress(buildRun(), begun, start + 1000).finishedAt).toBeUndefined();
+test('gives no estimate at the very start and caps unfinished runs at 99%', () => {
+  const started = [buildStep({ bytesTotal: 1000n, bytesDone: 1n })];
+  expect(computeProgress(buildRun(), started, start + 1000).finishedAt).toBeUndefined();
   const almost = [buildStep({ bytesTotal: 10n, bytesDone: 10n })];
   expect(computeProgress(buildRun(), almost, start + 1000).percent).toBe(99);
   expect(computeProgress(buildRun({ status: 'FINISHED' }), almost, start + 1000).percent).toBe(100);
 });
 
-test('a run that failed is as far as it came; one that had nothing to do is done', () => {
+test('reports actual progress for a partial run and 100% for a successful run', () => {
   const counted = buildRun({ status: 'FINISHED', bytesTotal: 100n, bytesDone: 40n });
   expect(measureRun({ ...counted, outcome: 'PARTIAL' })).toBe(40);
   expect(measureRun({ ...counted, outcome: 'SUCCEEDED' })).toBe(100);
@@ -59,12 +59,12 @@ test('a run that failed is as far as it came; one that had nothing to do is done
   expect(measureRun(buildRun({ status: 'QUEUED' }))).toBe(0);
 });
 
-test('a step that copies nothing is at 0 until it is done', () => {
+test('reports 0% for a step without data until it is done', () => {
   expect(measureStep(buildStep({ phase: 'REMOVING' }))).toBe(0);
   expect(measureStep(buildStep({ phase: 'DONE' }))).toBe(100);
 });
 
-test('percent and bytes never disagree, whatever the phase', () => {
+test('the percentage matches the byte counts in every phase', () => {
   const phase = fc.constantFrom('CLONING', 'MIGRATING', 'CONVERTING', 'FAILED', 'DONE' as const);
   const bytes = fc.bigInt({ min: 1n, max: 2n ** 50n });
   fc.assert(
@@ -76,7 +76,7 @@ test('percent and bytes never disagree, whatever the phase', () => {
   );
 });
 
-test('a guest that is copied twice has half of its bytes after the first copy', () => {
+test('counts the clone as half of the progress if a migration follows', () => {
   const twice = buildStep({ phase: 'CLONING', bytesTotal: 8n * gibibyte, targetNode: 'pve2' });
   expect(countDone(twice, Number(4n * gibibyte))).toBe(2n * gibibyte);
   expect(countCloned(twice)).toBe(4n * gibibyte);
@@ -88,7 +88,7 @@ test('a guest that is copied twice has half of its bytes after the first copy', 
   expect(countCloned(handed)).toBe(8n);
 });
 
-test('bytes done only grow along a copy, and never pass the size of the guest', () => {
+test('bytesDone never decreases or exceeds the guest size', () => {
   const sizes = fc.array(fc.integer({ min: 1, max: 10_000 }), { minLength: 1, maxLength: 4 });
   fc.assert(
     fc.property(sizes, fc.integer({ min: 0, max: 20_000 }), fc.boolean(), (disks, total, moves) => {
@@ -110,7 +110,7 @@ test('bytes done only grow along a copy, and never pass the size of the guest', 
   );
 });
 
-test('disks whose sizes are not told are added up all the same', () => {
+test('sums progress across disks of unknown size', () => {
   const sum = createCopySum();
   const seen = [
     { transferred: 50 },
@@ -118,15 +118,15 @@ test('disks whose sizes are not told are added up all the same', () => {
     { transferred: 10 },
     { transferred: 30 },
   ];
-  expect(seen.map((one) => sum.add(one))).toEqual([50, 100, 110, 130]);
+  expect(seen.map((item) => sum.add(item))).toEqual([50, 100, 110, 130]);
   expect(sum.add({ transferred: 5 })).toBe(135);
 });
 
-test('the pace is that of the last twenty seconds', () => {
-  const pace = createRateMeter();
-  expect(pace.sample(0n, 0)).toBeUndefined();
-  expect(pace.sample(1000n, 10_000)).toBe(100);
-  expect(pace.sample(1000n, 10_000)).toBe(100);
-  for (let second = 11; second <= 40; second += 1) pace.sample(1000n, second * 1000);
-  expect(pace.sample(1000n, 41_000)).toBe(0);
+test('measures the rate over the last twenty seconds', () => {
+  const meter = createRateMeter();
+  expect(meter.sample(0n, 0)).toBeUndefined();
+  expect(meter.sample(1000n, 10_000)).toBe(100);
+  expect(meter.sample(1000n, 10_000)).toBe(100);
+  for (let second = 11; second <= 40; second += 1) meter.sample(1000n, second * 1000);
+  expect(meter.sample(1000n, 41_000)).toBe(0);
 });

@@ -22,7 +22,7 @@ async function open(): Promise<{ lab: Laboratory; server: LabServer }> {
   return { lab: laboratory, server };
 }
 
-/** A class's deployment: one full clone of a template, or two, one after the other. */
+/** Submits a class deployment with one full clone, or two sequential clones. */
 async function deploy(
   { lab, server }: { lab: Laboratory; server: LabServer },
   sourceVmid: number,
@@ -39,13 +39,13 @@ async function deploy(
     name: `student-${index}-of-${sourceVmid}`,
     recipe: { convert: false, after: tokens.slice(0, index) },
   }));
-  const order = { kind: 'CLASS_DEPLOY', clusterId, trigger: 'MUTATION', steps } as const;
-  const run = await lab.drive(server.replicator.submit(order));
+  const spec = { kind: 'CLASS_DEPLOY', clusterId, trigger: 'MUTATION', steps } as const;
+  const run = await lab.drive(server.replicator.submit(spec));
   if (run === undefined) throw new Error('no run');
   return run;
 }
 
-/** Until a step of the run has failed once and waits. */
+/** Resolves once a step of the run has failed more than once. */
 function untilRetrying({ replicator }: LabServer, runId: number): Promise<void> {
   return new Promise((resolve) => {
     replicator.events.on('step', (step) => {
@@ -64,15 +64,15 @@ test("one retrying run does not hold up another class's deployment", async () =>
   expect(await lab.drive(server.replicator.finished(second.id))).toMatchObject({ outcome: 'SUCCEEDED' });
   const waiting = await lab.store.prisma.replicationRun.findUniqueOrThrow({ where: { id: first.id } });
   expect(waiting.status).not.toBe('FINISHED');
-  // In the middle of a try nothing holds it.
-  const findHold = async () => (await lab.drive(server.replicator.findRunWaits([first.id])))?.get(first.id);
+  // Poll, because a run reports no wait during an attempt.
+  const findWait = async () => (await lab.drive(server.replicator.findRunWaits([first.id])))?.get(first.id);
   const message: unknown = expect.stringContaining('VM is locked (backup)');
-  await expect.poll(findHold).toMatchObject({ reason: 'RETRY_BACKOFF', message });
+  await expect.poll(findWait).toMatchObject({ reason: 'RETRY_BACKOFF', message });
   await lab.simulator.control({ do: 'fault-off', cluster: clusterId, id });
   expect(await lab.drive(server.replicator.finished(first.id))).toMatchObject({ outcome: 'SUCCEEDED' });
 });
 
-test('a replication that retries lets a deployment pass, and is gone on with', async () => {
+test('a retrying replication yields to a deployment and then resumes', async () => {
   const { lab, server } = await open();
   const fault = {
     kind: 'refuse',
@@ -88,13 +88,13 @@ test('a replication that retries lets a deployment pass, and is gone on with', a
   await lab.drive(untilRetrying(server, runId));
   const deployment = await deploy({ lab, server }, 9500);
   expect(await lab.drive(server.replicator.finished(deployment.id))).toMatchObject({ outcome: 'SUCCEEDED' });
-  // Paused meanwhile: what is half made is finished all the same.
+  // A step that has already started finishes despite the pause.
   await lab.drive(server.replicator.pause(clusterId));
   await lab.simulator.control({ do: 'fault-off', cluster: clusterId, id });
   expect(await lab.drive(server.replicator.finished(runId))).toMatchObject({ outcome: 'SUCCEEDED' });
 });
 
-test('two runs that both wait for their next tries do not keep each other busy', async () => {
+test('two runs in retry backoff do not livelock', async () => {
   const { lab, server } = await open();
   const fault = { kind: 'guest-locked', vmid: 9000, lock: 'backup' } as const;
   await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
@@ -108,15 +108,15 @@ test('two runs that both wait for their next tries do not keep each other busy',
   ]);
 });
 
-test('a run is worked on unless it rests or is held; what is half made is finished, held or not', () => {
+test('a run is runnable unless it is deferred, or paused without active steps', () => {
   const facts = fc.record({ isPaused: fc.boolean(), hasActiveSteps: fc.boolean(), isDeferred: fc.boolean() });
   fc.assert(
-    fc.property(facts, (given) => {
-      const { isPaused, hasActiveSteps, isDeferred } = given;
+    fc.property(facts, (state) => {
+      const { isPaused, hasActiveSteps, isDeferred } = state;
       const queued = { pausable: true, cancelRequestedAt: null };
-      expect(isRunnable(queued, given)).toBe(!isDeferred && (!isPaused || hasActiveSteps));
-      expect(isRunnable({ ...queued, pausable: false }, given)).toBe(!isDeferred);
-      expect(isRunnable({ ...queued, cancelRequestedAt: new Date(1) }, given)).toBe(true);
+      expect(isRunnable(queued, state)).toBe(!isDeferred && (!isPaused || hasActiveSteps));
+      expect(isRunnable({ ...queued, pausable: false }, state)).toBe(!isDeferred);
+      expect(isRunnable({ ...queued, cancelRequestedAt: new Date(1) }, state)).toBe(true);
     }),
   );
 });

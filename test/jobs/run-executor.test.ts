@@ -10,7 +10,7 @@ test.each<[StepPhase[], boolean, string]>([
   [['DONE', 'FAILED'], false, 'PARTIAL'],
   [['FAILED'], false, 'FAILED'],
   [['DONE', 'CANCELLED'], true, 'CANCELLED'],
-])('steps %j, cancelled %s: %s', (phases, cancelled, outcome) => {
+])('steps %j with cancelled=%s have outcome %s', (phases, cancelled, outcome) => {
   expect(
     computeOutcome(
       phases.map((phase) => ({ phase })),

@@ -7,7 +7,7 @@ const second = 1_000;
 let laboratory: Laboratory;
 afterEach(() => laboratory.close());
 
-test('what another process has written, and told nobody of, is done within seconds', async () => {
+test('picks up database changes by another process within seconds without a notification', async () => {
   const world = buildWorld({ nodes: 2, local: 1, shared: 0 });
   laboratory = await createLaboratory({ world, intervals: { runMs: 60 * second } });
   const { store, clock, drive } = laboratory;
@@ -24,9 +24,9 @@ test('what another process has written, and told nobody of, is done within secon
   await drive(clock.sleep(7 * second));
   expect(await countRuns()).toBe(before + 1);
 
-  const asked = { clusterId, kind: 'REPLICATION', trigger: 'MUTATION' } as const;
+  const requested = { clusterId, kind: 'REPLICATION', trigger: 'MUTATION' } as const;
   await drive(clock.sleep(20 * second));
-  const { id } = await store.prisma.replicationRun.create({ data: asked });
+  const { id } = await store.prisma.replicationRun.create({ data: requested });
   await drive(clock.sleep(20 * second));
   expect(await store.prisma.replicationRun.findUnique({ where: { id } })).toMatchObject({
     status: 'FINISHED',

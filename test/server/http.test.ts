@@ -175,7 +175,7 @@ describe('without a token', () => {
   test('sends a Warning header if a VMID matches originals in several clusters', async () => {
     const response = await fetch(`${hub.url}/api/templates/nodes?vmid=111`);
     expect(response.headers.get('warning')).toBe(
-      '299 - "VMID 111 is an original in other clusters, too: cluster2. Name one by cluster_id."',
+      '299 - "VMID 111 also exists in these clusters: cluster2. Specify cluster_id to select one."',
     );
     const named = await fetch(`${hub.url}/api/templates/nodes?vmid=111&cluster_id=cluster1`);
     expect(named.headers.get('warning')).toBeNull();

@@ -156,8 +156,8 @@ function readLines(log: readonly string[] = []): string[] {
 
 /** Extracts the byte totals that both ends of a transfer report. */
 function readTotals(log: readonly string[] = []): string[] {
-  const figures = log.flatMap((line) => /(\d+) bytes \(.*copied/.exec(line)?.[1] ?? []);
-  return figures.filter((figure, index) => figures.indexOf(figure) !== index).toSorted();
+  const totals = log.flatMap((line) => /(\d+) bytes \(.*copied/.exec(line)?.[1] ?? []);
+  return totals.filter((total, index) => totals.indexOf(total) !== index).toSorted();
 }
 
 const VARYING: readonly (readonly [RegExp, string])[] = [

@@ -7,7 +7,7 @@ import { HubEventKind } from '../../prisma/generated/sqlite/enums.ts';
 import { createEventMessage, createChangeMessage } from '../../src/webhooks/message.ts';
 import { captureHeaders } from './support/capture-headers.ts';
 
-const page = readFileSync(join(import.meta.dirname, '..', '..', 'docs', 'webhooks.md'), 'utf8');
+const page = readFileSync(join(import.meta.dirname, '..', '..', 'docs', 'guides', 'webhooks.md'), 'utf8');
 const find = (pattern: RegExp) => pattern.exec(page)?.[1] ?? '';
 const secret = find(/secret: "(.*?)"/);
 const headers = Object.fromEntries(
@@ -35,7 +35,7 @@ test('the documented event example matches the actual body', () => {
   const kind = 'CLUSTER_UNREACHABLE' as const;
   const event = { id: 7, at, kind, clusterId: 'lab', runId: null, outcome: null };
   const ofNoFamily = { family: null, version: null, channel: null };
-  const why = { code: 'UNREACHABLE', message: 'pve1 does not answer' };
+  const why = { code: 'UNREACHABLE', message: 'pve1 is unreachable' };
   const message = createEventMessage({ id: 4712, webhookId: 1 }, { ...event, ...why, ...ofNoFamily });
   expect(message.body).toBe(find(/^(\{"delivery":"4712".*\})$/m));
   for (const name of Object.keys(HubEventKind)) expect(page).toContain(`\`${name}\``);

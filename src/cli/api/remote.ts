@@ -73,7 +73,8 @@ async function send(endpoint: string, request: RequestInit): Promise<Response> {
 
 function describeConnectionError(endpoint: string, cause: unknown): string {
   const code = cause instanceof Error && 'code' in cause ? String(cause.code) : '';
-  if (code === 'ERR_SSL_WRONG_VERSION_NUMBER') return `${endpoint} does not support HTTPS. Use an http:// URL.`;
+  if (code === 'ERR_SSL_WRONG_VERSION_NUMBER')
+    return `${endpoint} does not support HTTPS. Use an http:// URL.`;
   if (/SELF_SIGNED|ISSUER|LEAF_SIGNATURE/.test(code))
     return `The certificate of ${endpoint} is not trusted. Add the certificate or its CA with NODE_EXTRA_CA_CERTS=<file>.`;
   const mayRequireHttps = code === 'UND_ERR_SOCKET' && endpoint.startsWith('http:');
@@ -92,8 +93,7 @@ async function readJson(response: Response, endpoint: string): Promise<unknown> 
   const text = await response.text();
   try {
     const body = parseResponse(text);
-    if (response.status === 401 || response.status === 403)
-      throw authError(response.status, body, endpoint);
+    if (response.status === 401 || response.status === 403) throw authError(response.status, body, endpoint);
     if (response.status === 429) throw rateLimitError(body, endpoint);
     return body;
   } catch (error) {

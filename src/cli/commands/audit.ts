@@ -94,5 +94,7 @@ function describeEvents(events: readonly AuditEventView[]): Block[] {
 
 function formatOutcome({ outcome, code }: AuditEventView): Text {
   const label = formatEnum(code ?? outcome);
-  return outcome === 'DONE' ? styled('green', label) : styled(outcome === 'STARTED' ? 'yellow' : 'red', label);
+  return outcome === 'DONE'
+    ? styled('green', label)
+    : styled(outcome === 'STARTED' ? 'yellow' : 'red', label);
 }

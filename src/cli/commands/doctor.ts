@@ -50,7 +50,8 @@ async function runDoctor(options: DoctorOptions, context: CliContext): Promise<v
   const diagnoses = await withDuplicateClusterGuard(config.clusters, context, (guard) =>
     Promise.all(
       clusters.map(async (cluster): Promise<Diagnosis> => {
-        const diagnose = (client: ProxmoxClient) => diagnoseCluster(cluster, client, policies.get(cluster.id));
+        const diagnose = (client: ProxmoxClient) =>
+          diagnoseCluster(cluster, client, policies.get(cluster.id));
         const checks = await withDiagnosticClient(cluster, { ...context, guard }, diagnose);
         const linkChecks = checkLinks(links.filter(({ fromClusterId }) => fromClusterId === cluster.id));
         return {

@@ -36,9 +36,7 @@ export function registerFamily(program: Command, context: CliContext): void {
     .command('remove')
     .description('remove a family, keeping its templates')
     .argument('<family>', 'family name');
-  addApiOptions(remove).action((name: string, options: ApiOptions) =>
-    removeFamily(name, options, context),
-  );
+  addApiOptions(remove).action((name: string, options: ApiOptions) => removeFamily(name, options, context));
   registerChannelCommands(group, context);
 }
 
@@ -60,8 +58,7 @@ async function printFamilies(options: ApiOptions, context: CliContext): Promise<
 
 async function printFamily(name: string, options: ApiOptions, context: CliContext): Promise<void> {
   const { family } = await withApi(options, context, (api) => api.request(familyDocument, { name }));
-  if (!family)
-    throw new CommandFailed('FAMILY_NOT_FOUND', `Family ${name} not found. See: hub family list`);
+  if (!family) throw new CommandFailed('FAMILY_NOT_FOUND', `Family ${name} not found. See: hub family list`);
   if (options.json) writeJson(context.stdout, family);
   else writeBlocks(context, describeFamilyDetails(family));
 }
@@ -183,7 +180,9 @@ function registerChannelCommands(group: Command, context: CliContext): void {
 
 function addMoveOptions(command: Command): Command {
   return addApiOptions(
-    command.option('--reason <text>', 'reason to record for this change').option('--dry-run', 'show the result without making changes'),
+    command
+      .option('--reason <text>', 'reason to record for this change')
+      .option('--dry-run', 'show the result without making changes'),
   );
 }
 
@@ -271,7 +270,8 @@ async function revokeVersion(
   writeBlocks(context, [
     `Version ${version} of ${family} ${options.dryRun ? 'would be' : 'is'} revoked.`,
     ...channels.map(
-      (channel) => `Channel ${channel} still points to this version. Run: hub family rollback ${family} ${channel}`,
+      (channel) =>
+        `Channel ${channel} still points to this version. Run: hub family rollback ${family} ${channel}`,
     ),
     ...(classIds.length === 0 ? [] : [`Classes created from this version: ${classIds.join(', ')}`]),
   ]);

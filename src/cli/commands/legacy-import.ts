@@ -32,11 +32,7 @@ export function registerImport(program: Command, context: CliContext): void {
   );
 }
 
-async function importFile(
-  file: string,
-  options: ImportCommandOptions,
-  context: CliContext,
-): Promise<void> {
+async function importFile(file: string, options: ImportCommandOptions, context: CliContext): Promise<void> {
   const environment = overrideEnvironment(context.environment, options);
   const { databaseUrl, clusters } = loadStoreConfig({ environment, folder: context.folder });
   const { importLegacy } = await import('../../features/legacy-import/index.ts');

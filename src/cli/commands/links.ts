@@ -22,17 +22,13 @@ export function registerLink(program: Command, context: CliContext): void {
     .option('--all', 'include synced and excluded templates')
     .action((options: PlanOptions) => printPlans(options, context));
   addLinkFilterOptions(
-    group
-      .command('check')
-      .description('check endpoints, privileges and storages without copying'),
+    group.command('check').description('check endpoints, privileges and storages without copying'),
   ).action((options: PlanOptions) => checkLinks(options, context));
 }
 
 function addLinkFilterOptions(command: Command): Command {
   return addApiOptions(
-    command
-      .option('--from <id>', 'filter by source cluster')
-      .option('--to <id>', 'filter by target cluster'),
+    command.option('--from <id>', 'filter by source cluster').option('--to <id>', 'filter by target cluster'),
   );
 }
 
@@ -69,7 +65,8 @@ async function checkLinks(options: PlanOptions, context: CliContext): Promise<vo
   if (options.json) writeJson(context.stdout, plans);
   else writeBlocks(context, plans.flatMap(describeEndpoints));
   const blocked = plans.filter(isBlocked);
-  if (blocked.length > 0) throw new CommandFailed('CHECKS_FAILED', `${blocked.length} of the links failed the check`);
+  if (blocked.length > 0)
+    throw new CommandFailed('CHECKS_FAILED', `${blocked.length} of the links failed the check`);
 }
 
 function isBlocked({ errorCode, endpoints }: LinkPlanView): boolean {

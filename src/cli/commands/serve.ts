@@ -84,7 +84,10 @@ async function reload(
     for (const change of changes) logger.info({ change }, 'Configuration changed');
     logger.info({ changes: changes.length }, 'Configuration reloaded');
   } catch (error) {
-    logger.warn({ reason: describeError(error) }, 'Failed to reload the configuration; keeping the previous one');
+    logger.warn(
+      { reason: describeError(error) },
+      'Failed to reload the configuration; keeping the previous one',
+    );
   }
 }
 
@@ -115,7 +118,8 @@ async function openWithRetry(options: OpenWithRetryOptions): Promise<TemplateHub
         const { openStartupServer } = await import('../../server/startup-server.ts');
         startupServer ??= await openStartupServer(config);
         const reason = error.message.replaceAll('\n', ' ');
-        if (reason !== lastReason) logger.warn({ port: startupServer.port }, `${reason} Waiting for the database.`);
+        if (reason !== lastReason)
+          logger.warn({ port: startupServer.port }, `${reason} Waiting for the database.`);
         lastReason = reason;
       }
       await clock.sleep(computeBackoff(failures, backOff, random), signal).catch(ignoreAbort(signal));

@@ -70,7 +70,11 @@ export function describeStats(stats: StatsView): Block[] {
     pluralize(classTemplates, 'class template'),
   ];
   const missing = missingTemplates > 0 ? `, ${missingTemplates} of them missing` : '';
-  const rows = stats.templatesByNode.map((entry) => [entry.node ?? 'unknown', entry.count, formatSize(entry.bytes)]);
+  const rows = stats.templatesByNode.map((entry) => [
+    entry.node ?? 'unknown',
+    entry.count,
+    formatSize(entry.bytes),
+  ]);
   const size = formatSize(stats.totalBytes);
   return [
     createTable(['node', 'templates', 'size'], rows),

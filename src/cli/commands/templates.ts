@@ -35,17 +35,13 @@ export function registerTemplate(program: Command, context: CliContext): void {
     .description('show details of the templates with a VMID')
     .argument('<vmid>', 'VMID', parseVmidArgument)
     .option('--cluster <id>', 'filter by cluster');
-  addApiOptions(show).action((vmid: number, options: ListOptions) =>
-    printTemplate(vmid, options, context),
-  );
+  addApiOptions(show).action((vmid: number, options: ListOptions) => printTemplate(vmid, options, context));
   const nodes = group
     .command('nodes')
     .description('list the nodes that have an original or its replicas')
     .argument('<vmid>', "the original's VMID", parseVmidArgument)
     .option('--cluster <id>', 'filter by cluster');
-  addApiOptions(nodes).action((vmid: number, options: ListOptions) =>
-    printNodes(vmid, options, context),
-  );
+  addApiOptions(nodes).action((vmid: number, options: ListOptions) => printNodes(vmid, options, context));
   registerResolve(group, context);
 }
 
@@ -173,9 +169,7 @@ function registerResolve(group: Command, context: CliContext): void {
       'after',
       '\nExample:\n  qm clone $(hub template resolve ubuntu-24.04@stable --node pve3) 1234\n',
     );
-  addApiOptions(resolve).action((name: string, options: ResolveOptions) =>
-    printVmid(name, options, context),
-  );
+  addApiOptions(resolve).action((name: string, options: ResolveOptions) => printVmid(name, options, context));
 }
 
 async function printVmid(name: string, options: ResolveOptions, context: CliContext): Promise<void> {
@@ -188,7 +182,10 @@ async function printVmid(name: string, options: ResolveOptions, context: CliCont
     api.request(resolveDocument, { family, channel, node, clusterId }),
   );
   if (found.vmid === null)
-    throw new CommandFailed(found.reasonCode ?? 'TEMPLATE_NOT_FOUND', found.reason ?? 'No matching template found.');
+    throw new CommandFailed(
+      found.reasonCode ?? 'TEMPLATE_NOT_FOUND',
+      found.reason ?? 'No matching template found.',
+    );
   if (options.json) writeJson(context.stdout, found);
   else writeLine(context.stdout, String(found.vmid));
 }

@@ -108,15 +108,9 @@ export function registerToken(program: Command, context: CliContext): void {
     .argument('<name>', "name of the token's owner or purpose")
     .option('--role <role>', 'viewer, operator or admin', parseRole, 'VIEWER')
     .option('--cluster <id...>', 'restrict the token to these clusters')
-    .option(
-      '--expires <duration>',
-      'lifetime, such as 12h or 30d (default: 90d)',
-      parseDurationArgument,
-    )
+    .option('--expires <duration>', 'lifetime, such as 12h or 30d (default: 90d)', parseDurationArgument)
     .addHelpText('after', createHelp);
-  addApiOptions(create).action((name: string, options: TokenOptions) =>
-    createToken(name, options, context),
-  );
+  addApiOptions(create).action((name: string, options: TokenOptions) => createToken(name, options, context));
   addApiOptions(group.command('list').description('list tokens')).action((options: ApiOptions) =>
     printTokens(options, context),
   );
@@ -129,11 +123,7 @@ export function registerToken(program: Command, context: CliContext): void {
     .command('rotate')
     .description("replace a token's secret and print the new one")
     .argument('<token>', 'token ID', parsePositiveInt)
-    .option(
-      '--expires <duration>',
-      'new lifetime from now (default: unchanged)',
-      parseDurationArgument,
-    );
+    .option('--expires <duration>', 'new lifetime from now (default: unchanged)', parseDurationArgument);
   addApiOptions(rotate).action((id: number, options: Omit<TokenOptions, 'role'>) =>
     rotateToken(id, options, context),
   );

@@ -35,12 +35,8 @@ export function registerWebhook(program: Command, context: CliContext): void {
     .description('show a webhook and its recent deliveries')
     .argument('<webhook>', 'webhook ID', parsePositiveInt)
     .option('--limit <number>', 'number of deliveries to show, up to 100', parsePositiveInt, 20);
-  addApiOptions(show).action((id: number, options: WebhookOptions) =>
-    printWebhook(id, options, context),
-  );
-  const create = addWebhookOptions(
-    group.command('create').description('create a webhook'),
-  )
+  addApiOptions(show).action((id: number, options: WebhookOptions) => printWebhook(id, options, context));
+  const create = addWebhookOptions(group.command('create').description('create a webhook'))
     .argument('<url>', 'HTTP or HTTPS URL, without credentials')
     .addHelpText('after', createHelp);
   addApiOptions(create).action((url: string, options: WebhookOptions) =>
@@ -53,9 +49,7 @@ export function registerWebhook(program: Command, context: CliContext): void {
     .option('--all-clusters', 'subscribe to all clusters')
     .option('--enable', 'enable the webhook')
     .option('--disable', 'disable the webhook and cancel pending deliveries');
-  addApiOptions(update).action((id: number, options: WebhookOptions) =>
-    updateWebhook(id, options, context),
-  );
+  addApiOptions(update).action((id: number, options: WebhookOptions) => updateWebhook(id, options, context));
   registerTestAndDelete(group, context);
 }
 
@@ -75,16 +69,8 @@ function registerTestAndDelete(group: Command, context: CliContext): void {
 
 function addWebhookOptions(command: Command): Command {
   return command
-    .option(
-      '--kind <kind...>',
-      'template changes to send, such as replicated',
-      collectEnumValues(ChangeKind),
-    )
-    .option(
-      '--event <kind...>',
-      'events to send, such as run_failed',
-      collectEnumValues(HubEventKind),
-    )
+    .option('--kind <kind...>', 'template changes to send, such as replicated', collectEnumValues(ChangeKind))
+    .option('--event <kind...>', 'events to send, such as run_failed', collectEnumValues(HubEventKind))
     .option('--cluster <id>', 'limit to this cluster')
     .option('--secret-file <path>', 'read the signing secret from this file');
 }
@@ -105,11 +91,7 @@ async function printWebhooks(options: ApiOptions, context: CliContext): Promise<
   writeBlocks(context, webhooks.length > 0 ? describeWebhooks(webhooks) : [hint]);
 }
 
-async function printWebhook(
-  webhookId: number,
-  options: WebhookOptions,
-  context: CliContext,
-): Promise<void> {
+async function printWebhook(webhookId: number, options: WebhookOptions, context: CliContext): Promise<void> {
   const first = Math.min(options.limit ?? 20, 100);
   const found = await withApi(options, context, (api) => findWebhook(api, webhookId, first));
   if (!found)
@@ -225,9 +207,7 @@ function describeWebhookDetails(webhook: WebhookDetails): Block[] {
         toDateCell(delivery.createdAt),
       ]),
     ),
-    deliveries.length === 0
-      ? 'No deliveries yet.'
-      : pluralize(deliveries.length, 'delivery', 'deliveries'),
+    deliveries.length === 0 ? 'No deliveries yet.' : pluralize(deliveries.length, 'delivery', 'deliveries'),
   ];
 }
 
@@ -307,12 +287,9 @@ async function createWebhook(url: string, options: WebhookOptions, context: CliC
   ]);
 }
 
-async function updateWebhook(
-  webhookId: number,
-  options: WebhookOptions,
-  context: CliContext,
-): Promise<void> {
-  if (options.enable && options.disable) throw new UsageError('Specify either --enable or --disable, not both.');
+async function updateWebhook(webhookId: number, options: WebhookOptions, context: CliContext): Promise<void> {
+  if (options.enable && options.disable)
+    throw new UsageError('Specify either --enable or --disable, not both.');
   const changes = {
     url: options.url,
     secret: readSecret(options, context),
@@ -367,10 +344,7 @@ async function testWebhook(webhookId: number, options: ApiOptions, context: CliC
   else if (outcome?.delivered)
     writeBlocks(context, [`Test message delivered (${outcome.status ?? 'no status'}).`]);
   if (!outcome?.delivered)
-    throw new CommandFailed(
-      'NOT_DELIVERED',
-      `Test delivery failed: ${outcome?.error ?? 'no response'}`,
-    );
+    throw new CommandFailed('NOT_DELIVERED', `Test delivery failed: ${outcome?.error ?? 'no response'}`);
 }
 
 const deleteDocument = graphql(`
@@ -385,11 +359,7 @@ const deleteDocument = graphql(`
   }
 `);
 
-async function deleteWebhook(
-  webhookId: number,
-  options: ApiOptions,
-  context: CliContext,
-): Promise<void> {
+async function deleteWebhook(webhookId: number, options: ApiOptions, context: CliContext): Promise<void> {
   const result = await withApi(options, context, (api) =>
     api.request(deleteDocument, { input: { id: String(webhookId) } }),
   );

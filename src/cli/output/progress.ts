@@ -198,7 +198,10 @@ function createPlainView(output: TextOutput): ProgressView {
     const reached = Math.floor(totalPercent(totals) / 25);
     if (totals.steps < 2 || reached <= quarter) return;
     quarter = reached;
-    writeLine(output, `${'total'.padEnd(11)} ${formatPercent(totalPercent(totals))}  ${describeTotals(totals)}`);
+    writeLine(
+      output,
+      `${'total'.padEnd(11)} ${formatPercent(totalPercent(totals))}  ${describeTotals(totals)}`,
+    );
   };
   return {
     show: (step) => {

@@ -167,7 +167,10 @@ function renderRecords(columns: readonly Column[], options: RenderOptions): stri
   return Array.from({ length: count }, (_, row) => [
     ...(row > 0 ? [''] : []),
     ...columns.flatMap(({ heading, cells }) =>
-      renderNote(createNote(styled('bold', heading.padEnd(longest + 1)), plainText(cells[row] ?? '')), options),
+      renderNote(
+        createNote(styled('bold', heading.padEnd(longest + 1)), plainText(cells[row] ?? '')),
+        options,
+      ),
     ),
   ]).flat();
 }

@@ -55,9 +55,15 @@ export function SearchDialog({ onClose }: { onClose: () => void }) {
   /** Keeps the previous results visible while the next query loads. */
   const lastData = useRef(data);
   lastData.current = data ?? lastData.current;
-  const matchesText = ({ name }: { readonly name: string }) => name.toLowerCase().includes(text.toLowerCase());
-  const candidates: SearchResult[] = [...pages, ...(lastData.current && text ? toSearchResults(lastData.current) : [])];
-  const results = candidates.filter((result) => matchesText(result) || (number > 0 && result.path.endsWith(`/${number}`)));
+  const matchesText = ({ name }: { readonly name: string }) =>
+    name.toLowerCase().includes(text.toLowerCase());
+  const candidates: SearchResult[] = [
+    ...pages,
+    ...(lastData.current && text ? toSearchResults(lastData.current) : []),
+  ];
+  const results = candidates.filter(
+    (result) => matchesText(result) || (number > 0 && result.path.endsWith(`/${number}`)),
+  );
   const goToFirst = (event: SubmitEvent) => {
     event.preventDefault();
     const [first] = results;

@@ -10,7 +10,8 @@ export function patchActiveRuns(
   { runs, clusters }: Pick<Activity, 'runs' | 'clusters'>,
 ): readonly RunRow[] | undefined {
   const before = new Map(cached.map((run) => [run.id, run]));
-  const hasStatusChange = clusters.length > 0 || runs.some(({ id, status }) => before.get(id)?.status !== status);
+  const hasStatusChange =
+    clusters.length > 0 || runs.some(({ id, status }) => before.get(id)?.status !== status);
   if (hasStatusChange && cached.some(({ waitingFor }) => waitingFor !== null)) return undefined;
   if (runs.length === 0) return cached;
   const newest = new Map([...before, ...runs.map((run) => [run.id, run] as const)]);

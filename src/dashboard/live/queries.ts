@@ -57,7 +57,10 @@ export function createLiveQuery<Data>(options: LiveQueryOptions<Data>): LiveQuer
   let inFlight: Promise<void> | undefined;
 
   const setData = (data: Data): void => {
-    const newest = pendingEvents.reduce<Data>((cached, activity) => patch?.(cached, activity) ?? cached, data);
+    const newest = pendingEvents.reduce<Data>(
+      (cached, activity) => patch?.(cached, activity) ?? cached,
+      data,
+    );
     const { data: before } = state.peek();
     const merged = before !== undefined && reuse ? reuse(before, newest) : newest;
     state.value = { data: merged, isLoading: inFlight !== undefined };

@@ -34,5 +34,6 @@ export const changesTexts = {
   noResults: 'No changes match the filters.',
   export: 'Export matching changes',
   save: (format: string) => `Export ${format}`,
-  truncated: (count: number) => `Only the latest ${pluralize(count, 'change')} were exported. Narrow the filters to export older changes.`,
+  truncated: (count: number) =>
+    `Only the latest ${pluralize(count, 'change')} were exported. Narrow the filters to export older changes.`,
 };

@@ -16,13 +16,12 @@ export const classStateLabels: Readonly<Record<ClassState, readonly [label: stri
   DELETED: ['Deleted', ''],
 };
 
-export const vmStateLabels: Readonly<Record<VmState, readonly [label: string, variant: DisplayState]>> =
-  {
-    PRESENT: ['Present', 'PRESENT'],
-    PLANNED: ['Planned', 'WAITING'],
-    MISSING: ['Missing', 'MISSING'],
-    IMPORTED: ['Imported', 'UNKNOWN'],
-  };
+export const vmStateLabels: Readonly<Record<VmState, readonly [label: string, variant: DisplayState]>> = {
+  PRESENT: ['Present', 'PRESENT'],
+  PLANNED: ['Planned', 'WAITING'],
+  MISSING: ['Missing', 'MISSING'],
+  IMPORTED: ['Imported', 'UNKNOWN'],
+};
 
 const roleLabels: Readonly<Record<Role, string>> = {
   BASE: 'base template',
@@ -54,15 +53,24 @@ export const classFieldTexts: Readonly<Record<keyof ClassForm, readonly [string,
   students: ['Students'],
   teacherMachine: ['Create a teacher VM'],
   start: ['Start student VMs after cloning'],
-  allowFullClones: ['Allow full clones if the storage does not support linked clones', 'Full clones take more time and disk space.'],
+  allowFullClones: [
+    'Allow full clones if the storage does not support linked clones',
+    'Full clones take more time and disk space.',
+  ],
   nodes: ['Nodes for student VMs', 'Select none to use all nodes.'],
-  storage: ['Storage for base templates and the teacher VM', 'Defaults to the storage of the source template.'],
+  storage: [
+    'Storage for base templates and the teacher VM',
+    'Defaults to the storage of the source template.',
+  ],
   pool: ['Pool', 'The pool must already exist in Proxmox.'],
   tags: ['Tags', 'Comma-separated.'],
   namePattern: ['Student VM name pattern', 'Placeholders: <class>, <teacher>, <n>, <nn> and <nnn>.'],
   snapshot: ['Initial snapshot name', 'Leave empty to skip the snapshot.'],
   'vmids.first': ['First VMID'],
-  'vmids.last': ['Last VMID', 'Leave both empty to use the first free blocks of 100 VMIDs, starting at 10000.'],
+  'vmids.last': [
+    'Last VMID',
+    'Leave both empty to use the first free blocks of 100 VMIDs, starting at 10000.',
+  ],
 };
 
 export const newClassTexts = {
@@ -70,8 +78,7 @@ export const newClassTexts = {
   more: 'Advanced options',
   create: 'Create class',
   back: 'All classes',
-  noSources:
-    'No source templates are available. Templates appear after the first cluster scan.',
+  noSources: 'No source templates are available. Templates appear after the first cluster scan.',
   source: (name: string, vmid: number, cluster: string) => `${name} (${vmid}, ${cluster})`,
   preview: 'Preview',
   next: 'No VMs are created in Proxmox until you deploy the class.',
@@ -115,7 +122,8 @@ export const classTexts = {
 
 export const classPlanTexts = {
   noChanges: 'No changes are needed.',
-  create: (count: number, bytes: string) => `${pluralize(count, 'guest')} would be created (${bytes} to copy):`,
+  create: (count: number, bytes: string) =>
+    `${pluralize(count, 'guest')} would be created (${bytes} to copy):`,
   creation: (role: Role, name: string, node: string) => `${name} on ${node}, ${roleLabels[role]}`,
   remove: (count: number) => `${pluralize(count, 'guest')} would be removed:`,
   keep: (count: number) => `${pluralize(count, 'guest')} would be kept:`,

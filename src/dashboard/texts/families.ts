@@ -1,6 +1,8 @@
 import type { FamilyForm, Version } from '../pages/families/documents.ts';
 
-export const versionStateLabels: Readonly<Record<Version['state'], readonly [label: string, variant: string]>> = {
+export const versionStateLabels: Readonly<
+  Record<Version['state'], readonly [label: string, variant: string]>
+> = {
   REPLICATING: ['Replicating', 'busy'],
   READY: ['Ready', 'good'],
   RETIRED: ['Retired', ''],
@@ -52,7 +54,10 @@ export const familyTexts = {
   fields: {
     channel: ['Channel', 'The channel is created if it does not exist.'],
     reason: ['Reason'],
-    force: ['Promote even if the version is not ready', 'Nodes cannot clone from this channel until they have the version.'],
+    force: [
+      'Promote even if the version is not ready',
+      'Nodes cannot clone from this channel until they have the version.',
+    ],
   } satisfies Record<keyof FamilyForm, readonly [string, string?]>,
 };
 

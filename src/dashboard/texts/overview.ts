@@ -2,7 +2,8 @@ import { formatNumber } from '../components/format.ts';
 import { pluralize } from './common.ts';
 
 /** Returns a formatter for phrases such as "1 is blocked" and "2 are blocked". */
-const formatStateCount = (state: string) => (count: number) => `${formatNumber(count)} ${count === 1 ? 'is' : 'are'} ${state}`;
+const formatStateCount = (state: string) => (count: number) =>
+  `${formatNumber(count)} ${count === 1 ? 'is' : 'are'} ${state}`;
 
 /** Longer lists of names are shown as a count. */
 const maxNamed = 3;

@@ -33,7 +33,10 @@ export const policyFieldTexts: Readonly<Record<keyof PolicyForm, readonly [strin
   'limits.perSource': ['Per source node'],
   'limits.perTarget': ['Per target node'],
   'limits.perStorage': ['Per storage'],
-  schedule: ['Schedule', 'A cron expression such as 0 2 * * *. Defaults to the server’s replication interval.'],
+  schedule: [
+    'Schedule',
+    'A cron expression such as 0 2 * * *. Defaults to the server’s replication interval.',
+  ],
   quietHours: ['Quiet hours', 'No new copies start during quiet hours.'],
   timezone: ['Time zone', 'Applies to the schedule and quiet hours.'],
   sharedStorage: ['Templates on shared storage'],
@@ -76,10 +79,7 @@ export const policyChoices = {
     FOLLOW: 'Sync with the original',
     OWN: 'Use only the added tags',
   } satisfies Record<TagRule, string>,
-  templates: { ALL: 'All', LISTED: 'Matching any list below' } satisfies Record<
-    IncludeMode,
-    string
-  >,
+  templates: { ALL: 'All', LISTED: 'Matching any list below' } satisfies Record<IncludeMode, string>,
   nodes: { ALL: 'All', LISTED: 'Listed nodes only' } satisfies Record<IncludeMode, string>,
 };
 

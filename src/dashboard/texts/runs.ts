@@ -28,7 +28,8 @@ export const runsTexts = {
   title: 'Runs',
   filters: { kind: 'Type', status: 'State' },
   active: 'Active runs',
-  noActiveRuns: 'No active runs. A run starts when replicas are missing or when you click Replicate on a template.',
+  noActiveRuns:
+    'No active runs. A run starts when replicas are missing or when you click Replicate on a template.',
   finished: 'History',
   none: 'No finished runs yet.',
   noResults: 'No runs match the filters.',

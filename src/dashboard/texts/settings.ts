@@ -7,6 +7,7 @@ import type {
   WebhookForm,
 } from '../pages/settings/documents.ts';
 import { pluralize } from './common.ts';
+import { changeLabels } from './states.ts';
 
 export const roleLabels: Readonly<Record<ApiToken['role'], string>> = {
   VIEWER: 'Viewer: read-only access',
@@ -79,25 +80,18 @@ export const webhooksTexts = {
     VERSION_REVOKED: 'Version revoked',
     CHANNEL_MOVED: 'Channel moved',
   } satisfies Record<Webhook['events'][number], string>,
-  kinds: {
-    DISCOVERED: 'Discovered',
-    UNTRACKED_FOUND: 'Untracked replica found',
-    MOVED: 'Moved',
-    ORPHANED: 'Orphaned',
-    OUTDATED: 'Outdated',
-    REBUILT: 'Rebuilt',
-    REGISTERED: 'Registered for a class',
-    REMOVED: 'Removed',
-    RENAMED: 'Renamed',
-    REPLICATED: 'Replicated',
-    REAPPEARED: 'Reappeared',
-    MISSING: 'Missing',
-  } satisfies Record<Webhook['kinds'][number], string>,
+  kinds: changeLabels,
 };
 
 export const deliveriesTexts = {
   none: 'No deliveries yet.',
-  columns: { event: 'Event', state: 'State', attempts: 'Attempts', result: 'Last response', queued: 'Queued' },
+  columns: {
+    event: 'Event',
+    state: 'State',
+    attempts: 'Attempts',
+    result: 'Last response',
+    queued: 'Queued',
+  },
   states: {
     DELIVERED: ['Delivered', 'good'],
     FAILED: ['Failed', 'bad'],
@@ -125,7 +119,8 @@ export const tokensTexts = {
     REVOKED: ['Revoked', 'bad'],
   } satisfies Record<ApiToken['state'], readonly [string, string]>,
   rotate: 'Rotate',
-  rotateHint: (name: string) => `${name} will get a new secret. The current secret stops working immediately.`,
+  rotateHint: (name: string) =>
+    `${name} will get a new secret. The current secret stops working immediately.`,
   revoke: 'Revoke',
   revokeHint: (name: string) =>
     `${name} will stop working and its subscriptions will be closed. This cannot be undone.`,
@@ -153,7 +148,8 @@ export const auditTexts = {
     DENIED: ['Denied', 'bad'],
     STARTED: ['Started', 'busy'],
   } satisfies Record<AuditEvent['outcome'], readonly [string, string]>,
-  from: (actor: string, clientAddress: string | null) => (clientAddress === null ? actor : `${actor}, ${clientAddress}`),
+  from: (actor: string, clientAddress: string | null) =>
+    clientAddress === null ? actor : `${actor}, ${clientAddress}`,
   dryRunOnly: 'dry run',
   times: (count: number) => pluralize(count, 'time'),
   show: 'Show',

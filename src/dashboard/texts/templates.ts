@@ -28,7 +28,8 @@ export const templatesTexts = {
   remove: 'Remove replicas',
   noResults: 'No templates match the filters.',
   none: 'No templates yet. Templates appear when a cluster scan finds them.',
-  more: (shown: number, total: number) => `Showing ${shown} of ${total} templates. Use the List view to see all of them.`,
+  more: (shown: number, total: number) =>
+    `Showing ${shown} of ${total} templates. Use the List view to see all of them.`,
   placement: (name: string, node: string, state: string) => `${name} on ${node}: ${state}`,
   percent: (phase: string, percent: number) => `${phase}, ${Math.floor(percent)} percent`,
   legend: 'Legend',

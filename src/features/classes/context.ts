@@ -1,4 +1,5 @@
 import type { Clock, Random } from '../../lib/clock.ts';
+import type { Log } from '../../lib/log.ts';
 import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { isProxmoxError, type ProxmoxErrorCode } from '../../proxmox/errors.ts';
@@ -8,12 +9,6 @@ import type { Store } from '../../store/store.ts';
 import type { Replicator, ScanReport } from '../replication/index.ts';
 import { ClassError } from './errors.ts';
 import type { ClassRow } from './model.ts';
-
-/** The subset of the pino logger that the class service uses. */
-export interface ClassLogger {
-  info(fields: object, message: string): void;
-  warn(fields: object, message: string): void;
-}
 
 /** Dependencies of the class operations that contact Proxmox. */
 export interface ClassContext extends ClassServiceOptions {
@@ -28,7 +23,7 @@ export interface ClassServiceOptions {
   clients: ReadonlyMap<string, ProxmoxClient>;
   clock: Clock;
   random: Random;
-  logger: ClassLogger;
+  logger: Log<'info' | 'warn'>;
 }
 
 /** Number of failed scans after which a cluster is considered unreachable. */

@@ -38,7 +38,8 @@ export async function loadClassFacts(context: ClassContext, classRow: Deployable
   const { machines, taken } = await syncMachines(context.store, client, classRow.id);
   const claimed = await readReservedVmids(prisma, clusterId);
   const pendingRemovals = await inspectPendingRemovals(context.store, client, classRow.id);
-  const isPendingRemoval = ({ vmid }: { vmid: number }) => pendingRemovals.some((guest) => guest.vmid === vmid);
+  const isPendingRemoval = ({ vmid }: { vmid: number }) =>
+    pendingRemovals.some((guest) => guest.vmid === vmid);
   return {
     spec,
     source,
@@ -194,7 +195,10 @@ async function readBlockers(
   const map = createStorageMap(storages);
   const findBlocker = (target: string, migrates: boolean) =>
     findHostBlocker({ vmid, guest, node: sourceNode, target, migrates, facts })?.message;
-  const privilegeBlocker = findPrivilegeBlocker(facts, { pool: spec.pool ?? undefined, vmidRange: spec.vmids });
+  const privilegeBlocker = findPrivilegeBlocker(facts, {
+    pool: spec.pool ?? undefined,
+    vmidRange: spec.vmids,
+  });
   return {
     cloneBlocker: privilegeBlocker?.message ?? findBlocker(sourceNode, false),
     nodes: new Map(

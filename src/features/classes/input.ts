@@ -6,7 +6,11 @@ import { validateNamePattern } from './plan/names.ts';
 
 const maxStudents = 1000;
 
-const nonEmpty = z.string().trim().min(1, 'must not be empty').max(200, 'must be at most 200 characters long');
+const nonEmpty = z
+  .string()
+  .trim()
+  .min(1, 'must not be empty')
+  .max(200, 'must be at most 200 characters long');
 const node = z.string().regex(/^[A-Za-z0-9][A-Za-z0-9-]*$/, 'must be a valid node name');
 const tag = z
   .string()

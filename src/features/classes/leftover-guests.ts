@@ -42,7 +42,11 @@ export async function markForRemoval(
   now: Date,
 ): Promise<void> {
   const { clusterId, vmid } = guest;
-  const blockerColumns = { reasonCode: reason?.code ?? null, reason: reason?.message ?? null, lastCheckedAt: now };
+  const blockerColumns = {
+    reasonCode: reason?.code ?? null,
+    reason: reason?.message ?? null,
+    lastCheckedAt: now,
+  };
   await database.leftoverGuest.upsert({
     where: { clusterId_vmid: { clusterId, vmid } },
     create: { ...guest, ...blockerColumns, state: 'PENDING_REMOVAL', since: now },
@@ -72,7 +76,10 @@ export function readPendingRemovals(
   database: LeftoverGuestTable,
   classId: number,
 ): Promise<LeftoverGuestRow[]> {
-  return database.leftoverGuest.findMany({ where: { classId, state: 'PENDING_REMOVAL' }, orderBy: { vmid: 'asc' } });
+  return database.leftoverGuest.findMany({
+    where: { classId, state: 'PENDING_REMOVAL' },
+    orderBy: { vmid: 'asc' },
+  });
 }
 
 /**

@@ -74,6 +74,8 @@ async function mapProxmoxErrors<Result>(work: () => Promise<Result>): Promise<Re
     return await work();
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
-    throw new ClassError('PROXMOX_FAILURE', `The operation was not started. ${error.message}`, { cause: error });
+    throw new ClassError('PROXMOX_FAILURE', `The operation was not started. ${error.message}`, {
+      cause: error,
+    });
   }
 }

@@ -34,7 +34,6 @@ export async function computeDeletionState(
   return remaining > 0 ? 'DEGRADED' : 'DELETED';
 }
 
-/** Computes the state of a deployed class. */
 export async function computeDeploymentState(database: Database, classId: number): Promise<ClassState> {
   const missing = await database.classMachine.count({
     where: { classId, state: { in: ['PLANNED', 'MISSING'] } },
@@ -74,6 +73,14 @@ export async function findIncompleteGuests(
   return steps.flatMap(({ id, vmid, name, targetNode, errorMessage }) =>
     vmid === null
       ? []
-      : [{ stepId: id, vmid, name, node: targetNode, message: errorMessage ?? 'the guest was only partially created' }],
+      : [
+          {
+            stepId: id,
+            vmid,
+            name,
+            node: targetNode,
+            message: errorMessage ?? 'the guest was only partially created',
+          },
+        ],
   );
 }

@@ -300,6 +300,9 @@ async function readRanges(database: Database, observation: ClusterObservation): 
     first === null || last === null ? [] : [{ first, last }],
   );
   const bases = observation.templates.filter(({ details }) => details?.marker?.kind === 'class-base');
-  const baseRanges = bases.map(({ vmid }) => ({ first: vmid - (vmid % 100), last: vmid - (vmid % 100) + 99 }));
+  const baseRanges = bases.map(({ vmid }) => ({
+    first: vmid - (vmid % 100),
+    last: vmid - (vmid % 100) + 99,
+  }));
   return [...classRanges, ...baseRanges];
 }

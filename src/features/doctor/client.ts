@@ -40,7 +40,12 @@ export async function withDuplicateClusterGuard<T>(
 ): Promise<T> {
   const clients = new Map(clusters.map((cluster) => [cluster.id, createDiagnosticClient(cluster, options)]));
   const identityStore = createMemoryIdentityStore([...clients.keys()]);
-  const detector = new DuplicateClusterGuard({ entries: clusters, clients, identityStore, clock: options.clock });
+  const detector = new DuplicateClusterGuard({
+    entries: clusters,
+    clients,
+    identityStore,
+    clock: options.clock,
+  });
   try {
     return await work((client) => detector.guard(client));
   } finally {

@@ -50,7 +50,10 @@ export async function diagnoseCluster(
   const tlsChecks = checkTlsMode(cluster);
   const versionResult = await tryRequest(getVersion(client));
   if ('failure' in versionResult)
-    return [{ level: 'fail', subject: 'connection', message: describeError(versionResult.failure) }, ...tlsChecks];
+    return [
+      { level: 'fail', subject: 'connection', message: describeError(versionResult.failure) },
+      ...tlsChecks,
+    ];
   const { version } = versionResult.value;
   const connection: DoctorCheck = {
     level: 'ok',
@@ -157,7 +160,9 @@ function describeAllOnline(nodes: number): string {
 function checkMembers(result: RequestResult<ClusterStatus>): DoctorCheck[] {
   // The privilege check reports the cause and the fix.
   if ('failure' in result && isProxmoxError(result.failure, 'FORBIDDEN'))
-    return [{ level: 'warn', subject: 'nodes', message: 'the account is not allowed to read the cluster status' }];
+    return [
+      { level: 'warn', subject: 'nodes', message: 'the account is not allowed to read the cluster status' },
+    ];
   const { members, quorate } = unwrap(result);
   const offline = members.filter((member) => !member.online).map((member) => member.name);
   if (!quorate)

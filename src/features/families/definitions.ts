@@ -50,9 +50,11 @@ export async function saveFamily(
   const stored = await readFamilies(store.prisma);
   const before = stored.find((candidate) => candidate.name === name);
   if (before?.fromFile)
-    throw new FamilyError('FAMILY_READ_ONLY', `Family ${name} is defined in the clusters file. Edit that file to change it.`, [
-      'family',
-    ]);
+    throw new FamilyError(
+      'FAMILY_READ_ONLY',
+      `Family ${name} is defined in the clusters file. Edit that file to change it.`,
+      ['family'],
+    );
   const specs = stored.map((candidate) => (candidate === before ? spec : candidate.spec));
   const members = listMembers(spec, before ? specs : [...specs, spec], await readOriginals(store.prisma));
   if (dryRun) return { name, members };
@@ -82,9 +84,11 @@ export async function removeFamily(
     await lockFamilies(database);
     const { id, fromFile } = await findFamily(database, name);
     if (fromFile)
-      throw new FamilyError('FAMILY_READ_ONLY', `Family ${name} is defined in the clusters file. Edit that file to remove it.`, [
-        'family',
-      ]);
+      throw new FamilyError(
+        'FAMILY_READ_ONLY',
+        `Family ${name} is defined in the clusters file. Edit that file to remove it.`,
+        ['family'],
+      );
     if (!dryRun) await database.family.delete({ where: { id } });
   });
   return { name };

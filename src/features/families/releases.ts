@@ -88,7 +88,9 @@ export function rollbackChannel(
     const family = await findFamily(database, rollback.family);
     const { channel } = rollback;
     if (!family.channels.some(({ name }) => name === channel))
-      throw new FamilyError('CHANNEL_NOT_FOUND', `Family ${family.name} has no channel ${channel}.`, ['channel']);
+      throw new FamilyError('CHANNEL_NOT_FOUND', `Family ${family.name} has no channel ${channel}.`, [
+        'channel',
+      ]);
     const moves = await database.channelMove.findMany({
       where: { familyId: family.id, channel },
       orderBy: { id: 'asc' },
@@ -142,7 +144,8 @@ async function moveChannel(
 ): Promise<ChannelMoveResult> {
   const { channel, actor, reason, dryRun = false } = request;
   const before = family.channels.find(({ name }) => name === channel);
-  const nameOf = (id: number | null | undefined) => family.versions.find((version) => version.id === id)?.name;
+  const nameOf = (id: number | null | undefined) =>
+    family.versions.find((version) => version.id === id)?.name;
   const moved = {
     family: family.name,
     channel,
@@ -204,7 +207,11 @@ export async function revokeVersion(
   const { store, clock } = context;
   const { reason, actor, dryRun = false } = revocation;
   if (reason.trim() === '')
-    throw new FamilyError('INVALID_INPUT', 'A reason is required. It is shown to clients that request the revoked version.', ['reason']);
+    throw new FamilyError(
+      'INVALID_INPUT',
+      'A reason is required. It is shown to clients that request the revoked version.',
+      ['reason'],
+    );
   const at = new Date(clock.now());
   const from = revocation.from ?? at;
   const revoked = await store.transaction(async (database) => {

@@ -37,9 +37,11 @@ export async function findFamily(database: Pick<Database, 'family'>, name: strin
   const [family] = await readFamilies(database, [name]);
   if (family) return family;
   const suggestions = (await readFamilies(database)).map((candidate) => candidate.name);
-  throw new FamilyError('FAMILY_NOT_FOUND', `Family ${name} does not exist${didYouMean(name, suggestions) || '.'}`, [
-    'family',
-  ]);
+  throw new FamilyError(
+    'FAMILY_NOT_FOUND',
+    `Family ${name} does not exist${didYouMean(name, suggestions) || '.'}`,
+    ['family'],
+  );
 }
 
 /** @throws {FamilyError} VERSION_NOT_FOUND */
@@ -53,7 +55,11 @@ export function findVersion(
     version,
     versions.map((candidate) => candidate.name),
   );
-  throw new FamilyError('VERSION_NOT_FOUND', `Family ${name} has no version ${version}${suggestions || '.'}`, ['version']);
+  throw new FamilyError(
+    'VERSION_NOT_FOUND',
+    `Family ${name} has no version ${version}${suggestions || '.'}`,
+    ['version'],
+  );
 }
 
 export interface StoredOriginal extends Original {

@@ -157,7 +157,10 @@ function isBeingRemoved(template: RowRef): Sql {
 }
 
 /** A channel takes precedence over a version with the same name. */
-function selectChannelTarget(target: SqlTarget, { family: name, channel: channelName }: ResolutionValues): Sql {
+function selectChannelTarget(
+  target: SqlTarget,
+  { family: name, channel: channelName }: ResolutionValues,
+): Sql {
   const family = new RowRef(target, 'Family', 'f');
   const channel = new RowRef(target, 'FamilyChannel', 'c');
   const version = new RowRef(target, 'FamilyVersion', 'w');

@@ -32,8 +32,14 @@ function compile(pattern: string): { expression?: RE2JS; error?: string } {
   }
 }
 
-const nonEmpty = z.string().trim().min(1, 'must not be empty').max(200, 'must be at most 200 characters long');
-const glob = nonEmpty.describe('A name or glob pattern: * matches any characters and ? matches a single character.');
+const nonEmpty = z
+  .string()
+  .trim()
+  .min(1, 'must not be empty')
+  .max(200, 'must be at most 200 characters long');
+const glob = nonEmpty.describe(
+  'A name or glob pattern: * matches any characters and ? matches a single character.',
+);
 
 /** A name that is valid in paths, tags and `family@channel`. */
 export const familyName = z

@@ -184,7 +184,10 @@ function listEvents({ family, versions, latest }: DesiredFamily): FamilyEvent[] 
   });
   if (!isLatestMoved({ family, latest })) return events;
   const message = `${name}@${latestChannel} now points to ${latest ?? 'no version'}`;
-  return [...events, { kind: 'CHANNEL_MOVED', family: name, version: latest, channel: latestChannel, message }];
+  return [
+    ...events,
+    { kind: 'CHANNEL_MOVED', family: name, version: latest, channel: latestChannel, message },
+  ];
 }
 
 /** The template ID of an original and the ID of its version, if any. */

@@ -138,7 +138,10 @@ function readTable(database: Database.Database, { name, wr }: TableInfo, file: s
   const columns = statement.columns().map((column) => column.name);
   const excess = findExceededLimit(database, name, columns);
   if (excess !== undefined)
-    throw new LegacyFileError('LEGACY_FILE_TOO_LARGE', `${file}: ${excess}. Check that this is the correct file.`);
+    throw new LegacyFileError(
+      'LEGACY_FILE_TOO_LARGE',
+      `${file}: ${excess}. Check that this is the correct file.`,
+    );
   return { columns, rows: statement.all() };
 }
 

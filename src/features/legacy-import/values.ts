@@ -71,6 +71,7 @@ export function convertFlag(row: LegacyRow, column: string, reportRepair: Report
 export function convertDate(row: LegacyRow, column: string, reportRepair: ReportRepair): Date | null {
   const value = row[column] ?? null;
   const date = readDate(value) ?? null;
-  if (value !== null && date === null) reportRepair(`${column} ${JSON.stringify(value)} is not a valid date and was ignored`);
+  if (value !== null && date === null)
+    reportRepair(`${column} ${JSON.stringify(value)} is not a valid date and was ignored`);
   return date;
 }

@@ -6,10 +6,11 @@ import { observeCluster } from '../../inventory/scan/scanner.ts';
 import { readTrackedTemplates, readTemplateRows } from '../../inventory/template-rows.ts';
 import { JobError, type JobLogger } from '../../jobs/index.ts';
 import type { Clock, Random } from '../../lib/clock.ts';
+import type { NodeEndpoint } from '../../lib/endpoint.ts';
 import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Store } from '../../store/store.ts';
-import type { LinkEndpoint, Link } from './link.ts';
+import type { Link } from './link.ts';
 import type { LinkSide } from './plan/types.ts';
 
 export interface LinksOptions {
@@ -17,7 +18,7 @@ export interface LinksOptions {
   /** Clients that use each cluster's own account, keyed by cluster ID. */
   readonly clients: ReadonlyMap<string, ProxmoxClient>;
   /** Creates a client that authenticates to the target with the link's token. The caller must close it. */
-  connect(link: Link, entry: LinkEndpoint): ProxmoxClient;
+  connect(link: Link, entry: NodeEndpoint): ProxmoxClient;
   loadFamilyLookup(clusterId: string): Promise<FamilyLookup>;
   readonly store: Store;
   readonly clock: Clock;

@@ -46,7 +46,9 @@ export async function findLeftoverClones(search: CloneSearch): Promise<LeftoverC
   });
   const tokens = new Set(steps.map(({ token }) => token));
   const abandoned = found.filter(({ marker }) => !tokens.has(marker.token));
-  return Promise.all(abandoned.map(async (guest) => ({ ...guest, busy: await hasRunningTask(search, guest) })));
+  return Promise.all(
+    abandoned.map(async (guest) => ({ ...guest, busy: await hasRunningTask(search, guest) })),
+  );
 }
 
 /** Returns undefined if the guest is not a transfer clone or cannot be read. The next run tries again. */

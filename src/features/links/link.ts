@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { NodeEndpoint } from '../../lib/endpoint.ts';
 import { InvalidPolicyError, replicationPolicySchema } from '../replication/index.ts';
 
 /**
@@ -12,19 +13,13 @@ export interface LinkAccess {
   readonly token: { reveal(): string };
   /** SHA-256 fingerprint of the certificate that the target presents to the source nodes. */
   readonly fingerprint?: string;
-  readonly endpoints: readonly LinkEndpoint[];
+  readonly endpoints: readonly NodeEndpoint[];
 }
 
 /** Replicates originals from one cluster to another. */
 export interface Link extends LinkAccess, Readonly<LinkRules> {
   /** When the rules were set through the API. Undefined if the rules from the clusters file apply. */
   readonly storedAt?: Date;
-}
-
-/** The address at which the source nodes reach a target node. */
-export interface LinkEndpoint {
-  readonly host: string;
-  readonly port: number;
 }
 
 /** Maps a storage or bridge name in the source cluster to its name in the target cluster. */

@@ -3,6 +3,7 @@ import { readClusterFacts } from '../../inventory/cluster-facts.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
 import { unlessScanSuperseded } from '../../inventory/record/recorder.ts';
 import { finalPhases } from '../../jobs/index.ts';
+import type { NodeEndpoint } from '../../lib/endpoint.ts';
 import { describeError } from '../../lib/hub-error.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getPermissions, type Permissions } from '../../proxmox/endpoints/access.ts';
@@ -16,7 +17,7 @@ import {
   observeLinkedCluster,
   type LinkContext,
 } from './context.ts';
-import { mapName, type Link, type LinkEndpoint } from './link.ts';
+import { mapName, type Link } from './link.ts';
 import { planLink } from './plan/planner.ts';
 import { toNetworkPath } from './plan/privileges.ts';
 import type { EndpointFacts, LinkPlan, LinkPlanInput, RejectedTransfer } from './plan/types.ts';
@@ -75,8 +76,8 @@ async function loadPlanInput(
   );
   const cluster = await prisma.cluster.findUnique({ where: { id: link.to }, select: { paused: true } });
   const leftovers = await prisma.leftoverGuest.findMany({ where: { clusterId: link.to, role: 'TRANSFER' } });
-  const [source, targetSide, endpoints, bridges, firstVmid, claimed, running, rejections, retired] = await Promise.all(
-    [
+  const [source, targetSide, endpoints, bridges, firstVmid, claimed, running, rejections, retired] =
+    await Promise.all([
       loadLinkSide(context, observation),
       loadLinkSide(context, target),
       probeEndpoints(context, { link, paths: listPaths(names), signal }),
@@ -86,8 +87,7 @@ async function loadPlanInput(
       readRunning(context, link),
       readRejectedTransfers(context, link),
       readRetired(prisma, link.from),
-    ],
-  );
+    ]);
   return {
     link,
     source: { ...source, isRoot: getClient(context, link.from).isRoot },
@@ -182,7 +182,7 @@ export function probeEndpoints(context: LinkContext, probe: ProbeOptions): Promi
 
 async function probeEndpoint(
   context: LinkContext,
-  entry: LinkEndpoint,
+  entry: NodeEndpoint,
   { link, paths, signal }: ProbeOptions,
 ): Promise<EndpointFacts> {
   const client = context.connect(link, entry);

@@ -75,7 +75,9 @@ async function recordStaleLock(
     if (existing?.reason === reason) return;
     // Overwrite any record of a previous guest with this VMID.
     await database.leftoverGuest.upsert({ where, create: data, update: { ...data, classId: null } });
-    await database.templateChange.create({ data: { ...identity, at: now, kind: 'UNTRACKED_FOUND', detail: reason } });
+    await database.templateChange.create({
+      data: { ...identity, at: now, kind: 'UNTRACKED_FOUND', detail: reason },
+    });
   });
 }
 
@@ -121,7 +123,8 @@ async function diagnoseStub(scan: RecordedScan, guest: ObservedGuest): Promise<L
   if (!tunnelTaskTypes.includes(last.type) || guestTasks.some(({ running }) => running)) return 'NONE';
   // The guest list lags, so the transfer may have completed since the scan.
   const inspection = await inspectVmid(client, vmid, signal);
-  const isStub = inspection.state === 'present' && inspection.config.lock === 'create' && inspection.marker === undefined;
+  const isStub =
+    inspection.state === 'present' && inspection.config.lock === 'create' && inspection.marker === undefined;
   return isStub ? { reason: describeLeftover('A transfer from another cluster', guest) } : 'NONE';
 }
 
@@ -146,7 +149,11 @@ async function diagnoseClone(scan: RecordedScan, guest: ObservedGuest): Promise<
 
 /** Returns whether a guest is a locked clone that has no lineage marker yet. */
 function isUnmarkedClone(inspection: GuestInspection): boolean {
-  if (inspection.state !== 'present' || inspection.marker !== undefined || inspection.config.lock === undefined)
+  if (
+    inspection.state !== 'present' ||
+    inspection.marker !== undefined ||
+    inspection.config.lock === undefined
+  )
     return false;
   return inspection.stub || inspection.config.disks.length === 0;
 }

@@ -24,7 +24,9 @@ export async function readPolicies(
   clusterIds: readonly string[],
 ): Promise<Map<string, EffectivePolicy>> {
   const configuredIds = clusterIds.filter((id) => engine.clusters.has(id));
-  const rows = await engine.store.prisma.replicationPolicy.findMany({ where: { clusterId: { in: configuredIds } } });
+  const rows = await engine.store.prisma.replicationPolicy.findMany({
+    where: { clusterId: { in: configuredIds } },
+  });
   const stored = new Map(rows.map((row) => [row.clusterId, row]));
   return new Map(configuredIds.map((id) => [id, choosePolicy(engine, id, stored.get(id) ?? null)]));
 }

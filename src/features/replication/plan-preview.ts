@@ -57,7 +57,9 @@ function toLine(
   { plan, observation, clusterId }: Pick<ClusterPlan, 'plan' | 'observation'> & { clusterId: string },
 ): PlanLine {
   const { sourceVmid, sourceName, node, status, vmid, method, reason, warnings = [] } = placement;
-  const step = plan.steps.find((candidate) => candidate.sourceVmid === sourceVmid && candidate.targetNode === node);
+  const step = plan.steps.find(
+    (candidate) => candidate.sourceVmid === sourceVmid && candidate.targetNode === node,
+  );
   const source = observation.templates.find((template) => template.vmid === sourceVmid);
   return {
     clusterId,
@@ -78,5 +80,9 @@ function toLine(
 
 function describeStep(step: PlannedStep | undefined): Partial<PlanLine> {
   if (step === undefined) return {};
-  return { targetStorage: step.targetStorage, cloneSourceVmid: step.cloneSourceVmid, bytes: BigInt(step.bytes) };
+  return {
+    targetStorage: step.targetStorage,
+    cloneSourceVmid: step.cloneSourceVmid,
+    bytes: BigInt(step.bytes),
+  };
 }

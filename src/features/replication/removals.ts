@@ -37,7 +37,9 @@ export async function removeReplicas(engine: Engine, request: RemovalRequest): P
   const { clusterId, vmids, trigger, idempotencyKey, confirm, dryRun = false } = request;
   const cluster = getCluster(engine, clusterId);
   const uniqueVmids = [...new Set(vmids)];
-  const rows = await engine.store.prisma.template.findMany({ where: { clusterId, vmid: { in: uniqueVmids } } });
+  const rows = await engine.store.prisma.template.findMany({
+    where: { clusterId, vmid: { in: uniqueVmids } },
+  });
   const targets = uniqueVmids.map((vmid) => {
     const row = rows.find((candidate) => candidate.vmid === vmid && candidate.state !== 'MISSING');
     return toRequestedRemoval(row, { clusterId, vmid });
@@ -81,7 +83,10 @@ function toRequestedRemoval(
   { clusterId, vmid }: { clusterId: string; vmid: number },
 ): RequestedRemoval {
   if (row === undefined || row.node === null) {
-    throw new JobError('TEMPLATE_NOT_FOUND', `Template ${vmid} was not found in cluster ${clusterId}. Check the VMID or scan the cluster.`);
+    throw new JobError(
+      'TEMPLATE_NOT_FOUND',
+      `Template ${vmid} was not found in cluster ${clusterId}. Check the VMID or scan the cluster.`,
+    );
   }
   if (!row.isReplica || row.sourceVmid === null) {
     throw new JobError('NOT_A_REPLICA', `Template ${vmid} is an original; only replicas can be removed.`);
@@ -166,6 +171,13 @@ export function describeRemovals({ remove, keep }: PartitionedRemovals<ReplicaRe
   };
 }
 
-function toReplicaRemoval({ vmid, name, node, sourceVmid, cause, removeAfter }: ReplicaRemoval): ReplicaRemoval {
+function toReplicaRemoval({
+  vmid,
+  name,
+  node,
+  sourceVmid,
+  cause,
+  removeAfter,
+}: ReplicaRemoval): ReplicaRemoval {
   return { vmid, name, node, sourceVmid, cause, removeAfter };
 }

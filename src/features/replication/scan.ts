@@ -170,7 +170,16 @@ async function computePlan(
     engine.hooks.listOriginalRemovals(cluster.id),
     engine.hooks.loadFamilyLookup(cluster.id),
   ]);
-  return planReplication({ ...basis, rows, running, rejections, retired, pendingRemovals, findFamily, request });
+  return planReplication({
+    ...basis,
+    rows,
+    running,
+    rejections,
+    retired,
+    pendingRemovals,
+    findFamily,
+    request,
+  });
 }
 
 function readKey({ store }: ReplicationRuntime, id: string): Promise<ClusterKey & { name: string }> {
@@ -238,12 +247,18 @@ export async function refreshPlan({
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
     const { code, message } = error;
-    engine.logger.warn({ clusterId: cluster.id, code }, `Failed to refresh the plan after a policy change: ${message}`);
+    engine.logger.warn(
+      { clusterId: cluster.id, code },
+      `Failed to refresh the plan after a policy change: ${message}`,
+    );
   }
 }
 
 /** Stores the plan's reasons for missing replicas, writing only the rows that changed. */
-export async function savePlanDecisions(database: Pick<Database, 'placementDecision'>, plan: Plan): Promise<void> {
+export async function savePlanDecisions(
+  database: Pick<Database, 'placementDecision'>,
+  plan: Plan,
+): Promise<void> {
   const { clusterId } = plan;
   const known = await database.placementDecision.findMany({ where: { clusterId } });
   const { toInsert, toDelete } = diffPlacementDecisions(known, plan);
@@ -252,5 +267,7 @@ export async function savePlanDecisions(database: Pick<Database, 'placementDecis
     await database.placementDecision.deleteMany({ where: { clusterId, sourceVmid, node: { in: nodes } } });
   }
   for (const decisions of chunk(toInsert))
-    await database.placementDecision.createMany({ data: decisions.map((decision) => ({ ...decision, clusterId })) });
+    await database.placementDecision.createMany({
+      data: decisions.map((decision) => ({ ...decision, clusterId })),
+    });
 }

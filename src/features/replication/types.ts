@@ -11,20 +11,14 @@ import type {
   RunTrigger,
   StepRow,
 } from '../../jobs/index.ts';
-import type { DeferralReason, PlacementKey, PlannedPlacementStatus } from './plan/types.ts';
+import type { DeferralReason, PlannedPlacementStatus, PlanRequest } from './plan/types.ts';
 import type { EffectivePolicy } from './policy/policy.ts';
 import type { RunWait } from './run-waits.ts';
 
 /** A request for replication. Without filters, it covers every placement that the policies select. */
-export interface ReplicationRequest {
+export interface ReplicationRequest extends PlanRequest {
   /** Default: every configured cluster. */
   clusterId?: string;
-  vmids?: readonly number[];
-  nodes?: readonly string[];
-  /** Individual placements, as an alternative to `vmids` and `nodes`. */
-  places?: readonly PlacementKey[];
-  /** Whether to retry rejected copies even if their planning inputs have not changed. */
-  retry?: boolean;
   trigger: RunTrigger;
   /**
    * Repeating a key returns the first result, or fails with `IDEMPOTENCY_CONFLICT` if the request differs.

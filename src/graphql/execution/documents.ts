@@ -189,6 +189,7 @@ function countRootFields(document: DocumentNode): number {
       }
     }
   };
-  for (const node of document.definitions) if (node.kind === Kind.OPERATION_DEFINITION) add(node.selectionSet);
+  for (const node of document.definitions)
+    if (node.kind === Kind.OPERATION_DEFINITION) add(node.selectionSet);
   return names.size;
 }

@@ -26,13 +26,15 @@ export function createEventExecutor(): ExecuteEvent {
     const { rootValue: event, operation, variableValues } = args;
     if (typeof event !== 'object' || event === null) return executeSubscriptionEvent(args);
     let entry = operations.get(operation);
-    if (!entry) operations.set(operation, (entry = { number: (count += 1), inner: listInnerVariables(args) }));
+    if (!entry)
+      operations.set(operation, (entry = { number: (count += 1), inner: listInnerVariables(args) }));
     const values = entry.inner.map((name) => variableValues.coerced[name]);
     const key = JSON.stringify([entry.number, accessScopeKey(context.caller), values]);
     let eventResults = results.get(event);
     if (!eventResults) results.set(event, (eventResults = new Map()));
     // The result is shared, so execution must continue if the first client disconnects.
-    const result = eventResults.get(key) ?? executeSubscriptionEvent({ ...args, externalAbortSignal: undefined });
+    const result =
+      eventResults.get(key) ?? executeSubscriptionEvent({ ...args, externalAbortSignal: undefined });
     eventResults.set(key, result);
     return result;
   };

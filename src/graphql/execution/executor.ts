@@ -143,7 +143,10 @@ async function tryPlanner(
   } catch (error) {
     if (error instanceof RequestError) return { result: { errors: [error] } };
     // The resolvers either succeed or report the same error.
-    logger.warn({ err: error, requestId: context.requestId }, 'The SQL planner failed; falling back to resolvers');
+    logger.warn(
+      { err: error, requestId: context.requestId },
+      'The SQL planner failed; falling back to resolvers',
+    );
     return undefined;
   } finally {
     release();

@@ -28,7 +28,8 @@ export const ClusterStatus = builder.enumType(stored.ClusterStatus, {
     NEVER_SCANNED: { description: 'The cluster has not been scanned yet.' },
     ONLINE: { description: 'The cluster is reachable and healthy.' },
     DEGRADED: {
-      description: 'The cluster is reachable, but the scan was incomplete, a node is down, or quorum is lost.',
+      description:
+        'The cluster is reachable, but the scan was incomplete, a node is down, or quorum is lost.',
     },
     UNREACHABLE: { description: 'The connection, certificate verification or authentication failed.' },
   },
@@ -153,8 +154,7 @@ export const HubEventKind = builder.enumType(stored.HubEventKind, {
     CLUSTER_AUTH_FAILED: { description: 'A cluster rejected the credentials.' },
     CLUSTER_RECOVERED: { description: 'A cluster is reachable again.' },
     RUN_FINISHED: {
-      description:
-        'A run succeeded or was cancelled. Not emitted for automatic runs that had no work.',
+      description: 'A run succeeded or was cancelled. Not emitted for automatic runs that had no work.',
     },
     RUN_FAILED: { description: 'A run failed completely or partially.' },
     VERSION_DISCOVERED: { description: 'A family has a new version.' },
@@ -193,7 +193,9 @@ export const MachineState = builder.enumType(stored.MachineState, {
     PLANNED: { description: 'The VM has not been created yet.' },
     PRESENT: { description: 'The VM exists.' },
     MISSING: { description: 'The VM no longer exists.' },
-    IMPORTED: { description: 'The VM was imported from the legacy database and has not been verified by a scan.' },
+    IMPORTED: {
+      description: 'The VM was imported from the legacy database and has not been verified by a scan.',
+    },
   },
 });
 
@@ -214,6 +216,9 @@ export const LeftoverGuestState = builder.enumType(stored.LeftoverGuestState, {
   description: 'Cleanup state of a leftover guest.',
   values: {
     PENDING_REMOVAL: { description: 'The guest will be removed as soon as nothing blocks its removal.' },
-    UNKNOWN: { description: 'Only a marker attributes the guest to Template Hub, so it is reported but never modified.' },
+    UNKNOWN: {
+      description:
+        'Only a marker attributes the guest to Template Hub, so it is reported but never modified.',
+    },
   },
 });

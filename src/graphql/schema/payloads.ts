@@ -84,10 +84,9 @@ const UserError = builder.objectRef<UserErrorShape>('UserError').implement({
   description: 'An error that the client can correct.',
   fields: (t) => ({
     code: t.expose('code', { type: UserErrorCodeRef, description: 'Machine-readable error code.' }),
-    field: t.stringList({
+    field: t.exposeStringList('field', {
       nullable: true,
       description: 'Path to the invalid argument. Null if the error is not specific to one argument.',
-      resolve: ({ field }) => (field ? [...field] : null),
     }),
     message: t.exposeString('message', { description: 'Description of the error and how to fix it.' }),
   }),
@@ -111,7 +110,8 @@ export interface MutationResult<Result> {
 }
 
 interface PayloadOptions<Result> {
-  readonly description: string;
+  /** Defaults to "Result of `saveFamily`." for `SaveFamilyPayload`. */
+  readonly description?: string;
   readonly fields: ObjectFieldsShape<typeof builder.$inferSchemaTypes, MutationResult<Result>>;
   /** Replaces the default description of `userErrors`. */
   readonly errorsDescription?: string;
@@ -123,7 +123,8 @@ export function definePayload<Result>(
   { description, fields, errorsDescription }: PayloadOptions<Result>,
 ) {
   const ref = builder.objectRef<MutationResult<Result>>(name);
-  builder.objectType(ref, { description, fields });
+  const mutation = name.charAt(0).toLowerCase() + name.slice(1).replace(/Payload$/, '');
+  builder.objectType(ref, { description: description ?? `Result of \`${mutation}\`.`, fields });
   builder.objectField(ref, 'userErrors', (t) =>
     t.field({
       type: [UserError],

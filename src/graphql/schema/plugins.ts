@@ -41,7 +41,9 @@ class AuditPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
       const { audit, caller, clientAddress } = context as GraphqlContext;
       const input = 'input' in args ? args.input : undefined;
       const work = async (): Promise<unknown> => resolve(parent, args, context, info);
-      return audit ? audit.record({ caller, clientAddress, action: field.name, input }, work, toOutcome) : work();
+      return audit
+        ? audit.record({ caller, clientAddress, action: field.name, input }, work, toOutcome)
+        : work();
     };
   }
 }

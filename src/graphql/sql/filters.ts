@@ -98,12 +98,14 @@ export function writeOperators(operators: FilterOperators, row: RowRef, name: st
     nullable ? sql`(${column} IS NOT NULL AND ${condition})` : condition;
   const parts = listComparisons(operators, column).map(nullSafe);
   if (isDefined(operators.in)) parts.push(nullSafe(isOneOf(column, operators.in)));
-  if (isDefined(operators.contains)) parts.push(nullSafe(sql`${substringPosition(row, name, operators.contains)} > 0`));
+  if (isDefined(operators.contains))
+    parts.push(nullSafe(sql`${substringPosition(row, name, operators.contains)} > 0`));
   if (isDefined(operators.startsWith))
     parts.push(nullSafe(sql`${substringPosition(row, name, operators.startsWith)} = 1`));
   if (isDefined(operators.ne)) parts.push(not(nullSafe(sql`${column} = ${operators.ne}`)));
   if (isDefined(operators.notIn)) parts.push(not(nullSafe(isOneOf(column, operators.notIn))));
-  if (isDefined(operators.isNull)) parts.push(operators.isNull ? sql`${column} IS NULL` : sql`${column} IS NOT NULL`);
+  if (isDefined(operators.isNull))
+    parts.push(operators.isNull ? sql`${column} IS NULL` : sql`${column} IS NOT NULL`);
   return parts;
 }
 

@@ -67,7 +67,11 @@ export async function resolvePage<Args extends PageArguments, Values, Row extend
   });
   return {
     edges,
-    pageInfo: { ...pageFlags, startCursor: edges[0]?.cursor ?? null, endCursor: edges.at(-1)?.cursor ?? null },
+    pageInfo: {
+      ...pageFlags,
+      startCursor: edges[0]?.cursor ?? null,
+      endCursor: edges.at(-1)?.cursor ?? null,
+    },
     totalCount: () => countRows(list, request, store),
   };
 }

@@ -6,7 +6,6 @@ import type { StepSnapshot } from './step-change-tracker.ts';
 
 /** The IDs of the rows that changed since a cursor. */
 export interface Activity {
-  /** The cursor to resume from. */
   readonly cursor: string;
   /** False if the changes could not be listed and the client must reload everything. */
   readonly complete: boolean;

@@ -30,7 +30,8 @@ export function shareReads<Key extends string | number, Value>(
     // Capture the versions before querying, so that a concurrent write invalidates the entry.
     const versions = revision.current();
     const cached = latest.get(key);
-    if (cached && (startedThisTick.has(cached) || isUnchanged(tables, cached.versions, versions))) return cached;
+    if (cached && (startedThisTick.has(cached) || isUnchanged(tables, cached.versions, versions)))
+      return cached;
     const entry = { versions, value: read(key) };
     latest.set(key, entry);
     startedThisTick.add(entry);

@@ -1,4 +1,4 @@
-import type { Clock } from '../../lib/clock.ts';
+import { sleepUnlessAborted, type Clock } from '../../lib/clock.ts';
 
 export interface WatchOptions {
   readonly clock: Clock;
@@ -51,12 +51,4 @@ async function waitForNotification(
   const notification = new Promise<void>((resolve) => register(resolve));
   await Promise.race([notification, sleepUnlessAborted(clock, interval, ended)]);
   cancelSleep.abort();
-}
-
-async function sleepUnlessAborted(clock: Clock, milliseconds: number, signal?: AbortSignal): Promise<void> {
-  try {
-    await clock.sleep(milliseconds, signal);
-  } catch (error) {
-    if (!signal?.aborted) throw error;
-  }
 }

@@ -88,7 +88,12 @@ async function resolveSource(context: StepContext, step: StepRow): Promise<Parti
   if (token === undefined) return {};
   const sourceStep = await context.store.prisma.replicationStep.findUnique({ where: { token } });
   if (sourceStep?.phase === 'DONE' && sourceStep.vmid !== null) {
-    return { sourceVmid: sourceStep.vmid, sourceNode: sourceStep.targetNode, cloneSourceVmid: null, cloneSourceNode: null };
+    return {
+      sourceVmid: sourceStep.vmid,
+      sourceNode: sourceStep.targetNode,
+      cloneSourceVmid: null,
+      cloneSourceNode: null,
+    };
   }
   const message = `The source guest was not created: ${sourceStep?.errorMessage ?? 'its step is missing'}`;
   throw new StepFailure('leave', { code: 'SOURCE_STEP_FAILED', message });
@@ -129,7 +134,9 @@ export async function readClaimedVmids(database: Database, clusterId: string): P
     where: {
       clusterId,
       vmid: { not: null },
-      OR: [{ phase: { notIn: [...finalPhases] } }, { phase: { in: ['FAILED', 'CANCELLED'] } }],
+      phase: { not: 'DONE' },
+      // A cancelled removal keeps its VMID only so that it can be retried.
+      NOT: { kind: 'REMOVE', phase: 'CANCELLED' },
     },
     select: { vmid: true },
   });

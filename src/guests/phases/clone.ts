@@ -32,10 +32,12 @@ export async function clonePhase(context: StepContext, step: StepRow): Promise<S
   const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid);
   const inspection = await inspectVmid(context.client, requireVmid(step), context.signal);
   const succeeded = result !== undefined && isSuccess(result);
-  const updated = succeeded && inspection.state === 'present' ? await acknowledge(context, step, inspection) : step;
+  const updated =
+    succeeded && inspection.state === 'present' ? await acknowledge(context, step, inspection) : step;
   const ownership = classifyOwnership(inspection, updated);
   if (ownership === 'ABSENT') return result === undefined ? startClone(context, step) : failAbsent(result);
-  if (ownership === 'OURS' && inspection.state === 'present') return finishClone(context, updated, { inspection, result });
+  if (ownership === 'OURS' && inspection.state === 'present')
+    return finishClone(context, updated, { inspection, result });
   // Restarting would leave another unreadable guest behind on every attempt.
   if (ownership === 'HIDDEN' && (result !== undefined || (await hasCloned(context, step))))
     throw new StepFailure('leave', describeHidden(requireVmid(step)));
@@ -117,8 +119,7 @@ function failAbsent(result: TaskResult): never {
 }
 
 function adviseOnVolume(reason: FailureReason): FailureReason {
-  const advice =
-    'a deleted guest left this volume behind; remove it with "pvesm free" on that node';
+  const advice = 'a deleted guest left this volume behind; remove it with "pvesm free" on that node';
   return { ...reason, message: `${reason.message}: ${advice}.` };
 }
 
@@ -134,7 +135,8 @@ async function finishClone(
   step: StepRow,
   { inspection, result }: { inspection: PresentGuest; result: TaskResult | undefined },
 ): Promise<StepRow> {
-  if (!(result && isSuccess(result)) && !inspection.config.template) await checkComplete(context, step, inspection);
+  if (!(result && isSuccess(result)) && !inspection.config.template)
+    await checkComplete(context, step, inspection);
   const { marker } = await ensureMarked(context, step, inspection);
   return context.journal.writeStep(step, {
     phase: 'PREPARING',

@@ -31,7 +31,10 @@ async function finishMigration(
 ): Promise<StepRow> {
   if (result !== undefined && !isSuccess(result)) {
     const { message } = describeTaskFailure(result);
-    context.logger.warn({ stepId: step.id, vmid: step.vmid }, `Guest reached its target node despite a task error: ${message}`);
+    context.logger.warn(
+      { stepId: step.id, vmid: step.vmid },
+      `Guest reached its target node despite a task error: ${message}`,
+    );
   }
   const state = readCloneState(step);
   const unreferenced = state.recipe.cloneTarget ? [] : await findUnreferencedVolumes(context, step);

@@ -93,7 +93,8 @@ async function removeOwn(context: StepContext, step: StepRow, guest: PresentGues
 
 /** Waits for a running task to release its lock. Fails if the lock is stale. */
 async function awaitLock(context: StepContext, step: StepRow): Promise<void> {
-  if (await isCloning(context, step)) return context.clock.sleep(context.settings.guestPollMs, context.signal);
+  if (await isCloning(context, step))
+    return context.clock.sleep(context.settings.guestPollMs, context.signal);
   const nodes = [...new Set([...cloneSourceNodes(step), step.targetNode])];
   await awaitUnlock(context, step, { types: lockingTaskTypes, nodes, vmid: requireVmid(step) });
 }

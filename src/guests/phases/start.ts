@@ -28,7 +28,8 @@ export async function startPhase(context: StepContext, step: StepRow): Promise<S
     return startTask(context, step, () => createSnapshot(client, address, { snapname, signal }));
   }
   if (recipe.start && !wasStarted(result) && !(await isRunning(context, guest))) {
-    if (result !== undefined && !isSuccess(result)) failWithoutEffect(result, { missing: 'the guest is not running' });
+    if (result !== undefined && !isSuccess(result))
+      failWithoutEffect(result, { missing: 'the guest is not running' });
     return startTask(context, step, () => startGuest(client, address, { signal }));
   }
   return journal.writeStep(step, { phase: 'REGISTERING', upid: null, attempts: 0 });

@@ -89,7 +89,10 @@ export function findNodeBlocker(node: ObservedNode, { facts }: { facts?: Cluster
   }
   if (node.listed) return undefined;
   const detail = node.failure ? `: ${node.failure.message}` : '';
-  return { code: 'NODE_NOT_LISTED', message: `Some templates on node ${node.name} could not be read${detail}` };
+  return {
+    code: 'NODE_NOT_LISTED',
+    message: `Some templates on node ${node.name} could not be read${detail}`,
+  };
 }
 
 const allocatePrivilege = 'VM.Allocate';
@@ -148,7 +151,9 @@ export function findStartBlockers({ guest, node, facts, storages }: StartBlocker
     }),
     ...files.flatMap((file): Warning[] => {
       if (getFileAvailability(file, { node, facts, storages }) !== 'MISSING') return [];
-      return [{ code: 'SNIPPET_MISSING', message: `Node ${node} is missing the file ${file.volume} (${file.key})` }];
+      return [
+        { code: 'SNIPPET_MISSING', message: `Node ${node} is missing the file ${file.volume} (${file.key})` },
+      ];
     }),
     ...devices.flatMap(({ key, mapping }): Warning[] => {
       if (mapping === undefined || facts.mappings.get(mapping)?.has(node) !== false) return [];

@@ -25,7 +25,8 @@ export async function findDependentBlocker(
     select: { name: true },
     orderBy: { id: 'asc' },
   });
-  if (user) return { code: 'USED_BY_CLASS', message: `Cannot remove original ${vmid}: class ${user.name} uses it.` };
+  if (user)
+    return { code: 'USED_BY_CLASS', message: `Cannot remove original ${vmid}: class ${user.name} uses it.` };
   const copying = await database.replicationStep.count({
     where: {
       clusterId,

@@ -34,7 +34,9 @@ export function resolveCopySource(
   storages: StorageMap,
 ): { source: CopySource } | { reason: Reason } {
   const copied: CopiedDisk[] = [];
-  for (const disk of disks.filter((candidate) => isCopiedDisk(candidate) || candidate.cloudinit || isHostDisk(candidate))) {
+  for (const disk of disks.filter(
+    (candidate) => isCopiedDisk(candidate) || candidate.cloudinit || isHostDisk(candidate),
+  )) {
     const storage = disk.storage === undefined ? undefined : storages.find(node, disk.storage);
     if (disk.storage === undefined) return { reason: describeHostDisk(disk, node) };
     if (!storage?.active) return { reason: describeUnavailableStorage(disk.storage, node) };

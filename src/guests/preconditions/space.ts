@@ -98,7 +98,8 @@ function checkSpace({ key, uses, code, balance, used, overcommit }: SpaceCheckIn
   const limit = `raise overcommit in the policy`;
   if (overcommit === undefined) {
     const written = estimateWrittenBytes(next, used);
-    if (written > free) return blockedBy(code, `${needs}. Free some space or, if the disks are sparse, ${limit}`);
+    if (written > free)
+      return blockedBy(code, `${needs}. Free some space or, if the disks are sparse, ${limit}`);
     const message = `${needs}. They fit as long as they stay thin-provisioned (currently at most ${formatBytes(written)} of data)`;
     return { warnings: [{ code: 'OVERCOMMITTED', message }], balance: next };
   }

@@ -77,9 +77,9 @@ async function beginRemoval(context: StepContext, step: StepRow): Promise<StepRo
   throw new StepFailure('leave', { code: 'PREDECESSOR_FAILED', message });
 }
 
-/** A removal can be cancelled only before it starts, so there is nothing to undo except its claim on the VMID. */
+/** A removal can be cancelled only before it starts, so there is nothing to undo. A retry needs the VMID. */
 function cancelRemoval({ clock, journal }: StepContext, step: StepRow): Promise<StepRow> {
-  return journal.writeStep(step, { phase: 'CANCELLED', vmid: null, finishedAt: new Date(clock.now()) });
+  return journal.writeStep(step, { phase: 'CANCELLED', finishedAt: new Date(clock.now()) });
 }
 
 /** REMOVING: succeeds only once the guest no longer exists. */
@@ -177,12 +177,20 @@ async function checkMarker(context: StepContext, step: StepRow, guest: PresentGu
   if (marker === undefined) throw notManaged(step, 'it has no Template Hub lineage marker');
   if (step.sourceVmid !== 0 && marker.source !== step.sourceVmid)
     throw notManaged(step, 'its lineage marker refers to a different source');
-  if (expectedToken !== undefined && marker.token !== expectedToken) throw notManaged(step, 'its VMID now belongs to a different copy');
+  if (expectedToken !== undefined && marker.token !== expectedToken)
+    throw notManaged(step, 'its VMID now belongs to a different copy');
+  if (expectedToken === undefined && (await isNewerCopy(context.store.prisma, step, marker.token)))
+    throw notManaged(step, 'its VMID now belongs to a copy that was created after the removal was requested');
   if (classId !== undefined && marker.classId !== classId)
     throw notManaged(step, 'its lineage marker refers to a different class');
   const { client, signal } = context;
   const repurposed = await checkRepurposed({ client, signal, halfMade }, guest);
   if (repurposed) throw new StepFailure('leave', repurposed);
+}
+
+/** Returns whether the step that created a guest was queued after the removal. */
+async function isNewerCopy(database: Database, removal: StepRow, token: string): Promise<boolean> {
+  return (await database.replicationStep.count({ where: { token, id: { gt: removal.id } } })) > 0;
 }
 
 function notManaged(step: StepRow, reason: string): StepFailure {

@@ -130,11 +130,7 @@ async function unassignVersions(database: Database, { changes }: TemplateChanges
 }
 
 /** Applies row changes and returns the IDs of the new rows by VMID. */
-async function writeRows(
-  database: Database,
-  diff: TemplateChanges,
-  at: Date,
-): Promise<Map<number, number>> {
+async function writeRows(database: Database, diff: TemplateChanges, at: Date): Promise<Map<number, number>> {
   // Apply updates first, so that duplicate rows are retired before new rows are inserted.
   for (const { id, columns } of diff.updates)
     await database.template.update({ where: { id }, data: columns });

@@ -50,7 +50,10 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
   const newer = new Set(input.rows.filter((row) => isNewer(row, observation.at)).map(({ vmid }) => vmid));
   const templates = observation.templates.filter(({ seen, vmid }) => seen && !newer.has(vmid));
   const primaryRows = new Map(
-    templates.map((template) => [template.vmid, choosePrimaryRow(byVmid.get(template.vmid) ?? [], template, host)]),
+    templates.map((template) => [
+      template.vmid,
+      choosePrimaryRow(byVmid.get(template.vmid) ?? [], template, host),
+    ]),
   );
   const templatesByVmid = new Map(observation.templates.map((template) => [template.vmid, template]));
   const lineages = readLineages(input, primaryRows, templatesByVmid);
@@ -147,7 +150,13 @@ interface StateInput {
 }
 
 /** Computes a template's state. A replica keeps its last known state if its source was not observed. */
-function computeState({ lineage, row, templatesByVmid, gone, existingRows }: StateInput): TemplateRow['state'] {
+function computeState({
+  lineage,
+  row,
+  templatesByVmid,
+  gone,
+  existingRows,
+}: StateInput): TemplateRow['state'] {
   const { role, sourceVmid, sourceGeneration, origin } = lineage;
   // A scan of this cluster cannot determine whether a transferred copy is up to date.
   if (origin !== undefined) return row?.state === 'OUTDATED' ? row.state : 'PRESENT';
@@ -225,7 +234,11 @@ function describeChanges(row: TemplateRow, columns: Partial<ScannedColumns>): Ro
   if (row.node !== null && row.node !== node) changes.push({ ...base, kind: 'MOVED', fromNode: row.node });
   if (row.name !== name) changes.push({ ...base, kind: 'RENAMED', detail: `was ${row.name}` });
   if (row.generation !== null && row.generation !== generation) {
-    changes.push({ ...base, kind: 'REBUILT', detail: `generation changed from ${row.generation} to ${generation}` });
+    changes.push({
+      ...base,
+      kind: 'REBUILT',
+      detail: `generation changed from ${row.generation} to ${generation}`,
+    });
   }
   if (state === 'OUTDATED' && row.state !== state) changes.push({ ...base, kind: 'OUTDATED' });
   if (state === 'ORPHANED' && row.state !== state) changes.push({ ...base, kind: 'ORPHANED' });

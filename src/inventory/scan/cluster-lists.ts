@@ -40,7 +40,8 @@ export async function requestStatus(
  * error.
  */
 export function findConnectionFailure(status: PromiseSettledResult<ClusterStatus>): ScanFailure | undefined {
-  const isUnreachable = status.status === 'rejected' && isProxmoxError(status.reason, ...connectionErrorCodes);
+  const isUnreachable =
+    status.status === 'rejected' && isProxmoxError(status.reason, ...connectionErrorCodes);
   return isUnreachable ? toScanFailure(status.reason) : undefined;
 }
 
@@ -114,7 +115,9 @@ export function computeVisibility(
   permissions: Permissions,
   clusterId: string,
 ): Visibility {
-  const missing = [guestAudit, clusterAudit, storageAudit].filter((privilege) => !isGranted(privilege, permissions));
+  const missing = [guestAudit, clusterAudit, storageAudit].filter(
+    (privilege) => !isGranted(privilege, permissions),
+  );
   const advice = `Run "hub doctor --cluster ${clusterId}" for the commands that grant these privileges`;
   const formatMessage = (resource: string) =>
     `${describeEmptyList(resource, clusterId)}: it lacks ${missing.map(describePrivilege).join(', ')}. ${advice}`;

@@ -115,7 +115,8 @@ function toGuest({ vmid, kind, node, name, template, status, lock, tags }: LiveR
 /** Replaces a node's guests with live data and removes those guests from their previous nodes. */
 function replaceNode(observation: ClusterObservation, live: LiveNode): ClusterObservation {
   const vmids = new Set(live.guests.map(({ vmid }) => vmid));
-  const isUnaffected = (guest: { node: string; vmid: number }) => guest.node !== live.node && !vmids.has(guest.vmid);
+  const isUnaffected = (guest: { node: string; vmid: number }) =>
+    guest.node !== live.node && !vmids.has(guest.vmid);
   return {
     ...observation,
     nodes: observation.nodes.map((node) => (node.name === live.node ? updateNode(node, live) : node)),

@@ -75,7 +75,9 @@ export function readNodeVersions(
   nodes: readonly ObservedNode[],
   readOptions: VersionReadOptions,
 ): Promise<ObservedNode[]> {
-  return Promise.all(nodes.map(async (node) => ({ ...node, version: await readNodeVersion(node, readOptions) })));
+  return Promise.all(
+    nodes.map(async (node) => ({ ...node, version: await readNodeVersion(node, readOptions) })),
+  );
 }
 
 async function readNodeVersion(

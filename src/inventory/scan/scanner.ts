@@ -81,7 +81,11 @@ async function observeGuests(
     candidates.filter(({ node }) => online.has(node)),
     readOptions,
   );
-  const sources = await readSources({ guests: guests.filter(({ node }) => online.has(node)), read, readOptions });
+  const sources = await readSources({
+    guests: guests.filter(({ node }) => online.has(node)),
+    read,
+    readOptions,
+  });
 
   const listed = new Set(guests.map(({ vmid }) => vmid));
   const expected = new Set([...known, ...listMarkerSources(read)]);

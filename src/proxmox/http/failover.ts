@@ -21,7 +21,9 @@ export function createFailover(listNodes: () => readonly [FailoverNode, ...Failo
     const nodes = listNodes();
     if (nodes.length === 1) return nodes[0].transport(request);
     for (const node of nodes) node.recheckIfUnhealthy(request);
-    const untried = new Set(nodes.every(({ isUnreachable }) => isUnreachable) ? pickUnreachable(nodes) : nodes);
+    const untried = new Set(
+      nodes.every(({ isUnreachable }) => isUnreachable) ? pickUnreachable(nodes) : nodes,
+    );
     const checked = new Set<FailoverNode>();
     const failures: TransportError[] = [];
     let errorResponse: TransportResponse | undefined;
@@ -46,7 +48,8 @@ export function createFailover(listNodes: () => readonly [FailoverNode, ...Failo
         failures.push(response);
       } else if (!shouldFailOver(request, response)) return response;
       // If two nodes cannot reach the target node, assume that it is down.
-      else if (errorResponse && isProxyFailure(errorResponse) && isProxyFailure(response)) return errorResponse;
+      else if (errorResponse && isProxyFailure(errorResponse) && isProxyFailure(response))
+        return errorResponse;
       else errorResponse ??= response;
     }
     if (errorResponse) return errorResponse;

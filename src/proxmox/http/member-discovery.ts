@@ -53,7 +53,11 @@ export class MemberDiscovery {
    * Updates the members from a `/cluster/status` response, at most hourly. If certificates are pinned,
    * fetches the members' fingerprints through `transport`, which is already verified.
    */
-  async discover({ headers }: TransportRequest, response: TransportResponse, transport: Transport): Promise<void> {
+  async discover(
+    { headers }: TransportRequest,
+    response: TransportResponse,
+    transport: Transport,
+  ): Promise<void> {
     const { clock, tls } = this.#options;
     if (clock.now() - this.#refreshedAt < refreshIntervalMs) return;
     const listed = readMembers(response);

@@ -1,5 +1,6 @@
 import type { Clock } from '../../lib/clock.ts';
 import type { Limiter } from '../../lib/concurrency.ts';
+import type { Log } from '../../lib/log.ts';
 import { noTracing, type SpanOptions, type Tracing } from '../../telemetry/tracing.ts';
 import {
   classifyFailure,
@@ -30,7 +31,7 @@ import {
 export interface RequesterOptions {
   clusterId: string;
   clock: Clock;
-  logger?: ClientLogger;
+  logger?: Log<'debug' | 'warn'>;
   /** Called after each request finishes. */
   observe?: (call: ObservedCall) => void;
   tracing?: Tracing;
@@ -136,7 +137,9 @@ export class Requester {
     const malformed = (serverMessage: string) =>
       this.#error(call, classifyMalformedResponse(call.method), { status, serverMessage });
     if (envelope === undefined || status >= 300) {
-      throw malformed('the response is not Proxmox API JSON. Check that the host and port belong to a Proxmox VE node');
+      throw malformed(
+        'the response is not Proxmox API JSON. Check that the host and port belong to a Proxmox VE node',
+      );
     }
     const rows = checkRowLimit(envelope.data);
     if (rows !== undefined) throw tooLarge(rows);
@@ -188,12 +191,6 @@ function throughLimiters<Result>(
 ): Promise<Result> {
   const [outer, ...inner] = limiters;
   return outer ? outer.run(() => throughLimiters(inner, task, signal), signal) : task();
-}
-
-/** The subset of a pino logger that the client uses. */
-export interface ClientLogger {
-  debug(fields: object, message: string): void;
-  warn(fields: object, message: string): void;
 }
 
 /** The outcome of a request, for metrics. */

@@ -80,7 +80,10 @@ export function createAuthenticator(options: AuthenticatorOptions): Authenticato
     if (tokens) return checkToken(tokens, presented, request);
     return tokenCache.read().then((result) => checkToken(result, presented, request));
   };
-  const authenticateSession = ({ proof }: Session, request: AuthRequest): AuthResult | Promise<AuthResult> => {
+  const authenticateSession = (
+    { proof }: Session,
+    request: AuthRequest,
+  ): AuthResult | Promise<AuthResult> => {
     if (!isSameOriginRequest(request)) return { denied: replyError(403, crossOriginMessage) };
     if (proof.by === 'issuer' && oidc?.config.issuer === proof.issuer)
       return authenticateIdentity(proof.identity, oidc);
@@ -94,7 +97,9 @@ export function createAuthenticator(options: AuthenticatorOptions): Authenticato
     if (authorization === undefined && cookie !== undefined)
       return sessions
         .read(request)
-        .then((session) => (session ? authenticateSession(session, request) : authenticateToken(undefined, request)));
+        .then((session) =>
+          session ? authenticateSession(session, request) : authenticateToken(undefined, request),
+        );
     const presented = parseAuthorizationHeader(authorization);
     if (expected !== undefined) {
       if (presented === undefined) return denyUnknown(request);
@@ -111,8 +116,7 @@ const tokenRequiredMessage = 'Authentication required. Send the header "Authoriz
 const crossOriginMessage = 'Session cookies are not accepted on cross-origin requests. Use an API token.';
 
 const invalidTokenMessages = {
-  UNKNOWN:
-    'Invalid token. Send a valid API token in the header "Authorization: Bearer <token>".',
+  UNKNOWN: 'Invalid token. Send a valid API token in the header "Authorization: Bearer <token>".',
   EXPIRED: 'The token has expired. Ask an administrator to rotate it (hub token rotate).',
   REVOKED: 'The token was revoked. Ask an administrator for a new one (hub token create).',
 } as const;

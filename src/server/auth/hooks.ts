@@ -86,7 +86,10 @@ function addAuthenticationHooks(
       const isAuthenticated = 'caller' in result;
       if (isAuthenticated) setCaller(request, result.caller);
       else if (result.name !== undefined) request.caller = { ...anonymousCaller, name: result.name };
-      const wait = requests.take(rateLimitKey(isAuthenticated ? result.caller : anonymousCaller, request.ip), 1);
+      const wait = requests.take(
+        rateLimitKey(isAuthenticated ? result.caller : anonymousCaller, request.ip),
+        1,
+      );
       if (wait !== undefined) return sendDenial(request, reply, tooManyRequests(wait));
       if (!isAuthenticated) return sendDenial(request, reply, result.denied);
       next();
@@ -101,7 +104,11 @@ function addAuthenticationHooks(
     if (!(result instanceof Promise)) return finish(result);
     void result.then(finish, (error: unknown) => {
       logger.error({ requestId: request.id, err: error }, 'Failed to read credentials from the database');
-      sendDenial(request, reply, replyError(503, 'Cannot authenticate because the database is unavailable. Try again later.'));
+      sendDenial(
+        request,
+        reply,
+        replyError(503, 'Cannot authenticate because the database is unavailable. Try again later.'),
+      );
     });
   });
 }

@@ -91,7 +91,8 @@ function hasOtherPurpose({ typ, token_use: use }: JWTPayload): boolean {
 }
 
 function describeJwtError(error: errors.JOSEError): string {
-  if (error instanceof errors.JWTExpired) return 'The access token has expired. Request a new one from the OIDC issuer.';
+  if (error instanceof errors.JWTExpired)
+    return 'The access token has expired. Request a new one from the OIDC issuer.';
   if (error instanceof errors.JWTClaimValidationFailed) {
     if (error.claim === 'aud') return 'The audience of the access token does not match this server.';
     if (error.claim === 'typ') return 'The JWT is an ID, refresh or logout token. Send an access token.';
@@ -135,17 +136,24 @@ export function authorizeIdentity(
   { roles: valuesOf, roleClaim, clustersClaim }: OidcConfig,
 ): IdentityAuthorization {
   const role = roles.findLast((item: Role) => valuesOf[item].some((value) => groups.includes(value)));
-  if (!role) return { reason: `Access denied: no value of your "${roleClaim}" claim maps to a role. Contact an administrator.` };
+  if (!role)
+    return {
+      reason: `Access denied: no value of your "${roleClaim}" claim maps to a role. Contact an administrator.`,
+    };
   if (clustersClaim === undefined || clusters.includes('*'))
     return { caller: { name, role, clusters: null, tokenId: null } };
   if (clusters.length === 0)
-    return { reason: `Access denied: your "${clustersClaim}" claim lists no clusters. Contact an administrator.` };
+    return {
+      reason: `Access denied: your "${clustersClaim}" claim lists no clusters. Contact an administrator.`,
+    };
   return { caller: { name, role, clusters, tokenId: null } };
 }
 
 function formatSubject({ sub, preferred_username: username, email }: OidcClaims): string {
   const subject = String(sub);
-  const displayName = [username, email].filter((text) => typeof text === 'string').find((text) => text !== '');
+  const displayName = [username, email]
+    .filter((text) => typeof text === 'string')
+    .find((text) => text !== '');
   if (displayName === undefined || displayName === subject) return toPrintable(subject);
   return toPrintable(`${displayName.slice(0, maxNameLength)} (${subject})`);
 }

@@ -25,7 +25,8 @@ const proxiedMessage =
   'Access through a proxy requires authentication, but this server has no token. Run "hub token create <name> --role admin" on the server, or set API_TOKEN.';
 const untrustedHostMessage =
   'Authentication is not configured, so this host name is not allowed. Connect to localhost or an IP address, or create a token.';
-const untrustedOriginMessage = 'Authentication is not configured, so cross-site requests are not allowed. Create a token.';
+const untrustedOriginMessage =
+  'Authentication is not configured, so cross-site requests are not allowed. Create a token.';
 
 /** Checks for localhost or an IP literal, neither of which is vulnerable to DNS rebinding. */
 function isIpOrLocalhost(host: string): boolean {

@@ -4,7 +4,7 @@ import type { FastifyRequest } from 'fastify';
 import { LRUCache } from 'lru-cache';
 import { z } from 'zod';
 import type { Clock } from '../../lib/clock.ts';
-import { SecretKeyError, type Vault } from '../../lib/vault.ts';
+import { tryDecrypt, type Vault } from '../../lib/vault.ts';
 import type { Store } from '../../store/store.ts';
 import { oidcIdentitySchema } from './oidc.ts';
 
@@ -131,13 +131,4 @@ export function createCookieCipher<Value>(vault: Vault, schema: z.ZodType<Value>
       return plaintext === undefined ? undefined : schema.safeParse(JSON.parse(plaintext)).data;
     },
   };
-}
-
-function tryDecrypt(vault: Vault, text: string): string | undefined {
-  try {
-    return vault.decrypt(text);
-  } catch (error) {
-    if (error instanceof SecretKeyError) return undefined;
-    throw error;
-  }
 }

@@ -45,7 +45,6 @@ export interface ResponseCache {
   clear(): void;
 }
 
-/** A response with cache metadata. */
 export interface CacheableReply extends Reply {
   readonly cacheable: boolean;
   /** Prisma models that the response was read from. */
@@ -87,7 +86,11 @@ export function createResponseCache({ revision, tables, maxBytes }: ResponseCach
    */
   const seen = new RecentKeys(recentKeyCapacity);
   let clears = 0;
-  function storeReply({ cacheable, models, ...reply }: CacheableReply, key: string, snapshot: CacheSnapshot): Reply {
+  function storeReply(
+    { cacheable, models, ...reply }: CacheableReply,
+    key: string,
+    snapshot: CacheSnapshot,
+  ): Reply {
     if (!cacheable) return reply;
     const tagged = withEtag(reply);
     const name = hash('sha1', key, 'base64');
@@ -175,7 +178,11 @@ export function createCachedResponse(reply: Reply): CachedResponse {
       const response = variants.get(encoding);
       if (response || !encoding) return response ?? plain;
       const body = compressBody(Buffer.from(plain.serialized.body ?? '', 'latin1'), encoding);
-      const compressed = createVariant({ ...reply, headers: withEncodingHeaders(reply.headers, encoding), body });
+      const compressed = createVariant({
+        ...reply,
+        headers: withEncodingHeaders(reply.headers, encoding),
+        body,
+      });
       variants.set(encoding, compressed);
       return compressed;
     },

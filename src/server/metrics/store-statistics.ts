@@ -108,7 +108,9 @@ async function readOutdatedReplicas(prisma: Store['prisma']): Promise<OutdatedRe
 
 /** Returns the longest lag among a cluster's outdated replicas, or 0 if it has none. */
 function replicaLagSeconds(outdated: readonly OutdatedReplica[], cluster: string, now: number): number {
-  const since = outdated.filter(({ clusterId }) => clusterId === cluster).map((replica) => replica.since.getTime());
+  const since = outdated
+    .filter(({ clusterId }) => clusterId === cluster)
+    .map((replica) => replica.since.getTime());
   return since.length === 0 ? 0 : Math.max(0, (now - Math.min(...since)) / 1000);
 }
 

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import type { ServerResponse } from 'node:http';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { FastifyReply } from 'fastify';
-import type { Clock } from '../../lib/clock.ts';
+import { sleepUnlessAborted, type Clock } from '../../lib/clock.ts';
 import { negotiateEncoding, compressBody, isCompressible, withEncodingHeaders } from './compression.ts';
 import { applyIfNoneMatch, securityHeaders, type Reply } from './reply.ts';
 
@@ -11,7 +11,9 @@ export function sendReply(reply: FastifyReply, response: Reply): FastifyReply {
   const requestHeaders = reply.request.headers;
   const canCompress = isCompressible(response);
   const encoding = canCompress ? negotiateEncoding(requestHeaders['accept-encoding']) : undefined;
-  const labelled = canCompress ? { ...response, headers: withEncodingHeaders(response.headers, encoding) } : response;
+  const labelled = canCompress
+    ? { ...response, headers: withEncodingHeaders(response.headers, encoding) }
+    : response;
   const { status, headers, body } = applyIfNoneMatch(labelled, requestHeaders);
   void reply.code(status).headers({ ...securityHeaders, 'x-request-id': reply.request.id, ...headers });
   if (status === 304 || status === 204) return reply.send();
@@ -95,14 +97,6 @@ async function writeChunk(response: ServerResponse, chunk: Uint8Array | string, 
   // If the event loop was blocked until the timeout, a drain event may still be pending.
   if (response.writableNeedDrain) await nextTurn();
   if (response.writableNeedDrain) response.destroy();
-}
-
-async function sleepUnlessAborted(clock: Clock, milliseconds: number, signal: AbortSignal): Promise<void> {
-  try {
-    await clock.sleep(milliseconds, signal);
-  } catch (error) {
-    if (!signal.aborted) throw error;
-  }
 }
 
 /** Returns a signal that aborts if the client disconnects before the response is complete. */

@@ -71,7 +71,8 @@ async function sessionRoute(
   rejectOtherMethods(app, { url: '/auth/session', methods, allowed: 'GET, HEAD, POST, OPTIONS' });
 }
 
-const tokenRequiredMessage = 'An API token is required to create a session. Send the header "Authorization: Bearer <token>".';
+const tokenRequiredMessage =
+  'An API token is required to create a session. Send the header "Authorization: Bearer <token>".';
 
 function replyCaller({ name, role, clusters }: Caller): Reply {
   return replyJson(200, { name, role, clusterIds: clusters }, noStore);

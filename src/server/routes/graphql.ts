@@ -97,7 +97,13 @@ async function fetchFromYoga(
       end: () => ended?.abort(),
     };
   const responseHeaders = cost === undefined ? headers : { ...headers, 'x-query-cost': String(cost) };
-  return { status: response.status, headers: responseHeaders, body: await response.text(), cacheable, models };
+  return {
+    status: response.status,
+    headers: responseHeaders,
+    body: await response.text(),
+    cacheable,
+    models,
+  };
 }
 
 /** Passes on only the parts of a request that Yoga needs. */

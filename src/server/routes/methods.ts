@@ -30,7 +30,10 @@ export function rejectOtherMethods(
     sendReply(reply, { status: 204, headers: { allow: allowed }, body: '' }),
   );
   const reject = (request: FastifyRequest, reply: FastifyReply) => {
-    sendReply(reply, replyError(405, `Method ${request.method} is not allowed on this route.`, { allow: allowed }));
+    sendReply(
+      reply,
+      replyError(405, `Method ${request.method} is not allowed on this route.`, { allow: allowed }),
+    );
   };
   app.route({ method: methods, url, onRequest: reject, handler: reject });
 }

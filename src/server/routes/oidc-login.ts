@@ -135,7 +135,8 @@ export async function callbackRoute(app: FastifyInstance, options: CallbackOptio
   });
 }
 
-const tooManyClustersMessage = 'Your account lists too many clusters to fit in a session cookie. Use an API token.';
+const tooManyClustersMessage =
+  'Your account lists too many clusters to fit in a session cookie. Use an API token.';
 const invalidLoginReply = replyError(
   400,
   'The login has expired or was started in another browser. Open /auth/login to try again.',
@@ -186,10 +187,7 @@ async function exchangeCode(
     if (error instanceof ResponseBodyError && error.error === 'invalid_grant') return invalidLoginReply;
     // Issuer outages are already logged.
     if (!(error instanceof IssuerError))
-      logger.warn(
-        { requestId: request.id, reason: describeIssuerError(error) },
-        'OIDC login failed',
-      );
+      logger.warn({ requestId: request.id, reason: describeIssuerError(error) }, 'OIDC login failed');
     return issuerUnavailableReply;
   }
 }

@@ -59,7 +59,8 @@ async function executeRoute(
   const result = await route.handle({ ...splitUrl(request.url), accept, context, signal });
   const { status, json, headers, text } = result;
   if (typeof json !== 'string') return { chunks: json };
-  const response = text === undefined ? replyJsonText(status, json, headers) : replyText(status, text, headers);
+  const response =
+    text === undefined ? replyJsonText(status, json, headers) : replyText(status, text, headers);
   return { ...response, cacheable: status === 200 && !context.response.uncacheable, models: route.models };
 }
 

@@ -97,7 +97,9 @@ function checkUserParameter([requirement]: Check, request: PermissionRequest): A
   if (requirement === 'self')
     return user === identity.user && identity.token === undefined ? undefined : permissionError();
   const path = `/access/realm/${getRealm(user)}`;
-  return hasAny(request, path, [String(requirement)]) ? undefined : permissionError(`${path}, ${String(requirement)}`);
+  return hasAny(request, path, [String(requirement)])
+    ? undefined
+    : permissionError(`${path}, ${String(requirement)}`);
 }
 
 /**

@@ -203,7 +203,11 @@ function listBuiltInRoles(behaviour: Behaviour): Map<string, readonly string[]> 
   return roles;
 }
 
-function pick(behaviour: Behaviour, includesGroup: (group: string) => boolean, levels: readonly Level[]): string[] {
+function pick(
+  behaviour: Behaviour,
+  includesGroup: (group: string) => boolean,
+  levels: readonly Level[],
+): string[] {
   return Object.entries(listGroups(behaviour))
     .filter(([name]) => includesGroup(name))
     .flatMap(([, group]) => levels.flatMap((level) => group[level] ?? []));

@@ -66,7 +66,10 @@ function describeConsole({ config }: Guest, { major }: Cluster['behaviour']): ob
 
 /** Returns the host memory and pressure fields added in Proxmox VE 9.0. */
 function describeHostShare(guest: Guest, memhost: number): object {
-  const pressures = ['cpu', 'io', 'memory'].flatMap((resource) => [`pressure${resource}some`, `pressure${resource}full`]);
+  const pressures = ['cpu', 'io', 'memory'].flatMap((resource) => [
+    `pressure${resource}some`,
+    `pressure${resource}full`,
+  ]);
   return { memhost, ...Object.fromEntries(guest.running ? pressures.map((name) => [name, 0]) : []) };
 }
 

@@ -112,7 +112,12 @@ function getManagerStatus({ cluster, contacted }: ApiCall): object {
 function describeLrm(cluster: Cluster, node: string): object {
   const inMaintenance = describeNodeState(cluster, node) === 'maintenance';
   const state = inMaintenance ? 'maintenance' : 'wait_for_agent_lock';
-  return { mode: inMaintenance ? 'maintenance' : 'active', state, results: {}, timestamp: cluster.nowSeconds() };
+  return {
+    mode: inMaintenance ? 'maintenance' : 'active',
+    state,
+    results: {},
+    timestamp: cluster.nowSeconds(),
+  };
 }
 
 /** Formats a time as Perl does: `Thu Nov 26 21:14:01 2026`. */

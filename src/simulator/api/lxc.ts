@@ -153,5 +153,7 @@ async function destroy(call: ApiCall): Promise<string> {
   if (guest.running && !call.parameters.flag('force')) {
     throw serverError(`unable to destroy CT ${guest.vmid} - container is running`);
   }
-  return forkWorker(call, { type: 'vzdestroy', id: guest.vmid }, (work) => destroyGuest(work, guest, options));
+  return forkWorker(call, { type: 'vzdestroy', id: guest.vmid }, (work) =>
+    destroyGuest(work, guest, options),
+  );
 }

@@ -16,7 +16,9 @@ export const networkHandlers: Handlers = {
 /** Lists the SDN zones visible to the caller, excluding the implicit zone of local bridges. */
 function listVisibleZones({ cluster, identity }: ApiCall): string[] {
   const isVisible = (zone: string): boolean =>
-    ['SDN.Audit', 'SDN.Allocate'].some((privilege) => cluster.permissions.has(identity, `/sdn/zones/${zone}`, privilege));
+    ['SDN.Audit', 'SDN.Allocate'].some((privilege) =>
+      cluster.permissions.has(identity, `/sdn/zones/${zone}`, privilege),
+    );
   return listZones(cluster).slice(1).filter(isVisible);
 }
 

@@ -152,5 +152,7 @@ async function destroyVm(call: ApiCall): Promise<string> {
     skipLock: parameters.flag('skiplock') ?? false,
   };
   checkDestruction(guest, options);
-  return forkWorker(call, { type: 'qmdestroy', id: guest.vmid }, (work) => destroyGuest(work, guest, options));
+  return forkWorker(call, { type: 'qmdestroy', id: guest.vmid }, (work) =>
+    destroyGuest(work, guest, options),
+  );
 }

@@ -48,7 +48,8 @@ async function migrate(call: ApiCall, network: Network, type: GuestType): Promis
   const storages = parseIdMap(parameters.require('target-storage'), 'target-storage');
   const bridges = parseIdMap(parameters.require('target-bridge'), 'target-bridge');
   if (storages.isIdentity) throw serverError('remote migration requires explicit storage mapping!');
-  if (guest.running) throw new ApiError(501, 'Remote migration of a running guest is not simulated. Stop the guest first.');
+  if (guest.running)
+    throw new ApiError(501, 'Remote migration of a running guest is not simulated. Stop the guest first.');
   const limit = parameters.integer('bwlimit');
   const migration = {
     guest,

@@ -64,7 +64,9 @@ function requireOwnRole({ cluster, parameters }: ApiCall, action: 'update' | 'de
   const privileges = cluster.access.findRole(id);
   if (!privileges) throw serverError(`${action} role failed: role '${id}' does not exist`);
   if (cluster.access.isBuiltIn(id))
-    throw serverError(`auto-generated role '${id}' cannot be ${action === 'update' ? 'modified' : 'deleted'}`);
+    throw serverError(
+      `auto-generated role '${id}' cannot be ${action === 'update' ? 'modified' : 'deleted'}`,
+    );
   return privileges;
 }
 
@@ -72,7 +74,8 @@ function readPrivileges({ cluster, parameters }: ApiCall): string[] {
   const supported = new Set(listPrivileges(cluster.behaviour));
   const requested = parameters.list('privs');
   const invalid = requested.find((name) => !supported.has(name));
-  if (invalid !== undefined) throw parameterError({ privs: `invalid format - invalid privilege '${invalid}'\n` });
+  if (invalid !== undefined)
+    throw parameterError({ privs: `invalid format - invalid privilege '${invalid}'\n` });
   return requested;
 }
 

@@ -210,7 +210,12 @@ function listLxcPower(): object[] {
       { ...parameters, skiplock: flag, debug: flag },
       proxied,
     ),
-    define('POST /nodes/{node}/lxc/{vmid}/status/stop', permission, { ...parameters, skiplock: flag }, proxied),
+    define(
+      'POST /nodes/{node}/lxc/{vmid}/status/stop',
+      permission,
+      { ...parameters, skiplock: flag },
+      proxied,
+    ),
     define(
       'POST /nodes/{node}/lxc/{vmid}/status/shutdown',
       permission,
@@ -234,7 +239,12 @@ function listSnapshots(): object[] {
   const permission = { check: ['perm', '/vms/{vmid}', ['VM.Snapshot']] };
   const proxied = { proxiedToNodeParam: true };
   return [
-    define('POST /nodes/{node}/qemu/{vmid}/snapshot', permission, { ...createParameters, vmstate: flag }, proxied),
+    define(
+      'POST /nodes/{node}/qemu/{vmid}/snapshot',
+      permission,
+      { ...createParameters, vmstate: flag },
+      proxied,
+    ),
     define('POST /nodes/{node}/lxc/{vmid}/snapshot', permission, createParameters, proxied),
     define(
       'GET /nodes/{node}/lxc/{vmid}/snapshot',
@@ -279,7 +289,11 @@ function listHa(): object[] {
   };
   return [
     define('POST /cluster/ha/resources', permission, { sid: { ...sid, in: 'body' }, type: text, ...details }),
-    define('PUT /cluster/ha/resources/{sid}', permission, { sid: { ...sid, in: 'path' }, digest: text, ...details }),
+    define('PUT /cluster/ha/resources/{sid}', permission, {
+      sid: { ...sid, in: 'path' },
+      digest: text,
+      ...details,
+    }),
     define('GET /cluster/ha/status', all),
     define('GET /cluster/ha/status/manager_status', auditPermission),
   ];

@@ -329,7 +329,5 @@ function disableFault(cluster: Cluster, filter: Extract<ControlStep, { do: 'faul
 }
 
 function setLock(cluster: Cluster, vmid: number, lock: string | undefined): void {
-  const guest = cluster.guests.get(vmid);
-  if (!guest) throw new ControlError(`Cluster '${cluster.id}' has no guest ${vmid}.`);
-  cluster.guests.setLock(guest, lock);
+  cluster.guests.setLock(requireGuest(cluster, vmid), lock);
 }

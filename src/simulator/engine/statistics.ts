@@ -33,7 +33,9 @@ export function broadcast(
   canBroadcast: (node: string) => boolean = () => true,
 ): void {
   const { statistics } = cluster;
-  const senders = new Set([...cluster.nodes.keys()].filter((node) => cluster.isUp(node) && canBroadcast(node)));
+  const senders = new Set(
+    [...cluster.nodes.keys()].filter((node) => cluster.isUp(node) && canBroadcast(node)),
+  );
   if (senders.size === 0) return;
   statistics.generation += 1;
   for (const node of senders) {

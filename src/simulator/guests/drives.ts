@@ -77,12 +77,18 @@ async function attachCloudinit(
   guest: Guest,
   { drive, storage }: AttachOptions,
 ): Promise<string> {
-  const other = listDrives(guest.config).find((candidate) => isCloudinit(candidate) && candidate.key !== drive.key);
+  const other = listDrives(guest.config).find(
+    (candidate) => isCloudinit(candidate) && candidate.key !== drive.key,
+  );
   if (other) throw serverError(`${drive.key} - cloud-init drive is already attached at '${other.key}'`);
   const isFile = findKind(call.cluster.requireStorage(storage).type).layout === 'file';
   const format = chooseFormat(call, storage, drive.options.get('format') ?? (isFile ? 'qcow2' : 'raw'));
   const requested = { storage, vmid: guest.vmid, size: cloudinitSize, format, suffix: 'cloudinit' };
-  return finishAttach(call, await allocateVolume(call, requested), changeDrive(drive, '', { media: 'cdrom' }));
+  return finishAttach(
+    call,
+    await allocateVolume(call, requested),
+    changeDrive(drive, '', { media: 'cdrom' }),
+  );
 }
 
 /** Allocates a new disk. EFI and TPM state disks ignore the requested size. */

@@ -125,7 +125,8 @@ function checkDevice({ cluster, node }: StorageCall, { kind, host, mapping, isEm
 /** Throws if the PCI device is missing. `01:00` matches any function of `0000:01:00`. */
 function requirePci(available: readonly string[] | undefined, address: string): void {
   const full = address.split(':').length > 2 ? address : `0000:${address}`;
-  if (!available?.some((device) => device.startsWith(full))) throw serverError(`no PCI device found for '${address}'`);
+  if (!available?.some((device) => device.startsWith(full)))
+    throw serverError(`no PCI device found for '${address}'`);
 }
 
 function listStartVolumes({ config }: Guest): string[] {

@@ -32,7 +32,11 @@ export function requireGuestPrivilege(
   ...privileges: readonly string[]
 ): void {
   const path = `/pool/${pool}`;
-  if (pool !== undefined && privileges.some((privilege) => cluster.permissions.has(identity, path, privilege))) return;
+  if (
+    pool !== undefined &&
+    privileges.some((privilege) => cluster.permissions.has(identity, path, privilege))
+  )
+    return;
   requireAnyPrivilege(cluster, identity, `/vms/${vmid}`, privileges);
 }
 

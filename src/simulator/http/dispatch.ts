@@ -176,7 +176,10 @@ async function requireReachable({ cluster, node, contacted }: Forwarding): Promi
 
 /** Throws if pvedaemon is down. It executes all calls that run as root, even on the local node. */
 function requireDaemon({ cluster, node }: Forwarding): void {
-  const isDown = cluster.faults.find('daemon-down', (candidate) => candidate.node === undefined || candidate.node === node);
+  const isDown = cluster.faults.find(
+    'daemon-down',
+    (candidate) => candidate.node === undefined || candidate.node === node,
+  );
   if (isDown) throw new HttpError(595, 'Connection refused');
 }
 

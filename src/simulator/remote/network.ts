@@ -36,19 +36,24 @@ export class Network {
   /** Resolves a listener address or the IP address that a node advertises. */
   find(host: string, port: number): NodeEndpoint | undefined {
     const requested = host === 'localhost' ? '127.0.0.1' : host;
-    const listener = this.#listening.find((candidate) => candidate.host === requested && candidate.port === port);
+    const listener = this.#listening.find(
+      (candidate) => candidate.host === requested && candidate.port === port,
+    );
     const endpoints = this.#clusters.flatMap((cluster) =>
       [...cluster.nodes.values()].map((node) => ({ cluster, node: node.name, ip: node.ip })),
     );
     const cluster = this.#clusters.find(({ id }) => id === listener?.cluster);
     if (listener && cluster) return { cluster, node: listener.node };
-    return endpoints.find(({ ip, cluster: owner }) => ip === requested && this.#listPorts(owner).includes(port));
+    return endpoints.find(
+      ({ ip, cluster: owner }) => ip === requested && this.#listPorts(owner).includes(port),
+    );
   }
 
   /** Checks whether a fault blocks traffic between two clusters. */
   isCut(from: Cluster, to: Cluster): boolean {
     const cuts = (candidate: Cluster, other: Cluster): boolean =>
-      candidate.faults.find('clusters-apart', ({ other: id }) => id === undefined || id === other.id) !== undefined;
+      candidate.faults.find('clusters-apart', ({ other: id }) => id === undefined || id === other.id) !==
+      undefined;
     return from !== to && (cuts(from, to) || cuts(to, from));
   }
 

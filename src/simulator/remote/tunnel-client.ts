@@ -22,7 +22,6 @@ export interface TunnelEndpoints {
   readonly vmid: number;
   readonly network: Network;
   readonly tunnel: Tunnel;
-  /** The target cluster. */
   readonly cluster: Cluster;
 }
 
@@ -144,9 +143,12 @@ export function breakTransfer(
   );
   if (!fault) return;
   const [end, how] = fault.by.split('-');
-  if (end === 'source') findTask(cluster, /migrate$/, connection.vmid)?.stop(how === 'killed' ? 'kill' : 'term');
+  if (end === 'source')
+    findTask(cluster, /migrate$/, connection.vmid)?.stop(how === 'killed' ? 'kill' : 'term');
   if (end === 'tunnel')
-    findTask(connection.cluster, /tunnel$/, connection.tunnel.guest.vmid)?.stop(how === 'killed' ? 'kill' : 'term');
+    findTask(connection.cluster, /tunnel$/, connection.tunnel.guest.vmid)?.stop(
+      how === 'killed' ? 'kill' : 'term',
+    );
   if (end === 'network')
     enableTemporarily(cluster, { kind: 'clusters-apart', other: connection.cluster.id }, fault.ms);
   if (end === 'storage') {

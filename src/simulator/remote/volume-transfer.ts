@@ -59,7 +59,11 @@ interface Imported {
 }
 
 /** Imports the stream on the target. A partial volume is freed unless the worker has died. */
-async function receive(call: StorageCall, transfer: VolumeTransfer, connection: TunnelClient): Promise<Imported> {
+async function receive(
+  call: StorageCall,
+  transfer: VolumeTransfer,
+  connection: TunnelClient,
+): Promise<Imported> {
   const target = connection.tunnel.requireOpen();
   const lines: string[] = [];
   const importing = { ...target, worker: { ...target.worker, log: (text: string) => void lines.push(text) } };

@@ -63,7 +63,9 @@ export class MirrorJobs {
 
   async #follow(job: string, mirror: Mirror): Promise<void> {
     const { cluster, worker, node } = this.#call;
-    const [from, to] = [mirror.source, mirror.target].map((volume) => requireActive(cluster, volume.storage, node));
+    const [from, to] = [mirror.source, mirror.target].map((volume) =>
+      requireActive(cluster, volume.storage, node),
+    );
     if (!from || !to) return;
     const channels = describeChannels(node, from, to);
     const { available } = measureSpace(cluster, to, node);

@@ -64,7 +64,8 @@ export function startStandbyMonitor({
   const following = reconnectLoop();
   return {
     getUpToDateInstance: () => {
-      const isCurrent = replayed === notified && performance.now() - seenAt < staleMs && listener.isUpToDate();
+      const isCurrent =
+        replayed === notified && performance.now() - seenAt < staleMs && listener.isUpToDate();
       return isCurrent ? watched?.instance : undefined;
     },
     isHealthy: () => isHealthy !== false,

@@ -100,7 +100,8 @@ function readRelation(relation: Field, model: string, fields: Fields): Relation 
   const { type, isList, isRequired, relationName, relationFromFields: [from] = [] } = relation;
   if (from !== undefined) return { model: type, from, to: 'id', isList, nullable: !isRequired };
   const opposite = (fields.get(type) ?? []).find(
-    (field) => field.relationName === relationName && field.type === model && field.relationFromFields?.length,
+    (field) =>
+      field.relationName === relationName && field.type === model && field.relationFromFields?.length,
   );
   const [to] = opposite?.relationFromFields ?? [];
   if (to === undefined) throw new TypeError(`Relation ${model}.${relation.name} has no foreign key`);

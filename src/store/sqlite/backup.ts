@@ -33,7 +33,8 @@ export interface BackupOptions {
  * `explainSqliteError`.
  */
 export async function backUpSqlite({ database, file, force }: BackupOptions): Promise<number> {
-  if (!existsSync(database)) throw new DatabaseError('DATABASE_MISSING', `The database ${database} does not exist.`);
+  if (!existsSync(database))
+    throw new DatabaseError('DATABASE_MISSING', `The database ${database} does not exist.`);
   validateBackupTarget({ database, file, force });
   const part = `${file}.${process.pid}.part`;
   const bytes = await copySqlite(database, part);
@@ -202,7 +203,9 @@ function withHubDatabase<Found>(
 ): Found {
   const database = new Database(file, { readonly: true });
   try {
-    const migrationTables = database.prepare("SELECT 1 FROM sqlite_schema WHERE name = '_prisma_migrations'").all();
+    const migrationTables = database
+      .prepare("SELECT 1 FROM sqlite_schema WHERE name = '_prisma_migrations'")
+      .all();
     if (migrationTables.length === 1) return find(database);
     throw new DatabaseError('DATABASE_UNRECOGNIZED', `${from} is not a Template Hub database.`);
   } finally {

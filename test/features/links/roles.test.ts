@@ -41,7 +41,7 @@ async function buildWorld(linkPrivileges: readonly string[], hubPrivileges: read
 }
 
 test('the documented roles allow a transfer, and any missing link privilege is reported before cloning', async () => {
-  const linkPrivileges = await readRole('docs/links.md', 'TemplateHubLink');
+  const linkPrivileges = await readRole('docs/guides/cross-cluster-replication.md', 'TemplateHubLink');
   const hubPrivileges = await readRole('README.md', 'TemplateHub');
   expect(linkPrivileges.length).toBeGreaterThan(10);
   laboratory = await openSites({ links, world: await buildWorld(linkPrivileges, hubPrivileges) });

@@ -17,7 +17,7 @@ async function withLaboratory(
   }
 }
 
-async function onePass(laboratory: Laboratory, { replicator }: LabServer) {
+async function runOnce(laboratory: Laboratory, { replicator }: LabServer) {
   const [run] = (await laboratory.drive(replicator.request({ trigger: 'COMMAND' }))) ?? [];
   return laboratory.drive(replicator.finished(run?.id ?? 0));
 }
@@ -27,14 +27,14 @@ const rebuilt = {
   meta: 'creation-qemu=9.0.2,ctime=1750000000',
 };
 
-test('a rebuilt original has its replicas replaced, new before old', async () => {
+test('replaces the replicas of a rebuilt original', async () => {
   await withLaboratory({ nodes: 2, local: 0, shared: 1 }, async (laboratory, server) => {
     const { prisma } = laboratory.store;
     const old = await prisma.template.findFirstOrThrow({ where: { isReplica: true } });
     await laboratory.simulator.control({ do: 'set-guest', cluster: clusterId, vmid: 9500, config: rebuilt });
-    // The scan takes up to ten minutes to read an unchanged-looking template again.
+    // A scan can take up to ten minutes to reread a template that appears unchanged.
     await laboratory.clock.advance(700_000);
-    const run = await onePass(laboratory, server);
+    const run = await runOnce(laboratory, server);
     expect(run).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 2, stepsDone: 2 });
     const guests = laboratory.simulator.state().clusters[0]?.guests ?? [];
     expect(guests.some(({ vmid }) => vmid === old.vmid)).toBe(false);
@@ -42,7 +42,7 @@ test('a rebuilt original has its replicas replaced, new before old', async () =>
   });
 });
 
-test('a template that was turned back, edited and set again has outdated replicas, whatever its generation says', async () => {
+test('replaces replicas after the original was converted to a VM and back, even if its generation is unchanged', async () => {
   await withLaboratory({ nodes: 2, local: 0, shared: 1 }, async (laboratory, server) => {
     const old = await laboratory.store.prisma.template.findFirstOrThrow({ where: { isReplica: true } });
     const setFlag = (template: '1' | null) =>
@@ -54,27 +54,27 @@ test('a template that was turned back, edited and set again has outdated replica
       });
     await setFlag(null);
     await laboratory.clock.advance(60_000);
-    await onePass(laboratory, server);
+    await runOnce(laboratory, server);
     await setFlag('1');
     await laboratory.clock.advance(60_000);
-    const run = await onePass(laboratory, server);
+    const run = await runOnce(laboratory, server);
     expect(run).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 2, stepsDone: 2 });
     const rows = await laboratory.store.prisma.template.findMany({ where: { isReplica: true } });
     expect(rows.filter(({ state }) => state === 'PRESENT').map(({ vmid }) => vmid)).not.toContain(old.vmid);
     const clones = () => laboratory.simulator.state().clusters[0]?.counts.clones;
     expect(clones()).toBe(2);
-    await onePass(laboratory, server);
+    await runOnce(laboratory, server);
     expect(clones()).toBe(2);
   });
 });
 
-test('an outdated replica with linked clones stays beside its successor', async () => {
+test('keeps an outdated replica that has linked clones alongside its replacement', async () => {
   await withLaboratory({ nodes: 2, local: 0, shared: 1 }, async (laboratory, server) => {
     const old = await laboratory.store.prisma.template.findFirstOrThrow({ where: { isReplica: true } });
     await cloneLinked(laboratory, server, old.vmid);
     await laboratory.simulator.control({ do: 'set-guest', cluster: clusterId, vmid: 9500, config: rebuilt });
     await laboratory.clock.advance(700_000);
-    await onePass(laboratory, server);
+    await runOnce(laboratory, server);
     const rows = await laboratory.store.prisma.template.findMany({
       where: { node: 'pve2', isReplica: true },
     });
@@ -89,12 +89,12 @@ test('an outdated replica with linked clones stays beside its successor', async 
     // Two replicas and the linked clone.
     const clones = () => laboratory.simulator.state().clusters[0]?.counts.clones;
     expect(clones()).toBe(3);
-    await onePass(laboratory, server);
+    await runOnce(laboratory, server);
     expect(clones()).toBe(3);
   });
 });
 
-test('a node that is off gets nothing and loses nothing, and is served when it is back', async () => {
+test('leaves an offline node unchanged and replicates to it once it is back online', async () => {
   await withLaboratory({ nodes: 3, local: 0, shared: 1 }, async (laboratory, server) => {
     const { prisma } = laboratory.store;
     const off = await laboratory.simulator.control({
@@ -107,19 +107,19 @@ test('a node that is off gets nothing and loses nothing, and is served when it i
     const template = { vmid: 9600, node: 'pve1', name: 'late', template: true, disks: [source] };
     await laboratory.simulator.control({ do: 'add-guest', cluster: clusterId, guest: template });
     await laboratory.clock.advance(20_000);
-    await onePass(laboratory, server);
+    await runOnce(laboratory, server);
     expect(await prisma.template.count({ where: { state: 'MISSING' } })).toBe(0);
     expect(await prisma.replicationStep.count({ where: { targetNode: 'pve3', sourceVmid: 9600 } })).toBe(0);
     expect(await prisma.template.count({ where: { sourceVmid: 9600 } })).toBe(1);
 
     await laboratory.simulator.control({ do: 'fault-off', cluster: clusterId, id: off.fault });
     await laboratory.clock.advance(20_000);
-    await onePass(laboratory, server);
+    await runOnce(laboratory, server);
     expect(await prisma.template.count({ where: { sourceVmid: 9600, node: 'pve3' } })).toBe(1);
   });
 });
 
-test('a source that a backup has locked is waited for', async () => {
+test('waits until a backup releases its lock on the source', async () => {
   const laboratory = await createLaboratory({ world: buildWorld({ nodes: 2, local: 0, shared: 1 }) });
   try {
     const fault = { kind: 'guest-locked', vmid: 9500, lock: 'backup' } as const;
@@ -128,7 +128,7 @@ test('a source that a backup has locked is waited for', async () => {
     await laboratory.settle(server);
     expect(laboratory.simulator.state().clusters[0]?.counts.clones).toBe(0);
     await laboratory.simulator.control({ do: 'fault-off', cluster: clusterId, id: on.fault });
-    await onePass(laboratory, server);
+    await runOnce(laboratory, server);
     expect(laboratory.simulator.state().clusters[0]?.counts.clones).toBe(1);
   } finally {
     await laboratory.close();

@@ -11,7 +11,7 @@ async function open(world: ReturnType<typeof buildWorld>): Promise<Laboratory> {
   return laboratory;
 }
 
-async function onePass(lab: Laboratory, { replicator }: LabServer) {
+async function runOnce(lab: Laboratory, { replicator }: LabServer) {
   const [run] = (await lab.drive(replicator.request({ trigger: 'COMMAND' }))) ?? [];
   return lab.drive(replicator.finished(run?.id ?? 0));
 }
@@ -20,7 +20,7 @@ function guestsOn(lab: Laboratory, node: string) {
   return lab.simulator.state().clusters[0]?.guests.filter((guest) => guest.node === node) ?? [];
 }
 
-test('containers are replicated by both main ways', async () => {
+test('replicates containers from local and shared storage', async () => {
   const world = buildWorld({ nodes: 2, local: 0, shared: 0 });
   const [cluster] = world.clusters;
   const content = ['images', 'rootdir'];
@@ -46,7 +46,7 @@ test('containers are replicated by both main ways', async () => {
   );
 });
 
-test('a killed clone keeps its lock: the administrator is told the command, and nothing is copied a second time until then', async () => {
+test('reports the unlock command for a killed clone and does not copy again until the guest is removed', async () => {
   const lab = await open(buildWorld({ nodes: 2, local: 0, shared: 1 }));
   const fault = { kind: 'worker-killed', type: 'qmclone', afterMs: 1000, times: 1 } as const;
   await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
@@ -54,19 +54,19 @@ test('a killed clone keeps its lock: the administrator is told the command, and 
   await lab.settle(server);
   const [step] = await lab.store.prisma.replicationStep.findMany();
   expect(step).toMatchObject({ phase: 'FAILED', errorCode: 'STALE_LOCK' });
-  expect(step?.errorMessage).toMatch(new RegExp(`run "qm unlock ${step?.vmid}[^"]*" on pve1`));
+  expect(step?.errorMessage).toMatch(new RegExp(`Run "qm unlock ${step?.vmid}[^"]*" as root on pve1`));
 
-  await onePass(lab, server);
+  await runOnce(lab, server);
   expect(await lab.store.prisma.replicationStep.count()).toBe(1);
   expect(guestsOn(lab, 'pve2')).toHaveLength(0);
 
   const vmid = step?.vmid ?? 0;
   await lab.simulator.control({ do: 'remove-guest', cluster: clusterId, vmid });
-  expect(await onePass(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
+  expect(await runOnce(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
   expect(guestsOn(lab, 'pve2').map(({ template }) => template)).toEqual([true]);
 });
 
-test('an id that somebody else takes first is left to them', async () => {
+test('chooses another VMID if a different client takes the allocated VMID first', async () => {
   const lab = await open(buildWorld({ nodes: 2, local: 0, shared: 1 }));
   const fault = { kind: 'vmid-taken', where: 'other-node', times: 1 } as const;
   await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
@@ -78,7 +78,7 @@ test('an id that somebody else takes first is left to them', async () => {
   expect(step?.vmid).not.toBe(100);
 });
 
-test('what cannot be done is not tried again and again', async () => {
+test('fails the step and the run on a permission error', async () => {
   const lab = await open(buildWorld({ nodes: 2, local: 0, shared: 1 }));
   const fault = {
     kind: 'refuse',
@@ -95,7 +95,7 @@ test('what cannot be done is not tried again and again', async () => {
   expect(run).toMatchObject({ outcome: 'FAILED', errorCode: 'FORBIDDEN' });
 });
 
-test('no quorum: nothing is begun, and the next pass does it', async () => {
+test('starts no steps without quorum and replicates in the next run', async () => {
   const lab = await open(buildWorld({ nodes: 2, local: 0, shared: 1 }));
   const { fault } = await lab.simulator.control({
     do: 'fault-on',
@@ -107,10 +107,10 @@ test('no quorum: nothing is begun, and the next pass does it', async () => {
   const [run] = await lab.store.prisma.replicationRun.findMany();
   expect(run).toMatchObject({ outcome: 'FAILED', errorCode: 'NO_QUORUM', stepsTotal: 0 });
   await lab.simulator.control({ do: 'fault-off', cluster: clusterId, id: fault });
-  expect(await onePass(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
+  expect(await runOnce(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
 });
 
-test('a migration that outlives its server and its database is waited for, not reported as a stale lock', async () => {
+test('does not report a running migration as a stale lock after a crash and database loss', async () => {
   const lab = await open(buildWorld({ nodes: 2, local: 1, shared: 0, bytes: 8 * 2 ** 30 }));
   const first = lab.boot();
   const migrating = new Promise<void>((resolve) => {
@@ -126,7 +126,7 @@ test('a migration that outlives its server and its database is waited for, not r
   await lab.settle(second);
   const codes = (await lab.store.prisma.replicationStep.findMany()).map(({ errorCode }) => errorCode);
   expect(codes).not.toContain('STALE_LOCK');
-  await onePass(lab, second);
+  await runOnce(lab, second);
   expect(guestsOn(lab, 'pve2').map(({ template }) => template)).toEqual([true]);
   expect(lab.simulator.state().clusters[0]?.counts.clones).toBe(1);
 });

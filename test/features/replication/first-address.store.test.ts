@@ -1,4 +1,4 @@
-/** A cluster with two addresses, whose first one is there and of no use. */
+/** Tests failover if the first of two cluster addresses accepts connections but is unusable. */
 import { afterEach, expect, test } from 'vitest';
 import { createFailover, FailoverNode } from '../../../src/proxmox/http/failover.ts';
 import type { Transport } from '../../../src/proxmox/http/transport.ts';
@@ -10,11 +10,11 @@ import { buildWorld } from './support/small-world.ts';
 const minuteMs = 60_000;
 let laboratory: Laboratory;
 
-/** Three nodes; the templates are on pve2 and pve3, and pve1 and pve2 are the addresses. */
+/** Creates three nodes with templates on pve2 and pve3. The client connects through pve1 and pve2. */
 async function open(onRequest?: (node: string, path: string) => void): Promise<void> {
   const world = buildWorld({ nodes: 3, local: 3, shared: 0, foreign: [], bytes: 2 * 1024 ** 3 });
   world.clusters[0]?.guests?.shift();
-  const road = (node: string) =>
+  const createEndpoint = (node: string) =>
     new FailoverNode(
       {
         endpoint: node,
@@ -26,55 +26,55 @@ async function open(onRequest?: (node: string, path: string) => void): Promise<v
       laboratory.clock,
     );
   const spoil = () => {
-    const ways = [road('pve1'), road('pve2')] as const;
-    return createFailover(() => [...ways]);
+    const endpoints = [createEndpoint('pve1'), createEndpoint('pve2')] as const;
+    return createFailover(() => [...endpoints]);
   };
   laboratory = await createLaboratory({ world, spoil });
 }
 
 afterEach(() => laboratory.close());
 
-function strike(fault: FaultInput): Promise<unknown> {
+function injectFault(fault: FaultInput): Promise<unknown> {
   return laboratory.simulator.control({ do: 'fault-on', fault });
 }
 
-/** Templates on the nodes, as the simulator has them, and clones that were made. */
-function look(): { places: string[]; clones: number } {
+/** Returns the node of each template in the simulator, and the clone count. */
+function readState(): { nodes: string[]; clones: number } {
   const [cluster] = laboratory.simulator.state().clusters;
   const templates = cluster?.guests.filter(({ template }) => template) ?? [];
-  return { places: templates.map(({ node }) => node).sort(), clones: cluster?.counts.clones ?? 0 };
+  return { nodes: templates.map(({ node }) => node).sort(), clones: cluster?.counts.clones ?? 0 };
 }
-const bothTwice = { places: ['pve2', 'pve2', 'pve3', 'pve3'], clones: 2 };
+const replicated = { nodes: ['pve2', 'pve2', 'pve3', 'pve3'], clones: 2 };
 
-test('quorum lost on the first address: the majority is replicated', async () => {
+test('replicates within the majority partition if the first address has lost quorum', async () => {
   await open();
-  await strike({ kind: 'partition', nodes: ['pve1'] });
+  await injectFault({ kind: 'partition', nodes: ['pve1'] });
   await laboratory.settle(laboratory.boot());
-  expect(look()).toEqual(bothTwice);
+  expect(readState()).toEqual(replicated);
   const nodes = await laboratory.store.prisma.node.findMany({ orderBy: { name: 'asc' } });
   expect(nodes.map(({ state }) => state)).toEqual(['OFFLINE', 'ONLINE', 'ONLINE']);
 });
 
-test('quorum lost on the first address in the middle of a clone: its polls go on through the second', async () => {
+test('polls through the second address if the first loses quorum during a clone', async () => {
   await open();
   const server = laboratory.boot();
   await laboratory.drive(server.replicator.start());
   const isCloning = () =>
     laboratory.simulator.state().clusters[0]?.tasks.some(({ type }) => type === 'qmclone');
   while (!isCloning()) await laboratory.clock.advanceToNext();
-  await strike({ kind: 'partition', nodes: ['pve1'], reason: 'Connection timed out', afterMs: 30_000 });
+  await injectFault({ kind: 'partition', nodes: ['pve1'], reason: 'Connection timed out', afterMs: 30_000 });
   await laboratory.drive(server.replicator.settled());
-  expect(look().places.filter((node) => node !== 'pve1')).toEqual(bothTwice.places);
+  expect(readState().nodes.filter((node) => node !== 'pve1')).toEqual(replicated.nodes);
 });
 
-test('the first address accepts and never answers: it costs its time once, and nothing is made twice', async () => {
+test('times out only once on an unresponsive first address and creates no duplicates', async () => {
   const asked: string[] = [];
   await open((node, path) => asked.push(`${node} ${path}`));
-  await strike({ kind: 'slow-answers', node: 'pve1', ms: 24 * 60 * minuteMs });
+  await injectFault({ kind: 'slow-answers', node: 'pve1', ms: 24 * 60 * minuteMs });
   const started = laboratory.clock.now();
   await laboratory.settle(laboratory.boot());
-  expect(look()).toMatchObject({ clones: 4 });
+  expect(readState()).toMatchObject({ clones: 4 });
   expect(laboratory.clock.now() - started).toBeLessThan(5 * minuteMs);
-  const first = new Set(asked.filter((one) => one.startsWith('pve1')));
+  const first = new Set(asked.filter((item) => item.startsWith('pve1')));
   expect([...first]).toEqual(['pve1 /api2/json/access/ticket', 'pve1 /api2/json/cluster/status']);
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createLaboratory } from './support/laboratory.ts';
 import { buildWorld, clusterId } from './support/small-world.ts';
 
-test('replicates by both main ways, and a second start and a lost database clone nothing', async () => {
+test('replicates from local and shared storage, and clones nothing after a restart or database loss', async () => {
   const laboratory = await createLaboratory({ world: buildWorld({ nodes: 3, local: 1, shared: 1 }) });
   const clones = () => laboratory.simulator.state().clusters[0]?.counts.clones;
   try {

@@ -13,7 +13,7 @@ import { silentLogger } from './support/laboratory.ts';
 import { createRandom } from './support/random.ts';
 import { buildWorld, clusterId, password, user } from './support/small-world.ts';
 
-test('a cluster whose first address dies in the middle of a clone goes on through the second, and nothing is made twice', async () => {
+test('fails over to the second address during a clone without creating duplicates', async () => {
   const [clock, random] = [createScaledClock(20), createRandom(1)];
   const world = buildWorld({ nodes: 3, local: 1, shared: 0, bytes: 8 * 1024 ** 3 });
   const { simulator, addresses, close } = await startSimulator({ world, clock, random });
@@ -33,17 +33,17 @@ test('a cluster whose first address dies in the middle of a clone goes on throug
   const clients = new Map([[clusterId, client]]);
   const tools = { store, clients, clock, random, logger: silentLogger };
   const { replicator } = createJobServices({ ...tools, intervals: { runMs: 0, leaseMs: 240_000 } });
-  const look = () => simulator.state().clusters[0];
+  const readCluster = () => simulator.state().clusters[0];
 
   await replicator.start();
   const isCloning = () =>
-    look()?.tasks.some(({ type, status }) => type === 'qmclone' && status === 'running');
+    readCluster()?.tasks.some(({ type, status }) => type === 'qmclone' && status === 'running');
   await vi.waitUntil(isCloning, { timeout: 20_000, interval: 20 });
   await first.die();
   await replicator.settled();
   const phases = await store.prisma.replicationStep.findMany({ select: { phase: true } });
   expect(phases).toEqual([{ phase: 'DONE' }, { phase: 'DONE' }]);
-  expect(look()?.counts.clones).toBe(2);
+  expect(readCluster()?.counts.clones).toBe(2);
 
   await replicator.stop();
   await store.close();

@@ -1,4 +1,4 @@
-/** What placements say of real runs, asked over GraphQL. */
+/** Tests the placements that GraphQL reports after real runs. */
 import { execute, parse } from 'graphql';
 import { afterEach, expect, test } from 'vitest';
 import { z } from 'zod';
@@ -20,7 +20,7 @@ async function boot(policy: object, world = buildWorld({ nodes: 4 })): Promise<v
   await laboratory.settle(server);
 }
 
-async function ask(source: string, variableValues: Record<string, unknown> = {}): Promise<unknown> {
+async function query(source: string, variableValues: Record<string, unknown> = {}): Promise<unknown> {
   const { store, clock } = laboratory;
   const contextValue = createContext({
     store,
@@ -33,10 +33,10 @@ async function ask(source: string, variableValues: Record<string, unknown> = {})
     trigger: 'MUTATION',
     requestId: 'test',
   });
-  const answering = Promise.resolve(
+  const execution = Promise.resolve(
     execute({ schema, document: parse(source), contextValue, variableValues }),
   );
-  const result = await laboratory.drive(answering);
+  const result = await laboratory.drive(execution);
   expect(result?.errors).toBeUndefined();
   return result?.data;
 }
@@ -54,24 +54,24 @@ const placed = z.object({
   }),
 });
 
-/** `status reason` of each node of an original, by name. */
-async function look(vmid: number): Promise<string[]> {
-  const data = await ask(
+/** Returns `status reason` for each placement of an original, ordered by node name. */
+async function readPlacements(vmid: number): Promise<string[]> {
+  const data = await query(
     `{ templates(where: { isReplica: { eq: false }, vmid: { eq: ${vmid} } }) { nodes { vmid placements { node status reasonCode } } } }`,
   );
   const [found] = placed.parse(data).templates.nodes;
   return found?.placements.map(({ status, reasonCode }) => [status, reasonCode ?? []].flat().join(' ')) ?? [];
 }
 
-/** How often verdicts were written. */
+/** Returns the revision of the placement decision table. */
 const countWrites = () => laboratory.store.revision.current().get('plan_verdicts');
 
-test('what the policy does not want is told as it is, and written once', async () => {
+test('reports excluded and shared placements, and does not rewrite unchanged decisions', async () => {
   await boot({ nodes: { exclude: ['pve4'] }, sharedStorage: 'skip' });
-  expect(await look(9000)).toEqual(['PRESENT', 'PRESENT', 'PRESENT', 'EXCLUDED EXCLUDED_NODE']);
+  expect(await readPlacements(9000)).toEqual(['PRESENT', 'PRESENT', 'PRESENT', 'EXCLUDED EXCLUDED_NODE']);
   const shared = 'SHARED SHARED_STORAGE';
-  expect(await look(9500)).toEqual(['PRESENT', shared, shared, 'EXCLUDED EXCLUDED_NODE']);
-  expect(await ask('{ placementCounts { clusterId status count } }')).toEqual({
+  expect(await readPlacements(9500)).toEqual(['PRESENT', shared, shared, 'EXCLUDED EXCLUDED_NODE']);
+  expect(await query('{ placementCounts { clusterId status count } }')).toEqual({
     placementCounts: [
       { clusterId, status: 'EXCLUDED', count: 2 },
       { clusterId, status: 'PRESENT', count: 4 },
@@ -84,23 +84,23 @@ test('what the policy does not want is told as it is, and written once', async (
   expect(countWrites()).toBe(before);
 });
 
-test('another policy is told of soon, and no run begins for it', async () => {
+test('updates placements after a policy change without starting a run', async () => {
   await boot({ nodes: { exclude: ['*'] } });
-  const unwanted = 'EXCLUDED EXCLUDED_NODE';
-  expect(await look(9000)).toEqual(['PRESENT', unwanted, unwanted, unwanted]);
+  const excluded = 'EXCLUDED EXCLUDED_NODE';
+  expect(await readPlacements(9000)).toEqual(['PRESENT', excluded, excluded, excluded]);
   const runs = await laboratory.store.prisma.replicationRun.count();
   await laboratory.drive(
     server.replicator.setPolicy({ clusterId, policy: { nodes: { exclude: ['pve4'] } } }),
   );
   await laboratory.drive(laboratory.clock.sleep(10_000));
-  expect(await look(9000)).toEqual(['PRESENT', 'MISSING', 'MISSING', unwanted]);
+  expect(await readPlacements(9000)).toEqual(['PRESENT', 'MISSING', 'MISSING', excluded]);
   await laboratory.drive(server.replicator.resetPolicy(clusterId));
   await laboratory.drive(laboratory.clock.sleep(10_000));
-  expect(await look(9000)).toEqual(['PRESENT', unwanted, unwanted, unwanted]);
+  expect(await readPlacements(9000)).toEqual(['PRESENT', excluded, excluded, excluded]);
   expect(await laboratory.store.prisma.replicationRun.count()).toBe(runs);
 });
 
-test('a cluster that does not answer: what was there is named, and what was known comes back with it', async () => {
+test('reports last known templates with status UNKNOWN until an unreachable cluster recovers', async () => {
   await boot({ nodes: { exclude: ['pve4'] } });
   const { fault } = await laboratory.simulator.control({
     do: 'fault-on',
@@ -109,7 +109,7 @@ test('a cluster that does not answer: what was there is named, and what was know
   });
   const [failing] = (await laboratory.drive(server.replicator.request({ trigger: 'TIMER' }))) ?? [];
   await laboratory.drive(server.replicator.finished(failing?.id ?? 0));
-  const data = await ask(
+  const data = await query(
     `{ template(clusterId: "${clusterId}", vmid: 9000) { placements { status original vmid template { name state } step { phase } } } }`,
   );
   const seen = (name: string, vmid: unknown) => ({
@@ -126,7 +126,7 @@ test('a cluster that does not answer: what was there is named, and what was know
   });
   await laboratory.simulator.control({ do: 'fault-off', cluster: clusterId, id: fault });
   await laboratory.drive(server.replicator.scan(clusterId));
-  expect(await look(9000)).toEqual(['PRESENT', 'PRESENT', 'PRESENT', 'EXCLUDED EXCLUDED_NODE']);
+  expect(await readPlacements(9000)).toEqual(['PRESENT', 'PRESENT', 'PRESENT', 'EXCLUDED EXCLUDED_NODE']);
 });
 
 const replicate = `mutation ($input: ReplicateInput!) {
@@ -137,39 +137,39 @@ const replicate = `mutation ($input: ReplicateInput!) {
   }
 }`;
 
-test('single places are copied, and no others of their rows and columns', async () => {
+test('replicates only the requested template and node pairs', async () => {
   await boot({ mode: 'ON_DEMAND' });
   const placements = [
     { vmid: 9000, node: 'pve2' },
     { vmid: 9500, node: 'pve3' },
   ];
   const lines = placements.map(({ vmid, node }) => ({ sourceVmid: vmid, targetNode: node, state: 'PLANNED' }));
-  expect(await ask(replicate, { input: { clusterId, placements, dryRun: true } })).toEqual({
+  expect(await query(replicate, { input: { clusterId, placements, dryRun: true } })).toEqual({
     replicate: { run: null, plans: [{ lines }], userErrors: [] },
   });
   const input = { clusterId, placements, idempotencyKey: 'once' };
-  const first = await ask(replicate, { input });
+  const first = await query(replicate, { input });
   const { replicate: answer } = z
     .object({ replicate: z.object({ run: z.object({ databaseId: z.int() }) }) })
     .parse(first);
   await laboratory.drive(server.replicator.finished(answer.run.databaseId));
-  const asked = 'EXCLUDED ON_DEMAND';
-  expect(await look(9000)).toEqual(['PRESENT', 'PRESENT', asked, asked]);
-  expect(await look(9500)).toEqual(['PRESENT', asked, 'PRESENT', asked]);
+  const onDemand = 'EXCLUDED ON_DEMAND';
+  expect(await readPlacements(9000)).toEqual(['PRESENT', 'PRESENT', onDemand, onDemand]);
+  expect(await readPlacements(9500)).toEqual(['PRESENT', onDemand, 'PRESENT', onDemand]);
 
-  expect(await ask(replicate, { input })).toEqual(first);
+  expect(await query(replicate, { input })).toEqual(first);
   const others = { ...input, placements: placements.slice(1) };
-  expect(await ask(replicate, { input: others })).toMatchObject({
+  expect(await query(replicate, { input: others })).toMatchObject({
     replicate: { userErrors: [{ code: 'IDEMPOTENCY_CONFLICT', field: ['input', 'idempotencyKey'] }] },
   });
 });
 
-test('while a run waits, further places join it; lists of templates and nodes get a run of their own', async () => {
+test('merges placement requests into a queued run but queues template and node lists separately', async () => {
   await boot({ mode: 'ON_DEMAND' });
   await laboratory.drive(server.replicator.pause(clusterId));
   const request = async (scope: object) => {
-    const asked = server.replicator.request({ clusterId, trigger: 'MUTATION', ...scope });
-    return (await laboratory.drive(asked))?.[0]?.id ?? 0;
+    const requested = server.replicator.request({ clusterId, trigger: 'MUTATION', ...scope });
+    return (await laboratory.drive(requested))?.[0]?.id ?? 0;
   };
   const first = await request({ places: [{ vmid: 9000, node: 'pve2' }] });
   expect(await request({ places: [{ vmid: 9500, node: 'pve3' }] })).toBe(first);
@@ -188,23 +188,23 @@ test('while a run waits, further places join it; lists of templates and nodes ge
 test.each([
   ['a template', { vmid: 9001, node: 'pve2' }, 'TEMPLATE_NOT_FOUND', ['placements', '1', 'vmid']],
   ['a node', { vmid: 9000, node: 'pve9' }, 'NODE_NOT_FOUND', ['placements', '1', 'node']],
-])('%s that is not there is named by its place in the list', async (_name, wrong, code, field) => {
+])('reports the list index of %s that does not exist', async (_name, wrong, code, field) => {
   await boot({ mode: 'ON_DEMAND' });
   const placements = [{ vmid: 9000, node: 'pve2' }, wrong];
   for (const dryRun of [true, false])
-    expect(await ask(replicate, { input: { clusterId, placements, dryRun } })).toMatchObject({
+    expect(await query(replicate, { input: { clusterId, placements, dryRun } })).toMatchObject({
       replicate: { run: null, userErrors: [{ code, field: ['input', ...field] }] },
     });
 });
 
-test('places are of one cluster that is named, and stand alone', async () => {
+test('rejects placements without a valid cluster ID or combined with a node list', async () => {
   await boot({ mode: 'ON_DEMAND' });
   const placements = [{ vmid: 9000, node: 'pve2' }];
-  const refuse = async (input: object, code: string, field: string) =>
-    expect(await ask(replicate, { input })).toMatchObject({
+  const expectUserError = async (input: object, code: string, field: string) =>
+    expect(await query(replicate, { input })).toMatchObject({
       replicate: { run: null, userErrors: [{ code, field: ['input', field] }] },
     });
-  await refuse({ placements }, 'INVALID_INPUT', 'clusterId');
-  await refuse({ placements, clusterId: 'nowhere' }, 'CLUSTER_NOT_FOUND', 'clusterId');
-  await refuse({ placements, clusterId, nodes: ['pve2'] }, 'INVALID_INPUT', 'placements');
+  await expectUserError({ placements }, 'INVALID_INPUT', 'clusterId');
+  await expectUserError({ placements, clusterId: 'nowhere' }, 'CLUSTER_NOT_FOUND', 'clusterId');
+  await expectUserError({ placements, clusterId, nodes: ['pve2'] }, 'INVALID_INPUT', 'placements');
 });

@@ -1,4 +1,4 @@
-/** What Proxmox refuses for good is tried once, remembered, and told until something that matters has changed. */
+/** Tests that permanent Proxmox rejections are recorded and not retried until a relevant change occurs. */
 import { afterEach, describe, expect, test } from 'vitest';
 import { countRepeatedCopies } from '../../campaigns/fault/support/audit.ts';
 import { createLaboratory, type Laboratory, type LabServer } from './support/laboratory.ts';
@@ -8,7 +8,7 @@ let laboratory: Laboratory | undefined;
 
 afterEach(() => laboratory?.close());
 
-/** One template on local storage, two nodes; nothing is asked for yet. */
+/** Creates two nodes with one local template, and a server that has not started yet. */
 async function open(policy?: unknown): Promise<{ lab: Laboratory; server: LabServer }> {
   laboratory = await createLaboratory({ world: buildWorld({ nodes: 2, local: 1, shared: 0 }), policy });
   const server = laboratory.boot();
@@ -17,20 +17,20 @@ async function open(policy?: unknown): Promise<{ lab: Laboratory; server: LabSer
 
 type Request = Parameters<LabServer['replicator']['request']>[0];
 
-/** The run that a server asks for at its start. */
-async function firstPass(lab: Laboratory, server: LabServer) {
+/** Starts the server and returns its startup run. */
+async function startupRun(lab: Laboratory, server: LabServer) {
   await lab.settle(server);
   return lab.store.prisma.replicationRun.findFirstOrThrow({ orderBy: { id: 'asc' } });
 }
 
-async function onePass(lab: Laboratory, { replicator }: LabServer, more: Partial<Request> = {}) {
-  const [run] = (await lab.drive(replicator.request({ trigger: 'COMMAND', ...more }))) ?? [];
+async function runOnce(lab: Laboratory, { replicator }: LabServer, overrides: Partial<Request> = {}) {
+  const [run] = (await lab.drive(replicator.request({ trigger: 'COMMAND', ...overrides }))) ?? [];
   return lab.drive(replicator.finished(run?.id ?? 0));
 }
 
 async function planLine(lab: Laboratory, { replicator }: LabServer, vmid = 9000) {
-  const [answer] = (await lab.drive(replicator.plan({}))) ?? [];
-  return answer?.lines.find(({ sourceVmid, state }) => sourceVmid === vmid && state !== 'PRESENT');
+  const [result] = (await lab.drive(replicator.plan({}))) ?? [];
+  return result?.lines.find(({ sourceVmid, state }) => sourceVmid === vmid && state !== 'PRESENT');
 }
 
 function counts(lab: Laboratory) {
@@ -44,16 +44,16 @@ async function breakMigrations(lab: Laboratory, message: string): Promise<void> 
   await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
 }
 
-const unheardOf =
+const unknownError =
   "storage migration for 'data:100/vm-100-disk-0.qcow2' to storage 'data' failed - the flux capacitor is not charged";
 
-describe('a migration that fails for a reason that nobody knows', () => {
-  test('copies once in three runs; the plan tells the reason', async () => {
+describe('a migration that fails with an unrecognized error', () => {
+  test('is attempted once in three runs, and the plan reports the error', async () => {
     const { lab, server } = await open();
-    await breakMigrations(lab, unheardOf);
-    expect(await firstPass(lab, server)).toMatchObject({ outcome: 'FAILED' });
-    expect(await onePass(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 0 });
-    expect(await onePass(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 0 });
+    await breakMigrations(lab, unknownError);
+    expect(await startupRun(lab, server)).toMatchObject({ outcome: 'FAILED' });
+    expect(await runOnce(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 0 });
+    expect(await runOnce(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 0 });
     expect(counts(lab)).toEqual({ clones: 1, migrations: 1 });
     const line = await planLine(lab, server);
     expect(line).toMatchObject({ state: 'FAILED', reasonCode: 'PREVIOUSLY_REJECTED' });
@@ -61,11 +61,11 @@ describe('a migration that fails for a reason that nobody knows', () => {
     expect(lab.simulator.state().clusters[0]?.guests.some(({ vmid }) => vmid === 100)).toBe(false);
   });
 
-  test('is tried again when somebody asks, and is forgotten once the replica is there', async () => {
+  test('is retried on request, and its rejection is cleared on success', async () => {
     const { lab, server } = await open();
-    await breakMigrations(lab, unheardOf);
-    await firstPass(lab, server);
-    expect(await onePass(lab, server, { retry: true })).toMatchObject({ outcome: 'FAILED' });
+    await breakMigrations(lab, unknownError);
+    await startupRun(lab, server);
+    expect(await runOnce(lab, server, { retry: true })).toMatchObject({ outcome: 'FAILED' });
     expect(counts(lab)).toEqual({ clones: 2, migrations: 2 });
     await lab.simulator.control({ do: 'fault-off', cluster: clusterId });
     const again = await lab.drive(server.replicator.retry(2, 'MUTATION'));
@@ -74,49 +74,49 @@ describe('a migration that fails for a reason that nobody knows', () => {
     expect(await countRepeatedCopies(lab.store)).toBe(0);
   });
 
-  test('is tried again by itself when the template has changed', async () => {
+  test('is retried automatically if the template changes', async () => {
     const { lab, server } = await open();
-    await breakMigrations(lab, unheardOf);
-    await firstPass(lab, server);
+    await breakMigrations(lab, unknownError);
+    await startupRun(lab, server);
     await lab.simulator.control({ do: 'fault-off', cluster: clusterId });
-    expect(await onePass(lab, server)).toMatchObject({ stepsTotal: 0 });
+    expect(await runOnce(lab, server)).toMatchObject({ stepsTotal: 0 });
     const config = { tags: 'mended' };
     await lab.simulator.control({ do: 'set-guest', cluster: clusterId, vmid: 9000, config });
-    expect(await onePass(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
+    expect(await runOnce(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
   });
 
-  test('is tried again by itself when our rights have changed', async () => {
+  test('is retried automatically if privileges change', async () => {
     const { lab, server } = await open();
-    await breakMigrations(lab, unheardOf);
-    await firstPass(lab, server);
+    await breakMigrations(lab, unknownError);
+    await startupRun(lab, server);
     await lab.simulator.control({ do: 'fault-off', cluster: clusterId });
     const acl = { path: '/mapping', id: 'hub@pve', role: 'PVEMappingUser' };
     await lab.simulator.control({ do: 'set-acl', cluster: clusterId, acl });
-    expect(await onePass(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
+    expect(await runOnce(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
   });
 
-  test('stays refused for the next server on the same store', async () => {
+  test('is not retried after a server restart', async () => {
     const { lab, server } = await open();
-    await breakMigrations(lab, unheardOf);
-    await firstPass(lab, server);
+    await breakMigrations(lab, unknownError);
+    await startupRun(lab, server);
     await lab.drive(server.replicator.stop());
     await lab.settle(lab.boot());
     expect(counts(lab)).toEqual({ clones: 1, migrations: 1 });
   });
 });
 
-test('a migration that says nothing of its reason is tried again, and given up when it says no more', async () => {
+test('retries a migration once if it fails without a reason', async () => {
   const { lab, server } = await open();
   await breakMigrations(lab, 'migration aborted');
-  expect(await firstPass(lab, server)).toMatchObject({ outcome: 'FAILED' });
+  expect(await startupRun(lab, server)).toMatchObject({ outcome: 'FAILED' });
   expect(counts(lab)).toEqual({ clones: 1, migrations: 2 });
 });
 
-test('what passes by is tried again: a lock of the storage', async () => {
+test('retries after a transient storage lock timeout', async () => {
   const { lab, server } = await open();
   const fault = { kind: 'task-fails', type: 'qmclone', message: lockMessage, times: 3 } as const;
   await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
-  expect(await firstPass(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
+  expect(await startupRun(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
 });
 
 const lockMessage = "clone failed: can't lock file '/var/lock/pve-manager/pve-storage-data' - got timeout";
@@ -124,23 +124,23 @@ const lockMessage = "clone failed: can't lock file '/var/lock/pve-manager/pve-st
 test.each([
   [2, 'SUCCEEDED'],
   [3, 'FAILED'],
-])('a request that is refused %i times in the same words that nobody knows: %s', async (times, outcome) => {
+])('a run whose request fails %i times with the same unrecognized error ends as %s', async (times, outcome) => {
   const { lab, server } = await open();
-  const answer = { status: 500, reason: 'the stars are wrong' } as const;
-  const fault = { kind: 'refuse', ...answer, path: '/clone$', times } as const;
+  const result = { status: 500, reason: 'the stars are wrong' } as const;
+  const fault = { kind: 'refuse', ...result, path: '/clone$', times } as const;
   await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
-  expect(await firstPass(lab, server)).toMatchObject({ outcome });
+  expect(await startupRun(lab, server)).toMatchObject({ outcome });
   const line = await planLine(lab, server);
   expect(line?.reasonCode).toBe(outcome === 'FAILED' ? 'PREVIOUSLY_REJECTED' : undefined);
 });
 
-test('a full storage is tried again when there is room', async () => {
+test('retries a copy to a full storage once space is available', async () => {
   const { lab, server } = await open();
   const fault = { kind: 'copy-fails', node: 'pve1' } as const;
   await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
-  expect(await firstPass(lab, server)).toMatchObject({ outcome: 'FAILED', errorCode: 'STORAGE_FULL' });
+  expect(await startupRun(lab, server)).toMatchObject({ outcome: 'FAILED', errorCode: 'STORAGE_FULL' });
   await lab.simulator.control({ do: 'fault-off', cluster: clusterId });
-  expect(await onePass(lab, server)).toMatchObject({ stepsTotal: 0 });
+  expect(await runOnce(lab, server)).toMatchObject({ stepsTotal: 0 });
   const storage = { id: 'data', type: 'dir', content: ['images'], total: 5000 * 1024 ** 3 } as const;
   await lab.simulator.control({
     do: 'set-storage',
@@ -148,36 +148,36 @@ test('a full storage is tried again when there is room', async () => {
     storage: { ...storage, content: [...storage.content] },
   });
   await lab.clock.advance(60_000);
-  expect(await onePass(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
+  expect(await runOnce(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
 });
 
 test('a run in the two seconds after a conversion finds the template', async () => {
   const { lab, server } = await open();
-  await firstPass(lab, server);
+  await startupRun(lab, server);
   await lab.simulator.control({ do: 'broadcast', cluster: clusterId });
   await lab.simulator.control({ do: 'set-guest', cluster: clusterId, vmid: 200, config: { template: '1' } });
-  expect(await onePass(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
+  expect(await runOnce(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
 });
 
-test('a dry run for some templates and nodes lists these', async () => {
+test('a dry run lists only the requested templates and nodes', async () => {
   laboratory = await createLaboratory({ world: buildWorld({ nodes: 3, local: 2, shared: 2 }) });
   const { replicator } = laboratory.boot();
-  const ask = async (request: Parameters<typeof replicator.plan>[0]) => {
-    const [answer] = (await laboratory?.drive(replicator.plan(request))) ?? [];
-    return answer?.lines.map(({ sourceVmid, targetNode }) => `${sourceVmid} ${targetNode}`);
+  const planLines = async (request: Parameters<typeof replicator.plan>[0]) => {
+    const [result] = (await laboratory?.drive(replicator.plan(request))) ?? [];
+    return result?.lines.map(({ sourceVmid, targetNode }) => `${sourceVmid} ${targetNode}`);
   };
-  expect(await ask({ vmids: [9000] })).toEqual(['9000 pve1', '9000 pve2', '9000 pve3']);
-  expect(await ask({ vmids: [9000, 9501], nodes: ['pve3'] })).toEqual(['9000 pve3', '9501 pve3']);
-  expect(await ask({})).toHaveLength(12);
+  expect(await planLines({ vmids: [9000] })).toEqual(['9000 pve1', '9000 pve2', '9000 pve3']);
+  expect(await planLines({ vmids: [9000, 9501], nodes: ['pve3'] })).toEqual(['9000 pve3', '9501 pve3']);
+  expect(await planLines({})).toHaveLength(12);
 });
 
-test('templates on demand are not asked for by looking twice', async () => {
+test('the startup run copies nothing in ON_DEMAND mode', async () => {
   const { lab, server } = await open({ mode: 'ON_DEMAND' });
   await lab.settle(server);
   expect(counts(lab)).toEqual({ clones: 0, migrations: 0 });
 });
 
-test('a node in maintenance gets no new copies until that ends', async () => {
+test('replicates to a node only after it leaves maintenance', async () => {
   const world = buildWorld({ nodes: 2, local: 1, shared: 0 });
   const [cluster] = world.clusters;
   const [, second] = cluster?.nodes ?? [];
@@ -186,12 +186,12 @@ test('a node in maintenance gets no new copies until that ends', async () => {
   laboratory = await createLaboratory({ world });
   const server = laboratory.boot();
   expect(await planLine(laboratory, server)).toMatchObject({ reasonCode: 'NODE_IN_MAINTENANCE' });
-  expect(await firstPass(laboratory, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 0 });
+  expect(await startupRun(laboratory, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 0 });
   await laboratory.simulator.control({
     do: 'set-node',
     cluster: clusterId,
     node: 'pve2',
     maintenance: false,
   });
-  expect(await onePass(laboratory, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
+  expect(await runOnce(laboratory, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
 });

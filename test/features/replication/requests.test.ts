@@ -1,27 +1,27 @@
 import { expect, test } from 'vitest';
 import { mergeScopes, type RequestScope } from '../../../src/features/replication/requests.ts';
 
-const one = { vmid: 1, node: 'a' };
-const other = { vmid: 2, node: 'b' };
+const first = { vmid: 1, node: 'a' };
+const second = { vmid: 2, node: 'b' };
 
 test.each<[string, RequestScope, RequestScope, RequestScope | undefined]>([
-  ['everything covers everything', { vmids: [1] }, {}, {}],
-  ['everything covers places', {}, { places: [one] }, {}],
+  ['an unrestricted scope absorbs a VMID list', { vmids: [1] }, {}, {}],
+  ['an unrestricted scope absorbs placements', {}, { places: [first] }, {}],
   [
-    'lists are joined one by one',
+    'merges VMID and node lists separately',
     { vmids: [1], nodes: ['a'] },
     { vmids: [2, 1], nodes: ['a'] },
     { vmids: [1, 2], nodes: ['a'] },
   ],
-  ['a list and none', { vmids: [1], nodes: ['a'] }, { vmids: [2] }, { vmids: [1, 2] }],
+  ['drops the node filter if one scope has none', { vmids: [1], nodes: ['a'] }, { vmids: [2] }, { vmids: [1, 2] }],
   [
-    'places stay what they are, each once',
-    { places: [one] },
-    { places: [other, { ...one }] },
-    { places: [one, other] },
+    'merges placements without duplicates',
+    { places: [first] },
+    { places: [second, { ...first }] },
+    { places: [first, second] },
   ],
-  ['places and lists have no scope that is just both', { places: [one] }, { vmids: [2] }, undefined],
-])('%s', (_name, a, b, wanted) => {
-  expect(mergeScopes(a, b)).toEqual(wanted);
-  expect(mergeScopes(b, a) === undefined).toBe(wanted === undefined);
+  ['does not merge placements with lists', { places: [first] }, { vmids: [2] }, undefined],
+])('%s', (_name, a, b, expected) => {
+  expect(mergeScopes(a, b)).toEqual(expected);
+  expect(mergeScopes(b, a) === undefined).toBe(expected === undefined);
 });

@@ -6,7 +6,7 @@ function countClones({ simulator }: Laboratory): number {
   return simulator.state().clusters[0]?.counts.clones ?? 0;
 }
 
-test('twenty restarts in a row clone nothing, with the database deleted in between', async () => {
+test('clones nothing across twenty restarts, even if the database is deleted', async () => {
   const laboratory = await createLaboratory({ world: buildWorld({ nodes: 3, local: 1, shared: 1 }) });
   const readLineage = async () => {
     const rows = await laboratory.store.prisma.template.findMany({ orderBy: { vmid: 'asc' } });
@@ -31,7 +31,7 @@ test('twenty restarts in a row clone nothing, with the database deleted in betwe
   }
 });
 
-test('a server that stops lets its Proxmox task go on, and the next one adopts it', async () => {
+test('leaves the Proxmox task running on shutdown and resumes it after a restart', async () => {
   const laboratory = await createLaboratory({ world: buildWorld({ nodes: 2, local: 0, shared: 1 }) });
   try {
     const first = laboratory.boot();
@@ -52,7 +52,7 @@ test('a server that stops lets its Proxmox task go on, and the next one adopts i
   }
 });
 
-test('a half-made replica is finished when the database that knew of it is gone', async () => {
+test('finishes an incomplete replica after the database is lost', async () => {
   const laboratory = await createLaboratory({ world: buildWorld({ nodes: 2, local: 1, shared: 0 }) });
   try {
     const first = laboratory.boot();

@@ -1,4 +1,4 @@
-/** An original that was deleted and came back under its id may have other content, and nothing of it need show that. */
+/** An original that is restored under the same VMID may have different content but identical metadata. */
 import { afterEach, expect, test } from 'vitest';
 import { createLaboratory, type Laboratory } from './support/laboratory.ts';
 import { buildWorld, clusterId } from './support/small-world.ts';
@@ -6,7 +6,7 @@ import { buildWorld, clusterId } from './support/small-world.ts';
 let laboratory: Laboratory | undefined;
 afterEach(() => laboratory?.close());
 
-test('replicas of a container that was restored from a backup are made anew', async () => {
+test('recreates the replicas of a container that was restored from a backup', async () => {
   const container = {
     vmid: 9001,
     node: 'pve1',

@@ -129,7 +129,7 @@ test.each([
     await run(lab);
     await run(lab);
     const names = listGuests(lab, 'south').map((guest) => guest.name ?? '');
-    expect(names.filter((one) => /^(?:debian|windows)/.test(one)).sort()).toEqual(expected);
+    expect(names.filter((item) => /^(?:debian|windows)/.test(item)).sort()).toEqual(expected);
     expect(lab.simulator.state().clusters[1]?.counts.arrivals).toBe(2);
   },
   120_000,

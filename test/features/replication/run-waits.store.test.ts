@@ -15,19 +15,19 @@ async function open(policy: unknown = { mode: 'ON_DEMAND' }) {
 
 const request = { clusterId, trigger: 'MUTATION' } as const;
 
-test('a run on a paused cluster says since when, whoever asks; it goes on when it is resumed', async () => {
+test('a run on a paused cluster reports when the pause began and continues after resume', async () => {
   const lab = await open();
   const server = lab.boot();
   await lab.settle(server);
   await lab.drive(server.replicator.pause(clusterId));
   const since = lab.clock.now();
   await lab.clock.advance(60_000);
-  // It is paused already: since then.
+  // Pausing again must not change the timestamp.
   await lab.drive(server.replicator.pause(clusterId));
   const [run] = (await lab.drive(server.replicator.request(request))) ?? [];
   const id = run?.id ?? 0;
-  const held = await lab.drive(server.replicator.findRunWaits([id]));
-  expect(held?.get(id)).toMatchObject({ reason: 'PAUSED', since });
+  const waits = await lab.drive(server.replicator.findRunWaits([id]));
+  expect(waits?.get(id)).toMatchObject({ reason: 'PAUSED', since });
   const { store, clock } = lab;
   expect((await readRunWaits({ store, clock }, [id])).get(id)).toMatchObject({ reason: 'PAUSED', since });
   await lab.drive(server.replicator.resume(clusterId));
@@ -37,18 +37,18 @@ test('a run on a paused cluster says since when, whoever asks; it goes on when i
   expect(cluster.pausedAt).toBeNull();
 });
 
-test('a run that waits for another one names it, and one of a dead server says so', async () => {
+test('reports OTHER_RUN for a queued run and NO_SERVER after a server crash', async () => {
   const lab = await open({});
   const server = lab.boot();
-  const begun = new Promise<void>((resolve) => {
+  const started = new Promise<void>((resolve) => {
     server.replicator.events.on('step', ({ phase }) => phase === 'CLONING' && resolve());
   });
-  await lab.drive(server.replicator.start().then(() => begun));
+  await lab.drive(server.replicator.start().then(() => started));
   const [second] = (await lab.drive(server.replicator.request(request))) ?? [];
   const [first] = await lab.store.prisma.replicationRun.findMany({ orderBy: { id: 'asc' } });
   const ids = [first?.id ?? 0, second?.id ?? 0];
-  const held = await lab.drive(server.replicator.findRunWaits(ids));
-  expect([...(held?.entries() ?? [])]).toEqual([
+  const waits = await lab.drive(server.replicator.findRunWaits(ids));
+  expect([...(waits?.entries() ?? [])]).toEqual([
     [second?.id, expect.objectContaining({ reason: 'OTHER_RUN' })],
   ]);
   server.life.kill();
@@ -57,17 +57,17 @@ test('a run that waits for another one names it, and one of a dead server says s
   expect((await readRunWaits({ store, clock }, ids)).get(ids[0] ?? 0)).toMatchObject({ reason: 'NO_SERVER' });
 });
 
-test('a cluster that cannot be reached is said while the survey is tried again', async () => {
+test('reports RETRY_BACKOFF while the scan of an unreachable cluster is retried', async () => {
   const lab = await open({});
   for (const node of ['pve1', 'pve2'])
     await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault: { kind: 'node-off', node } });
   const server = lab.boot();
-  const told = new Promise<number>((resolve) => {
+  const emitted = new Promise<number>((resolve) => {
     server.replicator.events.on('run', ({ id, errorCode }) => {
       if (errorCode !== null) resolve(id);
     });
   });
-  const id = (await lab.drive(server.replicator.start().then(() => told))) ?? 0;
-  const held = await lab.drive(server.replicator.findRunWaits([id]));
-  expect(held?.get(id)).toMatchObject({ reason: 'RETRY_BACKOFF' });
+  const id = (await lab.drive(server.replicator.start().then(() => emitted))) ?? 0;
+  const waits = await lab.drive(server.replicator.findRunWaits([id]));
+  expect(waits?.get(id)).toMatchObject({ reason: 'RETRY_BACKOFF' });
 });

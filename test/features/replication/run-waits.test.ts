@@ -22,99 +22,99 @@ const running = buildRun({ id: 21 });
 const ours = { name: 'here', expiresAt: now + minute, own: true };
 const theirs = { name: 'hub2 (process 7)', expiresAt: now + minute, own: false };
 
-function look(facts: Partial<RunWaitFacts>) {
+function findWait(facts: Partial<RunWaitFacts>) {
   return findRunWait({ now, run: queued, policy: plain, configured: true, steps: [], ...facts });
 }
 
-test('a run that is over, under way, about to begin or to be cancelled waits for nothing', () => {
-  expect(look({})).toBeUndefined();
-  expect(look({ run: buildRun({ status: 'FINISHED' }), pause: {} })).toBeUndefined();
-  expect(look({ run: buildRun({ ...queued, cancelRequestedAt: new Date(now) }), pause: {} })).toBeUndefined();
-  expect(look({ run: running, worker: ours, steps: [buildStep({ phase: 'CLONING' })] })).toBeUndefined();
-  expect(look({ run: running, worker: theirs })).toBeUndefined();
+test('reports no wait for a run that is finished, active, about to start or being cancelled', () => {
+  expect(findWait({})).toBeUndefined();
+  expect(findWait({ run: buildRun({ status: 'FINISHED' }), pause: {} })).toBeUndefined();
+  expect(findWait({ run: buildRun({ ...queued, cancelRequestedAt: new Date(now) }), pause: {} })).toBeUndefined();
+  expect(findWait({ run: running, worker: ours, steps: [buildStep({ phase: 'CLONING' })] })).toBeUndefined();
+  expect(findWait({ run: running, worker: theirs })).toBeUndefined();
 });
 
-test('paused: since when, and how it goes on', () => {
+test('reports when a pause began and how to resume', () => {
   const since = now - 90 * minute;
-  expect(look({ pause: { since } })).toEqual({
+  expect(findWait({ pause: { since } })).toEqual({
     reason: 'PAUSED',
     since,
     message:
-      'Replication of lab is paused since 27 Nov 2026, 18:56 UTC; let it go on with: hub replicate resume lab',
+      'Replication of lab has been paused since 27 Nov 2026, 18:56 UTC. To resume it, run: hub replicate resume lab',
   });
-  expect(look({ pause: {} })?.message).toBe(
-    'Replication of lab is paused; let it go on with: hub replicate resume lab',
+  expect(findWait({ pause: {} })?.message).toBe(
+    'Replication of lab has been paused. To resume it, run: hub replicate resume lab',
   );
-  expect(look({ policy: { ...plain, paused: true } })).toMatchObject({ reason: 'PAUSED' });
+  expect(findWait({ policy: { ...plain, paused: true } })).toMatchObject({ reason: 'PAUSED' });
 });
 
-test('what a pause lets finish is not held yet; other kinds of runs are never', () => {
+test('a pause does not delay active steps or class runs', () => {
   const step = buildStep({ phase: 'MIGRATING' });
-  expect(look({ run: running, worker: ours, pause: {}, steps: [step] })).toBeUndefined();
+  expect(findWait({ run: running, worker: ours, pause: {}, steps: [step] })).toBeUndefined();
   const planned = buildStep({ phase: 'PLANNED' });
-  expect(look({ run: running, worker: ours, pause: {}, steps: [planned] })).toMatchObject({
+  expect(findWait({ run: running, worker: ours, pause: {}, steps: [planned] })).toMatchObject({
     reason: 'PAUSED',
   });
-  expect(look({ run: buildRun({ ...queued, kind: 'CLASS_DEPLOY' }), pause: {} })).toBeUndefined();
+  expect(findWait({ run: buildRun({ ...queued, kind: 'CLASS_DEPLOY' }), pause: {} })).toBeUndefined();
 });
 
-test('quiet hours: from when to when, by the clocks of the policy', () => {
-  expect(look({ policy: quiet })).toEqual({
+test('reports the start and end of quiet hours in the policy time zone', () => {
+  expect(findWait({ policy: quiet })).toEqual({
     reason: 'QUIET_HOURS',
     since: Date.UTC(2026, 10, 27, 18),
     until: Date.UTC(2026, 10, 28, 5),
-    message: 'Quiet hours of lab until 28 Nov 2026, 06:00 Europe/Vienna: no copy is begun',
+    message: 'Cluster lab is in quiet hours until 28 Nov 2026, 06:00 Europe/Vienna, so no new copies will start',
   });
-  expect(look({ policy: { ...quiet, quietHours: [] } })).toBeUndefined();
+  expect(findWait({ policy: { ...quiet, quietHours: [] } })).toBeUndefined();
 });
 
-test('another run of the cluster, another server, a cluster that nobody here knows', () => {
+test('reports waits for another run, another server or an unconfigured cluster', () => {
   const before = buildRun({ id: 20, startedAt: new Date(now - 5 * minute) });
-  expect(look({ before })).toEqual({
+  expect(findWait({ before })).toEqual({
     reason: 'OTHER_RUN',
     since: now - 5 * minute,
-    message: 'Run 20 of lab is under way: one run a cluster at a time; see: hub replicate status 20',
+    message: 'Run 20 is in progress, and cluster lab executes one run at a time; see: hub replicate status 20',
   });
-  expect(look({ worker: theirs })).toEqual({
+  expect(findWait({ worker: theirs })).toEqual({
     reason: 'OTHER_SERVER',
     until: now + minute,
     message:
-      'Server hub2 (process 7) works on lab; should it be gone, this one begins at 27 Nov 2026, 20:27 UTC',
+      'Server hub2 (process 7) is working on lab. If it has stopped, this server will take over at 27 Nov 2026, 20:27 UTC',
   });
-  expect(look({ worker: { ...theirs, expiresAt: now } })).toBeUndefined();
-  expect(look({ worker: ours })).toBeUndefined();
-  expect(look({ configured: false, policy: undefined })).toMatchObject({ reason: 'NOT_CONFIGURED' });
-  expect(look({ configured: undefined, policy: undefined })).toBeUndefined();
+  expect(findWait({ worker: { ...theirs, expiresAt: now } })).toBeUndefined();
+  expect(findWait({ worker: ours })).toBeUndefined();
+  expect(findWait({ configured: false, policy: undefined })).toMatchObject({ reason: 'NOT_CONFIGURED' });
+  expect(findWait({ configured: undefined, policy: undefined })).toBeUndefined();
 });
 
-test('a run whose server is gone waits for the next one', () => {
+test('reports NO_SERVER if the lease is expired or missing', () => {
   const expiresAt = now - minute;
-  expect(look({ run: running, worker: { ...theirs, expiresAt } })).toMatchObject({
+  expect(findWait({ run: running, worker: { ...theirs, expiresAt } })).toMatchObject({
     reason: 'NO_SERVER',
     since: expiresAt,
   });
-  expect(look({ run: running })).toMatchObject({ reason: 'NO_SERVER', since: undefined });
+  expect(findWait({ run: running })).toMatchObject({ reason: 'NO_SERVER', since: undefined });
 });
 
-test('what failed waits for its next try, and says why', () => {
+test('reports the next retry time and the last error', () => {
   const wait = { phase: 'PLANNED', errorMessage: 'VM is locked (backup)' } as const;
   const steps = [
     buildStep({ ...wait, notBefore: new Date(now + 3 * minute) }),
     buildStep({ ...wait, name: 'debian-replica', notBefore: new Date(now + minute) }),
   ];
-  expect(look({ run: running, worker: ours, steps })).toEqual({
+  expect(findWait({ run: running, worker: ours, steps })).toEqual({
     reason: 'RETRY_BACKOFF',
     until: now + minute,
-    message: 'debian-replica → pve2 is tried again at 27 Nov 2026, 20:27 UTC: VM is locked (backup)',
+    message: 'debian-replica → pve2 will be retried at 27 Nov 2026, 20:27 UTC: VM is locked (backup)',
   });
   const unreached = buildRun({ ...running, errorMessage: 'No route to host' });
-  expect(look({ run: unreached, worker: ours })).toMatchObject({
+  expect(findWait({ run: unreached, worker: ours })).toMatchObject({
     reason: 'RETRY_BACKOFF',
-    message: 'It is tried again: No route to host',
+    message: 'Planning will be retried: No route to host',
   });
 });
 
-test('quiet hours begin before and end after every moment in them, and nothing is quiet just outside', () => {
+test('the computed start and end of quiet hours are the exact window boundaries', () => {
   const time = fc
     .tuple(fc.nat(23), fc.nat(59))
     .map((parts) => parts.map((part) => String(part).padStart(2, '0')).join(':'));

@@ -7,15 +7,15 @@ import { buildWorld, clusterId } from './support/small-world.ts';
 let laboratory: Laboratory;
 afterEach(() => laboratory.close());
 
-/** When the scans began that something followed from. */
-let begun: number[];
+/** Start times of the scans that reached the listener. */
+let startTimes: number[];
 
-/** Takes stock for so many milliseconds, and then writes when its scan began. */
-function takeStockFor(ms: number): (clock: Clock) => ReplicationHooks['scanListeners'] {
-  begun = [];
+/** Creates a scan listener that sleeps for `ms` and then records the start time of its scan. */
+function createSlowListener(ms: number): (clock: Clock) => ReplicationHooks['scanListeners'] {
+  startTimes = [];
   return (clock) => [
     async ({ store, observation: { at } }) => {
-      begun.push(at);
+      startTimes.push(at);
       await clock.sleep(ms);
       const change = { kind: 'UNTRACKED_FOUND', clusterId, vmid: 100, name: 'left', node: 'pve1' } as const;
       await store.transaction((database) =>
@@ -25,11 +25,11 @@ function takeStockFor(ms: number): (clock: Clock) => ReplicationHooks['scanListe
   ];
 }
 
-test('a scan that is older than the last one has no consequences: its server stood still', async () => {
+test('discards the scan of a stalled server if a newer scan was recorded', async () => {
   let first: LabServer | undefined;
   laboratory = await createLaboratory({
     world: buildWorld({ nodes: 2, local: 1, shared: 0 }),
-    scanListeners: takeStockFor(0),
+    scanListeners: createSlowListener(0),
     onRequest: () => {
       first?.life.suspend({ ms: 40_000, clock });
       first = undefined;
@@ -37,22 +37,22 @@ test('a scan that is older than the last one has no consequences: its server sto
   });
   const { clock, drive } = laboratory;
   const late = laboratory.boot();
-  const told: boolean[] = [];
-  late.replicator.events.on('scan', ({ reached }) => told.push(reached));
+  const emitted: boolean[] = [];
+  late.replicator.events.on('scan', ({ reached }) => emitted.push(reached));
   first = late;
   const scanned = late.replicator.scan();
   await drive(clock.sleep(10_000));
   const now = clock.now();
   await drive(laboratory.boot().replicator.scan());
   await drive(scanned);
-  expect(begun).toEqual([now]);
-  expect(told).toEqual([]);
+  expect(startTimes).toEqual([now]);
+  expect(emitted).toEqual([]);
 });
 
-test('what follows from a scan is not written once a later one is recorded', async () => {
+test('discards the writes of a scan listener once a newer scan is recorded', async () => {
   laboratory = await createLaboratory({
     world: buildWorld({ nodes: 2, local: 1, shared: 0 }),
-    scanListeners: takeStockFor(30_000),
+    scanListeners: createSlowListener(30_000),
   });
   const { clock, drive } = laboratory;
   const [first, second] = [laboratory.boot(), laboratory.boot()];
@@ -60,7 +60,7 @@ test('what follows from a scan is not written once a later one is recorded', asy
   await drive(clock.sleep(10_000));
   const late = second.replicator.scan();
   await drive(Promise.all([early, late]));
-  expect(begun).toHaveLength(2);
+  expect(startTimes).toHaveLength(2);
   const written = await laboratory.store.prisma.templateChange.findMany({ where: { kind: 'UNTRACKED_FOUND' } });
-  expect(written.map(({ at }) => at.getTime())).toEqual(begun.slice(1));
+  expect(written.map(({ at }) => at.getTime())).toEqual(startTimes.slice(1));
 });

@@ -28,16 +28,16 @@ function guests() {
   return laboratory.simulator.state().clusters[0]?.guests ?? [];
 }
 
-test('a dry run answers the plan and changes nothing', async () => {
-  const [answer] = (await laboratory.drive(server.replicator.plan({ clusterId, vmids: [9000] }))) ?? [];
-  const line = answer?.lines.find(
+test('a dry run returns the plan and clones nothing', async () => {
+  const [result] = (await laboratory.drive(server.replicator.plan({ clusterId, vmids: [9000] }))) ?? [];
+  const line = result?.lines.find(
     ({ sourceVmid, targetNode }) => sourceVmid === 9000 && targetNode === 'pve2',
   );
   expect(line).toMatchObject({ state: 'PLANNED', method: 'LOCAL_MIGRATE', sourceNode: 'pve1' });
   expect(laboratory.simulator.state().clusters[0]?.counts.clones).toBe(0);
 });
 
-test('a request while one is queued joins it, and the same key gives the same run', async () => {
+test('merges requests into a queued run and returns the same run for the same idempotency key', async () => {
   await laboratory.drive(server.replicator.pause(clusterId));
   const first = await replicate({ vmids: [9000], idempotencyKey: 'a' });
   const joined = await replicate({ vmids: [9500], idempotencyKey: 'b' });
@@ -56,7 +56,7 @@ test('a request while one is queued joins it, and the same key gives the same ru
   expect(await laboratory.drive(server.replicator.progress(first.id))).toMatchObject({ percent: 100 });
 });
 
-test('a cancelled run stops its Proxmox task and leaves nothing of it', async () => {
+test('cancelling a run stops its Proxmox task and removes the incomplete guest', async () => {
   const copying = new Promise<void>((resolve) => {
     server.replicator.events.on('step', (step) => measureStep(step) > 5 && resolve());
   });
@@ -79,7 +79,7 @@ test('a cancelled run stops its Proxmox task and leaves nothing of it', async ()
   });
 });
 
-test('a run that is cancelled when a migration has handed its guest over leaves no lock, and is done again', async () => {
+test('a run cancelled at the end of a migration leaves no locked guest and can be retried', async () => {
   const run = await replicate({ vmids: [9000] });
   const isHandedOver = () =>
     guests().some(({ node, config }) => node === 'pve2' && config['lock'] === 'migrate');
@@ -94,7 +94,7 @@ test('a run that is cancelled when a migration has handed its guest over leaves 
   });
 });
 
-test('requests about what does not exist say so', async () => {
+test('rejects unknown runs and clusters, and cancelling or retrying a successful run', async () => {
   const { replicator } = server;
   await expect(laboratory.drive(replicator.cancel(4711))).rejects.toMatchObject({ code: 'RUN_NOT_FOUND' });
   await expect(
@@ -108,7 +108,7 @@ test('requests about what does not exist say so', async () => {
   });
 });
 
-test('replicas are removed on request, originals and what has linked clones are not', async () => {
+test('removes replicas on request, but not originals or replicas with linked clones', async () => {
   const { replicator } = server;
   const run = await replicate({ vmids: [9500] });
   await laboratory.drive(replicator.finished(run.id));
@@ -120,8 +120,8 @@ test('replicas are removed on request, originals and what has linked clones are 
 
   await cloneLinked(laboratory, server, vmid);
   const removal = { clusterId, vmids: [vmid], trigger: 'MUTATION' } as const;
-  const refused = await laboratory.drive(replicator.removeReplicas(removal));
-  expect(await laboratory.drive(replicator.finished(refused?.run?.id ?? 0))).toMatchObject({
+  const rejected = await laboratory.drive(replicator.removeReplicas(removal));
+  expect(await laboratory.drive(replicator.finished(rejected?.run?.id ?? 0))).toMatchObject({
     outcome: 'FAILED',
     errorCode: 'HAS_LINKED_CLONES',
   });
@@ -136,7 +136,7 @@ test('replicas are removed on request, originals and what has linked clones are 
   expect(await laboratory.store.prisma.template.count({ where: { vmid } })).toBe(0);
 });
 
-test('a replica that somebody protected stays, and a dry run says so', async () => {
+test('keeps a protected replica and reports it in a dry run', async () => {
   const { replicator } = server;
   const run = await replicate({ vmids: [9500] });
   await laboratory.drive(replicator.finished(run.id));
@@ -144,12 +144,12 @@ test('a replica that somebody protected stays, and a dry run says so', async () 
   const vmid = step?.vmid ?? 0;
   await laboratory.simulator.control({ do: 'set-guest', vmid, config: { protection: '1' } });
   const removal = { clusterId, vmids: [vmid], trigger: 'MUTATION' } as const;
-  const kept = { remove: [], keep: [{ vmid, cause: 'REQUESTED', reasonCode: 'PROTECTED' }] };
+  const retained = { remove: [], keep: [{ vmid, cause: 'REQUESTED', reasonCode: 'PROTECTED' }] };
   const dry = await laboratory.drive(replicator.removeReplicas({ ...removal, dryRun: true }));
-  expect(dry).toMatchObject(kept);
+  expect(dry).toMatchObject(retained);
   expect(dry?.run).toBeUndefined();
   const removed = await laboratory.drive(replicator.removeReplicas(removal));
-  expect(removed).toMatchObject(kept);
+  expect(removed).toMatchObject(retained);
   expect(await laboratory.drive(replicator.finished(removed?.run?.id ?? 0))).toMatchObject({
     outcome: 'FAILED',
     errorCode: 'PROTECTED',
@@ -158,7 +158,7 @@ test('a replica that somebody protected stays, and a dry run says so', async () 
   expect(guests().find((guest) => guest.vmid === vmid)?.config['protection']).toBe('1');
 });
 
-test('many replicas go only when the cluster is named', async () => {
+test('requires the cluster ID as confirmation for a bulk removal', async () => {
   const { replicator } = server;
   const ids = [101, 102, 103, 104, 105, 106];
   await laboratory.store.prisma.template.createMany({
@@ -180,7 +180,7 @@ test('many replicas go only when the cluster is named', async () => {
   expect(confirmed?.run?.stepsTotal).toBe(6);
 });
 
-test('a run that is paused half way lets others pass, and goes on where it was', async () => {
+test('a paused run yields to other runs and resumes where it stopped', async () => {
   const { replicator } = server;
   const seen = (test: (step: StepRow) => boolean) =>
     new Promise<void>((resolve) => replicator.events.on('step', (step) => test(step) && resolve()));

@@ -1,4 +1,4 @@
-/** A store that does not answer for a moment, while a copy is made that takes hours. */
+/** Tests brief database outages during a copy that takes hours. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { createLaboratory, type Laboratory, type LabServer } from './support/laboratory.ts';
 import { buildTemplate, buildWorld } from './support/small-world.ts';
@@ -9,10 +9,10 @@ const large = 9500;
 
 let laboratory: Laboratory;
 let server: LabServer;
-/** Operations of the store that fail once each, by their names. */
+/** Names of the database operations that will fail once. */
 const failing = new Set<string>();
-/** All of them fail. */
-let isAway = false;
+/** Makes every database operation fail. */
+let isUnavailable = false;
 
 beforeEach(async () => {
   const world = buildWorld({ nodes: 2, local: 0, shared: 0, foreign: [] });
@@ -24,7 +24,7 @@ beforeEach(async () => {
   laboratory = await createLaboratory({ world, policy: { limits } });
   laboratory.store = watchStore(laboratory.store, {
     run: (name, operation) =>
-      isAway || failing.delete(name) ? Promise.reject(new Error('the store is away')) : operation(),
+      isUnavailable || failing.delete(name) ? Promise.reject(new Error('The database is unavailable')) : operation(),
   });
   server = laboratory.boot();
   await server.replicator.start();
@@ -41,23 +41,23 @@ function readStep(sourceVmid: number) {
   return laboratory.store.prisma.replicationStep.findFirst({ where: { sourceVmid } });
 }
 
-/** Lets time go by until a step is as it is wanted, for so many seconds at most: half a day unless told. */
+/** Advances the clock until a step matches the predicate, for at most `within` seconds. */
 async function waitForStep(
   sourceVmid: number,
-  isWanted: (step: Step) => boolean,
+  predicate: (step: Step) => boolean,
   within = 43_200,
 ): Promise<Step> {
   for (let second = 0; second < within; second += 10) {
     const step = await readStep(sourceVmid);
-    if (step && isWanted(step)) return step;
+    if (step && predicate(step)) return step;
     await laboratory.drive(laboratory.clock.sleep(10_000));
   }
-  throw new Error(`step ${sourceVmid} is not as it is wanted`);
+  throw new Error(`The step for template ${sourceVmid} did not reach the expected state`);
 }
 
 const isDone = ({ phase }: Step) => phase === 'DONE';
 
-test('the others do not wait until the long copy has ended', async () => {
+test('keeps scheduling other steps during a long copy after a database error', async () => {
   failing.add('replicationStep.findMany');
   for (const vmid of [9501, 9502]) await waitForStep(vmid, isDone);
   expect(failing.size).toBe(0);
@@ -65,14 +65,14 @@ test('the others do not wait until the long copy has ended', async () => {
   expect(await waitForStep(large, isDone)).toMatchObject({ attempts: 0 });
 });
 
-test('its progress goes on', async () => {
+test('keeps recording progress after a database error', async () => {
   const { bytesDone } = await waitForStep(large, () => true);
   failing.add('transaction');
   await waitForStep(large, () => failing.size === 0);
   await waitForStep(large, (step) => step.bytesDone > bytesDone, 300);
 });
 
-test('a cancellation that another server has written is heard', async () => {
+test('detects a cancellation by another server after a database error', async () => {
   failing.add('replicationRun.findUnique');
   await waitForStep(large, () => failing.size === 0);
   const { prisma } = laboratory.store;
@@ -82,11 +82,11 @@ test('a cancellation that another server has written is heard', async () => {
   });
 });
 
-test('whoever starts at such a moment works all the same', async () => {
+test('a server that starts during a database outage resumes work afterwards', async () => {
   await laboratory.drive(server.replicator.stop());
   const next = laboratory.boot();
-  isAway = true;
+  isUnavailable = true;
   await laboratory.drive(next.replicator.start());
-  isAway = false;
+  isUnavailable = false;
   await waitForStep(9501, isDone);
 });

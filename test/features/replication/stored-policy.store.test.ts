@@ -16,10 +16,10 @@ beforeEach(async () => {
 
 afterEach(() => laboratory.close());
 
-/** State of the one template on each node, by name. */
+/** Returns the planned state of the template, keyed by node name. */
 async function plan({ replicator }: LabServer) {
-  const [answer] = (await laboratory.drive(replicator.plan({ clusterId }))) ?? [];
-  return Object.fromEntries(answer?.lines.map(({ targetNode, state }) => [targetNode, state]) ?? []);
+  const [result] = (await laboratory.drive(replicator.plan({ clusterId }))) ?? [];
+  return Object.fromEntries(result?.lines.map(({ targetNode, state }) => [targetNode, state]) ?? []);
 }
 
 function countClones(): number {
@@ -51,7 +51,7 @@ test('a stored policy changes the next plan, survives a restart and is carried o
   await laboratory.drive(next.replicator.stop());
 });
 
-test('a schedule that is stored while the server waits begins runs', async () => {
+test('a schedule saved while the server is idle starts runs', async () => {
   const before = await laboratory.store.prisma.replicationRun.count();
   const policy = { mode: 'ON_DEMAND', schedule: '* * * * *' };
   await laboratory.drive(server.replicator.setPolicy({ clusterId, policy }));
@@ -63,7 +63,7 @@ test('a schedule that is stored while the server waits begins runs', async () =>
   expect(runs[0]).toMatchObject({ trigger: 'TIMER' });
 });
 
-test('a paused cluster stays paused under another policy, which keeps its own word', async () => {
+test('a cluster remains paused even if the new policy is not paused', async () => {
   const { replicator } = server;
   await laboratory.drive(replicator.pause(clusterId));
   const change = { clusterId, policy: {}, dryRun: true };
@@ -71,7 +71,7 @@ test('a paused cluster stays paused under another policy, which keeps its own wo
   expect(tried).toMatchObject({ policy: { paused: false }, plan: { errorCode: 'PAUSED' } });
 });
 
-test('a stored policy that no longer fits is passed over; a wrong one is not stored', async () => {
+test('rejects an invalid new policy and ignores an invalid stored policy', async () => {
   const { prisma } = laboratory.store;
   await expect(
     laboratory.drive(server.replicator.setPolicy({ clusterId, policy: { nodez: {} } })),

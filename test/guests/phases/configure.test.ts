@@ -7,7 +7,7 @@ function change(options: Record<string, string>, recipe: CloneOptionsInput) {
   return computeChange(buildGuestConfig(options), cloneOptionsSchema.parse(recipe));
 }
 
-test('a CD drive is emptied, keys are set and taken out, and protection never stays on a copy that is being made', () => {
+test('ejects ISOs, sets and removes options, and always clears protection', () => {
   const options = { ide2: 'local:iso/a.iso,media=cdrom', onboot: '1', protection: '1', cores: '2' };
   expect(
     change(options, { detach: ['ide2', 'ide3'], remove: ['onboot', 'hookscript'], set: { cores: '4' } }),
@@ -17,7 +17,7 @@ test('a CD drive is emptied, keys are set and taken out, and protection never st
   });
 });
 
-test('what is there already is not written again', () => {
+test('returns no change if the configuration already matches', () => {
   const recipe = { detach: ['ide2'], remove: ['onboot'], set: { tags: 'B;a' } };
   expect(change({ ide2: 'none,media=cdrom', tags: 'a;b' }, recipe)).toBeUndefined();
 });

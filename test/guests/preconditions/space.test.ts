@@ -1,4 +1,3 @@
-/** Room on storages, thick and thin. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { planReplication } from '../../../src/features/replication/plan/planner.ts';
@@ -17,9 +16,9 @@ interface Pool {
   used: number;
 }
 
-/** A thin disk of `size` GiB on pve1, and what is planned for pve2; pools in GiB. */
+/** Plans the copy of a thin disk from pve1 to pve2. All sizes are in GiB. */
 function plan(
-  { size, here, there }: { size: number; here: Pool; there: Pool },
+  { size, sourcePool, targetPool }: { size: number; sourcePool: Pool; targetPool: Pool },
   { overcommit, type = 'lvmthin' }: { overcommit?: number; type?: string } = {},
 ) {
   const pool = (place: string, { total, used }: Pool) =>
@@ -31,11 +30,11 @@ function plan(
   });
   const observation = observe({
     nodes: [node('pve1'), node('pve2')],
-    storages: [pool('pve1', here), pool('pve2', there)],
+    storages: [pool('pve1', sourcePool), pool('pve2', targetPool)],
     templates: [source],
   });
   const planned = planReplication(input(observation, { policy: { overcommit } }));
-  const placement = planned.placements.find((one) => one.node === 'pve2');
+  const placement = planned.placements.find((item) => item.node === 'pve2');
   return {
     method: placement?.method,
     reason: placement?.reason,
@@ -46,25 +45,25 @@ function plan(
 const big = { total: 1000, used: 0 };
 
 describe('a thin disk of 200 GiB', () => {
-  it('with 5 GiB of data fits into a pool of 100, and that is warned of', () => {
+  it('with 5 GiB of data fits into a 100 GiB pool with a warning', () => {
     const { method, warnings } = plan({
       size: 200,
-      here: { total: 100, used: 5 },
-      there: { total: 100, used: 0 },
+      sourcePool: { total: 100, used: 5 },
+      targetPool: { total: 100, used: 0 },
     });
     expect(method).toBe('LOCAL_MIGRATE');
     expect(warnings).toEqual(['OVERCOMMITTED', 'OVERCOMMITTED']);
   });
 
-  it('fits as long as all that is written on its storage does', () => {
+  it('fits if all data on its source storage would fit', () => {
     const fits = (used: number) =>
-      plan({ size: 200, here: { total: 400, used }, there: { total: 100, used: 0 } }).warnings;
+      plan({ size: 200, sourcePool: { total: 400, used }, targetPool: { total: 100, used: 0 } }).warnings;
     expect(fits(100)).toEqual(['OVERCOMMITTED']);
     expect(fits(101)).toBeUndefined();
   });
 
-  it('of which nobody knows how full it is does not, unless the policy promises as much', () => {
-    const pools = { size: 200, here: { total: 1000, used: 500 }, there: { total: 100, used: 0 } };
+  it('with unknown usage fits only if the policy allows enough overcommit', () => {
+    const pools = { size: 200, sourcePool: { total: 1000, used: 500 }, targetPool: { total: 100, used: 0 } };
     expect(plan(pools).reason?.code).toBe('NO_SPACE');
     expect(plan(pools).reason?.message).toContain('overcommit');
     expect(plan(pools, { overcommit: 1.9 }).reason?.code).toBe('NO_SPACE');
@@ -74,7 +73,7 @@ describe('a thin disk of 200 GiB', () => {
     });
   });
 
-  it('whose storage does not say how full it is counts in full', () => {
+  it('counts in full if its storage reports no usage', () => {
     const route = (bytes: number, from: string) => ({
       permanent: [{ key: 'pve1/thin', from, target: 'pve1', bytes }],
       temporary: [],
@@ -87,20 +86,20 @@ describe('a thin disk of 200 GiB', () => {
     expect(ledger.reserve(route(100, 'pve2/silent'))).toEqual({ warnings: [] });
   });
 
-  it('promises nothing beyond what is free where the policy forbids it', () => {
-    const pools = { size: 200, here: big, there: { total: 100, used: 0 } };
+  it('requires its full size if overcommit is 1', () => {
+    const pools = { size: 200, sourcePool: big, targetPool: { total: 100, used: 0 } };
     expect(plan(pools, { overcommit: 1 }).reason?.code).toBe('NO_SPACE');
-    expect(plan({ ...pools, there: { total: 200, used: 0 } }, { overcommit: 1 }).warnings).toBeUndefined();
+    expect(plan({ ...pools, targetPool: { total: 200, used: 0 } }, { overcommit: 1 }).warnings).toBeUndefined();
   });
 
-  it('passes through its own pool under the same rule', () => {
-    const pools = { size: 200, here: { total: 300, used: 180 }, there: big };
+  it('needs temporary space on the source pool under the same rules', () => {
+    const pools = { size: 200, sourcePool: { total: 300, used: 180 }, targetPool: big };
     expect(plan(pools).reason?.code).toBe('NO_SPACE_ON_SOURCE');
     expect(plan(pools, { overcommit: 2 }).warnings).toEqual(['OVERCOMMITTED']);
   });
 
-  it('takes all of its room on thick storage, whatever the policy', () => {
-    const pools = { size: 200, here: { total: 500, used: 5 }, there: { total: 100, used: 0 } };
+  it('requires its full size on thick storage regardless of overcommit', () => {
+    const pools = { size: 200, sourcePool: { total: 500, used: 5 }, targetPool: { total: 100, used: 0 } };
     expect(plan(pools, { type: 'zfspool', overcommit: 9 }).reason?.code).toBe('NO_SPACE');
   });
 });
@@ -113,7 +112,7 @@ describe('the ledger', () => {
     bytes: fc.nat(400),
   });
 
-  it('never promises more than the policy, and never more than is free on thick storage', () => {
+  it('never exceeds the overcommit limit, or the free space of thick storage', () => {
     const storages = [
       storage('pve1/thin', { type: 'lvmthin', total: 300, available: 200 }),
       storage('pve1/thick', { type: 'lvm', total: 300, available: 200 }),
@@ -122,9 +121,9 @@ describe('the ledger', () => {
       fc.property(fc.array(use, { maxLength: 12 }), fc.constantFrom(1, 1.5, 4), (uses, overcommit) => {
         const ledger = createSpaceLedger(storages, overcommit);
         const taken = new Map<string, number>();
-        for (const one of uses) {
-          const route = { permanent: [one], temporary: [] };
-          if ('warnings' in ledger.reserve(route)) taken.set(one.key, (taken.get(one.key) ?? 0) + one.bytes);
+        for (const item of uses) {
+          const route = { permanent: [item], temporary: [] };
+          if ('warnings' in ledger.reserve(route)) taken.set(item.key, (taken.get(item.key) ?? 0) + item.bytes);
         }
         expect(taken.get('pve1/thin') ?? 0).toBeLessThanOrEqual(200 * overcommit);
         expect(taken.get('pve1/thick') ?? 0).toBeLessThanOrEqual(200);
@@ -132,7 +131,7 @@ describe('the ledger', () => {
     );
   });
 
-  it('without a word of the policy promises only what holds if all copies are written full', () => {
+  it('by default accepts only reservations that fit in the worst case', () => {
     const storages = [
       storage('pve1/thin', { type: 'lvmthin', total: 300, available: 200 }),
       storage('pve2/thin', { type: 'lvmthin', total: 900, available: 850 }),
@@ -143,9 +142,9 @@ describe('the ledger', () => {
       fc.property(fc.array(use, { maxLength: 12 }), (uses) => {
         const ledger = createSpaceLedger(storages);
         const taken = { 'pve2/thin': 0, 'pve3/thin': 0 };
-        for (const one of uses.filter(({ key }) => key === 'pve1/thin')) {
-          const route = { permanent: [one], temporary: [] };
-          if ('warnings' in ledger.reserve(route)) taken[one.from] += one.bytes;
+        for (const item of uses.filter(({ key }) => key === 'pve1/thin')) {
+          const route = { permanent: [item], temporary: [] };
+          if ('warnings' in ledger.reserve(route)) taken[item.from] += item.bytes;
         }
         const needed =
           Math.min(taken['pve2/thin'], written['pve2/thin']) +
@@ -156,7 +155,7 @@ describe('the ledger', () => {
   });
 });
 
-it('what is left of a storage is what is free and promised to nobody', () => {
+it('reports free space minus reservations as unreserved', () => {
   const ledger = createSpaceLedger([storage('pve2/pool', { available: 100 * gibibyte })]);
   const permanent = [{ key: 'pve2/pool', bytes: 30 * gibibyte, from: 'pve1/pool', target: 'pve2' }];
   ledger.reserve({ permanent, temporary: [] });

@@ -4,7 +4,7 @@ import { storage } from '../../features/replication/plan/support/observed.ts';
 
 const names = (storages: readonly { name: string }[]) => storages.map(({ name }) => name);
 
-it('storages that take disks now come by their room, then by name; what says nothing of its room is last', () => {
+it('orders usable storages by free space and then name, with unknown free space last', () => {
   const map = createStorageMap([
     storage('pve1/unknown', { available: undefined }),
     storage('pve1/small', { available: 1 }),
@@ -21,7 +21,7 @@ it('storages that take disks now come by their room, then by name; what says not
   expect(names(map.usable('pve1', 'lxc'))).toEqual(common);
 });
 
-it('storages are found by node and name, and known by name alone', () => {
+it('looks up storages by node and name, and checks visibility by name', () => {
   const map = createStorageMap([storage('pve1/b'), storage('pve1/a'), storage('pve2/c')]);
   expect(map.find('pve1', 'a')?.name).toBe('a');
   expect(map.find('pve2', 'a')).toBeUndefined();
@@ -29,7 +29,7 @@ it('storages are found by node and name, and known by name alone', () => {
   expect([map.isSeen('c'), map.isSeen('d')]).toEqual([true, false]);
 });
 
-it('a shared storage is one, a local one is of its node', () => {
+it('includes the node in the storage key only for local storage', () => {
   expect(getStorageKey(storage('pve1/san', { shared: true }))).toBe('san');
   expect(getStorageKey(storage('pve1/local'))).toBe('pve1/local');
 });

@@ -23,7 +23,7 @@ describe('an offline migration', () => {
     ['zfspool', 'subvol', 'zfspool', true],
     ['btrfs', 'subvol', 'btrfs', true],
     ['btrfs', 'subvol', 'dir', false],
-  ] as const)('from %s, %s, to %s: %s', (from, format, to, transferable) => {
+  ] as const)('from %s (%s) to %s is supported: %s', (from, format, to, transferable) => {
     expect(canMigrateVolume({ from, format, to })).toBe(transferable);
   });
 });
@@ -38,7 +38,7 @@ it.each([
   ['tank:base-100-disk-0', 'zfspool', 'raw'],
   ['thin:subvol-100-disk-0', 'lvmthin', 'raw'],
   [undefined, 'dir', 'raw'],
-])('%s on %s is %s', (volume, type, format) => {
+])('volume %s on %s has format %s', (volume, type, format) => {
   expect(getVolumeFormat({ volume }, type)).toBe(format);
 });
 
@@ -46,6 +46,6 @@ it.each([
   ['lvmthin', { thin: true, bases: true }],
   ['lvm', { thin: false, bases: false }],
   ['zfspool', { thin: false, bases: true }],
-])('%s: %o', (type, { thin, bases }) => {
+])('storage type %s has capabilities %o', (type, { thin, bases }) => {
   expect({ thin: isThinStorage(type), bases: supportsLinkedClones(type) }).toEqual({ thin, bases });
 });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { findDeletionBlocker, type RemovalFacts } from '../../../src/guests/removal/blockers.ts';
 
-function makeFacts(change: Partial<RemovalFacts> = {}): RemovalFacts {
+function buildFacts(change: Partial<RemovalFacts> = {}): RemovalFacts {
   return {
     address: { kind: 'qemu', node: 'pve1', vmid: 10001 },
     isProtected: false,
@@ -16,10 +16,10 @@ function makeFacts(change: Partial<RemovalFacts> = {}): RemovalFacts {
   };
 }
 
-describe('findObstacle', () => {
-  it('finds none for a guest of ours that nobody holds on to, running or not', () => {
-    expect(findDeletionBlocker(makeFacts())).toBeUndefined();
-    expect(findDeletionBlocker(makeFacts({ running: true }))).toBeUndefined();
+describe('findDeletionBlocker', () => {
+  it('finds no blocker for a running or stopped guest without dependents', () => {
+    expect(findDeletionBlocker(buildFacts())).toBeUndefined();
+    expect(findDeletionBlocker(buildFacts({ running: true }))).toBeUndefined();
   });
 
   it.each([
@@ -30,22 +30,22 @@ describe('findObstacle', () => {
     ['RUNNING', { running: true, stop: false }, /is running/],
     [
       'FORBIDDEN',
-      { running: true, missingRights: ['VM.PowerMgmt'] },
-      /which runs, .* VM\.PowerMgmt on \/vms\/10001/,
+      { running: true, missingPrivileges: ['VM.PowerMgmt'] },
+      /\(running\): .* VM\.PowerMgmt on \/vms\/10001/,
     ],
     [
       'LOCKED',
       { lock: { name: 'backup', held: true } },
-      /locked \(backup\) and stays until the lock is off\.$/,
+      /locked \(backup\)\.$/,
     ],
     ['LOCKED', { lock: { name: 'clone', held: false } }, /run "qm unlock 10001" on pve1\.$/],
-  ] as const)('%s: says what would have to be done', (code, change, words) => {
-    const obstacle = findDeletionBlocker(makeFacts(change));
-    expect(obstacle?.code).toBe(code);
-    expect(obstacle?.message).toMatch(words);
+  ] as const)('reports %s with details', (code, change, pattern) => {
+    const blocker = findDeletionBlocker(buildFacts(change));
+    expect(blocker?.code).toBe(code);
+    expect(blocker?.message).toMatch(pattern);
   });
 
-  it('lets nothing go that somebody protected, or that linked clones hang on, whatever else is the case', () => {
+  it('always blocks a guest with protection, HA, replication jobs or linked clones', () => {
     const facts = fc.record({
       isProtected: fc.boolean(),
       haManaged: fc.boolean(),
@@ -58,20 +58,20 @@ describe('findObstacle', () => {
       fc.property(facts, (change) => {
         const { isProtected, haManaged, jobs, clones } = change;
         const isHeld = isProtected || haManaged || jobs.length + clones.length > 0;
-        if (isHeld) expect(findDeletionBlocker(makeFacts(change))).toBeDefined();
+        if (isHeld) expect(findDeletionBlocker(buildFacts(change))).toBeDefined();
       }),
     );
   });
 
-  it('names the tools of containers', () => {
+  it('suggests container commands for containers', () => {
     const address = { kind: 'lxc', node: 'pve1', vmid: 200 } as const;
-    expect(findDeletionBlocker(makeFacts({ address, isProtected: true }))?.message).toContain('pct set 200');
-    expect(findDeletionBlocker(makeFacts({ address, haManaged: true }))?.message).toContain('remove ct:200');
+    expect(findDeletionBlocker(buildFacts({ address, isProtected: true }))?.message).toContain('pct set 200');
+    expect(findDeletionBlocker(buildFacts({ address, haManaged: true }))?.message).toContain('remove ct:200');
   });
 
-  it('puts what a person decided before what will pass', () => {
+  it('reports protection before transient blockers', () => {
     const all = { isProtected: true, haManaged: true, lock: { name: 'backup', held: true } };
-    expect(findDeletionBlocker(makeFacts({ ...all, missingPrivileges: ['VM.Allocate'] }))?.code).toBe(
+    expect(findDeletionBlocker(buildFacts({ ...all, missingPrivileges: ['VM.Allocate'] }))?.code).toBe(
       'PROTECTED',
     );
   });

@@ -19,17 +19,17 @@ const description = formatMarker({
 });
 
 test.each([
-  ['a linked clone whose volume names the base', guest(101, 'zfs:base-100-disk-0/vm-101-disk-0'), true],
-  ['a guest of the same age where volumes do not tell', guest(101, 'thin:vm-101-disk-0'), true],
-  ['a guest of another age there', guest(101, 'thin:vm-101-disk-0', { createdAt: 1 }), false],
-  ['a guest of the same age on a storage that tells', guest(101, 'zfs:vm-101-disk-0'), false],
+  ['detects a linked clone whose volume ID includes the base', guest(101, 'zfs:base-100-disk-0/vm-101-disk-0'), true],
+  ['detects a guest with the same creation time on LVM-thin', guest(101, 'thin:vm-101-disk-0'), true],
+  ['ignores a guest with a different creation time on LVM-thin', guest(101, 'thin:vm-101-disk-0', { createdAt: 1 }), false],
+  ['ignores a full clone with the same creation time on ZFS', guest(101, 'zfs:vm-101-disk-0'), false],
   [
-    'the next template, which was built from it',
+    'ignores a successor template built from the original',
     guest(101, 'thin:base-101-disk-0', { template: true }),
     false,
   ],
-  ['a copy with our marker', guest(101, 'zfs:base-101-disk-0', { template: true, description }), true],
-  ['a clone of such a copy', guest(102, 'zfs:vm-102-disk-0', { description }), false],
-])('%s', (_what, one, expected) => {
-  expect(isClonedFrom(one, original)).toBe(expected);
+  ['detects a replica by its lineage marker', guest(101, 'zfs:base-101-disk-0', { template: true, description }), true],
+  ['ignores a clone of a replica', guest(102, 'zfs:vm-102-disk-0', { description }), false],
+])('%s', (_title, item, expected) => {
+  expect(isClonedFrom(item, original)).toBe(expected);
 });

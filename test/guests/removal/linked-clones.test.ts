@@ -13,16 +13,16 @@ const inherited = formatMarker({
 
 test.each([
   [
-    'a file whose id names the base',
+    'detects a file volume whose ID includes the base',
     { scsi0: 'nas:100/base-100-disk-0.qcow2/300/vm-300-disk-0.qcow2' },
     true,
   ],
-  ['a zfs volume whose id names the base', { scsi0: 'tank:base-100-disk-0/vm-300-disk-0' }, true],
-  ['a thin volume with the inherited marker', { scsi0: 'thin:vm-300-disk-0', description: inherited }, true],
-  ['a clone of another base', { scsi0: 'nas:1000/base-1000-disk-0.qcow2/300/vm-300-disk-0.qcow2' }, false],
-  ['a guest of its own', { scsi0: 'nas:300/vm-300-disk-0.qcow2' }, false],
+  ['detects a ZFS volume whose ID includes the base', { scsi0: 'tank:base-100-disk-0/vm-300-disk-0' }, true],
+  ['detects an LVM-thin clone by its inherited marker', { scsi0: 'thin:vm-300-disk-0', description: inherited }, true],
+  ['ignores a clone of another base', { scsi0: 'nas:1000/base-1000-disk-0.qcow2/300/vm-300-disk-0.qcow2' }, false],
+  ['ignores an independent guest', { scsi0: 'nas:300/vm-300-disk-0.qcow2' }, false],
   [
-    'another template with the inherited marker',
+    'ignores another template that inherited the marker',
     { scsi0: 'thin:base-300-disk-0', description: inherited, template: '1' },
     false,
   ],

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 
 const permission = z.enum(['yes', 'no', 'anyone']);
-const row = z.tuple([z.string(), permission, permission, permission, z.enum(['all', 'theirs', 'no'])]);
+const row = z.tuple([z.string(), permission, permission, permission, z.enum(['all', 'scoped', 'no'])]);
 
 /** The documented permissions of a query, mutation, subscription or route. */
 export interface PermissionRow {
@@ -12,13 +12,13 @@ export interface PermissionRow {
   readonly OPERATOR: z.output<typeof permission>;
   readonly ADMIN: z.output<typeof permission>;
   /** The access of a cluster-restricted token that has the required role. */
-  readonly limited: 'all' | 'theirs' | 'no';
+  readonly limited: 'all' | 'scoped' | 'no';
 }
 
 /** Parses the permission table in the documentation. */
 export function readPermissionTable(): PermissionRow[] {
-  const text = readFileSync(join(import.meta.dirname, '..', '..', '..', 'docs', 'security.md'), 'utf8');
-  const lines = [...text.matchAll(/^\| `([^`]+)` +\|(.*)\|$/gm)];
+  const text = readFileSync(join(import.meta.dirname, '..', '..', '..', 'docs/reference/permissions.md'), 'utf8');
+  const lines = [...text.slice(text.indexOf('## Routes and operations')).matchAll(/^\| `([^`]+)` +\|(.*)\|$/gm)];
   return lines.map(([, action, cells = '']) => {
     const [name, VIEWER, OPERATOR, ADMIN, limited] = row.parse([
       action,

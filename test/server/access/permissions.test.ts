@@ -68,7 +68,7 @@ async function sendOperation(caller: TestCaller, query: string, variables: objec
 }
 
 /** Returns the access that the permission table specifies for a caller. */
-function expectedAccess(caller: TestCaller, row: PermissionRow): 'unknown' | 'no' | 'all' | 'theirs' {
+function expectedAccess(caller: TestCaller, row: PermissionRow): 'unknown' | 'no' | 'all' | 'scoped' {
   if (row.ADMIN === 'anyone') return 'all';
   if (!caller.role) return 'unknown';
   if (row[caller.role] === 'no') return 'no';
@@ -128,7 +128,7 @@ test.each(listRows('Query'))('enforces the documented permissions of $action', a
       else if (expected === 'no') expect([code, data], caller.name).toEqual(['FORBIDDEN', 'null']);
       else if (expected === 'all') expect(data, caller.name).toMatch(/cluster[12]|an admin/);
       else expect(data, caller.name).not.toMatch(/cluster1|10\.220\.15/);
-      if (expected === 'theirs' && fixture === fixtures.cluster2) expect(data).toMatch(/cluster2/);
+      if (expected === 'scoped' && fixture === fixtures.cluster2) expect(data).toMatch(/cluster2/);
     }
   }
 });
@@ -147,8 +147,8 @@ test.each(listRows('Mutation'))('enforces the documented permissions of $action'
       else if (expected === 'no') expect([code, data], caller.name).toEqual(['FORBIDDEN', 'null']);
       else {
         const [error] = payload.parse(JSON.parse(data)).payload.userErrors;
-        const isTheirs = expected === 'all' || fixture === fixtures.cluster2;
-        if (isTheirs) expect(error?.code, caller.name).toBe(stubErrorCode);
+        const isInScope = expected === 'all' || fixture === fixtures.cluster2;
+        if (isInScope) expect(error?.code, caller.name).toBe(stubErrorCode);
         else expect(error?.code, caller.name).toMatch(/^(CLUSTER|CLASS|RUN)_NOT_FOUND$/);
       }
     }
@@ -164,7 +164,7 @@ test.each(listRows('Subscription'))('enforces the documented permissions of $act
       if (expected === 'unknown') expect(status, caller.name).toBe(401);
       else if (expected === 'all') expect(text, caller.name).toMatch(fixture.clusterId);
       else expect(text, caller.name).not.toMatch(/cluster1/);
-      if (expected === 'theirs' && fixture === fixtures.cluster2) expect(text).toMatch(/cluster2/);
+      if (expected === 'scoped' && fixture === fixtures.cluster2) expect(text).toMatch(/cluster2/);
     }
   }
 });
@@ -207,7 +207,7 @@ test.each(listRows('/'))('enforces the documented permissions of $action', async
       // The callback fails because no login was started.
       else if (row.action === '/auth/callback') expect(status, caller.name).toBe(400);
       else expect([200, 302, 303], caller.name).toContain(status);
-      if (expected === 'theirs') expect(text, caller.name).not.toMatch(/cluster1|10\.220\.15/);
+      if (expected === 'scoped') expect(text, caller.name).not.toMatch(/cluster1|10\.220\.15/);
     }
   }
 });

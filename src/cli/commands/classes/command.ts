@@ -28,9 +28,7 @@ Example:
 `;
 
 export function registerClass(program: Command, context: CliContext): void {
-  const group = program
-    .command('class')
-    .description('manage classes of teacher and student VMs');
+  const group = program.command('class').description('manage classes of teacher and student VMs');
   addApiOptions(group.command('list').description('list classes')).action((options: ApiOptions) =>
     printClasses(options, context),
   );
@@ -53,9 +51,7 @@ export function registerClass(program: Command, context: CliContext): void {
     .option('--start', 'start student VMs after creating them')
     .option('--no-teacher-machine', 'do not create a teacher VM')
     .addHelpText('after', createExample);
-  addApiOptions(create).action((name: string, options: CreateOptions) =>
-    createClass(name, options, context),
-  );
+  addApiOptions(create).action((name: string, options: CreateOptions) => createClass(name, options, context));
   registerClassOperations(group, context);
 }
 

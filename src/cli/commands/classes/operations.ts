@@ -203,7 +203,8 @@ async function confirmOperation(
   const { removes, classId } = operation;
   if (removes === undefined || options.dryRun) return undefined;
   const found = await findClass(api, classId);
-  if (found === null) throw new CommandFailed('CLASS_NOT_FOUND', `Class ${classId} not found. See: hub class list`);
+  if (found === null)
+    throw new CommandFailed('CLASS_NOT_FOUND', `Class ${classId} not found. See: hub class list`);
   const { name, machines } = found;
   const students = removes.map((number) => machines.find((machine) => machine.number === number)?.name);
   const [only, ...others] = students.flatMap((student) => student ?? []);

@@ -47,7 +47,11 @@ function leftoverRows({ pendingRemovals, incompleteGuests }: LeftoverGuests): Ce
 function leftoverWarnings({ pendingRemovals, incompleteGuests }: LeftoverGuests): Line[] {
   return [
     ...pendingRemovals.map(({ vmid, reasonCode, reason }) =>
-      warningLine(reason === null ? `${vmid} is pending removal` : `${vmid} is pending removal: ${reasonCode ?? ''}: ${reason}`),
+      warningLine(
+        reason === null
+          ? `${vmid} is pending removal`
+          : `${vmid} is pending removal: ${reasonCode ?? ''}: ${reason}`,
+      ),
     ),
     ...incompleteGuests.map(({ vmid, message }) => warningLine(`${vmid} is incomplete: ${message}`)),
   ];
@@ -190,7 +194,13 @@ function classRow(classView: ClassView): Cell[] {
 
 /** Formats a class with its base templates and VMs. */
 export function describeClassDetails(classView: ClassView): Block[] {
-  const bases = classView.baseTemplates.map((base): Cell[] => ['base', null, base.name, base.vmid, base.node]);
+  const bases = classView.baseTemplates.map((base): Cell[] => [
+    'base',
+    null,
+    base.name,
+    base.vmid,
+    base.node,
+  ]);
   const machines = classView.machines.map((machine): Cell[] => [
     machine.role.toLowerCase(),
     machine.number,

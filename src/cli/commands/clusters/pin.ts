@@ -64,7 +64,9 @@ async function fetchFingerprints(
   signal: AbortSignal,
 ): Promise<string[]> {
   const endpoints = [{ host, port }, ...alternatives];
-  const certificates = await Promise.all(endpoints.map((endpoint) => fetchServerCertificate({ ...endpoint, signal })));
+  const certificates = await Promise.all(
+    endpoints.map((endpoint) => fetchServerCertificate({ ...endpoint, signal })),
+  );
   return [...new Set(certificates.map(({ sha256 }) => sha256))];
 }
 

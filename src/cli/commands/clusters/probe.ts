@@ -32,9 +32,7 @@ export function registerProbe(group: Command, context: CliContext): void {
     .argument('<host>', 'host[:port], or the ID of a configured cluster')
     .option('--pve-port <number>', 'Proxmox API port (default: 8006)', parsePortArgument)
     .option('--json', 'print JSON');
-  addStoreOptions(command).action((host: string, options: ProbeOptions) =>
-    probe(host, options, context),
-  );
+  addStoreOptions(command).action((host: string, options: ProbeOptions) => probe(host, options, context));
 }
 
 async function probe(target: string, options: ProbeOptions, context: CliContext): Promise<void> {
@@ -81,7 +79,9 @@ function resolveTarget(
       `${target} is neither a configured cluster ID nor a host such as pve1 or [::1]:8006`,
     );
   const targetPort = parsed.port ?? port;
-  const cluster = clusters.find((entry) => entry.host === parsed.host && entry.port === (targetPort ?? entry.port));
+  const cluster = clusters.find(
+    (entry) => entry.host === parsed.host && entry.port === (targetPort ?? entry.port),
+  );
   return { cluster, endpoint: { host: parsed.host, port: targetPort ?? cluster?.port } };
 }
 

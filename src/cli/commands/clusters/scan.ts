@@ -64,11 +64,7 @@ async function scanCluster(api: ApiClient, clusterId: string): Promise<ScanOutco
 }
 
 /** Prints scan results. @throws {CommandFailed} `CLUSTER_UNREACHABLE` if any scan failed. */
-export function printScan(
-  outcomes: readonly ScanOutcome[],
-  options: ApiOptions,
-  context: CliContext,
-): void {
+export function printScan(outcomes: readonly ScanOutcome[], options: ApiOptions, context: CliContext): void {
   if (options.json) writeJson(context.stdout, outcomes);
   const clusters = outcomes.flatMap((outcome) => outcome.cluster ?? []);
   if (!options.json) writeBlocks(context, describeClusters(clusters));

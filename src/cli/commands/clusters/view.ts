@@ -116,7 +116,8 @@ function describeState({ status, paused, quorate }: ClusterView): Cell {
 export async function selectCluster(api: ApiClient, requestedId: string | undefined): Promise<ClusterView> {
   const clusters = await listClusters(api);
   const ids = clusters.map(({ clusterId }) => clusterId);
-  const found = requestedId === undefined ? clusters : clusters.filter(({ clusterId }) => clusterId === requestedId);
+  const found =
+    requestedId === undefined ? clusters : clusters.filter(({ clusterId }) => clusterId === requestedId);
   const [first, ...more] = found;
   if (clusters.length === 0) throw noClustersError();
   if (first === undefined)

@@ -54,11 +54,7 @@ export function registerRestore(program: Command, context: CliContext): void {
   );
 }
 
-async function restore(
-  file: string,
-  options: RestoreCommandOptions,
-  context: CliContext,
-): Promise<void> {
+async function restore(file: string, options: RestoreCommandOptions, context: CliContext): Promise<void> {
   const location = findDatabase(context, options);
   if (location.provider === 'postgresql') throw usePostgresqlToolError('pg_restore', location.url, file);
   const database = location.file;

@@ -41,7 +41,10 @@ async function rotateKey(options: SecretOptions, context: CliContext): Promise<v
   const store = await openStore({ url: databaseUrl, folder, mustExist: true, secretKeys: keys });
   try {
     if (!store.vault.canEncrypt)
-      throw new CommandFailed('NO_KEY', 'No encryption key is configured. Set SECRET_KEY (openssl rand -hex 32).');
+      throw new CommandFailed(
+        'NO_KEY',
+        'No encryption key is configured. Set SECRET_KEY (openssl rand -hex 32).',
+      );
     store.vault.rotate?.();
     const { sealed, unreadable } = await encryptWebhookSecrets(store);
     if (options.json) writeJson(stdout, { sealed, unreadable });

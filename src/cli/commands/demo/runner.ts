@@ -109,7 +109,10 @@ async function settleTwice(demo: Demo): Promise<void> {
   const view = createProgressView(demo.options.json ? stderr : stdout, clock);
   const [first, second] = await bootTwice(demo, view).finally(() => view.end());
   if (!isDeepStrictEqual(second.replicas, first.replicas)) {
-    throw new CommandFailed('DEMO_DIFFERS', 'Demo verification failed: the replicas differ after the restart.');
+    throw new CommandFailed(
+      'DEMO_DIFFERS',
+      'Demo verification failed: the replicas differ after the restart.',
+    );
   }
   if (demo.options.json)
     writeJson(stdout, { ...first.counts, clones: first.clones, restarted: { clones: second.clones } });
@@ -204,8 +207,7 @@ function describeOutcome({ counts, blocked, transfers, clones }: Outcome): strin
   const { originals, replicas, clusters, nodes, missing } = counts;
   const isComplete = missing === 0 && blocked.size === 0;
   const status = isComplete ? 'templates are synced' : 'unblocked placements are synced';
-  const first =
-    missing === 0 ? `All ${status}` : `${pluralize(missing, 'replica')} still missing`;
+  const first = missing === 0 ? `All ${status}` : `${pluralize(missing, 'replica')} still missing`;
   const totals = `${pluralize(originals, 'original')} and ${pluralize(replicas, 'replica')}`;
   const reasons = [...blocked].map(
     ([reason, count]) => `  ${pluralize(count, 'placement')} blocked: ${reason}`,

@@ -55,7 +55,6 @@ export async function startDemoServer(options: DemoServerOptions): Promise<DemoS
   };
 }
 
-/** Sample families for the demo. */
 const families = ['debian', 'ubuntu'].map((name) => ({
   name,
   originals: { names: [`${name}-*`] },

@@ -83,7 +83,12 @@ interface Address {
 }
 
 function printAddresses(addresses: readonly Address[], asJson: boolean, { stdout }: CliContext): void {
-  const summaries = addresses.map(({ cluster, node, url, fingerprint }) => ({ cluster, node, url, fingerprint }));
+  const summaries = addresses.map(({ cluster, node, url, fingerprint }) => ({
+    cluster,
+    node,
+    url,
+    fingerprint,
+  }));
   if (asJson) return writeJson(stdout, { addresses: summaries });
   for (const { cluster, node, url, fingerprint } of summaries) {
     writeLine(stdout, `${node ? `${cluster}/${node}` : cluster}  ${url}  fingerprint ${fingerprint}`);

@@ -63,10 +63,7 @@ export function registerRunControl(
   context: CliContext,
 ): void {
   const { document, description } = runCommands[verb];
-  const command = group
-    .command(verb)
-    .description(description)
-    .argument('<run>', 'run ID', parsePositiveInt);
+  const command = group.command(verb).description(description).argument('<run>', 'run ID', parsePositiveInt);
   addApiOptions(addWatchOptions(command)).action((runId: number, options: ApiOptions & WatchOptions) =>
     withApi(options, { ...context, runsJobs: true }, async (api) => {
       const { payload } = await api.request(document, { input: { runId: encodeRunId(runId) } });
@@ -126,11 +123,7 @@ const pauseCommands = {
 } as const;
 
 /** Registers `hub replicate pause` or `hub replicate resume`. */
-export function registerPause(
-  group: Command,
-  verb: keyof typeof pauseCommands,
-  context: CliContext,
-): void {
+export function registerPause(group: Command, verb: keyof typeof pauseCommands, context: CliContext): void {
   const { document, description, describeResult } = pauseCommands[verb];
   const command = group
     .command(verb)

@@ -43,9 +43,7 @@ Examples:
 `;
 
 export function registerPolicy(group: Command, context: CliContext): void {
-  const policy = group
-    .command('policy')
-    .description('show, set or reset replication policies');
+  const policy = group.command('policy').description('show, set or reset replication policies');
   const show = policy
     .command('show', { isDefault: true })
     .description('show the non-default settings of the effective policy')
@@ -102,11 +100,7 @@ async function findPolicy(api: ApiClient, requestedId: string): Promise<PolicyVi
   throw new CommandFailed('OFFLINE', 'Policies are unavailable because the server is in offline mode.');
 }
 
-function printPolicies(
-  policies: readonly PolicyView[],
-  options: PolicyOptions,
-  context: CliContext,
-): void {
+function printPolicies(policies: readonly PolicyView[], options: PolicyOptions, context: CliContext): void {
   const renderOptions = { all: options.all ?? false, now: context.clock.now() };
   writeBlocks(
     context,
@@ -176,11 +170,7 @@ function readPolicyFile(file: string, { folder }: CliContext): Promise<string> |
   return file === '-' ? text(process.stdin) : readTextFile(resolve(folder, file));
 }
 
-async function resetPolicy(
-  clusterId: string,
-  options: PolicyOptions,
-  context: CliContext,
-): Promise<void> {
+async function resetPolicy(clusterId: string, options: PolicyOptions, context: CliContext): Promise<void> {
   await withPolicyApi(options, context, async (api) => {
     const { payload } = await api.request(resetDocument, { input: { clusterId } });
     printPolicyResult(clusterId, { ...payload, plan: null, warnings: [] }, { options, context });

@@ -50,7 +50,8 @@ interface Removals {
 export function describeRemovals({ remove, keep }: Removals): string[] {
   return [
     ...remove.map(
-      ({ vmid, name, node, cause }) => `  remove  ${vmid} ${name} on ${node} (${removalCauses[cause] ?? cause})`,
+      ({ vmid, name, node, cause }) =>
+        `  remove  ${vmid} ${name} on ${node} (${removalCauses[cause] ?? cause})`,
     ),
     ...keep.map(
       ({ vmid, name, node, reasonCode, reason }) =>
@@ -109,11 +110,7 @@ const removeDocument = graphql(
   [runFields, removalFields, deferredRemovalFields],
 );
 
-async function removeReplicas(
-  vmids: number[],
-  options: RemoveOptions,
-  context: CliContext,
-): Promise<void> {
+async function removeReplicas(vmids: number[], options: RemoveOptions, context: CliContext): Promise<void> {
   await withApi(options, { ...context, runsJobs: !options.dryRun, needsClusters: true }, async (api) => {
     const { clusterId } = await selectCluster(api, options.cluster);
     const preview = await requestRemoval(api, { clusterId, vmids, dryRun: true });
@@ -124,7 +121,10 @@ async function removeReplicas(
       return;
     }
     if (remove.length === 0)
-      throw new CommandFailed('NOTHING_TO_REMOVE', 'None of these replicas can be removed. Nothing was changed.');
+      throw new CommandFailed(
+        'NOTHING_TO_REMOVE',
+        'None of these replicas can be removed. Nothing was changed.',
+      );
     const action = `remove ${pluralize(remove.length, 'replica')} from cluster ${clusterId}`;
     await confirmByName({ options, action, names: [clusterId] }, context);
     const { run } = await requestRemoval(api, { clusterId, vmids, confirm: clusterId });

@@ -120,7 +120,9 @@ export function describeRuns(runs: readonly RunView[]): Block[] {
       runs.map(runRow),
     ),
     ...runs.flatMap(({ databaseId, waitingFor }) =>
-      waitingFor ? [createNote(styled('yellow', '!'), `run ${databaseId} is waiting: ${waitingFor.message}`)] : [],
+      waitingFor
+        ? [createNote(styled('yellow', '!'), `run ${databaseId} is waiting: ${waitingFor.message}`)]
+        : [],
     ),
   ];
 }

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import { sleepUnlessAborted } from '../../../lib/clock.ts';
 import { throwOnUserErrors, type ApiClient } from '../../api/client.ts';
 import { graphql } from '../../api/graphql.ts';
 import { parseDurationArgument } from '../../arguments.ts';
@@ -52,7 +53,6 @@ export interface WatchOptions {
   readonly timeout?: number;
 }
 
-/** Adds `--timeout`. */
 export function addWatchOptions(command: Command): Command {
   return command.option(
     '--timeout <duration>',
@@ -161,7 +161,7 @@ async function pollRuns(
     if (runs.every((run) => run.status === 'FINISHED')) return { runs, end: 'FINISHED' };
     const left = deadline === undefined ? interval : deadline - clock.now();
     if (left <= 0) return { runs, end: 'TIMEOUT' };
-    await sleepUnlessAborted(Math.min(left, interval), context);
+    await sleepUnlessAborted(context.clock, Math.min(left, interval), context.signal);
     interval = Math.min(interval * 1.5, pollIntervalMs.last);
   }
   return { runs, end: 'INTERRUPTED' };
@@ -188,13 +188,5 @@ function showRuns(runs: readonly RunDetails[], view: ProgressView, waitMessages:
     if (message !== '' && waitMessages.get(run.databaseId) !== message)
       view.log(`run ${run.databaseId} is waiting: ${message}`);
     waitMessages.set(run.databaseId, message);
-  }
-}
-
-async function sleepUnlessAborted(ms: number, { clock, signal }: CliContext): Promise<void> {
-  try {
-    await clock.sleep(ms, signal);
-  } catch (error) {
-    if (!signal.aborted) throw error;
   }
 }

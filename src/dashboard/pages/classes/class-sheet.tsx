@@ -45,7 +45,11 @@ export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
     idempotencyKey,
     confirm,
   }: ActionRequest): Promise<ActionResult<ClassPlan | null>> => {
-    const baseInput = { classId: classView.databaseId, dryRun, idempotencyKey: dryRun ? null : idempotencyKey };
+    const baseInput = {
+      classId: classView.databaseId,
+      dryRun,
+      idempotencyKey: dryRun ? null : idempotencyKey,
+    };
     const { plan, run, userErrors } = await request(action, { ...baseInput, confirm, allowFullClones });
     return { plan, userErrors, runNumber: run?.databaseId };
   };
@@ -93,7 +97,8 @@ async function request(action: ClassAction, { confirm, allowFullClones, ...baseI
   if (action.kind === 'add') {
     return (await send(addDocument, { input: { ...baseInput, count: action.count } })).result;
   }
-  if (action.kind === 'delete') return (await send(deleteDocument, { input: { ...baseInput, confirm } })).result;
+  if (action.kind === 'delete')
+    return (await send(deleteDocument, { input: { ...baseInput, confirm } })).result;
   const { numbers, refreshBase } = action;
   const input = { ...baseInput, confirm, numbers: [...numbers], refreshBase };
   return (await send(resetDocument, { input })).result;

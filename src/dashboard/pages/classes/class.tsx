@@ -22,7 +22,8 @@ export function ClassPage() {
   const [selectedAction, setAction] = useState<ClassAction>();
   const classView = result.data?.class;
   usePageTitle(classView?.name ?? String(number));
-  const action = selectedAction ?? (query['deploy'] && canActAs('OPERATOR') ? { kind: 'deploy' as const } : undefined);
+  const action =
+    selectedAction ?? (query['deploy'] && canActAs('OPERATOR') ? { kind: 'deploy' as const } : undefined);
   const close = () => {
     setAction(undefined);
     change({ deploy: undefined });
@@ -152,13 +153,19 @@ function OtherGuests({ classView }: { classView: ClassView }) {
       {incompleteGuests.length > 0 && (
         <section class="card">
           <h2>{texts.incompleteGuests}</h2>
-          <Lines items={incompleteGuests.map(({ name, node, message }) => planTexts.placement(name, node, message))} />
+          <Lines
+            items={incompleteGuests.map(({ name, node, message }) =>
+              planTexts.placement(name, node, message),
+            )}
+          />
         </section>
       )}
       {pendingRemovals.length > 0 && (
         <section class="card">
           <h2>{texts.pendingRemovals}</h2>
-          <Lines items={pendingRemovals.map(({ name, node, reason }) => planTexts.placement(name, node, reason))} />
+          <Lines
+            items={pendingRemovals.map(({ name, node, reason }) => planTexts.placement(name, node, reason))}
+          />
         </section>
       )}
     </div>

@@ -151,7 +151,9 @@ function LinkSheet({ link, onClose }: { link: LinkClusters; onClose: () => void 
             )}
           />
           <Lines
-            items={blocked.map(({ sourceName, reason }) => planTexts.placement(sourceName, toClusterId, reason))}
+            items={blocked.map(({ sourceName, reason }) =>
+              planTexts.placement(sourceName, toClusterId, reason),
+            )}
           />
         </>
       )}

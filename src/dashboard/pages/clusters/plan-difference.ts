@@ -22,7 +22,11 @@ export interface PlanDifference {
 export function comparePlans(before: Plan, after: Plan): PlanDifference {
   const previousStates = new Map(before.lines.map((line) => [placementKey(line), getPlanState(line)]));
   const placements = after.lines
-    .map((line) => ({ line, before: previousStates.get(placementKey(line)) ?? null, after: getPlanState(line) }))
+    .map((line) => ({
+      line,
+      before: previousStates.get(placementKey(line)) ?? null,
+      after: getPlanState(line),
+    }))
     .filter((placement) => placement.before !== placement.after);
   return {
     placements,

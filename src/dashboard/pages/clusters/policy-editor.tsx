@@ -83,7 +83,9 @@ export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
       {mayEdit && (
         <aside class="card">
           <PlanPreview before={before} after={after} isChanged={isChanged} />
-          {edited && edited.base.storedAt !== policy.storedAt && <p class="notice warn">{texts.editConflict}</p>}
+          {edited && edited.base.storedAt !== policy.storedAt && (
+            <p class="notice warn">{texts.editConflict}</p>
+          )}
           <div class="actions">
             <ActionButton action={save} isPrimary isDisabled={!isChanged || after.errors.length > 0}>
               {texts.save}
@@ -148,9 +150,7 @@ function PlanPreview({ before, after, isChanged }: PlanPreviewProps) {
 
 /** Prefixes an error with its field label, because the field may be scrolled out of view. */
 function prefixFieldLabel(error: FieldError): FieldError {
-  const found = Object.entries(policyFieldTexts).find(
-    ([name]) => findFieldErrors([error], name).length > 0,
-  );
+  const found = Object.entries(policyFieldTexts).find(([name]) => findFieldErrors([error], name).length > 0);
   return found ? { ...error, message: `${found[1][0]}: ${error.message}` } : error;
 }
 

@@ -192,7 +192,10 @@ function Week({ hours }: { hours: Hours }) {
             <span class="hidden">{texts.quiet(name, times)}</span>
             <span class="day">
               {segments.map(({ from, to }) => (
-                <i key={from} style={{ insetInlineStart: toPercent(from), inlineSize: toPercent(to - from) }} />
+                <i
+                  key={from}
+                  style={{ insetInlineStart: toPercent(from), inlineSize: toPercent(to - from) }}
+                />
               ))}
             </span>
           </li>

@@ -69,7 +69,8 @@ export function describeCoverage({ counts, clusters, blockerCodes }: CoverageInp
   const causes: Partial<Record<PlacementStatus, string>> = {};
   const isUnreachable = ({ clusterId }: PlacementCount) =>
     unreachable.some((cluster) => cluster.clusterId === clusterId);
-  if (counts.filter(({ status }) => status === 'UNKNOWN').every(isUnreachable)) causes.UNKNOWN = unreachableText;
+  if (counts.filter(({ status }) => status === 'UNKNOWN').every(isUnreachable))
+    causes.UNKNOWN = unreachableText;
   if (blockerCodes?.size === 1 && blockerCodes.has('NODE_OFFLINE')) causes.BLOCKED = offline;
 
   const mentioned = new Set<string>();
@@ -146,7 +147,9 @@ export function groupProblems(originals: readonly Original[]): PlacementProblem[
   const rank = ({ status }: PlacementProblem) => problemStatuses.findIndex((item) => item === status);
   return [...groups.values()]
     .flatMap((placements) =>
-      placements.slice(0, 1).map(({ clusterId, status, reason }) => ({ clusterId, status, reason, placements })),
+      placements
+        .slice(0, 1)
+        .map(({ clusterId, status, reason }) => ({ clusterId, status, reason, placements })),
     )
     .sort((a, b) => rank(a) - rank(b) || b.placements.length - a.placements.length);
 }
@@ -154,7 +157,5 @@ export function groupProblems(originals: readonly Original[]): PlacementProblem[
 /** Returns the reason codes of all blocked placements. */
 export function findBlockerCodes(originals: readonly Pick<TemplateRow, 'placements'>[]): Set<string | null> {
   const all = originals.flatMap(({ placements }) => placements);
-  return new Set(
-    all.filter(({ status }) => status === 'BLOCKED').map(({ reasonCode }) => reasonCode),
-  );
+  return new Set(all.filter(({ status }) => status === 'BLOCKED').map(({ reasonCode }) => reasonCode));
 }

@@ -43,7 +43,11 @@ export function RunsPage() {
           <QueryResult result={{ ...activeRuns.state.value, refetch: activeRuns.refetch }}>
             {(runs) => {
               const shown = runs.filter((run) => matchesRun(run, filter));
-              return shown.length === 0 ? <p class="empty">{texts.noActiveRuns}</p> : <RunCards runs={shown} />;
+              return shown.length === 0 ? (
+                <p class="empty">{texts.noActiveRuns}</p>
+              ) : (
+                <RunCards runs={shown} />
+              );
             }}
           </QueryResult>
         </section>

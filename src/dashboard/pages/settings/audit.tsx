@@ -68,7 +68,10 @@ function AuditTable({ events }: { events: readonly AuditEvent[] }) {
       rows={events}
       getKey={({ id }) => id}
       columns={[
-        [names.action, ({ action, runId }) => (runId === null ? action : <a href={`/runs/${runId}`}>{action}</a>)],
+        [
+          names.action,
+          ({ action, runId }) => (runId === null ? action : <a href={`/runs/${runId}`}>{action}</a>),
+        ],
         [names.actor, ({ actor, clientAddress }) => texts.from(actor, clientAddress)],
         [
           names.outcome,

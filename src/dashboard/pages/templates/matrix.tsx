@@ -42,7 +42,11 @@ export function Matrix({ rows, ...rest }: MatrixProps) {
             {clusterData?.clusters
               .filter((cluster) => cluster.clusterId === clusterId)
               .map((cluster) => (
-                <ClusterTags key={clusterId} cluster={cluster} scanInterval={clusterData.server.scanInterval} />
+                <ClusterTags
+                  key={clusterId}
+                  cluster={cluster}
+                  scanInterval={clusterData.server.scanInterval}
+                />
               ))}
           </div>
           <ClusterMatrix clusterId={clusterId} rows={group} first={first} {...rest} />
@@ -238,8 +242,13 @@ interface StateCountsProps {
 
 /** Shows the number of nodes in each state. */
 function StateCounts({ row: { name, placements }, at, isActive, open }: StateCountsProps) {
-  const counts = [...Map.groupBy(placements, getDisplayState)].map(([displayState, { length }]) => ({ displayState, length }));
-  const labels = counts.map(({ displayState, length }) => `${length} ${placementLabels[displayState]}`).join(', ');
+  const counts = [...Map.groupBy(placements, getDisplayState)].map(([displayState, { length }]) => ({
+    displayState,
+    length,
+  }));
+  const labels = counts
+    .map(({ displayState, length }) => `${length} ${placementLabels[displayState]}`)
+    .join(', ');
   return (
     <button
       type="button"

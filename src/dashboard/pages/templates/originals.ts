@@ -38,7 +38,8 @@ function patchSteps(row: TemplateRow, steps: ReadonlyMap<string, Activity['steps
   if (!hasUpdates) return row;
   const placements = row.placements.map((placement) => {
     const step = placement.step && steps.get(placement.step.id);
-    if (!step || (step.phase === placement.step?.phase && step.percent === placement.step.percent)) return placement;
+    if (!step || (step.phase === placement.step?.phase && step.percent === placement.step.percent))
+      return placement;
     return { ...placement, step: { id: step.id, phase: step.phase, percent: step.percent } };
   });
   return { ...row, placements };

@@ -42,7 +42,8 @@ export function ReplicateSheet({ templates, node, onClose }: ReplicateSheetProps
     const results = await Promise.all(
       [...clusters].map(([clusterId, group]) => {
         const vmids = group.map(({ vmid }) => vmid);
-        const selection = node === undefined ? { vmids } : { placements: vmids.map((vmid) => ({ vmid, node })) };
+        const selection =
+          node === undefined ? { vmids } : { placements: vmids.map((vmid) => ({ vmid, node })) };
         const key = `${idempotencyKey} ${clusterId}`;
         const input = { clusterId, ...selection, retry: true, dryRun, idempotencyKey: dryRun ? null : key };
         return send(replicateDocument, { input });
@@ -105,7 +106,11 @@ interface RemoveSheetProps {
 
 /** Previews and starts the removal of the given replicas. */
 export function RemoveSheet({ clusterId, vmids, onClose }: RemoveSheetProps) {
-  const submit = async ({ dryRun, idempotencyKey, confirm }: ActionRequest): Promise<ActionResult<Removal>> => {
+  const submit = async ({
+    dryRun,
+    idempotencyKey,
+    confirm,
+  }: ActionRequest): Promise<ActionResult<Removal>> => {
     const input = {
       clusterId,
       vmids: [...vmids],

@@ -72,7 +72,14 @@ async function inspectBases(
   return Promise.all(
     rows.map(async ({ vmid, node, name }): Promise<ClassGuest> => {
       const inspection = await inspectClassGuest(client, { vmid, classId: classRow.id });
-      return { role: 'BASE', vmid, name, managed: managedVmids.has(vmid), ...inspection, node: inspection.node ?? node };
+      return {
+        role: 'BASE',
+        vmid,
+        name,
+        managed: managedVmids.has(vmid),
+        ...inspection,
+        node: inspection.node ?? node,
+      };
     }),
   );
 }

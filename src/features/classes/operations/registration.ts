@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import { findGuestConfig } from '../../../guests/index.ts';
 import { fingerprintGeneration } from '../../../inventory/lineage/generation.ts';
 import {
   markDescription,
@@ -9,12 +10,7 @@ import {
 } from '../../../inventory/lineage/marker.ts';
 import { toRowKind } from '../../../inventory/template-rows.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
-import {
-  getGuestConfig,
-  updateGuestConfig,
-  type GuestConfig,
-} from '../../../proxmox/endpoints/guest-config.ts';
-import { isProxmoxError } from '../../../proxmox/errors.ts';
+import { updateGuestConfig, type GuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import type { GuestAddress } from '../../../proxmox/guests/address.ts';
 import { explainUnknownCluster } from '../../../store/clusters.ts';
 import type { Database } from '../../../store/database.ts';
@@ -142,7 +138,12 @@ async function recordRegistration(
   const row = existingRow
     ? await database.template.update({ where: { id: existingRow.id }, data })
     : await database.template.create({ data: { ...data, vmid } });
-  if (existingRow?.isClassTemplate && existingRow.classId === classId && existingRow.sourceVmid === sourceVmid) return row;
+  if (
+    existingRow?.isClassTemplate &&
+    existingRow.classId === classId &&
+    existingRow.sourceVmid === sourceVmid
+  )
+    return row;
   const change = {
     at: now,
     kind: 'REGISTERED',
@@ -187,7 +188,7 @@ async function confirmTemplate(
 ): Promise<ConfirmedTemplate> {
   for (const kind of ['qemu', 'lxc'] as const) {
     const guest = { kind, node, vmid };
-    const config = await readConfig(client, guest);
+    const config = await findGuestConfig(client, guest);
     if (config?.template === true) return { guest, config, marker: parseMarker(config.description, vmid) };
     if (config === undefined) continue;
     const message = `Guest ${vmid} on node ${node} is not a template. Convert it first.`;
@@ -217,13 +218,4 @@ async function markTemplate(
     token: registeredToken,
   });
   await updateGuestConfig(client, guest, { set: { description }, digest: config.digest });
-}
-
-async function readConfig(client: ProxmoxClient, guest: GuestAddress): Promise<GuestConfig | undefined> {
-  try {
-    return await getGuestConfig(client, guest);
-  } catch (error) {
-    if (isProxmoxError(error, 'GUEST_NOT_FOUND')) return undefined;
-    throw error;
-  }
 }

@@ -77,7 +77,15 @@ export async function submitClassRequest(context: ClassContext, request: ClassRe
   }
   const parameters = { ...request.request, idempotencyKey };
   const { settings } = request;
-  const run = await submitPlan(context, { classRow, plan, kind, trigger, request: parameters, settings, lastRunId });
+  const run = await submitPlan(context, {
+    classRow,
+    plan,
+    kind,
+    trigger,
+    request: parameters,
+    settings,
+    lastRunId,
+  });
   const { create, remove } = plan;
   context.logger.info(
     { classId: classRow.id, runId: run.id, create: create.length, remove: remove.length },

@@ -85,7 +85,11 @@ function chooseSharedBaseNode({ source }: ClassFacts, nodes: readonly string[]):
   return nodes.includes(source.node) ? source.node : (nodes.toSorted()[0] ?? source.node);
 }
 
-function planBase({ spec, source }: ClassFacts, capabilities: StorageCapabilities, node: string): PlannedGuest {
+function planBase(
+  { spec, source }: ClassFacts,
+  capabilities: StorageCapabilities,
+  node: string,
+): PlannedGuest {
   return {
     key: `base-${node}`,
     role: 'BASE',

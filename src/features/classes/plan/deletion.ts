@@ -35,11 +35,7 @@ const messages: Readonly<Partial<Record<RetainReason, string>>> = {
 };
 
 /** Reasons for which no removal is attempted. */
-const finalReasons: ReadonlySet<RetainReason> = new Set([
-  'NOT_MANAGED',
-  'NO_LONGER_MANAGED',
-  'ALREADY_GONE',
-]);
+const finalReasons: ReadonlySet<RetainReason> = new Set(['NOT_MANAGED', 'NO_LONGER_MANAGED', 'ALREADY_GONE']);
 
 /** Plans the removal of a deleted class's guests. */
 export function planDeletion({ guestKind, guests }: DeletionFacts): GuestPlan {

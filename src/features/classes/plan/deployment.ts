@@ -122,7 +122,9 @@ function planTeacher(
 
 /** Prefers the original's node, then a node with a replica, then the node with the most free memory. */
 function chooseTeacherNode({ source }: ClassFacts, usable: readonly NodeFacts[]): string {
-  const localTemplate = [source, ...source.replicas].find(({ node }) => usable.some(({ name }) => name === node));
+  const localTemplate = [source, ...source.replicas].find(({ node }) =>
+    usable.some(({ name }) => name === node),
+  );
   if (localTemplate !== undefined) return localTemplate.node;
   const [best] = usable.toSorted((left, right) => (right.freeMemory ?? 0) - (left.freeMemory ?? 0));
   return best?.name ?? source.node;
@@ -150,7 +152,10 @@ export interface WarningInput {
 }
 
 /** Returns the warnings to show to the user before a deployment starts. */
-export function listWarnings(facts: ClassFacts, { create, capabilities, overcommitted }: WarningInput): string[] {
+export function listWarnings(
+  facts: ClassFacts,
+  { create, capabilities, overcommitted }: WarningInput,
+): string[] {
   return [
     ...listDiskWarnings(facts),
     ...listStartWarnings(facts, create),
@@ -172,14 +177,18 @@ function listStartWarnings({ spec, nodes }: ClassFacts, create: readonly Planned
     const isUsed = create.some(({ role, node }) => role !== 'BASE' && node === name);
     const isExcluded = spec.start && spec.nodes.length === 0 && create.length > 0;
     if (!isUsed && !isExcluded) return [];
-    const consequence = isUsed ? 'VMs on this node cannot start until this is fixed' : 'no VMs are placed on this node';
+    const consequence = isUsed
+      ? 'VMs on this node cannot start until this is fixed'
+      : 'no VMs are placed on this node';
     return startBlockers.map((blocker) => `${blocker}: ${consequence}.`);
   });
 }
 
 function listMemoryWarnings(overcommitted: number): string[] {
   if (overcommitted === 0) return [];
-  return [`There is not enough free memory for ${overcommitted} of the VMs if all of them run at the same time.`];
+  return [
+    `There is not enough free memory for ${overcommitted} of the VMs if all of them run at the same time.`,
+  ];
 }
 
 function listSpaceWarnings({ nodes, source, spec }: ClassFacts, create: readonly PlannedGuest[]): string[] {
@@ -190,7 +199,9 @@ function listSpaceWarnings({ nodes, source, spec }: ClassFacts, create: readonly
       .reduce((sum, { bytes }) => sum + bytes, 0);
     const freeBytes = node.storages.find((other) => other.name === name)?.available;
     if (freeBytes === undefined || needed <= freeBytes) return [];
-    return [`Storage ${name} on node ${node.name} has ${freeBytes} bytes free, but the full clones may need ${needed} bytes.`];
+    return [
+      `Storage ${name} on node ${node.name} has ${freeBytes} bytes free, but the full clones may need ${needed} bytes.`,
+    ];
   });
 }
 

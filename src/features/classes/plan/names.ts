@@ -69,9 +69,7 @@ function expandPattern(
     nn: String(number).padStart(2, '0'),
     nnn: String(number).padStart(3, '0'),
   };
-  return pattern.replaceAll(placeholder, (match, key: string) =>
-    isPlaceholder(key) ? values[key] : match,
-  );
+  return pattern.replaceAll(placeholder, (match, key: string) => (isPlaceholder(key) ? values[key] : match));
 }
 
 function toLabel(text: string, maxLength: number): string {

@@ -91,14 +91,16 @@ function findMigrationBlocker(
   { source, bases }: ClassFacts,
   capabilities: StorageCapabilities,
 ): string | undefined {
-  const hasLocalTemplate = [source, ...source.replicas, ...bases].some((template) => template.node === node.name);
-  return hasLocalTemplate || capabilities.copyToTarget || capabilities.linkToTarget ? undefined : node.migrationBlocker;
+  const hasLocalTemplate = [source, ...source.replicas, ...bases].some(
+    (template) => template.node === node.name,
+  );
+  return hasLocalTemplate || capabilities.copyToTarget || capabilities.linkToTarget
+    ? undefined
+    : node.migrationBlocker;
 }
 
 function findStartBlocker({ startBlockers }: NodeFacts): string | undefined {
-  return startBlockers.length === 0
-    ? undefined
-    : `VMs would fail to start: ${startBlockers.join(', ')}`;
+  return startBlockers.length === 0 ? undefined : `VMs would fail to start: ${startBlockers.join(', ')}`;
 }
 
 /** Keeps the nodes that can reach an existing base. New bases cannot be created without the original. */

@@ -45,10 +45,15 @@ export function computeStorageCapabilities(
   const isShared = (name: string) => types.get(name)?.shared ?? false;
   const disks = spec.storage === undefined ? listStorages(source, ['DISK']) : [spec.storage];
   const useFeatureCheck = spec.storage === undefined && source.baseVolumes;
-  const unsupported = disks.find((name) => !(useFeatureCheck ? source.canLink : canLink(source, types.get(name)?.type)));
+  const unsupported = disks.find(
+    (name) => !(useFeatureCheck ? source.canLink : canLink(source, types.get(name)?.type)),
+  );
   return {
     storages: names.map((name) => ({ name, shared: isShared(name) })),
-    unlinkable: unsupported === undefined ? undefined : { storage: unsupported, type: types.get(unsupported)?.type ?? 'unknown' },
+    unlinkable:
+      unsupported === undefined
+        ? undefined
+        : { storage: unsupported, type: types.get(unsupported)?.type ?? 'unknown' },
     copyToTarget: [...sourceStorages, ...names].every(isShared),
     linkToTarget: names.every(isShared),
     detach: source.drives

@@ -11,7 +11,6 @@ export type GuestRole = 'TEACHER' | 'BASE' | 'STUDENT';
  */
 export type NodeTransfer = 'SAME_NODE' | 'TARGET' | 'MIGRATE';
 
-/** A template to clone from. */
 export interface SourceTemplate {
   vmid: number;
   node: string;

@@ -20,7 +20,9 @@ export function checkLeftoverGuests(
   return guests.map((guest) => {
     const { vmid, name, node, state } = guest;
     const label = `${vmid} ${name} on ${node}${describeOwner(guest)}`;
-    return state === 'UNKNOWN' ? reportUntracked(label, guest) : reportPendingRemoval(label, guest, clusterId);
+    return state === 'UNKNOWN'
+      ? reportUntracked(label, guest)
+      : reportPendingRemoval(label, guest, clusterId);
   });
 }
 

@@ -25,7 +25,8 @@ function checkLink({ toClusterId, errorCode, errorMessage, endpoints, lines }: L
   const endpointFailures = endpoints.flatMap(({ address, error }) =>
     error === null ? [] : toCheck('fail', `${address}: ${error}`),
   );
-  if (errorMessage !== null) return [toCheck(errorCode === 'PAUSED' ? 'warn' : 'fail', errorMessage), ...endpointFailures];
+  if (errorMessage !== null)
+    return [toCheck(errorCode === 'PAUSED' ? 'warn' : 'fail', errorMessage), ...endpointFailures];
   const blockers = lines.flatMap(({ state, reason }) =>
     reason !== null && (state === 'BLOCKED' || state === 'FAILED') ? reason : [],
   );

@@ -23,7 +23,9 @@ export function readAccount({ user = 'root@pam', token }: ClusterConfig): Proxmo
 /** Checks each requirement and suggests commands that grant the missing privileges. */
 export function checkPrivileges(input: PrivilegeCheckInput): DoctorCheck[] {
   const { requirements, held } = input;
-  const unmet = requirements.filter((requirement) => findMissingPrivileges(requirement, held.effective).length > 0);
+  const unmet = requirements.filter(
+    (requirement) => findMissingPrivileges(requirement, held.effective).length > 0,
+  );
   const checks = unmet.map((requirement): DoctorCheck => {
     const below = requirement.below ? ' and below' : '';
     const missing = findMissingPrivileges(requirement, held.effective).join(', ');

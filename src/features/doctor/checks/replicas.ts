@@ -42,7 +42,11 @@ export async function diagnosePlan(
     storages,
   });
   const plan = planReplication({ observation, policy, facts, rows: [], running: [] });
-  const policyChecks = plan.warnings.map((message): DoctorCheck => ({ level: 'warn', subject: 'policy', message }));
+  const policyChecks = plan.warnings.map((message): DoctorCheck => ({
+    level: 'warn',
+    subject: 'policy',
+    message,
+  }));
   return [...policyChecks, ...checkPlacements(plan.placements)];
 }
 

@@ -50,7 +50,9 @@ function reportNodeWithoutStorage(node: string, definitions: readonly StorageDef
   );
   const message = `${node} has no visible storage for disk images, so it cannot receive replicas: add a storage, or grant Datastore.Audit on /storage`;
   // Preserve the existing content types.
-  const commands = candidate && [`pvesm set ${candidate.storage} --content ${[...candidate.content, 'images'].join(',')}`];
+  const commands = candidate && [
+    `pvesm set ${candidate.storage} --content ${[...candidate.content, 'images'].join(',')}`,
+  ];
   return { level: 'fail', subject: 'storages', message, ...(commands && { commands }) };
 }
 

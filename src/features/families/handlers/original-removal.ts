@@ -178,6 +178,16 @@ export async function readPendingOriginals(
     const spec = parseStoredFamily(templateVersion.family.spec);
     if (!spec.removeOriginals) return [];
     const removeAfter = computeRemovalDate(spec, { since });
-    return [{ vmid, name, generation, tags, family: templateVersion.family.name, version: templateVersion.name, removeAfter }];
+    return [
+      {
+        vmid,
+        name,
+        generation,
+        tags,
+        family: templateVersion.family.name,
+        version: templateVersion.name,
+        removeAfter,
+      },
+    ];
   });
 }

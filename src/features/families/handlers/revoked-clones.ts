@@ -53,7 +53,10 @@ async function recordClones(scan: RecordedScan, templates: readonly RevokedTempl
   await scan.store.transaction(async (database) => {
     const versionId = { in: templates.map((template) => template.versionId) };
     await database.versionClone.deleteMany({ where: { clusterId, versionId, vmid: { notIn: unknown } } });
-    const versions = await database.familyVersion.findMany({ where: { id: versionId }, select: { id: true } });
+    const versions = await database.familyVersion.findMany({
+      where: { id: versionId },
+      select: { id: true },
+    });
     const recorded = new Set(versions.map(({ id }) => id));
     await database.versionClone.createMany({ data: data.filter((clone) => recorded.has(clone.versionId)) });
   });

@@ -30,8 +30,11 @@ export function findLatest({ family, versions, current, now }: LatestSearch): st
       undefined,
     );
   const currentVersion = versions.find(({ name }) => name === current);
-  if (currentVersion === undefined || ['REVOKED', 'GONE'].includes(computeVersionState(currentVersion, now))) return newest;
-  return newest !== undefined && compareVersions(order, currentVersion.name, newest) < 0 ? newest : currentVersion.name;
+  if (currentVersion === undefined || ['REVOKED', 'GONE'].includes(computeVersionState(currentVersion, now)))
+    return newest;
+  return newest !== undefined && compareVersions(order, currentVersion.name, newest) < 0
+    ? newest
+    : currentVersion.name;
 }
 
 function isBefore(at: Date | null, time: number): boolean {
@@ -64,7 +67,10 @@ export function validateChannelMove({ channel, version, force, now }: Move): Mov
   }
   const state = computeVersionState(version, now);
   if (state === 'REVOKED')
-    return { code: 'VERSION_REVOKED', message: `Cannot point a channel to version ${name} because it was revoked.` };
+    return {
+      code: 'VERSION_REVOKED',
+      message: `Cannot point a channel to version ${name} because it was revoked.`,
+    };
   if (state === 'GONE')
     return { code: 'VERSION_GONE', message: `Version ${name} has no remaining originals.` };
   if (state === 'READY' || force) return undefined;

@@ -120,7 +120,8 @@ function listMemberWarnings(
   const name = `${original.name} (${original.vmid} in ${original.clusterId})`;
   const claimed =
     others.length === 0 ? [] : [`${name} also matches ${others.join(', ')}, but ${family} takes precedence`];
-  if (version === undefined) return [...claimed, `${name} has no version because version.pattern does not match`];
+  if (version === undefined)
+    return [...claimed, `${name} has no version because version.pattern does not match`];
   if (isValidVersion(order, version)) return claimed;
   return [
     ...claimed,

@@ -122,7 +122,8 @@ function indexClusters(configured: readonly ClusterDraft[], legacy: readonly Clu
   const idByAddress = new Map<string, string>();
   const add = (cluster: ClusterDraft, id = cluster.id) => {
     if (!byId.has(id)) byId.set(id, cluster);
-    for (const address of listEndpointAliases(cluster)) if (!idByAddress.has(address)) idByAddress.set(address, id);
+    for (const address of listEndpointAliases(cluster))
+      if (!idByAddress.has(address)) idByAddress.set(address, id);
   };
   for (const cluster of configured) add(cluster, idByAddress.get(formatEndpoint(cluster)));
   for (const cluster of legacy) add(cluster, idByAddress.get(cluster.host));
@@ -192,7 +193,8 @@ function convertTemplate(row: LegacyRow, vmid: number, context: ConversionContex
   const clusterIp = readText(row['cluster_ip']) ?? null;
   const cluster = context.clusters.findByHost(clusterIp);
   const legacyId = readId(row['id']);
-  const reportRepair = (reason: string) => context.notes.repaired.push({ table: 'templates', id: legacyId, reason });
+  const reportRepair = (reason: string) =>
+    context.notes.repaired.push({ table: 'templates', id: legacyId, reason });
   return {
     legacyId,
     name: readText(row['name']) ?? '',
@@ -283,7 +285,9 @@ function convertClasses(
   const templatesById = new Map(templates.map((template) => [template.legacyId, template]));
   return rows.map((row) => {
     const classTemplate = templatesById.get(readId(row['template_id']));
-    const original = classTemplate?.originalTemplateId ? templatesById.get(classTemplate.originalTemplateId) : undefined;
+    const original = classTemplate?.originalTemplateId
+      ? templatesById.get(classTemplate.originalTemplateId)
+      : undefined;
     return convertClass(row, original ?? classTemplate, context);
   });
 }
@@ -294,7 +298,8 @@ function convertClass(
   context: ConversionContext,
 ): ClassDraft {
   const legacyId = readId(row['id']);
-  const reportRepair = (reason: string) => context.notes.repaired.push({ table: 'classes', id: legacyId, reason });
+  const reportRepair = (reason: string) =>
+    context.notes.repaired.push({ table: 'classes', id: legacyId, reason });
   const cluster = readText(row['deployment_cluster']);
   return {
     legacyId,

@@ -323,7 +323,8 @@ function createTemplateMatcher(stored: readonly StoredTemplate[]) {
 
   function findKeyless(draft: TemplateDraft): StoredTemplate | undefined {
     const isSame = (row: StoredTemplate) => row.vmid === draft.vmid && row.name === draft.name;
-    const isSameLocation = (row: StoredTemplate) => row.clusterIp === draft.clusterIp && row.node === draft.node;
+    const isSameLocation = (row: StoredTemplate) =>
+      row.clusterIp === draft.clusterIp && row.node === draft.node;
     const candidates = keyless.filter((row) => !found.has(row.id) && isSame(row) && isSameLocation(row));
     return candidates.find((row) => row.id === draft.legacyId) ?? candidates[0] ?? findMoved(draft);
   }

@@ -14,7 +14,10 @@ export function replicateAfterTransfers(
   replicator.events.on('step', ({ kind, phase, remoteClusterId: clusterId }) => {
     if (kind !== 'TRANSFER' || phase !== 'DONE' || clusterId === null) return;
     requestReplication(replicator, clusterId).catch((error: unknown) => {
-      logger.warn({ err: error, clusterId }, 'Failed to queue replication of the transferred template; the next run will replicate it');
+      logger.warn(
+        { err: error, clusterId },
+        'Failed to queue replication of the transferred template; the next run will replicate it',
+      );
     });
   });
 }

@@ -23,12 +23,13 @@ import {
 } from '../../../guests/index.ts';
 import { markDescription, unknownGeneration } from '../../../inventory/lineage/marker.ts';
 import { StepFailure, type StepContext, type StepRow } from '../../../jobs/index.ts';
+import type { NodeEndpoint } from '../../../lib/endpoint.ts';
 import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { findTunnelTask, migrateToCluster } from '../../../proxmox/endpoints/guest-tasks.ts';
 import { getTaskLog } from '../../../proxmox/endpoints/tasks.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { TaskResult } from '../../../proxmox/tasks/polling.ts';
-import type { LinkEndpoint, Link } from '../link.ts';
+import type { Link } from '../link.ts';
 import { tunnelTaskTypes } from '../stale-locks.ts';
 import { allocateTargetVmid, inspectTransferTarget, type TransferTarget } from './transfer-target.ts';
 
@@ -40,7 +41,7 @@ const maxFailedMigrations = 2;
 export interface TransferRoute {
   link: Link;
   /** Returns the endpoint of a target node. */
-  findEndpoint(node: string): Promise<LinkEndpoint>;
+  findEndpoint(node: string): Promise<NodeEndpoint>;
 }
 
 /**
@@ -96,7 +97,8 @@ async function adoptTask(context: StepContext, step: StepRow): Promise<StepRow |
  */
 async function completeMigration(context: StepContext, step: StepRow): Promise<StepRow> {
   const inspection = await inspectVmid(context.client, requireVmid(step), context.signal);
-  const hasSourceClone = classifyOwnership(inspection, step) === 'OURS' || classifyOwnership(inspection, step) === 'LOCKED';
+  const hasSourceClone =
+    classifyOwnership(inspection, step) === 'OURS' || classifyOwnership(inspection, step) === 'LOCKED';
   // A locked clone cannot be removed. The next run reports it with instructions.
   if (hasSourceClone && inspection.state === 'present' && inspection.config.lock === undefined)
     return beginDeletion(context, step, { guest: inspection, stop: false, halfMade: true });
@@ -143,11 +145,7 @@ interface MigrationInput {
   route: TransferRoute;
 }
 
-async function startMigration(
-  context: StepContext,
-  step: StepRow,
-  input: MigrationInput,
-): Promise<StepRow> {
+async function startMigration(context: StepContext, step: StepRow, input: MigrationInput): Promise<StepRow> {
   const { guest, target, route } = input;
   const { client, journal, lease, signal } = context;
   const { crossing: mapping } = readCloneState(step).recipe;

@@ -16,7 +16,10 @@ import { readLinks } from '../repository.ts';
 import { isSlotComplete, findDueSlot, recordSlot } from '../schedule.ts';
 
 /** Plans the steps of a replication run for the cluster's outgoing links. */
-export async function planTransferSteps(context: LinkContext, planner: PlannerContext): Promise<PlannerResult> {
+export async function planTransferSteps(
+  context: LinkContext,
+  planner: PlannerContext,
+): Promise<PlannerResult> {
   const { observation, client, store, signal, random } = planner;
   const links = (await readLinks(context)).filter(({ from }) => from === planner.clusterId);
   const names = await readTemplateNames(store, observation);
@@ -32,7 +35,10 @@ export async function planTransferSteps(context: LinkContext, planner: PlannerCo
     ({ marker, config }) => !targetIds.has(marker.passage.to) && config.lock === undefined,
   );
   return {
-    steps: [...planned.flatMap(({ steps }) => steps), ...orphaned.map((clone) => toRemovalSpec(clone, random))],
+    steps: [
+      ...planned.flatMap(({ steps }) => steps),
+      ...orphaned.map((clone) => toRemovalSpec(clone, random)),
+    ],
     onCreated: async (database) => {
       for (const link of planned) await link.onCreated?.(database);
     },
@@ -83,12 +89,22 @@ async function planStepsForLink(
     await updateCopyStates(store, plan);
     const client = getClient(context, link.to);
     const received = await findLeftoverClones({ client, store, observation: target, names, signal });
-    const targetCopies = received.filter(({ marker }) => marker.kind === 'arrival' && marker.passage.from === link.from);
+    const targetCopies = received.filter(
+      ({ marker }) => marker.kind === 'arrival' && marker.passage.from === link.from,
+    );
     const slot = request === undefined ? await findDueSlot(context, link) : undefined;
     const canStart = plan.blocker === undefined && (request !== undefined || slot !== undefined);
     // Copies that have already arrived are converted regardless of blockers and schedule.
     if (!canStart)
-      return { steps: toLinkStepSpecs({ link, plan: { lines: [], steps: [] }, sourceClones: [], targetCopies, random }) };
+      return {
+        steps: toLinkStepSpecs({
+          link,
+          plan: { lines: [], steps: [] },
+          sourceClones: [],
+          targetCopies,
+          random,
+        }),
+      };
     const steps = toLinkStepSpecs({ link, plan, sourceClones, targetCopies, random });
     const now = context.clock.now();
     if (slot === undefined || !isSlotComplete(slot, plan, now)) return { steps };
@@ -155,7 +171,13 @@ export interface LinkStepsInput {
  * Builds the steps for a link: resumes interrupted transfers, even those unknown to the database, starts the
  * remaining transfers, and removes clones that are no longer needed.
  */
-function toLinkStepSpecs({ link, plan, sourceClones, targetCopies, random }: LinkStepsInput): PlannedStepSpec[] {
+function toLinkStepSpecs({
+  link,
+  plan,
+  sourceClones,
+  targetCopies,
+  random,
+}: LinkStepsInput): PlannedStepSpec[] {
   // A locked copy waits for an administrator and is not transferred again.
   const arrived = targetCopies.filter(isUnlocked).map((guest) => toConversionSpec(guest, link));
   const received = new Set(targetCopies.map(({ marker }) => marker.token));
@@ -178,7 +200,11 @@ function toLinkStepSpecs({ link, plan, sourceClones, targetCopies, random }: Lin
       remaining.splice(remaining.indexOf(step), 1);
       return toResumeSpec(guest, step, link);
     });
-  return [...arrived, ...planned, ...remaining.map((step) => toTransferSpec(step, link, createToken(random)))];
+  return [
+    ...arrived,
+    ...planned,
+    ...remaining.map((step) => toTransferSpec(step, link, createToken(random))),
+  ];
 }
 
 function isUnlocked({ config }: LeftoverClone): boolean {

@@ -6,14 +6,13 @@ import {
   pickVmid,
   readCloneState,
   readReservedVmids,
+  isVmidFree,
   type GuestInspection,
   type Ownership,
 } from '../../../guests/index.ts';
 import { guardClient, StepFailure, type StepContext, type StepRow } from '../../../jobs/index.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
-import { getNextId } from '../../../proxmox/endpoints/cluster.ts';
-import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { findQuietEnd } from '../../replication/index.ts';
 import type { Link } from '../link.ts';
 
@@ -72,7 +71,9 @@ export async function startTransfer(
   const now = context.clock.now();
   const opensAt = findQuietEnd(link, now) ?? now + maxDeferralMs;
   if (opensAt > now) return deferForQuietHours(context, step, { link, opensAt });
-  const remoteVmid = (await isTargetVmidFree(target)) ? target.vmid : await allocateTargetVmid(context, target);
+  const remoteVmid = (await isVmidFree(target.context.client, target.vmid, target.context.signal))
+    ? target.vmid
+    : await allocateTargetVmid(context, target);
   const state = readCloneState(step);
   const parameters = formatCloneState({ ...state, avoid: [...new Set([...state.avoid, remoteVmid])] });
   return allocatePhase(context, await context.journal.writeStep(step, { remoteVmid, parameters }));
@@ -85,15 +86,6 @@ function deferForQuietHours(
 ): Promise<StepRow> {
   const errorMessage = `Waiting for the quiet hours of the link to cluster ${link.to} to end`;
   return journal.writeStep(step, { notBefore: new Date(opensAt), errorCode: 'QUIET_HOURS', errorMessage });
-}
-
-async function isTargetVmidFree({ context, vmid }: TransferTarget): Promise<boolean> {
-  try {
-    return (await getNextId(context.client, { vmid, signal: context.signal })) === vmid;
-  } catch (error) {
-    if (isProxmoxError(error, 'VMID_TAKEN')) return false;
-    throw error;
-  }
 }
 
 /**
@@ -109,5 +101,8 @@ export async function allocateTargetVmid(
     readReservedVmids(store.prisma, client.clusterId),
     listClusterResources(source, { type: 'vm', signal }),
   ]);
-  return pickVmid(client, { claimed: new Set([...claimed, vmid, ...guests.map((guest) => guest.vmid)]), signal });
+  return pickVmid(client, {
+    claimed: new Set([...claimed, vmid, ...guests.map((guest) => guest.vmid)]),
+    signal,
+  });
 }

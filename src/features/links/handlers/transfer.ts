@@ -95,7 +95,9 @@ async function findLink(
   linkContext: LinkContext,
   { clusterId: from, remoteClusterId: to }: StepRow,
 ): Promise<Link> {
-  const link = (await readLinks(linkContext)).find((candidate) => candidate.from === from && candidate.to === to);
+  const link = (await readLinks(linkContext)).find(
+    (candidate) => candidate.from === from && candidate.to === to,
+  );
   if (link) return link;
   const message = `Cannot transfer the template: the link from ${from} to ${to ?? ''} no longer exists`;
   throw new StepFailure('give-up', { code: 'SOURCE_GONE', message });
@@ -109,7 +111,8 @@ function createTransferRoute(linkContext: LinkContext, link: Link, signal: Abort
       const found = endpoints.find((candidate) => candidate.node === node);
       if (found) return found.entry;
       const error =
-        endpoints.find((candidate) => candidate.error !== undefined)?.error ?? 'the link has no endpoint for this node';
+        endpoints.find((candidate) => candidate.error !== undefined)?.error ??
+        'the link has no endpoint for this node';
       const message = `Cannot connect to node ${node} of cluster ${link.to}: ${error}`;
       throw new StepFailure('retry', { code: 'NODE_UNREACHABLE', message });
     },

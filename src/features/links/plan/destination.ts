@@ -81,7 +81,9 @@ function evaluateEndpoint(
     facts.permissions,
   );
   if (missing.length > 0)
-    return { reason: { code: 'PRIVILEGE_MISSING', message: describeMissingPrivileges(missing, input.link.to) } };
+    return {
+      reason: { code: 'PRIVILEGE_MISSING', message: describeMissingPrivileges(missing, input.link.to) },
+    };
   return { destination: { node: node.name, facts, disks: placed } };
 }
 

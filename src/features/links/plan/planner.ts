@@ -58,10 +58,7 @@ interface OriginalPlan {
   step?: PlannedTransfer;
 }
 
-function planOriginal(
-  original: PlanTemplate,
-  context: PlanContext & { blocker?: LinkReason },
-): OriginalPlan {
+function planOriginal(original: PlanTemplate, context: PlanContext & { blocker?: LinkReason }): OriginalPlan {
   const { input, blocker } = context;
   const { vmid: sourceVmid, name: sourceName } = original;
   const base = { sourceVmid, sourceName, warnings: [] };
@@ -79,7 +76,10 @@ function planOriginal(
   const blockedBy = blocker ?? findSourceBlocker(original, context.source);
   if (blockedBy) return block(blockedBy);
   if (!isObserved(original))
-    return block({ code: 'SOURCE_UNAVAILABLE', message: `Template ${sourceVmid} could not be read in the last scan` });
+    return block({
+      code: 'SOURCE_UNAVAILABLE',
+      message: `Template ${sourceVmid} could not be read in the last scan`,
+    });
   const draft = planTransfer(original, context);
   if ('reason' in draft) return block(draft.reason);
   const { step, warnings } = draft;
@@ -126,7 +126,9 @@ function isCurrent({ lineage, row }: PlanTemplate, original: PlanTemplate): bool
   if (isReopenedSince(original.row, row)) return false;
   const originalGeneration = original.seen?.details.generation;
   const copyGeneration = lineage.origin?.generation;
-  return originalGeneration === undefined || copyGeneration === undefined || originalGeneration === copyGeneration;
+  return (
+    originalGeneration === undefined || copyGeneration === undefined || originalGeneration === copyGeneration
+  );
 }
 
 function findExclusion(
@@ -148,7 +150,10 @@ function findExclusion(
   if (hasCopy && link.outdated === 'keep')
     return { code: 'OUTDATED_KEPT', message: 'The link keeps copies of older generations (outdated: keep)' };
   if (isRequested(request, { source: { vmid }, node: '' })) return undefined;
-  return { code: 'NOT_REQUESTED', message: 'The template needs a transfer but is not included in this request' };
+  return {
+    code: 'NOT_REQUESTED',
+    message: 'The template needs a transfer but is not included in this request',
+  };
 }
 
 function isObserved(item: PlanTemplate): item is ObservedPlanTemplate {
@@ -192,7 +197,10 @@ function findLinkBlocker(input: LinkPlanInput, existing: ClusterModel): LinkReas
   if (reachable.length > 0) return undefined;
   const [first] = target.endpoints;
   const cause = first?.error ?? 'no endpoint is configured';
-  return { code: 'NO_ENDPOINT', message: `Cannot connect to cluster ${link.to} with the link's token: ${cause}` };
+  return {
+    code: 'NO_ENDPOINT',
+    message: `Cannot connect to cluster ${link.to} with the link's token: ${cause}`,
+  };
 }
 
 function findClusterBlocker({

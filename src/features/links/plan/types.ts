@@ -2,10 +2,11 @@ import type { ReasonCode, Warning } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { FamilyLookup } from '../../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
+import type { NodeEndpoint } from '../../../lib/endpoint.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type { PlannedPlacementStatus, PlanRequest, PlanRow } from '../../replication/index.ts';
-import type { LinkEndpoint, Link } from '../link.ts';
+import type { Link } from '../link.ts';
 
 /** Machine-readable reasons why a template is not transferred. */
 export type LinkReasonCode =
@@ -31,7 +32,7 @@ export interface LinkSide {
 
 /** The result of probing an endpoint with the link's token. */
 export interface EndpointFacts {
-  entry: LinkEndpoint;
+  entry: NodeEndpoint;
   /** Undefined if the endpoint is unreachable or rejects the token. */
   node?: string;
   /** The token's privileges by path. Undefined if they could not be read. */

@@ -22,7 +22,7 @@ import type { ReplicationRunContext } from '../runtime.ts';
 export interface LeftoverStep {
   step: StepRow;
   /** The current state of the VMID, or undefined if it could not be read. */
-  inspection?: GuestInspection;
+  inspection: GuestInspection | undefined;
 }
 
 /** An incomplete replica that no step in the database accounts for. */

@@ -102,7 +102,10 @@ async function readStorages({ client, signal }: StepContext, step: StepRow): Pro
 }
 
 async function readPrivileges({ client, signal }: StepContext, step: StepRow): Promise<string> {
-  return digestPrivileges(await getPermissions(client, { signal }), [step.sourceVmid, step.cloneSourceVmid ?? 0]);
+  return digestPrivileges(await getPermissions(client, { signal }), [
+    step.sourceVmid,
+    step.cloneSourceVmid ?? 0,
+  ]);
 }
 
 /** REPLICA: copies a template to another node of its cluster. */
@@ -114,7 +117,9 @@ export const replicaStepHandler: StepHandler = {
     PREPARING: configurePhase,
     MIGRATING: migratePhase,
     CONVERTING: convertPhase,
-    REGISTERING: createRegisterPhase((database, step, current) => recordCreatedTemplate(database, step, { now: current })),
+    REGISTERING: createRegisterPhase((database, step, current) =>
+      recordCreatedTemplate(database, step, { now: current }),
+    ),
     ROLLING_BACK: rollbackPhase,
   },
   describeRejection,
@@ -126,7 +131,16 @@ export function toReplicaStepSpec(
   policy: ReplicationPolicy,
   token: string,
 ): CloneStepSpec {
-  const { guestKind, method, sourceVmid, sourceNode, sourceGeneration, cloneSourceVmid, cloneSourceNode, targetNode } = step;
+  const {
+    guestKind,
+    method,
+    sourceVmid,
+    sourceNode,
+    sourceGeneration,
+    cloneSourceVmid,
+    cloneSourceNode,
+    targetNode,
+  } = step;
   const { clone, migrate, prepare, bandwidthLimit, storages } = step;
   return {
     kind: 'REPLICA',

@@ -39,7 +39,8 @@ function toDecision(
   { before, hasStep }: { before: PlacementDecision | undefined; hasStep: boolean },
 ): PlacementDecision | undefined {
   if (status === 'PRESENT' || status === 'IN_PROGRESS' || hasStep) return undefined;
-  const isUndecided = reason === undefined || reason.code === 'NOT_REQUESTED' || nodeStateCodes.has(reason.code);
+  const isUndecided =
+    reason === undefined || reason.code === 'NOT_REQUESTED' || nodeStateCodes.has(reason.code);
   if (isUndecided || status === 'PLANNED')
     return before?.status === 'EXCLUDED' || before?.status === 'SHARED' ? undefined : before;
   return {

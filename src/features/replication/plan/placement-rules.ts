@@ -145,7 +145,8 @@ export function isRequested(
   return (
     (vmids === undefined || vmids.includes(source.vmid)) &&
     (nodes === undefined || nodes.includes(node)) &&
-    (places === undefined || places.some((placement) => placement.vmid === source.vmid && placement.node === node))
+    (places === undefined ||
+      places.some((placement) => placement.vmid === source.vmid && placement.node === node))
   );
 }
 

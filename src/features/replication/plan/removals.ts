@@ -56,7 +56,8 @@ function decideRemoval(
   if (!lineage.marked || !seen || !marker || sourceVmid === undefined) return undefined;
   const { node, kind: guestKind } = seen;
   if (!isRequested(input.request, { source: { vmid: sourceVmid }, node })) return undefined;
-  if (!model.nodes.some((candidate) => candidate.name === node && candidate.state === 'ONLINE')) return undefined;
+  if (!model.nodes.some((candidate) => candidate.name === node && candidate.state === 'ONLINE'))
+    return undefined;
   // Use the source in the marker, which a newer source may have superseded in the resolved lineage.
   const { source: marked, token: made } = marker;
   const removal = { kind: 'REMOVE', guestKind, vmid, node, name, sourceVmid: marked, made } as const;

@@ -89,7 +89,9 @@ function routeToStorage(request: RouteRequest, storage: ObservedStorage): RouteR
   const onSource = request.storages.find(source.node, storage.name);
   if (storage.shared && onSource?.active && canCloneToTarget(request)) {
     const clone = { target, storage: storage.name };
-    return { route: { method: 'SHARED_TARGET', clone, targetStorage: storage.name, permanent, temporary: [] } };
+    return {
+      route: { method: 'SHARED_TARGET', clone, targetStorage: storage.name, permanent, temporary: [] },
+    };
   }
   const direct = source.disks.every((disk) => canMove(disk, storage) && !disk.storage.shared);
   if (direct && !storage.shared && canCloneInPlace(request)) {
@@ -133,7 +135,9 @@ function routeToSameStorages(
 ): RouteResult {
   const permanent = source.disks.flatMap(({ storage, size }) => {
     const onTarget = storages.find(target, storage.name);
-    return onTarget ? [{ key: getStorageKey(onTarget), bytes: size, from: getStorageKey(storage), target }] : [];
+    return onTarget
+      ? [{ key: getStorageKey(onTarget), bytes: size, from: getStorageKey(storage), target }]
+      : [];
   });
   if (method === 'SHARED_TARGET') return { route: { method, clone: { target }, permanent, temporary: [] } };
   const temporary = listSpaceUses(
@@ -162,7 +166,9 @@ function checkLinkedCloneSupport(
   { fullCloneOnly }: RouteRequest,
   destinations: readonly ObservedStorage[],
 ): RouteResult | undefined {
-  const unsupported = fullCloneOnly ? undefined : destinations.find(({ type }) => !supportsLinkedClones(type));
+  const unsupported = fullCloneOnly
+    ? undefined
+    : destinations.find(({ type }) => !supportsLinkedClones(type));
   if (!unsupported) return undefined;
   const message = `Storage ${unsupported.name} (${unsupported.type}) does not support linked clones. Choose another storage in the policy, or set fullCloneOnly: replicate`;
   return blockedBy('STORAGE_CANNOT_HOLD_BASES', message);
@@ -182,7 +188,9 @@ export interface ConvertingRequest {
  */
 function findConvertingRoute(request: ConvertingRequest): RouteResult {
   const { source, target, storage, storages } = request;
-  const candidates = storages.usable(source.node, source.kind).filter((candidate) => canMigrateVia(candidate, request));
+  const candidates = storages
+    .usable(source.node, source.kind)
+    .filter((candidate) => canMigrateVia(candidate, request));
   // Prefer a storage with the same name, which needs no mapping, then the one with the most free space.
   const via = candidates.find(({ name }) => name === storage.name) ?? candidates[0];
   if (!via) {

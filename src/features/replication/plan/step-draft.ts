@@ -57,7 +57,10 @@ export function draftStep(request: DraftRequest): StepDraft | { reason: Reason }
   )[0];
   if (best) return buildDraft(request, best);
   const [blocked] = results.flatMap(({ result }) => ('reason' in result ? [result] : []));
-  return blocked ?? blockedBy('SOURCE_UNAVAILABLE', 'Neither the template nor a current replica is available to clone');
+  return (
+    blocked ??
+    blockedBy('SOURCE_UNAVAILABLE', 'Neither the template nor a current replica is available to clone')
+  );
 }
 
 /** Ranks routes by whether they need temporary space on the source node, then by copy method. */

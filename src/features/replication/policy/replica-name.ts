@@ -23,9 +23,13 @@ export function formatReplicaName(pattern: string, { name, node, vmid }: NamePar
   const maxSourceLength =
     placeholders === 0
       ? 0
-      : Math.max(0, Math.floor((maxNameLength - (filled.length - placeholders * '<name>'.length)) / placeholders));
+      : Math.max(
+          0,
+          Math.floor((maxNameLength - (filled.length - placeholders * '<name>'.length)) / placeholders),
+        );
   return (
-    truncateName(sanitizeGuestName(filled.replaceAll('<name>', source.slice(0, maxSourceLength)))) || `template-${vmid}`
+    truncateName(sanitizeGuestName(filled.replaceAll('<name>', source.slice(0, maxSourceLength)))) ||
+    `template-${vmid}`
   );
 }
 

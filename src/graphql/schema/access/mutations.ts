@@ -44,7 +44,6 @@ const RotateTokenInput = builder.inputType('RotateTokenInput', {
   }),
 });
 
-/** Defines the payload of a mutation that returns a token secret. */
 function defineSecretPayload(name: string, description: string) {
   return definePayload<IssuedToken>(name, {
     description,
@@ -69,11 +68,10 @@ const RotatePayload = defineSecretPayload('RotateTokenPayload', 'The token with 
 const RevokePayload = definePayload<ApiToken>('RevokeTokenPayload', {
   description: 'The revoked token.',
   fields: (t) => ({
-    apiToken: t.field({
+    apiToken: t.expose('result', {
       type: ApiTokenRef,
       nullable: true,
       description: "The token's metadata. Null on error.",
-      resolve: ({ result }) => result,
     }),
   }),
 });

@@ -16,7 +16,9 @@ export const AccessRole = builder.enumType(stored.AccessRole, {
   values: {
     VIEWER: { description: 'Has read-only access.' },
     OPERATOR: { description: 'Can read, scan, replicate and deploy classes.' },
-    ADMIN: { description: 'Has operator access, and can remove guests and manage policies, tokens and webhooks.' },
+    ADMIN: {
+      description: 'Has operator access, and can remove guests and manage policies, tokens and webhooks.',
+    },
   },
 });
 
@@ -107,10 +109,9 @@ const ViewerRef = builder.objectRef<Caller>('Viewer').implement({
   fields: (t) => ({
     name: t.exposeString('name', { description: 'Name of the token or signed-in user.' }),
     role: t.expose('role', { type: AccessRole, description: "The caller's role." }),
-    clusterIds: t.stringList({
+    clusterIds: t.exposeStringList('clusters', {
       nullable: true,
       description: 'Clusters that the caller is restricted to. Null if unrestricted.',
-      resolve: ({ clusters }) => (clusters ? [...clusters] : null),
     }),
   }),
 });
@@ -147,7 +148,11 @@ const AuditEventRef = builder.prismaNode('AuditEvent', {
     at: t.expose('at', { type: 'DateTime', description: 'When the action was requested.' }),
     actor: t.exposeString('actor', { description: 'Name of the caller, such as a token name.' }),
     tokenId: t.exposeInt('tokenId', { nullable: true, description: 'Database ID of the token used.' }),
-    role: t.expose('role', { type: AccessRole, nullable: true, description: "The caller's role at the time." }),
+    role: t.expose('role', {
+      type: AccessRole,
+      nullable: true,
+      description: "The caller's role at the time.",
+    }),
     clientAddress: t.exposeString('clientAddress', {
       nullable: true,
       description: 'Client address. Null for a CLI command that opened the database directly.',
@@ -165,7 +170,10 @@ const AuditEventRef = builder.prismaNode('AuditEvent', {
       nullable: true,
       description: 'Error code, if the action failed or was denied.',
     }),
-    runId: t.exposeInt('runId', { nullable: true, description: 'Database ID of the run that performs the action.' }),
+    runId: t.exposeInt('runId', {
+      nullable: true,
+      description: 'Database ID of the run that performs the action.',
+    }),
     count: t.exposeInt('count', {
       description: 'Number of identical denials for the same address within one minute.',
     }),

@@ -26,14 +26,14 @@ interface ClassKey {
  */
 function readClassInput<Input extends ClassKey>({ id, classId, ...input }: Input) {
   const number = parseIdArguments('Class', { id, databaseId: classId });
-  if (number === undefined) throw new MutationError('INVALID_INPUT', 'Specify the class by "id" or "classId".');
+  if (number === undefined)
+    throw new MutationError('INVALID_INPUT', 'Specify the class by "id" or "classId".');
   return { ...dropNulls(input), classId: number };
 }
 
 /** Defines the payload of a mutation that returns a class, a plan and a run. */
-function defineClassPayload(name: string, description: string) {
+function defineClassPayload(name: string) {
   return definePayload<ClassResult>(name, {
-    description,
     fields: (t) => ({
       class: t.field({
         type: ClassRef,
@@ -81,7 +81,8 @@ const CreateClassInput = builder.inputType('CreateClassInput', {
     pool: t.string({ description: 'Existing Proxmox resource pool for the class VMs.' }),
     tags: t.stringList({ description: 'Proxmox tags for the class VMs.' }),
     namePattern: t.string({
-      description: 'Name pattern for student VMs. Supports `<class>`, `<teacher>`, `<n>`, `<nn>` and `<nnn>`.',
+      description:
+        'Name pattern for student VMs. Supports `<class>`, `<teacher>`, `<n>`, `<nn>` and `<nnn>`.',
     }),
     vmids: t.field({
       type: VmidRangeInput,
@@ -170,8 +171,8 @@ const AddStudentsInput = builder.inputType('AddStudentsInput', {
   }),
 });
 
-const DeployClassPayload = defineClassPayload('DeployClassPayload', 'Result of `deployClass`.');
-const AddStudentsPayload = defineClassPayload('AddStudentsPayload', 'Result of `addStudents`.');
+const DeployClassPayload = defineClassPayload('DeployClassPayload');
+const AddStudentsPayload = defineClassPayload('AddStudentsPayload');
 
 builder.mutationFields((t) => ({
   deployClass: t.field({
@@ -189,7 +190,13 @@ builder.mutationFields((t) => ({
   }),
   addStudents: t.field({
     type: AddStudentsPayload,
-    args: { input: t.arg({ type: AddStudentsInput, required: true, description: 'The class and the number of students to add.' }) },
+    args: {
+      input: t.arg({
+        type: AddStudentsInput,
+        required: true,
+        description: 'The class and the number of students to add.',
+      }),
+    },
     description: 'Creates VMs for additional students.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>
@@ -209,7 +216,8 @@ const ResetStudentInput = builder.inputType('ResetStudentInput', {
     numbers: t.intList({ required: true, description: 'Student numbers whose VMs to reset.' }),
     refreshBase: t.boolean({
       defaultValue: false,
-      description: 'Clone from the current generation of the original, creating a new base template if needed.',
+      description:
+        'Clone from the current generation of the original, creating a new base template if needed.',
     }),
     confirm: t.string({ description: confirmDescription('the class') }),
     dryRun: t.boolean({ defaultValue: false, description: classFields.dryRun }),
@@ -228,13 +236,15 @@ const DeleteClassInput = builder.inputType('DeleteClassInput', {
   }),
 });
 
-const ResetStudentPayload = defineClassPayload('ResetStudentPayload', 'Result of `resetStudent`.');
-const DeleteClassPayload = defineClassPayload('DeleteClassPayload', 'Result of `deleteClass`.');
+const ResetStudentPayload = defineClassPayload('ResetStudentPayload');
+const DeleteClassPayload = defineClassPayload('DeleteClassPayload');
 
 builder.mutationFields((t) => ({
   resetStudent: t.field({
     type: ResetStudentPayload,
-    args: { input: t.arg({ type: ResetStudentInput, required: true, description: 'The students to reset.' }) },
+    args: {
+      input: t.arg({ type: ResetStudentInput, required: true, description: 'The students to reset.' }),
+    },
     description:
       'Replaces the selected student VMs with fresh clones. Each old VM is removed only after its replacement exists.',
     resolve: (_parent, { input }, context) =>
@@ -277,13 +287,11 @@ const AttachClassMachineInput = builder.inputType('AttachClassMachineInput', {
 });
 
 const AttachClassMachinePayload = definePayload<ClassMachine>('AttachClassMachinePayload', {
-  description: 'Result of `attachClassMachine`.',
   fields: (t) => ({
-    machine: t.field({
+    machine: t.expose('result', {
       type: ClassMachineRef,
       nullable: true,
       description: 'The attached VM. Null on error.',
-      resolve: ({ result }) => result,
     }),
   }),
 });
@@ -322,13 +330,11 @@ const RegisterClassTemplateInput = builder.inputType('RegisterClassTemplateInput
 });
 
 const RegisterClassTemplatePayload = definePayload<Template | null>('RegisterClassTemplatePayload', {
-  description: 'Result of `registerClassTemplate`.',
   fields: (t) => ({
-    template: t.field({
+    template: t.expose('result', {
       type: TemplateRef,
       nullable: true,
       description: 'The registered template. Null in a dry run or on error.',
-      resolve: ({ result }) => result,
     }),
   }),
 });

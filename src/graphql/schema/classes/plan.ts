@@ -30,8 +30,7 @@ const ClassKeepReason = builder.enumType('ClassKeepReason', {
   values: {
     NOT_MANAGED: { description: 'Template Hub did not create the guest.' },
     NO_LONGER_MANAGED: {
-      description:
-        'The guest has lost its class marker, or was converted to or from a template.',
+      description: 'The guest has lost its class marker, or was converted to or from a template.',
     },
     STILL_IN_USE: { description: 'Retained guests depend on this guest.' },
     ALREADY_GONE: { description: 'The guest no longer exists.' },
@@ -54,7 +53,10 @@ const PlannedClassGuest = builder.objectRef<PlannedGuest>('PlannedClassGuest').i
     name: t.exposeString('name', { description: 'Name in Proxmox.' }),
     node: t.exposeString('node', { description: 'Target node.' }),
     full: t.exposeBoolean('full', { description: 'True for a full clone, false for a linked clone.' }),
-    transfer: t.expose('transfer', { type: ClassTransfer, description: 'Method used to place the guest on the target node.' }),
+    transfer: t.expose('transfer', {
+      type: ClassTransfer,
+      description: 'Method used to place the guest on the target node.',
+    }),
     bytes: t.field({
       type: 'BigInt',
       description: 'Bytes to be copied; 0 for linked clones.',
@@ -101,29 +103,22 @@ export const IncompleteGuestRef = builder.objectRef<IncompleteGuest>('Incomplete
 export const ClassPlanRef = builder.objectRef<ClassPlan>('ClassPlan').implement({
   description: 'The changes planned for a class.',
   fields: (t) => ({
-    create: t.field({
+    create: t.expose('create', {
       type: [PlannedClassGuest],
       description: 'Guests to create, in start order.',
-      resolve: ({ create }) => create,
     }),
-    remove: t.field({
+    remove: t.expose('remove', {
       type: [PlannedClassRemoval],
       description: 'Guests to remove, clones before base templates.',
-      resolve: ({ remove }) => remove,
     }),
-    keep: t.field({
+    keep: t.expose('keep', {
       type: [RetainedClassGuest],
       description: 'Guests that are kept, with reasons.',
-      resolve: ({ keep }) => keep,
     }),
-    rollBack: t.field({
+    rollBack: t.expose('rollBack', {
       type: [IncompleteGuestRef],
       description: 'Incomplete guests from earlier runs, which are rolled back alongside the other changes.',
-      resolve: ({ rollBack }) => rollBack,
     }),
-    warnings: t.stringList({
-      description: 'Warnings that do not block the plan.',
-      resolve: ({ warnings }) => warnings,
-    }),
+    warnings: t.exposeStringList('warnings', { description: 'Warnings that do not block the plan.' }),
   }),
 });

@@ -27,16 +27,25 @@ export const ClassMachineRef = builder.prismaNode('ClassMachine', {
   findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
     databaseId: t.exposeInt('id', { extensions: exposesColumn('id'), description: 'Database ID.' }),
-    role: t.expose('role', { type: MachineRole, description: 'Whether the VM belongs to the teacher or a student.' }),
+    role: t.expose('role', {
+      type: MachineRole,
+      description: 'Whether the VM belongs to the teacher or a student.',
+    }),
     state: t.expose('state', { type: MachineState, description: 'Last known state of the VM.' }),
     number: t.exposeInt('number', {
       nullable: true,
       description: 'Student number, starting at 1.',
     }),
-    vmid: t.exposeInt('vmid', { nullable: true, description: 'Proxmox VMID. Null while the VM is only planned.' }),
+    vmid: t.exposeInt('vmid', {
+      nullable: true,
+      description: 'Proxmox VMID. Null while the VM is only planned.',
+    }),
     node: t.exposeString('node', { nullable: true, description: 'Node that hosts the guest.' }),
     name: t.exposeString('name', { nullable: true, description: 'Name in Proxmox.' }),
-    assignedTo: t.exposeString('assignedTo', { nullable: true, description: 'Person the VM is assigned to.' }),
+    assignedTo: t.exposeString('assignedTo', {
+      nullable: true,
+      description: 'Person the VM is assigned to.',
+    }),
     baseVmid: t.exposeInt('baseVmid', {
       nullable: true,
       description: 'VMID of the base template that this VM is a linked clone of.',
@@ -107,8 +116,7 @@ export const ClassRef = builder.prismaNode('Class', {
     }),
     pendingRemovals: t.relation('leftoverGuests', {
       ...related('leftoverGuests', { where: { state: 'PENDING_REMOVAL' }, orderBy: { vmid: 'asc' } }),
-      description:
-        'Guests that are pending removal, with reasons. Removal is retried automatically.',
+      description: 'Guests that are pending removal, with reasons. Removal is retried automatically.',
     }),
     incompleteGuests: t.field({
       type: [IncompleteGuestRef],

@@ -53,7 +53,9 @@ export const clusterArguments = builder.args((t) => ({
 export function defineClusterInput(name: string, description: string) {
   return builder.inputType(name, {
     description,
-    fields: (t) => ({ clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }) }),
+    fields: (t) => ({
+      clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
+    }),
   });
 }
 

@@ -10,11 +10,10 @@ function defineClusterPayload(name: string, description: string) {
   return definePayload<Cluster>(name, {
     description,
     fields: (t) => ({
-      cluster: t.field({
+      cluster: t.expose('result', {
         type: ClusterRef,
         nullable: true,
         description: 'The cluster. Null on error.',
-        resolve: ({ result }) => result,
       }),
     }),
   });
@@ -94,7 +93,6 @@ const ClusterFinding = builder.objectRef<DoctorCheck>('ClusterFinding').implemen
 });
 
 const DiagnosePayload = definePayload<readonly DoctorCheck[]>('DiagnoseClusterPayload', {
-  description: 'Result of `diagnoseCluster`.',
   fields: (t) => ({
     findings: t.field({
       type: [ClusterFinding],

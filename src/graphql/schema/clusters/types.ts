@@ -66,7 +66,10 @@ export const ClusterRef = builder.prismaNode('Cluster', {
   select: {},
   findUnique: (id) => ({ id }),
   fields: (t) => ({
-    clusterId: t.exposeID('id', { extensions: exposesColumn('id'), description: 'Cluster ID, as defined in the clusters file.' }),
+    clusterId: t.exposeID('id', {
+      extensions: exposesColumn('id'),
+      description: 'Cluster ID, as defined in the clusters file.',
+    }),
     name: t.exposeString('name', { description: 'Display name, as defined in the clusters file.' }),
     host: t.exposeString('host', { description: 'Configured address (`cluster_ip` in the REST API).' }),
     port: t.exposeInt('port', { description: 'Port of the Proxmox API.' }),
@@ -95,7 +98,8 @@ export const ClusterRef = builder.prismaNode('Cluster', {
     certificateExpiresAt: t.expose('certificateExpiresAt', {
       type: 'DateTime',
       nullable: true,
-      description: 'When the most recently seen TLS certificate expires. Null until a scan reaches the cluster.',
+      description:
+        'When the most recently seen TLS certificate expires. Null until a scan reaches the cluster.',
     }),
     status: t.expose('status', { type: ClusterStatus, description: 'Cluster health at the last scan.' }),
     statusSince: t.expose('statusSince', {
@@ -122,14 +126,18 @@ export const ClusterRef = builder.prismaNode('Cluster', {
       nullable: true,
       description: 'Error code of the last failed scan.',
     }),
-    lastErrorMessage: t.exposeString('lastErrorMessage', { nullable: true, description: 'Error message of the last failed scan.' }),
+    lastErrorMessage: t.exposeString('lastErrorMessage', {
+      nullable: true,
+      description: 'Error message of the last failed scan.',
+    }),
   }),
 });
 
 builder.prismaObjectFields('Cluster', (t) => ({
   leftoverGuests: t.relation('leftoverGuests', {
     ...related('leftoverGuests', { orderBy: { vmid: 'asc' } }),
-    description: 'Guests that have a Template Hub marker but are no longer tracked as a template or class VM.',
+    description:
+      'Guests that have a Template Hub marker but are no longer tracked as a template or class VM.',
   }),
   replicationPolicy: t.field({
     type: ReplicationPolicyRef,
@@ -178,7 +186,11 @@ builder.prismaNode('Node', {
       description: 'Last reported Proxmox VE version.',
     }),
     cpus: t.exposeInt('cpus', { nullable: true, description: 'Number of CPUs.' }),
-    memoryTotal: t.expose('memoryTotal', { type: 'BigInt', nullable: true, description: 'Total memory, in bytes.' }),
+    memoryTotal: t.expose('memoryTotal', {
+      type: 'BigInt',
+      nullable: true,
+      description: 'Total memory, in bytes.',
+    }),
     memoryUsed: t.field({
       type: 'BigInt',
       nullable: true,
@@ -198,8 +210,14 @@ builder.prismaNode('Node', {
       nullable: true,
       description: "Error code, if the last scan could not list the node's guests.",
     }),
-    lastErrorMessage: t.exposeString('lastErrorMessage', { nullable: true, description: 'Message for `lastErrorCode`.' }),
-    cluster: t.relation('cluster', { ...belongsTo('cluster'), description: 'The cluster that contains the node.' }),
+    lastErrorMessage: t.exposeString('lastErrorMessage', {
+      nullable: true,
+      description: 'Message for `lastErrorCode`.',
+    }),
+    cluster: t.relation('cluster', {
+      ...belongsTo('cluster'),
+      description: 'The cluster that contains the node.',
+    }),
   }),
 });
 
@@ -248,7 +266,12 @@ builder.queryFields((t) => ({
   cluster: t.prismaField({
     type: 'Cluster',
     nullable: true,
-    args: { clusterId: t.arg.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }) },
+    args: {
+      clusterId: t.arg.string({
+        required: true,
+        description: 'Cluster ID, as defined in the clusters file.',
+      }),
+    },
     extensions: describeRoot(clusterById),
     description: 'Returns a cluster by ID, or null if not found.',
     resolve: (query, _parent, args, { prisma, store }) =>
@@ -321,9 +344,16 @@ builder.prismaObject('LeftoverGuest', {
     }),
     reason: t.exposeString('reason', {
       nullable: true,
-      description: 'Why the guest has not been removed and how to resolve this. Null while removal is in progress.',
+      description:
+        'Why the guest has not been removed and how to resolve this. Null while removal is in progress.',
     }),
-    since: t.expose('since', { type: 'DateTime', description: 'When the guest was first recorded as a leftover.' }),
-    lastCheckedAt: t.expose('lastCheckedAt', { type: 'DateTime', description: 'When the guest was last checked.' }),
+    since: t.expose('since', {
+      type: 'DateTime',
+      description: 'When the guest was first recorded as a leftover.',
+    }),
+    lastCheckedAt: t.expose('lastCheckedAt', {
+      type: 'DateTime',
+      description: 'When the guest was last checked.',
+    }),
   }),
 });

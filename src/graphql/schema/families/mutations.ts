@@ -37,11 +37,10 @@ function defineMovePayload(name: string) {
   return definePayload<ChannelMoveResult>(name, {
     description: 'Result of moving a channel.',
     fields: (t) => ({
-      moved: t.field({
+      moved: t.expose('result', {
         type: ChannelMovedRef,
         nullable: true,
         description: 'The channel move. Null on error.',
-        resolve: ({ result }) => result,
       }),
     }),
   });
@@ -55,9 +54,14 @@ const PromoteInput = builder.inputType('PromoteVersionInput', {
   fields: (t) => ({
     family: t.string({ required: true, description: descriptions.family }),
     version: t.string({ required: true, description: 'Name of the version.' }),
-    channel: t.string({ required: true, description: 'Name of the channel, which is created if it does not exist.' }),
+    channel: t.string({
+      required: true,
+      description: 'Name of the channel, which is created if it does not exist.',
+    }),
     reason: t.string({ description: 'Reason to record in the channel history.' }),
-    force: t.boolean({ description: 'Allow a version that is not READY. Revoked versions are always rejected.' }),
+    force: t.boolean({
+      description: 'Allow a version that is not READY. Revoked versions are always rejected.',
+    }),
     dryRun: t.boolean({ description: descriptions.dryRun }),
   }),
 });
@@ -88,25 +92,22 @@ const RevocationRef = builder.objectRef<RevocationResult>('VersionRevocation').i
   fields: (t) => ({
     version: t.exposeString('version', { description: 'Name of the version.' }),
     from: t.expose('from', { type: 'DateTime', description: 'When the revocation takes effect.' }),
-    channels: t.stringList({
-      description: 'Channels that still point to the version. They fail to resolve until they are moved manually.',
-      resolve: ({ channels }) => [...channels],
+    channels: t.exposeStringList('channels', {
+      description:
+        'Channels that still point to the version. They fail to resolve until they are moved manually.',
     }),
-    classIds: t.intList({
+    classIds: t.exposeIntList('classIds', {
       description: 'Database IDs of the classes created from the version.',
-      resolve: ({ classIds }) => [...classIds],
     }),
   }),
 });
 
 const RevokePayload = definePayload<RevocationResult>('RevokeVersionPayload', {
-  description: 'Result of `revokeVersion`.',
   fields: (t) => ({
-    revocation: t.field({
+    revocation: t.expose('result', {
       type: RevocationRef,
       nullable: true,
       description: 'The effects of the revocation. Null on error.',
-      resolve: ({ result }) => result,
     }),
   }),
 });
@@ -138,7 +139,8 @@ builder.mutationFields((t) => ({
     authScopes: { hubOperator: true },
     type: RevokePayload,
     args: { input: t.arg({ type: RevokeInput, required: true, description: 'The version to revoke.' }) },
-    description: 'Revokes a version so that it no longer resolves. The `latest` channel moves to another version.',
+    description:
+      'Revokes a version so that it no longer resolves. The `latest` channel moves to another version.',
     resolve: (_parent, { input }, context) =>
       runMutation(() =>
         requireFamilies(context).revoke({
@@ -161,8 +163,13 @@ function readMove(input: typeof RollbackInput.$inferInput, { caller }: GraphqlCo
 const SaveFamilyInput = builder.inputType('SaveFamilyInput', {
   description: 'Input for `saveFamily`.',
   fields: (t) => ({
-    rules: t.string({ required: true, description: 'The family definition, including its name, as JSON in the format of the clusters file.' }),
-    dryRun: t.boolean({ description: 'Return the matching originals without saving the family. Default false.' }),
+    rules: t.string({
+      required: true,
+      description: 'The family definition, including its name, as JSON in the format of the clusters file.',
+    }),
+    dryRun: t.boolean({
+      description: 'Return the matching originals without saving the family. Default false.',
+    }),
   }),
 });
 
@@ -192,7 +199,6 @@ const FamilyMemberRef = builder.objectRef<FamilyMember>('FamilyMember').implemen
 });
 
 const SaveFamilyPayload = definePayload<SavedFamily>('SaveFamilyPayload', {
-  description: 'Result of `saveFamily`.',
   fields: (t) => ({
     members: t.field({
       type: [FamilyMemberRef],
@@ -204,7 +210,6 @@ const SaveFamilyPayload = definePayload<SavedFamily>('SaveFamilyPayload', {
 });
 
 const RemoveFamilyPayload = definePayload<{ readonly name: string }>('RemoveFamilyPayload', {
-  description: 'Result of `removeFamily`.',
   fields: (t) => ({
     name: t.string({
       nullable: true,
@@ -219,7 +224,8 @@ builder.mutationFields((t) => ({
     authScopes: { hubAdmin: true },
     type: SaveFamilyPayload,
     args: { input: t.arg({ type: SaveFamilyInput, required: true, description: 'The family to save.' }) },
-    description: 'Creates a family or replaces the family with the same name. A dry run previews its members.',
+    description:
+      'Creates a family or replaces the family with the same name. A dry run previews its members.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>
         requireFamilies(context).save({ family: readJson(input.rules), dryRun: input.dryRun ?? false }),

@@ -87,18 +87,20 @@ const TemplateResolution = builder.objectRef<Resolution>('TemplateResolution').i
       description: 'Cluster ID.',
       resolve: ({ instance }) => instance?.clusterId,
     }),
-    template: t.field({
+    template: t.expose('instance', {
       type: TemplateRef,
       nullable: true,
       description: 'The resolved template, with details such as storages and linked clone support.',
-      resolve: ({ instance }) => instance,
     }),
     reasonCode: t.expose('reasonCode', {
       type: ResolutionReason,
       nullable: true,
       description: 'Reason code, if no template is available.',
     }),
-    reason: t.exposeString('reason', { nullable: true, description: 'Explanation, if no template is available.' }),
+    reason: t.exposeString('reason', {
+      nullable: true,
+      description: 'Explanation, if no template is available.',
+    }),
   }),
 });
 
@@ -114,8 +116,7 @@ builder.queryField('resolveTemplate', (t) =>
       }),
       node: t.arg.string({ description: 'Node on which the clone will be created.' }),
       clusterId: t.arg.string({
-        description:
-          'Cluster ID. Required if the node is omitted or its name exists in several clusters.',
+        description: 'Cluster ID. Required if the node is omitted or its name exists in several clusters.',
       }),
     },
     extensions: {

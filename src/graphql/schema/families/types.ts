@@ -58,7 +58,10 @@ const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').impleme
       resolve: (version, _args, context) =>
         computeVersionState(version, readTimeForRevocations(context, [version.revokedFrom])),
     }),
-    firstSeenAt: t.expose('firstSeenAt', { type: 'DateTime', description: 'When the version was discovered.' }),
+    firstSeenAt: t.expose('firstSeenAt', {
+      type: 'DateTime',
+      description: 'When the version was discovered.',
+    }),
     readySince: t.expose('readySince', {
       type: 'DateTime',
       nullable: true,
@@ -74,7 +77,10 @@ const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').impleme
       nullable: true,
       description: 'When the revocation takes effect. Null if not revoked.',
     }),
-    revokedReason: t.exposeString('revokedReason', { nullable: true, description: 'Reason for the revocation.' }),
+    revokedReason: t.exposeString('revokedReason', {
+      nullable: true,
+      description: 'Reason for the revocation.',
+    }),
     revokedBy: t.exposeString('revokedBy', { nullable: true, description: 'Who revoked the version.' }),
     clones: t.field({
       type: [VersionCloneRef],
@@ -99,7 +105,9 @@ const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').impleme
 const FamilyChannelRef = builder.objectRef<ChannelView>('FamilyChannel').implement({
   description: 'A name that points to a version.',
   fields: (t) => ({
-    name: t.exposeString('name', { description: 'Channel name. `latest` follows the newest version automatically.' }),
+    name: t.exposeString('name', {
+      description: 'Channel name. `latest` follows the newest version automatically.',
+    }),
     version: t.exposeString('version', {
       nullable: true,
       description: 'The version that the channel points to, if any.',
@@ -142,15 +150,12 @@ export const FamilyRef = builder.objectRef<FamilyView>('Family').implement({
       resolve: ({ spec }, _args, { store }) =>
         JSON.stringify(store.scope?.clusters ? { ...spec, originals: undefined } : spec),
     }),
-    warnings: t.stringList({
-      description:
-        "Problems with the family's originals or channel tags. Requires access to all clusters.",
-      resolve: ({ warnings }) => [...warnings],
+    warnings: t.exposeStringList('warnings', {
+      description: "Problems with the family's originals or channel tags. Requires access to all clusters.",
     }),
-    channels: t.field({
+    channels: t.expose('channels', {
       type: [FamilyChannelRef],
       description: "The family's channels, sorted by name.",
-      resolve: ({ channels }) => [...channels],
     }),
     versions: t.field({
       type: [FamilyVersionRef],

@@ -39,7 +39,9 @@ const LinkRulesInput = builder.inputType('LinkRulesInput', {
       type: [NameMappingInput],
       description: 'Network bridge mappings. Defaults to the target bridge with the same name.',
     }),
-    bandwidthLimit: t.int({ description: 'Bandwidth limit per copy, in KiB/s. Defaults to the Proxmox limits.' }),
+    bandwidthLimit: t.int({
+      description: 'Bandwidth limit per copy, in KiB/s. Defaults to the Proxmox limits.',
+    }),
     concurrency: t.int({ description: 'Maximum concurrent transfers, 1 to 64. Default 2.' }),
     schedule: t.string({
       description:
@@ -117,7 +119,6 @@ interface SetRulesResult {
 }
 
 const SetLinkRulesPayload = definePayload<SetRulesResult>('SetLinkRulesPayload', {
-  description: 'Result of `setLinkRules`.',
   fields: (t) => ({
     link: t.field({
       type: LinkRef,
@@ -136,14 +137,8 @@ const SetLinkRulesPayload = definePayload<SetRulesResult>('SetLinkRulesPayload',
 });
 
 const ResetLinkRulesPayload = definePayload<Link>('ResetLinkRulesPayload', {
-  description: 'Result of `resetLinkRules`.',
   fields: (t) => ({
-    link: t.field({
-      type: LinkRef,
-      nullable: true,
-      description: 'The link. Null on error.',
-      resolve: ({ result }) => result,
-    }),
+    link: t.expose('result', { type: LinkRef, nullable: true, description: 'The link. Null on error.' }),
   }),
 });
 
@@ -151,7 +146,9 @@ builder.mutationFields((t) => ({
   setLinkRules: t.field({
     authScopes: { admin: true },
     type: SetLinkRulesPayload,
-    args: { input: t.arg({ type: SetLinkRulesInput, required: true, description: 'The link and its rules.' }) },
+    args: {
+      input: t.arg({ type: SetLinkRulesInput, required: true, description: 'The link and its rules.' }),
+    },
     description:
       'Overrides the transfer rules of a link. Its token and endpoints still come from the clusters file. The rules apply from the next run and persist across restarts.',
     resolve: (_parent, { input }, context) => setRules(input, context),

@@ -13,7 +13,10 @@ const LinkPlanLine = builder.objectRef<LinkPlacement>('LinkPlanLine').implement(
   fields: (t) => ({
     sourceVmid: t.exposeInt('sourceVmid', { description: 'VMID of the original.' }),
     sourceName: t.exposeString('sourceName', { description: 'Name of the original.' }),
-    state: t.expose('status', { type: PlanState, description: 'State of the original in the target cluster.' }),
+    state: t.expose('status', {
+      type: PlanState,
+      description: 'State of the original in the target cluster.',
+    }),
     vmid: t.exposeInt('vmid', {
       nullable: true,
       description: 'VMID of the existing or planned copy.',
@@ -35,10 +38,9 @@ const LinkPlanLine = builder.objectRef<LinkPlacement>('LinkPlanLine').implement(
       description: 'Human-readable reason.',
       resolve: ({ reason }) => reason?.message,
     }),
-    warnings: t.field({
+    warnings: t.expose('warnings', {
       type: [ReplicationPlanWarning],
       description: 'Warnings that do not block the transfer.',
-      resolve: ({ warnings }) => warnings,
     }),
   }),
 });
@@ -90,7 +92,6 @@ export const LinkPlanRef = builder.objectRef<LinkPlanResult>('LinkPlan').impleme
 });
 
 const PlanLinksPayload = definePayload<readonly LinkPlanResult[]>('PlanLinksPayload', {
-  description: 'Result of `planLinks`.',
   fields: (t) => ({
     plans: t.field({
       type: [LinkPlanRef],

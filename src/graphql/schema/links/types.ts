@@ -19,17 +19,15 @@ export const LinkRef = builder.objectRef<Link>('ClusterLink').implement({
   fields: (t) => ({
     fromClusterId: t.exposeString('from', { description: 'ID of the source cluster.' }),
     toClusterId: t.exposeString('to', { description: 'ID of the target cluster.' }),
-    storedAt: t.field({
+    storedAt: t.expose('storedAt', {
       type: 'DateTime',
       nullable: true,
       description: 'When `setLinkRules` saved the rules. Null if they come from the clusters file.',
-      resolve: ({ storedAt }) => storedAt,
     }),
     paused: t.exposeBoolean('paused', { description: 'Whether transfers are paused.' }),
-    templates: t.field({
+    templates: t.expose('templates', {
       type: TemplateSelection.output,
       description: 'Originals to transfer.',
-      resolve: ({ templates }) => templates,
     }),
     storage: t.field({
       type: [NameMapping],
@@ -45,28 +43,24 @@ export const LinkRef = builder.objectRef<Link>('ClusterLink').implement({
       description: 'Addresses (host:port) that source nodes use to reach the target cluster.',
       resolve: ({ endpoints }) => endpoints.map(({ host, port }) => `${host}:${port}`),
     }),
-    bandwidthLimit: t.int({
+    bandwidthLimit: t.exposeInt('bandwidthLimit', {
       nullable: true,
       description: 'Bandwidth limit per copy, in KiB/s. Null uses the Proxmox limits.',
-      resolve: ({ bandwidthLimit }) => bandwidthLimit,
     }),
     concurrency: t.exposeInt('concurrency', { description: 'Maximum concurrent transfers.' }),
-    schedule: t.string({
+    schedule: t.exposeString('schedule', {
       nullable: true,
       description:
         "Cron expression. Transfers start in the source cluster's first run after each scheduled time. Null means every run.",
-      resolve: ({ schedule }) => schedule,
     }),
-    quietHours: t.field({
+    quietHours: t.expose('quietHours', {
       type: [QuietHours.output],
       description: policyFields.quietHours.description,
-      resolve: ({ quietHours }) => [...quietHours],
     }),
     timezone: t.exposeString('timezone', { description: policyFields.timezone.description }),
-    outdated: t.field({
+    outdated: t.expose('outdated', {
       type: OutdatedRule.output,
       description: 'How to handle outdated copies.',
-      resolve: ({ outdated }) => outdated,
     }),
   }),
 });
@@ -114,8 +108,7 @@ function listMappings(map: Link['storage']): { source: string; target: string }[
 builder.queryField('links', (t) =>
   t.field({
     type: [LinkRef],
-    description:
-      'Lists links in the order of the clusters file. Empty if the server is offline.',
+    description: 'Lists links in the order of the clusters file. Empty if the server is offline.',
     extensions: alsoReads('LinkState'),
     resolve: async (_parent, _args, { services }) => [...((await services.links?.list()) ?? [])],
   }),

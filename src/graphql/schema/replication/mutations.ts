@@ -17,7 +17,8 @@ const ReplicatePayload = definePayload<ReplicateResult>('ReplicatePayload', {
   fields: (t) => ({
     runs: t.field({
       type: [ReplicationRunRef],
-      description: 'One run per cluster. The request may be merged into an already queued run. Empty in a dry run.',
+      description:
+        'One run per cluster. The request may be merged into an already queued run. Empty in a dry run.',
       resolve: ({ result }) => [...(result?.runs ?? [])],
     }),
     run: t.field({
@@ -97,10 +98,18 @@ async function replicate(
 /**
  * @throws {MutationError} `INVALID_INPUT` if `placements` lacks a cluster or is combined with other filters.
  */
-function validatePlacements({ placements, clusterId, vmids, nodes }: typeof ReplicateInput.$inferInput): void {
+function validatePlacements({
+  placements,
+  clusterId,
+  vmids,
+  nodes,
+}: typeof ReplicateInput.$inferInput): void {
   if (!placements) return;
   if (!clusterId)
-    throw new MutationError('INVALID_INPUT', '"clusterId" is required with "placements".', ['input', 'clusterId']);
+    throw new MutationError('INVALID_INPUT', '"clusterId" is required with "placements".', [
+      'input',
+      'clusterId',
+    ]);
   if (vmids || nodes)
     throw new MutationError('INVALID_INPUT', '"placements" cannot be combined with "vmids" or "nodes".', [
       'input',
@@ -120,7 +129,6 @@ const RemoveReplicasInput = builder.inputType('RemoveReplicasInput', {
 });
 
 const RemoveReplicasPayload = definePayload<RemovalResult>('RemoveReplicasPayload', {
-  description: 'Result of `removeReplicas`.',
   fields: (t) => ({
     run: t.field({
       type: ReplicationRunRef,
@@ -145,7 +153,9 @@ builder.mutationField('removeReplicas', (t) =>
   t.field({
     authScopes: { admin: true },
     type: RemoveReplicasPayload,
-    args: { input: t.arg({ type: RemoveReplicasInput, required: true, description: 'The replicas to remove.' }) },
+    args: {
+      input: t.arg({ type: RemoveReplicasInput, required: true, description: 'The replicas to remove.' }),
+    },
     description:
       'Removes replicas created by Template Hub. Replicas that are protected or have linked clones are kept.',
     resolve: (_parent, { input }, context) =>

@@ -7,8 +7,7 @@ import { builder } from '../builder.ts';
 import { requireCluster } from '../clusters/arguments.ts';
 
 const PlacementStatus = builder.enumType('PlacementStatus', {
-  description:
-    'Status of an original on a node, based on the last scan, the last plan and subsequent runs.',
+  description: 'Status of an original on a node, based on the last scan, the last plan and subsequent runs.',
   values: {
     PRESENT: { description: 'Synced: the node has the original or an up-to-date replica.' },
     SHARED: {
@@ -16,8 +15,7 @@ const PlacementStatus = builder.enumType('PlacementStatus', {
         'No replica is needed: the node can access the disks on shared storage, and the policy keeps a single copy.',
     },
     WAITING: {
-      description:
-        'A run has planned the replica, but its step is queued, paused or waiting for a retry.',
+      description: 'A run has planned the replica, but its step is queued, paused or waiting for a retry.',
     },
     IN_PROGRESS: { description: 'Copying: the replica is being created.' },
     MISSING: {
@@ -26,7 +24,8 @@ const PlacementStatus = builder.enumType('PlacementStatus', {
     OUTDATED: { description: 'The node has a replica of an older generation.' },
     FAILED: { description: 'The last attempt to create the replica failed.' },
     BLOCKED: {
-      description: 'A required replica cannot be created, for example because the node is offline or out of space.',
+      description:
+        'A required replica cannot be created, for example because the node is offline or out of space.',
     },
     EXCLUDED: { description: 'The replication policy excludes this placement.' },
     UNKNOWN: {
@@ -34,14 +33,14 @@ const PlacementStatus = builder.enumType('PlacementStatus', {
         'The last scan did not reach the cluster or node. The last known template is still reported.',
     },
     ORPHANED: {
-      description:
-        'The node has a replica whose original no longer exists. Reported on the replica itself.',
+      description: 'The node has a replica whose original no longer exists. Reported on the replica itself.',
     },
   } as const,
 });
 
 const PlacementRef = builder.objectRef<Placement>('Placement').implement({
-  description: 'The recorded status of an original on one node. Use a dry run of `replicate` for a live check.',
+  description:
+    'The recorded status of an original on one node. Use a dry run of `replicate` for a live check.',
   extensions: plainType,
   fields: (t) => ({
     node: t.exposeString('node', { description: 'Name of the node.' }),
@@ -51,7 +50,10 @@ const PlacementRef = builder.objectRef<Placement>('Placement').implement({
       nullable: true,
       description: 'VMID of the existing template, or else of the replica being created.',
     }),
-    reasonCode: t.exposeString('reasonCode', { nullable: true, description: 'Machine-readable reason code.' }),
+    reasonCode: t.exposeString('reasonCode', {
+      nullable: true,
+      description: 'Machine-readable reason code.',
+    }),
     reason: t.exposeString('reason', { nullable: true, description: 'Human-readable reason.' }),
   }),
 });
@@ -68,8 +70,7 @@ builder.objectFields(PlacementRef, (t) => ({
   step: t.prismaField({
     type: 'ReplicationStep',
     nullable: true,
-    description:
-      'The latest copy step for this placement, if it is pending, running or failed.',
+    description: 'The latest copy step for this placement, if it is pending, running or failed.',
     resolve: (query, { stepId: id }, _args, { loaders }) =>
       id === null ? null : loaders.steps.load({ id, query }),
   }),

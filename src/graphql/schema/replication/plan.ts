@@ -37,7 +37,11 @@ export const ReplicaRemovalRef = builder.objectRef<ReplicaRemoval>('ReplicaRemov
     node: t.exposeString('node', { description: removalDescriptions.node }),
     sourceVmid: t.exposeInt('sourceVmid', { description: removalDescriptions.sourceVmid }),
     cause: t.expose('cause', { type: RemovalCause, description: removalDescriptions.cause }),
-    removeAfter: t.expose('removeAfter', { type: 'DateTime', nullable: true, description: removalDescriptions.removeAfter }),
+    removeAfter: t.expose('removeAfter', {
+      type: 'DateTime',
+      nullable: true,
+      description: removalDescriptions.removeAfter,
+    }),
   }),
 });
 
@@ -49,7 +53,11 @@ export const DeferredRemovalRef = builder.objectRef<DeferredRemoval>('DeferredRe
     node: t.exposeString('node', { description: removalDescriptions.node }),
     sourceVmid: t.exposeInt('sourceVmid', { description: removalDescriptions.sourceVmid }),
     cause: t.expose('cause', { type: RemovalCause, description: removalDescriptions.cause }),
-    removeAfter: t.expose('removeAfter', { type: 'DateTime', nullable: true, description: removalDescriptions.removeAfter }),
+    removeAfter: t.expose('removeAfter', {
+      type: 'DateTime',
+      nullable: true,
+      description: removalDescriptions.removeAfter,
+    }),
     reasonCode: t.exposeString('reasonCode', {
       description: 'Code for the condition that blocks removal, such as PROTECTED.',
     }),
@@ -92,7 +100,10 @@ const ReplicationPlanLine = builder.objectRef<PlanLine>('ReplicationPlanLine').i
     guestKind: t.expose('guestKind', { type: GuestKind, description: 'Virtual machine or container.' }),
     targetNode: t.exposeString('targetNode', { description: 'Target node.' }),
     state: t.expose('state', { type: PlanState, description: 'Placement status.' }),
-    vmid: t.exposeInt('vmid', { nullable: true, description: 'VMID of the existing template on the target node.' }),
+    vmid: t.exposeInt('vmid', {
+      nullable: true,
+      description: 'VMID of the existing template on the target node.',
+    }),
     method: t.exposeString('method', {
       nullable: true,
       description: 'Planned copy method, such as SHARED_TARGET.',
@@ -106,12 +117,14 @@ const ReplicationPlanLine = builder.objectRef<PlanLine>('ReplicationPlanLine').i
       description: 'VMID of the guest used as the clone source.',
     }),
     bytes: t.expose('bytes', { type: 'BigInt', nullable: true, description: 'Bytes to be copied.' }),
-    reasonCode: t.exposeString('reasonCode', { nullable: true, description: 'Machine-readable reason code.' }),
+    reasonCode: t.exposeString('reasonCode', {
+      nullable: true,
+      description: 'Machine-readable reason code.',
+    }),
     reason: t.exposeString('reason', { nullable: true, description: 'Human-readable reason.' }),
-    warnings: t.field({
+    warnings: t.expose('warnings', {
       type: [ReplicationPlanWarning],
       description: 'Warnings that do not block the copy.',
-      resolve: ({ warnings }) => [...warnings],
     }),
   }),
 });
@@ -120,22 +133,16 @@ export const ReplicationPlan = builder.objectRef<PlanPreview>('ReplicationPlan')
   description: 'The changes that a replication run would make in one cluster.',
   fields: (t) => ({
     clusterId: t.exposeString('clusterId', { description: 'Cluster ID, as defined in the clusters file.' }),
-    lines: t.field({
+    lines: t.expose('lines', {
       type: [ReplicationPlanLine],
       description: 'One entry per selected original and node.',
-      resolve: ({ lines }) => lines,
     }),
-    remove: t.field({
+    remove: t.expose('remove', {
       type: [ReplicaRemovalRef],
       description:
         'Replicas and retired originals to remove. Replaced replicas are removed after their replacements exist.',
-      resolve: ({ remove }) => remove,
     }),
-    keep: t.field({
-      type: [DeferredRemovalRef],
-      description: 'Deferred removals, with reasons.',
-      resolve: ({ keep }) => keep,
-    }),
+    keep: t.expose('keep', { type: [DeferredRemovalRef], description: 'Deferred removals, with reasons.' }),
     warnings: t.exposeStringList('warnings', {
       description: 'Policy warnings, such as names that do not exist in the cluster.',
     }),

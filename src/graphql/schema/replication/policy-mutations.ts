@@ -32,7 +32,11 @@ function toPolicyConfig({ storage, ...rest }: PolicyInput): unknown {
   for (const [index, { node }] of (storage ?? []).entries()) {
     if (nodes.has(node)) {
       const field = [...policyPath, 'storage', String(index), 'node'];
-      throw new MutationError('INVALID_INPUT', `Node ${String(node)} is listed twice. Remove the duplicate.`, field);
+      throw new MutationError(
+        'INVALID_INPUT',
+        `Node ${String(node)} is listed twice. Remove the duplicate.`,
+        field,
+      );
     }
     nodes.add(node);
   }
@@ -65,7 +69,6 @@ const SetReplicationPolicyInput = builder.inputType('SetReplicationPolicyInput',
 });
 
 const SetReplicationPolicyPayload = definePayload<PolicyChangeResult>('SetReplicationPolicyPayload', {
-  description: 'Result of `setReplicationPolicy`.',
   fields: (t) => ({
     cluster: t.field({
       type: ClusterRef,
@@ -73,11 +76,10 @@ const SetReplicationPolicyPayload = definePayload<PolicyChangeResult>('SetReplic
       description: 'The current state of the cluster. Null on error.',
       resolve: ({ result }, _args, context) => result && readCluster(result.clusterId, context),
     }),
-    policy: t.field({
+    policy: t.expose('result', {
       type: ReplicationPolicyRef,
       nullable: true,
       description: 'The new policy with defaults applied. Null on error.',
-      resolve: ({ result }) => result,
     }),
     plan: t.field({
       type: ReplicationPlan,
@@ -94,7 +96,6 @@ const SetReplicationPolicyPayload = definePayload<PolicyChangeResult>('SetReplic
 });
 
 const ResetReplicationPolicyPayload = definePayload<PolicyChangeResult>('ResetReplicationPolicyPayload', {
-  description: 'Result of `resetReplicationPolicy`.',
   fields: (t) => ({
     cluster: t.field({
       type: ClusterRef,
@@ -102,25 +103,27 @@ const ResetReplicationPolicyPayload = definePayload<PolicyChangeResult>('ResetRe
       description: 'The cluster. Null on error.',
       resolve: ({ result }, _args, context) => result && readCluster(result.clusterId, context),
     }),
-    policy: t.field({
+    policy: t.expose('result', {
       type: ReplicationPolicyRef,
       nullable: true,
       description: 'The policy now in effect. Null on error.',
-      resolve: ({ result }) => result,
     }),
   }),
 });
 
-const ResetInput = defineClusterInput(
-  'ResetReplicationPolicyInput',
-  'Input for `resetReplicationPolicy`.',
-);
+const ResetInput = defineClusterInput('ResetReplicationPolicyInput', 'Input for `resetReplicationPolicy`.');
 
 builder.mutationFields((t) => ({
   setReplicationPolicy: t.field({
     authScopes: { admin: true },
     type: SetReplicationPolicyPayload,
-    args: { input: t.arg({ type: SetReplicationPolicyInput, required: true, description: 'The cluster and its policy.' }) },
+    args: {
+      input: t.arg({
+        type: SetReplicationPolicyInput,
+        required: true,
+        description: 'The cluster and its policy.',
+      }),
+    },
     description:
       'Sets the replication policy of a cluster, overriding its entire `replication` section in the clusters file. The policy applies from the next plan and persists across restarts.',
     resolve: (_parent, { input }, context) => setPolicy(input, context),
@@ -129,8 +132,7 @@ builder.mutationFields((t) => ({
     authScopes: { admin: true },
     type: ResetReplicationPolicyPayload,
     args: { input: t.arg({ type: ResetInput, required: true, description: 'The target cluster.' }) },
-    description:
-      'Removes the stored policy and restores the policy from the clusters file, or the default.',
+    description: 'Removes the stored policy and restores the policy from the clusters file, or the default.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => requireService(context, 'replicator').resetPolicy(input.clusterId)),
   }),

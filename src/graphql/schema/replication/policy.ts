@@ -110,8 +110,7 @@ const ReplicaVmidRange = defineOptionTypes('ReplicaVmidRange', shape.vmidRange.u
   fields: { first: { description: 'The lowest VMID.' }, last: { description: 'The highest VMID.' } },
 });
 
-const tagsDescription =
-  'Tags to maintain on replicas. Manual tag changes on a replica are preserved.';
+const tagsDescription = 'Tags to maintain on replicas. Manual tag changes on a replica are preserved.';
 
 const ReplicaTags = defineOptionTypes('ReplicaTags', shape.tags.unwrap(), {
   description: tagsDescription,
@@ -155,7 +154,8 @@ export const policyFields = {
   templates: { type: TemplateSelection, description: 'The templates to replicate.' },
   nodes: { type: NodeSelection, description: 'The nodes that receive replicas.' },
   pool: {
-    description: 'Resource pool for new replicas. Required if the Proxmox account has privileges only on a pool.',
+    description:
+      'Resource pool for new replicas. Required if the Proxmox account has privileges only on a pool.',
     outputNote: 'Null means no pool.',
     inputNote: 'Defaults to no pool.',
   },
@@ -199,7 +199,10 @@ export const policyFields = {
     outputNote: 'If null, copies are allowed as long as the used space of the source storage would fit.',
     inputNote: 'If omitted, copies are allowed as long as the used space of the source storage would fit.',
   },
-  sameName: { type: SameNameRule, description: 'How to handle originals with the same name on different nodes.' },
+  sameName: {
+    type: SameNameRule,
+    description: 'How to handle originals with the same name on different nodes.',
+  },
   outdated: { type: OutdatedRule, description: 'How to handle outdated replicas.' },
   orphans: { type: OrphanRule, description: 'How to handle replicas whose original no longer exists.' },
 } satisfies OptionFields<Omit<typeof shape, 'storage'>>;
@@ -237,7 +240,8 @@ export const ReplicationPolicyRef = builder.objectRef<EffectivePolicy>('Replicat
     ...deriveOutputFields(t, { shape, fields: policyFields }, ({ policy }) => policy),
     storage: t.field({
       type: [StorageMapping.output],
-      description: 'Target storage for replica disks. If empty, a storage with the same ID as the source storage is preferred.',
+      description:
+        'Target storage for replica disks. If empty, a storage with the same ID as the source storage is preferred.',
       resolve: ({ policy }) => Object.entries(policy.storage).map(([node, storage]) => ({ node, storage })),
     }),
   }),
@@ -249,7 +253,8 @@ export const ReplicationPolicyInput = builder.inputType('ReplicationPolicyInput'
     ...deriveInputFields(t, { shape, fields: policyFields }),
     storage: t.field({
       type: [StorageMapping.input],
-      description: 'Target storage for replica disks. By default, a storage with the same ID as the source storage is preferred.',
+      description:
+        'Target storage for replica disks. By default, a storage with the same ID as the source storage is preferred.',
     }),
   }),
 });

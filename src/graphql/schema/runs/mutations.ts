@@ -24,7 +24,9 @@ const RetryPayload = defineRunPayload('RetryReplicationRunPayload', 'The new run
 builder.mutationFields((t) => ({
   cancelReplicationRun: t.field({
     type: CancelPayload,
-    args: { input: t.arg({ type: CancelReplicationRunInput, required: true, description: 'The run to cancel.' }) },
+    args: {
+      input: t.arg({ type: CancelReplicationRunInput, required: true, description: 'The run to cancel.' }),
+    },
     description: 'Cancels a run, stops its Proxmox tasks and rolls back incomplete guests.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>
@@ -33,7 +35,9 @@ builder.mutationFields((t) => ({
   }),
   retryReplicationRun: t.field({
     type: RetryPayload,
-    args: { input: t.arg({ type: RetryReplicationRunInput, required: true, description: 'The run to retry.' }) },
+    args: {
+      input: t.arg({ type: RetryReplicationRunInput, required: true, description: 'The run to retry.' }),
+    },
     description: 'Starts a new run that retries the failed and cancelled steps of a finished run.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>
@@ -46,11 +50,10 @@ function defineRunPayload(name: string, description: string) {
   return definePayload<ReplicationRun>(name, {
     description,
     fields: (t) => ({
-      run: t.field({
+      run: t.expose('result', {
         type: ReplicationRunRef,
         nullable: true,
         description: 'The run. Null on error.',
-        resolve: ({ result }) => result,
       }),
     }),
   });

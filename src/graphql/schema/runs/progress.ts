@@ -57,8 +57,7 @@ builder.prismaObjectFields('ReplicationRun', (t) => ({
   estimatedEndAt: t.field({
     type: 'DateTime',
     nullable: true,
-    description:
-      'Estimated completion time, based on the current or average rate. Null if unknown.',
+    description: 'Estimated completion time, based on the current or average rate. Null if unknown.',
     ...computed<RateRow & CompletionRow & Pick<ReplicationRun, 'startedAt'>, Date | null>(
       { ...rateColumns, ...completionColumns, startedAt: true },
       (run, now) => (run.status === 'RUNNING' ? toDate(estimateRunEnd(run, now())) : null),
@@ -85,7 +84,8 @@ builder.prismaObjectFields('ReplicationStep', (t) => ({
   }),
   bytesPerSecond: t.float({
     nullable: true,
-    description: 'Current copy rate. Null if the step is not copying or no progress was reported for 30 seconds.',
+    description:
+      'Current copy rate. Null if the step is not copying or no progress was reported for 30 seconds.',
     ...computed<RateRow, number | null>(rateColumns, (step, now) =>
       step.bytesPerSecond === null ? null : (measureRate(step, now()) ?? null),
     ),

@@ -16,7 +16,10 @@ export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
   select: {},
   findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
-    databaseId: t.exposeInt('id', { extensions: exposesColumn('id'), description: 'Database ID of the run.' }),
+    databaseId: t.exposeInt('id', {
+      extensions: exposesColumn('id'),
+      description: 'Database ID of the run.',
+    }),
     kind: t.expose('kind', { type: RunKind, description: 'The operation that the run performs.' }),
     trigger: t.expose('trigger', { type: RunTrigger, description: 'The event that started the run.' }),
     status: t.expose('status', { type: RunStatus, description: 'Execution status of the run.' }),
@@ -33,16 +36,30 @@ export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
       nullable: true,
       description: 'Error code, if the run failed.',
     }),
-    errorMessage: t.exposeString('errorMessage', { nullable: true, description: 'Error message, if the run failed.' }),
+    errorMessage: t.exposeString('errorMessage', {
+      nullable: true,
+      description: 'Error message, if the run failed.',
+    }),
     cancelRequestedAt: t.expose('cancelRequestedAt', {
       type: 'DateTime',
       nullable: true,
       description: 'When cancellation was requested.',
     }),
     createdAt: t.expose('createdAt', { type: 'DateTime', description: 'When the run was requested.' }),
-    startedAt: t.expose('startedAt', { type: 'DateTime', nullable: true, description: 'When execution started.' }),
-    finishedAt: t.expose('finishedAt', { type: 'DateTime', nullable: true, description: 'When execution finished.' }),
-    cluster: t.relation('cluster', { ...belongsTo('cluster'), description: 'The cluster that the run operates on.' }),
+    startedAt: t.expose('startedAt', {
+      type: 'DateTime',
+      nullable: true,
+      description: 'When execution started.',
+    }),
+    finishedAt: t.expose('finishedAt', {
+      type: 'DateTime',
+      nullable: true,
+      description: 'When execution finished.',
+    }),
+    cluster: t.relation('cluster', {
+      ...belongsTo('cluster'),
+      description: 'The cluster that the run operates on.',
+    }),
     class: t.relation('class', {
       ...belongsTo('class'),
       nullable: true,
@@ -116,7 +133,10 @@ builder.prismaNode('ReplicationStep', {
   select: {},
   findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
-    databaseId: t.exposeInt('id', { extensions: exposesColumn('id'), description: 'Database ID of the step.' }),
+    databaseId: t.exposeInt('id', {
+      extensions: exposesColumn('id'),
+      description: 'Database ID of the step.',
+    }),
     kind: t.expose('kind', { type: StepKind, description: 'The operation that the step performs.' }),
     guestKind: t.expose('guestKind', { type: GuestKind, description: 'Virtual machine or container.' }),
     phase: t.expose('phase', { type: StepPhase, description: 'Current phase of the step.' }),
@@ -184,12 +204,19 @@ builder.prismaNode('ReplicationStep', {
     }),
     errorDetail: t.string({
       ...crossClusterField('ReplicationStep', 'errorDetail'),
-      description:
-        'Details of the last failure, including the Proxmox task and the end of its log.',
+      description: 'Details of the last failure, including the Proxmox task and the end of its log.',
     }),
     createdAt: t.expose('createdAt', { type: 'DateTime', description: 'When the step was planned.' }),
-    startedAt: t.expose('startedAt', { type: 'DateTime', nullable: true, description: 'When execution started.' }),
-    finishedAt: t.expose('finishedAt', { type: 'DateTime', nullable: true, description: 'When execution finished.' }),
+    startedAt: t.expose('startedAt', {
+      type: 'DateTime',
+      nullable: true,
+      description: 'When execution started.',
+    }),
+    finishedAt: t.expose('finishedAt', {
+      type: 'DateTime',
+      nullable: true,
+      description: 'When execution finished.',
+    }),
     run: t.relation('run', { ...belongsTo('run'), description: 'The run that contains the step.' }),
   }),
 });

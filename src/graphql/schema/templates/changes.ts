@@ -34,9 +34,15 @@ export const TemplateChangeRef = builder.prismaNode('TemplateChange', {
     vmid: t.exposeInt('vmid', { description: 'VMID of the template.' }),
     name: t.exposeString('name', { description: 'Name of the template after the change.' }),
     node: t.exposeString('node', { nullable: true, description: 'Node of the template after the change.' }),
-    fromNode: t.exposeString('fromNode', { nullable: true, description: 'Previous node, if the template moved.' }),
+    fromNode: t.exposeString('fromNode', {
+      nullable: true,
+      description: 'Previous node, if the template moved.',
+    }),
     detail: t.exposeString('detail', { nullable: true, description: 'Human-readable details.' }),
-    runId: t.exposeInt('runId', { nullable: true, description: 'Database ID of the run that caused the change.' }),
+    runId: t.exposeInt('runId', {
+      nullable: true,
+      description: 'Database ID of the run that caused the change.',
+    }),
     template: t.relation('template', {
       ...belongsTo('template'),
       nullable: true,

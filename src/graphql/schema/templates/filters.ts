@@ -29,7 +29,11 @@ const clusterFilter = {
   clusterId: columnFilter('id', StringFilter, 'Cluster ID, as defined in the clusters file.'),
   name: columnFilter('name', StringFilter, 'Display name, as defined in the clusters file.'),
   host: columnFilter('host', StringFilter, 'Configured address.'),
-  configured: columnFilter('configured', BooleanFilter, 'Whether the cluster is defined in the clusters file.'),
+  configured: columnFilter(
+    'configured',
+    BooleanFilter,
+    'Whether the cluster is defined in the clusters file.',
+  ),
   paused: columnFilter('paused', BooleanFilter, 'Whether replication is paused.'),
 };
 
@@ -62,7 +66,11 @@ export const templateFilter: FilterFields = {
   kind: columnFilter('kind', GuestKindFilter, 'Virtual machine or container.'),
   state: columnFilter('state', TemplateStateFilter, 'Last known state of the template.'),
   isReplica: columnFilter('isReplica', BooleanFilter, 'Whether the template is a replica.'),
-  isClassTemplate: columnFilter('isClassTemplate', BooleanFilter, 'Whether the template is a class base template.'),
+  isClassTemplate: columnFilter(
+    'isClassTemplate',
+    BooleanFilter,
+    'Whether the template is a class base template.',
+  ),
   sourceVmid: columnFilter('sourceVmid', IntFilter, 'VMID of the original.'),
   sourceNode: columnFilter('sourceNode', StringFilter, 'Node of the original when the copy was created.'),
   classId: columnFilter('classId', IntFilter, 'Database ID of the associated class.'),

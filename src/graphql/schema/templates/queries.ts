@@ -84,8 +84,7 @@ builder.queryFields((t) => ({
       ...clusterArguments,
     },
     complexity: { field: 1, multiplier: 20 },
-    description:
-      'Lists the templates with a given name, and the replicas of originals with that name.',
+    description: 'Lists the templates with a given name, and the replicas of originals with that name.',
     extensions: describeRoot(templatesByName),
     resolve: (query, _parent, args, { prisma, store }) =>
       resolveList(templatesByName, { args, store, keys: numberKeys }, (rows) =>
@@ -100,8 +99,7 @@ builder.queryFields((t) => ({
       node: t.arg.string({ required: true, description: 'Node on which the clone will be created.' }),
       ...clusterArguments,
     },
-    description:
-      'Returns the best original or replica to clone for a node, or null if none exists.',
+    description: 'Returns the best original or replica to clone for a node, or null if none exists.',
     extensions: { ...alsoReads('Node', 'Cluster'), ...describeRoot(nearestTemplate) },
     resolve: async (_parent, args, { prisma, store }) => {
       await requireCluster(prisma, args);
@@ -158,25 +156,19 @@ const NodeDistribution = builder.objectRef<CrossClusterDistribution>('NodeDistri
       description: 'Cluster ID. Null if no configured cluster has this address.',
       resolve: ({ original }) => original.clusterId,
     }),
-    original: t.field({
-      type: TemplateRef,
-      description: 'The original.',
-      resolve: ({ original }) => original,
-    }),
-    nodes: t.field({
+    original: t.expose('original', { type: TemplateRef, description: 'The original.' }),
+    nodes: t.expose('instances', {
       type: [NodeInstance],
       description: 'The original, then its replicas sorted by database ID. Excludes class templates.',
-      resolve: ({ instances }) => instances,
     }),
-    remoteCopies: t.field({
+    remoteCopies: t.expose('remoteCopies', {
       type: [TemplateRef],
-      description: 'Copies transferred to other clusters, sorted by database ID. Each cluster replicates its copy independently.',
-      resolve: ({ remoteCopies }) => remoteCopies,
+      description:
+        'Copies transferred to other clusters, sorted by database ID. Each cluster replicates its copy independently.',
     }),
-    otherClusters: t.stringList({
+    otherClusters: t.exposeStringList('otherClusters', {
       description:
         'IDs or addresses of other clusters that have an original with this VMID. Specify a cluster to select its original.',
-      resolve: ({ otherClusters }) => [...otherClusters],
     }),
   }),
 });

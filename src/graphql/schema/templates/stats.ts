@@ -52,7 +52,10 @@ const ClusterCount = builder.objectRef<ClusterCountShape>('ClusterCount').implem
       nullable: true,
       description: 'Cluster ID. Null if unknown.',
     }),
-    clusterIp: t.exposeString('clusterIp', { nullable: true, description: 'Cluster address, without the port.' }),
+    clusterIp: t.exposeString('clusterIp', {
+      nullable: true,
+      description: 'Cluster address, without the port.',
+    }),
     count: t.exposeInt('count', { description: descriptions.count }),
     bytes: t.expose('bytes', { type: 'BigInt', description: descriptions.bytes }),
   }),

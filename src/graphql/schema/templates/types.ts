@@ -23,7 +23,8 @@ export const TemplateRef = builder.prismaNode('Template', {
     vmid: t.exposeInt('vmid', { description: 'VMID of the template.' }),
     clusterIp: t.exposeString('clusterIp', {
       nullable: true,
-      description: 'Cluster address, without the port. Null only for records imported from the legacy database.',
+      description:
+        'Cluster address, without the port. Null only for records imported from the legacy database.',
     }),
     clusterId: t.exposeString('clusterId', {
       nullable: true,
@@ -36,7 +37,8 @@ export const TemplateRef = builder.prismaNode('Template', {
     kind: t.expose('kind', { type: GuestKind, description: 'Virtual machine or container.' }),
     state: t.expose('state', { type: TemplateState, description: 'Last known state of the template.' }),
     isReplica: t.exposeBoolean('isReplica', {
-      description: 'True for a copy of an original in the same cluster. See `sourceCluster` for copies from other clusters.',
+      description:
+        'True for a copy of an original in the same cluster. See `sourceCluster` for copies from other clusters.',
     }),
     isClassTemplate: t.exposeBoolean('isClassTemplate', {
       description: 'True for a class base template and its replicas.',
@@ -68,9 +70,13 @@ export const TemplateRef = builder.prismaNode('Template', {
       description: 'Generation of the source when this replica was created.',
     }),
     imported: t.exposeBoolean('imported', {
-      description: 'True if the template was imported from the legacy database and has not been verified by a scan.',
+      description:
+        'True if the template was imported from the legacy database and has not been verified by a scan.',
     }),
-    createdAt: t.expose('createdAt', { type: 'DateTime', description: 'When the template was first recorded.' }),
+    createdAt: t.expose('createdAt', {
+      type: 'DateTime',
+      description: 'When the template was first recorded.',
+    }),
     updatedAt: t.expose('updatedAt', { type: 'DateTime', description: 'When the record last changed.' }),
     lastVerifiedAt: t.expose('lastVerifiedAt', {
       type: 'DateTime',
@@ -106,8 +112,7 @@ builder.prismaObjectFields('Template', (t) => ({
     nullable: true,
     select: { id: true },
     extensions: describeField(sourceLink),
-    description:
-      'The original of this replica. Null for originals or if unknown.',
+    description: 'The original of this replica. Null for originals or if unknown.',
     resolve: async (query, { id }, _args, { loaders }) =>
       (await loaders.sources.load({ id, query }))[0] ?? null,
   }),

@@ -15,8 +15,7 @@ const webhookFields = {
   url: 'HTTP or HTTPS delivery URL of at most 2000 characters, without credentials.',
   secret:
     'Signing secret of 16 to 200 characters, preferably in the Standard Webhooks format `whsec_<base64>`. It is never shown again.',
-  kinds:
-    'Template changes to deliver. If both `kinds` and `events` are empty, everything is delivered.',
+  kinds: 'Template changes to deliver. If both `kinds` and `events` are empty, everything is delivered.',
   events:
     'Cluster, run and family events to deliver. If both `kinds` and `events` are empty, everything is delivered.',
   clusterId: 'Restricts deliveries to this cluster. New webhooks default to all clusters.',
@@ -60,11 +59,10 @@ function addWebhookPayload(name: string, description: string) {
   return definePayload<Webhook>(name, {
     description,
     fields: (t) => ({
-      webhook: t.field({
+      webhook: t.expose('result', {
         type: WebhookRef,
         nullable: true,
         description: 'The webhook. Null on error.',
-        resolve: ({ result }) => result,
       }),
     }),
   });
@@ -77,7 +75,9 @@ builder.mutationFields((t) => ({
   createWebhook: t.field({
     authScopes: { hubAdmin: true },
     type: CreatePayload,
-    args: { input: t.arg({ type: CreateWebhookInput, required: true, description: 'The webhook to create.' }) },
+    args: {
+      input: t.arg({ type: CreateWebhookInput, required: true, description: 'The webhook to create.' }),
+    },
     description: 'Creates a webhook that receives future events.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => requireWebhooks(context).create(dropNulls(input))),
@@ -85,9 +85,10 @@ builder.mutationFields((t) => ({
   updateWebhook: t.field({
     authScopes: { hubAdmin: true },
     type: UpdatePayload,
-    args: { input: t.arg({ type: UpdateWebhookInput, required: true, description: 'The changes to apply.' }) },
-    description:
-      'Updates a webhook. Pending deliveries use the new URL and secret.',
+    args: {
+      input: t.arg({ type: UpdateWebhookInput, required: true, description: 'The changes to apply.' }),
+    },
+    description: 'Updates a webhook. Pending deliveries use the new URL and secret.',
     resolve: (_parent, { input: { id, clusterId, ...changes } }, context) =>
       runMutation(async () =>
         requireWebhooks(context).update(parseId('Webhook', id), { ...dropNulls(changes), clusterId }),
@@ -103,7 +104,6 @@ const DeleteWebhookInput = builder.inputType('DeleteWebhookInput', {
 });
 
 const DeleteWebhookPayload = definePayload<number>('DeleteWebhookPayload', {
-  description: 'Result of `deleteWebhook`.',
   fields: (t) => ({
     deletedId: t.globalID({
       nullable: true,
@@ -117,7 +117,9 @@ builder.mutationField('deleteWebhook', (t) =>
   t.field({
     authScopes: { hubAdmin: true },
     type: DeleteWebhookPayload,
-    args: { input: t.arg({ type: DeleteWebhookInput, required: true, description: 'The webhook to delete.' }) },
+    args: {
+      input: t.arg({ type: DeleteWebhookInput, required: true, description: 'The webhook to delete.' }),
+    },
     description: 'Deletes a webhook and its delivery history. Pending deliveries are discarded.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => {
@@ -138,7 +140,9 @@ const TestWebhookInput = builder.inputType('TestWebhookInput', {
 const WebhookTest = builder.objectRef<DeliveryOutcome>('WebhookTest').implement({
   description: 'Outcome of a test delivery.',
   fields: (t) => ({
-    delivered: t.exposeBoolean('delivered', { description: 'Whether the receiver responded with a 2xx status.' }),
+    delivered: t.exposeBoolean('delivered', {
+      description: 'Whether the receiver responded with a 2xx status.',
+    }),
     status: t.exposeInt('status', {
       nullable: true,
       description: 'HTTP response status. Null if no response was received.',
@@ -151,13 +155,11 @@ const WebhookTest = builder.objectRef<DeliveryOutcome>('WebhookTest').implement(
 });
 
 const TestWebhookPayload = definePayload<DeliveryOutcome>('TestWebhookPayload', {
-  description: 'Result of `testWebhook`.',
   fields: (t) => ({
-    test: t.field({
+    test: t.expose('result', {
       type: WebhookTest,
       nullable: true,
       description: 'Outcome of the delivery. Null if nothing was sent.',
-      resolve: ({ result }) => result,
     }),
   }),
   errorsDescription: 'Errors the client can correct. Empty if the test event was sent.',

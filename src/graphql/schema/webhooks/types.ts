@@ -64,16 +64,14 @@ const WebhookDeliveryRef = builder.prismaNode('WebhookDelivery', {
       type: TemplateChangeRef,
       nullable: true,
       select: { changeId: true },
-      description:
-        'The template change. Null for an event delivery or if the change was deleted.',
+      description: 'The template change. Null for an event delivery or if the change was deleted.',
       resolve: ({ changeId }, _args, { loaders }) => loaders.change.load(changeId),
     }),
     event: t.field({
       type: HubEventRef,
       nullable: true,
       select: { eventId: true },
-      description:
-        'The event. Null for a template change delivery or if the event was deleted.',
+      description: 'The event. Null for a template change delivery or if the event was deleted.',
       resolve: ({ eventId }, _args, { loaders }) => (eventId === 0 ? null : loaders.event.load(eventId)),
     }),
     state: t.field({
@@ -86,7 +84,8 @@ const WebhookDeliveryRef = builder.prismaNode('WebhookDelivery', {
     notBefore: t.expose('notBefore', {
       type: 'DateTime',
       nullable: true,
-      description: 'Earliest time of the next attempt. Null if the delivery is due immediately or has finished.',
+      description:
+        'Earliest time of the next attempt. Null if the delivery is due immediately or has finished.',
     }),
     deliveredAt: t.expose('deliveredAt', {
       type: 'DateTime',
@@ -150,7 +149,8 @@ export const WebhookRef = builder.prismaNode('Webhook', {
     kinds: t.field({
       type: [ChangeKind],
       select: { kinds: true },
-      description: 'Template changes to deliver. If both `kinds` and `events` are empty, everything is delivered.',
+      description:
+        'Template changes to deliver. If both `kinds` and `events` are empty, everything is delivered.',
       resolve: ({ kinds }) => splitList(kinds).filter(isKind),
     }),
     events: t.field({

@@ -23,7 +23,8 @@ const compatibleScalars: Readonly<Record<string, readonly string[]>> = {
 /** Returns whether the column's JSON encoding is valid for the GraphQL type. */
 export function isColumnCompatible(row: RowRef, name: string, type: GraphQLNamedType): boolean {
   const column = row.describe(name);
-  if (column.isEnum) return isEnumType(type) && type.getValues().every((member) => member.name === member.value);
+  if (column.isEnum)
+    return isEnumType(type) && type.getValues().every((member) => member.name === member.value);
   return isScalarType(type) && (compatibleScalars[column.type]?.includes(type.name) ?? false);
 }
 

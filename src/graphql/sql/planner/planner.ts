@@ -50,7 +50,10 @@ export interface PlannedRequest {
   readonly now: () => number;
 }
 
-export function createPlanner(schema: GraphQLSchema, cacheStore: Pick<Store, 'revision' | 'tables'>): Planner {
+export function createPlanner(
+  schema: GraphQLSchema,
+  cacheStore: Pick<Store, 'revision' | 'tables'>,
+): Planner {
   const cache = new WeakMap<DocumentNode, CachedOperation>();
   const plans = createPlanCache();
   const resultCache = new ResultCache(cacheStore);

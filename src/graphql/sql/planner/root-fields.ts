@@ -85,7 +85,9 @@ function planNode(field: RootField<NodeRequest['form'], NodeRequest['values']>):
     limit: 1,
   };
   const objectType = field.scope.selectionContext.schema.getType(type);
-  return isObjectType(objectType) ? planRows({ kind: 'one', list }, { ...field, type: objectType }) : undefined;
+  return isObjectType(objectType)
+    ? planRows({ kind: 'one', list }, { ...field, type: objectType })
+    : undefined;
 }
 
 const jsonResultSchema = z.tuple([z.object({ json: z.string() })]);

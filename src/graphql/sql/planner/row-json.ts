@@ -108,7 +108,11 @@ function writeRelated(
 ): JsonParts | undefined {
   const { other, condition } = rowField.row.follow(relation);
   const { where, orders, limit } = readRelationQuery(query);
-  return writeNestedRows({ row: other, where: all([condition, where(other)]), orders, limit }, rowField, scope);
+  return writeNestedRows(
+    { row: other, where: all([condition, where(other)]), orders, limit },
+    rowField,
+    scope,
+  );
 }
 
 function writeLinked(

@@ -195,7 +195,9 @@ function writePlacements(original: RowRef): Sql {
         encodeColumns(step, ['id', 'phase', 'vmid', 'errorCode', 'errorMessage']),
       ),
     ),
-    orNull(selectDecision(placement, (verdict) => encodeColumns(verdict, ['status', 'reasonCode', 'reason']))),
+    orNull(
+      selectDecision(placement, (verdict) => encodeColumns(verdict, ['status', 'reasonCode', 'reason'])),
+    ),
   ]);
   return sql`(SELECT concat('[', string_agg(facts, ','), ']') FROM (
     SELECT ${facts} AS facts FROM ${node.from}

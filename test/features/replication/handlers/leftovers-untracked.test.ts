@@ -34,7 +34,7 @@ function untracked(node: string, generation = '0123456789abcdef'): UntrackedClon
   return { guest: { ...guest, marker, address: { ...guest.address, node } } };
 }
 
-test('a stray goes on as the step to the node it is on, or as one that is copied where it is', () => {
+test('assigns an untracked clone to a step that targets its node or clones on its node', () => {
   const steps = [planned('pve2'), planned('pve3')];
   const onTarget = assignUntrackedClones(steps, [untracked('pve3')]);
   expect(onTarget.adopted.map(({ step }) => step.targetNode)).toEqual(['pve3']);
@@ -44,7 +44,7 @@ test('a stray goes on as the step to the node it is on, or as one that is copied
   ]);
 });
 
-test('strays of another generation, on other nodes, or more than are wanted are surplus', () => {
+test('treats untracked clones as surplus if they are outdated, on unrelated nodes or duplicates', () => {
   const steps = [planned('pve2')];
   const untrackedClones = [untracked('pve1', 'ffffffffffffffff'), untracked('pve4'), untracked('pve2'), untracked('pve1')];
   const { adopted, surplus, rest } = assignUntrackedClones(steps, untrackedClones);

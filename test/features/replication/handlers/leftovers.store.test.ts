@@ -1,4 +1,4 @@
-/** What a refused copy left behind does not stand in the way of what is wanted since. */
+/** Tests that the leftover of a rejected copy does not block later replication. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { createLaboratory, type Laboratory } from '../support/laboratory.ts';
 import { buildWorld, clusterId } from '../support/small-world.ts';
@@ -9,7 +9,7 @@ afterEach(() => laboratory.close());
 const control = (command: Parameters<Laboratory['simulator']['control']>[0]) =>
   laboratory.simulator.control(command);
 
-/** Storage `old` refuses the copy, and guest 100, which was made for it, cannot be removed. */
+/** Makes the migration to storage `old` fail, and prevents the rollback from removing guest 100. */
 beforeEach(async () => {
   const world = buildWorld({ nodes: 2, local: 1, shared: 0, bytes: 2 ** 28 });
   for (const id of ['old', 'new'])
@@ -24,12 +24,12 @@ beforeEach(async () => {
     fault: { kind: 'migration-breaks', when: 'early', message },
   });
   const reason = 'Permission check failed (/vms/100, VM.Allocate)';
-  const refusal = { kind: 'refuse', status: 403, reason } as const;
+  const rejection = { kind: 'refuse', status: 403, reason } as const;
   await control({
     do: 'fault-on',
     cluster: clusterId,
     id: 'd',
-    fault: { ...refusal, method: 'DELETE', path: '/qemu/100' },
+    fault: { ...rejection, method: 'DELETE', path: '/qemu/100' },
   });
   const server = laboratory.boot();
   await laboratory.settle(server);
@@ -39,14 +39,14 @@ beforeEach(async () => {
 
 const guests = () => laboratory.simulator.state().clusters[0]?.guests ?? [];
 
-test('a mended policy is tried, and the leftover goes', async () => {
+test('removes the leftover and replicates after the policy is corrected', async () => {
   await laboratory.settle(laboratory.boot({ policy: { storage: { pve2: 'new' } } }));
   const copies = guests().filter(({ name }) => name === 'template-9000-replica');
   expect(copies).toMatchObject([{ node: 'pve2', template: true }]);
   expect(copies[0]?.config['scsi0']).toMatch(/^new:/);
 });
 
-test('whoever asks again gets a copy, though somebody else has the id of the leftover by now', async () => {
+test('an explicit retry creates a replica even if a hidden guest has reused the VMID of the leftover', async () => {
   await control({ do: 'remove-guest', cluster: clusterId, vmid: 100 });
   await control({ do: 'add-guest', cluster: clusterId, guest: { vmid: 100, node: 'pve1', name: 'payroll' } });
   await control({
@@ -57,13 +57,13 @@ test('whoever asks again gets a copy, though somebody else has the id of the lef
   await laboratory.clock.advance(60_000);
   const server = laboratory.boot();
   await laboratory.settle(server);
-  const asked = server.replicator.request({
+  const requested = server.replicator.request({
     trigger: 'COMMAND',
     retry: true,
     vmids: [9000],
     nodes: ['pve2'],
   });
-  const [run] = (await laboratory.drive(asked)) ?? [];
+  const [run] = (await laboratory.drive(requested)) ?? [];
   expect(await laboratory.drive(server.replicator.finished(run?.id ?? 0))).toMatchObject({ stepsDone: 1 });
   expect(guests().find(({ vmid }) => vmid === 100)).toMatchObject({ name: 'payroll' });
 });

@@ -20,7 +20,7 @@ function planWith(status: PlannedPlacementStatus): Plan {
   };
 }
 
-test('what is there and may not be read stays in the books, and nothing else is begun in its place', () => {
+test('keeps the step and blocks its placement if the guest is hidden', () => {
   expect(
     reopenStep({ step: failed, inspection: { state: 'hidden' } }, { runId: 2, plan: planWith('EXCLUDED') }),
   ).toMatchObject({
@@ -29,7 +29,7 @@ test('what is there and may not be read stays in the books, and nothing else is 
   });
 });
 
-test('nothing is there, or somebody else: the step lets go of the id', () => {
+test('releases the VMID if the guest no longer exists', () => {
   const plan = planWith('EXCLUDED');
   expect(reopenStep({ step: failed, inspection: { state: 'absent' } }, { runId: 2, plan })).toMatchObject({
     change: { vmid: null },
@@ -37,14 +37,14 @@ test('nothing is there, or somebody else: the step lets go of the id', () => {
   });
 });
 
-test('a node that does not answer: nothing is changed, and nothing begun for the same pair', () => {
-  expect(reopenStep({ step: failed }, { runId: 2, plan: planWith('PLANNED') })).toMatchObject({
+test('keeps the step and blocks its placement if the node is unreachable', () => {
+  expect(reopenStep({ step: failed, inspection: undefined }, { runId: 2, plan: planWith('PLANNED') })).toMatchObject({
     change: {},
     active: true,
   });
 });
 
-test('it became a template all the same: the step is done', () => {
+test('marks the step done if the guest became a template despite the failure', () => {
   const inspection = buildPresentGuest({ template: '1' });
   expect(reopenStep({ step: failed, inspection }, { runId: 2, plan: planWith('PRESENT') })).toMatchObject({
     change: { phase: 'DONE' },
@@ -52,7 +52,7 @@ test('it became a template all the same: the step is done', () => {
   });
 });
 
-test('what is not wanted any more is taken back, in the new run', () => {
+test('rolls back a guest that is no longer needed in the new run', () => {
   const { change, active } = reopenStep(
     { step: failed, inspection: buildPresentGuest() },
     { runId: 2, plan: planWith('PRESENT') },
@@ -61,7 +61,7 @@ test('what is not wanted any more is taken back, in the new run', () => {
   expect(change).toMatchObject({ runId: 2, phase: 'ROLLING_BACK' });
 });
 
-test('while the plan cannot tell, it stays as it is', () => {
+test('leaves the step unchanged while its placement is blocked', () => {
   expect(
     reopenStep(
       { step: failed, inspection: buildPresentGuest() },
@@ -73,7 +73,7 @@ test('while the plan cannot tell, it stays as it is', () => {
   });
 });
 
-test('what the administrator was told is not forgotten when the step begins again', () => {
+test('preserves cleanup advice when a step is reopened', () => {
   const advice = 'run "pvesm free data:100/x" on pve1';
   const parameters = formatCloneState({ ...readCloneState(failed), verdict: 'FAIL', advice });
   const { change } = reopenStep(
@@ -84,7 +84,7 @@ test('what the administrator was told is not forgotten when the step begins agai
   expect(readCloneState({ parameters: written })).toMatchObject({ verdict: 'CANCEL', rounds: 0, advice });
 });
 
-test('what may not be read does not stand in the way of another try that somebody asks for', () => {
+test('a hidden guest does not block an explicit retry', () => {
   const order = { runId: 2, plan: planWith('PLANNED'), request: { retry: true } };
   expect(reopenStep({ step: failed, inspection: { state: 'hidden' } }, order)).toMatchObject({
     change: {},

@@ -1,11 +1,11 @@
-/** Somebody changes what a copy was planned from while it is under way, and changes it back later. */
+/** Tests cluster changes that are made during a copy and reverted later. */
 import { afterEach, expect, test } from 'vitest';
 import type { ControlStepInput } from '../../../../src/simulator/control/schema.ts';
 import { createLaboratory, type Laboratory } from '../support/laboratory.ts';
 import { buildWorld, user } from '../support/small-world.ts';
 
 const world = buildWorld({ nodes: 2, local: 1, shared: 0 });
-const storages = world.clusters.flatMap((one) => one.storages ?? []);
+const storages = world.clusters.flatMap((item) => item.storages ?? []);
 
 let laboratory: Laboratory | undefined;
 
@@ -16,13 +16,13 @@ const less = { ...whole, role: 'PVEAdmin' };
 
 const changes: readonly (readonly [string, string, ControlStepInput[], ControlStepInput[]])[] = [
   [
-    'a device of the host',
+    'adding a host device',
     'clone',
     [{ do: 'set-guest', vmid: 9000, config: { usb0: 'host=046d:c52b' } }],
     [{ do: 'set-guest', vmid: 9000, config: { usb0: null } }],
   ],
   [
-    'a right',
+    'revoking a privilege',
     'migrate',
     [
       {
@@ -40,15 +40,15 @@ const changes: readonly (readonly [string, string, ControlStepInput[], ControlSt
 ];
 
 const contentOff: (typeof changes)[number] = [
-  'a storage without images, and Proxmox does not answer for a while',
+  'disabling images on the storage',
   'migrate',
   storages.map((storage) => ({ do: 'set-storage', storage: { ...storage, content: ['iso'] } })),
   storages.map((storage) => ({ do: 'set-storage', storage })),
 ];
 
 test.each([...changes, contentOff])(
-  '%s: the refusal is no reason once it is as it was',
-  async (_what, action, begin, end) => {
+  'retries a copy that was rejected after %s, once the change is reverted',
+  async (_title, action, begin, end) => {
     let isDue = true;
     let silence = 0;
     const lab = await createLaboratory({
@@ -59,7 +59,7 @@ test.each([...changes, contentOff])(
           silence = 12;
           for (const step of begin) await lab.simulator.control(step);
         }
-        // Only what was refused is heard, then nothing for several tries of the client.
+        // After the rejection, Proxmox is unreachable for several client retries.
         if (request.method === 'GET' && silence > 0) {
           silence -= 1;
           return { status: 595, reason: 'No route to host', body: '' };
@@ -73,7 +73,7 @@ test.each([...changes, contentOff])(
     const first = await lab.store.prisma.replicationRun.findFirstOrThrow({ orderBy: { id: 'asc' } });
     expect(first).toMatchObject({ outcome: 'FAILED', stepsFailed: 1 });
     for (const step of end) await lab.simulator.control(step);
-    // Until a changed configuration that no list tells of is read again.
+    // Wait for the periodic reread, because the guest list does not reveal this configuration change.
     await lab.drive(lab.clock.sleep(11 * 60_000));
     const [run] = (await lab.drive(server.replicator.request({ trigger: 'COMMAND' }))) ?? [];
     expect(await lab.drive(server.replicator.finished(run?.id ?? 0))).toMatchObject({

@@ -1,4 +1,4 @@
-/** What the planner promises is what the step is given and what Proxmox is asked for, field by field. */
+/** Tests that every planned field reaches the step row and the Proxmox request. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { toReplicaStepSpec } from '../../../../src/features/replication/handlers/replica-step.ts';
@@ -16,7 +16,7 @@ import { buildStep } from '../support/rows.ts';
 
 const vmid = 4711;
 
-/** The row that the machine works on. */
+/** Converts a planned step to its database row. */
 function toRow(planned: PlannedStep, policy: Parameters<typeof toReplicaStepSpec>[1]): StepRow {
   const {
     kind,
@@ -40,13 +40,13 @@ function check(test: (planned: PlannedStep, row: StepRow) => void): void {
   );
 }
 
-describe('an order', () => {
-  it('asks for the clone that was planned', () => {
+describe('a replica step', () => {
+  it('requests the planned clone', () => {
     check((planned, row) => {
       const { cloneSourceNode, cloneSourceVmid, guestKind, clone, name, bandwidthLimit, sourceGeneration } = planned;
       const address = { kind: guestKind, node: cloneSourceNode, vmid: cloneSourceVmid };
       const config = { template: true, tags: [], digest: '', protection: false, disks: [], options: {} };
-      const { newid, description, ...asked } = describeClone(row, {
+      const { newid, description, ...requested } = describeClone(row, {
         address,
         config,
         generation: sourceGeneration,
@@ -54,11 +54,11 @@ describe('an order', () => {
       expect(newid).toBe(vmid);
       expect(description).toContain(`source=${planned.sourceVmid} generation=${sourceGeneration}`);
       const { target, storage, format } = clone;
-      expect(asked).toEqual({ full: true, name, target, storage, format, bwlimit: bandwidthLimit });
+      expect(requested).toEqual({ full: true, name, target, storage, format, bwlimit: bandwidthLimit });
     });
   });
 
-  it('asks for the migration that was planned', () => {
+  it('requests the planned migration', () => {
     check((planned, row) => {
       const { migrate, bandwidthLimit, targetNode } = planned;
       const { target = targetNode, targetStorage } = migrate ?? {};
@@ -80,13 +80,13 @@ describe('an order', () => {
     });
   });
 
-  it('says in its columns what was planned', () => {
+  it('stores the planned values in its columns', () => {
     check((planned, row) => {
       const { sourceVmid, sourceNode, sourceGeneration, cloneSourceVmid, cloneSourceNode, targetNode } = planned;
       const { targetStorage, method, name, classId, replacesVmid, storages } = planned;
-      const said = { sourceVmid, sourceNode, sourceGeneration, cloneSourceVmid, cloneSourceNode, targetNode };
-      const more = { targetStorage, method, name, classId, replacesVmid };
-      expect(row).toMatchObject({ ...said, ...more, guestKind: toRowKind(planned.guestKind) });
+      const fields = { sourceVmid, sourceNode, sourceGeneration, cloneSourceVmid, cloneSourceNode, targetNode };
+      const extraFields = { targetStorage, method, name, classId, replacesVmid };
+      expect(row).toMatchObject({ ...fields, ...extraFields, guestKind: toRowKind(planned.guestKind) });
       expect(readCloneState(row).recipe.storages).toEqual(storages);
     });
   });

@@ -3,14 +3,14 @@ import { describe, expect, it } from 'vitest';
 import { buildClusterModel } from '../../../../src/features/replication/plan/cluster-model.ts';
 import { cluster, input, row, template } from './support/observed.ts';
 
-describe('several rows of one vmid', () => {
+describe('multiple rows with the same VMID', () => {
   const rows = [
     row(201, { name: 'first' }),
     row(201, { name: 'known', isReplica: true, sourceVmid: 100 }),
     row(201, { name: 'late' }),
   ];
 
-  it('are one template, and the row that knows a source speaks, whatever their order', () => {
+  it('merge into one template, preferring the row with a source in any order', () => {
     const shuffled = fc.shuffledSubarray(rows, { minLength: 3 });
     fc.assert(
       fc.property(shuffled, (some) => {
@@ -29,16 +29,16 @@ it.each([
   [null, 100, 'second'],
   [100, null, 'first'],
   [100, 102, 'first'],
-])('of two rows with the sources %s and %s the %s speaks', (one, other, name) => {
+])('given rows with sources %s and %s, uses the %s row', (first, second, name) => {
   const rows = [
-    row(201, { name: 'first', sourceVmid: one }),
-    row(201, { name: 'second', sourceVmid: other }),
+    row(201, { name: 'first', sourceVmid: first }),
+    row(201, { name: 'second', sourceVmid: second }),
   ];
   const { sources } = buildClusterModel(input(cluster(), { rows }));
   expect(sources.map((source) => source.name)).toEqual([name]);
 });
 
-it('a row that is missing or gone is no template, and any other that was not seen is', () => {
+it('includes unobserved templates unless they are missing or confirmed deleted', () => {
   const rows = [row(201), row(202, { state: 'MISSING' }), row(203), row(204, { state: 'ORPHANED' })];
   const model = buildClusterModel(input({ ...cluster(), gone: [203] }, { rows }));
   expect(model.sources.map(({ vmid, seen }) => [vmid, seen])).toEqual([
@@ -47,7 +47,7 @@ it('a row that is missing or gone is no template, and any other that was not see
   ]);
 });
 
-it('only copies are under way, not removals', () => {
+it('does not count removals as copies in progress', () => {
   const step = { sourceVmid: 100, targetNode: 'pve2', vmid: 300 };
   const running = [
     { ...step, kind: 'REPLICA' },

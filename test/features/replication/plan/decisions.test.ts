@@ -10,15 +10,15 @@ import { cluster, input, template } from './support/observed.ts';
 
 const place = { sourceVmid: 100, node: 'pve2' };
 
-function because(code: ReasonCode, message = `since ${code}`): { reason: Reason } {
+function withReason(code: ReasonCode, message = `since ${code}`): { reason: Reason } {
   return { reason: { code, message } };
 }
 
-function verdict(status: PlacementDecision['status'], reasonCode: ReasonCode): PlacementDecision {
+function decision(status: PlacementDecision['status'], reasonCode: ReasonCode): PlacementDecision {
   return { ...place, status, reasonCode, reason: `since ${reasonCode}` };
 }
 
-/** A plan that says this of the one place; with `step` it has one for it. */
+/** Builds a plan with one placement and, if `step` is set, a step for that placement. */
 function planWith(
   said: Partial<PlannedPlacement>,
   { step = false, ...plan }: Partial<Plan> & { step?: boolean } = {},
@@ -30,68 +30,68 @@ function planWith(
   return { clusterId: 'lab', placements: [placement], steps, ...nothing, ...plan };
 }
 
-const noRoom = verdict('BLOCKED', 'NO_SPACE');
-const excluded = verdict('EXCLUDED', 'EXCLUDED_NODE');
-const kept = verdict('OUTDATED', 'OUTDATED_KEPT');
+const noSpace = decision('BLOCKED', 'NO_SPACE');
+const excluded = decision('EXCLUDED', 'EXCLUDED_NODE');
+const outdated = decision('OUTDATED', 'OUTDATED_KEPT');
 
 test.each<[string, PlacementDecision | undefined, Plan, PlacementDecision | undefined]>([
-  ['not wanted', undefined, planWith({ status: 'EXCLUDED', ...because('EXCLUDED_NODE') }), excluded],
+  ['records an excluded placement', undefined, planWith({ status: 'EXCLUDED', ...withReason('EXCLUDED_NODE') }), excluded],
   [
-    'shared',
+    'records a shared placement',
     undefined,
-    planWith({ status: 'EXCLUDED', ...because('SHARED_STORAGE') }),
-    verdict('SHARED', 'SHARED_STORAGE'),
+    planWith({ status: 'EXCLUDED', ...withReason('SHARED_STORAGE') }),
+    decision('SHARED', 'SHARED_STORAGE'),
   ],
-  ['not possible', excluded, planWith({ status: 'BLOCKED', ...because('NO_SPACE') }), noRoom],
+  ['replaces an exclusion with a blocker', excluded, planWith({ status: 'BLOCKED', ...withReason('NO_SPACE') }), noSpace],
   [
-    'refused',
-    noRoom,
-    planWith({ status: 'FAILED', ...because('PREVIOUSLY_REJECTED') }),
-    verdict('FAILED', 'PREVIOUSLY_REJECTED'),
+    'records a rejection',
+    noSpace,
+    planWith({ status: 'FAILED', ...withReason('PREVIOUSLY_REJECTED') }),
+    decision('FAILED', 'PREVIOUSLY_REJECTED'),
   ],
-  ['outdated, and kept', undefined, planWith({ status: 'OUTDATED', ...because('OUTDATED_KEPT') }), kept],
-  ['there', noRoom, planWith({ status: 'PRESENT' }), undefined],
-  ['being made', noRoom, planWith({ status: 'IN_PROGRESS' }), undefined],
-  ['to be made', noRoom, planWith({}, { step: true }), undefined],
-  ['to be replaced', kept, planWith({ status: 'OUTDATED' }, { step: true }), undefined],
+  ['records a retained outdated replica', undefined, planWith({ status: 'OUTDATED', ...withReason('OUTDATED_KEPT') }), outdated],
+  ['clears the decision once synced', noSpace, planWith({ status: 'PRESENT' }), undefined],
+  ['clears the decision while copying', noSpace, planWith({ status: 'IN_PROGRESS' }), undefined],
+  ['clears the decision if a copy is planned', noSpace, planWith({}, { step: true }), undefined],
+  ['clears the decision if a replacement is planned', outdated, planWith({ status: 'OUTDATED' }, { step: true }), undefined],
   [
-    'wanted while paused: not looked at closely',
-    noRoom,
-    planWith({}, { blocker: because('PAUSED').reason }),
-    noRoom,
+    'keeps a blocker while replication is paused',
+    noSpace,
+    planWith({}, { blocker: withReason('PAUSED').reason }),
+    noSpace,
   ],
-  ['wanted, and somebody asks for others', noRoom, planWith(because('NOT_REQUESTED')), noRoom],
-  ['wanted by now, and somebody asks for others', excluded, planWith(because('NOT_REQUESTED')), undefined],
+  ['keeps a blocker outside the requested scope', noSpace, planWith(withReason('NOT_REQUESTED')), noSpace],
+  ['clears an obsolete exclusion outside the requested scope', excluded, planWith(withReason('NOT_REQUESTED')), undefined],
   [
-    'off, which the node says itself',
+    'records no decision for an offline node',
     undefined,
-    planWith({ status: 'BLOCKED', ...because('NODE_OFFLINE') }),
+    planWith({ status: 'BLOCKED', ...withReason('NODE_OFFLINE') }),
     undefined,
   ],
-  ['off, and full before', noRoom, planWith({ status: 'BLOCKED', ...because('NODE_OFFLINE') }), noRoom],
-  ['gone', noRoom, planWith({}, { placements: [] }), undefined],
+  ['keeps an earlier blocker while the node is offline', noSpace, planWith({ status: 'BLOCKED', ...withReason('NODE_OFFLINE') }), noSpace],
+  ['clears the decision of a deleted placement', noSpace, planWith({}, { placements: [] }), undefined],
   [
-    'not seen: nothing was reached',
-    noRoom,
-    planWith({}, { placements: [], blocker: because('CLUSTER_UNREACHABLE').reason }),
-    noRoom,
+    'keeps the decision if the cluster is unreachable',
+    noSpace,
+    planWith({}, { placements: [], blocker: withReason('CLUSTER_UNREACHABLE').reason }),
+    noSpace,
   ],
   [
-    'not seen: nothing may be seen',
-    noRoom,
-    planWith({}, { placements: [], blocker: because('NO_GUESTS_VISIBLE').reason }),
-    noRoom,
+    'keeps the decision if no guests are visible',
+    noSpace,
+    planWith({}, { placements: [], blocker: withReason('NO_GUESTS_VISIBLE').reason }),
+    noSpace,
   ],
   [
-    'not certain without a quorum',
-    noRoom,
-    planWith({ status: 'PRESENT' }, { blocker: because('NO_QUORUM').reason }),
-    noRoom,
+    'keeps the decision without quorum',
+    noSpace,
+    planWith({ status: 'PRESENT' }, { blocker: withReason('NO_QUORUM').reason }),
+    noSpace,
   ],
-])('%s', (_name, before, plan, wanted) => {
+])('%s', (_name, before, plan, expected) => {
   const { toInsert, toDelete } = diffPlacementDecisions(before ? [before] : [], plan);
-  // What stays as it is is not written.
-  const isSame = JSON.stringify(before) === JSON.stringify(wanted);
+  // Unchanged decisions are not rewritten.
+  const isSame = JSON.stringify(before) === JSON.stringify(expected);
   expect(toDelete).toEqual(before && !isSame ? [before] : []);
-  expect(toInsert).toEqual(wanted && !isSame ? [wanted] : []);
+  expect(toInsert).toEqual(expected && !isSame ? [expected] : []);
 });

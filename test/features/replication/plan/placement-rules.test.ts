@@ -1,4 +1,4 @@
-/** Why a template is not wanted on a node, or cannot be copied there now. */
+/** Tests the rules that exclude or block a placement. */
 import { describe, expect, it } from 'vitest';
 import { isRequested } from '../../../../src/features/replication/plan/placement-rules.ts';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
@@ -7,16 +7,16 @@ import { unknownFacts } from '../../../../src/inventory/cluster-facts.ts';
 import type { ObservedNode } from '../../../../src/inventory/observation.ts';
 import { input, node, observe, row, storage, template, type TemplateInput } from './support/observed.ts';
 
-const failure = { code: 'UNREACHABLE', message: 'no answer' } as const;
+const failure = { code: 'UNREACHABLE', message: 'no response' } as const;
 
 it.each<[string | undefined, string, Partial<ObservedNode>]>([
   [undefined, '', {}],
   ['NODE_OFFLINE', 'Node pve1 is offline', { state: 'OFFLINE', listed: false }],
-  ['NODE_UNKNOWN', 'Node pve1 sends no statistics', { state: 'UNKNOWN', listed: false }],
-  ['NODE_UNKNOWN', 'no answer', { state: 'UNKNOWN', failure }],
-  ['NODE_NOT_LISTED', 'Not every template on node pve1 could be read', { listed: false }],
-  ['NODE_NOT_LISTED', 'could be read: no answer', { listed: false, failure }],
-])('a target is refused: %s, %s', (code, message, state) => {
+  ['NODE_UNKNOWN', 'Node pve1 is not reporting its status', { state: 'UNKNOWN', listed: false }],
+  ['NODE_UNKNOWN', 'no response', { state: 'UNKNOWN', failure }],
+  ['NODE_NOT_LISTED', 'Some templates on node pve1 could not be read', { listed: false }],
+  ['NODE_NOT_LISTED', 'could not be read: no response', { listed: false, failure }],
+])('reports node blocker %s: %s', (code, message, state) => {
   const reason = findNodeBlocker(node('pve1', state), { facts: unknownFacts });
   expect(reason?.code).toBe(code);
   expect(reason?.message ?? '').toContain(message);
@@ -31,11 +31,11 @@ it.each([
   [{ nodes: ['pve2'] }, false],
   [{ vmids: [101], nodes: ['pve1'] }, false],
   [{ vmids: [100], nodes: ['pve2'] }, false],
-])('a request %j: %s', (request, covered) => {
+])('request %j covers template 100 on pve1: %s', (request, covered) => {
   expect(isRequested(request, { source: { vmid: 100 }, node: 'pve1' })).toBe(covered);
 });
 
-/** What becomes of a template of pve1 on pve2. */
+/** Returns the reason code for placing a template from pve1 on pve2. */
 function place(source: Partial<TemplateInput>, policy = {}) {
   const storages = ['pve1', 'pve2'].flatMap((name) => [
     storage(`${name}/local`),
@@ -45,7 +45,7 @@ function place(source: Partial<TemplateInput>, policy = {}) {
   const templates = [template({ vmid: 100, node: 'pve1', ...source })];
   const observation = observe({ nodes: [node('pve1'), node('pve2')], storages, templates });
   const { placements } = planReplication(input(observation, { policy }));
-  return placements.find((one) => one.node === 'pve2')?.reason?.code;
+  return placements.find((item) => item.node === 'pve2')?.reason?.code;
 }
 
 describe('a template on shared storage', () => {
@@ -58,12 +58,12 @@ describe('a template on shared storage', () => {
     [{ ide2: 'none,media=cdrom' }, 'SHARED_STORAGE'],
     [{ unused0: 'local:100/vm-100-disk-1.raw' }, 'SHARED_STORAGE'],
     [{ scsi1: 'local:100/base-100-disk-1.raw,size=1G' }, undefined],
-  ])('is as good as there with %j: %s', (more, code) => {
-    expect(place({ config: { ...onSan, ...more } }, policy)).toBe(code);
-    expect(place({ config: { ...onSan, ...more } })).toBeUndefined();
+  ])('with additional drives %j has reason %s', (overrides, code) => {
+    expect(place({ config: { ...onSan, ...overrides } }, policy)).toBe(code);
+    expect(place({ config: { ...onSan, ...overrides } })).toBeUndefined();
   });
 
-  it('is neither there nor copied while one of its storages is away', () => {
+  it('is blocked while one of its storages is unavailable', () => {
     const config = { ...onSan, scsi1: 'nas:100/base-100-disk-1.qcow2,size=1G' };
     expect(place({ config }, policy)).toBe('STORAGE_UNAVAILABLE');
   });
@@ -73,24 +73,24 @@ describe('a template on shared storage', () => {
   });
 });
 
-it('a template that was not seen is not copied, and its node is named where it is known', () => {
+it('blocks an unobserved template and names its node if known', () => {
   const rows = [row(100, { node: null }), row(101, { node: 'pve1' })];
   const observation = observe({ nodes: [node('pve1'), node('pve2')] });
   const { placements } = planReplication(input(observation, { rows, policy: { sharedStorage: 'skip' } }));
-  const reasons = placements.filter((one) => one.node === 'pve2').map(({ reason }) => reason?.message);
+  const reasons = placements.filter((item) => item.node === 'pve2').map(({ reason }) => reason?.message);
   expect(reasons).toEqual([
-    'Template 100 on node unknown was not seen by this scan',
-    'Template 101 on node pve1 was not seen by this scan',
+    'The scan could not read template 100 on node unknown',
+    'The scan could not read template 101 on node pve1',
   ]);
 });
 
-it('of a cluster that is not reached it is said why, as far as anybody knows', () => {
-  const hold = (more: object) =>
-    planReplication(input(observe({ reachable: false, ...more }))).blocker?.message;
-  expect([hold({}), hold({ failure })]).toEqual(['Cluster lab cannot be reached', 'no answer']);
+it('reports why a cluster is unreachable if the cause is known', () => {
+  const blockerMessage = (overrides: object) =>
+    planReplication(input(observe({ reachable: false, ...overrides }))).blocker?.message;
+  expect([blockerMessage({}), blockerMessage({ failure })]).toEqual(['Cluster lab is unreachable', 'no response']);
 });
 
-it('a locked template is tried again later, whoever tells of the lock', () => {
+it('blocks a template that is locked according to either the guest list or its configuration', () => {
   const source = template({ vmid: 100, node: 'pve1' });
   const details = source.details && { ...source.details, lock: 'clone' };
   expect(place({ more: { lock: 'backup' } })).toBe('SOURCE_LOCKED');

@@ -22,7 +22,7 @@ const pairOf = ({ sourceVmid, targetNode }: PlannedStep) => `${sourceVmid}/${tar
 const toPair = ({ sourceVmid, targetNode }: PlannedStep) => `${sourceVmid} ${targetNode}`;
 
 describe('every plan', () => {
-  it('makes replicas of originals and class bases only', () => {
+  it('replicates only originals and class bases', () => {
     check((planned) => {
       const replicas = new Set([
         ...planned.observation.templates
@@ -34,7 +34,7 @@ describe('every plan', () => {
     });
   });
 
-  it('has at most one step for a source and node, and none where one is under way or a current one is there', () => {
+  it('has at most one step per placement, and none for copying or synced placements', () => {
     check((planned) => {
       const plan = planReplication(planned);
       const pairs = plan.steps.map(pairOf);
@@ -46,7 +46,7 @@ describe('every plan', () => {
     });
   });
 
-  it('has one placement for every source and node, and a way exactly where there is a step', () => {
+  it('has one placement per source and node, with a copy method only if it has a step', () => {
     check((planned) => {
       const plan = planReplication(planned);
       const pairs = plan.placements.map(({ sourceVmid, node }) => `${sourceVmid}/${node}`);
@@ -61,7 +61,7 @@ describe('every plan', () => {
     });
   });
 
-  it('never goes against the policy or beyond the request', () => {
+  it('respects the policy and the request scope', () => {
     check((planned) => {
       const { policy, request, observation, classes = [] } = planned;
       for (const step of planReplication(planned).steps) {
@@ -78,7 +78,7 @@ describe('every plan', () => {
     });
   });
 
-  it('touches only nodes that are online, and only what was seen', () => {
+  it('uses only online nodes and observed templates', () => {
     check((planned) => {
       const plan = planReplication(planned);
       const { nodes, templates } = planned.observation;
@@ -90,37 +90,37 @@ describe('every plan', () => {
         expect(templates.find(({ vmid }) => vmid === cloneSourceVmid)?.seen).toBe(true);
       }
       for (const { vmid } of plan.removals) {
-        const removed = templates.find((one) => one.vmid === vmid);
+        const removed = templates.find((item) => item.vmid === vmid);
         expect(removed?.seen).toBe(true);
         expect(removed?.details?.marker?.kind).toBe('replica');
       }
     });
   });
 
-  it('removes only such originals that their families give up, that nothing keeps and nothing was made of', () => {
-    const given = fc.record({ stays: fc.boolean(), isRenamed: fc.boolean(), isLeaving: fc.boolean() });
+  it('removes an original only if it is pending removal, is not blocked and has no copies', () => {
+    const removalState = fc.record({ isBlocked: fc.boolean(), isRenamed: fc.boolean(), isPending: fc.boolean() });
     fc.assert(
-      fc.property(planInput, fc.infiniteStream(given), (planned, coins) => {
+      fc.property(planInput, fc.infiniteStream(removalState), (planned, coins) => {
         const { templates } = planned.observation;
         const pendingRemovals = templates.flatMap(({ vmid, name }) => {
-          const { stays, isRenamed, isLeaving } = coins.next().value;
+          const { isBlocked, isRenamed, isPending } = coins.next().value;
           const about = { generation: 'a', family: 'x', version: '1', tags: '', removeAfter: new Date(0) };
           const original = { ...about, vmid, name: isRenamed ? 'another' : name };
-          return isLeaving
-            ? [stays ? { ...original, blocker: { code: 'IN_GRACE_PERIOD' as const, message: '' } } : original]
+          return isPending
+            ? [isBlocked ? { ...original, blocker: { code: 'IN_GRACE_PERIOD' as const, message: '' } } : original]
             : [];
         });
         const { removals, deferredOriginals } = planReplication({ ...planned, pendingRemovals });
         const without = planReplication(planned);
         expect(removals.filter(({ original }) => !original)).toEqual(without.removals);
         for (const { vmid, name } of removals.filter(({ original }) => original)) {
-          const found = pendingRemovals.find((one) => one.vmid === vmid);
+          const found = pendingRemovals.find((item) => item.vmid === vmid);
           expect(found).toMatchObject({ name });
           expect(found).not.toHaveProperty('blocker');
-          const guest = templates.find((one) => one.vmid === vmid);
+          const guest = templates.find((item) => item.vmid === vmid);
           expect(guest?.details?.marker).toBeUndefined();
           expect(templates.some(({ details }) => details?.marker?.source === vmid)).toBe(false);
-          expect(deferredOriginals.some((kept) => kept.vmid === vmid)).toBe(false);
+          expect(deferredOriginals.some((retained) => retained.vmid === vmid)).toBe(false);
         }
       }),
       { numRuns: propertyRuns(400) },
@@ -134,22 +134,22 @@ describe('every plan', () => {
       const written = new Map<string, number>();
       for (const step of planReplication(planned).steps) {
         if (step.targetStorage === undefined) continue;
-        const there = storages.find(
+        const target = storages.find(
           ({ node, name }) => node === step.targetNode && name === step.targetStorage,
         );
-        const key = there?.shared ? step.targetStorage : `${step.targetNode}/${step.targetStorage}`;
+        const key = target?.shared ? step.targetStorage : `${step.targetNode}/${step.targetStorage}`;
         written.set(key, (written.get(key) ?? 0) + step.bytes);
       }
       for (const [key, bytes] of written) {
-        const free = storages.filter((one) => (one.shared ? one.name : `${one.node}/${one.name}`) === key);
-        const room = Math.min(...free.map(({ available = 0 }) => available));
+        const free = storages.filter((item) => (item.shared ? item.name : `${item.node}/${item.name}`) === key);
+        const freeBytes = Math.min(...free.map(({ available = 0 }) => available));
         const thin = free.some(({ type }) => isThinStorage(type));
-        expect(bytes).toBeLessThanOrEqual(thin ? room * overcommit : room);
+        expect(bytes).toBeLessThanOrEqual(thin ? freeBytes * overcommit : freeBytes);
       }
     });
   });
 
-  it('makes nothing that Proxmox is known to refuse, and refuses nothing for what is not known', () => {
+  it('avoids copies that Proxmox would reject, and does not block on unknown facts', () => {
     check((planned) => {
       const { facts = unknownFacts, observation } = planned;
       for (const step of planReplication(planned).steps) {
@@ -159,8 +159,8 @@ describe('every plan', () => {
         expect(facts.maintenance).not.toContain(step.targetNode);
         if (step.migrate) expect(keys).not.toContain('serial0');
         if (step.migrate || !facts.isRoot) expect(keys).not.toContain('usb0');
-        const may = (path: string, right: string) =>
-          facts.isRoot || (facts.privileges.get(path)?.has(right) ?? true);
+        const may = (path: string, privilege: string) =>
+          facts.isRoot || (facts.privileges.get(path)?.has(privilege) ?? true);
         if (keys.includes('hostpci0')) expect(may('/mapping/pci/gpu', 'Mapping.Use')).toBe(true);
         if (disks.some(({ hostDrive }) => hostDrive)) expect(may('/', 'Sys.Console')).toBe(true);
         const lost = disks.some(({ storage }) => storage === 'oldnfs') && facts.missingStorages.size > 0;
@@ -174,7 +174,7 @@ describe('every plan', () => {
     });
   });
 
-  it('warns of what it makes, and gives a reason for what it does not', () => {
+  it('attaches warnings only to placements that will be copied', () => {
     check((planned) => {
       for (const { method, warnings, status } of planReplication(planned).placements) {
         if (warnings) expect(method).toBeDefined();
@@ -183,7 +183,7 @@ describe('every plan', () => {
     });
   });
 
-  it('is not made again where it was refused, until something has changed or somebody asks', () => {
+  it('repeats rejected copies only on an explicit retry if nothing has changed', () => {
     check((planned) => {
       const { steps } = planReplication(planned);
       const rejections = steps.map(({ sourceVmid, targetNode, basis }) => ({
@@ -194,7 +194,7 @@ describe('every plan', () => {
         message: 'no',
         basis: formatBasis(basis),
       }));
-      // What is not copied leaves room to other nodes.
+      // Skipped copies leave free space, so other steps may appear.
       const pairs = new Set(steps.map(toPair));
       const again = planReplication({ ...planned, rejections }).steps;
       expect(again.filter((step) => pairs.has(toPair(step)))).toEqual([]);
@@ -228,30 +228,30 @@ describe('every plan', () => {
         ]);
     });
     fc.assert(
-      fc.property(shuffled, ([one, other]) => {
-        if (one && other) expect(planReplication(other)).toEqual(planReplication(one));
+      fc.property(shuffled, ([item, other]) => {
+        if (item && other) expect(planReplication(other)).toEqual(planReplication(item));
       }),
       { numRuns: propertyRuns(300) },
     );
   });
 
-  it('comes to rest: carried out, it is empty, and nothing was made twice on the way', () => {
+  it('converges to an empty plan without creating duplicates', () => {
     check((planned) => {
-      const made: string[] = [];
+      const created: string[] = [];
       let observation = planned.observation;
-      // A replica can open a way that the original has not, so it may take a pass for each node.
+      // A replica can enable a route that the original lacks, so allow one run per node.
       for (let pass = 0; pass < names.length; pass += 1) {
         const plan = planReplication({ ...planned, observation });
-        made.push(...plan.steps.map(pairOf));
+        created.push(...plan.steps.map(pairOf));
         observation = applyPlan(observation, plan);
       }
       const last = planReplication({ ...planned, observation });
       expect([last.steps, last.removals]).toEqual([[], []]);
-      expect(new Set(made).size).toBe(made.length);
+      expect(new Set(created).size).toBe(created.length);
     });
   });
 
-  it('makes nothing twice when the database is lost', () => {
+  it('creates no duplicates after the database is lost', () => {
     check((planned) => {
       const marked = { ...planned, rows: [], running: [] };
       const before = planReplication(marked).steps.map(pairOf);

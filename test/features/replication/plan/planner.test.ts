@@ -4,9 +4,9 @@ import type { PlannedPlacement, PlanInput } from '../../../../src/features/repli
 import type { ObservedGuest } from '../../../../src/inventory/observation.ts';
 import { cluster, gibibyte, input, node, row, template } from './support/observed.ts';
 
-const generationOf = (one: ReturnType<typeof template>) => one.details?.generation ?? '';
+const generationOf = (item: ReturnType<typeof template>) => item.details?.generation ?? '';
 
-/** `source@node status way-or-reason`, in order. */
+/** Formats each placement as `source@node status method-or-reason`. */
 function placements(planned: PlanInput): string[] {
   return planReplication(planned).placements.map(describePlacement);
 }
@@ -20,7 +20,7 @@ function steps(planned: PlanInput): string[] {
 }
 
 describe('planReplication', () => {
-  it('wants every template on every node', () => {
+  it('plans every template for every node by default', () => {
     expect(placements(input(cluster(template({ vmid: 100, node: 'pve1' }))))).toEqual([
       '100@pve1 PRESENT',
       '100@pve2 PLANNED LOCAL_MIGRATE',
@@ -28,7 +28,7 @@ describe('planReplication', () => {
     ]);
   });
 
-  it('says all that a step needs', () => {
+  it('populates every field of a step', () => {
     const source = template({ vmid: 100, node: 'pve1', name: 'debian' });
     const [step] = planReplication(input(cluster(source), { policy: { bandwidthLimit: 5000 } })).steps;
     expect(step).toEqual({
@@ -63,7 +63,7 @@ describe('planReplication', () => {
     });
   });
 
-  it('gives the longest copies first', () => {
+  it('orders the largest copies first', () => {
     const sized = (vmid: number, size: string) =>
       template({
         vmid,
@@ -78,7 +78,7 @@ describe('planReplication', () => {
     ]);
   });
 
-  it('counts a replica, by marker or row or old name, as present', () => {
+  it('recognizes a replica by lineage marker, database row or legacy name', () => {
     const observation = cluster(
       template({ vmid: 100, node: 'pve1', name: 'a' }),
       template({ vmid: 201, node: 'pve2', marker: { source: 100 } }),
@@ -90,7 +90,7 @@ describe('planReplication', () => {
     expect(steps(input(observation, { rows }))).toEqual(['110→pve3']);
   });
 
-  it('does not copy the predecessor’s chains of replicas again', () => {
+  it('does not replicate replica chains created by the legacy application', () => {
     const observation = cluster(
       template({ vmid: 100, node: 'pve1', name: 'a' }),
       template({ vmid: 101, node: 'pve2', name: 'a-replica-pve2' }),
@@ -99,18 +99,18 @@ describe('planReplication', () => {
     expect(planReplication(input(observation)).steps).toEqual([]);
   });
 
-  it('counts what is known and not seen as still there', () => {
+  it('assumes that a recorded but unobserved replica still exists', () => {
     const observation = cluster(template({ vmid: 100, node: 'pve1' }));
     const rows = [
       row(201, { isReplica: true, sourceVmid: 100, node: 'pve2' }),
       row(202, { isReplica: true, sourceVmid: 100, node: 'pve3', state: 'MISSING' }),
     ];
     expect(steps(input(observation, { rows }))).toEqual(['100→pve3']);
-    // Gone for certain is gone, whatever the row still says.
+    // A confirmed deletion overrides the database row.
     expect(steps(input({ ...observation, gone: [201] }, { rows }))).toEqual(['100→pve2', '100→pve3']);
   });
 
-  it('does not begin what is being made', () => {
+  it('does not plan a copy that is already in progress', () => {
     const running = [{ kind: 'REPLICA', sourceVmid: 100, targetNode: 'pve2', vmid: 300 }];
     const planned = input(cluster(template({ vmid: 100, node: 'pve1' })), { running });
     expect(placements(planned)[1]).toBe('100@pve2 IN_PROGRESS');
@@ -118,21 +118,21 @@ describe('planReplication', () => {
     expect(steps(planned)).toEqual(['100→pve3']);
   });
 
-  it('holds everything while the cluster cannot write or is paused, and says what would be', () => {
+  it('plans no steps if the cluster lacks quorum, is paused or is unreachable', () => {
     const observation = cluster(template({ vmid: 100, node: 'pve1' }));
-    const held = [
+    const plans = [
       input({ ...observation, quorate: false }),
       input(observation, { policy: { paused: true } }),
       input({ ...observation, reachable: false, nodes: [], storages: [], templates: [] }),
-    ].map((one) => planReplication(one));
-    expect(held.map((plan) => [plan.blocker?.code, plan.steps, plan.placements.length])).toEqual([
+    ].map((item) => planReplication(item));
+    expect(plans.map((plan) => [plan.blocker?.code, plan.steps, plan.placements.length])).toEqual([
       ['NO_QUORUM', [], 3],
       ['PAUSED', [], 3],
       ['CLUSTER_UNREACHABLE', [], 0],
     ]);
   });
 
-  it('says why a node or source is out of the question now', () => {
+  it('reports why a node or source is blocked', () => {
     const observation = cluster(
       template({ vmid: 100, node: 'pve1' }),
       template({ vmid: 101, node: 'pve1', more: { lock: 'backup' } }),
@@ -162,15 +162,15 @@ describe('planReplication', () => {
     ]);
   });
 
-  it('takes the space of what it planned before into account', () => {
+  it('accounts for the space reserved by earlier steps', () => {
     const observation = cluster(template({ vmid: 100, node: 'pve1' }), template({ vmid: 101, node: 'pve1' }));
-    for (const one of observation.storages) if (one.node === 'pve2') one.available = 15 * gibibyte;
-    expect(placements(input(observation)).filter((one) => one.includes('pve2'))).toEqual([
+    for (const item of observation.storages) if (item.node === 'pve2') item.available = 15 * gibibyte;
+    expect(placements(input(observation)).filter((item) => item.includes('pve2'))).toEqual([
       '100@pve2 PLANNED LOCAL_MIGRATE',
       '101@pve2 BLOCKED NO_SPACE',
     ]);
-    for (const one of observation.storages) if (one.node === 'pve1') one.available = 5 * gibibyte;
-    expect(placements(input(observation)).filter((one) => one.includes('pve3'))).toEqual([
+    for (const item of observation.storages) if (item.node === 'pve1') item.available = 5 * gibibyte;
+    expect(placements(input(observation)).filter((item) => item.includes('pve3'))).toEqual([
       '100@pve3 BLOCKED NO_SPACE_ON_SOURCE',
       '101@pve3 BLOCKED NO_SPACE_ON_SOURCE',
     ]);
@@ -187,31 +187,31 @@ describe('policies', () => {
     ['by name', input(observation, { policy: { templates: { include: { names: ['debian-*'] } } } }), ['100']],
     ['by tag', input(observation, { policy: { templates: { exclude: { tags: ['gold'] } } } }), ['101']],
     ['by pool', input(observation, { policy: { templates: { include: { pools: ['base'] } } } }), ['100']],
-    ['by id', input(observation, { policy: { templates: { include: { vmids: [101] } } } }), ['101']],
+    ['by VMID', input(observation, { policy: { templates: { include: { vmids: [101] } } } }), ['101']],
     [
       'exclusion over inclusion',
       input(observation, { policy: { templates: { include: { names: ['*'] }, exclude: { vmids: [100] } } } }),
       ['101'],
     ],
-    ['only what is selected', input(observation, { policy: { mode: 'SELECTED' } }), []],
+    ['none in SELECTED mode without a selector', input(observation, { policy: { mode: 'SELECTED' } }), []],
     [
-      'what is selected',
+      'matching templates in SELECTED mode',
       input(observation, { policy: { mode: 'SELECTED', templates: { include: { vmids: [100] } } } }),
       ['100'],
     ],
-    ['only on demand', input(observation, { policy: { mode: 'ON_DEMAND' } }), []],
+    ['none in ON_DEMAND mode without a request', input(observation, { policy: { mode: 'ON_DEMAND' } }), []],
     [
-      'what is demanded',
+      'requested templates in ON_DEMAND mode',
       input(observation, { policy: { mode: 'ON_DEMAND' }, request: { vmids: [101] } }),
       ['101'],
     ],
-    ['what is asked for', input(observation, { request: { vmids: [101] } }), ['101']],
-  ])('choose templates: %s', (_, planned, vmids) => {
+    ['requested templates in the default mode', input(observation, { request: { vmids: [101] } }), ['101']],
+  ])('select templates: %s', (_, planned, vmids) => {
     const chosen = new Set(planReplication(planned).steps.map(({ sourceVmid }) => String(sourceVmid)));
     expect([...chosen].sort()).toEqual(vmids);
   });
 
-  it('choose nodes, and say why not', () => {
+  it('exclude nodes and templates with a reason', () => {
     const policy = { nodes: { exclude: ['*3'] }, templates: { exclude: { vmids: [101] } } };
     expect(placements(input(observation, { policy }))).toEqual([
       '100@pve1 PRESENT',
@@ -223,7 +223,7 @@ describe('policies', () => {
     ]);
   });
 
-  it('are not overruled by a request', () => {
+  it('cannot be overridden by a request', () => {
     const policy = { templates: { exclude: { vmids: [101] } } };
     expect(steps(input(observation, { policy, request: { vmids: [101] } }))).toEqual([]);
   });
@@ -234,7 +234,7 @@ describe('policies', () => {
     expect(placements(planned)).toContain('100@pve2 PLANNED NOT_REQUESTED');
   });
 
-  it('keep one copy on shared storage where told', () => {
+  it('skip templates on shared storage if configured', () => {
     const shared = cluster(
       template({ vmid: 100, node: 'pve1', config: { scsi0: 'san:100/base-100-disk-0.raw,size=1G' } }),
     );
@@ -244,11 +244,11 @@ describe('policies', () => {
       '100@pve2 EXCLUDED SHARED_STORAGE',
       '100@pve3 EXCLUDED SHARED_STORAGE',
     ]);
-    const away = {
+    const unavailable = {
       ...shared,
-      storages: shared.storages.map((one) => (one.node === 'pve2' ? { ...one, active: false } : one)),
+      storages: shared.storages.map((item) => (item.node === 'pve2' ? { ...item, active: false } : item)),
     };
-    expect(placements(input(away, { policy: { sharedStorage: 'skip' } }))).toContain(
+    expect(placements(input(unavailable, { policy: { sharedStorage: 'skip' } }))).toContain(
       '100@pve2 BLOCKED STORAGE_UNAVAILABLE',
     );
   });
@@ -262,7 +262,7 @@ describe('class bases', () => {
     template({ vmid: 300, node: 'pve2', marker: { kind: 'class-base', source: 100, classId: 5 } }),
   );
 
-  it('are replicated only where their class asks', () => {
+  it('are replicated only to the nodes that their class requires', () => {
     expect(steps(input(observation))).toEqual([]);
     const planned = input(observation, { classes: [{ classId: 5, nodes: ['pve1', 'pve2'] }] });
     expect(steps(planned)).toEqual(['300→pve1']);
@@ -270,7 +270,7 @@ describe('class bases', () => {
     expect(placements(planned)).toContain('300@pve3 EXCLUDED NOT_REQUIRED_BY_CLASS');
   });
 
-  it('do not stand for their original', () => {
+  it('do not count as replicas of their original', () => {
     const without = { ...observation, templates: observation.templates.filter(({ vmid }) => vmid !== 201) };
     expect(steps(input(without))).toEqual(['100→pve2']);
   });
@@ -289,37 +289,37 @@ describe('a source that was rebuilt', () => {
     expect(plan.laterRemovals).toMatchObject([{ vmid: 201, node: 'pve2', cause: 'REPLACED' }]);
   });
 
-  it('has none removed later for which no new one is made', () => {
+  it('keeps an outdated replica if no replacement is planned', () => {
     const plan = planReplication(input(cluster(source, old, current), { request: { nodes: ['pve3'] } }));
     expect([plan.steps, plan.removals, plan.laterRemovals]).toEqual([[], [], []]);
   });
 
-  it('has it removed only once a current one is beside it', () => {
-    const made = template({ vmid: 203, node: 'pve2', marker: { generation: generationOf(source) } });
-    const plan = planReplication(input(cluster(source, old, current, made)));
+  it('has its outdated replica removed only after the replacement is complete', () => {
+    const created = template({ vmid: 203, node: 'pve2', marker: { generation: generationOf(source) } });
+    const plan = planReplication(input(cluster(source, old, current, created)));
     expect(plan.steps).toEqual([]);
     expect(plan.removals).toMatchObject([{ vmid: 201, node: 'pve2', cause: 'REPLACED' }]);
     const running = [{ kind: 'REPLICA', sourceVmid: 100, targetNode: 'pve2', vmid: 203 }];
-    expect(planReplication(input(cluster(source, old, current, made), { running })).removals).toEqual([]);
+    expect(planReplication(input(cluster(source, old, current, created), { running })).removals).toEqual([]);
   });
 
-  it('has it kept where the policy says so', () => {
+  it('keeps its outdated replica if the policy is "keep"', () => {
     const planned = input(cluster(source, old, current), { policy: { outdated: 'keep' } });
     expect(steps(planned)).toEqual([]);
     expect(placements(planned)).toContain('100@pve2 OUTDATED OUTDATED_KEPT');
   });
 
-  it('never has a guest removed that Template Hub did not make', () => {
+  it('never causes the removal of an unmanaged guest', () => {
     const foreign = template({ vmid: 201, node: 'pve2' });
     const rows = [
       row(201, { isReplica: true, sourceVmid: 100, sourceGeneration: 'a'.repeat(16), node: 'pve2' }),
     ];
-    const made = template({ vmid: 203, node: 'pve2', marker: { generation: generationOf(source) } });
-    expect(planReplication(input(cluster(source, foreign, current, made), { rows })).removals).toEqual([]);
+    const created = template({ vmid: 203, node: 'pve2', marker: { generation: generationOf(source) } });
+    expect(planReplication(input(cluster(source, foreign, current, created), { rows })).removals).toEqual([]);
   });
 });
 
-describe('a copy from another cluster, of which a later one has come', () => {
+describe('a superseded copy from another cluster', () => {
   const arrival = (vmid: number, at: number) => {
     const passage = { from: 'north', to: 'lab', via: 105, at };
     return template({ vmid, node: 'pve1', marker: { kind: 'arrival', source: 9000, passage } });
@@ -330,16 +330,16 @@ describe('a copy from another cluster, of which a later one has come', () => {
     node: 'pve2',
     marker: { source: 701, generation: generationOf(last) },
   });
-  const removals = (...more: ReturnType<typeof template>[]) =>
-    planReplication(input(cluster(arrival(700, 1), last, current, ...more))).removals.map(({ vmid }) => vmid);
+  const removals = (...overrides: ReturnType<typeof template>[]) =>
+    planReplication(input(cluster(arrival(700, 1), last, current, ...overrides))).removals.map(({ vmid }) => vmid);
 
-  it('goes after its replicas: only it tells what they are replicas of', () => {
+  it('is removed after its replicas, whose lineage depends on it', () => {
     expect(removals(template({ vmid: 702, node: 'pve2', marker: { source: 700 } }))).toEqual([702]);
     expect(removals()).toEqual([700]);
   });
 });
 
-describe('a source that was no template for a while', () => {
+describe('a source that was temporarily converted to a VM', () => {
   const source = template({ vmid: 100, node: 'pve1' });
   const copy = template({ vmid: 201, node: 'pve2', marker: { generation: generationOf(source) } });
   const rows = (copiedAt: Date) => [
@@ -347,41 +347,41 @@ describe('a source that was no template for a while', () => {
     row(201, { isReplica: true, sourceVmid: 100, node: 'pve2', copiedAt }),
   ];
 
-  it('is copied again where the copy is older, whatever the generation', () => {
+  it('is copied again if the replica predates the conversion, regardless of generation', () => {
     const planOf = (copiedAt: Date) => placements(input(cluster(source, copy), { rows: rows(copiedAt) }));
     expect(planOf(new Date(9))).toContain('100@pve2 OUTDATED LOCAL_MIGRATE');
     expect(planOf(new Date(11))).toContain('100@pve2 PRESENT');
   });
 });
 
-describe('a source that is gone', () => {
+describe('a deleted source', () => {
   const observation = {
     ...cluster(template({ vmid: 201, node: 'pve2', marker: { source: 100 } })),
     gone: [100],
   };
 
-  it('leaves its replicas, and none is copied', () => {
+  it('leaves orphans that are neither removed nor replicated', () => {
     const plan = planReplication(input(observation));
     expect([plan.steps, plan.removals, plan.placements]).toEqual([[], [], []]);
   });
 
-  it('takes them along where the policy says so', () => {
+  it('has its orphans removed if the policy is "remove"', () => {
     const policy = { orphans: 'remove' as const };
     expect(planReplication(input(observation, { policy })).removals).toMatchObject([
       { vmid: 201, cause: 'ORPHANED' },
     ]);
-    // Not seen is not gone.
+    // An unobserved source does not count as deleted.
     expect(planReplication(input({ ...observation, gone: [] }, { policy })).removals).toEqual([]);
   });
 
   it.each<[string, Partial<ObservedGuest>, number]>([
-    ['stay while somebody works on it', { name: 'renamed' }, 0],
-    ['stay while it is built anew', { builtAt: 2000 }, 0],
-    ['go when another machine has its id', { builtAt: 2000, name: 'payroll' }, 1],
-    ['go when a container has its id', { kind: 'lxc' }, 1],
-  ])('its replicas %s', (_what, more, count) => {
+    ['are kept while it is edited as a VM', { name: 'renamed' }, 0],
+    ['are kept while it is rebuilt', { builtAt: 2000 }, 0],
+    ['are removed if another VM reuses its VMID', { builtAt: 2000, name: 'payroll' }, 1],
+    ['are removed if a container reuses its VMID', { kind: 'lxc' }, 1],
+  ])('its replicas %s', (_title, overrides, count) => {
     const guest = { vmid: 100, kind: 'qemu', node: 'pve1', name: 't100', template: false } as const;
-    const guests = [{ ...guest, running: false, tags: [], builtAt: 1000, ...more }];
+    const guests = [{ ...guest, running: false, tags: [], builtAt: 1000, ...overrides }];
     const rows = [row(100, { state: 'MISSING', builtAt: new Date(1000) })];
     const policy = { orphans: 'remove' as const };
     expect(planReplication(input({ ...observation, guests }, { policy, rows })).removals).toHaveLength(count);
@@ -395,24 +395,24 @@ describe('an original whose version was retired', () => {
   const rows = [row(301, { isReplica: true, sourceVmid: 100, node: 'pve3' })];
   const retired = new Set([100]);
 
-  it('gets no more replicas, and those that we made go', () => {
+  it('gets no new replicas and has its managed replicas removed', () => {
     const planned = planReplication(input(cluster(source, ours), { retired }));
     expect(planned.steps).toEqual([]);
     expect(planned.removals).toMatchObject([{ vmid: 201, cause: 'RETIRED' }]);
     expect(planned.placements.map(describePlacement)).toContain('100@pve3 EXCLUDED VERSION_RETIRED');
   });
 
-  it('stays, as does what carries no marker of ours', () => {
+  it('is kept, as are replicas without a lineage marker', () => {
     expect(planReplication(input(cluster(source, plain), { rows, retired })).removals).toEqual([]);
   });
 
-  it('stays with its replicas while its cluster has no quorum', () => {
+  it('keeps its replicas while the cluster has no quorum', () => {
     const observation = { ...cluster(source, ours), quorate: false };
     expect(planReplication(input(observation, { retired })).removals).toEqual([]);
   });
 });
 
-it('an original that its family gives up goes, unless its node is off or something is made of it', () => {
+it('removes an original that is pending removal unless its node is offline or it has replicas', () => {
   const source = template({ vmid: 100, node: 'pve1' });
   const about = { generation: 'a', family: 'x', version: '1', tags: '', removeAfter: new Date(0) };
   const pendingRemovals = [{ ...about, vmid: 100, name: 't100' }];
@@ -422,7 +422,7 @@ it('an original that its family gives up goes, unless its node is off or somethi
   };
   const seen = cluster(source);
   expect(list(seen)).toEqual([[100], []]);
-  const nodes = seen.nodes.map((one) => (one.name === 'pve1' ? node('pve1', { state: 'OFFLINE' }) : one));
+  const nodes = seen.nodes.map((item) => (item.name === 'pve1' ? node('pve1', { state: 'OFFLINE' }) : item));
   expect(list({ ...seen, nodes })).toEqual([[], []]);
   const copy = template({ vmid: 201, node: 'pve2', marker: { generation: generationOf(source) } });
   expect(list(cluster(source, copy))).toEqual([[], [100]]);

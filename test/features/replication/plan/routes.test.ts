@@ -4,7 +4,7 @@ import type { ReplicationPolicyInput } from '../../../../src/features/replicatio
 import type { ObservedStorage, ObservedTemplate } from '../../../../src/inventory/observation.ts';
 import { input, node, observe, storage, template } from './support/observed.ts';
 
-/** A template on pve1 and what is planned for pve2. */
+/** Plans the copy of a template from pve1 to pve2. */
 function plan(storages: ObservedStorage[], source: ObservedTemplate, policy: ReplicationPolicyInput = {}) {
   const observation = observe({ nodes: [node('pve1'), node('pve2')], storages, templates: [source] });
   const planned = planReplication(input(observation, { policy }));
@@ -15,20 +15,20 @@ function source(config: Record<string, string>, kind: 'qemu' | 'lxc' = 'qemu'): 
   return template({ vmid: 100, node: 'pve1', kind, config });
 }
 
-const san = (place: string, more: Partial<ObservedStorage> = {}) =>
-  storage(`${place}/san`, { type: 'nfs', shared: true, ...more });
-const thin = (place: string) => storage(`${place}/thin`, { type: 'lvmthin' });
-const zfs = (place: string) => storage(`${place}/tank`, { type: 'zfspool' });
-const lvm = (place: string) => storage(`${place}/vg`, { type: 'lvm' });
-const local = (place: string) => storage(`${place}/local`);
+const san = (nodeName: string, overrides: Partial<ObservedStorage> = {}) =>
+  storage(`${nodeName}/san`, { type: 'nfs', shared: true, ...overrides });
+const thin = (nodeName: string) => storage(`${nodeName}/thin`, { type: 'lvmthin' });
+const zfs = (nodeName: string) => storage(`${nodeName}/tank`, { type: 'zfspool' });
+const lvm = (nodeName: string) => storage(`${nodeName}/vg`, { type: 'lvm' });
+const local = (nodeName: string) => storage(`${nodeName}/local`);
 
 const onSan = { scsi0: 'san:100/base-100-disk-0.qcow2,size=10G' };
 const onLocal = { scsi0: 'local:100/base-100-disk-0.qcow2,size=10G' };
 const onThin = { scsi0: 'thin:base-100-disk-0,size=10G' };
 const onZfs = { scsi0: 'tank:base-100-disk-0,size=10G' };
 
-describe('shared storage', () => {
-  it('is cloned with target', () => {
+describe('a template on shared storage', () => {
+  it('is cloned directly to the target node', () => {
     const { step } = plan(
       [san('pve1'), san('pve2')],
       source({ ...onSan, ide2: 'san:100/vm-100-cloudinit.qcow2,media=cdrom' }),
@@ -37,8 +37,8 @@ describe('shared storage', () => {
     expect(step?.storages).toEqual(['san']);
   });
 
-  it('goes to the shared storage that the policy names', () => {
-    const fast = ['pve1', 'pve2'].map((place) => storage(`${place}/fast`, { type: 'rbd', shared: true }));
+  it('is cloned to the shared storage that the policy specifies', () => {
+    const fast = ['pve1', 'pve2'].map((nodeName) => storage(`${nodeName}/fast`, { type: 'rbd', shared: true }));
     const { step } = plan([san('pve1'), san('pve2'), ...fast], source(onSan), { storage: { pve2: 'fast' } });
     expect(step).toMatchObject({
       method: 'SHARED_TARGET',
@@ -47,7 +47,7 @@ describe('shared storage', () => {
     });
   });
 
-  it('that the target may not use leads elsewhere: the server itself would not notice', () => {
+  it('uses another storage if the target lacks access, which Proxmox does not check', () => {
     const { step } = plan([san('pve1'), local('pve1'), local('pve2')], source(onSan));
     expect(step).toMatchObject({
       method: 'CONVERTING_CLONE',
@@ -56,7 +56,7 @@ describe('shared storage', () => {
     });
   });
 
-  it('with an image in a local CD drive is migrated, which moves the configuration only', () => {
+  it('is cloned and migrated if it has a local ISO mounted', () => {
     const config = { ...onSan, ide2: 'local:iso/debian.iso,media=cdrom' };
     const { step } = plan([san('pve1'), san('pve2'), local('pve1'), local('pve2')], source(config));
     expect(step).toMatchObject({
@@ -67,7 +67,7 @@ describe('shared storage', () => {
     });
   });
 
-  it('goes to local storage through a local storage of the source’s node', () => {
+  it('is copied to local storage through a local storage on the source node', () => {
     const { step } = plan([san('pve1'), san('pve2'), local('pve1'), thin('pve2')], source(onSan), {
       storage: { pve2: 'thin' },
     });
@@ -80,8 +80,8 @@ describe('shared storage', () => {
   });
 });
 
-describe('local storage', () => {
-  it('is cloned and migrated to the same name', () => {
+describe('a template on local storage', () => {
+  it('is cloned and migrated to the storage with the same ID', () => {
     const { step } = plan([local('pve1'), local('pve2')], source(onLocal));
     expect(step).toMatchObject({
       method: 'LOCAL_MIGRATE',
@@ -91,12 +91,12 @@ describe('local storage', () => {
     });
   });
 
-  it('takes a disk that does not say its size', () => {
+  it('is copied even if a disk has no size', () => {
     const config = { scsi0: 'local:100/base-100-disk-0.qcow2' };
     expect(plan([local('pve1'), local('pve2')], source(config)).step).toMatchObject({ method: 'LOCAL_MIGRATE' });
   });
 
-  it('goes to another storage by targetstorage where the bytes can be carried', () => {
+  it('is migrated with targetstorage if the storage types are compatible', () => {
     const { step } = plan([thin('pve1'), local('pve2')], source(onThin));
     expect(step).toMatchObject({
       method: 'LOCAL_MIGRATE_STORAGE',
@@ -105,7 +105,7 @@ describe('local storage', () => {
     });
   });
 
-  it('is converted on its own node first where they cannot', () => {
+  it('is converted on the source node if the storage types are incompatible', () => {
     const { step } = plan([local('pve1'), thin('pve1'), thin('pve2')], source(onLocal));
     expect(step).toMatchObject({
       method: 'CONVERTING_CLONE',
@@ -115,7 +115,7 @@ describe('local storage', () => {
     });
   });
 
-  it('becomes raw where only files are there to convert on', () => {
+  it('is converted to raw if the source node has only file storage', () => {
     const { step } = plan([local('pve1'), thin('pve2')], source(onLocal));
     expect(step).toMatchObject({
       method: 'CONVERTING_CLONE',
@@ -124,7 +124,7 @@ describe('local storage', () => {
     });
   });
 
-  it('of ZFS is cloned to something else first', () => {
+  it('is cloned off ZFS before migrating to another storage type', () => {
     const { step } = plan([zfs('pve1'), thin('pve1'), local('pve2')], source(onZfs));
     expect(step).toMatchObject({
       method: 'CONVERTING_CLONE',
@@ -133,7 +133,7 @@ describe('local storage', () => {
     });
   });
 
-  it('goes to shared storage by cloning there', () => {
+  it('is cloned to shared storage if the target has no local storage', () => {
     const { step } = plan([local('pve1'), san('pve1'), san('pve2')], source(onLocal));
     expect(step).toMatchObject({
       method: 'CONVERTING_CLONE',
@@ -142,8 +142,8 @@ describe('local storage', () => {
     });
   });
 
-  it('that no longer takes images is left by a clone that names another one', () => {
-    const bare = (place: string) => storage(`${place}/local`, { content: ['iso', 'snippets'] });
+  it('is cloned to another storage if its own no longer accepts images', () => {
+    const bare = (nodeName: string) => storage(`${nodeName}/local`, { content: ['iso', 'snippets'] });
     const storages = [bare('pve1'), bare('pve2'), thin('pve1'), thin('pve2')];
     const { step } = plan(storages, source(onLocal));
     expect(step).toMatchObject({ method: 'CONVERTING_CLONE', clone: { storage: 'thin' }, migrate: {} });
@@ -151,7 +151,7 @@ describe('local storage', () => {
     expect(reason?.code).toBe('FORMAT_NOT_CONVERTIBLE');
   });
 
-  it('prefers carrying to converting', () => {
+  it('is migrated without conversion if possible', () => {
     const storages = [
       thin('pve1'),
       zfs('pve1'),
@@ -169,19 +169,19 @@ describe('disks on several storages', () => {
   const config = { ...onLocal, scsi1: 'thin:base-100-disk-1,size=1G' };
   const here = [local('pve1'), thin('pve1')];
 
-  it('go to the same names', () => {
+  it('keep their storage IDs', () => {
     const { step } = plan([...here, local('pve2'), thin('pve2')], source(config));
     expect(step).toMatchObject({ method: 'LOCAL_MIGRATE', clone: {}, migrate: { target: 'pve2' } });
     expect(step?.storages.toSorted()).toEqual(['pve1/local', 'pve1/thin', 'pve2/local', 'pve2/thin']);
   });
 
-  it('go to one storage where a name is missing, and as raw where one of them is not', () => {
+  it('are consolidated on one storage, as raw if necessary, if the target lacks a storage', () => {
     expect(plan([...here, thin('pve2')], source(config)).step).toMatchObject({
       method: 'CONVERTING_CLONE',
       clone: { storage: 'thin', format: undefined },
     });
     const storages = [...here, storage('pve2/other', { type: 'lvmthin' })];
-    const roomy = storages.map((one) => (one.name === 'local' ? { ...one, available: 2 ** 50 } : one));
+    const roomy = storages.map((item) => (item.name === 'local' ? { ...item, available: 2 ** 50 } : item));
     expect(plan(roomy, source(config)).step).toMatchObject({
       method: 'CONVERTING_CLONE',
       clone: { storage: 'local', format: 'raw' },
@@ -189,20 +189,20 @@ describe('disks on several storages', () => {
     });
   });
 
-  it('are cloned elsewhere when one of them lies where no images may be put any more', () => {
+  it('are cloned to another storage if one storage no longer accepts images', () => {
     const bare = storage('pve1/local', { content: ['iso'] });
     const { step } = plan([bare, thin('pve1'), local('pve2'), thin('pve2')], source(config));
     expect(step).toMatchObject({ method: 'CONVERTING_CLONE', clone: { storage: 'thin' } });
   });
 
-  it('are not handed to another node when one of them is local', () => {
+  it('require a migration if any disk is local', () => {
     const mixed = source({ ...onSan, scsi1: 'thin:base-100-disk-1,size=1G' });
     const { step } = plan([san('pve1'), san('pve2'), thin('pve1'), thin('pve2')], mixed);
     expect(step).toMatchObject({ method: 'LOCAL_MIGRATE', clone: {}, migrate: { target: 'pve2' } });
   });
 });
 
-describe('no way', () => {
+describe('blocked routes', () => {
   it.each<
     [
       string,
@@ -212,7 +212,7 @@ describe('no way', () => {
   >([
     [
       'NO_STORAGE',
-      'nothing on the target takes disks',
+      'no target storage accepts disk images',
       { storages: [local('pve1'), storage('pve2/local', { content: ['iso'] })], config: onLocal },
     ],
     [
@@ -222,7 +222,7 @@ describe('no way', () => {
     ],
     [
       'FORMAT_NOT_CONVERTIBLE',
-      'ZFS alone here, files alone there',
+      'the source has only ZFS and the target only file storage',
       { storages: [zfs('pve1'), local('pve2')], config: onZfs },
     ],
     [
@@ -232,7 +232,7 @@ describe('no way', () => {
     ],
     [
       'STORAGE_CANNOT_HOLD_BASES',
-      'nothing but thick LVM of another name',
+      'the target has only thick LVM with a different ID',
       { storages: [local('pve1'), lvm('pve2')], config: onLocal },
     ],
     [
@@ -242,12 +242,12 @@ describe('no way', () => {
     ],
     [
       'STORAGE_UNAVAILABLE',
-      'the source’s storage cannot be seen',
+      'the source storage is not visible',
       { storages: [local('pve2')], config: onLocal },
     ],
     [
       'SOURCE_USES_HOST_DEVICES',
-      'a disk of the host',
+      'a disk is passed through from the host',
       { storages: [local('pve1'), local('pve2')], config: { scsi0: '/dev/sdb,size=1G' } },
     ],
   ])('%s: %s', (code, _, { storages, config, policy }) => {
@@ -257,7 +257,7 @@ describe('no way', () => {
     expect(reason?.message.length).toBeGreaterThan(20);
   });
 
-  it('but thick LVM where full clones are enough', () => {
+  it('allows thick LVM if the policy accepts full clones', () => {
     const storages = [lvm('pve1'), lvm('pve2')];
     const { step } = plan(storages, source({ scsi0: 'vg:vm-100-disk-0,size=1G' }), {
       fullCloneOnly: 'replicate',
@@ -267,7 +267,7 @@ describe('no way', () => {
 });
 
 describe('containers', () => {
-  it('may be cloned from local to shared storage with target', () => {
+  it('can be cloned from local to shared storage directly on the target node', () => {
     const container = source({ rootfs: 'local:100/base-100-disk-0.raw,size=4G' }, 'lxc');
     const storages = [local('pve1'), local('pve2'), san('pve1'), san('pve2')];
     const { step } = plan(storages, container, { storage: { '*': 'san' } });
@@ -278,13 +278,13 @@ describe('containers', () => {
     });
   });
 
-  it('need storage for containers', () => {
+  it('require a storage with rootdir content', () => {
     const container = source({ rootfs: 'local:100/base-100-disk-0.raw,size=4G' }, 'lxc');
     const { reason } = plan([local('pve1'), storage('pve2/local', { content: ['images'] })], container);
     expect(reason?.code).toBe('NO_STORAGE');
   });
 
-  it('on ZFS go to ZFS', () => {
+  it('on ZFS require ZFS on the target', () => {
     const container = source({ rootfs: 'tank:basevol-100-disk-0,size=4G' }, 'lxc');
     expect(plan([zfs('pve1'), zfs('pve2')], container).step?.method).toBe('LOCAL_MIGRATE');
     expect(plan([zfs('pve1'), local('pve2')], container).reason?.code).toBe('FORMAT_NOT_CONVERTIBLE');
@@ -292,7 +292,7 @@ describe('containers', () => {
 });
 
 describe('the copy', () => {
-  it('is freed of what a replica must not inherit', () => {
+  it('does not inherit protection or onboot', () => {
     const config = {
       ...onLocal,
       protection: '1',
@@ -310,7 +310,7 @@ describe('the copy', () => {
     expect(step).toMatchObject({ method: 'SHARED_TARGET', prepare: { detach: [], remove: [] } });
   });
 
-  it('comes from a replica where that saves carrying the bytes, and stays of the original’s lineage', () => {
+  it('is cloned from a replica if that avoids a migration, but keeps the lineage of the original', () => {
     const original = template({ vmid: 100, node: 'pve1' });
     const generation = original.details?.generation ?? '';
     const replica = template({ vmid: 201, node: 'pve2', config: onSan, marker: { generation } });
@@ -336,7 +336,7 @@ describe('the copy', () => {
   });
 });
 
-it('images in CD drives and disks that are not used take no turn on their storages', () => {
+it('does not count ISOs or unused disks against storage concurrency limits', () => {
   const others = { ide2: 'san:iso/debian.iso,media=cdrom', unused0: 'thin:vm-100-disk-7' };
   const storages = ['pve1', 'pve2'].flatMap((name) => [local(name), san(name), thin(name)]);
   expect(plan(storages, source({ ...onLocal, ...others })).step?.storages).toEqual([
@@ -345,7 +345,7 @@ it('images in CD drives and disks that are not used take no turn on their storag
   ]);
 });
 
-it('bytes that pass no second node count more than an easy way', () => {
+it('prefers a converting clone to a route that transfers data between nodes', () => {
   const names = ['pve1', 'pve2', 'pve3'];
   const original = source({ scsi0: 'fast:base-100-disk-0,size=10G' });
   const generation = original.details?.generation ?? '';

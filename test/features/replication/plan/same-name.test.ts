@@ -1,4 +1,4 @@
-/** The same template, made by hand on each node. */
+/** Tests templates with the same name that were created manually on several nodes. */
 import { describe, expect, it } from 'vitest';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
 import type { ReplicationPolicyInput } from '../../../../src/features/replication/policy/policy.ts';
@@ -15,8 +15,8 @@ function plan(policy: ReplicationPolicyInput, templates = byHand) {
   return { ...planned, steps };
 }
 
-describe('originals of one name', () => {
-  it('are told of, and copied each by itself unless the policy says otherwise', () => {
+describe('originals with the same name', () => {
+  it('are replicated separately with a warning by default', () => {
     const { steps, placements } = plan({});
     expect(steps).toEqual(['100→pve2', '100→pve3', '101→pve1', '101→pve3']);
     const [warning] = placements.find(({ method }) => method !== undefined)?.warnings ?? [];
@@ -24,7 +24,7 @@ describe('originals of one name', () => {
     expect(warning?.message).toMatch(/100 on pve1, 101 on pve2.*sameName: merge/);
   });
 
-  it('are one template by the policy: only a node that has none of them gets a copy, of the first', () => {
+  it('if merged, are copied from the first original only to nodes that have none', () => {
     const { steps, placements } = plan({ sameName: 'merge' });
     expect(steps).toEqual(['100→pve3']);
     const unwanted = placements.filter(({ reason }) => reason?.code === 'SAME_NAME');
@@ -35,24 +35,24 @@ describe('originals of one name', () => {
     ]);
   });
 
-  it('are no bases of classes', () => {
+  it('are not merged with class bases', () => {
     const marker = { kind: 'class-base', source: 900, classId: 5 } as const;
     const base = template({ vmid: 300, node: 'pve3', name: 'debian', marker });
     expect(plan({ sameName: 'merge' }, [...byHand, base]).steps).toEqual(['100→pve3']);
   });
 
-  it('are one template also while the node of the first is off', () => {
+  it('remain merged while the node of the first original is offline', () => {
     const replica = template({ vmid: 102, node: 'pve3', name: 'copy', marker: { source: 100 } });
     const seen = cluster(...byHand, replica);
     const off = {
       ...seen,
       nodes: seen.nodes.map((node) => (node.name === 'pve1' ? { ...node, state: 'OFFLINE' as const } : node)),
-      templates: seen.templates.map((one) => (one.node === 'pve1' ? { ...one, seen: false } : one)),
+      templates: seen.templates.map((item) => (item.node === 'pve1' ? { ...item, seen: false } : item)),
     };
     expect(planReplication(input(off, { policy: { sameName: 'merge' } })).steps).toEqual([]);
   });
 
-  it('are of one kind, and on different nodes', () => {
+  it('are merged only if they have the same guest type and are on different nodes', () => {
     const other = [
       template({ vmid: 100, node: 'pve1', name: 'debian' }),
       template({ vmid: 101, node: 'pve1', name: 'debian' }),
@@ -69,7 +69,7 @@ describe('originals of one name', () => {
     expect(placements.flatMap(({ warnings = [] }) => warnings)).toEqual([]);
   });
 
-  it('are no replicas: those bear names of their own making', () => {
+  it('are not confused with a replica of that name', () => {
     const generation = byHand[0]?.details?.generation;
     const replica = template({
       vmid: 102,

@@ -1,35 +1,35 @@
-/** What a template has of its host, or wants of its target: refused, kept or emptied, and said. */
+/** Tests the blockers and warnings for templates that depend on host resources. */
 import { describe, expect, it } from 'vitest';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
 import { unknownFacts, type ClusterFacts } from '../../../../src/inventory/cluster-facts.ts';
 import type { ObservedStorage } from '../../../../src/inventory/observation.ts';
 import { input, node, observe, storage, template } from './support/observed.ts';
 
-const local = ['pve1', 'pve2'].map((place) => storage(`${place}/local`));
-const san = ['pve1', 'pve2'].map((place) => storage(`${place}/san`, { type: 'nfs', shared: true }));
+const local = ['pve1', 'pve2'].map((nodeName) => storage(`${nodeName}/local`));
+const san = ['pve1', 'pve2'].map((nodeName) => storage(`${nodeName}/san`, { type: 'nfs', shared: true }));
 const onLocal = { scsi0: 'local:100/base-100-disk-0.qcow2,size=10G' };
 const onSan = { scsi0: 'san:100/base-100-disk-0.qcow2,size=10G' };
 
-interface Given {
+interface Scenario {
   config: Record<string, string>;
   facts?: Partial<ClusterFacts>;
   storages?: ObservedStorage[];
   kind?: 'qemu' | 'lxc';
 }
 
-/** A template on pve1 with these lines, and what is planned for pve2. */
-function plan({ config, facts = {}, storages = local, kind }: Given) {
+/** Plans the copy of a template with this configuration from pve1 to pve2. */
+function plan({ config, facts = {}, storages = local, kind }: Scenario) {
   const source = template({ vmid: 100, node: 'pve1', config, kind });
   const observation = observe({ nodes: [node('pve1'), node('pve2')], storages, templates: [source] });
   const planned = planReplication(input(observation, { facts: { ...unknownFacts, ...facts } }));
-  const placement = planned.placements.find((one) => one.node === 'pve2');
+  const placement = planned.placements.find((item) => item.node === 'pve2');
   const warnings = (placement?.warnings ?? []).map(({ code }) => code);
   return { step: planned.steps[0], reason: placement?.reason, warnings, placement };
 }
 
-const right = (path: string, ...names: string[]) => ({ privileges: new Map([[path, new Set(names)]]) });
+const grant = (path: string, ...names: string[]) => ({ privileges: new Map([[path, new Set(names)]]) });
 
-describe('a device of the host', () => {
+describe('a host device', () => {
   it.each([
     ['usb0', 'host=046d:c52b,usb3=1'],
     ['usb1', '046d:c52b'],
@@ -38,14 +38,14 @@ describe('a device of the host', () => {
     ['serial0', '/dev/ttyS0'],
     ['parallel0', '/dev/parport0'],
     ['ivshmem', 'size=32,name=shared'],
-  ])('%s: %s is refused before anything is copied', (key, value) => {
+  ])('%s: %s blocks the copy', (key, value) => {
     const { step, reason } = plan({ config: { ...onLocal, [key]: value } });
     expect(step).toBeUndefined();
     expect(reason?.code).toBe('SOURCE_USES_HOST_DEVICES');
     expect(reason?.message).toContain(`qm set 100 --delete ${key}`);
-    // Of a device that only root may give there is a mapped kind.
+    // USB and PCI passthrough require root, but can be replaced by resource mappings.
     const mappable = key.startsWith('usb') || key.startsWith('hostpci');
-    expect(reason?.message.includes('or give the template a mapped device')).toBe(mappable);
+    expect(reason?.message.includes('or replace it with a mapped device')).toBe(mappable);
   });
 
   it.each([
@@ -54,18 +54,18 @@ describe('a device of the host', () => {
     ['serial0', 'socket'],
     ['rng0', 'source=/dev/urandom'],
     ['vga', 'serial0'],
-  ])('%s: %s is made by QEMU itself', (key, value) => {
+  ])('%s: %s is emulated and does not block the copy', (key, value) => {
     expect(plan({ config: { ...onLocal, [key]: value } }).step).toBeDefined();
   });
 
-  it('that only stops a migration is taken along on shared storage, with a warning', () => {
+  it('that prevents only migration is copied on shared storage with a warning', () => {
     const { step, warnings } = plan({ config: { ...onSan, serial0: '/dev/ttyS0' }, storages: san });
     expect(step?.method).toBe('SHARED_TARGET');
     expect(warnings).toContain('HOST_DEVICE');
     expect(plan({ config: { ...onSan, usb0: '046d:c52b' }, storages: san }).step).toBeUndefined();
   });
 
-  it('does root no harm on shared storage, and stops its migrations, too', () => {
+  it('can be cloned by root on shared storage but cannot be migrated', () => {
     const config = { ...onSan, usb0: '046d:c52b' };
     expect(plan({ config, storages: san, facts: { isRoot: true } }).step).toBeDefined();
     const moved = plan({ config: { ...onLocal, usb0: '046d:c52b' }, facts: { isRoot: true } });
@@ -82,18 +82,18 @@ describe('a mapped device', () => {
     ['usb0', 'mapping=key,usb3=1', '/mapping/usb/key'],
     ['virtiofs0', 'share,cache=auto', '/mapping/dir/share'],
     ['rng0', 'source=/dev/hwrng', '/mapping/hwrng'],
-  ])('%s: %s wants a right on %s', (key, value, path) => {
-    const lacking = plan({ config: { ...onLocal, [key]: value }, facts: right(path, 'Mapping.Audit') });
+  ])('%s: %s requires Mapping.Use on %s', (key, value, path) => {
+    const lacking = plan({ config: { ...onLocal, [key]: value }, facts: grant(path, 'Mapping.Audit') });
     expect(lacking.reason?.code).toBe('PRIVILEGE_MISSING');
     expect(lacking.reason?.message).toContain(`Mapping.Use on ${path}`);
     expect(
-      plan({ config: { ...onLocal, [key]: value }, facts: right(path, 'Mapping.Use') }).step,
+      plan({ config: { ...onLocal, [key]: value }, facts: grant(path, 'Mapping.Use') }).step,
     ).toBeDefined();
     expect(plan({ config: { ...onLocal, [key]: value } }).step).toBeDefined();
   });
 
-  it('goes only to nodes that have something under its name', () => {
-    const privileges = right('/mapping/pci/gpu', 'Mapping.Use');
+  it('is migrated only to nodes that define the mapping', () => {
+    const privileges = grant('/mapping/pci/gpu', 'Mapping.Use');
     expect(plan({ config, facts: { ...privileges, ...mappings('pve1', 'pve2') } }).step).toBeDefined();
     const { reason } = plan({ config, facts: { ...privileges, ...mappings('pve1') } });
     expect(reason).toMatchObject({
@@ -102,7 +102,7 @@ describe('a mapped device', () => {
     });
   });
 
-  it('that the target lacks is a warning where nothing is moved', () => {
+  it('that the target lacks causes only a warning if no migration is needed', () => {
     const shared = { ...onSan, hostpci0: 'mapping=gpu' };
     const { step, warnings } = plan({ config: shared, storages: san, facts: mappings('pve1') });
     expect(step?.method).toBe('SHARED_TARGET');
@@ -111,22 +111,22 @@ describe('a mapped device', () => {
 });
 
 describe('a CD drive', () => {
-  it.each(['cdrom', '/dev/sr0'])('of the host (%s) wants Sys.Console, and is emptied on the way', (drive) => {
+  it.each(['cdrom', '/dev/sr0'])('passed through from the host (%s) requires Sys.Console and is ejected', (drive) => {
     const config = { ...onLocal, sata0: `${drive},media=cdrom` };
-    expect(plan({ config, facts: right('/', 'Sys.Audit') }).reason?.code).toBe('PRIVILEGE_MISSING');
-    const { step, warnings } = plan({ config, facts: right('/', 'Sys.Console') });
+    expect(plan({ config, facts: grant('/', 'Sys.Audit') }).reason?.code).toBe('PRIVILEGE_MISSING');
+    const { step, warnings } = plan({ config, facts: grant('/', 'Sys.Console') });
     expect(step?.prepare.detach).toEqual(['sata0']);
     expect(warnings).toEqual(['ISO_EJECTED']);
   });
 
-  it('with an image of local storage is emptied, and that is said; an empty one is not spoken of', () => {
+  it('has a local ISO ejected with a warning, and causes no warning if empty', () => {
     const iso = plan({ config: { ...onLocal, ide2: 'local:iso/debian.iso,media=cdrom' } });
     expect(iso.step?.prepare.detach).toEqual(['ide2']);
     expect(iso.warnings).toEqual(['ISO_EJECTED']);
     expect(plan({ config: { ...onLocal, ide2: 'none,media=cdrom' } }).warnings).toEqual([]);
   });
 
-  it('with an image of a storage that is gone is refused by its name', () => {
+  it('blocks the copy if the storage of its ISO no longer exists', () => {
     const config = { ...onLocal, sata0: 'oldnfs:iso/debian.iso,media=cdrom' };
     const { reason } = plan({ config, facts: { missingStorages: new Set(['oldnfs']) } });
     expect(reason?.code).toBe('SOURCE_ISO_LOST');
@@ -135,8 +135,8 @@ describe('a CD drive', () => {
   });
 });
 
-describe('what a start looks for', () => {
-  it('is warned of where the target lacks it', () => {
+describe('resources required to start the guest', () => {
+  it('warns if the target lacks a bridge', () => {
     const config = { ...onLocal, net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr1', net1: 'e1000,bridge=vnet7' };
     const bridges = (...names: string[]) => ({ bridges: new Map([['pve2', new Set(names)]]) });
     expect(plan({ config, facts: bridges('vmbr0', 'vmbr1') }).warnings).toEqual(['BRIDGE_MISSING']);
@@ -149,7 +149,7 @@ describe('what a start looks for', () => {
   });
 
   it.each(['hookscript', 'cicustom'])(
-    '%s: the file is kept, and missed only where that is certain',
+    'keeps %s and warns only if the file is known to be missing',
     (key) => {
       const volume = 'local:snippets/a.yaml';
       const config = { ...onLocal, [key]: key === 'cicustom' ? `user=${volume}` : volume };
@@ -162,7 +162,7 @@ describe('what a start looks for', () => {
     },
   );
 
-  it('a hook script that the target lacks is taken off by root alone, as Proxmox has it', () => {
+  it('removes a hook script that the target lacks if connected as root', () => {
     const config = { ...onLocal, hookscript: 'local:snippets/hook.pl' };
     const files = new Map([['pve2/local', new Set<string>()]]);
     const byRoot = plan({ config, facts: { isRoot: true, files } });
@@ -171,18 +171,18 @@ describe('what a start looks for', () => {
     expect(plan({ config, facts: { isRoot: true } }).step?.prepare.remove).toEqual([]);
   });
 
-  it('a snippet of a storage that the target does not have is missing', () => {
+  it('warns about snippets on a storage that the target lacks', () => {
     const only = [...local, storage('pve1/scripts', { content: ['snippets'] })];
     const config = { ...onLocal, cicustom: 'user=scripts:snippets/a.yaml,meta=scripts:snippets/b.yaml' };
     expect(plan({ config, storages: only }).warnings).toEqual(['SNIPPET_MISSING', 'SNIPPET_MISSING']);
   });
 });
 
-it('a template without a disk is copied, and warned of', () => {
+it('warns about a template without disks', () => {
   expect(plan({ config: { ide2: 'none,media=cdrom' } })).toMatchObject({ warnings: ['NO_DISK'] });
 });
 
-it('a node in maintenance gets no copies, and keeps what it has', () => {
+it('blocks new copies to a node in maintenance and keeps its replicas', () => {
   const source = template({ vmid: 100, node: 'pve1' });
   const replica = template({
     vmid: 101,

@@ -6,7 +6,7 @@ import {
 } from '../../../../src/features/replication/policy/policy.ts';
 
 describe('replicationPolicySchema', () => {
-  it('is the original description where nothing is said', () => {
+  it('defaults to replicating every template to every node', () => {
     expect(defaultPolicy).toEqual({
       paused: false,
       sameName: 'separate',
@@ -25,7 +25,7 @@ describe('replicationPolicySchema', () => {
     });
   });
 
-  it('completes what is written', () => {
+  it('fills in nested defaults', () => {
     const policy = replicationPolicySchema.parse({
       templates: { include: { names: ['debian-*'] } },
       limits: { perCluster: 8 },
@@ -38,12 +38,12 @@ describe('replicationPolicySchema', () => {
     expect(policy.quietHours[0]?.days).toHaveLength(7);
   });
 
-  it('takes a range of a single id', () => {
+  it('accepts a range with a single VMID', () => {
     const vmidRange = { first: 900, last: 900 };
     expect(replicationPolicySchema.parse({ vmidRange }).vmidRange).toEqual(vmidRange);
   });
 
-  it('is the same when it is parsed again', () => {
+  it('survives a JSON round trip', () => {
     const policy = replicationPolicySchema.parse({
       templates: { include: { tags: ['gold'] } },
       vmidRange: { first: 900, last: 999 },
@@ -54,15 +54,15 @@ describe('replicationPolicySchema', () => {
   it.each<[string, object, string]>([
     ['an unknown key', { node: {} }, 'node'],
     ['an unknown mode', { mode: 'SOME' }, 'mode'],
-    ['a range upside down', { vmidRange: { first: 200, last: 100 } }, 'first must not be greater'],
-    ['an id that is none', { templates: { include: { vmids: [99] } } }, 'vmids'],
-    ['a schedule that is none', { schedule: 'at night' }, 'cron expression'],
-    ['a time that is none', { quietHours: [{ from: '25:00', to: '06:00' }] }, 'time of day'],
-    ['a time zone that is none', { timezone: 'Middle/Earth' }, 'time zone'],
-    ['a limit of nothing', { limits: { perCluster: 0 } }, 'perCluster'],
+    ['a reversed range', { vmidRange: { first: 200, last: 100 } }, 'first must not be greater'],
+    ['an invalid VMID', { templates: { include: { vmids: [99] } } }, 'vmids'],
+    ['an invalid schedule', { schedule: 'at night' }, 'cron expression'],
+    ['an invalid time', { quietHours: [{ from: '25:00', to: '06:00' }] }, 'time of day'],
+    ['an unknown time zone', { timezone: 'Middle/Earth' }, 'time zone'],
+    ['a limit of zero', { limits: { perCluster: 0 } }, 'perCluster'],
     ['an empty name', { namePattern: ' ' }, 'must not be empty'],
-  ])('refuses %s and says why', (_, written, text) => {
-    const result = replicationPolicySchema.safeParse(written);
+  ])('rejects %s with an explanation', (_, raw, text) => {
+    const result = replicationPolicySchema.safeParse(raw);
     expect(result.success).toBe(false);
     if (!result.success) expect(z.prettifyError(result.error)).toContain(text);
   });

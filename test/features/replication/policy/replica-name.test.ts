@@ -10,7 +10,7 @@ const pattern = '<name>-replica';
 const dnsName =
   /^(?=.{1,63}$)[A-Za-z0-9](?:[A-Za-z0-9-]*[A-Za-z0-9])?(?:\.[A-Za-z0-9](?:[A-Za-z0-9-]*[A-Za-z0-9])?)*$/;
 
-describe('nameReplica', () => {
+describe('formatReplicaName', () => {
   it.each<[string, Partial<typeof parts>, string]>([
     [pattern, {}, 'ubuntu-22.04-template-replica'],
     ['<name>-<node>', {}, 'ubuntu-22.04-template-pve2'],
@@ -22,11 +22,11 @@ describe('nameReplica', () => {
     ['<name>', { name: '--a--b-.-c-' }, 'a--b.c'],
     [pattern, { name: 'web--2024---old' }, 'web--2024---old-replica'],
     ['<name>', { name: 'a - b_-_c' }, 'a-b-c'],
-  ])('%s with %o', (given, more, expected) => {
-    expect(formatReplicaName(given, { ...parts, ...more })).toBe(expected);
+  ])('formats %s with %o', (namePattern, overrides, expected) => {
+    expect(formatReplicaName(namePattern, { ...parts, ...overrides })).toBe(expected);
   });
 
-  it('is a name Proxmox takes, of at most 63 characters, and never loses its end', () => {
+  it('returns a valid DNS name of at most 63 characters and preserves the suffix', () => {
     const name = fc.string({ unit: 'grapheme', maxLength: 120 });
     fc.assert(
       fc.property(name, fc.constantFrom('pve1', 'node-with-a-long-name-12'), (text, node) => {
@@ -41,7 +41,7 @@ describe('nameReplica', () => {
     );
   });
 
-  it('leaves alone what is right', () => {
+  it('leaves valid names unchanged', () => {
     fc.assert(
       fc.property(
         fc.stringMatching(/^[a-z][a-z0-9]{0,10}(-{1,3}[a-z0-9]{1,5})?(\.[a-z0-9]{1,8})?$/),

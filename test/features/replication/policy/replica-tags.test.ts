@@ -5,7 +5,7 @@ import {
   InvalidPolicyError,
 } from '../../../../src/features/replication/policy/validation.ts';
 
-function findFaults(tags: object): string[] {
+function findIssues(tags: object): string[] {
   try {
     validatePolicy({ tags });
     return [];
@@ -15,8 +15,8 @@ function findFaults(tags: object): string[] {
   }
 }
 
-describe('tags of replicas', () => {
-  it('are not spoken of unless somebody does, and then follow the original', () => {
+describe('the replica tag policy', () => {
+  it('is unset by default, and copies the tags of the original if empty', () => {
     expect(validatePolicy({}).tags).toBeUndefined();
     expect(validatePolicy({ tags: {} }).tags).toEqual({ copy: true, add: [], remove: [] });
   });
@@ -26,21 +26,21 @@ describe('tags of replicas', () => {
     [{ copy: true, add: ['copy'], remove: ['LINUX'] }, ['gold', 'copy']],
     [{ copy: false, add: ['copy'], remove: [] }, ['copy']],
     [{ copy: false, add: [], remove: ['gold'] }, []],
-  ])('%o', (policy, expected) => {
+  ])('applies %o', (policy, expected) => {
     expect(computeReplicaTags(policy, ['Linux', 'gold'])).toEqual(expected);
   });
 
   it.each([
-    [{ add: ['two words'] }, /^tags\.add\.0: must be a tag: letters/],
-    [{ remove: ['-x'] }, /^tags\.remove\.0: must be a tag/],
-    [{ add: ['ok', 'Channel-stable'] }, /^tags\.add\.1: must not begin with "channel-": such tags follow/],
-    [{ add: ['Gold'], remove: ['gold'] }, /^tags\.add\.0: Gold is in "remove" as well/],
+    [{ add: ['two words'] }, /^tags\.add\.0: must start with a letter/],
+    [{ remove: ['-x'] }, /^tags\.remove\.0: must start with a letter/],
+    [{ add: ['ok', 'Channel-stable'] }, /^tags\.add\.1: must not start with "channel-", which is reserved/],
+    [{ add: ['Gold'], remove: ['gold'] }, /^tags\.add\.0: Gold cannot be in both "add" and "remove"/],
     [{ keep: ['gold'] }, /^tags: /],
-  ])('%o is refused with words', (tags, words) => {
-    expect(findFaults(tags)).toEqual([expect.stringMatching(words)]);
+  ])('rejects %o with an explanation', (tags, pattern) => {
+    expect(findIssues(tags)).toEqual([expect.stringMatching(pattern)]);
   });
 
-  it('takes what Proxmox takes', () => {
-    expect(findFaults({ add: ['_a', '9', 'v1.2+b-3_X'], remove: ['gold'] })).toEqual([]);
+  it('accepts tags that are valid in Proxmox', () => {
+    expect(findIssues({ add: ['_a', '9', 'v1.2+b-3_X'], remove: ['gold'] })).toEqual([]);
   });
 });

@@ -11,7 +11,7 @@ import {
   type SelectableTemplate,
 } from '../../../../src/features/replication/policy/selection.ts';
 
-const policy = (written: ReplicationPolicyInput) => replicationPolicySchema.parse(written);
+const policy = (raw: ReplicationPolicyInput) => replicationPolicySchema.parse(raw);
 const template: SelectableTemplate = { vmid: 100, name: 'debian-12', tags: ['gold', 'old'], pool: 'lab' };
 const nothing = { names: [], tags: [], pools: [], vmids: [] };
 
@@ -27,16 +27,16 @@ describe('a selector', () => {
     [{ pools: ['lab'] }, true],
     [{ pools: ['gold'] }, false],
     [{ vmids: [101], pools: ['l*'] }, true],
-  ])('%j', (selector, selected) => {
+  ])('%j matches the template: %s', (selector, selected) => {
     expect(matchesSelector({ ...nothing, ...selector }, template)).toBe(selected);
   });
 
-  it('of every pool names no template that is in none', () => {
+  it('with a pool wildcard does not match a template without a pool', () => {
     expect(matchesSelector({ ...nothing, pools: ['*'] }, { ...template, pool: undefined })).toBe(false);
   });
 });
 
-describe('a template is refused', () => {
+describe('findTemplateExclusion', () => {
   const named = { include: { vmids: [100] } };
   it.each<[ReplicationPolicyInput, boolean, string | undefined]>([
     [{}, false, undefined],
@@ -47,24 +47,24 @@ describe('a template is refused', () => {
     [{ mode: 'SELECTED', templates: named }, false, undefined],
     [{ mode: 'ON_DEMAND' }, false, 'ON_DEMAND'],
     [{ mode: 'ON_DEMAND' }, true, undefined],
-  ])('%j, asked for: %s, %s', (written, asked, code) => {
-    expect(findTemplateExclusion(policy(written), template, asked)?.code).toBe(code);
+  ])('with policy %j and requested=%s returns %s', (raw, requested, code) => {
+    expect(findTemplateExclusion(policy(raw), template, requested)?.code).toBe(code);
   });
 });
 
-describe('a node is refused', () => {
+describe('findNodeExclusion', () => {
   it.each([
     [{}, undefined],
     [{ include: ['pve1'] }, undefined],
-    [{ include: ['pve2'] }, "The policy's nodes.include does not name node pve1"],
+    [{ include: ['pve2'] }, 'Node pve1 does not match nodes.include in the policy'],
     [{ include: ['pve1'], exclude: ['pve*'] }, 'The policy excludes node pve1'],
     [{ exclude: ['pve2'] }, undefined],
-  ])('%j: %s', (nodes, message) => {
+  ])('with nodes %j returns %s', (nodes, message) => {
     expect(findNodeExclusion(policy({ nodes }), 'pve1')?.message).toBe(message);
   });
 });
 
-it('the storage of a node stands over that of all', () => {
+it('a node-specific storage overrides the wildcard storage', () => {
   const { storage } = policy({ storage: { pve1: 'fast', '*': 'slow' } });
   expect(['pve1', 'pve2'].map((node) => getTargetStorage(policy({ storage }), node))).toEqual([
     'fast',

@@ -13,7 +13,7 @@ it.each([
   // The clock was set back.
   [now + minute + 1, true],
   [now + day, true],
-])('a clock that jumps back does not stop scans: last %i', (last, expected) => {
+])('schedules scans correctly despite clock changes (last scan at %i)', (last, expected) => {
   expect(findNextScanTime({ last, now, intervalMs: 5 * minute }) <= now).toBe(expected);
 });
 
@@ -22,7 +22,7 @@ it.each([
   [{}, now - minute, false],
   [{ schedule: '0 3 * * *', timezone: 'UTC' }, now + day, true],
   [{ schedule: '0 3 * * *', timezone: 'UTC' }, now - 1, false],
-])('nor passes of %j', (policy, lastStartedAt, expected) => {
+])('schedules runs correctly despite clock changes (policy %j)', (policy, lastStartedAt, expected) => {
   const next = findNextRunTime(
     { timezone: 'UTC', ...policy },
     { lastStartedAt, now, intervalMs: 30 * minute },

@@ -12,17 +12,17 @@ import {
   inQuietHours,
 } from '../../../../src/features/replication/policy/timing.ts';
 
-const policy = (written: ReplicationPolicyInput) => replicationPolicySchema.parse(written);
+const policy = (raw: ReplicationPolicyInput) => replicationPolicySchema.parse(raw);
 const at = (text: string) => Date.parse(text);
 const hour = 3_600_000;
 
-describe('findNextPass', () => {
+describe('findNextRunTime', () => {
   const isDue = (...[timed, input]: Parameters<typeof findNextRunTime>) =>
     (findNextRunTime(timed, input) ?? Infinity) <= input.now;
 
   const nightly = policy({ schedule: '0 2 * * *', timezone: 'Europe/Vienna' });
 
-  it('begins with the first pass', () => {
+  it('schedules the first run immediately', () => {
     expect(isDue(nightly, { lastStartedAt: undefined, now: 0, intervalMs: hour })).toBe(true);
   });
 
@@ -33,13 +33,13 @@ describe('findNextPass', () => {
     expect(isDue(nightly, { lastStartedAt, now: at('2026-01-11T01:00:00Z'), intervalMs: hour })).toBe(true);
   });
 
-  it('makes up for one missed pass, not for many', () => {
+  it('catches up on missed runs only once', () => {
     const now = at('2026-01-20T12:00:00Z');
     expect(isDue(nightly, { lastStartedAt: at('2026-01-10T12:00:00Z'), now, intervalMs: hour })).toBe(true);
     expect(isDue(nightly, { lastStartedAt: now, now, intervalMs: hour })).toBe(false);
   });
 
-  it('goes by the interval without a schedule', () => {
+  it('uses the interval if there is no schedule', () => {
     const plain = policy({});
     expect(findNextCronTime(plain, 0)).toBeUndefined();
     expect(isDue(plain, { lastStartedAt: 0, now: hour - 1, intervalMs: hour })).toBe(false);
@@ -56,24 +56,24 @@ describe('inQuietHours', () => {
   const both = policy({ quietHours: [...night.quietHours, { from: '12:00', to: '13:00', days: [1] }] });
 
   it.each<[string, typeof office, string, boolean]>([
-    ['Monday, eight in Vienna', office, '2026-01-12T07:00:00Z', true],
-    ['Monday, before eight in Vienna', office, '2026-01-12T06:59:59Z', false],
-    ['Monday, six in Vienna', office, '2026-01-12T17:00:00Z', false],
-    ['Saturday', office, '2026-01-17T10:00:00Z', false],
-    ['summer time', office, '2026-07-13T06:00:00Z', true],
-    ['Friday night', night, '2026-01-16T23:00:00Z', true],
-    ['Friday night, from its first minute', night, '2026-01-16T22:00:00Z', true],
-    ['Saturday morning after it', night, '2026-01-17T05:59:00Z', true],
-    ['Saturday morning, when it is over', night, '2026-01-17T06:00:00Z', false],
-    ['Friday morning', night, '2026-01-16T05:00:00Z', false],
-    ['Friday night, one of two', both, '2026-01-16T23:00:00Z', true],
-    ['Monday noon, the other one', both, '2026-01-12T12:30:00Z', true],
-    ['Saturday night', night, '2026-01-17T23:00:00Z', false],
+    ['includes Monday 08:00 in Vienna', office, '2026-01-12T07:00:00Z', true],
+    ['excludes Monday 07:59 in Vienna', office, '2026-01-12T06:59:59Z', false],
+    ['excludes Monday 18:00 in Vienna', office, '2026-01-12T17:00:00Z', false],
+    ['excludes Saturday', office, '2026-01-17T10:00:00Z', false],
+    ['follows daylight saving time', office, '2026-07-13T06:00:00Z', true],
+    ['includes Friday night', night, '2026-01-16T23:00:00Z', true],
+    ['includes the first minute of an overnight window', night, '2026-01-16T22:00:00Z', true],
+    ['includes the last minute of an overnight window', night, '2026-01-17T05:59:00Z', true],
+    ['excludes the end of an overnight window', night, '2026-01-17T06:00:00Z', false],
+    ['excludes the morning before an overnight window', night, '2026-01-16T05:00:00Z', false],
+    ['includes the first of two windows', both, '2026-01-16T23:00:00Z', true],
+    ['includes the second of two windows', both, '2026-01-12T12:30:00Z', true],
+    ['excludes Saturday night', night, '2026-01-17T23:00:00Z', false],
   ])('%s', (_, hours, time, quiet) => {
     expect(inQuietHours(hours, at(time))).toBe(quiet);
   });
 
-  it('ends where findQuietEnd says, and not before', () => {
+  it('becomes false exactly at findQuietEnd', () => {
     const moment = fc.integer({ min: at('2026-01-01T00:00:00Z'), max: at('2026-12-31T00:00:00Z') });
     fc.assert(
       fc.property(moment, fc.constantFrom(office, night), (now, hours) => {
@@ -85,18 +85,18 @@ describe('inQuietHours', () => {
     );
   });
 
-  it('began where findQuietStart says', () => {
+  it('becomes true at findQuietStart', () => {
     expect(findQuietStart(office, at('2026-01-12T11:30:20Z'))).toBe(at('2026-01-12T07:00:00Z'));
     expect(findQuietStart(office, at('2026-01-12T07:00:00Z'))).toBe(at('2026-01-12T07:00:00Z'));
     expect(findQuietStart(office, at('2026-01-12T06:59:00Z'))).toBeUndefined();
   });
 
-  it('may never end, and never have begun', () => {
+  it('has no start or end for a permanent window', () => {
     const always = policy({ quietHours: [{ from: '00:00', to: '00:00' }] });
     expect([findQuietStart(always, 0), findQuietEnd(always, 0)]).toEqual([undefined, undefined]);
   });
 
-  it('are none where the policy names none', () => {
+  it('returns false if the policy has no quiet hours', () => {
     expect(inQuietHours(policy({}), 0)).toBe(false);
   });
 });

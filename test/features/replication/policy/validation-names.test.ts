@@ -16,32 +16,32 @@ const cluster: ClusterResourceNames = {
     { vmid: 101, name: 'ubuntu' },
   ],
 };
-const find = (written: ReplicationPolicyInput, known = cluster) =>
-  findUnknownPolicyNames(replicationPolicySchema.parse(written), known);
-const say = (key: string, what: string) =>
-  `The policy's ${key} names ${what}, which the cluster does not have`;
+const find = (raw: ReplicationPolicyInput, known = cluster) =>
+  findUnknownPolicyNames(replicationPolicySchema.parse(raw), known);
+const warning = (key: string, resource: string) =>
+  `The policy's ${key} refers to ${resource}, which does not exist in the cluster`;
 
 const wrong: [ReplicationPolicyInput, string][] = [
-  [{ nodes: { include: ['pve1', 'pev2'] } }, say('nodes.include', 'node "pev2"') + '; did you mean "pve2"?'],
-  [{ nodes: { exclude: ['other*'] } }, say('nodes.exclude', 'node "other*"')],
-  [{ storage: { elsewhere: 'tank' } }, say('storage', 'node "elsewhere"')],
-  [{ storage: { '*': 'tnak' } }, say('storage', 'storage "tnak"') + '; did you mean "tank"?'],
-  [{ templates: { include: { names: ['windows'] } } }, say('templates.include', 'template "windows"')],
-  [{ templates: { include: { vmids: [100, 900] } } }, say('templates.include', 'template 900')],
+  [{ nodes: { include: ['pve1', 'pev2'] } }, warning('nodes.include', 'node "pev2"') + '; did you mean "pve2"?'],
+  [{ nodes: { exclude: ['other*'] } }, warning('nodes.exclude', 'node "other*"')],
+  [{ storage: { elsewhere: 'tank' } }, warning('storage', 'node "elsewhere"')],
+  [{ storage: { '*': 'tnak' } }, warning('storage', 'storage "tnak"') + '; did you mean "tank"?'],
+  [{ templates: { include: { names: ['windows'] } } }, warning('templates.include', 'template "windows"')],
+  [{ templates: { include: { vmids: [100, 900] } } }, warning('templates.include', 'template 900')],
 ];
 
-it.each(wrong)('%j: %s', (written, sentence) => {
-  expect(find(written)).toEqual([sentence]);
+it.each(wrong)('warns about %j: %s', (raw, sentence) => {
+  expect(find(raw)).toEqual([sentence]);
 });
 
-it.each(wrong)('nothing follows from lists that are not known: %j', (written) => {
-  expect(find(written, { nodes: [], storages: [], templates: [] })).toEqual([]);
+it.each(wrong)('does not warn about %j if the cluster resources are unknown', (raw) => {
+  expect(find(raw, { nodes: [], storages: [], templates: [] })).toEqual([]);
 });
 
 it.each<ReplicationPolicyInput>([
   {},
   { nodes: { include: ['pve*'], exclude: ['pve2'] }, storage: { '*': 'local', pve1: 'tank' } },
   { templates: { include: { names: ['debian-*'], vmids: [100] }, exclude: { names: ['x'], vmids: [900] } } },
-])('all is known of %j', (written) => {
-  expect(find(written)).toEqual([]);
+])('finds no unknown names in %j', (raw) => {
+  expect(find(raw)).toEqual([]);
 });

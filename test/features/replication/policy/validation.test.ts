@@ -5,13 +5,13 @@ import {
   InvalidPolicyError,
 } from '../../../../src/features/replication/policy/validation.ts';
 
-it('fills in what a policy does not say', () => {
+it('fills in policy defaults', () => {
   expect(validatePolicy({ paused: true })).toEqual({ ...defaultPolicy, paused: true });
 });
 
-it('names everything that is wrong with a policy, by its place', () => {
-  const check = (written: unknown) => () => validatePolicy(written);
+it('reports every validation issue with its path', () => {
+  const check = (raw: unknown) => () => validatePolicy(raw);
   expect(check({ limits: { perCluster: 0 }, mode: 'SOME' })).toThrow(InvalidPolicyError);
   expect(check({ limits: { perCluster: 0 }, mode: 'SOME' })).toThrow(/mode: .*limits\.perCluster: /);
-  expect(check('none')).toThrow(/does not fit\. policy: /);
+  expect(check('none')).toThrow(/Invalid replication policy: policy: /);
 });

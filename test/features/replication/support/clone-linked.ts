@@ -3,10 +3,9 @@ import { cloneGuest } from '../../../../src/proxmox/endpoints/guest-tasks.ts';
 import type { Laboratory, LabServer } from './laboratory.ts';
 import { clusterId } from './small-world.ts';
 
-/** What `cloneLinked` makes. */
 export const linkedVmid = 300;
 
-/** Somebody makes the linked clone 300 of a template. */
+/** Creates a linked clone of a template at `linkedVmid`, as a Proxmox user would. */
 export async function cloneLinked(
   laboratory: Laboratory,
   { clients }: LabServer,

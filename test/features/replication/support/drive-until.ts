@@ -1,13 +1,13 @@
 import type { ManualClock } from '../../../../src/lib/manual-clock.ts';
 import type { Life } from './life.ts';
 
-const mostHours = 72;
-/** Turns of the event loop in which nobody sleeps: what is under way then is real I/O. */
-const mostIdle = 100_000;
+const maxHours = 72;
+/** Maximum event loop ticks without a pending timer, to allow for real I/O. */
+const maxIdleTicks = 100_000;
 
 /**
- * Moves a driven clock until a promise settles or `over` says so. Time stands still while anything is on its way to the
- * store, so that a slow machine changes nothing.
+ * Advances a manual clock until the promise settles or `over` returns true. The clock does not advance during
+ * database operations, so results do not depend on the speed of the host.
  */
 export async function driveUntil<Result>(
   clock: ManualClock,
@@ -19,19 +19,19 @@ export async function driveUntil<Result>(
     settled = true;
   });
   watched.catch(() => undefined);
-  const latest = clock.now() + mostHours * 3_600_000;
+  const latest = clock.now() + maxHours * 3_600_000;
   for (let idle = 0; ;) {
-    await rest(lives);
+    await waitUntilIdle(lives);
     if (settled) return watched;
     if (over()) return undefined;
-    if (clock.now() > latest) throw new Error(`nothing came of it in ${mostHours} hours of driven time`);
+    if (clock.now() > latest) throw new Error(`The promise did not settle within ${maxHours} simulated hours`);
     idle = (await clock.advanceToNext()) ? 0 : idle + 1;
-    if (idle > mostIdle) throw new Error('nobody waits for anything any more, and nothing came of it');
+    if (idle > maxIdleTicks) throw new Error('The promise did not settle and no timers are pending');
   }
 }
 
-/** Until nothing moves by itself any more. */
-async function rest(lives: readonly Life[]): Promise<void> {
+/** Waits until no server can make progress without the clock advancing. */
+async function waitUntilIdle(lives: readonly Life[]): Promise<void> {
   let seen = -1;
   for (let quiet = 0; quiet < 2;) {
     await new Promise((resolve) => setImmediate(resolve));

@@ -3,7 +3,7 @@ import { formatMarker, parseMarker, type Marker } from '../../../../src/inventor
 import type { GuestConfig } from '../../../../src/proxmox/endpoints/guest-config.ts';
 import { parseDisks } from '../../../../src/proxmox/guests/disks.ts';
 
-/** A guest's configuration from its texts. */
+/** Builds a guest configuration from raw Proxmox options. */
 export function buildGuestConfig(options: Record<string, string> = {}): GuestConfig {
   const { name, description, lock, template, parent } = options;
   return {
@@ -20,7 +20,7 @@ export function buildGuestConfig(options: Record<string, string> = {}): GuestCon
   };
 }
 
-/** The replica 100 with this step's token, as a look would see it. */
+/** Builds the inspection of replica 100, with the default token of `buildStep`. */
 export function buildPresentGuest(
   options: Record<string, string> = {},
   marker: Partial<Marker> = {},

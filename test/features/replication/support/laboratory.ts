@@ -28,52 +28,50 @@ import { password, user } from './small-world.ts';
 export interface LaboratoryOptions {
   world: WorldInput;
   seed?: number;
-  /** Stands between the servers and the simulator, for instance to break answers. */
+  /** Wraps the transport to the simulator, for example to corrupt responses. */
   spoil?: (transport: Transport) => Transport;
   logger?: JobLogger;
   attempts?: number;
   intervals?: ReplicatorOptions['intervals'];
   policy?: unknown;
-  /** Told of every request that the simulator has answered. */
+  /** Called for every request that the simulator has handled. */
   onRequest?: SimulatorOptions['onRequest'];
-  /** Told of each server that boots. */
+  /** Called for each server that boots. */
   observe?: (server: LabServer, laboratory: Laboratory) => void;
-  /** Made anew for each server, on its own clock. */
+  /** Called once per server with that server's clock. */
   scanListeners?: (clock: Clock) => ReplicationHooks['scanListeners'];
-  /** Between the clusters of the world, by the addresses of its nodes. */
+  /** Links between the simulated clusters. Endpoints are node IP addresses. */
   links?: readonly Link[];
 }
 
-/** One server of a laboratory. */
 export interface LabServer {
   life: Life;
   replicator: Replicator;
   store: Store;
   clients: ReadonlyMap<string, ProxmoxClient>;
   links?: LinkService;
-  /** Stands still for ever once the server was killed. */
+  /** Sleeps never resolve once the server is killed. */
   clock: Clock;
 }
 
-/** A simulator, a database and any number of servers on them, all on one driven clock. */
+/** A test environment in which servers share a simulator, a database and a manual clock. */
 export interface Laboratory {
   clock: ManualClock;
   simulator: Simulator;
   random: Random;
-  /** A new server on the same database and simulator. */
+  /** Creates a server without starting it. */
   boot(options?: { killAt?: KillPoint; stall?: Omit<Stall, 'clock'>; policy?: unknown }): LabServer;
-  /** Moves time until the promise settles or every server of the laboratory was killed. */
+  /** Advances the clock until the promise settles or `over` returns true. */
   drive<Result>(promise: Promise<Result>, over?: () => boolean): Promise<Result | undefined>;
-  /** Starts a server and lets it come to rest. */
+  /** Starts a server and waits for its runs to finish. */
   settle(server: LabServer): Promise<void>;
-  /** As if the file had been deleted: the next server finds an empty database. */
+  /** Simulates database loss: the next server gets an empty database. */
   forgetDatabase(): Promise<void>;
   store: Store;
   close(): Promise<void>;
 }
 
 const silent = () => undefined;
-/** Says nothing. */
 export const silentLogger: JobLogger = { debug: silent, info: silent, warn: silent, error: silent };
 
 export async function createLaboratory(options: LaboratoryOptions): Promise<Laboratory> {
@@ -94,28 +92,28 @@ export async function createLaboratory(options: LaboratoryOptions): Promise<Labo
       const life = new Life(killAt, stall && { ...stall, clock });
       lives.push(life);
       const store = life.watchStore(laboratory.store);
-      const lived = life.watchClock(clock);
+      const serverClock = life.watchClock(clock);
       const connect = (clusterId: string): ProxmoxClient => {
         const transport = life.watchTransport(
           spoil(createSimulatorTransport(simulator, { cluster: clusterId })),
         );
         const host = hostOf(clusterId);
         const connection = { clusterId, host, user, password, tls: { mode: 'insecure' } as const };
-        return createProxmoxClient({ connection, clock: lived, random, transport });
+        return createProxmoxClient({ connection, clock: serverClock, random, transport });
       };
       const clients = new Map(clusterIds.map((id) => [id, connect(id)]));
       const policies = new Map(clusterIds.map((id) => [id, policy ?? {}]));
       const { attempts, intervals } = options;
       const owner = `server-${lives.length}`;
-      const enter = ({ to, token }: Link, { host }: { host: string }): ProxmoxClient => {
+      const connectLink = ({ to, token }: Link, { host }: { host: string }): ProxmoxClient => {
         const node = nodeAt(world, host);
         const transport = life.watchTransport(
           spoil(createSimulatorTransport(simulator, { cluster: to, node })),
         );
         const connection = { clusterId: to, host, token: token.reveal(), tls: { mode: 'insecure' } as const };
-        return createProxmoxClient({ connection, clock: lived, random, transport, attempts: 1 });
+        return createProxmoxClient({ connection, clock: serverClock, random, transport, attempts: 1 });
       };
-      const tools = { store, clients, clock: lived, random, logger };
+      const tools = { store, clients, clock: serverClock, random, logger };
       const services = createJobServices({
         ...tools,
         policies,
@@ -123,10 +121,10 @@ export async function createLaboratory(options: LaboratoryOptions): Promise<Labo
         attempts,
         intervals: { runMs: 0, ...intervals },
         links: options.links,
-        connect: enter,
-        scanListeners: options.scanListeners?.(lived),
+        connect: connectLink,
+        scanListeners: options.scanListeners?.(serverClock),
       });
-      const server = { ...services, life, store, clients, clock: lived };
+      const server = { ...services, life, store, clients, clock: serverClock };
       options.observe?.(server, laboratory);
       return server;
     },

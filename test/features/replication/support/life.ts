@@ -7,18 +7,18 @@ import { watchStore } from './watched-store.ts';
 class Killed extends Error {}
 
 /**
- * One life of a server in this process: everything it does to the world outside passes here, so that it can be ended
- * between any two of them. After that nothing it began comes back, and nothing it still wants to do happens.
+ * Simulates crashes and stalls of an in-process server. Every database operation, Proxmox request and sleep
+ * passes a checkpoint. After a kill, pending operations never return and new operations never start.
  */
 export class Life {
-  /** How many points at which the server could be killed it has passed. */
+  /** Number of checkpoints passed. */
   passed = 0;
-  /** Names of the points passed, where they are recorded. */
+  /** Names of the checkpoints passed. */
   readonly points: string[] = [];
-  /** Where in the product's code each point was passed, innermost first; only when `locate` is set. */
+  /** Call stack of each checkpoint, innermost frame first. Recorded only if `locate` is set. */
   readonly sites: string[] = [];
   locate = false;
-  /** Operations on the store that are under way. */
+  /** Number of database operations in progress. */
   pending = 0;
   readonly #operations = new Set<Promise<unknown>>();
   #killed = false;
@@ -26,7 +26,6 @@ export class Life {
   readonly #killAt: KillPoint | undefined;
   #stall: Stall | undefined;
 
-  /** @param killAt where to die; default nowhere. @param stall where to stand still for a while. */
   constructor(killAt?: KillPoint, stall?: Stall) {
     this.#killAt = killAt;
     this.#stall = stall;
@@ -45,20 +44,20 @@ export class Life {
     this.#killed = true;
   }
 
-  /** Stands still from the next point on. */
+  /** Stalls the server at its next checkpoint. */
   suspend(stall: Omit<Stall, 'from'>): void {
     this.#stall = { ...stall, from: 0 };
   }
 
-  /** A place where the server waits for the world: it may die here. */
+  /** Passes a checkpoint, at which the server may be killed or stalled. */
   async pass(name: string): Promise<void> {
     if (!this.#killed) this.#count(name);
     if (this.#killed) await never();
-    if (this.#stall !== undefined && this.passed >= this.#stall.from) await this.#standStill(this.#stall);
+    if (this.#stall !== undefined && this.passed >= this.#stall.from) await this.#awaitStall(this.#stall);
   }
 
-  /** As if the machine had been suspended: whoever comes to a point in the meantime stands still until its end. */
-  async #standStill({ clock, ms }: Stall): Promise<void> {
+  /** Simulates a suspended host by blocking every checkpoint until the stall ends. */
+  async #awaitStall({ clock, ms }: Stall): Promise<void> {
     this.#stalledUntil ??= clock.now() + ms;
     const left = this.#stalledUntil - clock.now();
     if (left > 0) await clock.sleep(left);
@@ -111,7 +110,7 @@ export class Life {
     }
   }
 
-  /** Within a transaction a promise that never resolves would hold the database for ever. */
+  /** Throws after a kill, because hanging inside a transaction would lock the database forever. */
   async #runInside<Result>(name: string, operation: () => Promise<Result>): Promise<Result> {
     if (!this.#killed) this.#count(`inside ${name}`);
     if (this.#killed) throw new Killed(name);
@@ -122,26 +121,28 @@ export class Life {
     this.passed += 1;
     this.points.push(name);
     const kill = this.#killAt;
-    // A stack takes long: it is looked at only where the kind of point is the right one.
-    const isNear = kill?.site?.startsWith(kindOf(name)) === true;
-    const site = this.locate || isNear ? describeSite(name) : '';
+    // Stack traces are slow, so capture them only for checkpoints of the matching kind.
+    const matchesKind = kill?.site?.startsWith(kindOf(name)) === true;
+    const site = this.locate || matchesKind ? describeSite(name) : '';
     if (this.locate) this.sites.push(site);
     if (kill === undefined) return;
-    const isThere = this.passed >= (kill.point ?? 1) && (kill.site ?? site) === site;
-    if (isThere || this.passed >= (kill.latest ?? Number.POSITIVE_INFINITY)) this.#killed = true;
+    const isKillPoint = this.passed >= (kill.point ?? 1) && (kill.site ?? site) === site;
+    if (isKillPoint || this.passed >= (kill.latest ?? Number.POSITIVE_INFINITY)) this.#killed = true;
   }
 }
 
-/** Which point of a life is its last: the `point`-th (from 1), and with `site` the first there or after it. */
+/**
+ * Kills the server at checkpoint `point` (1-based) or, if `site` is set, at the first match from there on.
+ */
 export interface KillPoint {
   point?: number;
-  /** As a located life notes it. */
+  /** An entry of `Life.sites`. */
   site?: string;
-  /** At this point it dies in any case: faults may lead around the place. */
+  /** Fallback checkpoint, in case injected faults prevent the server from reaching `site`. */
   latest?: number;
 }
 
-/** A life stands still at its `from`-th point for so many milliseconds of the clock. */
+/** Stalls the server at checkpoint `from` for `ms` simulated milliseconds. */
 export interface Stall {
   from: number;
   ms: number;
@@ -153,7 +154,7 @@ function kindOf(name: string): string {
   return name.replace(/ .*/, '');
 }
 
-/** The lines of the product that wait for this, by the stack: an await has the same ones whenever it is passed. */
+/** Identifies a call site by the source lines in its async stack trace. */
 function describeSite(name: string): string {
   const limit = Error.stackTraceLimit;
   Error.stackTraceLimit = 60;

@@ -4,16 +4,16 @@ import type {
   TransportResponse,
 } from '../../../../src/proxmox/http/transport.ts';
 
-/** A call whose task is to be accepted, to end well, and to have done nothing. */
+/** A Proxmox call whose task reports success but has no effect. */
 export interface NoOpCall {
   method: 'POST' | 'DELETE';
-  /** Of the path without the query. */
+  /** Matches the path without the query string. */
   path: RegExp;
-  /** Of the task that the server names; null is answered where it names none. */
+  /** The task type, or null if the call returns no UPID. */
   type: string | null;
 }
 
-/** A server that answers such calls with tasks without effect; counts them. */
+/** Creates a transport wrapper that counts matching calls and responds with no-op tasks. */
 export function createNoOpTasks({ method, path, type }: NoOpCall): {
   spoil: (transport: Transport) => Transport;
   count: () => number;
@@ -24,20 +24,20 @@ export function createNoOpTasks({ method, path, type }: NoOpCall): {
     reason: 'OK',
     body: JSON.stringify({ data }),
   });
-  const answer = (request: TransportRequest): TransportResponse | undefined => {
-    const place = decodeURIComponent(request.path.replace(/\?.*/, ''));
-    if (place.includes(':0000AAAA:')) {
-      return place.endsWith('/log')
+  const respond = (request: TransportRequest): TransportResponse | undefined => {
+    const pathname = decodeURIComponent(request.path.replace(/\?.*/, ''));
+    if (pathname.includes(':0000AAAA:')) {
+      return pathname.endsWith('/log')
         ? ok([{ n: 1, t: 'TASK OK' }])
         : ok({ status: 'stopped', exitstatus: 'OK' });
     }
-    if (request.method !== method || !path.test(place)) return undefined;
+    if (request.method !== method || !path.test(pathname)) return undefined;
     calls += 1;
-    const [, node, vmid] = /\/nodes\/([^/]+)\/\w+\/(\d+)/.exec(place) ?? [];
+    const [, node, vmid] = /\/nodes\/([^/]+)\/\w+\/(\d+)/.exec(pathname) ?? [];
     return ok(type === null ? null : `UPID:${node}:0000AAAA:0000AAAA:6B09E777:${type}:${vmid}:hub@pve:`);
   };
   return {
-    spoil: (transport) => async (request) => answer(request) ?? transport(request),
+    spoil: (transport) => async (request) => respond(request) ?? transport(request),
     count: () => calls,
   };
 }

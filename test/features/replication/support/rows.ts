@@ -7,8 +7,8 @@ import type { RunRow, StepRow } from '../../../../src/jobs/rows.ts';
 
 const at = new Date(Date.UTC(2026, 0, 1));
 
-/** A step's row; only what matters to a test need be given. */
-export function buildStep(given: Partial<StepRow> = {}, recipe: CloneOptionsInput = {}): StepRow {
+/** Builds a step row with defaults for omitted columns. */
+export function buildStep(overrides: Partial<StepRow> = {}, recipe: CloneOptionsInput = {}): StepRow {
   return {
     id: 1,
     runId: 1,
@@ -50,11 +50,11 @@ export function buildStep(given: Partial<StepRow> = {}, recipe: CloneOptionsInpu
     startedAt: null,
     finishedAt: null,
     updatedAt: at,
-    ...given,
+    ...overrides,
   };
 }
 
-export function buildRun(given: Partial<RunRow> = {}): RunRow {
+export function buildRun(overrides: Partial<RunRow> = {}): RunRow {
   return {
     id: 1,
     kind: 'REPLICATION',
@@ -79,6 +79,6 @@ export function buildRun(given: Partial<RunRow> = {}): RunRow {
     startedAt: at,
     finishedAt: null,
     updatedAt: at,
-    ...given,
+    ...overrides,
   };
 }

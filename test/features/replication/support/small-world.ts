@@ -6,15 +6,15 @@ type GuestInput = NonNullable<NonNullable<WorldInput['clusters'][number]['guests
 
 export interface SmallWorld {
   nodes?: number;
-  /** Templates on each node's local storage, dealt out to the nodes in turn. */
+  /** Number of templates on local storage, distributed round-robin across the nodes. */
   local?: number;
-  /** Templates on the storage all nodes share. */
+  /** Number of templates on shared storage. */
   shared?: number;
-  /** Bytes of each template's disk that are written. */
+  /** Bytes of data on each template disk. */
   bytes?: number;
-  /** Templates with a cloud-init drive. */
+  /** Whether templates have a cloud-init drive. */
   cloudinit?: boolean;
-  /** Machines of other people. */
+  /** Unmanaged guests. */
   foreign?: GuestInput[];
 }
 
@@ -22,7 +22,9 @@ export const clusterId = 'lab';
 export const user = 'hub@pve';
 export const password = 'correct horse';
 
-/** One cluster `lab` of pve1, pve2, …, with templates from vmid 9000 on and a machine of somebody else's, 200. */
+/**
+ * Builds cluster `lab` with local templates from VMID 9000, shared templates from 9500, and unmanaged VM 200.
+ */
 export function buildWorld({
   nodes = 3,
   local = 1,
@@ -32,14 +34,14 @@ export function buildWorld({
   foreign,
 }: SmallWorld = {}): WorldInput {
   const names = Array.from({ length: nodes }, (_, index) => `pve${index + 1}`);
-  const place = (index: number) => names[index % names.length] ?? 'pve1';
+  const nodeFor = (index: number) => names[index % names.length] ?? 'pve1';
   const locals = Array.from({ length: local }, (_, index) =>
-    buildTemplate(9000 + index, place(index), { storage: 'data', bytes, cloudinit }),
+    buildTemplate(9000 + index, nodeFor(index), { storage: 'data', bytes, cloudinit }),
   );
   const shareds = Array.from({ length: shared }, (_, index) =>
-    buildTemplate(9500 + index, place(index), { storage: 'nas', bytes, cloudinit }),
+    buildTemplate(9500 + index, nodeFor(index), { storage: 'nas', bytes, cloudinit }),
   );
-  const others = foreign ?? [machine(200, place(0))];
+  const others = foreign ?? [machine(200, nodeFor(0))];
   return {
     clusters: [
       {

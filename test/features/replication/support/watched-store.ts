@@ -2,13 +2,13 @@ import type { PrismaClient } from '../../../../prisma/generated/sqlite/client.ts
 import type { Database } from '../../../../src/store/database.ts';
 import type { Store } from '../../../../src/store/store.ts';
 
-/** Is told of everything that goes to the store, and may hold it up for ever. */
+/** Intercepts database operations and may delay them indefinitely. */
 export interface StoreWatch {
-  /** Runs one operation; `name` is for people, `inside` tells that it is part of a transaction. */
+  /** Runs one operation. `inside` is true within a transaction. */
   run<Result>(name: string, operation: () => Promise<Result>, inside: boolean): Promise<Result>;
 }
 
-/** A store whose every operation passes through a watch. */
+/** Wraps a store so that `watch` intercepts every operation. */
 export function watchStore(store: Store, watch: StoreWatch): Store {
   return {
     ...store,

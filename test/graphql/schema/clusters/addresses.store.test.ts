@@ -90,7 +90,7 @@ describe('two clusters on one host', () => {
         ? { error: 'Original template not found' }
         : { cluster_ip: host, nodes: { pve1: { vmid: 100 }, pve2: { vmid: 101 } } },
     );
-    expect(nodes.warning).toEqual(rows === 4 ? expect.stringMatching(/too: edge\./) : null);
+    expect(nodes.warning).toEqual(rows === 4 ? expect.stringMatching(/clusters: edge\./) : null);
   });
 });
 

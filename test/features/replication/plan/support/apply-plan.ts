@@ -6,8 +6,8 @@ import type {
 } from '../../../../../src/inventory/observation.ts';
 
 /**
- * The cluster as it is once every step and removal of a plan is done: what the next scan would see. What a removal
- * frees is not given back, so that nothing fits afterwards that did not fit before.
+ * Returns the observation after a plan has been executed. Removals free no space, so copies that did not fit
+ * before remain blocked.
  */
 export function applyPlan(observation: ClusterObservation, plan: Plan): ClusterObservation {
   const first = Math.max(1000, ...observation.templates.map(({ vmid }) => vmid)) + 1;
@@ -15,10 +15,10 @@ export function applyPlan(observation: ClusterObservation, plan: Plan): ClusterO
     ...plan.removals.map(({ vmid }) => vmid),
     ...plan.steps.flatMap(({ replacesVmid }) => replacesVmid ?? []),
   ]);
-  const made = plan.steps.map((step, index) => makeReplica(step, { vmid: first + index, observation }));
-  const kept = observation.templates.filter(({ vmid }) => !removed.has(vmid));
+  const created = plan.steps.map((step, index) => buildReplica(step, { vmid: first + index, observation }));
+  const retained = observation.templates.filter(({ vmid }) => !removed.has(vmid));
   const storages = plan.steps.reduce(takeSpace, observation.storages);
-  return { ...observation, storages, templates: [...kept, ...made] };
+  return { ...observation, storages, templates: [...retained, ...created] };
 }
 
 function takeSpace(storages: ObservedStorage[], step: PlannedStep): ObservedStorage[] {
@@ -32,7 +32,7 @@ function takeSpace(storages: ObservedStorage[], step: PlannedStep): ObservedStor
   });
 }
 
-function makeReplica(
+function buildReplica(
   step: PlannedStep,
   { vmid, observation }: { vmid: number; observation: ClusterObservation },
 ): ObservedTemplate {

@@ -16,15 +16,15 @@ import { parseDisks } from '../../../../../src/proxmox/guests/disks.ts';
 
 export const gibibyte = 2 ** 30;
 
-export function node(name: string, more: Partial<ObservedNode> = {}): ObservedNode {
-  return { name, state: 'ONLINE', guests: 0, listed: true, ...more };
+export function node(name: string, overrides: Partial<ObservedNode> = {}): ObservedNode {
+  return { name, state: 'ONLINE', guests: 0, listed: true, ...overrides };
 }
 
-export function storage(where: string, more: Partial<ObservedStorage> = {}): ObservedStorage {
-  const [place = '', name = ''] = where.split('/');
+export function storage(where: string, overrides: Partial<ObservedStorage> = {}): ObservedStorage {
+  const [nodeName = '', name = ''] = where.split('/');
   const size = { total: 1000 * gibibyte, available: 900 * gibibyte };
   const content = ['images', 'rootdir', 'iso'];
-  return { node: place, name, type: 'dir', shared: false, content, active: true, ...size, ...more };
+  return { node: nodeName, name, type: 'dir', shared: false, content, active: true, ...size, ...overrides };
 }
 
 export interface TemplateInput {
@@ -32,7 +32,7 @@ export interface TemplateInput {
   node: string;
   name?: string;
   kind?: 'qemu' | 'lxc';
-  /** Configuration lines; a disk of 10 GiB on `local` unless told. */
+  /** Guest configuration. Defaults to a 10 GiB disk on `local`. */
   config?: Record<string, string>;
   marker?: Partial<Marker>;
   more?: Partial<ObservedTemplate>;
@@ -53,7 +53,7 @@ export function template({
   config,
   marker,
   name = defaultName(vmid, marker),
-  more,
+  more: overrides,
 }: TemplateInput): ObservedTemplate {
   const options = config ?? {
     scsi0: `local:${vmid}/base-${vmid}-disk-0.raw,size=10G`,
@@ -78,7 +78,7 @@ export function template({
     token: 't',
     ...marker,
   };
-  return { vmid, kind, node, name, tags: [], seen: true, details: { ...details, marker: own }, ...more };
+  return { vmid, kind, node, name, tags: [], seen: true, details: { ...details, marker: own }, ...overrides };
 }
 
 /** Three nodes, each with `local` (dir) and `thin` (lvmthin), and `san` (nfs) shared by all. */
@@ -99,12 +99,12 @@ export function observe(parts: Partial<ClusterObservation>): ClusterObservation 
 
 export function input(
   observation: ClusterObservation,
-  { policy = {}, ...more }: Partial<Omit<PlanInput, 'policy'>> & { policy?: ReplicationPolicyInput } = {},
+  { policy = {}, ...overrides }: Partial<Omit<PlanInput, 'policy'>> & { policy?: ReplicationPolicyInput } = {},
 ): PlanInput {
-  return { observation, rows: [], running: [], ...more, policy: replicationPolicySchema.parse(policy) };
+  return { observation, rows: [], running: [], ...overrides, policy: replicationPolicySchema.parse(policy) };
 }
 
-export function row(vmid: number, more: Partial<PlanRow> = {}): PlanRow {
+export function row(vmid: number, overrides: Partial<PlanRow> = {}): PlanRow {
   const times = { createdAt: new Date(0), copiedAt: null, reopenedAt: null, builtAt: null };
   const nothing = { sourceVmid: null, classId: null, sourceGeneration: null, ...times };
   const plain = {
@@ -114,5 +114,5 @@ export function row(vmid: number, more: Partial<PlanRow> = {}): PlanRow {
     isReplica: false,
     isClassTemplate: false,
   };
-  return { vmid, ...plain, ...nothing, ...more };
+  return { vmid, ...plain, ...nothing, ...overrides };
 }

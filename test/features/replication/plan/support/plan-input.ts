@@ -5,7 +5,7 @@ import type { ClusterFacts } from '../../../../../src/inventory/cluster-facts.ts
 import type { ClusterObservation, ObservedTemplate } from '../../../../../src/inventory/observation.ts';
 import { gibibyte, node, observe, row, storage, template } from './observed.ts';
 
-/** Nodes of every made-up cluster. */
+/** Node names of every generated cluster. */
 export const names = ['pve1', 'pve2', 'pve3', 'pve4'];
 const kinds = { local: 'dir', thin: 'lvmthin', tank: 'zfspool', vg: 'lvm', san: 'nfs', ceph: 'rbd' };
 const shared = new Set(['san', 'ceph']);
@@ -19,12 +19,12 @@ const nodes = fc
           { weight: 8, arbitrary: fc.constant('ONLINE' as const) },
           fc.constantFrom('OFFLINE' as const, 'UNKNOWN' as const),
         ),
-        doubt: fc.boolean().map((one) => one && name === 'pve4'),
+        unlisted: fc.boolean().map((item) => item && name === 'pve4'),
       }),
     ),
   )
   .map((all) =>
-    all.map(({ name, state, doubt }) => node(name, { state, listed: state === 'ONLINE' && !doubt })),
+    all.map(({ name, state, unlisted }) => node(name, { state, listed: state === 'ONLINE' && !unlisted })),
   );
 
 const storages = fc
@@ -37,17 +37,17 @@ const storages = fc
     ...all
       .filter(([, name]) => name !== 'local')
       .filter(
-        ([place, name], index, list) =>
-          list.findIndex((one) => one[0] === place && one[1] === name) === index,
+        ([nodeName, name], index, list) =>
+          list.findIndex((item) => item[0] === nodeName && item[1] === name) === index,
       )
-      .map(([place, name, free, luck]) => {
+      .map(([nodeName, name, free, roll]) => {
         const type =
           kinds[name === 'thin' || name === 'tank' || name === 'vg' || name === 'san' ? name : 'ceph'];
-        return storage(`${place}/${name}`, {
+        return storage(`${nodeName}/${name}`, {
           type,
           shared: shared.has(name),
           available: free * gibibyte,
-          active: luck > 0,
+          active: roll > 0,
         });
       }),
   ]);
@@ -62,8 +62,8 @@ const disk = fc.constantFrom(
   'ceph:base-ID-disk-0',
 );
 
-/** Lines that say what a template has or wants of its host. */
-const hostLines: fc.Arbitrary<Record<string, string>> = fc.constantFrom<Record<string, string>[]>(
+/** Configuration options that depend on host resources. */
+const hostOptions: fc.Arbitrary<Record<string, string>> = fc.constantFrom<Record<string, string>[]>(
   {},
   {},
   {},
@@ -77,19 +77,18 @@ const hostLines: fc.Arbitrary<Record<string, string>> = fc.constantFrom<Record<s
 );
 
 const someNodes = fc.subarray(names);
-const perhaps = <Value>(key: string, value: Value) =>
-  fc.boolean().map((one) => (one ? new Map([[key, value]]) : new Map<string, Value>()));
+const optionalEntry = <Value>(key: string, value: Value) =>
+  fc.boolean().map((item) => (item ? new Map([[key, value]]) : new Map<string, Value>()));
 
-/** What may be known of a cluster beyond its lists. */
 const facts: fc.Arbitrary<ClusterFacts> = fc
   .record({
-    bridges: fc.oneof(perhaps('pve1', new Set(['vmbr0'])), perhaps('pve2', new Set(['vmbr0', 'vmbr1']))),
+    bridges: fc.oneof(optionalEntry('pve1', new Set(['vmbr0'])), optionalEntry('pve2', new Set(['vmbr0', 'vmbr1']))),
     files: fc.oneof(
-      perhaps('pve1/local', new Set(['local:snippets/hook.pl'])),
-      perhaps('pve3/local', new Set<string>()),
+      optionalEntry('pve1/local', new Set(['local:snippets/hook.pl'])),
+      optionalEntry('pve3/local', new Set<string>()),
     ),
     missingStorages: fc.constantFrom(new Set<string>(), new Set(['oldnfs'])),
-    mappings: someNodes.chain((list) => perhaps('pci/gpu', new Set(list))),
+    mappings: someNodes.chain((list) => optionalEntry('pci/gpu', new Set(list))),
     privileges: fc
       .tuple(
         fc.constantFrom('Mapping.Use', 'Mapping.Audit'),
@@ -104,14 +103,14 @@ const facts: fc.Arbitrary<ClusterFacts> = fc
             ])
           : new Map(),
       ),
-    isRoot: fc.nat(5).map((luck) => luck === 0),
+    isRoot: fc.nat(5).map((roll) => roll === 0),
   })
   .chain((known) =>
     fc.subarray(names, { maxLength: 1 }).map((list) => ({ ...known, maintenance: new Set(list) })),
   );
 
 interface Origin {
-  place: string;
+  nodeName: string;
   volume: string;
   size: number;
   kind: 'qemu' | 'lxc';
@@ -119,23 +118,23 @@ interface Origin {
   lock: boolean;
   tag: string;
   host: Record<string, string>;
-  twin: boolean;
+  duplicate: boolean;
 }
 
 const origin: fc.Arbitrary<Origin> = fc.record({
-  place: fc.constantFrom(...names),
+  nodeName: fc.constantFrom(...names),
   volume: disk,
   size: fc.integer({ min: 1, max: 60 }),
   kind: fc.constantFrom('qemu' as const, 'qemu' as const, 'lxc' as const),
   cd: fc.boolean(),
-  lock: fc.nat(9).map((luck) => luck === 0),
+  lock: fc.nat(9).map((roll) => roll === 0),
   tag: fc.constantFrom('gold', 'test'),
-  host: hostLines,
-  twin: fc.nat(3).map((luck) => luck === 0),
+  host: hostOptions,
+  duplicate: fc.nat(3).map((roll) => roll === 0),
 });
 
-function makeOriginal(origin: Origin, index: number): ObservedTemplate {
-  const { place, volume, size, kind, cd, lock, tag, host, twin } = origin;
+function buildOriginal(origin: Origin, index: number): ObservedTemplate {
+  const { nodeName, volume, size, kind, cd, lock, tag, host, duplicate } = origin;
   const vmid = 100 + index;
   const config = {
     [kind === 'qemu' ? 'scsi0' : 'rootfs']: `${volume.replaceAll('ID', String(vmid))},size=${size}G`,
@@ -143,15 +142,15 @@ function makeOriginal(origin: Origin, index: number): ObservedTemplate {
     smbios1: `uuid=${vmid}`,
     ...host,
   };
-  const more = { tags: [tag], lock: lock ? 'backup' : undefined };
-  return template({ vmid, node: place, name: twin ? 'twin' : `t${vmid}`, kind, config, more });
+  const overrides = { tags: [tag], lock: lock ? 'backup' : undefined };
+  return template({ vmid, node: nodeName, name: duplicate ? 'duplicate' : `t${vmid}`, kind, config, more: overrides });
 }
 
-/** Guests that were copied before: current, outdated, unmarked (known by row) or whose source is gone. */
+/** Existing copies: current, outdated, unmarked (database row only), class bases or orphans. */
 const copy = fc.record({
-  place: fc.constantFrom(...names),
+  nodeName: fc.constantFrom(...names),
   of: fc.nat(7),
-  way: fc.constantFrom(
+  variant: fc.constantFrom(
     'current' as const,
     'outdated' as const,
     'row' as const,
@@ -178,9 +177,9 @@ const policy = fc
     overcommit: fc.constantFrom(undefined, undefined, 1, 3),
     sameName: fc.constantFrom('separate' as const, 'merge' as const),
   })
-  .map((one) => replicationPolicySchema.parse(one));
+  .map((item) => replicationPolicySchema.parse(item));
 
-/** What a planner may be given: nodes in any state, storages of all kinds, originals, copies, a policy, a request. */
+/** Generates arbitrary nodes, storages, originals, copies, policies and requests. */
 export const planInput: fc.Arbitrary<PlanInput> = fc
   .record({
     nodes,
@@ -199,21 +198,21 @@ export const planInput: fc.Arbitrary<PlanInput> = fc
       },
     ),
     facts: fc.option(facts, { nil: undefined }),
-    classes: fc.boolean().map((one) => (one ? [{ classId: 5, nodes: ['pve1', 'pve3'] }] : [])),
+    classes: fc.boolean().map((item) => (item ? [{ classId: 5, nodes: ['pve1', 'pve3'] }] : [])),
   })
   .map(({ nodes, storages, originals, copies, running, ...rest }) => {
-    const heads = originals.map(makeOriginal);
-    const made = copies.map((one, index) => makeCopy(one, { heads, vmid: 500 + index }));
+    const sources = originals.map(buildOriginal);
+    const created = copies.map((item, index) => buildCopy(item, { sources, vmid: 500 + index }));
     const observation = observe({
       nodes,
       storages,
-      templates: [...heads, ...made.map((one) => one.template)].map((one) => hideOffline(one, nodes)),
+      templates: [...sources, ...created.map((item) => item.template)].map((item) => hideOffline(item, nodes)),
       gone: [99_999],
     });
     return {
       ...rest,
       observation,
-      rows: made.flatMap((one) => one.row ?? []),
+      rows: created.flatMap((item) => item.row ?? []),
       running: running.map(([of, targetNode]) => ({
         kind: 'REPLICA',
         sourceVmid: 100 + of,
@@ -223,22 +222,22 @@ export const planInput: fc.Arbitrary<PlanInput> = fc
     };
   });
 
-function hideOffline(one: ObservedTemplate, all: ClusterObservation['nodes']): ObservedTemplate {
-  return { ...one, seen: all.some(({ name, state }) => name === one.node && state === 'ONLINE') };
+function hideOffline(item: ObservedTemplate, all: ClusterObservation['nodes']): ObservedTemplate {
+  return { ...item, seen: all.some(({ name, state }) => name === item.node && state === 'ONLINE') };
 }
 
-function makeCopy(
-  { place, of, way }: { place: string; of: number; way: 'current' | 'outdated' | 'row' | 'class' | 'orphan' },
-  { heads, vmid }: { heads: ObservedTemplate[]; vmid: number },
+function buildCopy(
+  { nodeName, of, variant }: { nodeName: string; of: number; variant: 'current' | 'outdated' | 'row' | 'class' | 'orphan' },
+  { sources, vmid }: { sources: ObservedTemplate[]; vmid: number },
 ) {
-  const head = heads[of % heads.length];
-  const source = way === 'orphan' ? 99_999 : (head?.vmid ?? 100);
-  const known = head?.details?.generation ?? '';
-  const generation = way === 'outdated' ? 'f'.repeat(16) : known;
-  const role = way === 'class' ? { kind: 'class-base' as const, classId: 5 } : {};
-  const marker = way === 'row' ? undefined : { source, generation, ...role };
+  const original = sources[of % sources.length];
+  const source = variant === 'orphan' ? 99_999 : (original?.vmid ?? 100);
+  const known = original?.details?.generation ?? '';
+  const generation = variant === 'outdated' ? 'f'.repeat(16) : known;
+  const role = variant === 'class' ? { kind: 'class-base' as const, classId: 5 } : {};
+  const marker = variant === 'row' ? undefined : { source, generation, ...role };
   return {
-    template: template({ vmid, node: place, marker }),
-    row: way === 'row' ? row(vmid, { isReplica: true, sourceVmid: source, node: place }) : undefined,
+    template: template({ vmid, node: nodeName, marker }),
+    row: variant === 'row' ? row(vmid, { isReplica: true, sourceVmid: source, node: nodeName }) : undefined,
   };
 }
