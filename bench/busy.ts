@@ -105,7 +105,9 @@ async function readLookups(): Promise<{ hit: number; miss: number }> {
   const text = await (await fetch(`${url}/metrics`)).text();
   const read = (outcome: string) =>
     Number(
-      new RegExp(`template_hub_response_cache_lookups_total\\{outcome="${outcome}"\\} (\\d+)`).exec(text)?.[1] ?? 0,
+      new RegExp(`template_hub_response_cache_lookups_total\\{outcome="${outcome}"\\} (\\d+)`).exec(
+        text,
+      )?.[1] ?? 0,
     );
   return { hit: read('hit'), miss: read('miss') };
 }

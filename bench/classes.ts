@@ -31,7 +31,9 @@ const cases = [500, 1000, 2000].flatMap((lockMs): Case[] => [
 let worst = 0;
 for (const benchCase of cases) {
   const makespan = await withClass(benchCase, measureRun);
-  const bound = await withClass(benchCase, (classroom, classId) => measureBound(classroom, classId, benchCase));
+  const bound = await withClass(benchCase, (classroom, classId) =>
+    measureBound(classroom, classId, benchCase),
+  );
   const serial = (benchCase.shared ? students : students / nodes.length) * benchCase.lockMs;
   worst = Math.max(worst, makespan / bound);
   const ratio = (makespan / bound).toFixed(3);
@@ -53,12 +55,18 @@ async function withClass(
     const size = students + nodes.length;
     const input = { name: 'Bench', clusterId, sourceVmid: original, students: size };
     const { id: classId } = await classroom.drive(classroom.classes.createClass(input));
-    await classroom.finish(classroom.classes.deployClass({ classId, students: nodes.length, trigger: 'COMMAND' }));
-    await classroom.simulator.control({ do: 'fault-on', fault: { kind: 'slow-volumes', ms: lockMs - idleMs } });
+    await classroom.finish(
+      classroom.classes.deployClass({ classId, students: nodes.length, trigger: 'COMMAND' }),
+    );
+    await classroom.simulator.control({
+      do: 'fault-on',
+      fault: { kind: 'slow-volumes', ms: lockMs - idleMs },
+    });
     const before = countLinked(classroom);
     const took = await measure(classroom, classId);
     const created = countLinked(classroom) - before;
-    if (created !== students) throw new Error(`Expected ${students} linked clones, but ${created} were created`);
+    if (created !== students)
+      throw new Error(`Expected ${students} linked clones, but ${created} were created`);
     return took;
   } finally {
     await classroom.close();
@@ -67,8 +75,11 @@ async function withClass(
 
 /** Adds 30 students to the class and returns the duration of the run in milliseconds. */
 async function measureRun(classroom: Classroom, classId: number): Promise<number> {
-  const run = await classroom.finish(classroom.classes.addStudents({ classId, count: students, trigger: 'COMMAND' }));
-  if (run.outcome !== 'SUCCEEDED' || run.finishedAt === null) throw new Error(`The run finished with outcome ${run.outcome}`);
+  const run = await classroom.finish(
+    classroom.classes.addStudents({ classId, count: students, trigger: 'COMMAND' }),
+  );
+  if (run.outcome !== 'SUCCEEDED' || run.finishedAt === null)
+    throw new Error(`The run finished with outcome ${run.outcome}`);
   return run.finishedAt.getTime() - run.createdAt.getTime();
 }
 

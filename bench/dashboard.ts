@@ -33,9 +33,7 @@ try {
   const { firstTable, updates, longTasks, heap } = await measurePage();
   const update = updates.toSorted((a, b) => a - b)[Math.floor(updates.length * 0.95)] ?? NaN;
   const long = longTasks.filter((duration) => duration > 100).length;
-  print(
-    `${updates.length} updates; update_ms is the 95th percentile, long_tasks counts tasks over 100 ms`,
-  );
+  print(`${updates.length} updates; update_ms is the 95th percentile, long_tasks counts tasks over 100 ms`);
   print(
     `DASHBOARD first_table_ms=${Math.round(firstTable)} update_ms=${Math.round(update)} long_tasks=${long} heap_mb=${Math.round(heap / 1e6)}`,
   );

@@ -56,7 +56,8 @@ async function measureAll(
     for (const { request, server } of targets) await measure(server, request, { seconds: 0.1 });
     for (let round = 1; round <= rounds; round += 1) {
       const options = { seconds: seconds / rounds, warmUp: 0, firstIteration: round * 1_000_000 };
-      for (const { request, server, turns: samples } of targets) samples.push(await measure(server, request, options));
+      for (const { request, server, turns: samples } of targets)
+        samples.push(await measure(server, request, options));
     }
     for (const { name, turns: samples } of targets) {
       const measured = pickFastest(samples);

@@ -59,7 +59,11 @@ try {
   const startedAt = performance.now();
   await startServers();
   await scanAll(startedAt);
-  const [rows, firstSeconds, firstCalls] = [await store.prisma.template.count(), secondsSince(startedAt), calls];
+  const [rows, firstSeconds, firstCalls] = [
+    await store.prisma.template.count(),
+    secondsSince(startedAt),
+    calls,
+  ];
   print(
     `first scan: ${firstSeconds.toFixed(0)} s, ${(firstCalls / clusterCount).toFixed(0)} calls per cluster`,
   );

@@ -46,7 +46,11 @@ try {
 }
 
 /** Returns the combined requests per second that the servers would handle with one CPU each. */
-async function queryAll(targets: readonly PinnedServer[], benchRequest: BenchRequest, time: number): Promise<number> {
+async function queryAll(
+  targets: readonly PinnedServer[],
+  benchRequest: BenchRequest,
+  time: number,
+): Promise<number> {
   const before = await readCpu(targets);
   let completed = 0;
   for (const server of targets)

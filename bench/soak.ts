@@ -46,7 +46,9 @@ try {
   const copies = (await countCopies()) - before.copies;
   const { connections, failures } = await audience.stop();
   for (const failure of failures.slice(0, 10)) print(failure);
-  print(`${copies} copies, ${connections} subscribers, ${hostile.countAttacks() - before.attacks} hostile responses`);
+  print(
+    `${copies} copies, ${connections} subscribers, ${hostile.countAttacks() - before.attacks} hostile responses`,
+  );
   const errors = result.errors + result.non2xx + result.mismatches + failures.length;
   const medians = listMedians(samples);
   print(

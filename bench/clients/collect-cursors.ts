@@ -44,7 +44,8 @@ export async function collectCursors(
     if (!list) break;
     cursors.push(list.pageInfo.endCursor);
   }
-  if (cursors.length < 2) throw new Error(`${document.name}: cannot collect cursors because the list has fewer than two pages`);
+  if (cursors.length < 2)
+    throw new Error(`${document.name}: cannot collect cursors because the list has fewer than two pages`);
   return { ...values, [name]: (iteration) => cursors[iteration % (cursors.length - 1)] ?? '' };
 }
 

@@ -27,7 +27,8 @@ async function buildLinkWorld(): Promise<WorldInput> {
   const [north, south] = (await readSites()).clusters;
   const [first] = north?.nodes ?? [];
   const [other] = south?.nodes ?? [];
-  if (!north || !south || !first || !other) throw new Error('The two-site world must have two clusters with at least one node each');
+  if (!north || !south || !first || !other)
+    throw new Error('The two-site world must have two clusters with at least one node each');
   const storage = {
     type: 'dir' as const,
     content: ['images'],
@@ -102,7 +103,8 @@ export async function measure(policy: unknown): Promise<Measurement> {
     const transfers = steps.filter(({ kind }) => kind === 'TRANSFER');
     const target = laboratory.simulator.state().clusters[1];
     const copyCount = target?.guests.filter(({ template }) => template).length ?? 0;
-    if (copyCount !== templates.length * nodeCount) throw new Error(`The target cluster has only ${copyCount} copies`);
+    if (copyCount !== templates.length * nodeCount)
+      throw new Error(`The target cluster has only ${copyCount} copies`);
     const startedAt = Math.min(...steps.map(({ startedAt }) => startedAt?.getTime() ?? Infinity));
     const measureTo = (list: typeof steps) =>
       (Math.max(...list.map(({ finishedAt }) => finishedAt?.getTime() ?? 0)) - startedAt) / 1000;

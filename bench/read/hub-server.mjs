@@ -1,9 +1,9 @@
+import { systemClock } from '../../dist/src/lib/clock.js';
+import { createHubServer } from '../../dist/src/server/server.js';
+import { openStore } from '../../dist/src/store/store.js';
 // Runs the built server without clusters on the given database URL. This file is JavaScript because Node's
 // TypeScript support adds about 40 MB of memory.
 import { createLogger } from '../../dist/src/telemetry/logger.js';
-import { createHubServer } from '../../dist/src/server/server.js';
-import { openStore } from '../../dist/src/store/store.js';
-import { systemClock } from '../../dist/src/lib/clock.js';
 import { announce } from './report-usage.mjs';
 
 const store = await openStore({ url: process.argv[2] ?? '' });

@@ -38,7 +38,10 @@ export function startSubscribers(url: string, count: number): Subscribers {
 
 /** Reads a subscription for a random time. Returns an error message if it ends early. */
 async function subscribe(url: string, shutdown: AbortSignal): Promise<string | undefined> {
-  const signal = AbortSignal.any([shutdown, AbortSignal.timeout(Math.ceil(Math.random() * maxDurationSeconds * 1000))]);
+  const signal = AbortSignal.any([
+    shutdown,
+    AbortSignal.timeout(Math.ceil(Math.random() * maxDurationSeconds * 1000)),
+  ]);
   try {
     const response = await fetch(`${url}/graphql`, {
       method: 'POST',

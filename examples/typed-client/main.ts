@@ -10,7 +10,9 @@ const client = createHubClient({ url, token: process.env['API_TOKEN'] });
 
 for await (const { name, vmid, node, replicas } of listOriginals(client)) {
   const replicaNodes = replicas.map((replica) => replica.node ?? 'unknown').sort();
-  printLine(`${vmid} ${name} on ${node ?? 'unknown'}${replicaNodes.length > 0 ? ` and ${replicaNodes.join(', ')}` : ''}`);
+  printLine(
+    `${vmid} ${name} on ${node ?? 'unknown'}${replicaNodes.length > 0 ? ` and ${replicaNodes.join(', ')}` : ''}`,
+  );
 }
 
 const { plans, userErrors } = await planReplication(client);

@@ -46,9 +46,14 @@ it('aggregates repeated denials per minute and writes pending counts on flush', 
 it('records a mutation that throws as FAILED and rethrows the error', async () => {
   const audit = createAuditLog({ store, clock, logger });
   const work = () => Promise.reject(new Error('a bug'));
-  const toOutcome = (result: object) => ({ outcome: 'error' in result ? ('FAILED' as const) : ('DONE' as const) });
+  const toOutcome = (result: object) => ({
+    outcome: 'error' in result ? ('FAILED' as const) : ('DONE' as const),
+  });
   await expect(audit.record(request, work, toOutcome)).rejects.toThrow('a bug');
-  expect(await store.prisma.auditEvent.findFirst()).toMatchObject({ outcome: 'FAILED', actor: 'command line' });
+  expect(await store.prisma.auditEvent.findFirst()).toMatchObject({
+    outcome: 'FAILED',
+    actor: 'command line',
+  });
 });
 
 it.each([
@@ -58,7 +63,12 @@ it.each([
 ])('records other callers in full during a flood of denials for %s', async (actor, caller) => {
   const audit = createAuditLog({ store, clock, logger });
   for (let index = 0; index < 110; index += 1)
-    audit.recordDenial({ caller, clientAddress: `10.0.0.${index}`, action: `GET /${index}`, code: 'FORBIDDEN' });
+    audit.recordDenial({
+      caller,
+      clientAddress: `10.0.0.${index}`,
+      action: `GET /${index}`,
+      code: 'FORBIDDEN',
+    });
   const denial = { clientAddress: '10.0.1.1', action: 'removeReplicas', code: 'FORBIDDEN' };
   audit.recordDenial({ ...denial, caller: { ...anonymousCaller, name: 'ci', tokenId: 2 } });
   await audit.flush();

@@ -41,7 +41,10 @@ it('redacts secret keys at any depth', () => {
 });
 
 it('redacts a URL password even if it has special characters or the URL is malformed', () => {
-  const special = fc.string({ unit: fc.constantFrom('@', '/', '?', '#', ':', '\\', ' ', 'x'), maxLength: 600 });
+  const special = fc.string({
+    unit: fc.constantFrom('@', '/', '?', '#', ':', '\\', ' ', 'x'),
+    maxLength: 600,
+  });
   const scheme = fc.constantFrom('https://', ' https://', 'https:', 'https:/', 'HTTPS://', '<https://', '');
   fc.assert(
     fc.property(scheme, special, special, (beginning, before, after) => {

@@ -63,7 +63,12 @@ describe('validateToken', () => {
     ['rejects a token at its exact expiry time', {}, [secret, 1000], { denied: 'EXPIRED' }],
     ['rejects a revoked token', { revokedAt: new Date(5) }, [secret, 10], { denied: 'REVOKED' }],
     ['rejects a wrong secret', {}, ['c'.repeat(64), 10], { denied: 'UNKNOWN' }],
-    ['does not reveal revocation if the secret is wrong', { revokedAt: new Date(5) }, ['c', 10], { denied: 'UNKNOWN' }],
+    [
+      'does not reveal revocation if the secret is wrong',
+      { revokedAt: new Date(5) },
+      ['c', 10],
+      { denied: 'UNKNOWN' },
+    ],
   ])('%s', (_name, changes, [candidate, now], expected) => {
     expect(validateToken({ ...token, ...changes }, hashSecret(candidate), now)).toEqual(expected);
   });

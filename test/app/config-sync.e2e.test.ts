@@ -97,13 +97,18 @@ async function readState(hub: TemplateHub) {
     body: JSON.stringify({ query }),
   });
   const { clusters, families } = responseSchema.parse(await response.json()).data;
-  const configuredClusters = clusters.filter(({ configured }) => configured).map(({ clusterId }) => clusterId);
+  const configuredClusters = clusters
+    .filter(({ configured }) => configured)
+    .map(({ clusterId }) => clusterId);
   return { clusters: configuredClusters.toSorted(), families };
 }
 
 /** Promotes the only version to stable, revokes it, and returns the expected family state. */
 async function promoteAndRevoke(hub: TemplateHub) {
-  const version = await vi.waitUntil(async () => (await readState(hub)).families[0]?.versions[0]?.name, 20_000);
+  const version = await vi.waitUntil(
+    async () => (await readState(hub)).families[0]?.versions[0]?.name,
+    20_000,
+  );
   const { families } = hub.services;
   if (!families) throw new Error('no families');
   const target = { family: family.name, version, actor: 'somebody' };
@@ -167,7 +172,11 @@ it('removes entries ten minutes after the last server that defined them stops, a
       orderBy: { id: 'asc' },
     });
     const families = await store.prisma.family.count({ where: { dormant: false } });
-    return { changes: onChange.mock.calls.length, clusters: configuredClusters.map(({ id }) => id), families };
+    return {
+      changes: onChange.mock.calls.length,
+      clusters: configuredClusters.map(({ id }) => id),
+      families,
+    };
   };
   expect(await syncAfter(9)).toEqual({ changes: 0, clusters: ['new', 'old'], families: 1 });
   expect(await syncAfter(11)).toEqual({ changes: 1, clusters: ['old'], families: 0 });

@@ -76,7 +76,9 @@ describe('HealthLog', () => {
 
   it('logs a cluster as degraded after an incomplete scan', () => {
     scan('FORBIDDEN', true);
-    expect(logged).toEqual(['warn {"clusterId":"lab","code":"FORBIDDEN"} Cluster is degraded; the scan was incomplete']);
+    expect(logged).toEqual([
+      'warn {"clusterId":"lab","code":"FORBIDDEN"} Cluster is degraded; the scan was incomplete',
+    ]);
   });
 
   it('logs repeated run failures and their recovery once each', () => {

@@ -6,7 +6,10 @@ import { runHubInProcess } from './support.ts';
 
 /** Lists the argument paths of a command and all its subcommands. */
 function listCommandPaths(command: Command, before: readonly string[] = []): string[][] {
-  return [[...before], ...command.commands.flatMap((child) => listCommandPaths(child, [...before, child.name()]))];
+  return [
+    [...before],
+    ...command.commands.flatMap((child) => listCommandPaths(child, [...before, child.name()])),
+  ];
 }
 
 const all = listCommandPaths(createProgram(createProcessContext()));

@@ -53,7 +53,12 @@ it('every example is covered by a test', () => {
 });
 
 it('the docs never suggest installing the unrelated template-hub package from npm', () => {
-  const documents = ['README.md', ...readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' }).map((name) => join('docs', name))];
+  const documents = [
+    'README.md',
+    ...readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' }).map((name) =>
+      join('docs', name),
+    ),
+  ];
   const commands = documents
     .filter((name) => name.endsWith('.md'))
     .flatMap(

@@ -31,4 +31,3 @@ export function runOnTerminal(args: readonly string[], options: TerminalOptions)
     child.once('close', () => resolve(shown));
   });
 }
-

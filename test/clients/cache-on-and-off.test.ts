@@ -89,17 +89,25 @@ async function compareAll(): Promise<number> {
 }
 
 describe('response cache transparency', () => {
-  test('returns the same REST and GraphQL responses with and without the cache', { timeout: 120_000 }, async () => {
-    expect(await compareAll()).toBeGreaterThan(150);
-  });
+  test(
+    'returns the same REST and GraphQL responses with and without the cache',
+    { timeout: 120_000 },
+    async () => {
+      expect(await compareAll()).toBeGreaterThan(150);
+    },
+  );
 
-  test('returns the same responses with and without the cache after each write', { timeout: 120_000 }, async () => {
-    for (let round = 0; round < 10; round += 1) {
-      await cached.store.prisma.template.update({ where: { id: 1 }, data: { name: `turn ${round}` } });
-      await compare('/api/templates');
-      await compare('/api/templates/by-name/ubuntu-22.04-template');
-      for (const operation of [...examples, ...generated.slice(round * 10, round * 10 + 10)])
-        await compare('/graphql', post(operation));
-    }
-  });
+  test(
+    'returns the same responses with and without the cache after each write',
+    { timeout: 120_000 },
+    async () => {
+      for (let round = 0; round < 10; round += 1) {
+        await cached.store.prisma.template.update({ where: { id: 1 }, data: { name: `turn ${round}` } });
+        await compare('/api/templates');
+        await compare('/api/templates/by-name/ubuntu-22.04-template');
+        for (const operation of [...examples, ...generated.slice(round * 10, round * 10 + 10)])
+          await compare('/graphql', post(operation));
+      }
+    },
+  );
 });

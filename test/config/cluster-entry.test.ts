@@ -74,9 +74,7 @@ describe('host settings', () => {
       { id: 'lab', token, hosts, host: 'pve3' },
       { id: 'two', token, hosts: ['pve2'] },
     ]);
-    expect(findIssues()).toMatch(
-      /clusters\.json: \[0\]\.hosts: is an alias of "host", which is also set/,
-    );
+    expect(findIssues()).toMatch(/clusters\.json: \[0\]\.hosts: is an alias of "host", which is also set/);
   });
 
   it('rejects a host whose port conflicts with "port"', () => {

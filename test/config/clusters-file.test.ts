@@ -56,7 +56,12 @@ it.each([
   ['the password as a key, twice', 'lab.yaml', '- id: a\n  hunter2: x\n  hunter2: y\n', 'is duplicated'],
   ['a list', 'lab.json', '[{"id": "a", "password": ["hunter2"]}]', '[0].password'],
   ['the password as a path', 'lab.json', '[{"id": "a", "ca_file": "hunter2"}]', '[0].ca_file: ENOENT'],
-  ['the password in the policy', 'lab.json', '[{"id": "a", "replication": {"hunter2": 1}}]', 'is not recognized'],
+  [
+    'the password in the policy',
+    'lab.json',
+    '[{"id": "a", "replication": {"hunter2": 1}}]',
+    'is not recognized',
+  ],
   ['the password in the host', 'lab.json', '[{"id": "a", "host": "https://root:hunter2@h"}]', '[0].host'],
 ])('does not leak the password from a clusters file with %s', (_name, name, text, expected) => {
   const messages = readMessages(text, name);

@@ -24,7 +24,10 @@ test('reads families from the clusters file', () => {
 test.each([
   [{}, /clusters\.json: families: must be a list/],
   [[{ ...family, keeps: {} }], /families\[0\]\.keeps: is not recognized; did you mean "keep"/],
-  [[{ ...family, version: { pattern: 'x' } }], /families\[0\]\.version\.pattern: must contain the named group/],
+  [
+    [{ ...family, version: { pattern: 'x' } }],
+    /families\[0\]\.version\.pattern: must contain the named group/,
+  ],
   [[family, family], /families\[1\]\.name: duplicate family name x/],
 ])('rejects the invalid families %j', (families, message) => {
   const output = (() => {

@@ -226,7 +226,9 @@ describe('validation', () => {
     'rejects the invalid listen address HOST=%s',
     (host) => {
       writeClusters([legacy]);
-      expect(findIssues({ HOST: host })).toEqual([expect.stringMatching(/^HOST: must (be|not include a port)/)]);
+      expect(findIssues({ HOST: host })).toEqual([
+        expect.stringMatching(/^HOST: must (be|not include a port)/),
+      ]);
     },
   );
 

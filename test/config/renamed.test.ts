@@ -17,7 +17,12 @@ function load({ environment = {}, cluster = {}, link = {} }) {
   ];
   const links = [{ from: 'lab', to: 'edge', token, ...link }];
   writeFileSync(join(folder, 'clusters.json'), JSON.stringify({ clusters, links }));
-  return loadConfig({ environment, folder, linkRules: linkRulesSchema, replication: replicationPolicySchema });
+  return loadConfig({
+    environment,
+    folder,
+    linkRules: linkRulesSchema,
+    replication: replicationPolicySchema,
+  });
 }
 
 test.each([

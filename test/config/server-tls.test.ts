@@ -73,7 +73,11 @@ describe('server TLS', () => {
       { TLS_CERT_FILE: 'cert.pem', TLS_KEY_FILE: 'text.pem' },
       'TLS_KEY_FILE text.pem does not contain a PEM private key without a passphrase',
     ],
-    ['an existing certificate file', { TLS_CERT_FILE: 'none.pem', TLS_KEY_FILE: 'key.pem' }, 'TLS_CERT_FILE ENOENT'],
+    [
+      'an existing certificate file',
+      { TLS_CERT_FILE: 'none.pem', TLS_KEY_FILE: 'key.pem' },
+      'TLS_CERT_FILE ENOENT',
+    ],
   ])('rejects a configuration without %s', (_name, environment, issue) => {
     const issues = findIssues(environment);
     expect(issues).toEqual([expect.stringContaining(issue)]);

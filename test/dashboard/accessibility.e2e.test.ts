@@ -49,16 +49,19 @@ describe('dashboard accessibility', { timeout: 120_000 }, () => {
   });
   afterAll(() => dashboard.close());
 
-  test.each([390, 768, 1400])('pages have no axe violations at %d px in light and dark mode', async (width) => {
-    const page = await dashboard.open('/', { viewport: { width, height: 900 } });
-    for (const path of paths) {
-      await page.goto(`${dashboard.url}${path}`);
-      await page.locator('main :is(h1, .empty)').first().waitFor();
-      await expect.poll(() => page.locator('.loading').count()).toBe(0);
-      expect.soft(await checkColorSchemes(page), path).toEqual([]);
-    }
-    await page.context().close();
-  });
+  test.each([390, 768, 1400])(
+    'pages have no axe violations at %d px in light and dark mode',
+    async (width) => {
+      const page = await dashboard.open('/', { viewport: { width, height: 900 } });
+      for (const path of paths) {
+        await page.goto(`${dashboard.url}${path}`);
+        await page.locator('main :is(h1, .empty)').first().waitFor();
+        await expect.poll(() => page.locator('.loading').count()).toBe(0);
+        expect.soft(await checkColorSchemes(page), path).toEqual([]);
+      }
+      await page.context().close();
+    },
+  );
 
   test('dialogs have no axe violations', async () => {
     const page = await dashboard.open('/templates');

@@ -61,9 +61,7 @@ describe('large clusters with unusual names', { timeout: 120_000 }, () => {
   test('shows a not-found page for malformed URLs', async () => {
     for (const path of ['/clusters/100%25', '/templates/a%2Fb/1e99', '/runs/constructor', '/classes/-1']) {
       await go(path);
-      await expect
-        .poll(() => page.locator('main').innerText(), { message: path })
-        .toMatch(/not found/);
+      await expect.poll(() => page.locator('main').innerText(), { message: path }).toMatch(/not found/);
     }
   });
 
@@ -86,7 +84,8 @@ describe('large clusters with unusual names', { timeout: 120_000 }, () => {
     }
   });
 
-  test('causes no external requests, CSP violations or page errors', () => expect(dashboard.violations).toEqual([]));
+  test('causes no external requests, CSP violations or page errors', () =>
+    expect(dashboard.violations).toEqual([]));
 });
 
 describe('a matrix taller than the viewport', { timeout: 60_000 }, () => {

@@ -116,7 +116,9 @@ test('the README connects and replicates a new cluster', { timeout }, async () =
     .parse(JSON.parse(readFileSync(join(terminal.folder, 'simulated.json'), 'utf8')));
   const blocks = readBlocks('README.md', 'Connect a cluster');
   const example = blocks.find(({ language }) => language === 'json')?.code ?? '';
-  const clusters = example.replace('pve1.example.org', `${host}:${port}`).replace(/template-hub@[^"]+/, token);
+  const clusters = example
+    .replace('pve1.example.org', `${host}:${port}`)
+    .replace(/template-hub@[^"]+/, token);
   writeFileSync(join(terminal.folder, 'clusters.json'), clusters, { mode: 0o600 });
 
   await terminal.follow(blocks.filter(({ language }) => language === 'sh'));

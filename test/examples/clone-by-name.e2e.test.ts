@@ -74,7 +74,11 @@ test("clone.sh clones the channel's template and prints the new VMID", async () 
 test('clone.sh fails without cloning if the channel does not exist', async () => {
   const before = await readGuests();
   const result = run(join(examples, 'clone.sh'), ['debian@stable', 'pve', 'web-2'], { env: environment });
-  await expect(result).rejects.toMatchObject({ code: 1, stdout: '', stderr: expect.stringMatching(/stable/) });
+  await expect(result).rejects.toMatchObject({
+    code: 1,
+    stdout: '',
+    stderr: expect.stringMatching(/stable/),
+  });
   expect(await readGuests()).toEqual(before);
 });
 

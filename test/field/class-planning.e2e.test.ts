@@ -109,7 +109,9 @@ describe('an original that Proxmox cannot clone or migrate', { timeout: 90_000 }
     const far = ['--cluster', 'lab', '--source', '9000', '--students', '1', '--node', 'pve2'];
     await field.hub('class', 'create', 'Far', ...far);
     const { code, stderr } = await field.hub('class', 'deploy', '2');
-    expect(stderr).toMatch(/cannot use node pve2: Template 9000 uses a local device of node pve1 \(serial0\)/);
+    expect(stderr).toMatch(
+      /cannot use node pve2: Template 9000 uses a local device of node pve1 \(serial0\)/,
+    );
     expect(code).toBe(1);
   });
 });

@@ -90,7 +90,9 @@ describe('resetting a running VM without VM.PowerMgmt', { timeout: 120_000 }, ()
     expect(await show()).toMatchObject({
       state: 'DEGRADED',
       machines: [],
-      pendingRemovals: expect.arrayContaining([expect.objectContaining({ vmid: old, reasonCode: 'FORBIDDEN' })]),
+      pendingRemovals: expect.arrayContaining([
+        expect.objectContaining({ vmid: old, reasonCode: 'FORBIDDEN' }),
+      ]),
     });
     expect(find('Rust-1')).toMatchObject([{ vmid: old, running: true }]);
     await grant('VM.PowerMgmt');
@@ -112,7 +114,10 @@ describe('an HA-managed VM', { timeout: 120_000 }, () => {
     expect(reset.code).toBe(1);
     expect([tasks('qmstop'), tasks('hastop')]).toEqual([0, 0]);
     expect(find('Rust-1')).toMatchObject([{ vmid: old, running: true }, {}]);
-    expect(await show()).toMatchObject({ state: 'DEGRADED', pendingRemovals: [{ reasonCode: 'HA_MANAGED' }] });
+    expect(await show()).toMatchObject({
+      state: 'DEGRADED',
+      pendingRemovals: [{ reasonCode: 'HA_MANAGED' }],
+    });
     await field.control({ do: 'set-guest', vmid: old, ha: null });
     expect((await field.hub('class', 'deploy', '1')).code).toBe(0);
     expect(find('Rust-1')).not.toContainEqual(expect.objectContaining({ vmid: old }));
@@ -186,7 +191,10 @@ describe('a VM locked by a backup', { timeout: 120_000 }, () => {
     expect((await field.hub('class', 'reset', '1', '1', '--dry-run')).stdout).toMatch(/LOCKED: .*\(backup\)/);
     expect((await field.hub('class', 'reset', '1', '1', '--yes')).code).toBe(1);
     expect(tasks('qmstop')).toBe(0);
-    expect(await show()).toMatchObject({ state: 'DEGRADED', pendingRemovals: [{ vmid: old, reasonCode: 'LOCKED' }] });
+    expect(await show()).toMatchObject({
+      state: 'DEGRADED',
+      pendingRemovals: [{ vmid: old, reasonCode: 'LOCKED' }],
+    });
     await field.control({ do: 'set-guest', vmid: old, config: { lock: null } });
     expect((await field.hub('replicate', 'run')).code).toBe(0);
     expect(await show()).toMatchObject({ state: 'READY', pendingRemovals: [] });

@@ -101,7 +101,10 @@ describe.each(kinds)('blocked removal of a class $kind', { timeout: 120_000 }, (
     await change(old, { lock: 'backup' });
     expect((await field.hub('class', 'reset', '1', '1', '--yes')).code).toBe(1);
     expect(stops()).toBe(0);
-    expect(await show()).toMatchObject({ state: 'DEGRADED', pendingRemovals: [{ vmid: old, reasonCode: 'LOCKED' }] });
+    expect(await show()).toMatchObject({
+      state: 'DEGRADED',
+      pendingRemovals: [{ vmid: old, reasonCode: 'LOCKED' }],
+    });
     await field.control({ do: 'set-guest', vmid: old, config: { lock: null } });
     expect((await field.hub('replicate', 'run')).code).toBe(0);
     expect(await show()).toMatchObject({ state: 'READY', pendingRemovals: [] });

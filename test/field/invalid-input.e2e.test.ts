@@ -18,8 +18,16 @@ describe('replicate plan and run', () => {
   it.each([
     ['an unknown VMID', ['--vmid', '9001'], /Template 9001 does not exist in lab.*hub template list/],
     ['a misspelled node', ['--node', 'pve22'], /Node "pve22" does not exist in lab; did you mean "pve2"\?/],
-    ['an unknown node without a similar name', ['--node', 'storage7'], /Node "storage7" does not exist in lab; available nodes: pve1, pve2/],
-    ['an unknown VMID alongside a valid one', ['--vmid', '9000', '--vmid', '90000'], /Template 90000 does not exist in lab/],
+    [
+      'an unknown node without a similar name',
+      ['--node', 'storage7'],
+      /Node "storage7" does not exist in lab; available nodes: pve1, pve2/,
+    ],
+    [
+      'an unknown VMID alongside a valid one',
+      ['--vmid', '9000', '--vmid', '90000'],
+      /Template 90000 does not exist in lab/,
+    ],
     ['an unknown cluster', ['--cluster', 'lap'], /Unknown cluster "lap"/],
   ])('reject %s', async (_title, args, message) => {
     for (const command of ['plan', 'run']) {
@@ -39,7 +47,9 @@ describe('replicate plan and run', () => {
       cluster: 'lab',
       guest: { vmid: 700, type: 'qemu', node: 'pve1', name: 'vm', template: false, running: false },
     });
-    expect((await field.hub('replicate', 'plan', '--vmid', '700')).stderr).toMatch(/Guest 700 in lab is not a template/);
+    expect((await field.hub('replicate', 'plan', '--vmid', '700')).stderr).toMatch(
+      /Guest 700 in lab is not a template/,
+    );
   });
 
   it('accept a template created after the last scan', async () => {
@@ -114,7 +124,9 @@ describe('replicate policy set', () => {
   it('also warns in a dry run', async () => {
     const args = ['nodes.include=[pve-2]', '--dry-run'];
     const { stdout } = await field.hub('replicate', 'policy', 'set', 'lab', ...args);
-    expect(stdout).toMatch(/refers to node "pve-2", which does not exist in the cluster; did you mean "pve2"\?/);
+    expect(stdout).toMatch(
+      /refers to node "pve-2", which does not exist in the cluster; did you mean "pve2"\?/,
+    );
   });
 });
 
@@ -168,7 +180,9 @@ describe('persisted operations', () => {
       environment: { PERSISTED_OPERATIONS: 'operations.json' },
     });
     expect(code).toBe(1);
-    expect(stderr).toMatch(/^PERSISTED_OPERATIONS contains operations that do not match the schema \(schema\.graphql\):$/m);
+    expect(stderr).toMatch(
+      /^PERSISTED_OPERATIONS contains operations that do not match the schema \(schema\.graphql\):$/m,
+    );
     expect(stderr).toMatch(/^ {2}old: Cannot query field "total" on type "Stats"/m);
     expect(stderr).toMatch(/^ {2}cut: Syntax Error/m);
     expect(stderr).not.toMatch(/good|at .*\.ts:/);

@@ -73,7 +73,9 @@ describe('replicate remove', () => {
 
   it('rejects originals and unknown VMIDs', async () => {
     expect((await field.hub('replicate', 'remove', '9000', '--yes')).stderr).toMatch(/is an original/);
-    expect((await field.hub('replicate', 'remove', '777', '--yes')).stderr).toMatch(/Template 777 was not found/);
+    expect((await field.hub('replicate', 'remove', '777', '--yes')).stderr).toMatch(
+      /Template 777 was not found/,
+    );
   });
 
   it('removes the replica with --yes', async () => {

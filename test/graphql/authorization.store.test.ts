@@ -63,7 +63,9 @@ beforeAll(async () => {
   rows = {
     ApiToken: (await createTokenService({ store, clock }).create({ name: 'a', role: 'VIEWER', expiresAt }))
       .row,
-    AuditEvent: await prisma.auditEvent.create({ data: { at: new Date(0), actor: 'a', action: 'replicate' } }),
+    AuditEvent: await prisma.auditEvent.create({
+      data: { at: new Date(0), actor: 'a', action: 'replicate' },
+    }),
     Class: { id: classId },
     ClassMachine: await prisma.classMachine.create({ data: { classId, clusterId, role: 'TEACHER' } }),
     Cluster: { id: clusterId },
@@ -90,7 +92,13 @@ const nodeQuery = (type: string, fields: string) =>
 
 async function runResolvers(query: string, caller: Caller, store = storeFor(caller)): Promise<unknown> {
   const server = createServerState({ store: hub.store, clock });
-  const request = { caller, clientAddress: null, unlimited: false, trigger: 'MUTATION', requestId: 'test' } as const;
+  const request = {
+    caller,
+    clientAddress: null,
+    unlimited: false,
+    trigger: 'MUTATION',
+    requestId: 'test',
+  } as const;
   const contextValue = createContext({ ...request, store, services: {}, clock, server });
   return execute({ schema, document: parse(query), contextValue });
 }

@@ -11,7 +11,8 @@ beforeAll(async () => {
 afterAll(() => hub.close());
 
 test('counts every repetition of a field toward the query cost', async () => {
-  const select = (times: number) => hub.query(`{ templates(first: 50) { nodes { ${'vmid '.repeat(times)} } } }`);
+  const select = (times: number) =>
+    hub.query(`{ templates(first: 50) { nodes { ${'vmid '.repeat(times)} } } }`);
   expect((await select(1)).errors).toBeUndefined();
   expect((await select(240)).errors?.[0]?.message).toMatch(/cost of 120\d\d exceeds the limit of 5000/);
 });
@@ -22,15 +23,12 @@ test('caches prepared documents, including invalid ones', () => {
     expect(prepare(document)).toBe(prepare(document));
 });
 
-test.each(['', ' ', '#', '\ufeff'])(
-  'rejects the empty document %j with a client error',
-  async (query) => {
-    for (const time of ['first', 'second']) {
-      const { errors } = await hub.query(query, { v0: 1 });
-      expect(errors?.[0]?.extensions['code'], time).toMatch(/^(BAD_REQUEST|GRAPHQL_PARSE_FAILED)$/);
-    }
-  },
-);
+test.each(['', ' ', '#', '\ufeff'])('rejects the empty document %j with a client error', async (query) => {
+  for (const time of ['first', 'second']) {
+    const { errors } = await hub.query(query, { v0: 1 });
+    expect(errors?.[0]?.extensions['code'], time).toMatch(/^(BAD_REQUEST|GRAPHQL_PARSE_FAILED)$/);
+  }
+});
 
 const byName =
   'query ($after: String) { templates(first: 2, after: $after, orderBy: [{ field: NAME, direction: ASC }]) { nodes { vmid } } }';

@@ -21,7 +21,12 @@ const anyCopy = fc
     shared: fc.boolean(),
   })
   .map(({ from, to, sourceVmid, shared, ...overrides }) =>
-    copy(from, to, { ...overrides, sourceVmid, cloneSourceVmid: sourceVmid, ...(shared && { storages: ['san'] }) }),
+    copy(from, to, {
+      ...overrides,
+      sourceVmid,
+      cloneSourceVmid: sourceVmid,
+      ...(shared && { storages: ['san'] }),
+    }),
   );
 
 const someLimits = fc.record({
@@ -66,7 +71,11 @@ describe('selectFullClones', () => {
       false,
     ],
     ['two unrelated copies are running', [copy('pve5', 'pve6'), copy('pve7', 'pve8')], true],
-    ['three unrelated copies are running', [copy('pve5', 'pve6'), copy('pve7', 'pve8'), copy('pve9', 'pve4')], false],
+    [
+      'three unrelated copies are running',
+      [copy('pve5', 'pve6'), copy('pve7', 'pve8'), copy('pve9', 'pve4')],
+      false,
+    ],
   ])('applies limits of two per resource and three per cluster if %s', (_, running, isSelected) => {
     const some = { perSource: 2, perTarget: 2, perStorage: 2, perCluster: 3 };
     const ready = [copy('pve1', 'pve2')];
@@ -75,11 +84,26 @@ describe('selectFullClones', () => {
 
   it.each<[string, Partial<Schedulable>, Partial<Schedulable>, boolean]>([
     ['waits for a copy of the same container', { guestKind: 'lxc' }, { guestKind: 'lxc' }, false],
-    ['runs alongside a copy of another container', { guestKind: 'lxc' }, { guestKind: 'lxc', cloneSourceVmid: 101 }, true],
+    [
+      'runs alongside a copy of another container',
+      { guestKind: 'lxc' },
+      { guestKind: 'lxc', cloneSourceVmid: 101 },
+      true,
+    ],
     ['runs alongside a copy of the same VM', {}, {}, true],
-    ['waits for another replacement for the same source', { replacesVmid: 900 }, { replacesVmid: 901 }, false],
+    [
+      'waits for another replacement for the same source',
+      { replacesVmid: 900 },
+      { replacesVmid: 901 },
+      false,
+    ],
     ['runs a replacement alongside a new replica', { replacesVmid: 900 }, {}, true],
-    ['runs alongside a replacement for another source', { replacesVmid: 900 }, { replacesVmid: 901, sourceVmid: 101 }, true],
+    [
+      'runs alongside a replacement for another source',
+      { replacesVmid: 900 },
+      { replacesVmid: 901, sourceVmid: 101 },
+      true,
+    ],
   ])('%s', (_, step, other, isSelected) => {
     const wide = { perSource: 9, perTarget: 9, perStorage: 9, perCluster: 9 };
     const chosen = selectFullClones({

@@ -59,7 +59,11 @@ test.each([
 );
 
 test('limits retries of a clone that succeeds without effect', async () => {
-  const { steps, calls, elapsedMs } = await replicateOn({ method: 'POST', path: /\/clone$/, type: 'qmclone' });
+  const { steps, calls, elapsedMs } = await replicateOn({
+    method: 'POST',
+    path: /\/clone$/,
+    type: 'qmclone',
+  });
   expect(steps).toMatchObject([{ phase: 'FAILED', errorCode: 'GUEST_VANISHED' }]);
   expect(calls).toBe(attempts);
   expect(elapsedMs).toBeGreaterThan(60_000);

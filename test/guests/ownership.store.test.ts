@@ -214,7 +214,12 @@ describe('an untracked incomplete copy', () => {
 
   test.each([
     ['is removed', {}, {}, false],
-    ['is removed if it inherited protection from its source', { protection: '1' }, { protection: '1' }, false],
+    [
+      'is removed if it inherited protection from its source',
+      { protection: '1' },
+      { protection: '1' },
+      false,
+    ],
     ['is kept if a user protected it', {}, { protection: '1' }, true],
   ])('%s', async (_title, original, copy, stays) => {
     const half = machine(300, 'pve2', 'template-9500-replica');

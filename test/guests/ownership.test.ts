@@ -39,7 +39,11 @@ const stepWithFingerprint = buildStep({ parameters: formatCloneState({ ...readCl
 
 test.each([
   ['the cloned guest without its notes', bare, 'OURS'],
-  ['the locked cloned guest without its notes', buildPresentGuest({ description: '', lock: 'backup' }), 'LOCKED'],
+  [
+    'the locked cloned guest without its notes',
+    buildPresentGuest({ description: '', lock: 'backup' }),
+    'LOCKED',
+  ],
   [
     'a guest of the same name with other disks',
     buildPresentGuest({ description: '', scsi1: 'data:100/b.raw' }),

@@ -72,7 +72,8 @@ function open(clusters: Record<string, IdentityResponse>): DuplicateClusterGuard
     id,
     host: `${id}.example`,
     port: 8006,
-    skipDuplicateCheck: typeof result === 'object' && 'skipDuplicateCheck' in result && result.skipDuplicateCheck,
+    skipDuplicateCheck:
+      typeof result === 'object' && 'skipDuplicateCheck' in result && result.skipDuplicateCheck,
   }));
   return new DuplicateClusterGuard({ entries, clients, identityStore: identities, clock });
 }
@@ -90,7 +91,11 @@ function start(clusters: Record<string, IdentityResponse>) {
 }
 
 it('does not wrap the client of a cluster that skips the duplicate check', () => {
-  const guard = open({ a: { authority: 'X' }, b: { authority: 'X', skipDuplicateCheck: true }, c: { authority: 'X' } });
+  const guard = open({
+    a: { authority: 'X' },
+    b: { authority: 'X', skipDuplicateCheck: true },
+    c: { authority: 'X' },
+  });
   const client = connect('b');
   expect(guard.guard(client)).toBe(client);
 });
@@ -115,7 +120,11 @@ it('treats clusters with the same CA but different addresses as distinct', async
 });
 
 it('allows an identical cluster that skips the duplicate check', async () => {
-  const request = start({ a: { authority: 'X' }, b: { authority: 'X', skipDuplicateCheck: true }, c: { authority: 'X' } });
+  const request = start({
+    a: { authority: 'X' },
+    b: { authority: 'X', skipDuplicateCheck: true },
+    c: { authority: 'X' },
+  });
   expect(await Promise.all(['a', 'b', 'c'].map((id) => request(id)))).toEqual(['ok', 'ok', 'SAME_CLUSTER']);
 });
 

@@ -64,7 +64,8 @@ test('reports consistent progress throughout a run', async () => {
     expect(own.at(-1)).toMatchObject({ phase: 'DONE', bytesPerSecond: null, progressAt: null });
   }
   // Only applicable phases appear: templates are not started, and direct clones are not migrated.
-  const phases = (method: string) => new Set(steps.filter((step) => step.method === method).map(({ phase }) => phase));
+  const phases = (method: string) =>
+    new Set(steps.filter((step) => step.method === method).map(({ phase }) => phase));
   expect(phases('SHARED_TARGET')).toEqual(
     new Set(['CLONING', 'PREPARING', 'CONVERTING', 'REGISTERING', 'DONE']),
   );

@@ -14,6 +14,9 @@ it.each([
   expect(parseFingerprint(written)).toBe(notation);
 });
 
-it.each(['', 'AB', 'AB'.repeat(31), 'AB'.repeat(33), 'XY'.repeat(32)])('rejects the invalid fingerprint %j', (written) => {
-  expect(parseFingerprint(written)).toBeUndefined();
-});
+it.each(['', 'AB', 'AB'.repeat(31), 'AB'.repeat(33), 'XY'.repeat(32)])(
+  'rejects the invalid fingerprint %j',
+  (written) => {
+    expect(parseFingerprint(written)).toBeUndefined();
+  },
+);

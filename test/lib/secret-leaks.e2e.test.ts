@@ -116,7 +116,9 @@ async function sendQuery(mutation: string, input: object, fields = 'userErrors {
 async function useTokens(): Promise<void> {
   const expiresAt = new Date(Date.now() + 3_600_000);
   const tokenSchema = z.object({ token: z.string() });
-  const created = tokenSchema.parse(await sendQuery('createToken', { name: 'ci', role: 'ADMIN', expiresAt }, 'token'));
+  const created = tokenSchema.parse(
+    await sendQuery('createToken', { name: 'ci', role: 'ADMIN', expiresAt }, 'token'),
+  );
   secrets['createdToken'] = created.token;
   outputs.push(await send('/api/templates', {}, created.token));
   secrets['rotatedToken'] = tokenSchema.parse(await sendQuery('rotateToken', { id: 1 }, 'token')).token;

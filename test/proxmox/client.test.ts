@@ -110,27 +110,22 @@ describe('ticket authentication', () => {
 });
 
 describe('invalid credentials', () => {
-  test.each(['password', 'token'] as const)(
-    'backs off before retrying a rejected %s',
-    async (kind) => {
-      const { client, clock, requests } =
-        kind === 'token'
-          ? withToken(async () => unauthorized)
-          : withPassword({ onLogin: () => unauthorized });
-      const errors = [await failure(getVersion(client)), await failure(getVersion(client))];
-      expect(errors.map(({ code }) => code)).toEqual(['UNAUTHENTICATED', 'UNAUTHENTICATED']);
-      expect(errors[1]?.message).toContain('will not be retried before');
-      expect(requests).toHaveLength(1);
-      await clock.advance(5 * minute);
-      await failure(getVersion(client));
-      await clock.advance(5 * minute);
-      await failure(getVersion(client));
-      expect(requests).toHaveLength(2);
-      await clock.advance(5 * minute);
-      await failure(getVersion(client));
-      expect(requests).toHaveLength(3);
-    },
-  );
+  test.each(['password', 'token'] as const)('backs off before retrying a rejected %s', async (kind) => {
+    const { client, clock, requests } =
+      kind === 'token' ? withToken(async () => unauthorized) : withPassword({ onLogin: () => unauthorized });
+    const errors = [await failure(getVersion(client)), await failure(getVersion(client))];
+    expect(errors.map(({ code }) => code)).toEqual(['UNAUTHENTICATED', 'UNAUTHENTICATED']);
+    expect(errors[1]?.message).toContain('will not be retried before');
+    expect(requests).toHaveLength(1);
+    await clock.advance(5 * minute);
+    await failure(getVersion(client));
+    await clock.advance(5 * minute);
+    await failure(getVersion(client));
+    expect(requests).toHaveLength(2);
+    await clock.advance(5 * minute);
+    await failure(getVersion(client));
+    expect(requests).toHaveLength(3);
+  });
 
   test('throws if a client is created without credentials', () => {
     const connection = { clusterId: 'lab', host: 'pve', user: 'root@pam', tls: { mode: 'system' } } as const;

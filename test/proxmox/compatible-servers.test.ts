@@ -51,7 +51,14 @@ describe('task responses', () => {
   });
 
   test('prefers response fields to the UPID', async () => {
-    const fields = { node: 'pve2', type: 'qmmove', id: '7', user: 'a@pve', starttime: '5', status: 'stopped' };
+    const fields = {
+      node: 'pve2',
+      type: 'qmmove',
+      id: '7',
+      user: 'a@pve',
+      starttime: '5',
+      status: 'stopped',
+    };
     const status = await getTaskStatus(respondWith(fields).client, upid);
     expect(status).toMatchObject({ node: 'pve2', type: 'qmmove', id: '7', user: 'a@pve', startTime: 5 });
   });

@@ -89,13 +89,16 @@ const calls: Readonly<Record<string, (client: ProxmoxClient) => Promise<unknown>
   listPools: (client) => listPools(client),
 };
 
-test.each(Object.entries(calls))('%s sends a request that conforms to the Proxmox API schema', async (_name, call) => {
-  const { client, requests } = createTestClient(async () => okResponse(null));
-  // Only the request matters here, so response validation errors are ignored.
-  await Promise.allSettled([call(client)]);
-  expect(requests.flatMap(findSchemaViolations)).toEqual([]);
-  expect(requests).toHaveLength(1);
-});
+test.each(Object.entries(calls))(
+  '%s sends a request that conforms to the Proxmox API schema',
+  async (_name, call) => {
+    const { client, requests } = createTestClient(async () => okResponse(null));
+    // Only the request matters here, so response validation errors are ignored.
+    await Promise.allSettled([call(client)]);
+    expect(requests.flatMap(findSchemaViolations)).toEqual([]);
+    expect(requests).toHaveLength(1);
+  },
+);
 
 test('the schema check detects invalid requests', () => {
   const request = {

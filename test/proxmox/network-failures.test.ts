@@ -57,14 +57,17 @@ describe('connection failures', () => {
   test.each([
     ['before the response', cut],
     ['during the response', cutInside],
-  ])('reports an unknown outcome without resending a write if the connection drops %s', async (_when, fault) => {
-    const { server, client } = await open(fault);
-    expect(await failure(clone(client))).toMatchObject({
-      code: 'OUTCOME_UNKNOWN',
-      retryable: 'unknown-outcome',
-    });
-    expect(server.seen).toHaveLength(1);
-  });
+  ])(
+    'reports an unknown outcome without resending a write if the connection drops %s',
+    async (_when, fault) => {
+      const { server, client } = await open(fault);
+      expect(await failure(clone(client))).toMatchObject({
+        code: 'OUTCOME_UNKNOWN',
+        retryable: 'unknown-outcome',
+      });
+      expect(server.seen).toHaveLength(1);
+    },
+  );
 
   test('fails a read after its last attempt', async () => {
     const { server, client } = await open(cut);
@@ -117,7 +120,10 @@ describe('invalid responses', () => {
 
   test.each(nonsense)('reports %s as a malformed response', async (_name, responder) => {
     const { client } = await open(responder);
-    expect(await failure(getVersion(client))).toMatchObject({ code: 'MALFORMED_RESPONSE', retryable: 'safe' });
+    expect(await failure(getVersion(client))).toMatchObject({
+      code: 'MALFORMED_RESPONSE',
+      retryable: 'safe',
+    });
     expect(await failure(clone(client))).toMatchObject({
       code: 'MALFORMED_RESPONSE',
       retryable: 'unknown-outcome',

@@ -126,7 +126,9 @@ async function replayError(found: Exchange, response: TransportResponse): Promis
 function getExpectation(found: Exchange) {
   const { status, reason } = found.response;
   const message = [reason, ...Object.entries(getErrors(found)).map((pair) => pair.join(': '))].join('\n');
-  const expectation = expectations.find(([expected, pattern]) => expected === status && pattern.test(message));
+  const expectation = expectations.find(
+    ([expected, pattern]) => expected === status && pattern.test(message),
+  );
   if (expectation) return expectation;
   throw new Error(`No expectation is defined for ${status} ${message}`);
 }

@@ -45,7 +45,8 @@ const endpointCalls: Readonly<Record<string, EndpointCall>> = {
     guestTasks.cloneGuest(client, vm(captures), { newid: digits(parameters.get('newid')) ?? 0 }),
   'POST /nodes/N/qemu/V/migrate': ({ client, captures, parameters }) =>
     guestTasks.migrateGuest(client, vm(captures), { target: parameters.get('target') ?? '' }),
-  'POST /nodes/N/qemu/V/template': ({ client, captures }) => guestTasks.convertToTemplate(client, vm(captures)),
+  'POST /nodes/N/qemu/V/template': ({ client, captures }) =>
+    guestTasks.convertToTemplate(client, vm(captures)),
   'POST /nodes/N/qemu/V/snapshot': ({ client, captures }) =>
     guestTasks.createSnapshot(client, vm(captures), { snapname: 's1' }),
   'POST /nodes/N/qemu/V/status/start': ({ client, captures }) => guestTasks.startGuest(client, vm(captures)),

@@ -112,12 +112,15 @@ describe('fault injection', () => {
       { kind: 'worker-killed', type: 'qmclone' },
       { outcome: 'unknown', failure: { code: 'TASK_UNEXPECTED' } },
     ],
-  ] as readonly (readonly [FaultInput, object])[])('classifies a clone task that fails with %j', async (fault, expected) => {
-    const { client, run, injectFault } = open();
-    await injectFault(fault);
-    const upid = await run(cloneGuest(client, base, { newid: 101, full: true }));
-    expect(await run(waitForTask(client, { upid }))).toMatchObject(expected);
-  });
+  ] as readonly (readonly [FaultInput, object])[])(
+    'classifies a clone task that fails with %j',
+    async (fault, expected) => {
+      const { client, run, injectFault } = open();
+      await injectFault(fault);
+      const upid = await run(cloneGuest(client, base, { newid: 101, full: true }));
+      expect(await run(waitForTask(client, { upid }))).toMatchObject(expected);
+    },
+  );
 
   test.each([
     ['early', { outcome: 'failed', failure: { code: 'SSH_BROKEN', retryable: 'never' } }],

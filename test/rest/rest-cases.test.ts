@@ -31,18 +31,21 @@ describe.each([
   });
   afterAll(() => hub.close());
 
-  test.each(cases)('$path returns the expected JSON with a trailing newline', async ({ path, status, body }) => {
-    for (let repeat = 0; repeat < 2; repeat += 1) {
-      const response = await fetch(hub.url + path);
-      const text = await response.text();
-      const actual: unknown = JSON.parse(text);
-      expect(text).toMatch(/[^\n]\n$/);
-      expect({ status: response.status, body: actual }).toEqual({ status, body });
-      expect(response.headers.get('content-type')).toMatch(/^application\/json/);
-      const rows = Array.isArray(actual) ? actual : [];
-      for (const row of rows) expect(Object.keys(row)).toEqual(rowKeys);
-    }
-  });
+  test.each(cases)(
+    '$path returns the expected JSON with a trailing newline',
+    async ({ path, status, body }) => {
+      for (let repeat = 0; repeat < 2; repeat += 1) {
+        const response = await fetch(hub.url + path);
+        const text = await response.text();
+        const actual: unknown = JSON.parse(text);
+        expect(text).toMatch(/[^\n]\n$/);
+        expect({ status: response.status, body: actual }).toEqual({ status, body });
+        expect(response.headers.get('content-type')).toMatch(/^application\/json/);
+        const rows = Array.isArray(actual) ? actual : [];
+        for (const row of rows) expect(Object.keys(row)).toEqual(rowKeys);
+      }
+    },
+  );
 
   test('returns empty stats for an unknown cluster_id, as the legacy contract requires', async () => {
     const response = await fetch(`${hub.url}/api/templates/stats?cluster_id=nowhere`);

@@ -122,7 +122,11 @@ function createLab(): Lab {
 }
 
 /** Sends a request to the simulator and returns the result in the recording's format. */
-async function sendRequest(lab: Lab, caller: Row['who'], { method, path, body }: Request): Promise<Row['real']> {
+async function sendRequest(
+  lab: Lab,
+  caller: Row['who'],
+  { method, path, body }: Request,
+): Promise<Row['real']> {
   const headers: Record<string, string> =
     caller === 'root'
       ? await lab.login('root@pam', 'secret')
@@ -138,7 +142,8 @@ async function describeReply(lab: Lab, reply: Reply): Promise<Row['real']> {
   const { status, reason, message, data, errors } = reply;
   const rejection = Object.keys(errors).length > 0 ? { errors } : {};
   const upid = typeof data === 'string' && data.startsWith('UPID:') ? data : undefined;
-  if (upid === undefined) return { status, reason, message, data: z.json().parse(data ?? null), ...rejection };
+  if (upid === undefined)
+    return { status, reason, message, data: z.json().parse(data ?? null), ...rejection };
   const { exit, log } = await lab.finish(upid);
   return { status, reason, upid, exit, log };
 }

@@ -179,7 +179,8 @@ describe('conversion, migration and deletion', () => {
 describe('migration blockers', () => {
   const move = (lab: Lab, body: Record<string, string> = {}) =>
     lab.run('POST', '/nodes/pve1/qemu/100/migrate', { body: { target: 'pve2', ...body } });
-  const stripTimestamps = (log: readonly string[]) => log.map((line) => line.slice('2026-01-01 00:00:00 '.length));
+  const stripTimestamps = (log: readonly string[]) =>
+    log.map((line) => line.slice('2026-01-01 00:00:00 '.length));
 
   test('logs all local volumes, then the reason each blocked volume cannot migrate', async () => {
     const lab = new Lab();
@@ -296,14 +297,17 @@ describe('asynchronous configuration updates', () => {
   const post = (lab: Lab, body: Record<string, string>) =>
     lab.call('POST', '/nodes/pve1/qemu/100/config', { body });
 
-  test.each(['8.4.21', '9.2.11'])('%s rejects a stale digest or locked guest without starting a task', async (version) => {
-    const lab = new Lab(createCluster({ version }));
-    expect((await post(lab, { cores: '2', digest: '0'.repeat(40) })).reason).toBe(
-      'checksum mismatch (file change by other user?)',
-    );
-    await lab.fault({ kind: 'guest-locked', vmid: 100 });
-    expect((await post(lab, { cores: '2' })).reason).toBe('VM is locked (backup)');
-  });
+  test.each(['8.4.21', '9.2.11'])(
+    '%s rejects a stale digest or locked guest without starting a task',
+    async (version) => {
+      const lab = new Lab(createCluster({ version }));
+      expect((await post(lab, { cores: '2', digest: '0'.repeat(40) })).reason).toBe(
+        'checksum mismatch (file change by other user?)',
+      );
+      await lab.fault({ kind: 'guest-locked', vmid: 100 });
+      expect((await post(lab, { cores: '2' })).reason).toBe('VM is locked (backup)');
+    },
+  );
 
   test('rejects unknown or conflicting deletions and invalid SSH keys', async () => {
     const lab = new Lab();

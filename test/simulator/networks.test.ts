@@ -86,7 +86,10 @@ describe('users with an @ in their name', () => {
 
   test.each([
     ['including the realm', { username: user, password: 'long-secret' }],
-    ['and realm as separate parameters', { username: 'jane.doe@example.com', realm: 'entra', password: 'long-secret' }],
+    [
+      'and realm as separate parameters',
+      { username: 'jane.doe@example.com', realm: 'entra', password: 'long-secret' },
+    ],
   ])('logs in with the user name %s', async (_label, body) => {
     const lab = createLab();
     const { data } = await lab.call('POST', '/access/ticket', { headers: {}, body });

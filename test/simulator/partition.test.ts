@@ -104,7 +104,9 @@ describe('pvedaemon outage', () => {
     expect((await lab.call('GET', '/cluster/resources')).status).toBe(200);
     expect((await lab.call('GET', '/nodes/pve1/qemu/100/config')).status).toBe(200);
     // A request proxied through another node needs the same daemon.
-    expect(await lab.call('POST', '/nodes/pve1/qemu/100/template', { node: 'pve2' })).toMatchObject(rejection);
+    expect(await lab.call('POST', '/nodes/pve1/qemu/100/template', { node: 'pve2' })).toMatchObject(
+      rejection,
+    );
     expect(
       (
         await lab.call('POST', '/access/ticket', {

@@ -23,7 +23,11 @@ describe('clone privileges', () => {
   test.each([
     ['nothing', [], 'Permission check failed (/vms/9000, VM.Clone)'],
     ['the source', [source], 'Permission check failed'],
-    ['the source and new VMID', [source, copy], 'Permission check failed (/storage/local, Datastore.AllocateSpace)'],
+    [
+      'the source and new VMID',
+      [source, copy],
+      'Permission check failed (/storage/local, Datastore.AllocateSpace)',
+    ],
     [
       'the source, new VMID and storage',
       [source, copy, storage],

@@ -126,10 +126,13 @@ describe('leftover guest of an interrupted remote migration', () => {
     await breakAt('sending', 'source-stopped');
   });
 
-  test.each<[Caller]>([['link'], ['root'], ['login']])('cannot be deleted without skiplock by the %s caller', async (as) => {
-    const { exit } = await sites.run('DELETE', rest, { site: 'south', as });
-    expect([exit, describeGuest('south')]).toEqual(['VM is locked (create)', 'create']);
-  });
+  test.each<[Caller]>([['link'], ['root'], ['login']])(
+    'cannot be deleted without skiplock by the %s caller',
+    async (as) => {
+      const { exit } = await sites.run('DELETE', rest, { site: 'south', as });
+      expect([exit, describeGuest('south')]).toEqual(['VM is locked (create)', 'create']);
+    },
+  );
 
   test('can be deleted by root@pam with skiplock, which leaves its volume behind', async () => {
     const rejected = await sites.call('DELETE', `${rest}?skiplock=1`, { site: 'south' });

@@ -146,7 +146,11 @@ describe('remote migration errors', () => {
     ['a missing fingerprint', ['fingerprint='], /^fingerprint 'AB:.*' not verified, abort!$/],
     ['a wrong secret', ['apitoken=PVEAPIToken=link@pve!north=x'], /^401 /],
     ['a token without its prefix', ['apitoken=link@pve!north=x'], /^401 No ticket$/],
-    ['an unreachable host', ['host=10.50.0.99'], /^500 Can't connect to 10\.50\.0\.99:8006 \(No route to host\)$/],
+    [
+      'an unreachable host',
+      ['host=10.50.0.99'],
+      /^500 Can't connect to 10\.50\.0\.99:8006 \(No route to host\)$/,
+    ],
   ])('reports %s in the response', async (_, endpoint, reason) => {
     await sites.clone(9000, 700);
     const response = await sites.call('POST', send, { body: sites.parameters({}, endpoint) });

@@ -134,33 +134,38 @@ describe('volume name collisions', () => {
       "zfs error: cannot create 'tank/vm-101-cloudinit': dataset already exists",
     ],
     ['rbd', 'vm-101-cloudinit', "rbd create 'vm-101-cloudinit' error: rbd: create error: (17) File exists"],
-  ] as const)('fails a clone if its cloud-init volume already exists on %s', async (type, name, rejection) => {
-    const lab = new Lab(
-      createCluster({
-        storages: [{ id: 'store', type, content: ['images'], options: { vgname: 'pve', pool: 'tank' } }],
-        guests: [template('store')],
-        volumes: [
-          {
-            storage: 'store',
-            ...(type === 'rbd' ? {} : { node: 'pve1' }),
-            name,
-            vmid: 101,
-            format: 'raw',
-            size: '4M',
-          },
-        ],
-      }),
-    );
-    const created = await lab.run('POST', '/nodes/pve1/qemu/9000/clone', { body: { newid: '101', full: '1' } });
-    expect(created.exit).toBe(`clone failed: ${rejection}`);
-    expect(lab.guest(101)).toBeUndefined();
-    // The existing volume is preserved.
-    expect(lab.volumes().filter((volume) => volume.includes('101'))).toHaveLength(1);
-    const elsewhere = await lab.run('POST', '/nodes/pve1/qemu/9000/clone', {
-      body: { newid: '102', full: '1' },
-    });
-    expect(elsewhere.exit).toBe('OK');
-  });
+  ] as const)(
+    'fails a clone if its cloud-init volume already exists on %s',
+    async (type, name, rejection) => {
+      const lab = new Lab(
+        createCluster({
+          storages: [{ id: 'store', type, content: ['images'], options: { vgname: 'pve', pool: 'tank' } }],
+          guests: [template('store')],
+          volumes: [
+            {
+              storage: 'store',
+              ...(type === 'rbd' ? {} : { node: 'pve1' }),
+              name,
+              vmid: 101,
+              format: 'raw',
+              size: '4M',
+            },
+          ],
+        }),
+      );
+      const created = await lab.run('POST', '/nodes/pve1/qemu/9000/clone', {
+        body: { newid: '101', full: '1' },
+      });
+      expect(created.exit).toBe(`clone failed: ${rejection}`);
+      expect(lab.guest(101)).toBeUndefined();
+      // The existing volume is preserved.
+      expect(lab.volumes().filter((volume) => volume.includes('101'))).toHaveLength(1);
+      const elsewhere = await lab.run('POST', '/nodes/pve1/qemu/9000/clone', {
+        body: { newid: '102', full: '1' },
+      });
+      expect(elsewhere.exit).toBe('OK');
+    },
+  );
 
   test('gives a new disk the next free index', async () => {
     const lab = new Lab(

@@ -67,7 +67,9 @@ function addTemplate(vmid: number, overrides: Partial<Prisma.TemplateCreateManyI
 }
 
 function addAuditEvent(ageMs: number) {
-  return store.prisma.auditEvent.create({ data: { at: new Date(now - ageMs), actor: 'admin', action: 'scan' } });
+  return store.prisma.auditEvent.create({
+    data: { at: new Date(now - ageMs), actor: 'admin', action: 'scan' },
+  });
 }
 
 it('prunes expired runs with their steps, except the latest replication run', async () => {

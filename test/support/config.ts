@@ -2,7 +2,9 @@ import type { Config } from '../../src/config/config.ts';
 import { sqlPlanner } from './sql-planner.ts';
 
 /** Creates a configuration for a loopback server with background jobs and logging disabled. */
-export function createTestConfig(overrides: Partial<Config> & Pick<Config, 'databaseUrl' | 'clusters'>): Config {
+export function createTestConfig(
+  overrides: Partial<Config> & Pick<Config, 'databaseUrl' | 'clusters'>,
+): Config {
   return {
     host: '127.0.0.1',
     port: 0,

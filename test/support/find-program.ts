@@ -7,7 +7,9 @@ export function findProgram(
   { setting = '', folders = [] }: { setting?: string | undefined; folders?: readonly string[] },
 ): string | undefined {
   const directories = [...(process.env['PATH'] ?? '').split(delimiter), ...folders];
-  return [setting, ...directories.flatMap((folder) => names.map((name) => join(folder, name)))].find(isExecutable);
+  return [setting, ...directories.flatMap((folder) => names.map((name) => join(folder, name)))].find(
+    isExecutable,
+  );
 }
 
 function isExecutable(path: string): boolean {

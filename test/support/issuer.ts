@@ -98,7 +98,12 @@ async function createKeys(kid: string): Promise<Keys> {
   const { privateKey, publicKey } = await generateKeyPair('RS256', { extractable: true });
   const named = { kid, alg: 'RS256', use: 'sig' };
   const [publicJwk, privateJwk] = [await exportJWK(publicKey), await exportJWK(privateKey)];
-  return { kid, secret: privateKey, publicJwk: { ...publicJwk, ...named }, privateJwk: { ...privateJwk, ...named } };
+  return {
+    kid,
+    secret: privateKey,
+    publicJwk: { ...publicJwk, ...named },
+    privateJwk: { ...privateJwk, ...named },
+  };
 }
 
 function createProvider({

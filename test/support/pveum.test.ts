@@ -36,7 +36,8 @@ it('runs the command after || only if the first command fails', async () => {
 
 it('substitutes the output of $(...)', async () => {
   const { sent, send } = createFakeApi();
-  const output = "pveum user permissions 'a@pve' --path / | grep -oE '[A-Z]+([.][A-Z][a-z]+)+' | tr '\\n' ' '";
+  const output =
+    "pveum user permissions 'a@pve' --path / | grep -oE '[A-Z]+([.][A-Z][a-z]+)+' | tr '\\n' ' '";
   await runShell(`pveum role add Hub -privs "Sys.Audit $(${output})" || pveum user add b@pve`, send);
   expect(sent).toEqual([
     ['GET', '/access/permissions', { userid: 'a@pve', path: '/' }],

@@ -44,20 +44,17 @@ it('pretty-prints on a terminal', async () => {
   expect(() => JSON.parse(read())).toThrow(SyntaxError);
 });
 
-it.each(['json', 'pretty'] as const)(
-  'strips control characters in the %s format',
-  async (format) => {
-    const { output, read } = capture();
-    const logger = createLogger({ level: 'info', format, output });
-    logger.info(
-      { name: '\u001B[31mevil\u001B[0m', err: new Error('no\u0007\nsecond line') },
-      'a\u001B[2J of\nb',
-    );
-    await new Promise((resolve) => setImmediate(resolve));
-    expect(read()).toContain('evil');
-    expect(read().replaceAll('\n', '')).not.toMatch(/\p{Cc}|\\u00[01]/u);
-  },
-);
+it.each(['json', 'pretty'] as const)('strips control characters in the %s format', async (format) => {
+  const { output, read } = capture();
+  const logger = createLogger({ level: 'info', format, output });
+  logger.info(
+    { name: '\u001B[31mevil\u001B[0m', err: new Error('no\u0007\nsecond line') },
+    'a\u001B[2J of\nb',
+  );
+  await new Promise((resolve) => setImmediate(resolve));
+  expect(read()).toContain('evil');
+  expect(read().replaceAll('\n', '')).not.toMatch(/\p{Cc}|\\u00[01]/u);
+});
 
 it('does not throw if the output is closed', () => {
   const { output } = capture();

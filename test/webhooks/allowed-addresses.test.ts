@@ -97,7 +97,10 @@ describe('webhook test results', () => {
   const content = 'confidential swordfish';
 
   it.each([
-    ['a body', `HTTP/1.1 500 ${content}\r\nx-more: ${content}\r\ncontent-length: ${content.length}\r\n\r\n${content}`],
+    [
+      'a body',
+      `HTTP/1.1 500 ${content}\r\nx-more: ${content}\r\ncontent-length: ${content.length}\r\n\r\n${content}`,
+    ],
     ['another protocol', `220 ${content}\r\n`],
     ['a truncated header', `HTTP/1.1 200 OK\r\n${content}`],
     ['a malformed header', `HTTP/1.1 200 OK\r\n${content}\r\n\r\n`],

@@ -4,7 +4,10 @@ import { parseWebhookInput, createWebhookSchema } from '../../src/webhooks/input
 
 const secret = '0123456789abcdef';
 
-function getValidationError(input: { url: string; secret: string }): { field: readonly string[]; message: string } {
+function getValidationError(input: { url: string; secret: string }): {
+  field: readonly string[];
+  message: string;
+} {
   try {
     parseWebhookInput(createWebhookSchema, input);
   } catch (error) {

@@ -37,7 +37,9 @@ test('two servers send each change once and never call the same receiver concurr
     await outbox.addChanges({}, {}, {});
     await outbox.until(() => receiver.requests.length >= round * 3);
   }
-  await outbox.until(async () => (await outbox.deliveries()).filter((delivery) => delivery.deliveredAt).length === 15);
+  await outbox.until(
+    async () => (await outbox.deliveries()).filter((delivery) => delivery.deliveredAt).length === 15,
+  );
   expect(peak).toBe(1);
   const deliveries = receiver.requests.map(({ delivery }) => Number(delivery));
   expect(deliveries).toEqual([...new Set(deliveries)].sort((a, b) => a - b));

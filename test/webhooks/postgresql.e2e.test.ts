@@ -26,7 +26,8 @@ test('two servers on PostgreSQL send each change once, in order', async () => {
   const changes = await second.addChanges({}, {}, {}, {});
   first.startSender({ intervals: { claimMs: 3_600_000 } });
   second.startSender({ intervals: { claimMs: 3_600_000 } });
-  const allDelivered = async () => (await first.deliveries()).filter((delivery) => delivery.deliveredAt).length === 4;
+  const allDelivered = async () =>
+    (await first.deliveries()).filter((delivery) => delivery.deliveredAt).length === 4;
   await Promise.all([first.until(allDelivered), second.until(allDelivered)]);
   const received = receiver.requests.map(({ body }) => Number(/"databaseId":(\d+)/.exec(body)?.[1]));
   expect([...new Set(received)]).toEqual(changes);

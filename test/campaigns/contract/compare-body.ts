@@ -136,7 +136,9 @@ function logLines(list: Json[]): string[] | undefined {
 function compareLogs(where: string, recorded: string[], replayed: string[]): Difference[] {
   const [expected, actual] = [maskLog(recorded), maskLog(replayed)];
   if (expected.join('\n') === actual.join('\n')) return [];
-  return [{ kind: 'text', where: `${where} log lines`, recorded: expected.join('\n'), replayed: actual.join('\n') }];
+  return [
+    { kind: 'text', where: `${where} log lines`, recorded: expected.join('\n'), replayed: actual.join('\n') },
+  ];
 }
 
 function getJsonType(value: Json): string {

@@ -70,7 +70,9 @@ function compareHeaders(recorded: ComparableResponse, replayed: ComparableRespon
     const same = isValued
       ? expected?.toLowerCase() === actual?.toLowerCase()
       : (expected === undefined) === (actual === undefined);
-    return same ? [] : [{ kind: 'header' as const, where: `header ${name}`, recorded: expected, replayed: actual }];
+    return same
+      ? []
+      : [{ kind: 'header' as const, where: `header ${name}`, recorded: expected, replayed: actual }];
   });
 }
 

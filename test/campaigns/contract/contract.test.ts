@@ -14,7 +14,8 @@ const RECORDING = join(import.meta.dirname, '../../data/recorded.jsonl');
 /** Known differences from the recording, with their reasons. */
 const ALLOWED_DIFFERENCES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   '8.4.21': {
-    'rec2:97': 'guests 101 and 102 show stale statistics of deleted guests with the same VMIDs, which is not simulated',
+    'rec2:97':
+      'guests 101 and 102 show stale statistics of deleted guests with the same VMIDs, which is not simulated',
   },
   '9.2.11': {},
 };

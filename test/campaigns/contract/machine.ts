@@ -150,7 +150,13 @@ export class Machine {
       return parseResponse(response);
     } catch (error) {
       // Report a simulator crash as a difference and continue the run.
-      return { status: 0, reason: `no response: ${describeError(error)}`, headers: [], body: '', json: false };
+      return {
+        status: 0,
+        reason: `no response: ${describeError(error)}`,
+        headers: [],
+        body: '',
+        json: false,
+      };
     }
   }
 }

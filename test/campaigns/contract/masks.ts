@@ -29,7 +29,10 @@ const QUOTED_OBJECT = /'\{".*?"[^']*\}'/gs;
 /** Replaces numbers, paths and times with placeholders, so that only the wording is compared. */
 export function maskText(text: string): string {
   const ordered = text.replaceAll(QUOTED_OBJECT, sortKeys);
-  return MASKS.reduce((masked, { pattern, placeholder }) => masked.replaceAll(pattern, placeholder), ordered).trimEnd();
+  return MASKS.reduce(
+    (masked, { pattern, placeholder }) => masked.replaceAll(pattern, placeholder),
+    ordered,
+  ).trimEnd();
 }
 
 function sortKeys(quoted: string): string {

@@ -28,7 +28,11 @@ export function planMultiCluster(series: Series, catalog: SetupCatalog): SeriesP
   };
 }
 
-function planPart(series: Series, pve: string, catalog: SetupCatalog): Pick<SeriesPlan, 'world' | 'addresses'> {
+function planPart(
+  series: Series,
+  pve: string,
+  catalog: SetupCatalog,
+): Pick<SeriesPlan, 'world' | 'addresses'> {
   const part = { ...series, pve, exchanges: series.exchanges.filter((exchange) => exchange.pve === pve) };
   const setup = catalog.listFor(pve).find((candidate) => Object.hasOwn(candidate.series, series.name));
   const own = setup?.series[series.name];

@@ -80,7 +80,9 @@ function getUser({ caller, request }: Exchange): string | undefined {
 }
 
 function findSimilarSetup(series: Series, setups: readonly Setup[]): SeriesSetup | undefined {
-  return setups.flatMap((setup) => Object.values(setup.series)).find((existing) => canReuseSteps(existing, series));
+  return setups
+    .flatMap((setup) => Object.values(setup.series))
+    .find((existing) => canReuseSteps(existing, series));
 }
 
 /** Returns only the bursts detected in the recording, without other steps. */

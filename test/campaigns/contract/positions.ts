@@ -52,8 +52,7 @@ export function canReuseSteps(setup: SeriesSetup, series: Series): boolean {
   const keys = [...Object.keys(setup.before), ...Object.keys(setup.after)].map(readKey);
   const refs = [...keys, ...bursts].filter((ref) => ref !== 0);
   return (
-    refs.length > 0 &&
-    refs.every((ref) => typeof ref === 'string' && findPosition(series, ref) !== undefined)
+    refs.length > 0 && refs.every((ref) => typeof ref === 'string' && findPosition(series, ref) !== undefined)
   );
 }
 

@@ -157,7 +157,13 @@ const DAEMONS = 3;
 /** Time beyond the recorded duration to wait for a response before sending the next request. */
 const RESPONSE_GRACE_MS = 1000;
 
-const noResponse: ComparableResponse = { status: 0, reason: 'no response', headers: [], body: '', json: false };
+const noResponse: ComparableResponse = {
+  status: 0,
+  reason: 'no response',
+  headers: [],
+  body: '',
+  json: false,
+};
 
 /** Returns whether Proxmox served an endpoint that the simulator neither claims to support nor implements. */
 function isOutside(exchange: Exchange, response: ComparableResponse): boolean {

@@ -156,7 +156,9 @@ describe('planSeries', () => {
     const matching = parseOne(
       text.replaceAll('a@pve', 'hub@pve').replace('addresses: { 127.0.0.1', 'addresses: { 127.0.0.9'),
     );
-    expect(planSeries(series, new SetupCatalog([setup, matching])).addresses).toEqual({ '127.0.0.9': 'pve1' });
+    expect(planSeries(series, new SetupCatalog([setup, matching])).addresses).toEqual({
+      '127.0.0.9': 'pve1',
+    });
   });
 
   it('uses the setup that names the series', () => {

@@ -35,7 +35,10 @@ export function buildWorld(layers: readonly Layer[]): World {
   const world = { clusters: [{ id: 'recorded', ...cluster }] };
   const checked = worldSchema.safeParse(world);
   if (checked.success) return checked.data;
-  throw new SetupError('SETUP_WORLD', `The merged layers are not a valid world:\n${z.prettifyError(checked.error)}`);
+  throw new SetupError(
+    'SETUP_WORLD',
+    `The merged layers are not a valid world:\n${z.prettifyError(checked.error)}`,
+  );
 }
 
 /** Derives the fields of a task from its UPID. A setup only needs to add `seconds` and the exit status. */

@@ -85,9 +85,7 @@ const covered = new Set(aims).size;
 printLine(
   `scenario ${values.families ? 'families' : values.links ? 'links' : names.join(' and ')}, seed ${seed}: ${chosen.length} runs, ${processes} of them killed processes`,
 );
-printLine(
-  `${covered} of ${plan.sites.length} await sites are targeted by a kill`,
-);
+printLine(`${covered} of ${plan.sites.length} await sites are targeted by a kill`);
 
 const reports: RunReport[] = [];
 await executeInPool(chosen, { workers: workers ?? 1, onReport: report });

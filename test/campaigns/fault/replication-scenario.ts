@@ -20,7 +20,8 @@ export function replicationScenario(): Scenario {
     submit: async ({ replicator }) => {
       const requests = await findInjectedRejections(replicator);
       const runs = await replicator.request({ trigger: 'COMMAND' });
-      for (const request of requests) runs.push(...(await replicator.request({ ...request, trigger: 'COMMAND' })));
+      for (const request of requests)
+        runs.push(...(await replicator.request({ ...request, trigger: 'COMMAND' })));
       for (const { id } of runs) await replicator.finished(id);
     },
     audit,

@@ -31,7 +31,8 @@ export async function startFuzzedServer(): Promise<FuzzedServer> {
       return memory.parse(await pending);
     },
     stop: async () => {
-      if (child.exitCode !== null) throw new Error(`The server had already exited with code ${child.exitCode}`);
+      if (child.exitCode !== null)
+        throw new Error(`The server had already exited with code ${child.exitCode}`);
       child.send('stop');
       await once(child, 'exit');
     },

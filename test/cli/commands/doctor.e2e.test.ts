@@ -83,7 +83,11 @@ describe('hub doctor', () => {
       {
         clusterId: 'lab',
         checks: expect.arrayContaining([
-          { level: 'ok', subject: 'privileges', message: 'all privileges required for replication are granted' },
+          {
+            level: 'ok',
+            subject: 'privileges',
+            message: 'all privileges required for replication are granted',
+          },
         ]),
       },
     ]);

@@ -102,7 +102,10 @@ test('transfers a template over a link and reports the copy through the CLI, Gra
       data: {
         setLinkRules: {
           link: null,
-          userErrors: [{ field: ['input', 'rules', 'concurrency'] }, { field: ['input', 'rules', 'schedule'] }],
+          userErrors: [
+            { field: ['input', 'rules', 'concurrency'] },
+            { field: ['input', 'rules', 'schedule'] },
+          ],
         },
       },
     });

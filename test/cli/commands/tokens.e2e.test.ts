@@ -37,7 +37,9 @@ it(
   'creating, rotating and revoking tokens takes effect on a running server',
   { timeout: 90_000 },
   async () => {
-    expect((await hub('token', 'list')).stdout).toMatch(/^No tokens found\. Create one with: hub token create/);
+    expect((await hub('token', 'list')).stdout).toMatch(
+      /^No tokens found\. Create one with: hub token create/,
+    );
     expect((await hub('stats', '--server', url)).code).toBe(0);
     const created = await hub('token', 'create', 'me', '--role', 'admin', '--expires', '30d', '--json');
     const { token } = tokenSchema.parse(JSON.parse(created.stdout));

@@ -7,10 +7,7 @@ test.each([
   [getConnectionHint('SELF_SIGNED_CERT_IN_CHAIN', 'lab'), 'hub cluster pin lab'],
   [getConnectionHint('ECONNREFUSED', 'lab'), 'hub cluster probe lab'],
   [getCredentialsHint('lab'), 'hub doctor --cluster lab'],
-  [
-    'Run 4 is already in progress on lab; see: hub replicate status 4',
-    'hub replicate status 4',
-  ],
+  ['Run 4 is already in progress on lab; see: hub replicate status 4', 'hub replicate status 4'],
   ['Run "hub doctor --cluster lab" for details', 'hub doctor --cluster lab'],
   ['Run hub cluster pin lab. Then restart the server.', 'hub cluster pin lab'],
   ['the node lab3 is offline', undefined],

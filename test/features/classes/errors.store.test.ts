@@ -75,7 +75,9 @@ describe('class request validation', () => {
       expect(await captureRejection(deploy(id))).toBe(code);
     }
     expect(await captureRejection(create({ nodes: ['pve1', 'pve9'] }))).toBe('NO_NODE');
-    await expect(create({ nodes: ['attic'] })).rejects.toThrow(/no node "attic"; available nodes: pve1, pve2$/);
+    await expect(create({ nodes: ['attic'] })).rejects.toThrow(
+      /no node "attic"; available nodes: pve1, pve2$/,
+    );
     expect(classroom.simulator.state().clusters[0]?.counts.clones).toBe(0);
   });
 

@@ -90,27 +90,33 @@ describe('failed removals', () => {
     ['CLASS_DELETE', { phase: 'DONE' }, 0, 1],
     ['CLASS_DELETE', { kind: 'CLASS_STUDENT' }, 0, 1],
     ['CLASS_DELETE', { classId: null }, 0, 1],
-  ])('a %s run with step %j leaves %i leftover records and %i class VMs', async (kind, step, pending, machines) => {
-    await addMachine();
-    const run = await addRun(kind);
-    await addStep(run.id, step);
-    await recordFailedRemovals(store.prisma, run, now);
-    expect(await readLeftovers()).toHaveLength(pending);
-    expect(await store.prisma.classMachine.count()).toBe(machines);
-  });
+  ])(
+    'a %s run with step %j leaves %i leftover records and %i class VMs',
+    async (kind, step, pending, machines) => {
+      await addMachine();
+      const run = await addRun(kind);
+      await addStep(run.id, step);
+      await recordFailedRemovals(store.prisma, run, now);
+      expect(await readLeftovers()).toHaveLength(pending);
+      expect(await store.prisma.classMachine.count()).toBe(machines);
+    },
+  );
 
   it.each<[RunRow['kind'], number, number]>([
     ['CLASS_DELETE', 1, 1],
     ['CLASS_RESET', 1, 0],
     ['CLASS_RESET', 0, 1],
-  ])('a %s run that fails to remove a base with %i linked clones leaves %i leftover records', async (kind, machines, pending) => {
-    if (machines > 0) await addMachine({ vmid: 201, baseVmid: 200 });
-    const run = await addRun(kind);
-    await addStep(run.id, { errorCode: 'LOCKED', errorMessage: 'it is locked' });
-    await recordFailedRemovals(store.prisma, run, now);
-    const expected = { role: 'BASE', reasonCode: 'LOCKED', reason: 'it is locked' };
-    expect(await readLeftovers()).toMatchObject(Array.from({ length: pending }, () => expected));
-  });
+  ])(
+    'a %s run that fails to remove a base with %i linked clones leaves %i leftover records',
+    async (kind, machines, pending) => {
+      if (machines > 0) await addMachine({ vmid: 201, baseVmid: 200 });
+      const run = await addRun(kind);
+      await addStep(run.id, { errorCode: 'LOCKED', errorMessage: 'it is locked' });
+      await recordFailedRemovals(store.prisma, run, now);
+      const expected = { role: 'BASE', reasonCode: 'LOCKED', reason: 'it is locked' };
+      expect(await readLeftovers()).toMatchObject(Array.from({ length: pending }, () => expected));
+    },
+  );
 
   it('records and clears the reason that blocks a removal', async () => {
     const guest = { clusterId, vmid: 200, kind: 'QEMU', node: 'pve1', name: 'x', number: 1 } as const;

@@ -24,7 +24,11 @@ const student: MachineRow = {
 };
 
 it.each<[string, Partial<MachineRow>, object | undefined]>([
-  ['includes a present student VM', {}, { number: 3, vmid: 300, node: 'pve1', name: 'linux-3', baseVmid: 200, managed: true }],
+  [
+    'includes a present student VM',
+    {},
+    { number: 3, vmid: 300, node: 'pve1', name: 'linux-3', baseVmid: 200, managed: true },
+  ],
   ['uses the VMID if the VM has no name', { name: null }, { name: '300' }],
   ['includes a VM whose base is unknown', { baseVmid: null }, { baseVmid: undefined }],
   ['includes an imported VM that has not been scanned', { state: 'IMPORTED' }, { number: 3 }],

@@ -27,5 +27,7 @@ test.each([
       confirm: 'Linux',
     }),
   );
-  expect(await classroom.store.prisma.replicationStep.count({ where: { kind: 'CLASS_BASE' } })).toBe(basesCreated);
+  expect(await classroom.store.prisma.replicationStep.count({ where: { kind: 'CLASS_BASE' } })).toBe(
+    basesCreated,
+  );
 });

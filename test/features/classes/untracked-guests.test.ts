@@ -20,7 +20,11 @@ it.each<[string, string, Partial<UntrackedGuest>]>([
   ['REMOVE', 'the class is being deleted', { found: { id: 5, state: 'DELETING' } }],
   ['REMOVE', 'the guest is a base', { step: { ...step, kind: 'CLASS_BASE' } }],
   ['REAPPEARED', 'the guest was removed earlier', { removed: true, slot: { vmid: 102, state: 'PRESENT' } }],
-  ['REAPPEARED', 'the guest was removed with its class', { removed: true, found: { id: 5, state: 'DELETED' } }],
+  [
+    'REAPPEARED',
+    'the guest was removed with its class',
+    { removed: true, found: { id: 5, state: 'DELETED' } },
+  ],
   ['ADOPT', 'the guest was removed but its class lacks a VM', { removed: true }],
   ['REPORT', 'no known step created the guest', { step: undefined }],
   ['REPORT', 'the class is unknown', { found: undefined }],

@@ -58,7 +58,10 @@ const permissionsSchema = z.record(z.string(), z.record(z.string(), z.number()))
 async function listPrivileges(lab: Lab): Promise<Set<string>> {
   const found = new Set<string>();
   for (const identity of identities) {
-    const { data } = await lab.call('GET', `/access/permissions?${new URLSearchParams({ userid: identity })}`);
+    const { data } = await lab.call(
+      'GET',
+      `/access/permissions?${new URLSearchParams({ userid: identity })}`,
+    );
     for (const [path, held] of Object.entries(permissionsSchema.parse(data))) {
       for (const [name, below] of Object.entries(held)) {
         found.add(`${identity} ${path} ${name}`);

@@ -48,9 +48,7 @@ test('reports only links whose target the caller may access, even with concurren
   };
   const south = 'to south: entry.south.example:8006: No response';
   const west = 'to west: entry.west.example:8006: No response';
-  expect(await Promise.all([diagnoseAs(null), diagnoseAs(['north']), diagnoseAs(['north', 'south'])])).toEqual([
-    [south, west],
-    [],
-    [south],
-  ]);
+  expect(
+    await Promise.all([diagnoseAs(null), diagnoseAs(['north']), diagnoseAs(['north', 'south'])]),
+  ).toEqual([[south, west], [], [south]]);
 });

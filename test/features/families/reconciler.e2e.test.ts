@@ -97,7 +97,9 @@ describe.each(['sqlite', 'postgresql'])('families in %s', (provider) => {
     await record();
     await addTemplate(300, 'ubuntu-3', { onSharedStorage: true });
     const decision = { clusterId: 'lab', sourceVmid: 300, node: 'pve2', status: 'SHARED' } as const;
-    await store.prisma.placementDecision.create({ data: { ...decision, reasonCode: 'SHARED_STORAGE', reason: '' } });
+    await store.prisma.placementDecision.create({
+      data: { ...decision, reasonCode: 'SHARED_STORAGE', reason: '' },
+    });
     await record();
     expect(await show()).toEqual({
       versions: ['1 RETIRED 100,50', '2 READY 200', '3 READY 300'],

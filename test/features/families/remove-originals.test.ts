@@ -58,7 +58,11 @@ async function plan() {
   const [response] = (await laboratory.drive(replicator.plan({}))) ?? [];
   return {
     remove: response?.remove.map(({ vmid, cause }) => `${vmid} ${cause}`),
-    keep: response?.keep.map(({ vmid, reasonCode, removeAfter }) => [vmid, reasonCode, removeAfter?.getTime()]),
+    keep: response?.keep.map(({ vmid, reasonCode, removeAfter }) => [
+      vmid,
+      reasonCode,
+      removeAfter?.getTime(),
+    ]),
   };
 }
 
@@ -114,7 +118,8 @@ const lateChanges: Record<string, () => Promise<unknown>> = {
   'STILL_WANTED without removeOriginals': () =>
     service.save({ family: { ...family, removeOriginals: false } }),
   'STILL_WANTED with a longer grace period': () => service.save({ family: { ...family, graceDays: 30 } }),
-  'STILL_WANTED with a keep tag': () => control({ do: 'set-guest', cluster, vmid: 9001, config: { tags: 'keep' } }),
+  'STILL_WANTED with a keep tag': () =>
+    control({ do: 'set-guest', cluster, vmid: 9001, config: { tags: 'keep' } }),
   NOT_MANAGED: () => control({ do: 'set-guest', cluster, vmid: 9001, config: { name: 'mine' } }),
   'NOT_MANAGED after a rebuild': () =>
     control({
@@ -133,25 +138,30 @@ const lateChanges: Record<string, () => Promise<unknown>> = {
     laboratory.store.prisma.class.create({ data: { name: 'Linux', clusterId: cluster, sourceVmid: 9001 } }),
 };
 
-test.each(Object.entries(lateChanges))('a change after planning prevents the removal: %s', async (name, applyChange) => {
-  await runReplication();
-  await laboratory.clock.advance(8 * day);
-  const [pending] = (await readPendingOriginals(laboratory.store.prisma, cluster)).filter(
-    ({ vmid }) => vmid === 9001,
-  );
-  if (!pending) throw new TypeError('expected 9001 to be pending removal');
-  await applyChange();
-  const { replicator } = laboratory.boot();
-  const { vmid, removeAfter: _removeAfter, tags: _tags, ...original } = pending;
-  const step = { vmid, node: 'pve2', name: original.name, sourceVmid: vmid, recipe: { original } };
-  const run = await replicator.submit({
-    kind: 'REMOVAL',
-    clusterId: cluster,
-    trigger: 'COMMAND',
-    steps: [{ kind: 'REMOVE', token: 'late', ...step }],
-  });
-  await laboratory.drive(replicator.start().then(() => replicator.finished(run.id)));
-  expect(await replicator.steps(run.id)).toMatchObject([{ phase: 'FAILED', errorCode: name.split(' ')[0] }]);
-  expect(listOriginals()).toContain(9001);
-  await laboratory.drive(replicator.stop());
-});
+test.each(Object.entries(lateChanges))(
+  'a change after planning prevents the removal: %s',
+  async (name, applyChange) => {
+    await runReplication();
+    await laboratory.clock.advance(8 * day);
+    const [pending] = (await readPendingOriginals(laboratory.store.prisma, cluster)).filter(
+      ({ vmid }) => vmid === 9001,
+    );
+    if (!pending) throw new TypeError('expected 9001 to be pending removal');
+    await applyChange();
+    const { replicator } = laboratory.boot();
+    const { vmid, removeAfter: _removeAfter, tags: _tags, ...original } = pending;
+    const step = { vmid, node: 'pve2', name: original.name, sourceVmid: vmid, recipe: { original } };
+    const run = await replicator.submit({
+      kind: 'REMOVAL',
+      clusterId: cluster,
+      trigger: 'COMMAND',
+      steps: [{ kind: 'REMOVE', token: 'late', ...step }],
+    });
+    await laboratory.drive(replicator.start().then(() => replicator.finished(run.id)));
+    expect(await replicator.steps(run.id)).toMatchObject([
+      { phase: 'FAILED', errorCode: name.split(' ')[0] },
+    ]);
+    expect(listOriginals()).toContain(9001);
+    await laboratory.drive(replicator.stop());
+  },
+);

@@ -62,7 +62,9 @@ describe('importing an unsafe file writes nothing', () => {
   });
 
   it('rejects a virtual table with an unknown module', async () => {
-    const file = createFile(`CREATE TABLE templates (${columns}); CREATE VIRTUAL TABLE evil USING fts5(name);`);
+    const file = createFile(
+      `CREATE TABLE templates (${columns}); CREATE VIRTUAL TABLE evil USING fts5(name);`,
+    );
     writeFileSync(file, readFileSync(file, 'latin1').replace('USING fts5', 'USING evil'), 'latin1');
     await expect(runImport(fixture.store, file)).rejects.toThrow('contains a virtual table ("evil")');
   });

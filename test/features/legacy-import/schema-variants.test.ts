@@ -111,7 +111,9 @@ describe('the schema without a primary key', () => {
       classId: 4,
       lastVerifiedAt: new Date('2026-02-03T09:00:00.123Z'),
     });
-    expect(report.skipped).toEqual([{ table: 'templates', id: 10, reason: 'proxmox_vmid null is not a valid VMID' }]);
+    expect(report.skipped).toEqual([
+      { table: 'templates', id: 10, reason: 'proxmox_vmid null is not a valid VMID' },
+    ]);
     expect(report.repaired.map((note) => note.reason)).toEqual([
       'missing columns were imported as false or null: source_vmid, source_node',
       'created_at "yesterday" is not a valid date and was ignored',
@@ -204,7 +206,9 @@ describe('the latest schema with a populated clusters table', () => {
       { role: 'TEACHER', vmid: 25_000, name: 'rust-teacher', assignedTo: 'ada', clusterId: 'lab' },
       { role: 'STUDENT', vmid: 25_001, number: 1, assignedTo: 'bob' },
     ]);
-    const reasons = report.skipped.filter((note) => note.table === 'vm_assignments').map((note) => note.reason);
+    const reasons = report.skipped
+      .filter((note) => note.table === 'vm_assignments')
+      .map((note) => note.reason);
     expect(reasons).toEqual([
       'VM 25099 is the base disk of class Rust, not a student or teacher VM',
       'VM 300 does not belong to a class',
@@ -261,7 +265,8 @@ it('matches any host of a cluster, with or without a port, and stores the first 
       alternatives: [{ host: '10.0.0.1', port: 8006 }],
     },
   ];
-  const file = createFile(`${beforeTracking} INSERT INTO templates (id, name, proxmox_vmid, cluster_ip, node) VALUES
+  const file =
+    createFile(`${beforeTracking} INSERT INTO templates (id, name, proxmox_vmid, cluster_ip, node) VALUES
     (1, 'a', 101, '10.0.0.1', 'pve1'), (2, 'b', 102, '10.0.0.1:8006', 'pve1'), (3, 'c', 103, '10.0.0.2', 'pve1');`);
   await runImport(fixture.store, file, { clusters });
   const lab = { clusterId: 'lab', clusterIp: 'pve1.example.org' };
@@ -274,7 +279,8 @@ it('matches any host of a cluster, with or without a port, and stores the first 
 
 it('distinguishes two clusters on one host by port', async () => {
   const clusters = [8006, 8007].map((port) => ({ id: `at${port}`, name: 'Lab', host: '10.0.0.1', port }));
-  const file = createFile(`${beforeTracking} INSERT INTO templates (id, name, proxmox_vmid, cluster_ip, node) VALUES
+  const file =
+    createFile(`${beforeTracking} INSERT INTO templates (id, name, proxmox_vmid, cluster_ip, node) VALUES
     (1, 'a', 101, '10.0.0.1', 'pve1'), (2, 'b', 102, '10.0.0.1:8007', 'pve1');`);
   await runImport(fixture.store, file, { clusters });
   expect((await dumpStore(fixture.store)).templates).toMatchObject([

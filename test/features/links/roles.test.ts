@@ -23,7 +23,10 @@ async function readRole(file: string, role: string): Promise<string[]> {
 }
 
 /** Builds both clusters, granting the link token and Template Hub only the given privileges. */
-async function buildWorld(linkPrivileges: readonly string[], hubPrivileges: readonly string[]): Promise<WorldInput> {
+async function buildWorld(
+  linkPrivileges: readonly string[],
+  hubPrivileges: readonly string[],
+): Promise<WorldInput> {
   const world = await readSites();
   return {
     clusters: world.clusters.map((cluster) => ({

@@ -17,7 +17,12 @@ test.each([
     1,
     false,
   ],
-  ['stays open while the source node is unavailable', [createBlockedPlacement('SOURCE_UNAVAILABLE')], 23, false],
+  [
+    'stays open while the source node is unavailable',
+    [createBlockedPlacement('SOURCE_UNAVAILABLE')],
+    23,
+    false,
+  ],
   ['is complete after 24 hours despite a lock', [createBlockedPlacement('SOURCE_LOCKED')], 24, true],
   [
     'is complete if all blockers need an administrator',

@@ -120,9 +120,7 @@ test('chooses a VMID that is free in both clusters if the planned one is taken',
   const guest = { vmid: vmid ?? 0, node: 'south2', name: 'unrelated' };
   await open.drive(open.simulator.control({ do: 'add-guest', cluster: 'south', guest }));
   await open.drive(server.replicator.settled());
-  const found = listGuests(open, 'south').filter(
-    ({ name }) => name === 'debian-12' || name === 'unrelated',
-  );
+  const found = listGuests(open, 'south').filter(({ name }) => name === 'debian-12' || name === 'unrelated');
   expect(found.find(({ name }) => name === 'unrelated')?.vmid).toBe(vmid);
   const copy = found.find(({ name }) => name === 'debian-12');
   expect(copy).toMatchObject({ template: true });

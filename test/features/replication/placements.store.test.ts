@@ -143,7 +143,11 @@ test('replicates only the requested template and node pairs', async () => {
     { vmid: 9000, node: 'pve2' },
     { vmid: 9500, node: 'pve3' },
   ];
-  const lines = placements.map(({ vmid, node }) => ({ sourceVmid: vmid, targetNode: node, state: 'PLANNED' }));
+  const lines = placements.map(({ vmid, node }) => ({
+    sourceVmid: vmid,
+    targetNode: node,
+    state: 'PLANNED',
+  }));
   expect(await query(replicate, { input: { clusterId, placements, dryRun: true } })).toEqual({
     replicate: { run: null, plans: [{ lines }], userErrors: [] },
   });

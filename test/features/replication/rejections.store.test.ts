@@ -124,15 +124,18 @@ const lockMessage = "clone failed: can't lock file '/var/lock/pve-manager/pve-st
 test.each([
   [2, 'SUCCEEDED'],
   [3, 'FAILED'],
-])('a run whose request fails %i times with the same unrecognized error ends as %s', async (times, outcome) => {
-  const { lab, server } = await open();
-  const result = { status: 500, reason: 'the stars are wrong' } as const;
-  const fault = { kind: 'refuse', ...result, path: '/clone$', times } as const;
-  await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
-  expect(await startupRun(lab, server)).toMatchObject({ outcome });
-  const line = await planLine(lab, server);
-  expect(line?.reasonCode).toBe(outcome === 'FAILED' ? 'PREVIOUSLY_REJECTED' : undefined);
-});
+])(
+  'a run whose request fails %i times with the same unrecognized error ends as %s',
+  async (times, outcome) => {
+    const { lab, server } = await open();
+    const result = { status: 500, reason: 'the stars are wrong' } as const;
+    const fault = { kind: 'refuse', ...result, path: '/clone$', times } as const;
+    await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
+    expect(await startupRun(lab, server)).toMatchObject({ outcome });
+    const line = await planLine(lab, server);
+    expect(line?.reasonCode).toBe(outcome === 'FAILED' ? 'PREVIOUSLY_REJECTED' : undefined);
+  },
+);
 
 test('retries a copy to a full storage once space is available', async () => {
   const { lab, server } = await open();

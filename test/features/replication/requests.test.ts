@@ -13,7 +13,12 @@ test.each<[string, RequestScope, RequestScope, RequestScope | undefined]>([
     { vmids: [2, 1], nodes: ['a'] },
     { vmids: [1, 2], nodes: ['a'] },
   ],
-  ['drops the node filter if one scope has none', { vmids: [1], nodes: ['a'] }, { vmids: [2] }, { vmids: [1, 2] }],
+  [
+    'drops the node filter if one scope has none',
+    { vmids: [1], nodes: ['a'] },
+    { vmids: [2] },
+    { vmids: [1, 2] },
+  ],
   [
     'merges placements without duplicates',
     { places: [first] },

@@ -29,7 +29,9 @@ function findWait(facts: Partial<RunWaitFacts>) {
 test('reports no wait for a run that is finished, active, about to start or being cancelled', () => {
   expect(findWait({})).toBeUndefined();
   expect(findWait({ run: buildRun({ status: 'FINISHED' }), pause: {} })).toBeUndefined();
-  expect(findWait({ run: buildRun({ ...queued, cancelRequestedAt: new Date(now) }), pause: {} })).toBeUndefined();
+  expect(
+    findWait({ run: buildRun({ ...queued, cancelRequestedAt: new Date(now) }), pause: {} }),
+  ).toBeUndefined();
   expect(findWait({ run: running, worker: ours, steps: [buildStep({ phase: 'CLONING' })] })).toBeUndefined();
   expect(findWait({ run: running, worker: theirs })).toBeUndefined();
 });
@@ -63,7 +65,8 @@ test('reports the start and end of quiet hours in the policy time zone', () => {
     reason: 'QUIET_HOURS',
     since: Date.UTC(2026, 10, 27, 18),
     until: Date.UTC(2026, 10, 28, 5),
-    message: 'Cluster lab is in quiet hours until 28 Nov 2026, 06:00 Europe/Vienna, so no new copies will start',
+    message:
+      'Cluster lab is in quiet hours until 28 Nov 2026, 06:00 Europe/Vienna, so no new copies will start',
   });
   expect(findWait({ policy: { ...quiet, quietHours: [] } })).toBeUndefined();
 });
@@ -73,7 +76,8 @@ test('reports waits for another run, another server or an unconfigured cluster',
   expect(findWait({ before })).toEqual({
     reason: 'OTHER_RUN',
     since: now - 5 * minute,
-    message: 'Run 20 is in progress, and cluster lab executes one run at a time; see: hub replicate status 20',
+    message:
+      'Run 20 is in progress, and cluster lab executes one run at a time; see: hub replicate status 20',
   });
   expect(findWait({ worker: theirs })).toEqual({
     reason: 'OTHER_SERVER',

@@ -61,6 +61,8 @@ test('discards the writes of a scan listener once a newer scan is recorded', asy
   const late = second.replicator.scan();
   await drive(Promise.all([early, late]));
   expect(startTimes).toHaveLength(2);
-  const written = await laboratory.store.prisma.templateChange.findMany({ where: { kind: 'UNTRACKED_FOUND' } });
+  const written = await laboratory.store.prisma.templateChange.findMany({
+    where: { kind: 'UNTRACKED_FOUND' },
+  });
   expect(written.map(({ at }) => at.getTime())).toEqual(startTimes.slice(1));
 });

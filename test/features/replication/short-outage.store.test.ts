@@ -24,7 +24,9 @@ beforeEach(async () => {
   laboratory = await createLaboratory({ world, policy: { limits } });
   laboratory.store = watchStore(laboratory.store, {
     run: (name, operation) =>
-      isUnavailable || failing.delete(name) ? Promise.reject(new Error('The database is unavailable')) : operation(),
+      isUnavailable || failing.delete(name)
+        ? Promise.reject(new Error('The database is unavailable'))
+        : operation(),
   });
   server = laboratory.boot();
   await server.replicator.start();

@@ -64,7 +64,9 @@ function matchesOperators<Value extends Comparable>(
   return operators.every(([operator, argument]) => {
     if (argument === null || argument === undefined) return true;
     if (operator === 'isNull') return (value === null) === argument;
-    const list = (typeof argument === 'object' && !(argument instanceof Date) ? [...argument] : [argument]).map(plain);
+    const list = (
+      typeof argument === 'object' && !(argument instanceof Date) ? [...argument] : [argument]
+    ).map(plain);
     if (operator === 'ne' || operator === 'notIn') return value === null || !list.includes(plain(value));
     if (value === null) return false;
     if (operator === 'in' || operator === 'eq') return list.includes(plain(value));

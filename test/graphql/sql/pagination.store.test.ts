@@ -98,17 +98,20 @@ const orders = [
   [{ field: 'DISK_BYTES', direction: 'DESC' }],
 ];
 
-test.each(orders)('returns every row in order when paging forwards or backwards by %j', async (...orderBy) => {
-  await addTemplates(['b', 'a', 'b', 'ä"\\', 'c', 'a', '']);
-  await hub.store.prisma.template.updateMany({
-    where: { name: 'b' },
-    data: { diskBytes: 9_007_199_254_740_993n, lastVerifiedAt: new Date('2026-01-15T10:30:00.123Z') },
-  });
-  const whole = listIds(await readTemplates({ orderBy }));
-  expect(await collect((after) => readTemplates({ orderBy, first: 2, after }), 'next')).toEqual(whole);
-  expect(await collect((before) => readTemplates({ orderBy, last: 2, before }), 'previous')).toEqual(whole);
-  await deleteTemplates();
-});
+test.each(orders)(
+  'returns every row in order when paging forwards or backwards by %j',
+  async (...orderBy) => {
+    await addTemplates(['b', 'a', 'b', 'ä"\\', 'c', 'a', '']);
+    await hub.store.prisma.template.updateMany({
+      where: { name: 'b' },
+      data: { diskBytes: 9_007_199_254_740_993n, lastVerifiedAt: new Date('2026-01-15T10:30:00.123Z') },
+    });
+    const whole = listIds(await readTemplates({ orderBy }));
+    expect(await collect((after) => readTemplates({ orderBy, first: 2, after }), 'next')).toEqual(whole);
+    expect(await collect((before) => readTemplates({ orderBy, last: 2, before }), 'previous')).toEqual(whole);
+    await deleteTemplates();
+  },
+);
 
 /** Pages through a list in one direction and returns all IDs. */
 async function collect(

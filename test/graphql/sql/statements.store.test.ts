@@ -94,9 +94,6 @@ test.each([
   ['one row', '{ node(id: "VGVtcGxhdGU6MQ==") { ... on Template { name } } }', 1],
   ['a distribution', '{ nodeDistribution(vmid: 111) { nodes { node vmid name } } }', 1],
   ['clusters with nodes', '{ clusters { name nodes { name } templateCount } }', 3],
-])(
-  'the resolvers use a fixed number of statements for %s',
-  async (_name, document, statements) => {
-    expect(await countStatements(() => resolve(document))).toBe(statements);
-  },
-);
+])('the resolvers use a fixed number of statements for %s', async (_name, document, statements) => {
+  expect(await countStatements(() => resolve(document))).toBe(statements);
+});

@@ -110,17 +110,20 @@ describe('table dependencies', () => {
     expect(roots).toHaveLength(Object.keys(schema.getQueryType()?.getFields() ?? {}).length);
   });
 
-  test.each(roots.map((root) => [root.name, root] as const))('lists every table that %s reads', async (_name, root) => {
-    const tables = hub.store.tables;
-    const all = new Set([...tables.values()].map(({ name }) => name));
-    for (const document of documentsOf(root)) {
-      const named = findModels(schema, parse(document)).map(
-        (name) => tables.get(parseVersionKey(name).model)?.name,
-      );
-      const read = (await readTableNames(document)).filter((name) => all.has(name));
-      expect(named, document).toEqual(expect.arrayContaining(read));
-    }
-  });
+  test.each(roots.map((root) => [root.name, root] as const))(
+    'lists every table that %s reads',
+    async (_name, root) => {
+      const tables = hub.store.tables;
+      const all = new Set([...tables.values()].map(({ name }) => name));
+      for (const document of documentsOf(root)) {
+        const named = findModels(schema, parse(document)).map(
+          (name) => tables.get(parseVersionKey(name).model)?.name,
+        );
+        const read = (await readTableNames(document)).filter((name) => all.has(name));
+        expect(named, document).toEqual(expect.arrayContaining(read));
+      }
+    },
+  );
 });
 
 describe('dependencies on copy progress', () => {
@@ -134,24 +137,27 @@ describe('dependencies on copy progress', () => {
 
   const moving = roots.filter((root) => [...documentsOf(root)].some((document) => /replic/i.test(document)));
 
-  test.each(moving.map((root) => [root.name, root] as const))('declares the dependency if a %s response changes with progress', async (_name, root) => {
-    const { prisma } = hub.store;
-    const copying = { bytesTotal: 1000n, bytesPerSecond: 10, progressAt: new Date() };
-    await prisma.replicationRun.updateMany({
-      data: { ...copying, status: 'RUNNING', startedAt: new Date() },
-    });
-    await prisma.replicationStep.updateMany({ data: { ...copying, phase: 'CLONING' } });
-    const before = await queryAll(root);
-    const progress = { bytesDone: 500n, bytesPerSecond: 20, progressAt: new Date() };
-    await prisma.replicationRun.updateMany({ data: progress });
-    await prisma.replicationStep.updateMany({ data: progress });
-    for (const [document, response] of await queryAll(root))
-      if (response !== before.get(document))
-        expect(
-          findModels(schema, parse(document)).some((name) => /^Replication(Run|Step)$/.test(name)),
-          document,
-        ).toBe(true);
-  });
+  test.each(moving.map((root) => [root.name, root] as const))(
+    'declares the dependency if a %s response changes with progress',
+    async (_name, root) => {
+      const { prisma } = hub.store;
+      const copying = { bytesTotal: 1000n, bytesPerSecond: 10, progressAt: new Date() };
+      await prisma.replicationRun.updateMany({
+        data: { ...copying, status: 'RUNNING', startedAt: new Date() },
+      });
+      await prisma.replicationStep.updateMany({ data: { ...copying, phase: 'CLONING' } });
+      const before = await queryAll(root);
+      const progress = { bytesDone: 500n, bytesPerSecond: 20, progressAt: new Date() };
+      await prisma.replicationRun.updateMany({ data: progress });
+      await prisma.replicationStep.updateMany({ data: progress });
+      for (const [document, response] of await queryAll(root))
+        if (response !== before.get(document))
+          expect(
+            findModels(schema, parse(document)).some((name) => /^Replication(Run|Step)$/.test(name)),
+            document,
+          ).toBe(true);
+    },
+  );
 
   test('declares the dependency for progress fields but not for status fields', () => {
     const find = (fields: string) =>

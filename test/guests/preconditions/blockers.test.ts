@@ -33,7 +33,12 @@ describe('an account cannot create guests', () => {
   it.each([
     ['without privileges', {}, nothing, /missing on \/vms\. .* set the policy's pool/],
     ['with unrelated privileges', { '/vms': { 'VM.Audit': true } }, nothing, /missing on \/vms/],
-    ['with VM.Allocate on another pool', { '/pool/other': allocate }, inPool, /on \/pool\/copies and on \/vms/],
+    [
+      'with VM.Allocate on another pool',
+      { '/pool/other': allocate },
+      inPool,
+      /on \/pool\/copies and on \/vms/,
+    ],
     ['with VM.Allocate on a single guest', { '/vms/100': allocate }, nothing, /missing on \/vms/],
     [
       'with VM.Allocate on a VMID outside the range',

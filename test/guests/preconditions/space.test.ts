@@ -89,7 +89,9 @@ describe('a thin disk of 200 GiB', () => {
   it('requires its full size if overcommit is 1', () => {
     const pools = { size: 200, sourcePool: big, targetPool: { total: 100, used: 0 } };
     expect(plan(pools, { overcommit: 1 }).reason?.code).toBe('NO_SPACE');
-    expect(plan({ ...pools, targetPool: { total: 200, used: 0 } }, { overcommit: 1 }).warnings).toBeUndefined();
+    expect(
+      plan({ ...pools, targetPool: { total: 200, used: 0 } }, { overcommit: 1 }).warnings,
+    ).toBeUndefined();
   });
 
   it('needs temporary space on the source pool under the same rules', () => {
@@ -123,7 +125,8 @@ describe('the ledger', () => {
         const taken = new Map<string, number>();
         for (const item of uses) {
           const route = { permanent: [item], temporary: [] };
-          if ('warnings' in ledger.reserve(route)) taken.set(item.key, (taken.get(item.key) ?? 0) + item.bytes);
+          if ('warnings' in ledger.reserve(route))
+            taken.set(item.key, (taken.get(item.key) ?? 0) + item.bytes);
         }
         expect(taken.get('pve1/thin') ?? 0).toBeLessThanOrEqual(200 * overcommit);
         expect(taken.get('pve1/thick') ?? 0).toBeLessThanOrEqual(200);

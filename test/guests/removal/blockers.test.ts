@@ -33,11 +33,7 @@ describe('findDeletionBlocker', () => {
       { running: true, missingPrivileges: ['VM.PowerMgmt'] },
       /\(running\): .* VM\.PowerMgmt on \/vms\/10001/,
     ],
-    [
-      'LOCKED',
-      { lock: { name: 'backup', held: true } },
-      /locked \(backup\)\.$/,
-    ],
+    ['LOCKED', { lock: { name: 'backup', held: true } }, /locked \(backup\)\.$/],
     ['LOCKED', { lock: { name: 'clone', held: false } }, /run "qm unlock 10001" on pve1\.$/],
   ] as const)('reports %s with details', (code, change, pattern) => {
     const blocker = findDeletionBlocker(buildFacts(change));

@@ -19,16 +19,28 @@ const description = formatMarker({
 });
 
 test.each([
-  ['detects a linked clone whose volume ID includes the base', guest(101, 'zfs:base-100-disk-0/vm-101-disk-0'), true],
+  [
+    'detects a linked clone whose volume ID includes the base',
+    guest(101, 'zfs:base-100-disk-0/vm-101-disk-0'),
+    true,
+  ],
   ['detects a guest with the same creation time on LVM-thin', guest(101, 'thin:vm-101-disk-0'), true],
-  ['ignores a guest with a different creation time on LVM-thin', guest(101, 'thin:vm-101-disk-0', { createdAt: 1 }), false],
+  [
+    'ignores a guest with a different creation time on LVM-thin',
+    guest(101, 'thin:vm-101-disk-0', { createdAt: 1 }),
+    false,
+  ],
   ['ignores a full clone with the same creation time on ZFS', guest(101, 'zfs:vm-101-disk-0'), false],
   [
     'ignores a successor template built from the original',
     guest(101, 'thin:base-101-disk-0', { template: true }),
     false,
   ],
-  ['detects a replica by its lineage marker', guest(101, 'zfs:base-101-disk-0', { template: true, description }), true],
+  [
+    'detects a replica by its lineage marker',
+    guest(101, 'zfs:base-101-disk-0', { template: true, description }),
+    true,
+  ],
   ['ignores a clone of a replica', guest(102, 'zfs:vm-102-disk-0', { description }), false],
 ])('%s', (_title, item, expected) => {
   expect(isClonedFrom(item, original)).toBe(expected);

@@ -18,8 +18,16 @@ test.each([
     true,
   ],
   ['detects a ZFS volume whose ID includes the base', { scsi0: 'tank:base-100-disk-0/vm-300-disk-0' }, true],
-  ['detects an LVM-thin clone by its inherited marker', { scsi0: 'thin:vm-300-disk-0', description: inherited }, true],
-  ['ignores a clone of another base', { scsi0: 'nas:1000/base-1000-disk-0.qcow2/300/vm-300-disk-0.qcow2' }, false],
+  [
+    'detects an LVM-thin clone by its inherited marker',
+    { scsi0: 'thin:vm-300-disk-0', description: inherited },
+    true,
+  ],
+  [
+    'ignores a clone of another base',
+    { scsi0: 'nas:1000/base-1000-disk-0.qcow2/300/vm-300-disk-0.qcow2' },
+    false,
+  ],
   ['ignores an independent guest', { scsi0: 'nas:300/vm-300-disk-0.qcow2' }, false],
   [
     'ignores another template that inherited the marker',

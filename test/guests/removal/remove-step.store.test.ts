@@ -16,7 +16,9 @@ async function cancelRemoval() {
 
   const server = lab.boot();
   const { replicator } = server;
-  const removal = await lab.drive(replicator.removeReplicas({ clusterId, vmids: [vmid], trigger: 'COMMAND' }));
+  const removal = await lab.drive(
+    replicator.removeReplicas({ clusterId, vmids: [vmid], trigger: 'COMMAND' }),
+  );
   const runId = removal?.run?.id ?? 0;
   await lab.drive(replicator.cancel(runId));
   await lab.settle(server);

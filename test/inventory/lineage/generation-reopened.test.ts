@@ -6,9 +6,17 @@ const reopened = { reopenedAt: at(10) };
 
 describe('isReopenedSince', () => {
   it.each([
-    ['is false if the original was reopened before the copy was created', { createdAt: at(11), copiedAt: null }, false],
+    [
+      'is false if the original was reopened before the copy was created',
+      { createdAt: at(11), copiedAt: null },
+      false,
+    ],
     ['is false if both times are equal', { createdAt: at(10), copiedAt: null }, false],
-    ['is true if the original was reopened after the copy was created', { createdAt: at(9), copiedAt: null }, true],
+    [
+      'is true if the original was reopened after the copy was created',
+      { createdAt: at(9), copiedAt: null },
+      true,
+    ],
     ['is true if the original was reopened during copying', { createdAt: at(11), copiedAt: at(9) }, true],
   ])('%s', (_when, copy, since) => {
     expect(isReopenedSince(reopened, copy)).toBe(since);

@@ -7,7 +7,12 @@ const base = { isReplica: false, name: 'custom name', createdAt };
 
 test.each([
   { scenario: 'an unchanged replica', row: replica, guest: { name: replica.name }, isReused: false },
-  { scenario: 'a guest newer than the row', row: replica, guest: { name: replica.name, builtAt: 1_000_001 }, isReused: true },
+  {
+    scenario: 'a guest newer than the row',
+    row: replica,
+    guest: { name: replica.name, builtAt: 1_000_001 },
+    isReused: true,
+  },
   {
     scenario: 'a guest with a different name',
     row: replica,
@@ -20,8 +25,18 @@ test.each([
     guest: { name: 'ubuntu', builtAt: 800_000 },
     isReused: false,
   },
-  { scenario: 'a class base with a different name', row: base, guest: { name: 'python', builtAt: 900_000 }, isReused: false },
-  { scenario: 'a class base newer than the row', row: base, guest: { name: base.name, builtAt: 1_000_001 }, isReused: true },
+  {
+    scenario: 'a class base with a different name',
+    row: base,
+    guest: { name: 'python', builtAt: 900_000 },
+    isReused: false,
+  },
+  {
+    scenario: 'a class base newer than the row',
+    row: base,
+    guest: { name: base.name, builtAt: 1_000_001 },
+    isReused: true,
+  },
 ])('isImportedVmidReused returns $isReused for $scenario', ({ row, guest, isReused }) => {
   expect(isImportedVmidReused(row, guest, 800_000)).toBe(isReused);
 });

@@ -42,7 +42,11 @@ describe('findClusterEvent', () => {
     [unreachable('TIMEOUT'), unreachable('UNREACHABLE'), undefined],
     [unreachable('TIMEOUT'), unreachable('TLS_UNTRUSTED'), 'CLUSTER_CERTIFICATE_CHANGED'],
     [unreachable('TLS_UNTRUSTED'), unreachable('UNAUTHENTICATED'), 'CLUSTER_AUTH_FAILED'],
-    [unreachable('UNAUTHENTICATED'), { status: 'DEGRADED', code: 'GUEST_LIST_INCOMPLETE' } as const, 'CLUSTER_RECOVERED'],
+    [
+      unreachable('UNAUTHENTICATED'),
+      { status: 'DEGRADED', code: 'GUEST_LIST_INCOMPLETE' } as const,
+      'CLUSTER_RECOVERED',
+    ],
     [{ status: 'DEGRADED', code: 'GUEST_LIST_INCOMPLETE' } as const, online, undefined],
   ])('maps the transition from %j to %j to the event %s', (before, after, expected) => {
     expect(findClusterEvent(before, after)).toBe(expected);

@@ -54,8 +54,18 @@ describe('a guest', () => {
       { template: ['read', true] },
     ],
     ['is not a template if its configuration lacks the flag', { row: row(), read: config }, [], {}],
-    ['is a former template if the list and configuration agree', { row: row({ template: false }), read: config }, [], { gone: [100] }],
-    ['is not a former template if the list and configuration disagree', { row: row({ template: true }), read: config }, [100], {}],
+    [
+      'is a former template if the list and configuration agree',
+      { row: row({ template: false }), read: config },
+      [],
+      { gone: [100] },
+    ],
+    [
+      'is not a former template if the list and configuration disagree',
+      { row: row({ template: true }), read: config },
+      [100],
+      {},
+    ],
     [
       'remains a template if it is unreadable but listed as a template',
       { row: row({ template: true, name: 'listed' }), failure },
@@ -97,7 +107,10 @@ describe('a guest', () => {
     [{ status: 'unknown' }, { running: false }],
   ])('combines its configuration with the list row %j', (more, expected) => {
     const entry = row(more);
-    const { guests } = assemble({ guests: [entry], guestReads: [{ row: entry, read: { ...config, details } }] });
+    const { guests } = assemble({
+      guests: [entry],
+      guestReads: [{ row: entry, read: { ...config, details } }],
+    });
     expect(guests).toMatchObject([{ vmid: 100, ...expected }]);
     expect(assemble({ guests: [row({ template: true })] }).guests).toMatchObject([{ template: true }]);
   });
@@ -116,7 +129,11 @@ it('keeps the last known state of templates on offline nodes', () => {
 
 it('reports tracked templates that are unlisted but whose VMIDs are in use', () => {
   const found = assemble({ unconfirmed: [7, 9], free: [12, 11] });
-  expect(found).toMatchObject({ complete: false, gone: [11, 12], failure: { code: 'GUEST_LIST_INCOMPLETE' } });
+  expect(found).toMatchObject({
+    complete: false,
+    gone: [11, 12],
+    failure: { code: 'GUEST_LIST_INCOMPLETE' },
+  });
   expect(found.failure?.message).toContain('7, 9');
   expect(assemble({})).toMatchObject({ complete: true, failure: undefined });
 });

@@ -201,7 +201,12 @@ describe('an incomplete scan', () => {
   it('does not report hidden templates as gone', async () => {
     for (const guest of cluster.guests) guest.hidden = true;
     const seen = await observe(100, 101);
-    expect(seen).toMatchObject({ templates: [], gone: [], complete: false, failure: { code: 'GUEST_LIST_INCOMPLETE' } });
+    expect(seen).toMatchObject({
+      templates: [],
+      gone: [],
+      complete: false,
+      failure: { code: 'GUEST_LIST_INCOMPLETE' },
+    });
     const requested = ['/access/permissions', '/cluster/nextid?vmid=100', '/cluster/nextid?vmid=101'];
     expect(cluster.takeCalls()).toEqual([...requested, ...lists, ...versions].sort());
   });

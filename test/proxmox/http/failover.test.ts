@@ -168,24 +168,21 @@ test('does not fail over if beforeSending throws', async () => {
   expect(takeRequests()).toEqual(['pve1']);
 });
 
-test.each(['breaks', 'hangs'] as const)(
-  'delays only one read or login if a node %s',
-  async (failure) => {
-    for (const request of [get, login]) {
-      const { takeRequests, send, clock } = createNodes({ pve1: failure });
-      const started = clock.now();
-      expect((await send(request)).body).toBe('pve2');
-      expect(clock.now() - started).toBe(failure === 'hangs' ? 35_000 : 0);
-      // The recovery check runs in the background.
-      await clock.advance(60_000);
-      const later = clock.now();
-      expect((await send(get)).body).toBe('pve2');
-      expect(clock.now()).toBe(later);
-      const first = request === get ? ['pve1 status', 'pve2 status', 'pve2'] : ['pve1', 'pve2'];
-      expect(takeRequests()).toEqual([...first, 'pve1 status', 'pve2 status', 'pve2']);
-    }
-  },
-);
+test.each(['breaks', 'hangs'] as const)('delays only one read or login if a node %s', async (failure) => {
+  for (const request of [get, login]) {
+    const { takeRequests, send, clock } = createNodes({ pve1: failure });
+    const started = clock.now();
+    expect((await send(request)).body).toBe('pve2');
+    expect(clock.now() - started).toBe(failure === 'hangs' ? 35_000 : 0);
+    // The recovery check runs in the background.
+    await clock.advance(60_000);
+    const later = clock.now();
+    expect((await send(get)).body).toBe('pve2');
+    expect(clock.now()).toBe(later);
+    const first = request === get ? ['pve1 status', 'pve2 status', 'pve2'] : ['pve1', 'pve2'];
+    expect(takeRequests()).toEqual([...first, 'pve1 status', 'pve2 status', 'pve2']);
+  }
+});
 
 test('does not resend a write that may have reached a node', async () => {
   const { takeRequests, send } = createNodes({ pve1: 'breaks' });

@@ -62,11 +62,23 @@ describe('parseErrorBody', () => {
       { reason: 'R', body: '{"errors":{"a":"x\\n","b":"y"},"message":"M\\n"}' },
       'M a: x, b: y',
     ],
-    ['appends parameter errors to the reason phrase', { reason: 'R', body: '{"errors":{"a":"x"},"data":null}' }, 'R a: x'],
-    ['falls back to the reason phrase', { reason: 'VM is locked (backup)', body: '{"data":null}' }, 'VM is locked (backup)'],
+    [
+      'appends parameter errors to the reason phrase',
+      { reason: 'R', body: '{"errors":{"a":"x"},"data":null}' },
+      'R a: x',
+    ],
+    [
+      'falls back to the reason phrase',
+      { reason: 'VM is locked (backup)', body: '{"data":null}' },
+      'VM is locked (backup)',
+    ],
     ['handles an empty body', { reason: 'No ticket', body: '' }, 'No ticket'],
     ['uses a plain-text body', { reason: 'x', body: 'for data too large\n' }, 'for data too large'],
-    ['ignores an HTML error page', { reason: 'Bad Gateway', body: '<html><h1>502</h1></html>' }, 'Bad Gateway'],
+    [
+      'ignores an HTML error page',
+      { reason: 'Bad Gateway', body: '<html><h1>502</h1></html>' },
+      'Bad Gateway',
+    ],
     ['handles an empty response', { reason: '', body: '' }, ''],
   ])('%s', (_name, response, expected) => {
     expect(parseErrorBody(response).message).toBe(expected);

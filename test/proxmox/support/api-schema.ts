@@ -25,7 +25,9 @@ const { endpoints } = schema.parse(JSON.parse(readFileSync(file, 'utf8')));
 /** Validates a request against the published Proxmox API schema and returns the violations. */
 export function findSchemaViolations(request: TransportRequest): string[] {
   const { method, parts, parameters } = readRequest(request);
-  const endpoint = endpoints.find((candidate) => candidate.method === method && matchesType(candidate.path, parts));
+  const endpoint = endpoints.find(
+    (candidate) => candidate.method === method && matchesType(candidate.path, parts),
+  );
   if (endpoint === undefined) return [`no such method or path: ${method} ${request.path}`];
   const declared = endpoint.parameters;
   const wrong = [...parameters].flatMap(([name, value]) => {

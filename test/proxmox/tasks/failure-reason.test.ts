@@ -146,10 +146,13 @@ const cases: Readonly<Record<string, readonly [string, readonly string[], string
   'an empty log': ['migration aborted', [], 'migration aborted', 'MIGRATION_ABORTED'],
 };
 
-test.each(Object.entries(cases))('extracts the failure reason for %s', (_name, [exitStatus, log, reason, code]) => {
-  expect(findFailureReason(exitStatus, log)).toBe(reason);
-  expect(classifyExitStatus(exitStatus, log).code).toBe(code);
-});
+test.each(Object.entries(cases))(
+  'extracts the failure reason for %s',
+  (_name, [exitStatus, log, reason, code]) => {
+    expect(findFailureReason(exitStatus, log)).toBe(reason);
+    expect(classifyExitStatus(exitStatus, log).code).toBe(code);
+  },
+);
 
 test('strips progress output, control characters and source locations', () => {
   const line =

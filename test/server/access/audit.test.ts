@@ -45,7 +45,13 @@ it('records the actor, client address, action, outcome and run of a mutation', a
     'mutation ($input: ReplicateInput!) { replicate(input: $input) { run { databaseId } userErrors { code } } }';
   await hub.query(replicate, { input: { clusterId: 'cluster1', vmids: [111] } }, headers);
   await hub.query(replicate, { input: { clusterId: 'nowhere' } }, headers);
-  const request = { actor: 'a OPERATOR', tokenId: id, role: 'OPERATOR', clientAddress: '127.0.0.1', action: 'replicate' };
+  const request = {
+    actor: 'a OPERATOR',
+    tokenId: id,
+    role: 'OPERATOR',
+    clientAddress: '127.0.0.1',
+    action: 'replicate',
+  };
   const [done, failed, ...others] = await readRows(hub);
   const { id: runId } = await hub.store.prisma.replicationRun.findFirstOrThrow();
   expect(done).toMatchObject({ ...request, outcome: 'DONE', code: null, runId });
@@ -114,7 +120,12 @@ it('logs each audit event', async () => {
   const lines: object[] = [];
   const logger = { info: (fields: object) => void lines.push(fields), warn: () => undefined };
   const audit = createAuditLog({ store: hub.store, clock: systemClock, logger });
-  const request = { caller: systemCaller, clientAddress: null, action: 'scanCluster', input: { clusterId: 'lab' } };
+  const request = {
+    caller: systemCaller,
+    clientAddress: null,
+    action: 'scanCluster',
+    input: { clusterId: 'lab' },
+  };
   await audit.record(
     request,
     async () => 5,

@@ -23,7 +23,11 @@ export const apiToken = 'the-administrator-of-the-environment';
 export async function createCallers(store: Store, issuer: TestIssuer): Promise<TestCaller[]> {
   const tokens = createTokenService({ store, clock: systemClock });
   const later = new Date(Date.now() + 3_600_000);
-  const createCaller = async (name: string, role: Role, clusters?: readonly string[]): Promise<TestCaller> => {
+  const createCaller = async (
+    name: string,
+    role: Role,
+    clusters?: readonly string[],
+  ): Promise<TestCaller> => {
     const clusterIds = clusters && [...clusters];
     const { text: token } = await tokens.create({ name, role, clusterIds, expiresAt: later });
     return { name, token, role, clusters };

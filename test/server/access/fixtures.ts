@@ -30,7 +30,9 @@ export async function addAccessFixtures(
   const storage = { clusterId, node, name: `storage-of-${clusterId}`, type: 'dir', content: 'images' };
   await prisma.storage.create({ data: { ...storage, shared: false, active: true, enabled: true } });
   const decision = { clusterId, sourceVmid: 4711, node: `${node}-3`, status: 'EXCLUDED' } as const;
-  await prisma.placementDecision.create({ data: { ...decision, reasonCode: 'EXCLUDED_NODE', reason: clusterId } });
+  await prisma.placementDecision.create({
+    data: { ...decision, reasonCode: 'EXCLUDED_NODE', reason: clusterId },
+  });
   const created = await prisma.class.create({
     data: { name: `class of ${clusterId}`, clusterId, sourceVmid: 4711, vmidFirst: 10_000, vmidLast: 10_099 },
   });

@@ -17,8 +17,13 @@ export interface PermissionRow {
 
 /** Parses the permission table in the documentation. */
 export function readPermissionTable(): PermissionRow[] {
-  const text = readFileSync(join(import.meta.dirname, '..', '..', '..', 'docs/reference/permissions.md'), 'utf8');
-  const lines = [...text.slice(text.indexOf('## Routes and operations')).matchAll(/^\| `([^`]+)` +\|(.*)\|$/gm)];
+  const text = readFileSync(
+    join(import.meta.dirname, '..', '..', '..', 'docs/reference/permissions.md'),
+    'utf8',
+  );
+  const lines = [
+    ...text.slice(text.indexOf('## Routes and operations')).matchAll(/^\| `([^`]+)` +\|(.*)\|$/gm),
+  ];
   return lines.map(([, action, cells = '']) => {
     const [name, VIEWER, OPERATOR, ADMIN, limited] = row.parse([
       action,

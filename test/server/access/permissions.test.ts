@@ -76,7 +76,9 @@ function expectedAccess(caller: TestCaller, row: PermissionRow): 'unknown' | 'no
 }
 
 function listRows(kind: string): PermissionRow[] {
-  return table.filter(({ action }) => (kind === '/' ? action.startsWith('/') : action.startsWith(`${kind}.`)));
+  return table.filter(({ action }) =>
+    kind === '/' ? action.startsWith('/') : action.startsWith(`${kind}.`),
+  );
 }
 
 function fieldOf({ action }: PermissionRow): string {

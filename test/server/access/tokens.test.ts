@@ -143,7 +143,11 @@ function watch(hub: StartedHub, token: string) {
     };
     client.subscribe(
       { query: 'subscription { templateChanged(after: 0) { kind } }' },
-      { next: () => started.resolve(), error: (error) => end(String(error)), complete: () => end('complete') },
+      {
+        next: () => started.resolve(),
+        error: (error) => end(String(error)),
+        complete: () => end('complete'),
+      },
     );
   });
   return { started: started.promise, ended, hasEnded: () => how !== undefined, stop: () => client.dispose() };
@@ -202,7 +206,11 @@ it('forbids an operator to retry a removal run', async () => {
   const data = { clusterId: 'cluster1', trigger: 'TIMER', kind: 'REMOVAL', status: 'FINISHED' } as const;
   const { id } = await hub.store.prisma.replicationRun.create({ data });
   const retry = `mutation { retryReplicationRun(input: { runId: ${id} }) { userErrors { code } } }`;
-  const { errors, data: response } = await hub.query(retry, {}, bearer((await issueToken(hub, 'OPERATOR')).text));
+  const { errors, data: response } = await hub.query(
+    retry,
+    {},
+    bearer((await issueToken(hub, 'OPERATOR')).text),
+  );
   expect(errors?.[0]?.extensions).toMatchObject({ code: 'FORBIDDEN' });
   expect(response).toBeNull();
 });

@@ -61,7 +61,11 @@ describe('OIDC bearer tokens', () => {
     ['another issuer', { iss: 'https://example.org' }, /not issued by/],
     ['an expiry in the past', { exp: Math.floor(Date.now() / 1000) - 60 }, /has expired/],
     ['no expiry', { exp: undefined }, /invalid or was not signed/],
-    ['a not-before time in the future', { nbf: Math.floor(Date.now() / 1000) + 60 }, /invalid or was not signed/],
+    [
+      'a not-before time in the future',
+      { nbf: Math.floor(Date.now() / 1000) + 60 },
+      /invalid or was not signed/,
+    ],
   ])('rejects a token with %s', async (_name, claims, message) => {
     const { status, body } = await readSession(await issuer.sign({ ...admin, ...claims }));
     expect([status, body]).toEqual([401, { error: expect.stringMatching(message) }]);
@@ -186,7 +190,9 @@ it('logs an issuer outage once, keeps accepting API tokens, and recovers', async
   });
   const token = await gone.sign(admin);
   const issuerLogs = () => lines.filter((line) => line.includes('OIDC issuer'));
-  expect([(await readSession(token, other)).status, (await readSession(token, other)).status]).toEqual([503, 503]);
+  expect([(await readSession(token, other)).status, (await readSession(token, other)).status]).toEqual([
+    503, 503,
+  ]);
   expect((await readSession(apiToken, other)).status).toBe(200);
   expect((await fetch(`${other.url}/auth/login`)).status).toBe(503);
   expect(issuerLogs()).toEqual([expect.stringContaining('"level":"warn"')]);

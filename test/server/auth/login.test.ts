@@ -206,7 +206,8 @@ describe('a session', () => {
     const headers = { authorization: `Bearer ${apiToken}` };
     for (const browser of sessions)
       await browser.send(`${other.url}/auth/session`, { method: 'POST', headers });
-    const readStatus = async (browser?: Browser) => (await browser?.send(`${other.url}/auth/session`))?.status;
+    const readStatus = async (browser?: Browser) =>
+      (await browser?.send(`${other.url}/auth/session`))?.status;
     expect(await readStatus(sessions[0])).toBe(200);
     other.store.vault.rotate?.();
     expect(await readStatus(sessions[1])).toBe(401);

@@ -30,7 +30,9 @@ export async function isRemovable(
   { store, simulator, clock }: Laboratory,
   ledger: Ledger,
 ): Promise<boolean> {
-  const version = ledger.builds.find((build) => build.clusterId === clusterId && build.vmid === vmid)?.version;
+  const version = ledger.builds.find(
+    (build) => build.clusterId === clusterId && build.vmid === vmid,
+  )?.version;
   const cluster = simulator.state().clusters.find(({ id }) => id === clusterId);
   if (version === undefined || !cluster) return false;
   const channels = await store.prisma.familyChannel.count({ where: { version: { name: version } } });

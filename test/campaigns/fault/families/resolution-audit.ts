@@ -48,7 +48,9 @@ export class ResolutionAuditor {
     return samples
       .filter(({ resolution }) => resolution.instance === null && resolution.reasonCode !== 'REVOKED')
       .filter(({ resolution, clusterId }) =>
-        this.#ledger.builds.some((item) => item.clusterId === clusterId && item.version === resolution.version),
+        this.#ledger.builds.some(
+          (item) => item.clusterId === clusterId && item.version === resolution.version,
+        ),
       )
       .map((item) => `${describe(item)}: ${item.resolution.reason}`);
   }
@@ -113,7 +115,8 @@ export class ResolutionAuditor {
     if (instance === null || version === null) return undefined;
     if (channel === 'stable' && !this.#ledger.stable.has(version)) return `${version} was never promoted`;
     if (this.#ledger.revoked.has(version)) return `${version} was revoked`;
-    if (instance.clusterId !== clusterId || instance.node !== node) return 'the template is on a different cluster or node';
+    if (instance.clusterId !== clusterId || instance.node !== node)
+      return 'the template is on a different cluster or node';
     const violations = states.map((state) => this.#findViolation(instance, version, state));
     return violations.includes(undefined) ? undefined : violations[0];
   }

@@ -44,7 +44,12 @@ async function revokeStable(server: LabServer, { ledger }: WeeklyContext): Promi
   const version = await server.store.prisma.familyVersion.findFirst({ where: { id: versionId ?? 0 } });
   if (version && version.revokedFrom === null) {
     ledger.revocationRequested.add(version.name);
-    await service.revoke({ family: family.name, version: version.name, reason: 'a key leaked', actor: 'anna' });
+    await service.revoke({
+      family: family.name,
+      version: version.name,
+      reason: 'a key leaked',
+      actor: 'anna',
+    });
     ledger.revoked.add(version.name);
   }
   for (const { version: existing } of ledger.builds) ledger.stable.add(existing);

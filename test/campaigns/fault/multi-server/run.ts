@@ -165,7 +165,11 @@ function buildClusters() {
 /** Waits up to 20 s for a server to hold a lease. The other servers may have taken all the work. */
 async function waitUntilWorking({ prisma }: Store, owner: string): Promise<void> {
   const isWorking = { owner, expiresAt: { gt: new Date(0) } };
-  for (let iteration = 0; iteration < 400 && (await prisma.lease.count({ where: isWorking })) === 0; iteration += 1)
+  for (
+    let iteration = 0;
+    iteration < 400 && (await prisma.lease.count({ where: isWorking })) === 0;
+    iteration += 1
+  )
     await delay(50);
 }
 

@@ -26,7 +26,10 @@ export function readStore(file: string): DatabaseSnapshot {
     const foreignKeyErrors = database.prepare('PRAGMA foreign_key_check').raw().all();
     const done = "SELECT count(*) FROM replication_steps WHERE phase = 'DONE'";
     return {
-      integrityErrors: [...(integrity === 'ok' ? [] : [String(integrity)]), ...foreignKeyErrors.map((row) => JSON.stringify(row))],
+      integrityErrors: [
+        ...(integrity === 'ok' ? [] : [String(integrity)]),
+        ...foreignKeyErrors.map((row) => JSON.stringify(row)),
+      ],
       resources: new Map(
         database
           .prepare<[], [string, unknown]>(states)

@@ -70,7 +70,9 @@ async function freeVolume(
   node: string,
 ): Promise<void> {
   const volumes = state().clusters.find(({ id }) => id === cluster)?.volumes ?? [];
-  const found = volumes.find((item) => item.volid === volid && (item.node === undefined || item.node === node));
+  const found = volumes.find(
+    (item) => item.volid === volid && (item.node === undefined || item.node === node),
+  );
   if (found === undefined) return;
   const [storage = '', name = ''] = volid.split(/:(.*)/s);
   await control({ do: 'remove-volume', cluster, storage, name, node: found.node });

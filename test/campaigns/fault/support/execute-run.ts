@@ -78,7 +78,9 @@ export function sumReports(reports: readonly RunReport[]): FaultSum {
     reports.reduce((sum, report) => sum + pick(report).length, 0);
   return {
     runs: reports.length,
-    converged: reports.filter(({ violations, error }) => error === undefined && violations.missing.length === 0).length,
+    converged: reports.filter(
+      ({ violations, error }) => error === undefined && violations.missing.length === 0,
+    ).length,
     clean: reports.filter(({ clean }) => clean).length,
     duplicates: count(({ violations }) => violations.duplicates),
     orphans: count(({ violations }) => violations.orphans),

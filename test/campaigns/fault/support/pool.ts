@@ -50,5 +50,13 @@ async function execute(worker: ChildProcess, run: PlannedRun): Promise<RunReport
 }
 
 function fail(error: string): RunReport {
-  return { violations: emptyViolations(), clean: false, repeated: 0, notes: [], passes: 0, killedAt: [], error };
+  return {
+    violations: emptyViolations(),
+    clean: false,
+    repeated: 0,
+    notes: [],
+    passes: 0,
+    killedAt: [],
+    error,
+  };
 }

@@ -87,7 +87,8 @@ export async function runProcess({
   };
   try {
     await interference.tick();
-    const killedAt = killAfterMs === undefined ? 'not killed' : await runUntilKilled(start(options), killAfterMs);
+    const killedAt =
+      killAfterMs === undefined ? 'not killed' : await runUntilKilled(start(options), killAfterMs);
     tracker.excuseAll();
     const last = start({ ...options, seed: seed + 1 });
     await settled(last);

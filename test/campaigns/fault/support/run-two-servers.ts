@@ -46,7 +46,14 @@ export async function runTwoServers({ scenario, seed }: TwoServersRun): Promise<
     const created = after.clusters[0]?.counts.clones ?? 0;
     const wanted = countReplicas(after) - countReplicas(before);
     if (created !== wanted) violations.duplicates.push(`${created} clones were made for ${wanted} replicas`);
-    const result = { violations, clean: isClean(violations), repeated: 0, notes: [], passes: 1, killedAt: [] };
+    const result = {
+      violations,
+      clean: isClean(violations),
+      repeated: 0,
+      notes: [],
+      passes: 1,
+      killedAt: [],
+    };
     return { ...result, points: [], faults: new Map() };
   } finally {
     await laboratory.close();

@@ -60,7 +60,8 @@ export function generateUnusualString(choice: Choice, longest = 6): string {
 /** Corrupts a string by deleting, inserting, duplicating, moving or truncating characters. */
 export function mutateString(text: string, choice: Choice): string {
   let damaged = text;
-  for (let iteration = choice.between(1, 4); iteration > 0; iteration -= 1) damaged = mutateOnce(damaged, choice);
+  for (let iteration = choice.between(1, 4); iteration > 0; iteration -= 1)
+    damaged = mutateOnce(damaged, choice);
   return damaged;
 }
 

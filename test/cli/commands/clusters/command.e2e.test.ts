@@ -161,15 +161,11 @@ describe('with a server running', () => {
     expect(stdout.match(/^done +100% {2}alpine-3\.20-replica/gm)).toHaveLength(2);
   });
 
-  it(
-    'a local replicate run waits for the server to execute the run',
-    { timeout: 60_000 },
-    async () => {
-      const { code, stdout } = await hub('replicate', 'run', '--vmid', '9001');
-      expect(code).toBe(0);
-      expect(stdout).toMatch(/succeeded +2\/2/);
-    },
-  );
+  it('a local replicate run waits for the server to execute the run', { timeout: 60_000 }, async () => {
+    const { code, stdout } = await hub('replicate', 'run', '--vmid', '9001');
+    expect(code).toBe(0);
+    expect(stdout).toMatch(/succeeded +2\/2/);
+  });
 });
 
 describe('migrate', () => {

@@ -71,7 +71,12 @@ async function waitUntil(condition: () => boolean): Promise<void> {
   while (!condition()) await new Promise((resolve) => setTimeout(resolve, 10));
 }
 
-function inspectDatabase(file: string): { integrity: unknown; tokens: number; templates: number; journal: unknown } {
+function inspectDatabase(file: string): {
+  integrity: unknown;
+  tokens: number;
+  templates: number;
+  journal: unknown;
+} {
   const database = new Database(file, { readonly: true });
   try {
     const count = (table: string) =>
@@ -153,7 +158,10 @@ describe('hub backup', () => {
     writeFileSync(tempPath('url'), 'file:./elsewhere.db\n', { mode: 0o600 });
     const environment = { DATABASE_URL_FILE: 'url' };
     const { stdout } = await runHubInProcess(['backup', 'backup.db', '--json'], { ...temp, environment });
-    expect(JSON.parse(stdout)).toMatchObject({ database: tempPath('elsewhere.db'), file: tempPath('backup.db') });
+    expect(JSON.parse(stdout)).toMatchObject({
+      database: tempPath('elsewhere.db'),
+      file: tempPath('backup.db'),
+    });
   });
 
   it.each([
@@ -204,7 +212,9 @@ describe('hub restore', () => {
     const { server, url } = await serve();
     const { code, stderr } = await runHub(['restore', 'backup.db'], temp);
     expect(code).toBe(1);
-    expect(stderr).toMatch(/^The database \S+ is in use by .*\nStop that process first; nothing was changed\.\n$/);
+    expect(stderr).toMatch(
+      /^The database \S+ is in use by .*\nStop that process first; nothing was changed\.\n$/,
+    );
     const writer = keepWriting(url);
     await writer.untilWritten(2);
     await writer.stop();
@@ -217,10 +227,16 @@ describe('hub restore', () => {
   it('replaces a corrupt database and keeps the old file', async () => {
     await hub('import', findSample('lab_portal'));
     await hub('backup', 'backup.db');
-    writeFileSync(tempPath('data/template-hub.db'), 'arbitrary text that is not a SQLite database'.repeat(99));
+    writeFileSync(
+      tempPath('data/template-hub.db'),
+      'arbitrary text that is not a SQLite database'.repeat(99),
+    );
     const { stdout } = await hub('restore', 'backup.db');
     expect(stdout).toContain(`Moved the previous database to ${tempPath('data')}`);
-    expect(inspectDatabase(tempPath('data/template-hub.db'))).toMatchObject({ integrity: 'ok', templates: 36 });
+    expect(inspectDatabase(tempPath('data/template-hub.db'))).toMatchObject({
+      integrity: 'ok',
+      templates: 36,
+    });
   });
 
   it.each([

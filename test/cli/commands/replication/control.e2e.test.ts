@@ -152,14 +152,24 @@ describe('webhook', { timeout: 90_000 }, () => {
       const tested = await runHubInProcess(['webhook', 'test', '1'], { ...temp, environment: allow });
       expect(tested.stdout).toBe('Test message delivered (204).\n');
       expect(events).toEqual(['TEST']);
-      const updated = await hub('webhook', 'update', '1', '--event', 'run-failed', 'cluster_recovered', '--json');
+      const updated = await hub(
+        'webhook',
+        'update',
+        '1',
+        '--event',
+        'run-failed',
+        'cluster_recovered',
+        '--json',
+      );
       expect(JSON.parse(updated.stdout)).toMatchObject({
         kinds: ['REPLICATED'],
         events: ['CLUSTER_RECOVERED', 'RUN_FAILED'],
       });
       await hub('webhook', 'update', '1', '--disable', '--all-clusters');
       const listed = await hub('webhook', 'list');
-      expect(listed.stdout).toMatch(/^ +1 +http:\S+ +replicated, cluster recovered, run failed +all +disabled +/m);
+      expect(listed.stdout).toMatch(
+        /^ +1 +http:\S+ +replicated, cluster recovered, run failed +all +disabled +/m,
+      );
       expect(listed.stdout).not.toMatch(/secret/);
       expect((await hub('webhook', 'show', '1')).stdout).toMatch(/^No deliveries yet\.$/m);
       expect((await hub('webhook', 'delete', '1')).stdout).toBe('Deleted webhook 1.\n');

@@ -84,13 +84,17 @@ async function listen(server: Server): Promise<string> {
   return `postgresql://hub@127.0.0.1:${port}/hub`;
 }
 
-it.each(['stats', 'token list', 'migrate'])('hub %s prints an actionable error if PostgreSQL is unreachable', longTimeout, async (command) => {
-  const { code, stdout, stderr } = await runHubInProcess(command.split(' '), {
-    folder: temp.folder,
-    environment,
-  });
-  expect({ code, stdout }).toEqual({ code: 1, stdout: '' });
-  expect(stderr).toMatch(
-    /^The database hub at 127\.0\.0\.1:\d+ cannot be opened: PostgreSQL is unreachable .*\nStart PostgreSQL or check DATABASE_URL\.\n$/,
-  );
-});
+it.each(['stats', 'token list', 'migrate'])(
+  'hub %s prints an actionable error if PostgreSQL is unreachable',
+  longTimeout,
+  async (command) => {
+    const { code, stdout, stderr } = await runHubInProcess(command.split(' '), {
+      folder: temp.folder,
+      environment,
+    });
+    expect({ code, stdout }).toEqual({ code: 1, stdout: '' });
+    expect(stderr).toMatch(
+      /^The database hub at 127\.0\.0\.1:\d+ cannot be opened: PostgreSQL is unreachable .*\nStart PostgreSQL or check DATABASE_URL\.\n$/,
+    );
+  },
+);

@@ -28,9 +28,7 @@ it('logs each change in standby availability once, without the password', { time
   await server.waitFor(/Reading from the standby database"/);
   expect((await fetch(`${url}/api/templates`)).status).toBe(200);
   const resume = await standby.pause();
-  await server.waitFor(
-    /is unreachable.*Standby is unavailable; reading from DATABASE_URL"/,
-  );
+  await server.waitFor(/is unreachable.*Standby is unavailable; reading from DATABASE_URL"/);
   expect((await fetch(`${url}/api/templates?limit=7`)).status).toBe(200);
   expect(await (await fetch(`${url}/readyz`)).json()).toEqual({ status: 'degraded' });
   await resume();

@@ -26,7 +26,9 @@ it('reports the placements and removals that differ between two plans', () => {
   );
   const after = plan([line('a', 'EXCLUDED'), line('b', 'PLANNED'), line('c', 'PLANNED')], second && [second]);
   const { placements, removed, retained } = comparePlans(before, after);
-  expect(placements.map((placement) => [placement.line.targetNode, placement.before, placement.after])).toEqual([
+  expect(
+    placements.map((placement) => [placement.line.targetNode, placement.before, placement.after]),
+  ).toEqual([
     ['a', 'PRESENT', 'EXCLUDED'],
     ['b', 'COPIED', 'PLANNED'],
   ]);

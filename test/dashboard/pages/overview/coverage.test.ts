@@ -64,7 +64,10 @@ describe('incomplete coverage summary', () => {
 
   test('attributes unknown placements to an unreachable cluster without listing its nodes as offline', () => {
     const unreachable = createCluster({ clusterId: 'far', status: 'UNREACHABLE' }, { far1: 'OFFLINE' });
-    const placements = [...countIn('lab', ['PRESENT', 1], ['IN_PROGRESS', 1]), ...countIn('far', ['UNKNOWN', 3])];
+    const placements = [
+      ...countIn('lab', ['PRESENT', 1], ['IN_PROGRESS', 1]),
+      ...countIn('far', ['UNKNOWN', 3]),
+    ];
     const { sentence, isHealthy } = describeCoverage({ counts: placements, clusters: [lab, unreachable] });
     expect(sentence).toBe('1 of 5 placements is covered; 3 are unknown: far is unreachable; 1 is copying.');
     expect(isHealthy).toBe(false);

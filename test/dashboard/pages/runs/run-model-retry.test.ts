@@ -10,9 +10,9 @@ test('allows a retry only for a finished run with failed steps and a sufficient 
   expect(canRetry({ ...finished, kind: 'REPLICATION' }, isOperator)).toBe(true);
   expect(canRetry({ ...finished, kind: 'REMOVAL' }, isOperator)).toBe(false);
   expect(canRetry({ ...finished, kind: 'REPLICATION', status: 'RUNNING' }, isOperator)).toBe(false);
-  expect(canRetry({ ...finished, kind: 'REPLICATION', steps: [createStep({ phase: 'DONE' })] }, isOperator)).toBe(
-    false,
-  );
+  expect(
+    canRetry({ ...finished, kind: 'REPLICATION', steps: [createStep({ phase: 'DONE' })] }, isOperator),
+  ).toBe(false);
 });
 
 test('filters runs by URL parameters and ignores unknown values', () => {

@@ -50,8 +50,18 @@ describe('a node that cannot start VMs', () => {
     ['warns if the node gets the teacher VM', {}, [guest('TEACHER', 'pve1')], used],
     ['does not warn if the node gets only a base', {}, [guest('BASE', 'pve1')], []],
     ['does not warn if the VMs are on other nodes', {}, [guest('STUDENT', 'pve2')], []],
-    ['warns that the node is skipped if the VMs must start', { start: true }, [guest('STUDENT', 'pve2')], leftOut],
-    ['does not warn if other nodes were requested', { start: true, nodes: ['pve2'] }, [guest('STUDENT', 'pve2')], []],
+    [
+      'warns that the node is skipped if the VMs must start',
+      { start: true },
+      [guest('STUDENT', 'pve2')],
+      leftOut,
+    ],
+    [
+      'does not warn if other nodes were requested',
+      { start: true, nodes: ['pve2'] },
+      [guest('STUDENT', 'pve2')],
+      [],
+    ],
     ['does not warn if nothing is created', { start: true }, [], []],
   ])('%s', (_, change, create, warnings) => {
     expect(warn(createClassFacts({ nodes, spec: { ...spec, ...change } }), create)).toEqual(warnings);
@@ -100,9 +110,12 @@ it.each([
   ['old', 'STUDENT', 0],
   [generation, 'BASE', 0],
   [undefined, 'BASE', 0],
-] as const)('checks for mixed generations with a base from %s and a new %s', (sourceGeneration, role, count) => {
-  const bases = [{ vmid: 10_001, node: 'pve1', name: 'base', sourceGeneration, removable: true }];
-  const warnings = warn(createClassFacts({ bases }), [guest(role, 'pve1')]);
-  expect(warnings).toHaveLength(count);
-  for (const warning of warnings) expect(warning).toContain('will differ from the existing ones (10001)');
-});
+] as const)(
+  'checks for mixed generations with a base from %s and a new %s',
+  (sourceGeneration, role, count) => {
+    const bases = [{ vmid: 10_001, node: 'pve1', name: 'base', sourceGeneration, removable: true }];
+    const warnings = warn(createClassFacts({ bases }), [guest(role, 'pve1')]);
+    expect(warnings).toHaveLength(count);
+    for (const warning of warnings) expect(warning).toContain('will differ from the existing ones (10001)');
+  },
+);

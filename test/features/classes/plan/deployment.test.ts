@@ -156,7 +156,9 @@ describe('planDeployment validation', () => {
   it('rejects a VMID range that is too small', () => {
     const facts = createClassFacts();
     const small = { ...facts, spec: { ...facts.spec, vmids: { first: 10_000, last: 10_032 } } };
-    expect(() => planDeployment(small, complete)).toThrow(/needs 34 VMIDs, but its range 10000–10032 has only 33 free/);
+    expect(() => planDeployment(small, complete)).toThrow(
+      /needs 34 VMIDs, but its range 10000–10032 has only 33 free/,
+    );
   });
 
   it('rejects a requested node that is unusable', () => {

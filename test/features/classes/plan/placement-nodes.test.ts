@@ -22,7 +22,12 @@ describe('findUsableNodes', () => {
     ['accepts a healthy node', {}, {}, true],
     ['rejects an offline node', { online: false }, {}, false],
     ['rejects a node without the storage', { storages: [createStorageFacts({ name: 'other' })] }, {}, false],
-    ['rejects a node whose storage is unavailable', { storages: [createStorageFacts({ usable: false })] }, {}, false],
+    [
+      'rejects a node whose storage is unavailable',
+      { storages: [createStorageFacts({ usable: false })] },
+      {},
+      false,
+    ],
     [
       'ignores an unrelated unavailable storage',
       { storages: [createStorageFacts(), createStorageFacts({ name: 'other', usable: false })] },
@@ -30,7 +35,12 @@ describe('findUsableNodes', () => {
       true,
     ],
     ['rejects a node with a migration blocker', { migrationBlocker: 'a device' }, {}, false],
-    ['ignores a migration blocker if the node has a base', { migrationBlocker: 'a device' }, { bases: [base] }, true],
+    [
+      'ignores a migration blocker if the node has a base',
+      { migrationBlocker: 'a device' },
+      { bases: [base] },
+      true,
+    ],
     [
       'ignores a migration blocker if the node has a replica',
       { migrationBlocker: 'a device' },

@@ -93,11 +93,31 @@ describe('computeStorageCapabilities', () => {
 
   it.each([
     ['the Proxmox feature check for base volumes', 'dir', { canLink: false }, 'dir'],
-    ['storage type for non-base volumes on a directory', 'dir', { canLink: false, baseVolumes: false }, undefined],
+    [
+      'storage type for non-base volumes on a directory',
+      'dir',
+      { canLink: false, baseVolumes: false },
+      undefined,
+    ],
     ['storage type for non-base volumes on LVM', 'thick', { canLink: true, baseVolumes: false }, 'thick'],
-    ['a positive feature check for an unknown storage type', 'other', { canLink: true, baseVolumes: false }, undefined],
-    ['a negative feature check for an unknown storage type', 'other', { canLink: false, baseVolumes: false }, 'other'],
-    ['storage type for containers on a directory', 'dir', { kind: 'lxc' as const, baseVolumes: false }, 'dir'],
+    [
+      'a positive feature check for an unknown storage type',
+      'other',
+      { canLink: true, baseVolumes: false },
+      undefined,
+    ],
+    [
+      'a negative feature check for an unknown storage type',
+      'other',
+      { canLink: false, baseVolumes: false },
+      'other',
+    ],
+    [
+      'storage type for containers on a directory',
+      'dir',
+      { kind: 'lxc' as const, baseVolumes: false },
+      'dir',
+    ],
   ])('determines linked clone support by %s', (_title, storage, change, unlinkable) => {
     expect(compute(createCase([['DISK', storage]], change)).unlinkable?.storage).toBe(unlinkable);
   });

@@ -18,7 +18,8 @@ test('reports a pending removal with its class, reason and retry command', () =>
     {
       level: 'warn',
       subject: 'leftovers',
-      message: '10002 Rust-1 on pve2 (student 1 of class 1) is pending removal: LOCKED: It is locked (backup).',
+      message:
+        '10002 Rust-1 on pve2 (student 1 of class 1) is pending removal: LOCKED: It is locked (backup).',
       commands: ['hub replicate run --cluster lab'],
     },
     {

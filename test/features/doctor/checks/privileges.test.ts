@@ -164,7 +164,9 @@ describe('checkPrivileges', () => {
   });
 
   it('reports exactly the missing required privileges', () => {
-    const needed = [...new Set(requirements.filter((item) => !item.optional).flatMap((item) => item.privileges))];
+    const needed = [
+      ...new Set(requirements.filter((item) => !item.optional).flatMap((item) => item.privileges)),
+    ];
     fc.assert(
       fc.property(fc.subarray(needed), (missing) => {
         const text = runCheck(without(...missing))

@@ -132,11 +132,27 @@ describe('no transfer is planned if', () => {
   it.each([
     ['a copy may exist on an offline node', plan([original], [unread]), 'TARGET_NOT_LISTED'],
     ['the link has no usable endpoint', plan([original], [], { target: { endpoints: [] } }), 'NO_ENDPOINT'],
-    ['the token lacks privileges', plan([original], [], { target: { endpoints: [unprivileged] } }), 'PRIVILEGE_MISSING'],
-    ['the target storage does not exist', plan([original], [], { link: northToSouth() }), 'STORAGE_UNAVAILABLE'],
-    ['failed transfers left too many guests', plan([original], [], { leftovers: ['one', 'two'] }), 'LEFTOVERS'],
+    [
+      'the token lacks privileges',
+      plan([original], [], { target: { endpoints: [unprivileged] } }),
+      'PRIVILEGE_MISSING',
+    ],
+    [
+      'the target storage does not exist',
+      plan([original], [], { link: northToSouth() }),
+      'STORAGE_UNAVAILABLE',
+    ],
+    [
+      'failed transfers left too many guests',
+      plan([original], [], { leftovers: ['one', 'two'] }),
+      'LEFTOVERS',
+    ],
     ['the version is retired', plan([original], [], { retired: new Set([9000]) }), 'VERSION_RETIRED'],
-    ['the request is limited to specific nodes', plan([original], [], { request: { nodes: ['pve2'] } }), 'NOT_REQUESTED'],
+    [
+      'the request is limited to specific nodes',
+      plan([original], [], { request: { nodes: ['pve2'] } }),
+      'NOT_REQUESTED',
+    ],
   ])('%s', (_title, result, code) => {
     expect(findReason(result)).toBe(code);
     expect(result.steps).toEqual([]);

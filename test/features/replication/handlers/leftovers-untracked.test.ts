@@ -39,14 +39,19 @@ test('assigns an untracked clone to a step that targets its node or clones on it
   const onTarget = assignUntrackedClones(steps, [untracked('pve3')]);
   expect(onTarget.adopted.map(({ step }) => step.targetNode)).toEqual(['pve3']);
   expect(onTarget.rest.map(({ targetNode }) => targetNode)).toEqual(['pve2']);
-  expect(assignUntrackedClones(steps, [untracked('pve1')]).adopted.map(({ step }) => step.targetNode)).toEqual([
-    'pve2',
-  ]);
+  expect(
+    assignUntrackedClones(steps, [untracked('pve1')]).adopted.map(({ step }) => step.targetNode),
+  ).toEqual(['pve2']);
 });
 
 test('treats untracked clones as surplus if they are outdated, on unrelated nodes or duplicates', () => {
   const steps = [planned('pve2')];
-  const untrackedClones = [untracked('pve1', 'ffffffffffffffff'), untracked('pve4'), untracked('pve2'), untracked('pve1')];
+  const untrackedClones = [
+    untracked('pve1', 'ffffffffffffffff'),
+    untracked('pve4'),
+    untracked('pve2'),
+    untracked('pve1'),
+  ];
   const { adopted, surplus, rest } = assignUntrackedClones(steps, untrackedClones);
   expect(adopted).toHaveLength(1);
   expect(surplus).toHaveLength(3);

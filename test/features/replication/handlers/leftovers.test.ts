@@ -38,7 +38,9 @@ test('releases the VMID if the guest no longer exists', () => {
 });
 
 test('keeps the step and blocks its placement if the node is unreachable', () => {
-  expect(reopenStep({ step: failed, inspection: undefined }, { runId: 2, plan: planWith('PLANNED') })).toMatchObject({
+  expect(
+    reopenStep({ step: failed, inspection: undefined }, { runId: 2, plan: planWith('PLANNED') }),
+  ).toMatchObject({
     change: {},
     active: true,
   });
@@ -63,10 +65,7 @@ test('rolls back a guest that is no longer needed in the new run', () => {
 
 test('leaves the step unchanged while its placement is blocked', () => {
   expect(
-    reopenStep(
-      { step: failed, inspection: buildPresentGuest() },
-      { runId: 2, plan: planWith('BLOCKED') },
-    ),
+    reopenStep({ step: failed, inspection: buildPresentGuest() }, { runId: 2, plan: planWith('BLOCKED') }),
   ).toMatchObject({
     change: {},
     active: false,

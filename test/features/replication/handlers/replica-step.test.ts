@@ -43,7 +43,8 @@ function check(test: (planned: PlannedStep, row: StepRow) => void): void {
 describe('a replica step', () => {
   it('requests the planned clone', () => {
     check((planned, row) => {
-      const { cloneSourceNode, cloneSourceVmid, guestKind, clone, name, bandwidthLimit, sourceGeneration } = planned;
+      const { cloneSourceNode, cloneSourceVmid, guestKind, clone, name, bandwidthLimit, sourceGeneration } =
+        planned;
       const address = { kind: guestKind, node: cloneSourceNode, vmid: cloneSourceVmid };
       const config = { template: true, tags: [], digest: '', protection: false, disks: [], options: {} };
       const { newid, description, ...requested } = describeClone(row, {
@@ -82,9 +83,17 @@ describe('a replica step', () => {
 
   it('stores the planned values in its columns', () => {
     check((planned, row) => {
-      const { sourceVmid, sourceNode, sourceGeneration, cloneSourceVmid, cloneSourceNode, targetNode } = planned;
+      const { sourceVmid, sourceNode, sourceGeneration, cloneSourceVmid, cloneSourceNode, targetNode } =
+        planned;
       const { targetStorage, method, name, classId, replacesVmid, storages } = planned;
-      const fields = { sourceVmid, sourceNode, sourceGeneration, cloneSourceVmid, cloneSourceNode, targetNode };
+      const fields = {
+        sourceVmid,
+        sourceNode,
+        sourceGeneration,
+        cloneSourceVmid,
+        cloneSourceNode,
+        targetNode,
+      };
       const extraFields = { targetStorage, method, name, classId, replacesVmid };
       expect(row).toMatchObject({ ...fields, ...extraFields, guestKind: toRowKind(planned.guestKind) });
       expect(readCloneState(row).recipe.storages).toEqual(storages);

@@ -35,25 +35,45 @@ const excluded = decision('EXCLUDED', 'EXCLUDED_NODE');
 const outdated = decision('OUTDATED', 'OUTDATED_KEPT');
 
 test.each<[string, PlacementDecision | undefined, Plan, PlacementDecision | undefined]>([
-  ['records an excluded placement', undefined, planWith({ status: 'EXCLUDED', ...withReason('EXCLUDED_NODE') }), excluded],
+  [
+    'records an excluded placement',
+    undefined,
+    planWith({ status: 'EXCLUDED', ...withReason('EXCLUDED_NODE') }),
+    excluded,
+  ],
   [
     'records a shared placement',
     undefined,
     planWith({ status: 'EXCLUDED', ...withReason('SHARED_STORAGE') }),
     decision('SHARED', 'SHARED_STORAGE'),
   ],
-  ['replaces an exclusion with a blocker', excluded, planWith({ status: 'BLOCKED', ...withReason('NO_SPACE') }), noSpace],
+  [
+    'replaces an exclusion with a blocker',
+    excluded,
+    planWith({ status: 'BLOCKED', ...withReason('NO_SPACE') }),
+    noSpace,
+  ],
   [
     'records a rejection',
     noSpace,
     planWith({ status: 'FAILED', ...withReason('PREVIOUSLY_REJECTED') }),
     decision('FAILED', 'PREVIOUSLY_REJECTED'),
   ],
-  ['records a retained outdated replica', undefined, planWith({ status: 'OUTDATED', ...withReason('OUTDATED_KEPT') }), outdated],
+  [
+    'records a retained outdated replica',
+    undefined,
+    planWith({ status: 'OUTDATED', ...withReason('OUTDATED_KEPT') }),
+    outdated,
+  ],
   ['clears the decision once synced', noSpace, planWith({ status: 'PRESENT' }), undefined],
   ['clears the decision while copying', noSpace, planWith({ status: 'IN_PROGRESS' }), undefined],
   ['clears the decision if a copy is planned', noSpace, planWith({}, { step: true }), undefined],
-  ['clears the decision if a replacement is planned', outdated, planWith({ status: 'OUTDATED' }, { step: true }), undefined],
+  [
+    'clears the decision if a replacement is planned',
+    outdated,
+    planWith({ status: 'OUTDATED' }, { step: true }),
+    undefined,
+  ],
   [
     'keeps a blocker while replication is paused',
     noSpace,
@@ -61,14 +81,24 @@ test.each<[string, PlacementDecision | undefined, Plan, PlacementDecision | unde
     noSpace,
   ],
   ['keeps a blocker outside the requested scope', noSpace, planWith(withReason('NOT_REQUESTED')), noSpace],
-  ['clears an obsolete exclusion outside the requested scope', excluded, planWith(withReason('NOT_REQUESTED')), undefined],
+  [
+    'clears an obsolete exclusion outside the requested scope',
+    excluded,
+    planWith(withReason('NOT_REQUESTED')),
+    undefined,
+  ],
   [
     'records no decision for an offline node',
     undefined,
     planWith({ status: 'BLOCKED', ...withReason('NODE_OFFLINE') }),
     undefined,
   ],
-  ['keeps an earlier blocker while the node is offline', noSpace, planWith({ status: 'BLOCKED', ...withReason('NODE_OFFLINE') }), noSpace],
+  [
+    'keeps an earlier blocker while the node is offline',
+    noSpace,
+    planWith({ status: 'BLOCKED', ...withReason('NODE_OFFLINE') }),
+    noSpace,
+  ],
   ['clears the decision of a deleted placement', noSpace, planWith({}, { placements: [] }), undefined],
   [
     'keeps the decision if the cluster is unreachable',

@@ -87,7 +87,10 @@ it('blocks an unobserved template and names its node if known', () => {
 it('reports why a cluster is unreachable if the cause is known', () => {
   const blockerMessage = (overrides: object) =>
     planReplication(input(observe({ reachable: false, ...overrides }))).blocker?.message;
-  expect([blockerMessage({}), blockerMessage({ failure })]).toEqual(['Cluster lab is unreachable', 'no response']);
+  expect([blockerMessage({}), blockerMessage({ failure })]).toEqual([
+    'Cluster lab is unreachable',
+    'no response',
+  ]);
 });
 
 it('blocks a template that is locked according to either the guest list or its configuration', () => {

@@ -98,7 +98,11 @@ describe('every plan', () => {
   });
 
   it('removes an original only if it is pending removal, is not blocked and has no copies', () => {
-    const removalState = fc.record({ isBlocked: fc.boolean(), isRenamed: fc.boolean(), isPending: fc.boolean() });
+    const removalState = fc.record({
+      isBlocked: fc.boolean(),
+      isRenamed: fc.boolean(),
+      isPending: fc.boolean(),
+    });
     fc.assert(
       fc.property(planInput, fc.infiniteStream(removalState), (planned, coins) => {
         const { templates } = planned.observation;
@@ -107,7 +111,11 @@ describe('every plan', () => {
           const about = { generation: 'a', family: 'x', version: '1', tags: '', removeAfter: new Date(0) };
           const original = { ...about, vmid, name: isRenamed ? 'another' : name };
           return isPending
-            ? [isBlocked ? { ...original, blocker: { code: 'IN_GRACE_PERIOD' as const, message: '' } } : original]
+            ? [
+                isBlocked
+                  ? { ...original, blocker: { code: 'IN_GRACE_PERIOD' as const, message: '' } }
+                  : original,
+              ]
             : [];
         });
         const { removals, deferredOriginals } = planReplication({ ...planned, pendingRemovals });
@@ -141,7 +149,9 @@ describe('every plan', () => {
         written.set(key, (written.get(key) ?? 0) + step.bytes);
       }
       for (const [key, bytes] of written) {
-        const free = storages.filter((item) => (item.shared ? item.name : `${item.node}/${item.name}`) === key);
+        const free = storages.filter(
+          (item) => (item.shared ? item.name : `${item.node}/${item.name}`) === key,
+        );
         const freeBytes = Math.min(...free.map(({ available = 0 }) => available));
         const thin = free.some(({ type }) => isThinStorage(type));
         expect(bytes).toBeLessThanOrEqual(thin ? freeBytes * overcommit : freeBytes);

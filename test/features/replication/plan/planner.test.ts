@@ -331,7 +331,9 @@ describe('a superseded copy from another cluster', () => {
     marker: { source: 701, generation: generationOf(last) },
   });
   const removals = (...overrides: ReturnType<typeof template>[]) =>
-    planReplication(input(cluster(arrival(700, 1), last, current, ...overrides))).removals.map(({ vmid }) => vmid);
+    planReplication(input(cluster(arrival(700, 1), last, current, ...overrides))).removals.map(
+      ({ vmid }) => vmid,
+    );
 
   it('is removed after its replicas, whose lineage depends on it', () => {
     expect(removals(template({ vmid: 702, node: 'pve2', marker: { source: 700 } }))).toEqual([702]);

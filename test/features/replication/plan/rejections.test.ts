@@ -80,7 +80,8 @@ describe('a rejected copy', () => {
   it('is retried after STORAGE_FULL once 1 GiB has been freed', () => {
     const past = buildRejection(buildInput(), 'STORAGE_FULL');
     const { storages, ...observation } = cluster(original());
-    const withExtraSpace = (bytes: number) => storages.map((item) => ({ ...item, available: 900 * gibibyte + bytes }));
+    const withExtraSpace = (bytes: number) =>
+      storages.map((item) => ({ ...item, available: 900 * gibibyte + bytes }));
     const now = (bytes: number) => buildInput({}, { ...observation, storages: withExtraSpace(bytes) });
     expect(retries(now(gibibyte - 1), past)).toBe(false);
     expect(retries(now(gibibyte), past)).toBe(true);

@@ -38,7 +38,9 @@ describe('a template on shared storage', () => {
   });
 
   it('is cloned to the shared storage that the policy specifies', () => {
-    const fast = ['pve1', 'pve2'].map((nodeName) => storage(`${nodeName}/fast`, { type: 'rbd', shared: true }));
+    const fast = ['pve1', 'pve2'].map((nodeName) =>
+      storage(`${nodeName}/fast`, { type: 'rbd', shared: true }),
+    );
     const { step } = plan([san('pve1'), san('pve2'), ...fast], source(onSan), { storage: { pve2: 'fast' } });
     expect(step).toMatchObject({
       method: 'SHARED_TARGET',
@@ -93,7 +95,9 @@ describe('a template on local storage', () => {
 
   it('is copied even if a disk has no size', () => {
     const config = { scsi0: 'local:100/base-100-disk-0.qcow2' };
-    expect(plan([local('pve1'), local('pve2')], source(config)).step).toMatchObject({ method: 'LOCAL_MIGRATE' });
+    expect(plan([local('pve1'), local('pve2')], source(config)).step).toMatchObject({
+      method: 'LOCAL_MIGRATE',
+    });
   });
 
   it('is migrated with targetstorage if the storage types are compatible', () => {

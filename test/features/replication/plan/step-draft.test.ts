@@ -111,13 +111,16 @@ describe('a mapped device', () => {
 });
 
 describe('a CD drive', () => {
-  it.each(['cdrom', '/dev/sr0'])('passed through from the host (%s) requires Sys.Console and is ejected', (drive) => {
-    const config = { ...onLocal, sata0: `${drive},media=cdrom` };
-    expect(plan({ config, facts: grant('/', 'Sys.Audit') }).reason?.code).toBe('PRIVILEGE_MISSING');
-    const { step, warnings } = plan({ config, facts: grant('/', 'Sys.Console') });
-    expect(step?.prepare.detach).toEqual(['sata0']);
-    expect(warnings).toEqual(['ISO_EJECTED']);
-  });
+  it.each(['cdrom', '/dev/sr0'])(
+    'passed through from the host (%s) requires Sys.Console and is ejected',
+    (drive) => {
+      const config = { ...onLocal, sata0: `${drive},media=cdrom` };
+      expect(plan({ config, facts: grant('/', 'Sys.Audit') }).reason?.code).toBe('PRIVILEGE_MISSING');
+      const { step, warnings } = plan({ config, facts: grant('/', 'Sys.Console') });
+      expect(step?.prepare.detach).toEqual(['sata0']);
+      expect(warnings).toEqual(['ISO_EJECTED']);
+    },
+  );
 
   it('has a local ISO ejected with a warning, and causes no warning if empty', () => {
     const iso = plan({ config: { ...onLocal, ide2: 'local:iso/debian.iso,media=cdrom' } });
@@ -148,19 +151,16 @@ describe('resources required to start the guest', () => {
     ]);
   });
 
-  it.each(['hookscript', 'cicustom'])(
-    'keeps %s and warns only if the file is known to be missing',
-    (key) => {
-      const volume = 'local:snippets/a.yaml';
-      const config = { ...onLocal, [key]: key === 'cicustom' ? `user=${volume}` : volume };
-      const files = (...names: string[]) => ({ files: new Map([['pve2/local', new Set(names)]]) });
-      const missing = plan({ config, facts: files('local:snippets/b.yaml') });
-      expect(missing.step?.prepare.remove).toEqual([]);
-      expect(missing.warnings).toEqual(['SNIPPET_MISSING']);
-      expect(plan({ config, facts: files(volume) }).warnings).toEqual([]);
-      expect(plan({ config }).warnings).toEqual([]);
-    },
-  );
+  it.each(['hookscript', 'cicustom'])('keeps %s and warns only if the file is known to be missing', (key) => {
+    const volume = 'local:snippets/a.yaml';
+    const config = { ...onLocal, [key]: key === 'cicustom' ? `user=${volume}` : volume };
+    const files = (...names: string[]) => ({ files: new Map([['pve2/local', new Set(names)]]) });
+    const missing = plan({ config, facts: files('local:snippets/b.yaml') });
+    expect(missing.step?.prepare.remove).toEqual([]);
+    expect(missing.warnings).toEqual(['SNIPPET_MISSING']);
+    expect(plan({ config, facts: files(volume) }).warnings).toEqual([]);
+    expect(plan({ config }).warnings).toEqual([]);
+  });
 
   it('removes a hook script that the target lacks if connected as root', () => {
     const config = { ...onLocal, hookscript: 'local:snippets/hook.pl' };

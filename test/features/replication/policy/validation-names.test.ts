@@ -22,7 +22,10 @@ const warning = (key: string, resource: string) =>
   `The policy's ${key} refers to ${resource}, which does not exist in the cluster`;
 
 const wrong: [ReplicationPolicyInput, string][] = [
-  [{ nodes: { include: ['pve1', 'pev2'] } }, warning('nodes.include', 'node "pev2"') + '; did you mean "pve2"?'],
+  [
+    { nodes: { include: ['pve1', 'pev2'] } },
+    warning('nodes.include', 'node "pev2"') + '; did you mean "pve2"?',
+  ],
   [{ nodes: { exclude: ['other*'] } }, warning('nodes.exclude', 'node "other*"')],
   [{ storage: { elsewhere: 'tank' } }, warning('storage', 'node "elsewhere"')],
   [{ storage: { '*': 'tnak' } }, warning('storage', 'storage "tnak"') + '; did you mean "tank"?'],

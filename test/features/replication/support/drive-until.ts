@@ -24,7 +24,8 @@ export async function driveUntil<Result>(
     await waitUntilIdle(lives);
     if (settled) return watched;
     if (over()) return undefined;
-    if (clock.now() > latest) throw new Error(`The promise did not settle within ${maxHours} simulated hours`);
+    if (clock.now() > latest)
+      throw new Error(`The promise did not settle within ${maxHours} simulated hours`);
     idle = (await clock.advanceToNext()) ? 0 : idle + 1;
     if (idle > maxIdleTicks) throw new Error('The promise did not settle and no timers are pending');
   }

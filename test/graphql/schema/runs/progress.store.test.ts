@@ -40,7 +40,13 @@ async function addCopying(): Promise<number> {
   const run = await prisma.replicationRun.create({
     data: { clusterId: 'cluster1', trigger: 'BOOT', status: 'RUNNING', startedAt: at, ...copying },
   });
-  const step = { sourceVmid: 9000, sourceNode: 'pve1', targetNode: 'pve2', method: 'SHARED_TARGET', name: 'r' };
+  const step = {
+    sourceVmid: 9000,
+    sourceNode: 'pve1',
+    targetNode: 'pve2',
+    method: 'SHARED_TARGET',
+    name: 'r',
+  };
   await prisma.replicationStep.create({
     data: {
       ...step,

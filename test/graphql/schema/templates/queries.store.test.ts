@@ -134,7 +134,10 @@ test.each([
   ['by ID', '[]'],
   ['by a nullable column', '[{ field: LAST_VERIFIED_AT, direction: ASC }]'],
   ['by a nullable column, descending', '[{ field: LAST_VERIFIED_AT, direction: DESC }]'],
-  ['by a column with duplicate values', '[{ field: NODE, direction: DESC }, { field: NAME, direction: ASC }]'],
+  [
+    'by a column with duplicate values',
+    '[{ field: NODE, direction: DESC }, { field: NAME, direction: ASC }]',
+  ],
 ])('pages through all templates %s', async (_name, orderBy) => {
   const document = `query ($after: String) {
     templates(first: 7, after: $after, orderBy: ${orderBy}) { nodes { databaseId } pageInfo { hasNextPage endCursor } }

@@ -9,7 +9,11 @@ const online: PlacementNode = { name: 'b', state: 'ONLINE', lastErrorCode: null,
 const offline: PlacementNode = { ...online, state: 'OFFLINE' };
 const unknown: PlacementNode = { ...online, state: 'UNKNOWN' };
 const lost: PlacementNode = { ...unknown, lastErrorCode: 'NODE_OFFLINE', lastErrorMessage: 'off' };
-const blind: PlacementNode = { ...online, lastErrorCode: 'NO_GUESTS_VISIBLE', lastErrorMessage: 'no privileges' };
+const blind: PlacementNode = {
+  ...online,
+  lastErrorCode: 'NO_GUESTS_VISIBLE',
+  lastErrorMessage: 'no privileges',
+};
 const former: PlacementNode = { ...unknown, lastErrorCode: 'NODE_NOT_A_MEMBER', lastErrorMessage: 'left' };
 
 const original = { id: 1, vmid: 111, state: 'PRESENT', isReplica: false } as const;
@@ -36,31 +40,76 @@ test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
   ['the original', online, { guest: original }, ['PRESENT', 111, null, null]],
   ['the original on an offline node', offline, { guest: original }, ['PRESENT', 111, null, null]],
   ['a replica', online, { guest: replica }, ['PRESENT', 201, null, null]],
-  ['a replica with an earlier failed step', online, { guest: replica, step: failed }, ['PRESENT', 201, null, null]],
+  [
+    'a replica with an earlier failed step',
+    online,
+    { guest: replica, step: failed },
+    ['PRESENT', 201, null, null],
+  ],
   [
     'a replica that an earlier plan blocked',
     online,
     { guest: replica, verdict: noSpace },
     ['PRESENT', 201, null, null],
   ],
-  ['a replica on a node in an unknown state', unknown, { guest: replica }, ['UNKNOWN', 201, null, 'NODE_UNKNOWN']],
-  ['a replica on a node with no visible guests', blind, { guest: replica }, ['UNKNOWN', 201, null, 'NO_GUESTS_VISIBLE']],
-  ['a replica on a node that left the cluster', former, { guest: replica }, ['UNKNOWN', 201, null, 'NODE_NOT_A_MEMBER']],
+  [
+    'a replica on a node in an unknown state',
+    unknown,
+    { guest: replica },
+    ['UNKNOWN', 201, null, 'NODE_UNKNOWN'],
+  ],
+  [
+    'a replica on a node with no visible guests',
+    blind,
+    { guest: replica },
+    ['UNKNOWN', 201, null, 'NO_GUESTS_VISIBLE'],
+  ],
+  [
+    'a replica on a node that left the cluster',
+    former,
+    { guest: replica },
+    ['UNKNOWN', 201, null, 'NODE_NOT_A_MEMBER'],
+  ],
 
   ['an outdated replica', online, { guest: outdated }, ['OUTDATED', 201, null, null]],
-  ['an outdated replica that the policy retains', online, { guest: outdated, verdict: retained }, ['OUTDATED', 201, null, 'OUTDATED_KEPT']],
-  ['an outdated replica that is being replaced', online, { guest: outdated, step: cloning }, ['IN_PROGRESS', 201, 7, null]],
-  ['an outdated replica with a queued replacement', online, { guest: outdated, step: planned }, ['WAITING', 201, 7, null]],
+  [
+    'an outdated replica that the policy retains',
+    online,
+    { guest: outdated, verdict: retained },
+    ['OUTDATED', 201, null, 'OUTDATED_KEPT'],
+  ],
+  [
+    'an outdated replica that is being replaced',
+    online,
+    { guest: outdated, step: cloning },
+    ['IN_PROGRESS', 201, 7, null],
+  ],
+  [
+    'an outdated replica with a queued replacement',
+    online,
+    { guest: outdated, step: planned },
+    ['WAITING', 201, 7, null],
+  ],
   [
     'an outdated replica whose replacement failed',
     online,
     { guest: outdated, step: failed },
     ['OUTDATED', 201, 7, 'STORAGE_FULL'],
   ],
-  ['an outdated replica on a node in an unknown state', unknown, { guest: outdated }, ['UNKNOWN', 201, null, 'NODE_UNKNOWN']],
+  [
+    'an outdated replica on a node in an unknown state',
+    unknown,
+    { guest: outdated },
+    ['UNKNOWN', 201, null, 'NODE_UNKNOWN'],
+  ],
 
   ['a running step', online, { step: cloning }, ['IN_PROGRESS', 300, 7, null]],
-  ['a running step whose target node went offline', offline, { step: cloning }, ['IN_PROGRESS', 300, 7, null]],
+  [
+    'a running step whose target node went offline',
+    offline,
+    { step: cloning },
+    ['IN_PROGRESS', 300, 7, null],
+  ],
   [
     'a running step on a node that an earlier plan excluded',
     online,
@@ -68,13 +117,38 @@ test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
     ['IN_PROGRESS', 300, 7, null],
   ],
   ['a queued step', online, { step: planned }, ['WAITING', null, 7, null]],
-  ['a step that is waiting for a retry', online, { step: again }, ['WAITING', null, 7, 'STORAGE_LOCK_TIMEOUT']],
+  [
+    'a step that is waiting for a retry',
+    online,
+    { step: again },
+    ['WAITING', null, 7, 'STORAGE_LOCK_TIMEOUT'],
+  ],
 
   ['an excluded node', online, { verdict: excluded }, ['EXCLUDED', null, null, 'EXCLUDED_NODE']],
-  ['an excluded node with a failed step', online, { verdict: excluded, step: failed }, ['EXCLUDED', null, null, 'EXCLUDED_NODE']],
-  ['an excluded node that is offline', offline, { verdict: excluded }, ['EXCLUDED', null, null, 'EXCLUDED_NODE']],
-  ['an on-demand replica that was not requested', online, { verdict: onDemand }, ['EXCLUDED', null, null, 'ON_DEMAND']],
-  ['an on-demand replica whose copy failed', online, { verdict: onDemand, step: failed }, ['FAILED', null, 7, 'STORAGE_FULL']],
+  [
+    'an excluded node with a failed step',
+    online,
+    { verdict: excluded, step: failed },
+    ['EXCLUDED', null, null, 'EXCLUDED_NODE'],
+  ],
+  [
+    'an excluded node that is offline',
+    offline,
+    { verdict: excluded },
+    ['EXCLUDED', null, null, 'EXCLUDED_NODE'],
+  ],
+  [
+    'an on-demand replica that was not requested',
+    online,
+    { verdict: onDemand },
+    ['EXCLUDED', null, null, 'ON_DEMAND'],
+  ],
+  [
+    'an on-demand replica whose copy failed',
+    online,
+    { verdict: onDemand, step: failed },
+    ['FAILED', null, 7, 'STORAGE_FULL'],
+  ],
   ['a template on shared storage', online, { verdict: shared }, ['SHARED', null, null, 'SHARED_STORAGE']],
 
   ['an offline node', offline, {}, ['BLOCKED', null, null, 'NODE_OFFLINE']],
@@ -86,7 +160,12 @@ test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
   ],
   ['an offline node with a failed step', offline, { step: failed }, ['BLOCKED', null, 7, 'NODE_OFFLINE']],
   ['a node without free space', online, { verdict: noSpace }, ['BLOCKED', null, null, 'NO_SPACE']],
-  ['a node that left the cluster', former, { verdict: noSpace }, ['BLOCKED', null, null, 'NODE_NOT_A_MEMBER']],
+  [
+    'a node that left the cluster',
+    former,
+    { verdict: noSpace },
+    ['BLOCKED', null, null, 'NODE_NOT_A_MEMBER'],
+  ],
 
   ['a failed step', online, { step: failed }, ['FAILED', null, 7, 'STORAGE_FULL']],
   [
@@ -95,7 +174,12 @@ test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
     { step: { ...failed, errorCode: null } },
     ['FAILED', null, 7, 'STEP_FAILED'],
   ],
-  ['a previously rejected copy', online, { verdict: rejected }, ['FAILED', null, null, 'PREVIOUSLY_REJECTED']],
+  [
+    'a previously rejected copy',
+    online,
+    { verdict: rejected },
+    ['FAILED', null, null, 'PREVIOUSLY_REJECTED'],
+  ],
   [
     'a previously rejected copy with a cancelled step',
     online,
@@ -104,13 +188,28 @@ test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
   ],
 
   ['a node in an unknown state', unknown, {}, ['UNKNOWN', null, null, 'NODE_UNKNOWN']],
-  ['an excluded node in an unknown state', unknown, { verdict: excluded }, ['UNKNOWN', null, null, 'NODE_UNKNOWN']],
-  ['a node that was offline before its cluster became unreachable', lost, {}, ['UNKNOWN', null, null, 'NODE_UNKNOWN']],
+  [
+    'an excluded node in an unknown state',
+    unknown,
+    { verdict: excluded },
+    ['UNKNOWN', null, null, 'NODE_UNKNOWN'],
+  ],
+  [
+    'a node that was offline before its cluster became unreachable',
+    lost,
+    {},
+    ['UNKNOWN', null, null, 'NODE_UNKNOWN'],
+  ],
   ['a node with no visible guests', blind, {}, ['UNKNOWN', null, null, 'NO_GUESTS_VISIBLE']],
 
   ['an empty node', online, {}, ['MISSING', null, null, null]],
   ['a cancelled step', online, { step: cancelled }, ['MISSING', null, null, null]],
-  ['a retained outdated replica that was since deleted', online, { verdict: retained }, ['MISSING', null, null, null]],
+  [
+    'a retained outdated replica that was since deleted',
+    online,
+    { verdict: retained },
+    ['MISSING', null, null, null],
+  ],
 ])('computes the placement for %s', (_name, node, records, expected) => {
   const placed = computePlacement(node, { guest: null, step: null, verdict: null, ...records });
   expect([placed.status, placed.vmid, placed.stepId, placed.reasonCode]).toEqual(expected);

@@ -99,7 +99,10 @@ export function observe(parts: Partial<ClusterObservation>): ClusterObservation 
 
 export function input(
   observation: ClusterObservation,
-  { policy = {}, ...overrides }: Partial<Omit<PlanInput, 'policy'>> & { policy?: ReplicationPolicyInput } = {},
+  {
+    policy = {},
+    ...overrides
+  }: Partial<Omit<PlanInput, 'policy'>> & { policy?: ReplicationPolicyInput } = {},
 ): PlanInput {
   return { observation, rows: [], running: [], ...overrides, policy: replicationPolicySchema.parse(policy) };
 }

@@ -82,7 +82,10 @@ const optionalEntry = <Value>(key: string, value: Value) =>
 
 const facts: fc.Arbitrary<ClusterFacts> = fc
   .record({
-    bridges: fc.oneof(optionalEntry('pve1', new Set(['vmbr0'])), optionalEntry('pve2', new Set(['vmbr0', 'vmbr1']))),
+    bridges: fc.oneof(
+      optionalEntry('pve1', new Set(['vmbr0'])),
+      optionalEntry('pve2', new Set(['vmbr0', 'vmbr1'])),
+    ),
     files: fc.oneof(
       optionalEntry('pve1/local', new Set(['local:snippets/hook.pl'])),
       optionalEntry('pve3/local', new Set<string>()),
@@ -143,7 +146,14 @@ function buildOriginal(origin: Origin, index: number): ObservedTemplate {
     ...host,
   };
   const overrides = { tags: [tag], lock: lock ? 'backup' : undefined };
-  return template({ vmid, node: nodeName, name: duplicate ? 'duplicate' : `t${vmid}`, kind, config, more: overrides });
+  return template({
+    vmid,
+    node: nodeName,
+    name: duplicate ? 'duplicate' : `t${vmid}`,
+    kind,
+    config,
+    more: overrides,
+  });
 }
 
 /** Existing copies: current, outdated, unmarked (database row only), class bases or orphans. */
@@ -206,7 +216,9 @@ export const planInput: fc.Arbitrary<PlanInput> = fc
     const observation = observe({
       nodes,
       storages,
-      templates: [...sources, ...created.map((item) => item.template)].map((item) => hideOffline(item, nodes)),
+      templates: [...sources, ...created.map((item) => item.template)].map((item) =>
+        hideOffline(item, nodes),
+      ),
       gone: [99_999],
     });
     return {
@@ -227,7 +239,11 @@ function hideOffline(item: ObservedTemplate, all: ClusterObservation['nodes']): 
 }
 
 function buildCopy(
-  { nodeName, of, variant }: { nodeName: string; of: number; variant: 'current' | 'outdated' | 'row' | 'class' | 'orphan' },
+  {
+    nodeName,
+    of,
+    variant,
+  }: { nodeName: string; of: number; variant: 'current' | 'outdated' | 'row' | 'class' | 'orphan' },
   { sources, vmid }: { sources: ObservedTemplate[]; vmid: number },
 ) {
   const original = sources[of % sources.length];
