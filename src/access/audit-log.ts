@@ -53,7 +53,6 @@ export interface AuditLog {
 export function createAuditLog(options: AuditLogOptions): AuditLog {
   const { store, clock, logger } = options;
   const { auditEvent } = store.prisma;
-  const denials = createDenialRecorder(options);
   return {
     record: async ({ caller, clientAddress, action, input }, work, toResult) => {
       const { name: actor, role, tokenId } = caller;
@@ -74,8 +73,7 @@ export function createAuditLog(options: AuditLogOptions): AuditLog {
         throw error;
       }
     },
-    recordDenial: denials.record,
-    flush: denials.flush,
+    ...createDenialRecorder(options),
   };
 }
 
@@ -95,10 +93,7 @@ interface DenialCounter {
 }
 
 /** Aggregates denials so that a flood of requests cannot fill the database. */
-function createDenialRecorder({ store, clock, logger }: AuditLogOptions): {
-  record: (denial: AuditDenial) => void;
-  flush: () => Promise<void>;
-} {
+function createDenialRecorder({ store, clock, logger }: AuditLogOptions): Omit<AuditLog, 'record'> {
   let windowStart = Number.NEGATIVE_INFINITY;
   const rowsByCaller = new Map<number | string | undefined, Map<string, DenialCounter>>();
   let writing: Promise<unknown> = Promise.resolve();
@@ -110,21 +105,9 @@ function createDenialRecorder({ store, clock, logger }: AuditLogOptions): {
       return undefined;
     }
   };
-  const create = async ({
-    caller,
-    clientAddress,
-    action,
-    code,
-  }: AuditDenial): Promise<number | undefined> => {
+  const create = async ({ caller, clientAddress, action, code }: AuditDenial) => {
     const actor = caller?.name ?? 'unknown';
-    const data = {
-      actor,
-      role: caller?.role,
-      tokenId: caller?.tokenId,
-      clientAddress,
-      action,
-      code,
-    } as const;
+    const data = { actor, role: caller?.role, tokenId: caller?.tokenId, clientAddress, action, code };
     logger.info({ ...data, outcome: 'DENIED' }, 'Audit');
     const at = new Date(clock.now());
     const row = await write(() =>
@@ -149,7 +132,7 @@ function createDenialRecorder({ store, clock, logger }: AuditLogOptions): {
     return done;
   };
   return {
-    record: (denial) => {
+    recordDenial: (denial) => {
       if (Math.abs(clock.now() - windowStart) >= denialWindowMs) {
         windowStart = clock.now();
         rowsByCaller.clear();

@@ -34,7 +34,8 @@ export function createTokenCache({ store, revision, clock, logger }: TokenCacheO
   let cached: { tokens: TokensById; versions: TableVersions } | undefined;
   let reading: Promise<TokensById> | undefined;
   let next: Promise<TokensById> | undefined;
-  const usage = createUsageRecorder({ store, clock, logger });
+  const lastUses = new Map<number, number>();
+  let writing = Promise.resolve();
   async function reload(): Promise<TokensById> {
     // Read the revision first, so that a concurrent write invalidates the result.
     const versions = revision.current();
@@ -52,6 +53,14 @@ export function createTokenCache({ store, revision, clock, logger }: TokenCacheO
     });
     return reading;
   }
+  async function saveLastUse(id: number, lastUsedAt: Date): Promise<void> {
+    try {
+      await store.prisma.apiToken.updateMany({ where: { id }, data: { lastUsedAt } });
+    } catch (error) {
+      logger.warn({ err: error, token: id }, 'Failed to update the last-used time of a token');
+    }
+  }
+
   return {
     getIfFresh: () => {
       if (!cached) return undefined;
@@ -66,32 +75,13 @@ export function createTokenCache({ store, revision, clock, logger }: TokenCacheO
       next ??= reading.then(start, start);
       return next;
     },
-    ...usage,
-  };
-}
-
-function createUsageRecorder({
-  store,
-  clock,
-  logger,
-}: Omit<TokenCacheOptions, 'revision'>): Pick<TokenCache, 'recordUse' | 'flush'> {
-  const written = new Map<number, number>();
-  let writing = Promise.resolve();
-  async function write(id: number, lastUsedAt: Date): Promise<void> {
-    try {
-      await store.prisma.apiToken.updateMany({ where: { id }, data: { lastUsedAt } });
-    } catch (error) {
-      logger.warn({ err: error, token: id }, 'Failed to update the last-used time of a token');
-    }
-  }
-  return {
     recordUse: (id) => {
       const now = clock.now();
-      const last = written.get(id);
+      const last = lastUses.get(id);
       // Math.abs keeps updates working after the clock is set back.
       if (last !== undefined && Math.abs(now - last) < lastUsedIntervalMs) return;
-      written.set(id, now);
-      writing = writing.then(() => write(id, new Date(now)));
+      lastUses.set(id, now);
+      writing = writing.then(() => saveLastUse(id, new Date(now)));
     },
     flush: () => writing,
   };

@@ -1,6 +1,6 @@
 import { revealConnection, type ClusterConfig, type Config, type LinkConfig } from '../config/config.ts';
 import { createClassService, type ClassService } from '../features/classes/index.ts';
-import { createDoctor, type Doctor, type DoctorOptions } from '../features/doctor/index.ts';
+import { createDoctor, type Doctor } from '../features/doctor/index.ts';
 import { createFamilyReconciler, createTagReconciler } from '../features/families/index.ts';
 import {
   diagnoseLinks,
@@ -111,7 +111,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
         ...dependencies,
         clusters: config.clusters,
         guard: (client) => duplicates.guard(client),
-        findPolicy: createPolicyLookup(jobs.replicator),
+        findPolicy: async (id) => (await jobs.replicator.readPolicies([id])).get(id)?.policy,
         diagnoseLinks: (clusterId) => diagnoseLinks(jobs.links, clusterId),
       }),
     start: async () => {
@@ -136,10 +136,6 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
 /** Parses a link's rules again, because library callers can bypass configuration validation. */
 function toLink({ rules, ...access }: LinkConfig): Link {
   return { ...access, ...linkRulesSchema.parse(rules) };
-}
-
-function createPolicyLookup(replicator: Replicator): DoctorOptions['findPolicy'] {
-  return async (clusterId) => (await replicator.readPolicies([clusterId])).get(clusterId)?.policy;
 }
 
 /** Creates a client per cluster, or none in offline mode. A cluster configured twice uses its first entry. */

@@ -9,6 +9,15 @@ interface ActiveFailure {
   readonly since: number;
 }
 
+interface HealthReport {
+  readonly clusterId: string;
+  /** Undefined if the scan or run succeeded. */
+  readonly code: string | undefined;
+  readonly reason?: string;
+  readonly text: string;
+  readonly recoveryMessage: string;
+}
+
 /** Log messages by scan error code. */
 const messagesByCode: Readonly<Record<string, string>> = {
   TLS_UNTRUSTED: 'Cluster certificate is not trusted; no requests will be sent',
@@ -72,19 +81,7 @@ export class HealthLog {
 
   #logTransition(
     failures: Map<string, ActiveFailure>,
-    {
-      clusterId,
-      code,
-      reason,
-      text,
-      recoveryMessage,
-    }: {
-      clusterId: string;
-      code: string | undefined;
-      reason?: string;
-      text: string;
-      recoveryMessage: string;
-    },
+    { clusterId, code, reason, text, recoveryMessage }: HealthReport,
   ): void {
     const previous = failures.get(clusterId);
     if (previous?.code === code) return;

@@ -65,18 +65,11 @@ const shutdownSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 /** Time limit for a graceful shutdown. Unfinished Proxmox operations resume on the next start. */
 const shutdownTimeoutMs = 9_500;
 
-export interface ProcessSignals {
-  /** Aborts with an `InterruptedError` when the process receives a shutdown signal. */
-  readonly signal: AbortSignal;
-  /** Handles SIGHUP with `listener` instead of shutting down. */
-  onHangUp(listener: () => void): void;
-}
-
 /**
  * Starts a graceful shutdown on the first signal and exits immediately on the second. SIGUSR1 is ignored
  * because it would open Node's inspector, exposing secrets to every local user.
  */
-function listenToSignals(): ProcessSignals {
+function listenToSignals(): Pick<CliContext, 'signal' | 'onHangUp'> {
   const controller = new AbortController();
   let hangUp: (() => void) | undefined;
   const end = (name: (typeof shutdownSignals)[number]) => {

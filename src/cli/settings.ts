@@ -33,6 +33,7 @@ function listOverrides(options: SettingOptions): { variable: string; option: str
 
 export type SettingOptions = { readonly [Name in keyof typeof overrides]?: string } & {
   readonly offline?: boolean;
+  readonly json?: boolean;
 };
 
 const passwordInUrlMessage = `--database must not contain a password, because it is visible in the process list.\nSet DATABASE_URL or DATABASE_URL_FILE instead.`;

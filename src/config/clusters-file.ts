@@ -21,11 +21,23 @@ export function readClustersFile(
   return content === undefined ? undefined : pickEntries(content, options.file, issues);
 }
 
+/** Reads an optional list from the clusters file. `example` is shown if the section is not a list. */
+export function readSection(
+  { file, issues }: { file: string; issues: ConfigIssue[] },
+  section: 'families' | 'links',
+  example: string,
+): readonly unknown[] {
+  // File-level issues were already reported while reading the clusters.
+  const content = readFileContent({ file, required: false }, []);
+  const value = z.object({ [section]: z.unknown() }).safeParse(content).data?.[section];
+  const list = z.array(z.unknown()).safeParse(value ?? []);
+  if (list.success) return list.data;
+  issues.push({ where: `${basename(file)}: ${section}`, message: `must be a list: ${example}` });
+  return [];
+}
+
 /** Parses a clusters file. Returns undefined if it is missing or unreadable. */
-export function readFileContent(
-  options: { file: string; required: boolean },
-  issues: ConfigIssue[],
-): unknown {
+function readFileContent(options: { file: string; required: boolean }, issues: ConfigIssue[]): unknown {
   const text = readText(options, issues);
   if (text === undefined) return undefined;
   const isYaml = /^\.ya?ml$/i.test(extname(options.file));
@@ -34,21 +46,8 @@ export function readFileContent(
     issues.push({ where: options.file, message: parsed.error });
     return undefined;
   }
-  issues.push(...describeDuplicateKeys(text, options.file));
+  issues.push(...findDuplicateKeys(text, options.file));
   return parsed.content ?? null;
-}
-
-function describeDuplicateKeys(text: string, file: string): ConfigIssue[] {
-  return findDuplicateKeys(text).map(({ line, offset }) => {
-    const key = /^["']?([\w-]+)/.exec(text.slice(offset))?.[1] ?? '';
-    const name = isKnownKey(key) ? `the key "${key}"` : 'a key';
-    return { where: file, message: `line ${line}: ${name} is duplicated` };
-  });
-}
-
-/** Checks whether a key is safe to print. An unknown key could be a misplaced password. */
-function isKnownKey(key: string): boolean {
-  return clusterEntryKeys.includes(key);
 }
 
 function readText(options: { file: string; required: boolean }, issues: ConfigIssue[]): string | undefined {
@@ -90,12 +89,6 @@ function renameHosts(entry: unknown, where: string, issues: ConfigIssue[]): unkn
 
 /** Parsed content or an error message. Messages never quote the input, which may contain passwords. */
 export type ParseResult = { readonly content: unknown } | { readonly error: string };
-
-/** The 1-based line and character offset of a duplicate key. */
-export interface DuplicateKey {
-  readonly line: number;
-  readonly offset: number;
-}
 
 const yamlErrorMessages: Partial<Record<ErrorCode, string>> = {
   BAD_ALIAS: 'invalid alias ("*")',
@@ -141,11 +134,16 @@ function parseJsonText(text: string): ParseResult {
 }
 
 /** Finds duplicate keys in YAML or JSON. Both parsers would otherwise silently keep the last value. */
-function findDuplicateKeys(text: string): DuplicateKey[] {
+function findDuplicateKeys(text: string, file: string): ConfigIssue[] {
   const { errors, lineOf } = readYaml(text);
   return errors
     .filter(({ code }) => code === 'DUPLICATE_KEY')
-    .map(({ pos: [offset] }) => ({ line: lineOf(offset), offset }));
+    .map(({ pos: [offset] }) => {
+      const key = /^["']?([\w-]+)/.exec(text.slice(offset))?.[1] ?? '';
+      // An unknown key is not printed, because it could be a misplaced password.
+      const name = clusterEntryKeys.includes(key) ? `the key "${key}"` : 'a key';
+      return { where: file, message: `line ${lineOf(offset)}: ${name} is duplicated` };
+    });
 }
 
 /** Converts a document to plain values. Unresolved or excessive aliases are detected only at this stage. */

@@ -2,7 +2,6 @@ import { isDeepStrictEqual } from 'node:util';
 import { redactUrl } from '../lib/url-redaction.ts';
 import type { ClusterConfig, Config } from './config.ts';
 import type { Settings } from './environment.ts';
-import type { Secret } from './secret.ts';
 
 /** A setting that is safe to display. */
 export interface DescribedSetting {
@@ -118,8 +117,8 @@ export function describeRestartRequired(before: Config, after: Config): string[]
 const startupSettings: readonly (readonly [string, (config: Config) => unknown])[] = [
   ['HOST, PORT', ({ host, port }) => [host, port]],
   ['HTTPS (TLS_CERT_FILE)', ({ certificate }) => certificate !== undefined],
-  ['API_TOKEN', ({ apiToken }) => reveal(apiToken)],
-  ['SECRET_KEY', ({ secretKeys }) => secretKeys?.map(reveal)],
+  ['API_TOKEN', ({ apiToken }) => apiToken?.reveal()],
+  ['SECRET_KEY', ({ secretKeys }) => secretKeys?.map((key) => key.reveal())],
   ['DATABASE_URL', ({ databaseUrl }) => databaseUrl],
   ['DATABASE_READ_URL', ({ databaseReadUrl }) => databaseReadUrl],
   ['PERSISTED_OPERATIONS', ({ persistedOperations }) => persistedOperations],
@@ -140,16 +139,12 @@ const clusterSettings: readonly (readonly [string, (cluster: ClusterConfig) => u
     'address',
     ({ host, port, alternatives, skipDuplicateCheck }) => [host, port, alternatives, skipDuplicateCheck],
   ],
-  ['credential', ({ user, password, token }) => [user, reveal(password), reveal(token)]],
+  ['credential', ({ user, password, token }) => [user, password?.reveal(), token?.reveal()]],
   ['certificate', ({ tls }) => tls],
   ['replication policy', ({ replication }) => replication],
 ];
 
 /** Unwraps link tokens, because deep equality cannot compare `Secret` values. */
 function revealLinks({ links = [] }: Config): unknown[] {
-  return links.map((link) => ({ ...link, token: reveal(link.token) }));
-}
-
-function reveal(secret: Secret | undefined): string | undefined {
-  return secret?.reveal();
+  return links.map((link) => ({ ...link, token: link.token.reveal() }));
 }

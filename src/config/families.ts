@@ -1,9 +1,8 @@
 import { basename } from 'node:path';
 import { z } from 'zod';
-import { readFileContent } from './clusters-file.ts';
+import { readSection } from './clusters-file.ts';
 import { toConfigIssues, type ConfigIssue } from './errors.ts';
 
-const withFamilies = z.object({ families: z.unknown() });
 const withName = z.object({ name: z.string() });
 
 interface FamiliesContext {
@@ -14,24 +13,20 @@ interface FamiliesContext {
 
 /** Reads and validates the `families` section of the clusters file. */
 export function readFamilies({ file, schema, issues }: FamiliesContext): readonly unknown[] {
-  // File-level issues were already reported while reading the clusters.
-  const { families } = withFamilies.safeParse(readFileContent({ file, required: false }, [])).data ?? {};
-  if (families === undefined || families === null) return [];
-  const where = `${basename(file)}: families`;
-  const list = z.array(z.unknown()).safeParse(families);
-  if (!list.success) {
-    issues.push({ where, message: 'must be a list: [{"name": …, "originals": …, "version": …}, …]' });
-    return [];
-  }
+  const families = readSection(
+    { file, issues },
+    'families',
+    '[{"name": …, "originals": …, "version": …}, …]',
+  );
   const names = new Set<string>();
-  for (const [index, family] of list.data.entries()) {
+  for (const [index, family] of families.entries()) {
     const checked = schema?.safeParse(family);
-    const locate = (key: string) => `${where}[${index}]${key ? `.${key}` : ''}`;
+    const locate = (key: string) => `${basename(file)}: families[${index}]${key ? `.${key}` : ''}`;
     if (schema && checked?.error) issues.push(...toConfigIssues(checked.error, { schema, where: locate }));
     const { name } = withName.safeParse(family).data ?? {};
     if (name === undefined) continue;
     if (names.has(name)) issues.push({ where: locate('name'), message: `duplicate family name ${name}` });
     names.add(name);
   }
-  return list.data;
+  return families;
 }

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { NodeEndpoint } from '../lib/endpoint.ts';
 import { didYouMean } from '../lib/suggestions.ts';
 import { clusterEntrySchema, listNodeEndpoints } from './cluster-entry.ts';
-import { readFileContent } from './clusters-file.ts';
+import { readSection } from './clusters-file.ts';
 import type { ClusterConfig, LinkConfig } from './config.ts';
 import type { Environment } from './environment.ts';
 import { toConfigIssues, type ConfigIssue } from './errors.ts';
@@ -45,24 +45,15 @@ interface LinksContext {
   readonly issues: ConfigIssue[];
 }
 
-const withLinks = z.object({ links: z.unknown() });
 const withClusterIds = z.looseObject({ from: z.string(), to: z.string() });
 
 /** Reads and validates the `links` section of the clusters file. */
 export function readLinks(context: LinksContext): readonly LinkConfig[] {
   const { file, issues } = context;
-  // File-level issues were already reported while reading the clusters.
-  const { links } = withLinks.safeParse(readFileContent({ file, required: false }, [])).data ?? {};
-  if (links === undefined || links === null) return [];
-  const where = `${basename(file)}: links`;
-  const list = z.array(z.unknown()).safeParse(links);
-  if (!list.success) {
-    issues.push({ where, message: 'must be a list: [{"from": …, "to": …, "token": …}, …]' });
-    return [];
-  }
+  const links = readSection(context, 'links', '[{"from": …, "to": …, "token": …}, …]');
   const seen = new Set<string>();
-  return list.data.flatMap((raw, index) => {
-    const locate = (key: string) => `${where}[${index}]${key ? `.${key}` : ''}`;
+  return links.flatMap((raw, index) => {
+    const locate = (key: string) => `${basename(file)}: links[${index}]${key ? `.${key}` : ''}`;
     const link = readLink(addToken(raw, context.environment), { ...context, locate });
     if (link === undefined) return [];
     const pair = `${link.from} → ${link.to}`;

@@ -149,10 +149,7 @@ function readClusters(context: LoadContext): ClusterConfig[] {
 const persistedOperationsSchema = z.record(z.string().min(1), z.string().min(1));
 
 /** Reads the persisted operations file, if one is configured. */
-function readPersistedOperations(
-  settings: Settings,
-  context: { readonly folder: string; readonly issues: ConfigIssue[] },
-): PersistedOperations | undefined {
+function readPersistedOperations(settings: Settings, context: LoadContext): PersistedOperations | undefined {
   const { PERSISTED_OPERATIONS: file, PERSISTED_ONLY: only } = settings;
   if (file === undefined) return undefined;
   try {

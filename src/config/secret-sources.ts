@@ -46,7 +46,7 @@ export function withSecrets(context: SecretsContext): Environment {
   );
   const names = [...new Set([...secretNames, ...named])];
   const found = names.flatMap((name) => {
-    const value = findSecret(name, { context, credentials });
+    const value = findSecret(name, context, credentials);
     return value === undefined ? [] : [[name, value] as const];
   });
   return { ...context.environment, ...Object.fromEntries(found) };
@@ -87,39 +87,30 @@ export function listSecretSettings(environment: Environment): string[] {
   return [...secretNames, ...named].flatMap((name) => [name, `${name}_FILE`]);
 }
 
-/** Lists the per-cluster secret variables that are set directly or through a file. */
-function listClusterSecrets(environment: Environment): string[] {
-  return listNames(environment, clusterSecretPattern);
-}
-
 function listNames(environment: Environment, kind: RegExp, credentials: readonly string[] = []): string[] {
   const names = [...Object.keys(environment), ...credentials.map((name) => name.toUpperCase())];
   return names.map((name) => name.replace(/_FILE$/, '')).filter((name) => kind.test(name));
 }
 
-interface SecretLookup {
-  readonly context: SecretsContext;
-  readonly credentials: readonly string[];
-}
-
-function findSecret(name: string, { context, credentials }: SecretLookup): string | undefined {
+function findSecret(
+  name: string,
+  context: SecretsContext,
+  credentials: readonly string[],
+): string | undefined {
   const { environment, folder, issues } = context;
   const file = environment[`${name}_FILE`]?.trim();
   if (environment[name]?.trim()) {
     if (file) issues.push({ where: `${name}_FILE`, message: `conflicts with ${name}; set only one of them` });
     return undefined;
   }
-  if (file) return readSecretFile(resolve(folder, file), { where: `${name}_FILE`, context });
+  if (file) return readSecretFile(resolve(folder, file), `${name}_FILE`, context);
   const credential = credentials.find((candidate) => candidate.toUpperCase() === name);
   if (credential === undefined) return undefined;
   const path = join(environment['CREDENTIALS_DIRECTORY'] ?? '', credential);
-  return readSecretFile(path, { where: `the credential ${credential}`, context });
+  return readSecretFile(path, `the credential ${credential}`, context);
 }
 
-function readSecretFile(
-  file: string,
-  { where, context }: { where: string; context: SecretsContext },
-): string | undefined {
+function readSecretFile(file: string, where: string, context: SecretsContext): string | undefined {
   try {
     const secret = readTextFile(file, maxSecretBytes).replace(/[\r\n]+$/, '');
     if (isWorldReadable(file)) context.openFiles.push(file);
@@ -160,7 +151,7 @@ export function findUnusedSecrets(entries: readonly unknown[], environment: Envi
   const used = entries.flatMap((entry) =>
     Object.values(clusterSecretVariables(entryWithId.safeParse(entry).data?.id ?? '')),
   );
-  return listClusterSecrets(environment)
+  return listNames(environment, clusterSecretPattern)
     .filter((name) => environment[name] !== undefined && !used.includes(name))
     .map((name) => `${name} was ignored because it matches no cluster ID`);
 }

@@ -46,18 +46,13 @@ export function readServerTls(
   return { cert: cert.pem, key: new Secret(key.pem), files };
 }
 
-interface PemFile<Parsed> {
-  readonly pem: string;
-  readonly parsed: Parsed;
-}
-
 /** Reads and parses a PEM file. Error messages never include its contents. */
 function readPemFile<Parsed>(
   where: 'TLS_CERT_FILE' | 'TLS_KEY_FILE',
   file: string,
   { folder, issues }: Pick<TlsContext, 'folder' | 'issues'>,
   parse: (pem: string) => Parsed,
-): PemFile<Parsed> | undefined {
+): { pem: string; parsed: Parsed } | undefined {
   let pem: string;
   try {
     pem = readTextFile(resolve(folder, file), maxPemBytes);

@@ -3,7 +3,6 @@ import { z } from 'zod';
 import type {
   HubEvent,
   Prisma,
-  PrismaClient,
   ReplicationStep,
   Template,
   TemplateChange,
@@ -17,7 +16,7 @@ import type { Store } from '../store/store.ts';
 import type { Services } from './services.ts';
 import type { LinkRead, SubqueryRead } from './sql/descriptors.ts';
 import { placements, type Placement } from './sql/reads/placements.ts';
-import { loadKeyed, writeOrder } from './sql/rows.ts';
+import { loadKeyed, writeOrder, type RowsToLoad } from './sql/rows.ts';
 
 /** A row ID and the Prisma selection to load. */
 interface LoaderKey<Query = TemplateQuery> {
@@ -63,8 +62,8 @@ export function createLoaders({ store, services, clock }: LoaderOptions): Loader
       store.prisma.replicationStep.findMany({ ...query, where }),
     ),
     placements: createLoader<number, Placement[]>((ids) => loadSubquery(store, placements, ids), []),
-    change: createLoader<number, TemplateChange | null>((ids) => findChanges(store.prisma, ids), null),
-    event: createLoader<number, HubEvent | null>((ids) => findEvents(store.prisma, ids), null),
+    change: createIdLoader((rows) => store.prisma.templateChange.findMany(rows)),
+    event: createIdLoader((rows) => store.prisma.hubEvent.findMany(rows)),
     // Look up the replicator on each call: a configuration reload can replace it during a subscription.
     policy: createLoader<string, EffectivePolicy | null>(
       async (ids) =>
@@ -91,17 +90,13 @@ function createLoader<Key, Value>(
   return new DataLoader(load, { cache: false, batchScheduleFn: (dispatch) => void setImmediate(dispatch) });
 }
 
-async function findChanges(
-  prisma: PrismaClient,
-  ids: readonly number[],
-): Promise<Map<number, TemplateChange>> {
-  const changes = await prisma.templateChange.findMany({ where: { id: { in: [...ids] } } });
-  return new Map(changes.map((change) => [change.id, change]));
-}
-
-async function findEvents(prisma: PrismaClient, ids: readonly number[]): Promise<Map<number, HubEvent>> {
-  const events = await prisma.hubEvent.findMany({ where: { id: { in: [...ids] } } });
-  return new Map(events.map((event) => [event.id, event]));
+function createIdLoader<Row extends { id: number }>(
+  load: (rows: RowsToLoad<number>) => Promise<Row[]>,
+): DataLoader<number, Row | null> {
+  return createLoader<number, Row | null>(async (ids) => {
+    const rows = await load({ where: { id: { in: [...ids] } } });
+    return new Map(rows.map((row) => [row.id, row]));
+  }, null);
 }
 
 function createLinkLoader(store: Store, link: LinkRead): DataLoader<LoaderKey, Template[]> {

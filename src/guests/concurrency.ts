@@ -98,10 +98,7 @@ const maxLinkedClonesPerStorage = 4;
 export function selectLinkedClones<Step extends Schedulable>({
   ready,
   running,
-}: {
-  ready: readonly Step[];
-  running: readonly Schedulable[];
-}): Step[] {
+}: Omit<ScheduleInput<Step>, 'limits'>): Step[] {
   const active: Schedulable[] = [...running];
   return ready.filter((step) => {
     const same = (key: string) => active.filter(({ storages }) => storages.includes(key)).length;
@@ -127,11 +124,7 @@ export const linkedCloneGroup: ConcurrencyGroup = ({ ready, running }) =>
     ({ row }) => row,
   );
 
-interface ScheduledStep extends Schedulable {
-  row: StepRow;
-}
-
-export function toSchedulable(row: StepRow): ScheduledStep {
+export function toSchedulable(row: StepRow): Schedulable & { row: StepRow } {
   const { sourceVmid, targetNode } = row;
   return {
     row,

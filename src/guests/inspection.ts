@@ -61,18 +61,14 @@ async function readGuest(
   address: GuestAddress,
   signal?: AbortSignal,
 ): Promise<PresentGuest | undefined> {
-  try {
-    const config = await getGuestConfig(client, address, { signal });
-    const { vmid } = address;
-    const marker =
-      parseMarker(config.description, vmid) ??
-      parseTransitMarker(config.description, { vmid, clusterId: client.clusterId });
-    const stub = config.description?.trim() === stubText;
-    return { state: 'present', address, config, marker, stub };
-  } catch (error) {
-    if (isProxmoxError(error, 'GUEST_NOT_FOUND')) return undefined;
-    throw error;
-  }
+  const config = await findGuestConfig(client, address, signal);
+  if (config === undefined) return undefined;
+  const { vmid } = address;
+  const marker =
+    parseMarker(config.description, vmid) ??
+    parseTransitMarker(config.description, { vmid, clusterId: client.clusterId });
+  const stub = config.description?.trim() === stubText;
+  return { state: 'present', address, config, marker, stub };
 }
 
 /** Whether Proxmox reports the VMID as unused. */

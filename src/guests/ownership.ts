@@ -9,7 +9,7 @@ import { hasOwnBase } from '../proxmox/guests/disks.ts';
 import { describeLineage } from './clone-source.ts';
 import { describeHidden, inspectVmid, type GuestInspection, type PresentGuest } from './inspection.ts';
 import { readCloneState, requireVmid } from './step-state.ts';
-import { earliestTask, findRunningTasks, readTaskHistory, type TaskHistory } from './tasks.ts';
+import { earliestTask, hasRunningTask, readTaskHistory, type TaskFilter, type TaskHistory } from './tasks.ts';
 import { findUnreferencedVolumes, type UnreferencedVolume } from './volumes.ts';
 
 /**
@@ -201,24 +201,15 @@ export async function ensureMarked(
   throw new StepFailure('give-up', { code: 'MARKER_LOST', message });
 }
 
-export interface LockedGuest {
-  /** Types of the tasks that may hold the lock. */
-  types: readonly string[];
-  /** Nodes on which those tasks may run. */
-  nodes: readonly string[];
-  /** The VMID in the UPIDs of those tasks. */
-  vmid: number;
-}
-
 /**
  * Waits one poll interval for a locked guest, after which the caller must inspect the guest again.
  *
  * @throws {StepFailure} `STALE_LOCK` if no running task can release the lock.
  */
-export async function awaitUnlock(context: StepContext, step: StepRow, locked: LockedGuest): Promise<void> {
-  const running = await countRunning(context, locked);
+export async function awaitUnlock(context: StepContext, step: StepRow, holders: TaskFilter): Promise<void> {
+  const wasRunning = await hasRunningTask(context, holders);
   await context.clock.sleep(context.settings.guestPollMs, context.signal);
-  if (running > 0 || (await countRunning(context, locked)) > 0) return;
+  if (wasRunning || (await hasRunningTask(context, holders))) return;
   // The task may have finished and released the lock since the guest was inspected.
   const inspection = await inspectVmid(context.client, requireVmid(step), context.signal);
   if (inspection.state !== 'present' || inspection.config.lock === undefined) return;
@@ -250,11 +241,4 @@ function staleLock(
     `Guest ${vmid} on ${node} has a stale "${config.lock ?? ''}" lock from a task that is no longer running. ` +
     `Run "${command}" as root on ${node}; the next run will then continue automatically.`;
   return new StepFailure('leave', { code: 'STALE_LOCK', message });
-}
-
-async function countRunning(context: StepContext, { types, nodes, vmid }: LockedGuest): Promise<number> {
-  const { client, signal } = context;
-  const searches = nodes.flatMap((node) => types.map((type) => ({ node, type, vmid, signal })));
-  const found = await Promise.all(searches.map((search) => findRunningTasks(client, search)));
-  return found.flat().length;
 }

@@ -69,11 +69,10 @@ export interface RemovalTarget
 
 /** Builds the spec of a step that removes a replica or a retired original. */
 export function toRemoveStepSpec(
-  { guestKind, made, original, ...guest }: RemovalTarget,
+  { guestKind, vmid, node, name, sourceVmid, made, original }: RemovalTarget,
   token: string,
   recipe: RemoveOptionsInput = {},
 ): RemoveStepSpec {
-  const { vmid, node, name, sourceVmid } = guest;
   return {
     kind: 'REMOVE',
     token,
@@ -91,7 +90,7 @@ export function toNewStep(spec: StepSpec): NewStep {
   return spec.kind === 'REMOVE' ? toRemoveStep(spec) : toCloneStep(spec);
 }
 
-function toRemoveStep(spec: Extract<StepSpec, { kind: 'REMOVE' }>): NewStep {
+function toRemoveStep(spec: RemoveStepSpec): NewStep {
   const { kind, token, guestKind, vmid, node, sourceVmid, name, classId, recipe } = spec;
   const parameters = formatInitialState(removeOptionsSchema.parse(recipe));
   return {

@@ -66,7 +66,7 @@ export const removeOptionsSchema = z.object({
    * Whether the guest is incomplete. Its protection flag is then inherited from the source and is cleared.
    */
   halfMade: z.boolean().default(false),
-  /** The identity that an original must still have. */
+  /** The identity that an original must still have. `generation` comes from `fingerprintGeneration`. */
   original: z
     .object({ name: z.string(), generation: z.string(), family: z.string(), version: z.string() })
     .optional(),
@@ -79,13 +79,7 @@ export type RemoveOptions = z.output<typeof removeOptionsSchema>;
 export type RemoveOptionsInput = z.input<typeof removeOptionsSchema>;
 
 /** The identity of an original at the time its removal was scheduled. */
-export interface RetiredOriginal {
-  readonly name: string;
-  /** The result of `fingerprintGeneration`, derived from the UUID, creation time and disks. */
-  readonly generation: string;
-  readonly family: string;
-  readonly version: string;
-}
+export type RetiredOriginal = Readonly<NonNullable<RemoveOptions['original']>>;
 
 const cloneStateSchema = z.object({
   ...rollbackStateSchema.shape,

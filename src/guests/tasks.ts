@@ -137,6 +137,23 @@ export async function findRunningTasks(client: ProxmoxClient, search: TaskSearch
   return tasks.filter((task) => task.running && task.type === type && task.id === String(vmid));
 }
 
+export interface TaskFilter {
+  types: readonly string[];
+  nodes: readonly string[];
+  /** The VMID in the tasks' UPIDs. */
+  vmid: number;
+}
+
+/** Returns whether a task of any of the types is running on any of the nodes. */
+export async function hasRunningTask(
+  { client, signal }: StepContext,
+  { types, nodes, vmid }: TaskFilter,
+): Promise<boolean> {
+  const searches = nodes.flatMap((node) => types.map((type) => ({ node, type, vmid, signal })));
+  const found = await Promise.all(searches.map((search) => findRunningTasks(client, search)));
+  return found.flat().length > 0;
+}
+
 const destroyTypes: ReadonlySet<string> = new Set(['qmdestroy', 'vzdestroy']);
 
 /** The times of a guest's successful starts and template conversions, in epoch seconds and unsorted. */
@@ -177,7 +194,7 @@ export const cloneTypes: readonly string[] = ['qmclone', 'vzclone'];
 const clockSkewSeconds = 300;
 
 /** Returns the VMID of the guest that the step clones, which also appears in the clone task's UPID. */
-export function cloneSourceVmid(step: Pick<StepRow, 'cloneSourceVmid' | 'sourceVmid'>): number {
+function cloneSourceVmid(step: Pick<StepRow, 'cloneSourceVmid' | 'sourceVmid'>): number {
   return step.cloneSourceVmid ?? step.sourceVmid;
 }
 
@@ -186,16 +203,9 @@ export function cloneSourceNodes(step: Pick<StepRow, 'cloneSourceNode' | 'source
   return [...new Set([step.cloneSourceNode, step.sourceNode].filter((node) => node !== null))];
 }
 
-/**
- * Returns whether any task is cloning the step's source. The task list does not show a clone's target VMID.
- */
-export async function isCloning({ client, signal }: StepContext, step: StepRow): Promise<boolean> {
-  const vmid = cloneSourceVmid(step);
-  const searches = cloneSourceNodes(step).flatMap((node) =>
-    cloneTypes.map((type) => ({ node, type, vmid, signal })),
-  );
-  const found = await Promise.all(searches.map((search) => findRunningTasks(client, search)));
-  return found.flat().length > 0;
+/** Matches every clone of the step's source, because the task list does not show a clone's target VMID. */
+export function cloneTaskFilter(step: StepRow): TaskFilter {
+  return { types: cloneTypes, nodes: cloneSourceNodes(step), vmid: cloneSourceVmid(step) };
 }
 
 /** Returns the earliest possible start time of the step's tasks, in epoch seconds. */

@@ -60,18 +60,17 @@ export interface FactsRequest {
  * Fetches only the facts needed to place the guests on the nodes. A failed request leaves its fact unknown.
  */
 export async function readClusterFacts(request: FactsRequest): Promise<ClusterFacts> {
-  const { client } = request;
-  const tryRequest = createOptionalRequest(request);
+  const { client, signal } = request;
   const queries = listFactQueries(request);
   const [bridges, files, missingStorages, mappings, privileges, permissions, maintenance] = await Promise.all(
     [
-      collect(queries.bridges, (node) => tryRequest((options) => listBridges(client, node, options))),
-      collect(queries.files, (key) => tryRequest((options) => listFiles(client, key, options))),
+      collect(queries.bridges, (node) => tryRequest(listBridges(client, node, { signal }), signal)),
+      collect(queries.files, (key) => tryRequest(listFiles(client, key, signal), signal)),
       findMissingStorages(request, queries),
       readMappings(request, queries),
-      collect(queries.paths, (path) => tryRequest((options) => readPrivileges(client, path, options))),
-      tryRequest((options) => getPermissions(client, options)),
-      tryRequest((options) => listNodesInMaintenance(client, options)),
+      collect(queries.paths, (path) => tryRequest(readPrivileges(client, path, signal), signal)),
+      tryRequest(getPermissions(client, { signal }), signal),
+      tryRequest(listNodesInMaintenance(client, { signal }), signal),
     ],
   );
   return {
@@ -86,45 +85,34 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
   };
 }
 
-type RequestOptions = { signal?: AbortSignal };
-type OptionalRequest = <Value>(
-  call: (options: RequestOptions) => Promise<Value>,
-) => Promise<Value | undefined>;
-
-/** Returns a request wrapper that resolves to undefined on a Proxmox error. */
-function createOptionalRequest({ signal }: Pick<FactsRequest, 'signal'>): OptionalRequest {
-  return async (call) => {
-    try {
-      return await call({ signal });
-    } catch (error) {
-      signal?.throwIfAborted();
-      if (isProxmoxError(error)) return undefined;
-      throw error;
-    }
-  };
+/** Resolves to undefined on a Proxmox error. */
+async function tryRequest<Value>(request: Promise<Value>, signal?: AbortSignal): Promise<Value | undefined> {
+  try {
+    return await request;
+  } catch (error) {
+    signal?.throwIfAborted();
+    if (isProxmoxError(error)) return undefined;
+    throw error;
+  }
 }
 
 async function collect(
   keys: readonly string[],
-  tryRequest: (key: string) => Promise<readonly string[] | undefined>,
+  load: (key: string) => Promise<readonly string[] | undefined>,
 ): Promise<Map<string, ReadonlySet<string>>> {
-  const results = await Promise.all(keys.map(async (key) => [key, await tryRequest(key)] as const));
+  const results = await Promise.all(keys.map(async (key) => [key, await load(key)] as const));
   return new Map(results.flatMap(([key, names]) => (names ? [[key, new Set(names)] as const] : [])));
 }
 
-async function listFiles(client: ProxmoxClient, key: string, options: RequestOptions): Promise<string[]> {
+async function listFiles(client: ProxmoxClient, key: string, signal?: AbortSignal): Promise<string[]> {
   const slash = key.indexOf('/');
   const location = { node: key.slice(0, slash), storage: key.slice(slash + 1) };
-  const volumes = await listStorageContent(client, location, { content: 'snippets', ...options });
+  const volumes = await listStorageContent(client, location, { content: 'snippets', signal });
   return volumes.map(({ volume }) => volume);
 }
 
-async function readPrivileges(
-  client: ProxmoxClient,
-  path: string,
-  options: RequestOptions,
-): Promise<string[]> {
-  const permissions = await getPermissions(client, { path, ...options });
+async function readPrivileges(client: ProxmoxClient, path: string, signal?: AbortSignal): Promise<string[]> {
+  const permissions = await getPermissions(client, { path, signal });
   return Object.keys(permissions[path] ?? {});
 }
 
@@ -134,13 +122,12 @@ async function findMissingStorages(
   { storages }: FactQueries,
 ): Promise<ReadonlySet<string>> {
   if (storages.length === 0) return new Set();
-  const { client } = request;
-  const tryRequest = createOptionalRequest(request);
-  const defined = await tryRequest((options) => listStorageDefinitions(client, options));
+  const { client, signal } = request;
+  const defined = await tryRequest(listStorageDefinitions(client, { signal }), signal);
   const definedNames = new Set(defined?.map(({ storage }) => storage));
   const candidates = defined === undefined ? [] : storages.filter((name) => !definedNames.has(name));
   const privileges = await collect(candidates, (name) =>
-    tryRequest((options) => readPrivileges(client, `/storage/${name}`, options)),
+    tryRequest(readPrivileges(client, `/storage/${name}`, signal), signal),
   );
   return new Set(candidates.filter((name) => privileges.get(name)?.has('Datastore.Audit')));
 }
@@ -149,11 +136,11 @@ async function readMappings(
   request: FactsRequest,
   { mappings }: FactQueries,
 ): Promise<Map<string, ReadonlySet<string>>> {
-  const tryRequest = createOptionalRequest(request);
+  const { client, signal } = request;
   const types = [...new Set(mappings.map((name) => name.slice(0, name.indexOf('/'))))];
   const lists = await Promise.all(
     types.map(async (type) => {
-      const found = await tryRequest((options) => listMappings(request.client, type, options));
+      const found = await tryRequest(listMappings(client, type, { signal }), signal);
       return found?.map(({ id, nodes }) => [`${type}/${id}`, new Set(nodes)] as const) ?? [];
     }),
   );
@@ -213,18 +200,11 @@ export interface ClonePrivilege {
  * Lists the extra privileges required to clone this guest. They do not apply to a root@pam password login.
  */
 export function listClonePrivileges({ needs, disks }: GuestRequirements): ClonePrivilege[] {
-  const devices = needs.devices.flatMap(({ key, mapping }) =>
-    mapping === undefined
-      ? []
-      : [
-          {
-            key,
-            path: `/mapping/${mapping}`,
-            privilege: 'Mapping.Use',
-            description: `the mapped device ${mapping}`,
-          },
-        ],
-  );
+  const devices = needs.devices.flatMap(({ key, mapping }) => {
+    if (mapping === undefined) return [];
+    const description = `the mapped device ${mapping}`;
+    return [{ key, path: `/mapping/${mapping}`, privilege: 'Mapping.Use', description }];
+  });
   const drives = disks.flatMap(({ drive, hostDrive }) =>
     hostDrive
       ? [{ key: drive, path: '/', privilege: 'Sys.Console', description: "the host's CD drive" }]

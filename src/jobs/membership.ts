@@ -128,7 +128,7 @@ function createMembership(options: MembershipOptions): Membership {
     isErrorLogged = false;
     if (!isChanged) return;
     const level = servers.length > 1 ? 'info' : 'debug';
-    logger[level]({ servers: servers.length, clusters: [...holds] }, 'Cluster assignment changed');
+    logger[level]({ servers: servers.length, clusters: [...holds] }, 'The clusters assigned to this server changed');
     options.onAssigned(added);
   };
   return {

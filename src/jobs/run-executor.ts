@@ -30,21 +30,17 @@ export async function executeRun(context: RunContext, run: RunRow): Promise<RunR
     });
     const failure = await planWithRetries(context, started, cancelled.signal);
     if (failure !== undefined) return await finish(context, started, failure);
-    const executed = await execute(context, started, cancelled.signal);
-    return executed ? await finish(context, started) : await park(context, started);
+    const executed =
+      (await executeSteps(context, started, cancelled.signal)) &&
+      (await followUp(context, started, cancelled.signal));
+    return executed ? await finish(context, started) : await requeue(context, started);
   } finally {
     stopWatching();
   }
 }
 
-/** Returns false if the run must be parked. */
-async function execute(context: RunContext, run: RunRow, cancelled: AbortSignal): Promise<boolean> {
-  const executed = await executeSteps(context, run, cancelled);
-  return executed && followUp(context, run, cancelled);
-}
-
 /** Requeues a run that cannot make progress, so that it does not block other runs. */
-function park({ engine, journal }: RunContext, run: RunRow): Promise<RunRow> {
+function requeue({ engine, journal }: RunContext, run: RunRow): Promise<RunRow> {
   engine.logger.info(
     { runId: run.id, clusterId: run.clusterId },
     'Run requeued because it is paused or waiting',
@@ -64,20 +60,16 @@ async function planWithRetries(
   for (let attempt = 1; ; attempt += 1) {
     const failure = await planOnce(context, run);
     // Report the error immediately instead of after the last attempt.
-    if (failure !== undefined || attempt > 1) await recordPlanFailure(context, run, failure);
+    if (failure !== undefined || attempt > 1)
+      await context.journal.writeRun(run, {
+        errorCode: failure?.code ?? null,
+        errorMessage: failure?.message ?? null,
+      });
     const isLastAttempt =
       failure === undefined || failure.final === true || attempt >= maxPlanAttempts || cancelled.aborted;
     if (isLastAttempt) return failure;
     await engine.clock.sleep(computeBackoff(attempt, engine.step.backOff, engine.random), context.signal);
   }
-}
-
-function recordPlanFailure(
-  { journal }: RunContext,
-  run: RunRow,
-  failure: PlanFailure | undefined,
-): Promise<RunRow> {
-  return journal.writeRun(run, { errorCode: failure?.code ?? null, errorMessage: failure?.message ?? null });
 }
 
 /** Makes one planning attempt and converts Proxmox errors to plan failures. */
@@ -90,7 +82,7 @@ async function planOnce(context: RunContext, run: RunRow): Promise<PlanFailure |
   }
 }
 
-/** Executes the steps that the run handler adds. Returns false if the run must be parked. */
+/** Executes the steps that the run handler adds. Returns false if the run must be requeued. */
 async function followUp(context: RunContext, run: RunRow, cancelled: AbortSignal): Promise<boolean> {
   const handler = context.engine.handlers.runs[run.kind];
   if (handler.followUp === undefined) return true;
@@ -170,7 +162,7 @@ function watchCancellation(context: RunContext, run: RunRow, onCancel: () => voi
   const controller = new AbortController();
   const wakeSignal = createWakeSignal(engine.clock);
   const stopListening = engine.events.on('run', (row) => {
-    if (row.id === run.id && row.cancelRequestedAt !== null) notice();
+    if (row.id === run.id && row.cancelRequestedAt !== null) cancel();
   });
   const stopRemoteListener = engine.events.on('remoteChange', (clusterId) => {
     if (clusterId === run.clusterId) wakeSignal.notify();
@@ -184,7 +176,7 @@ function watchCancellation(context: RunContext, run: RunRow, onCancel: () => voi
       try {
         await wakeSignal.wait(engine.intervals.pollMs, signal);
         const row = await engine.store.prisma.replicationRun.findUnique({ where: { id: run.id } });
-        if (row?.cancelRequestedAt) notice();
+        if (row?.cancelRequestedAt) cancel();
       } catch (error) {
         if (!signal.aborted)
           engine.logger.warn({ err: error, runId: run.id }, 'Failed to check for run cancellation; retrying');
@@ -192,7 +184,7 @@ function watchCancellation(context: RunContext, run: RunRow, onCancel: () => voi
     }
   }
 
-  function notice(): void {
+  function cancel(): void {
     onCancel();
     cluster.wakeSignal.notify();
     end();

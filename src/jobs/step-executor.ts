@@ -112,7 +112,12 @@ async function recover(
   const retry = { attempts, notBefore, ...task, ...reason };
   if (failure.action === 'leave') return failStep(context, step, reason);
   if (failure.action === 'roll-back') return beginRollback(context, step, { verdict: 'RETRY', reason });
-  if (failure.action === 'give-up' || last) return giveUp(context, step, { handler, reason });
+  if (failure.action === 'give-up' || last) {
+    // If the rollback itself failed, the VMID stays in the row for the next run.
+    if (!handler.createsGuest || step.vmid === null || step.phase === 'ROLLING_BACK')
+      return failStep(context, step, reason);
+    return beginRollback(context, step, { verdict: 'FAIL', reason });
+  }
   if (failure.action === 'retry') return journal.writeStep(step, retry);
   const round = handler.restart?.(step, failure) ?? { rounds: 0, change: {} };
   if (round.rounds > settings.rounds) return failStep(context, step, { ...reason, vmid: null });
@@ -151,17 +156,6 @@ async function describeRejection(
   handler: StepHandler,
 ): Promise<RejectionRecord> {
   return handler.describeRejection?.(context, step) ?? { refusedAt: new Date(context.clock.now()) };
-}
-
-/** Rolls back what the step created. If the rollback itself failed, the VMID stays in the row for the next run. */
-function giveUp(
-  context: StepContext,
-  step: StepRow,
-  { handler, reason }: { handler: StepHandler; reason: ErrorColumns },
-): Promise<StepRow> {
-  if (!handler.createsGuest || step.vmid === null || step.phase === 'ROLLING_BACK')
-    return failStep(context, step, reason);
-  return beginRollback(context, step, { verdict: 'FAIL', reason });
 }
 
 /** Moves the step to ROLLING_BACK and stores whether it retries, fails or is cancelled afterwards. */

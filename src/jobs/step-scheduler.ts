@@ -58,18 +58,13 @@ export async function executeSteps(
   } finally {
     // Proxmox tasks keep running, possibly for hours. The server that resumes the run adopts them.
     controller.abort(new Stopped('Run execution was suspended'));
-    await drain(execution);
+    // Wait for the active steps to notice the aborted signal and return.
+    while (execution.active.size > 0) await wakeSignal.wait(1_000, new AbortController().signal);
   }
 }
 
 async function hasWaitingRun({ engine, cluster }: RunContext, { id }: RunRow): Promise<boolean> {
   return (await findNextRun(engine, cluster, { excludeId: id })) !== undefined;
-}
-
-/** Waits for the active steps to notice the aborted signal and return. */
-async function drain(execution: Execution): Promise<void> {
-  const { context, active } = execution;
-  while (active.size > 0) await context.cluster.wakeSignal.wait(1_000, new AbortController().signal);
 }
 
 interface RemainingWork {
@@ -196,19 +191,8 @@ function traceStep({ context, cancelled, signal }: Execution, step: StepRow): Pr
 
 function toStepContext({ engine, cluster, lease, journal, progress, signal }: RunContext): StepContext {
   const { store, clock, random, logger, tracing, step: settings } = engine;
-  return {
-    client: guardClient(cluster.client, lease),
-    store,
-    journal,
-    progress,
-    lease,
-    clock,
-    random,
-    logger,
-    tracing,
-    settings,
-    signal,
-  };
+  const client = guardClient(cluster.client, lease);
+  return { client, store, journal, progress, lease, clock, random, logger, tracing, settings, signal };
 }
 
 export function readSteps({ engine }: RunContext, { id }: RunRow): Promise<StepRow[]> {

@@ -2,7 +2,7 @@ import { computeBackoff } from '../lib/backoff.ts';
 import type { Engine, RunContext } from './handlers.ts';
 import { withHeartbeat } from './heartbeat.ts';
 import { createJournal, createProgressTracker } from './journal.ts';
-import { acquireLease, clusterLeaseName, type Lease } from './lease.ts';
+import { acquireLease, clusterLeaseName } from './lease.ts';
 import { type JoinOptions, joinServers } from './membership.ts';
 import { findNextRun } from './queue.ts';
 import type { RunRow } from './rows.ts';
@@ -82,15 +82,9 @@ async function processNextRun(engine: Engine, cluster: EngineCluster, signal: Ab
   }
 }
 
-interface LeasedCluster {
-  cluster: EngineCluster;
-  lease: Lease;
-  signal: AbortSignal;
-}
-
 function withRunContext(
   engine: Engine,
-  { cluster, lease, signal }: LeasedCluster,
+  { cluster, lease, signal }: Pick<RunContext, 'cluster' | 'lease' | 'signal'>,
   work: (context: RunContext) => Promise<void>,
 ): Promise<void> {
   const journal = createJournal({ store: engine.store, lease, events: engine.events });

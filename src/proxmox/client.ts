@@ -67,27 +67,47 @@ class Client implements ProxmoxClient {
   readonly isRoot: boolean;
   readonly clock: Clock;
   readonly random: Random;
-  readonly certificateEnd: () => number | undefined;
   readonly close: () => void;
   readonly #attempts: number;
   readonly #requester: Requester;
   readonly #session: Session;
   readonly #authBackoff: AuthBackoff;
+  #certificateEnd: number | undefined;
 
   constructor(options: ProxmoxClientOptions) {
-    const { connection, clock, random, attempts = 3 } = options;
-    this.clusterId = connection.clusterId;
+    const { connection, clock, random, attempts = 3, maxInFlight = 5, limiter } = options;
+    const { clusterId } = connection;
+    this.clusterId = clusterId;
     this.isRoot = connection.token === undefined && connection.user === 'root@pam';
     this.clock = clock;
     this.random = random;
     this.#attempts = attempts;
-    this.#authBackoff = new AuthBackoff(clock, connection.clusterId);
-    const { requester, certificateEnd, close } = openRequester(options);
-    this.#requester = requester;
-    this.certificateEnd = certificateEnd;
+    this.#authBackoff = new AuthBackoff(clock, clusterId);
+    const timeouts = { ...defaultTimeouts, ...options.timeouts };
+    const limiters = [createLimiter(maxInFlight), ...(limiter ? [limiter] : [])];
+    const onCertificate = (end: number | undefined) => {
+      this.#certificateEnd = end;
+    };
+    const { connectMs } = timeouts;
+    const { transport, close } = options.transport
+      ? { transport: options.transport, close: () => {} }
+      : createHttpsTransport({ connection, clock, connectMs, maxSockets: maxInFlight, onCertificate });
+    const { logger, observe, tracing } = options;
+    this.#requester = new Requester({
+      clusterId,
+      clock,
+      logger,
+      observe,
+      tracing,
+      transport,
+      timeouts,
+      limiters,
+    });
     this.close = close;
     this.#session = this.#openSession(connection);
   }
+
+  readonly certificateEnd = () => this.#certificateEnd;
 
   async call<Result>(call: Call<Result>): Promise<Result> {
     const { signal, retryOn = [] } = call;
@@ -163,29 +183,4 @@ export function createProxmoxClient(options: ProxmoxClientOptions): ProxmoxClien
     logger?.warn({ clusterId, host }, 'TLS verification is disabled, so credentials can be intercepted');
   }
   return new Client(options);
-}
-
-interface OpenRequester extends Pick<ProxmoxClient, 'certificateEnd' | 'close'> {
-  requester: Requester;
-}
-
-function openRequester(options: ProxmoxClientOptions): OpenRequester {
-  const { connection, clock, logger, observe, tracing, maxInFlight = 5, limiter } = options;
-  const timeouts = { ...defaultTimeouts, ...options.timeouts };
-  const limiters = [createLimiter(maxInFlight), ...(limiter ? [limiter] : [])];
-  let certificateEnd: number | undefined;
-  const onCertificate = (end: number | undefined) => {
-    certificateEnd = end;
-  };
-  const { connectMs } = timeouts;
-  const https = { connection, clock, connectMs, maxSockets: maxInFlight, onCertificate };
-  const { transport, close } = options.transport
-    ? { transport: options.transport, close: () => {} }
-    : createHttpsTransport(https);
-  const { clusterId } = connection;
-  return {
-    requester: new Requester({ clusterId, clock, logger, observe, tracing, transport, timeouts, limiters }),
-    certificateEnd: () => certificateEnd,
-    close,
-  };
 }

@@ -27,7 +27,7 @@ export function classifyFailure({
     return classifyLostResponse(method, 'NODE_UNREACHABLE');
   if (/not implemented/.test(message) && status === 501) return never('NOT_IMPLEMENTED');
   if (status !== 500 || /at character offset \d/.test(message)) return never('REQUEST_REFUSED');
-  return classifyMessage(message) ?? serverError(method);
+  return classifyMessage(message) ?? { code: 'SERVER_ERROR', retryable: method === 'GET' ? 'safe' : 'never' };
 }
 
 /** Classifies a request that received no response. */
@@ -98,10 +98,6 @@ function classifyParameters(message: string, errors: Readonly<Record<string, str
 function classifyLostResponse(method: HttpMethod, code: ProxmoxErrorCode): FailureClass {
   if (method === 'GET') return { code, retryable: 'safe' };
   return { code: 'OUTCOME_UNKNOWN', retryable: 'unknown-outcome' };
-}
-
-function serverError(method: HttpMethod): FailureClass {
-  return { code: 'SERVER_ERROR', retryable: method === 'GET' ? 'safe' : 'never' };
 }
 
 function never(code: ProxmoxErrorCode): FailureClass {

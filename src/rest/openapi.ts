@@ -70,7 +70,13 @@ function describePaths(): OpenApiDocument['paths'] {
     '/api/templates/by-name/{name}': describeRead({
       operationId: 'listTemplatesByName',
       summary: 'List the templates with a given name and their replicas.',
-      parameters: [nameParameter, ...describeQuery(clusterParameters)],
+      parameters: [
+        describePathParameter(
+          'name',
+          'The exact template name, percent-encoded once. Encode a slash as %2F.',
+        ),
+        ...describeQuery(clusterParameters),
+      ],
       response: 'Templates',
     }),
     '/api/templates/nodes': describeRead({
@@ -139,28 +145,20 @@ function describeQuery(parameters: z.ZodObject, required: readonly string[] = []
   });
 }
 
-function describeSchemas(): Record<SchemaName, JsonObject> {
-  const registry = z.registry<{ id: SchemaName }>();
-  for (const name of schemaNames) registry.add(schemas[name], { id: name });
+function describeSchemas(): Record<string, JsonObject> {
+  const registry = z.registry<{ id: string }>();
+  for (const [id, schema] of Object.entries(schemas)) registry.add(schema, { id });
   const generated = z.toJSONSchema(registry, {
     ...jsonSchemaOptions,
     uri: (id) => `#/components/schemas/${id}`,
   }).schemas;
-  const describe = (name: SchemaName): JsonObject => {
-    const { $schema: _dialect, $id: _id, ...schema } = generated[name] ?? {};
-    return schema;
-  };
-  return {
-    Template: describe('Template'),
-    Templates: describe('Templates'),
-    NodeMap: describe('NodeMap'),
-    Channel: describe('Channel'),
-    Stats: describe('Stats'),
-    Error: describe('Error'),
-  };
+  return Object.fromEntries(
+    Object.keys(schemas).map((name) => {
+      const { $schema: _dialect, $id: _id, ...schema } = generated[name] ?? {};
+      return [name, schema];
+    }),
+  );
 }
-
-const schemaNames = ['Template', 'Templates', 'NodeMap', 'Channel', 'Stats', 'Error'] as const;
 
 /** Omits the safe integer bounds that zod adds, which are not meaningful API limits. */
 const jsonSchemaOptions = {
@@ -173,14 +171,6 @@ const jsonSchemaOptions = {
 function describePathParameter(name: string, description: string): JsonObject {
   return { name, in: 'path', required: true, description, schema: { type: 'string', minLength: 1 } };
 }
-
-const nameParameter = {
-  name: 'name',
-  in: 'path',
-  required: true,
-  description: 'The exact template name, percent-encoded once. Encode a slash as %2F.',
-  schema: { type: 'string', minLength: 1 },
-} as const;
 
 const securitySchemes = {
   bearer: {

@@ -213,16 +213,7 @@ const channelResult = z.object({
     resolveTemplate: z.object({
       family: z.string(),
       version: z.string().nullable(),
-      template: z
-        .object({
-          vmid: z.int(),
-          name: z.string(),
-          node: z.string(),
-          cluster_id: z.string(),
-          is_replica: z.boolean(),
-          linked_clones: z.boolean().nullable(),
-        })
-        .nullable(),
+      template: channelResponse.omit({ family: true, version: true }).nullable(),
       reasonCode: z.string().nullable(),
       reason: z.string().nullable(),
     }),

@@ -82,7 +82,14 @@ function createRoute(
     serializeResult(await executor.execute(operation, { variables, context, signal }));
   return {
     models: operation.models,
-    handle: (request) => handleParameterErrors(() => work(run, request)),
+    handle: async (request) => {
+      try {
+        return await work(run, request);
+      } catch (error) {
+        if (error instanceof ParameterError) return jsonResponse(400, { error: error.message });
+        throw error;
+      }
+    },
   };
 }
 
@@ -209,13 +216,4 @@ function ambiguityWarning({
 
 function equals<Value>(value: Value | undefined): { eq: Value } | undefined {
   return value === undefined ? undefined : { eq: value };
-}
-
-async function handleParameterErrors(work: () => Promise<RestResponse>): Promise<RestResponse> {
-  try {
-    return await work();
-  } catch (error) {
-    if (error instanceof ParameterError) return jsonResponse(400, { error: error.message });
-    throw error;
-  }
 }

@@ -53,17 +53,14 @@ export interface HttpApp {
  */
 export function createHttpApp(options: HubServerOptions, closing: AbortSignal): HttpApp {
   const { settings, store, services, logger, clock } = options;
+  const { persistedOperations, cacheBytes = defaultCacheBytes } = settings;
   const app = createFastify(settings);
   const revision = createTickCache(() => store.revision.current());
   app.addHook('onRequest', (_request, _reply, done) => {
     revision.onRequest();
     done();
   });
-  const cache = createResponseCache({
-    revision,
-    tables: store.tables,
-    maxBytes: settings.cacheBytes ?? defaultCacheBytes,
-  });
+  const cache = createResponseCache({ revision, tables: store.tables, maxBytes: cacheBytes });
   const registry = options.registry ?? new Registry();
   const storeMetrics = createStoreMetrics({ store, clock, logger, registry });
   const metrics = createServerMetrics(registry, storeMetrics.refresh);
@@ -85,7 +82,7 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
   installCacheHooks(app, cache, metrics);
 
   const schema = createSchema();
-  validatePersistedOperations(schema, settings.persistedOperations);
+  validatePersistedOperations(schema, persistedOperations);
   const executor = createExecutor({
     schema,
     introspection: settings.introspection ?? true,
@@ -96,28 +93,25 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
   const graphiql = settings.graphiql ?? true;
   const server = createServerState({ store, clock, graphiql, settings: settings.shown });
   const storeFor = createScopedStoreCache(store);
-  const createContextFor = (unlimited: boolean) => (request: FastifyRequest, signal: AbortSignal) => {
-    const { caller, id: requestId, ip: clientAddress } = request;
-    const requestInfo = {
-      caller,
-      clientAddress,
+  const createContextFor = (unlimited: boolean) => (request: FastifyRequest, signal: AbortSignal) =>
+    createContext({
+      caller: request.caller,
+      clientAddress: request.ip,
+      requestId: request.id,
       audit,
       unlimited,
       trigger: 'MUTATION',
-      requestId,
       signal,
-    } as const;
-    return createContext({ ...requestInfo, store: storeFor(caller), services, clock, server });
-  };
-  const shared = { cache, clock };
-  const yoga = createHubYoga({
-    executor,
-    persistedOperations: settings.persistedOperations,
-    logger,
-    mutations,
-  });
+      store: storeFor(request.caller),
+      services,
+      clock,
+      server,
+    });
+
+  const yoga = createHubYoga({ executor, persistedOperations, logger, mutations });
   void app.register(graphqlRoute, {
-    ...shared,
+    cache,
+    clock,
     yoga,
     closing,
     createContext: createContextFor(false),
@@ -125,7 +119,7 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
     streamLimiter: createStreamLimiter(settings.streams ?? defaultLimits.streams),
     graphiql,
   });
-  void app.register(restRoutes, { ...shared, executor, createContext: createContextFor(true) });
+  void app.register(restRoutes, { cache, clock, executor, createContext: createContextFor(true) });
   void app.register(healthRoutes, probes);
   void app.register(probeRoutes, probes);
   void app.register(metricsRoute, { metrics });

@@ -14,19 +14,14 @@ export function installErrorHandlers(app: FastifyInstance, logger: Logger): void
     sendReply(reply, replyError(404, 'No route matches this path.')),
   );
   app.setErrorHandler((error: FastifyError, request, reply) => {
-    if (isRequestError(error)) handleFrameworkError(error, request, reply);
-    else if (!reply.raw.destroyed) handleInternalError(error, { request, reply, logger });
+    const { statusCode = 500 } = error;
+    if (statusCode < 500) return handleFrameworkError(error, request, reply);
+    if (reply.raw.destroyed) return;
+    const { id: requestId, method, url } = request;
+    logger.error({ requestId, err: error, method, path: url.split('?')[0] }, 'Request failed');
+    const message = `Internal server error. Search the server log for request ID ${requestId}.`;
+    sendReply(reply, replyError(500, message));
   });
-}
-
-function handleInternalError(
-  error: unknown,
-  { request, reply, logger }: { request: FastifyRequest; reply: FastifyReply; logger: Logger },
-): void {
-  const { id: requestId, method, url } = request;
-  logger.error({ requestId, err: error, method, path: url.split('?')[0] }, 'Request failed');
-  const message = `Internal server error. Search the server log for request ID ${requestId}.`;
-  sendReply(reply, replyError(500, message));
 }
 
 /** Responds to a request that Fastify rejected before the route handler ran. */
@@ -38,10 +33,6 @@ export function handleFrameworkError(
   const status = error.statusCode ?? 400;
   const headers: Record<string, string> = status === 413 ? { connection: 'close' } : {};
   sendReply(reply, replyError(status, describeFrameworkError(error), headers));
-}
-
-function isRequestError({ statusCode = 500 }: FastifyError): boolean {
-  return statusCode < 500;
 }
 
 /** Maps a Fastify error to a message. Names are the only path parameters, so a bad URL implies a bad name. */

@@ -61,7 +61,7 @@ export function createSimulator({ world, clock, random, onRequest }: SimulatorOp
   const closers: (() => Promise<void>)[] = [];
 
   async function handle(request: SimulatorRequest): Promise<SimulatorResponse> {
-    const captured = listenToBody(request);
+    const captured = captureBody(request);
     const response = await respond(captured.request);
     onRequest?.({ ...request, body: captured.body() }, response);
     return response;
@@ -73,9 +73,7 @@ export function createSimulator({ world, clock, random, onRequest }: SimulatorOp
     if (!server) throw new ControlError(describeUnknownCluster(request.cluster ?? '', [...servers.keys()]));
     const { cluster } = server;
     const contacted = request.node ?? [...cluster.nodes.keys()].find((node) => cluster.isUp(node)) ?? '';
-    return withConnectionFaults({ cluster, request, contacted }, () =>
-      serveRequest(server, request, contacted),
-    );
+    return withConnectionFaults(cluster, request, contacted, () => serveRequest(server, request, contacted));
   }
 
   const simulator: Simulator = {
@@ -97,7 +95,7 @@ export function createSimulator({ world, clock, random, onRequest }: SimulatorOp
 }
 
 /** Wraps a request to capture its body when it is read. */
-function listenToBody(request: SimulatorRequest): {
+function captureBody(request: SimulatorRequest): {
   readonly request: SimulatorRequest;
   body(): string | undefined;
 } {
@@ -126,10 +124,8 @@ function createServer(cluster: Cluster, network: Network): Server {
   return { cluster, router, handlers };
 }
 
-export interface StartOptions {
+export interface StartOptions extends ListenOptions {
   readonly world: WorldInput;
-  readonly host?: string;
-  readonly port?: number;
   readonly clock?: Clock;
   readonly random?: Random;
   readonly onRequest?: SimulatorOptions['onRequest'];

@@ -58,7 +58,7 @@ export function describeCluster(cluster: Cluster): ClusterState {
       vmid: guest.vmid,
       type: guest.type,
       node: guest.node,
-      name: describeGuestName(guest.type, guest.vmid, guest.config),
+      name: describeGuestName(guest),
       template: isTemplate(guest),
       running: guest.running,
       lock: guest.config.get('lock'),

@@ -36,10 +36,7 @@ export async function recordConfiguredClusters(
 }
 
 /** Inserts new clusters in one statement, so that servers starting together do not block each other. */
-async function insertNewClusters(
-  { prisma }: Pick<Store, 'prisma'>,
-  clusters: readonly ConfiguredCluster[],
-): Promise<void> {
+async function insertNewClusters({ prisma }: Store, clusters: readonly ConfiguredCluster[]): Promise<void> {
   const where = { id: { in: clusters.map(({ id }) => id) } };
   const existing = new Set(
     (await prisma.cluster.findMany({ where, select: { id: true } })).map(({ id }) => id),
@@ -67,16 +64,9 @@ async function updateChangedClusters(
     // Reset the identity, because the endpoint may now belong to a different cluster.
     const data = { name, host, port, configured: true, identity: null };
     await database.cluster.upsert({ where: { id }, create: { id, ...data }, update: data });
-    await updateTemplateHosts(database, { id, host });
+    await database.$executeRaw(sql`UPDATE templates SET cluster_ip = ${host}
+      WHERE cluster_id = ${id} AND cluster_ip <> ${host} AND NOT EXISTS (${selectDuplicate(id)})`);
   }
-}
-
-async function updateTemplateHosts(
-  database: Database,
-  { id, host }: Pick<ConfiguredCluster, 'id' | 'host'>,
-): Promise<void> {
-  await database.$executeRaw(sql`UPDATE templates SET cluster_ip = ${host}
-    WHERE cluster_id = ${id} AND cluster_ip <> ${host} AND NOT EXISTS (${selectDuplicate(id)})`);
 }
 
 async function adoptTemplates(database: Database, clusters: readonly ConfiguredCluster[]): Promise<void> {

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { z } from 'zod';
 import { getDatamodel } from '../../prisma/generated/pothos/types.ts';
 import type { Database } from './database.ts';
@@ -77,13 +77,15 @@ const notEmptyMessage =
 
 /** Copies and verifies a table. Returns its row count. */
 async function copyTable(model: CopiedModel, source: Database, target: Database): Promise<number> {
-  const [read, written] = [new TableDigest(), new TableDigest()];
+  const read: string[] = [];
+  const written: string[] = [];
   for await (const rows of readBatches(source, model)) {
-    read.add(rows);
+    read.push(...rows.map(hashRow));
     await getDelegate(target, model).createMany({ data: rows });
   }
-  for await (const rows of readBatches(target, model)) written.add(rows);
-  if (String(read) === String(written)) return read.count;
+  for await (const rows of readBatches(target, model)) written.push(...rows.map(hashRow));
+  // The two databases may order their rows differently.
+  if (read.toSorted().join() === written.toSorted().join()) return read.length;
   const message = `Verification failed: the copied ${model.model} rows differ from the source. Nothing was changed.`;
   throw new DatabaseError('COPY_DIFFERS', message);
 }
@@ -180,26 +182,8 @@ function whereAfter(row: Row, key: readonly string[]): object {
   return { AND: [{ [first]: { gte: row[first] } }, { OR: later }] };
 }
 
-/** An order-independent hash of a table's rows. */
-class TableDigest {
-  readonly #rows: string[] = [];
-
-  get count(): number {
-    return this.#rows.length;
-  }
-
-  add(rows: readonly Row[]): void {
-    for (const row of rows)
-      this.#rows.push(
-        createHash('sha256')
-          .update(JSON.stringify(canonicalize(row)))
-          .digest('base64'),
-      );
-  }
-
-  toString(): string {
-    return createHash('sha256').update(this.#rows.toSorted().join()).digest('hex');
-  }
+function hashRow(row: Row): string {
+  return hash('sha256', JSON.stringify(canonicalize(row)), 'base64');
 }
 
 /**

@@ -1,38 +1,7 @@
-import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
+import type { Prisma, PrismaClient } from '../../prisma/generated/sqlite/client.ts';
 
 /** The query interface shared by the Prisma client and its interactive transactions. */
 export type Database = Pick<
   PrismaClient,
-  | 'cluster'
-  | 'node'
-  | 'storage'
-  | 'template'
-  | 'templateChange'
-  | 'replicationRun'
-  | 'replicationStep'
-  | 'replicationPolicy'
-  | 'placementDecision'
-  | 'appliedTags'
-  | 'lease'
-  | 'server'
-  | 'idempotentResult'
-  | 'class'
-  | 'family'
-  | 'familyVersion'
-  | 'familyChannel'
-  | 'channelMove'
-  | 'pendingOriginalRemoval'
-  | 'versionClone'
-  | 'classMachine'
-  | 'hubEvent'
-  | 'linkState'
-  | 'leftoverGuest'
-  | 'webhook'
-  | 'webhookDelivery'
-  | 'apiToken'
-  | 'revokedSession'
-  | 'auditEvent'
-  | '$queryRawUnsafe'
-  | '$executeRaw'
-  | '$executeRawUnsafe'
+  Uncapitalize<Prisma.ModelName> | '$queryRawUnsafe' | '$executeRaw' | '$executeRawUnsafe'
 >;

@@ -16,7 +16,7 @@ export function readErrorCode(error: unknown): string {
 }
 
 export function isUniqueViolation(error: unknown): boolean {
-  return error instanceof Error && 'code' in error && error.code === 'P2002';
+  return readErrorCode(error) === 'P2002';
 }
 
 /** Wraps a SQLite error with its cause and remedy. A `HubError` is returned unchanged. */
@@ -151,70 +151,46 @@ export function explainPostgresqlError(
 
 const correctUrlAdvice = 'Check DATABASE_URL. Expected format: postgresql://user:password@host:5432/database';
 
-/** Diagnoses by SQLSTATE or system error code. */
-const postgresqlDiagnoses: readonly (readonly [RegExp, Diagnosis | ((detail: string) => Diagnosis)])[] = [
-  [
-    /^(ECONNREFUSED|ETIMEDOUT|ECONNRESET|EHOSTUNREACH|ENETUNREACH|57P03)$/,
-    (detail) => ({
-      code: 'DATABASE_UNREACHABLE',
-      reason: `PostgreSQL is unreachable (${detail})`,
-      advice: 'Start PostgreSQL or check DATABASE_URL.',
-    }),
-  ],
-  [
-    /^(ENOTFOUND|EAI_AGAIN)$/,
-    { code: 'DATABASE_UNREACHABLE', reason: 'the host name cannot be resolved', advice: correctUrlAdvice },
-  ],
-  [
-    /^28/,
-    { code: 'DATABASE_LOGIN', reason: 'the user name or password was rejected', advice: correctUrlAdvice },
-  ],
-  [
-    /^3D000$/,
-    {
-      code: 'DATABASE_MISSING',
-      reason: 'it does not exist on the server',
-      advice: 'Create it with createdb, or check DATABASE_URL.',
-    },
-  ],
-  [
-    /^42501$/,
-    (detail) => ({
-      code: 'DATABASE_PERMISSION_DENIED',
-      reason: detail,
-      advice: 'Make the user the owner of the database: ALTER DATABASE … OWNER TO …',
-    }),
-  ],
-  [
-    /^08P01$/,
-    (detail) =>
-      detail.includes('startup parameter')
-        ? {
-            code: 'DATABASE_POOLER',
-            reason: `PgBouncer rejected a connection setting (${detail})`,
-            advice:
-              'Add the parameter pgbouncer=true to DATABASE_URL, and remove settings such as statement_timeout.',
-          }
-        : rejectedDiagnosis(detail),
-  ],
-];
+const startServerAdvice = 'Start PostgreSQL or check DATABASE_URL.';
 
-function rejectedDiagnosis(detail: string): Diagnosis {
-  return { code: 'DATABASE_REFUSED', reason: detail, advice: correctUrlAdvice };
-}
-
+/** Diagnoses an error by its SQLSTATE or system error code. */
 function diagnosePostgresql(error: unknown): Diagnosis {
   const detail = describeError(error);
   const code = readErrorCode(error);
-  const found = postgresqlDiagnoses.find(([pattern]) => pattern.test(code))?.[1];
-  if (found) return typeof found === 'function' ? found(detail) : found;
-  if (/timeout/i.test(detail))
+  const unreachable = (reason: string, advice: string) => ({ code: 'DATABASE_UNREACHABLE', reason, advice });
+  if (/^(ECONNREFUSED|ETIMEDOUT|ECONNRESET|EHOSTUNREACH|ENETUNREACH|57P03)$/.test(code))
+    return unreachable(`PostgreSQL is unreachable (${detail})`, startServerAdvice);
+  if (/^(ENOTFOUND|EAI_AGAIN)$/.test(code))
+    return unreachable('the host name cannot be resolved', correctUrlAdvice);
+  if (code.startsWith('28'))
     return {
-      code: 'DATABASE_UNREACHABLE',
-      reason: 'the connection timed out',
-      advice: 'Start PostgreSQL or check DATABASE_URL.',
+      code: 'DATABASE_LOGIN',
+      reason: 'the user name or password was rejected',
+      advice: correctUrlAdvice,
     };
-  return rejectedDiagnosis(detail);
+  if (code === '3D000')
+    return {
+      code: 'DATABASE_MISSING',
+      reason: 'it does not exist on the server',
+      advice: 'Create it with createdb, or check DATABASE_URL.',
+    };
+  if (code === '42501')
+    return {
+      code: 'DATABASE_PERMISSION_DENIED',
+      reason: detail,
+      advice: 'Make the user the owner of the database: ALTER DATABASE … OWNER TO …',
+    };
+  const isProtocolViolation = code === '08P01';
+  if (isProtocolViolation && detail.includes('startup parameter'))
+    return {
+      code: 'DATABASE_POOLER',
+      reason: `PgBouncer rejected a connection setting (${detail})`,
+      advice:
+        'Add the parameter pgbouncer=true to DATABASE_URL, and remove settings such as statement_timeout.',
+    };
+  if (!isProtocolViolation && /timeout/i.test(detail))
+    return unreachable('the connection timed out', startServerAdvice);
+  return { code: 'DATABASE_REFUSED', reason: detail, advice: correctUrlAdvice };
 }
 
 /**

@@ -37,6 +37,12 @@ const progressTables: ReadonlyMap<string, string> = new Map([
   ['ReplicationStep', 'replication_steps'],
 ]);
 
+/** The WHEN condition of a table's update trigger. */
+export interface TriggerCondition {
+  readonly table: string;
+  readonly condition: string | undefined;
+}
+
 const nonProgressSuffix = '/still';
 
 /** Returns the key of the table's write counter that ignores progress updates. */
@@ -66,7 +72,7 @@ export function includesProgressColumn(columns: readonly string[]): boolean {
  */
 export function buildNonProgressConditions(
   columnsOf: (table: string) => readonly string[],
-): { table: string; condition: string | undefined }[] {
+): TriggerCondition[] {
   const columns = { allBut: [...progressColumns.values()] };
   return [...progressTables.values()].map((table) => ({
     table,

@@ -120,7 +120,9 @@ export async function openStore(options: OpenStoreOptions): Promise<Store> {
     },
     vault: createVault(selectKeySource(location, options.secretKeys)),
     wipe: async () => {
-      if (location.provider === 'sqlite') await wipeSqlite(prisma);
+      if (location.provider !== 'sqlite') return;
+      await prisma.$executeRawUnsafe('VACUUM');
+      await prisma.$queryRawUnsafe('PRAGMA wal_checkpoint(TRUNCATE)');
     },
     close: async () => {
       await queries?.close();
@@ -166,12 +168,6 @@ async function openBackend(
 function selectKeySource(location: DatabaseLocation, keys: readonly string[] = []): KeySource | undefined {
   if (keys.length > 0) return { read: () => keys };
   return location.provider === 'sqlite' ? openKeyFile(location.file) : undefined;
-}
-
-/** Rewrites all pages and truncates the WAL. */
-async function wipeSqlite(prisma: PrismaClient): Promise<void> {
-  await prisma.$executeRawUnsafe('VACUUM');
-  await prisma.$queryRawUnsafe('PRAGMA wal_checkpoint(TRUNCATE)');
 }
 
 function requireFile(location: DatabaseLocation): void {

@@ -56,7 +56,12 @@ async function deliver(
   const { store, clock, send, timeLimitMs, logger } = context;
   const { id, webhookId, attempts, webhook } = delivery;
   const message = await readMessage(store, delivery);
-  if (message === undefined) return failOrphanedDelivery(context, delivery);
+  if (message === undefined) {
+    const lastError = 'The change or event no longer exists in the database.';
+    const data = { failedAt: new Date(clock.now()), lastError };
+    await store.prisma.webhookDelivery.updateMany({ where: { id, deliveredAt: null }, data });
+    return;
+  }
   const now = clock.now();
   const outcome = await attemptDelivery({
     webhook,
@@ -84,17 +89,6 @@ async function readMessage(
   }
   const change = await prisma.templateChange.findUnique({ where: { id: changeId } });
   return change ? createChangeMessage(delivery, change) : undefined;
-}
-
-async function failOrphanedDelivery(
-  { store, clock }: DeliveryContext,
-  { id }: ClaimedDelivery,
-): Promise<void> {
-  const data = {
-    failedAt: new Date(clock.now()),
-    lastError: 'The change or event no longer exists in the database.',
-  };
-  await store.prisma.webhookDelivery.updateMany({ where: { id, deliveredAt: null }, data });
 }
 
 function logDelivery(logger: Log<'debug' | 'warn'>, decision: DeliveryDecision, fields: object): void {
@@ -146,16 +140,12 @@ export async function attemptDelivery(attempt: DeliveryAttempt): Promise<Deliver
       'x-template-hub-event': message.event,
     };
     const { status } = await send({ url: webhook.url, headers, body: message.body, timeLimitMs, signal });
-    return outcomeFromStatus(status);
+    const delivered = status >= 200 && status < 300;
+    return { delivered, status, error: delivered ? null : describeStatus(status) };
   } catch (error) {
     signal.throwIfAborted();
     return { delivered: false, status: null, error: describeError(error).slice(0, 500) };
   }
-}
-
-function outcomeFromStatus(status: number): DeliveryOutcome {
-  if (status >= 200 && status < 300) return { delivered: true, status, error: null };
-  return { delivered: false, status, error: describeStatus(status) };
 }
 
 function describeStatus(status: number): string {

@@ -127,18 +127,14 @@ export interface DeliverySource {
 
 const batchSize = 500;
 
-const select = { id: true, clusterId: true } as const;
-const batchQuery = { orderBy: { id: 'asc' }, take: batchSize } as const;
+const select = { id: true, clusterId: true, kind: true } as const;
+const batchQuery = { select, orderBy: { id: 'asc' }, take: batchSize } as const;
 
 const changeSource: DeliverySource = {
   cursor: 'cursor',
   readNext: async (database, webhook) => {
     const where = { id: { gt: webhook.cursor } };
-    const rows = await database.templateChange.findMany({
-      where,
-      ...batchQuery,
-      select: { ...select, kind: true },
-    });
+    const rows = await database.templateChange.findMany({ where, ...batchQuery });
     return rows.map((row) => ({ id: row.id, matches: matchesChange(webhook, row) }));
   },
   toDeliveryKeys: (changeId) => ({ changeId, eventId: 0 }),
@@ -148,11 +144,7 @@ const eventSource: DeliverySource = {
   cursor: 'eventCursor',
   readNext: async (database, webhook) => {
     const where = { id: { gt: webhook.eventCursor } };
-    const rows = await database.hubEvent.findMany({
-      where,
-      ...batchQuery,
-      select: { ...select, kind: true },
-    });
+    const rows = await database.hubEvent.findMany({ where, ...batchQuery });
     return rows.map((row) => ({ id: row.id, matches: matchesEvent(webhook, row) }));
   },
   toDeliveryKeys: (eventId) => ({ changeId: 0, eventId }),

@@ -49,14 +49,9 @@ export const createWebhookSchema = z.strictObject({
 });
 
 /** Omitted fields are left unchanged. */
-export const updateWebhookSchema = z.strictObject({
-  url: url.optional(),
-  secret: secret.optional(),
-  kinds: kinds.optional(),
-  events: events.optional(),
-  clusterId: clusterId.nullable().optional(),
-  active: z.boolean().optional(),
-});
+export const updateWebhookSchema = z
+  .strictObject({ url, secret, kinds, events, clusterId: clusterId.nullable(), active: z.boolean() })
+  .partial();
 
 export type CreateWebhookInput = z.input<typeof createWebhookSchema>;
 export type UpdateWebhookInput = z.input<typeof updateWebhookSchema>;

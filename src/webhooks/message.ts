@@ -13,34 +13,16 @@ export interface WebhookMessage {
  * Builds the message for a template change. Includes only immutable fields, so that retries send the same
  * body.
  */
-export function createChangeMessage(
-  delivery: { readonly id: number; readonly webhookId: number },
-  change: TemplateChange,
-): WebhookMessage {
+export function createChangeMessage(delivery: DeliveryRef, change: TemplateChange): WebhookMessage {
   const { id: databaseId, at, kind, clusterId, vmid, name, node, fromNode, runId, detail } = change;
-  const details = {
-    databaseId,
-    at: at.toISOString(),
-    kind,
-    clusterId,
-    vmid,
-    name,
-    node,
-    fromNode,
-    runId,
-    detail,
-  };
-  return createMessage({
-    id: String(delivery.id),
-    webhookId: delivery.webhookId,
-    event: kind,
-    change: details,
+  return createMessage(delivery, kind, {
+    change: { databaseId, at: at.toISOString(), kind, clusterId, vmid, name, node, fromNode, runId, detail },
   });
 }
 
 /** Builds the message for a cluster, run or family event. */
 export function createEventMessage(
-  delivery: { readonly id: number; readonly webhookId: number },
+  delivery: DeliveryRef,
   { id: databaseId, at, kind, clusterId, runId, outcome, code, message, family, version, channel }: HubEvent,
 ): WebhookMessage {
   const data = {
@@ -54,29 +36,28 @@ export function createEventMessage(
     message,
     ...(family === null ? {} : { family, version, channel }),
   };
-  return createMessage({
-    id: String(delivery.id),
-    webhookId: delivery.webhookId,
-    event: kind,
-    change: null,
-    data,
-  });
+  return createMessage(delivery, kind, { change: null, data });
 }
 
 /** Builds an empty message for testing a receiver. */
 export function createTestMessage(webhookId: number, now: number): WebhookMessage {
-  return createMessage({ id: `test-${webhookId}-${now}`, webhookId, event: 'TEST', change: null });
+  return createMessage({ id: `test-${webhookId}-${now}`, webhookId }, 'TEST', { change: null });
 }
 
-interface MessageParts {
-  readonly id: string;
+interface DeliveryRef {
+  readonly id: number | string;
   readonly webhookId: number;
-  readonly event: string;
-  readonly change: object | null;
-  /** Event details. Omitted from change and test messages. */
-  readonly data?: object;
 }
 
-function createMessage({ id, webhookId: webhook, event, change, data }: MessageParts): WebhookMessage {
-  return { id, event, body: JSON.stringify({ delivery: id, webhook, event, change, data }) };
+function createMessage(
+  delivery: DeliveryRef,
+  event: string,
+  payload: { change: object | null; data?: object },
+): WebhookMessage {
+  const id = String(delivery.id);
+  return {
+    id,
+    event,
+    body: JSON.stringify({ delivery: id, webhook: delivery.webhookId, event, ...payload }),
+  };
 }

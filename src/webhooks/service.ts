@@ -101,10 +101,7 @@ async function createOnce(
     await saveIdempotentResult(database, request, String(webhook.id));
     return webhook;
   }
-  const id = Number(previous.result);
-  const webhook = await database.webhook.findUnique({ where: { id } });
-  if (webhook === null) throw webhookNotFoundError(id);
-  return webhook;
+  return requireWebhook(database, Number(previous.result));
 }
 
 /**
@@ -119,8 +116,7 @@ async function updateWebhook(
   const { kinds, events, active, secret, ...others } = parseWebhookInput(updateWebhookSchema, changes);
   return store.transaction(async (database) => {
     await lockEventTables(database, store.provider);
-    const webhook = await database.webhook.findUnique({ where: { id } });
-    if (webhook === null) throw webhookNotFoundError(id);
+    const webhook = await requireWebhook(database, id);
     await requireCluster(database, others.clusterId);
     const isActivating = active === true && !webhook.active;
     if (active === false && webhook.active) await deactivateWebhook(database, id, new Date(clock.now()));
@@ -149,8 +145,7 @@ async function testWebhook(
   id: number,
   signal = new AbortController().signal,
 ): Promise<DeliveryOutcome> {
-  const webhook = await store.prisma.webhook.findUnique({ where: { id } });
-  if (webhook === null) throw webhookNotFoundError(id);
+  const webhook = await requireWebhook(store.prisma, id);
   const now = clock.now();
   const message = createTestMessage(id, now);
   return attemptDelivery({
@@ -164,11 +159,14 @@ async function testWebhook(
   });
 }
 
+async function requireWebhook(database: Database, id: number): Promise<Webhook> {
+  const webhook = await database.webhook.findUnique({ where: { id } });
+  if (webhook === null) throw webhookNotFoundError(id);
+  return webhook;
+}
+
 /** @throws {WebhookError} `CLUSTER_NOT_FOUND` if the given cluster does not exist. */
-async function requireCluster(
-  database: Pick<Database, 'cluster'>,
-  clusterId: string | null | undefined,
-): Promise<void> {
+async function requireCluster(database: Database, clusterId: string | null | undefined): Promise<void> {
   if (clusterId === null || clusterId === undefined) return;
   const cluster = await database.cluster.findUnique({ where: { id: clusterId }, select: { id: true } });
   if (cluster === null) {

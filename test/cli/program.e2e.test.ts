@@ -77,7 +77,7 @@ describe('config', () => {
     const { code, stderr } = await runHub(args, { folder: temp.folder });
     expect(code).toBe(1);
     expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'AUTH_NOT_CONFIGURED' } });
-    expect(stderr).toMatch(/HOST=0\.0\.0\.0 is reachable .* hub token create <name> --role admin/);
+    expect(stderr).toMatch(/HOST=0\.0\.0\.0 is reachable .* "hub token create <name> --role admin/);
     await runHub(['token', 'create', 'me', '--role', 'admin'], { folder: temp.folder });
     const server = startHub(args, { folder: temp.folder });
     const [, port] = await server.waitFor(/"url":"http:.*:(\d+)"/);

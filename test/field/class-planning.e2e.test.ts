@@ -22,7 +22,7 @@ const withoutDisk = (cluster: WorldCluster): WorldCluster => ({
   guests: cluster.guests.map((guest) => ({ ...guest, disks: [] })),
 });
 
-describe('nodes that lack a bridge or snippet', { timeout: 90_000 }, () => {
+describe('deploying a class to nodes that lack a bridge or snippet', { timeout: 90_000 }, () => {
   it.each([
     [9000, /^ {2}warning: Node pve2 has no bridge or network vmbr1 \(net0\): /m],
     [9001, /^ {2}warning: Node pve2 is missing the file local:snippets\/user\.yaml \(cicustom\): /m],
@@ -39,7 +39,7 @@ describe('nodes that lack a bridge or snippet', { timeout: 90_000 }, () => {
     ]);
   });
 
-  it('rejects the deployment if the VMs must start and no node is usable', async () => {
+  it('fails if the VMs must start and no node is usable', async () => {
     field = await openField('j');
     await openClass(9000, '--start', '--node', 'pve2');
     const { code, stderr } = await field.hub('class', 'deploy', '1');
@@ -48,7 +48,7 @@ describe('nodes that lack a bridge or snippet', { timeout: 90_000 }, () => {
     expect(field.state().counts.clones).toBe(0);
   });
 
-  it('deploys with a warning if the VMs are not started', async () => {
+  it('succeeds with a warning if the VMs do not have to start', async () => {
     field = await openField('j');
     await openClass(9000);
     const { stdout } = await field.hub('class', 'deploy', '1', '--dry-run');
@@ -68,7 +68,7 @@ describe('nodes that lack a bridge or snippet', { timeout: 90_000 }, () => {
   });
 });
 
-describe('an original that Proxmox cannot clone or migrate', { timeout: 90_000 }, () => {
+describe('deploying an original that Proxmox cannot clone or migrate', { timeout: 90_000 }, () => {
   const usb = (cluster: WorldCluster): WorldCluster => ({
     ...cluster,
     guests: cluster.guests.map((guest) => ({
@@ -93,7 +93,7 @@ describe('an original that Proxmox cannot clone or migrate', { timeout: 90_000 }
     expect(await field.hubJson('class', 'show', '1')).toMatchObject({ state: 'DRAFT' });
   });
 
-  it('deploys a non-migratable original on its own node and rejects other nodes', async () => {
+  it("uses the original's own node and rejects other nodes if migration is impossible", async () => {
     field = await openField('prot', {
       change: (cluster) => ({
         ...cluster,

@@ -124,7 +124,7 @@ describe('an HA-managed VM', { timeout: 120_000 }, () => {
     expect(await show()).toMatchObject({ state: 'READY', pendingRemovals: [] });
   });
 
-  it('is marked for removal if only the Proxmox error reveals that HA manages it', async () => {
+  it('stays pending removal if its HA status is discovered only from a Proxmox error', async () => {
     const old = await openClass('ha');
     const reason = `unable to remove VM ${old} - used in HA resources and purge parameter not set.`;
     const fault = { kind: 'refuse', method: 'DELETE', status: 500, reason } as const;

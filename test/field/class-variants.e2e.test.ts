@@ -114,7 +114,7 @@ describe.each(kinds)('blocked removal of a class $kind', { timeout: 120_000 }, (
     ['VM.PowerMgmt', all.replace(' VM.PowerMgmt', '')],
     ['VM.Allocate', all.replace(' VM.Allocate', '')],
   ])(
-    'reports the guest if %s is missing on it and removes it once the privilege is granted',
+    'reports a guest on which the account lacks %s, and removes the guest once the privilege is granted',
     async (privilege, rest) => {
       const old = await openClass('prot', kind);
       await change(old);
@@ -142,7 +142,7 @@ describe.each(kinds)('blocked removal of a class $kind', { timeout: 120_000 }, (
     },
   );
 
-  it('keeps tracking a guest on which VM.Audit is missing', async () => {
+  it('keeps tracking a guest on which the account lacks VM.Audit', async () => {
     const old = await openClass('prot', kind);
     await restrict(old, 'VM.PowerMgmt');
     const reset = await field.hub('class', 'reset', '1', '1', '--yes');
@@ -156,7 +156,7 @@ describe.each(kinds)('blocked removal of a class $kind', { timeout: 120_000 }, (
     expect(await show()).toMatchObject({ state: 'DELETED', pendingRemovals: [] });
   });
 
-  it('rejects removing a class base with replicate remove', async () => {
+  it('the "replicate remove" command refuses to remove a class base', async () => {
     await openClass('prot', kind);
     const base = field.state().guests.find(({ template, vmid }) => template && vmid !== 9000)?.vmid ?? 0;
     for (const more of [['--dry-run'], ['--yes']]) {

@@ -30,7 +30,7 @@ async function runWith(fault: Fault) {
   return { code, output: stdout + stderr, run };
 }
 
-describe('a migration that fails', { timeout: 120_000 }, () => {
+describe('error reporting for a failed migration', { timeout: 120_000 }, () => {
   it('reports the cause from the task log instead of "migration aborted"', async () => {
     const { code, output, run } = await runWith({ kind: 'migration-breaks', when: 'early', message: noPool });
     expect(code).toBe(1);
@@ -56,7 +56,7 @@ describe('a migration that fails', { timeout: 120_000 }, () => {
   });
 });
 
-describe('other tasks that fail', { timeout: 120_000 }, () => {
+describe('error reporting for other failed tasks', { timeout: 120_000 }, () => {
   it('detects a full storage from the log of a failed clone', async () => {
     const { run } = await runWith({ kind: 'copy-fails' });
     expect(run.errorCode).toBe('STORAGE_FULL');

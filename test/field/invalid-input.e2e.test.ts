@@ -14,7 +14,7 @@ beforeAll(async () => {
 });
 afterAll(() => field.close());
 
-describe('replicate plan and run', () => {
+describe('the "replicate plan" and "replicate run" commands', () => {
   it.each([
     ['an unknown VMID', ['--vmid', '9001'], /Template 9001 does not exist in lab.*hub template list/],
     ['a misspelled node', ['--node', 'pve22'], /Node "pve22" does not exist in lab; did you mean "pve2"\?/],
@@ -38,7 +38,7 @@ describe('replicate plan and run', () => {
     expect(await field.hubJson('replicate', 'status')).toEqual([]);
   });
 
-  it('explain that a VMID is a replica or not a template', async () => {
+  it('explain that a requested VMID belongs to a replica or to a guest that is not a template', async () => {
     expect((await field.hub('replicate', 'run', '--vmid', '9000')).code).toBe(0);
     const replica = await field.hub('replicate', 'plan', '--vmid', '100');
     expect(replica.stderr).toMatch(/Template 100 in lab is a replica of 9000; request the original/);
@@ -82,7 +82,7 @@ describe('a node that has never been online', () => {
   });
 });
 
-describe('class create', () => {
+describe('the "class create" command', () => {
   it('rejects unknown nodes', async () => {
     const args = ['create', 'Rust', '--cluster', 'lab', '--source', '9000', '--node', 'pve1', 'pve22'];
     const { code, stderr } = await field.hub('class', ...args);
@@ -92,7 +92,7 @@ describe('class create', () => {
   });
 });
 
-describe('stats', () => {
+describe('the "stats" command', () => {
   it('rejects an unknown cluster', async () => {
     const { code, stderr } = await field.hub('stats', '--cluster', 'lap');
     expect(stderr).toMatch(/Unknown cluster "lap"; did you mean "lab"\?/);
@@ -100,7 +100,7 @@ describe('stats', () => {
   });
 });
 
-describe('replicate policy set', () => {
+describe('the "replicate policy set" command', () => {
   it('saves a policy with unknown nodes, storages and templates and warns about each', async () => {
     const include = 'templates.include={vmids: [9000, 9009], names: [debain-12, "deb*"]}';
     const args = [include, 'nodes.exclude=[pve3]', 'storage={pve22: local-lvm, "*": local-zfs}'];
@@ -121,7 +121,7 @@ describe('replicate policy set', () => {
     expect((await field.hub('replicate', 'plan')).stdout).not.toContain("policy's");
   });
 
-  it('also warns in a dry run', async () => {
+  it('also warns about unknown names in a dry run', async () => {
     const args = ['nodes.include=[pve-2]', '--dry-run'];
     const { stdout } = await field.hub('replicate', 'policy', 'set', 'lab', ...args);
     expect(stdout).toMatch(
@@ -140,7 +140,7 @@ describe('without configured clusters', () => {
     [['replicate', 'run'], /No clusters are configured/],
     [['scan'], /No clusters are configured/],
     [['doctor'], /No clusters are configured/],
-  ])('%j reports that no cluster is configured', async (args, message) => {
+  ])('the command %j reports that no cluster is configured', async (args, message) => {
     const { code, stderr } = await runHubInProcess(args, place);
     expect(stderr).toMatch(message);
     expect(code).toBe(1);
@@ -159,7 +159,7 @@ describe('a read-only command with a typo in DATABASE_URL', () => {
     ['cluster', 'list'],
     ['webhook', 'list'],
     ['stats'],
-  ])('%s %s %s does not create a database', async (...args) => {
+  ])('does not create a database (%s %s %s)', async (...args) => {
     const environment = { DATABASE_URL: 'file:hbu.db' };
     const { code, stderr } = await runHubInProcess(args, { folder: place.folder, environment });
     expect(stderr).toMatch(/hbu\.db/);
@@ -168,7 +168,7 @@ describe('a read-only command with a typo in DATABASE_URL', () => {
   });
 });
 
-describe('persisted operations', () => {
+describe('validation of persisted operations', () => {
   const place = createTempFolder();
   afterAll(() => place.remove());
 

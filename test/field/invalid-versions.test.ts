@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { openField } from './support/open-field.ts';
 
-test('family show and doctor report versions that do not fit the order', async () => {
+test('the "family show" and "doctor" commands report versions that are invalid for the family\'s sort order', async () => {
   const family = {
     name: 'ubuntu',
     originals: { names: ['ubuntu--*'] },

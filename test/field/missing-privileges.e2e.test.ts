@@ -42,7 +42,7 @@ describe('an account that cannot see any guests', { timeout: 60_000 }, () => {
     ['n: a token without privileges', (cluster: WorldCluster) => cluster],
     ['n2: a token with Sys.Audit only', grantToken({ path: '/', role: 'PVEAuditorOfNothing' })],
     ['a token with privileges on an empty pool only', grantToken({ path: '/pool/hub', role: 'TemplateHub' })],
-  ])('fails scan, plan and run and records a cluster error (%s)', async (what, change) => {
+  ])('causes the scan, plan and run commands to fail and a cluster error to be recorded (%s)', async (what, change) => {
     const role = { id: 'PVEAuditorOfNothing', privileges: ['Sys.Audit'] };
     const lab = await open('n', {
       change: (cluster) => change({ ...cluster, roles: [...cluster.roles, role] }),
@@ -56,12 +56,12 @@ describe('an account that cannot see any guests', { timeout: 60_000 }, () => {
     expect(clusters).toMatchObject([{ lastErrorCode: 'NO_GUESTS_VISIBLE', templateCount: 0 }]);
   });
 
-  it('fails every command in the unmodified world n2', async () => {
+  it('causes every command to fail in the unmodified simulator world "n2"', async () => {
     const { codes } = await tryAll(await open('n2'));
     expect(codes).toEqual([1, 1, 1]);
   });
 
-  it('fails the run without retrying', async () => {
+  it('causes a run to fail without retries', async () => {
     const lab = await open('n');
     await lab.hub('replicate', 'run');
     expect(await lab.hubJson('replicate', 'status')).toMatchObject([
@@ -83,7 +83,7 @@ describe('an account that cannot see any guests', { timeout: 60_000 }, () => {
     ]);
   });
 
-  it('keeps the previously scanned templates', async () => {
+  it('does not cause previously scanned templates to be lost', async () => {
     const lab = await open('n', { change: grantToken({ path: '/', role: 'TemplateHub' }) });
     expect((await lab.hub('scan')).code).toBe(0);
     await lab.control({
@@ -99,14 +99,14 @@ describe('an account that cannot see any guests', { timeout: 60_000 }, () => {
 describe('an account with all required privileges', () => {
   const full = grantToken({ path: '/', role: 'TemplateHub' });
 
-  it('succeeds on an empty cluster', async () => {
+  it('works with an empty cluster', async () => {
     const lab = await open('n', { change: (cluster) => full({ ...cluster, guests: [] }) });
     const { scan, plan, run } = await tryAll(lab);
     expect([scan.code, plan.code, run.code]).toEqual([0, 0, 0]);
     expect(await lab.hubJson('cluster', 'list')).toMatchObject([{ lastErrorCode: null }]);
   });
 
-  it('succeeds on a cluster that has only containers', async () => {
+  it('works with a cluster that has only containers', async () => {
     const container = {
       vmid: 9100,
       type: 'lxc' as const,
@@ -124,7 +124,7 @@ describe('an account with all required privileges', () => {
 });
 
 describe('an account without storage privileges', () => {
-  it('fails the scan with an explanation', async () => {
+  it('causes the scan to fail with an explanation', async () => {
     const lab = await open('n', { change: grantToken({ path: '/vms', role: 'TemplateHub' }) });
     const { code, stderr, stdout } = await lab.hub('scan');
     expect(code).toBe(1);

@@ -14,8 +14,8 @@ beforeAll(async () => {
 });
 afterAll(() => field.close());
 
-describe('a paused cluster', () => {
-  it('replicate run reports the pause and leaves the run queued after --timeout', async () => {
+describe('on a paused cluster,', () => {
+  it('the "replicate run" command reports the pause and leaves the run queued when --timeout expires', async () => {
     await field.hub('replicate', 'pause', 'lab');
     const { code, stdout, stderr } = await field.hub('replicate', 'run', '--timeout', '5s');
     expect(code).toBe(1);
@@ -33,13 +33,13 @@ describe('a paused cluster', () => {
     );
   });
 
-  it('replicate plan reports the pause and the resume command', async () => {
+  it('the "replicate plan" command reports the pause and how to resume', async () => {
     const { code, stderr } = await field.hub('replicate', 'plan');
     expect(code).toBe(1);
     expect(stderr).toMatch(/^No plan for lab: .*paused\nResume with: hub replicate resume lab /);
   });
 
-  it('replication continues after replicate resume', async () => {
+  it('replication continues after the "replicate resume" command', async () => {
     expect((await field.hub('replicate', 'resume')).code).toBe(0);
     const { code, stdout } = await field.hub('replicate', 'run');
     expect(code).toBe(0);
@@ -57,8 +57,8 @@ describe('a run without steps', () => {
   });
 });
 
-describe('replicate remove', () => {
-  it('requires --yes without a terminal', async () => {
+describe('the "replicate remove" command', () => {
+  it('requires --yes if no terminal is attached', async () => {
     const { code, stdout, stderr } = await field.hub('replicate', 'remove', '100');
     expect(code).toBe(2);
     expect(stdout).toMatch(/^ {2}remove {2}100 debian-12-replica on pve2 \(requested\)$/m);
@@ -78,7 +78,7 @@ describe('replicate remove', () => {
     );
   });
 
-  it('removes the replica with --yes', async () => {
+  it('removes the replica if --yes is passed', async () => {
     const { code, stdout } = await field.hub('replicate', 'remove', '100', '--yes');
     expect(code).toBe(0);
     expect(stdout).toMatch(/ removal +command +succeeded +1\/1/);

@@ -92,8 +92,8 @@ describe('disk format conversion', () => {
   });
 });
 
-describe('templates that depend on host resources', () => {
-  it('keeps a hook script in the replica and warns that the target node lacks it', async () => {
+describe('replicating templates that depend on host resources', () => {
+  it('keeps a hook script in the replica and warns that the target node lacks the script', async () => {
     const lab = await open('c');
     const [line] = await plan(lab);
     expect(line?.warnings).toMatchObject([
@@ -111,7 +111,7 @@ describe('templates that depend on host resources', () => {
     ['fg', 'PRIVILEGE_MISSING', 'Mapping.Use on /mapping/pci/gpu'],
     ['g', 'PRIVILEGE_MISSING', 'Sys.Console on /'],
     ['h', 'SOURCE_ISO_LOST', 'sata0'],
-  ])('blocks the template of world %s with %s and never clones it', async (world, code, expected) => {
+  ])('blocks the template in simulator world %s with reason %s and never clones it', async (world, code, expected) => {
     const lab = await open(world);
     expect(await plan(lab)).toMatchObject([
       { state: 'BLOCKED', reasonCode: code, reason: expect.stringContaining(expected) },
@@ -124,13 +124,13 @@ describe('templates that depend on host resources', () => {
     ['f2', /Template 9000 uses a local device of node pve1 \(serial0\)/],
     ['fg', /Mapping\.Use missing on \/mapping\/pci\/gpu.*template 9000 with its hostpci0/],
     ['g', /Sys\.Console missing on \/: .*template 9000 with its sata0/],
-  ])('doctor reports the blocker in world %s', async (world, expected) => {
+  ])('shows the blocker in the "doctor" output for simulator world %s', async (world, expected) => {
     const lab = await open(world);
     const { stdout } = await lab.hub('doctor');
     expect(stdout).toMatch(expected);
   });
 
-  it('replicates a mapped device to nodes with that mapping if Mapping.Use is granted', async () => {
+  it('copies a template with a mapped device to nodes that have the mapping if Mapping.Use is granted', async () => {
     const lab = await open('fg', {
       change: (cluster) => ({
         ...cluster,
@@ -169,7 +169,7 @@ describe('templates that depend on host resources', () => {
   });
 });
 
-describe('storage and name conflicts', () => {
+describe('planning with storage and name conflicts', () => {
   it('skips a VMID that has a leftover volume and reports the volume once', async () => {
     const lab = await open('b', {
       change: (cluster) => ({
@@ -187,7 +187,7 @@ describe('storage and name conflicts', () => {
     expect(advice).toMatchObject([{ phase: 'DONE', errorCode: 'UNREFERENCED_VOLUMES' }]);
   });
 
-  it('overcommits a 100 GiB thin pool with a sparse 200 GiB disk and warns', async () => {
+  it('warns when it overcommits a 100 GiB thin pool with a sparse 200 GiB disk', async () => {
     const lab = await open('th');
     expect(await plan(lab)).toMatchObject([
       { state: 'PLANNED', warnings: [{ code: 'OVERCOMMITTED' }, { code: 'OVERCOMMITTED' }] },
@@ -220,7 +220,7 @@ describe('storage and name conflicts', () => {
     expect(lines[0]?.warnings[0]?.message).toContain('sameName: merge');
   });
 
-  it('treats originals with the same name as one template with sameName: merge', async () => {
+  it('treats originals with the same name as one template if sameName is "merge"', async () => {
     const lab = await open('b', { ...sameNameOptions, policy: { sameName: 'merge' } });
     expect((await plan(lab)).map(({ reasonCode }) => reasonCode)).toEqual(['SAME_NAME', 'SAME_NAME']);
     expect(await runThrice(lab)).toEqual([0, 0, 0]);

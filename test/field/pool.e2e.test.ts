@@ -37,7 +37,7 @@ function limitToPool(cluster: WorldCluster): WorldCluster {
 }
 
 describe('an account restricted to a pool', () => {
-  it('creates replicas in the pool set in the policy', { timeout: 90_000 }, async () => {
+  it('creates replicas in the pool that the policy specifies', { timeout: 90_000 }, async () => {
     const lab = await open('n', { change: limitToPool, policy: { pool: 'copies' } });
     expect(await lab.hub('doctor')).toMatchObject({ code: 0 });
     expect(await lab.hub('replicate', 'run')).toMatchObject({ code: 0 });
@@ -63,8 +63,8 @@ describe('an account restricted to a pool', () => {
   });
 });
 
-describe('doctor reports template-specific privileges', () => {
-  it('reports Mapping.Use for a mapped device, with the command to grant it', async () => {
+describe('the "doctor" check of template-specific privileges', () => {
+  it('reports that a mapped device requires Mapping.Use and shows the command that grants it', async () => {
     const lab = await open('fg');
     const { code, stdout } = await lab.hub('doctor');
     expect(code).toBe(0);
@@ -72,7 +72,7 @@ describe('doctor reports template-specific privileges', () => {
     expect(stdout).toMatch(/^ {2}pveum acl modify \/mapping\/pci\/gpu /m);
   });
 
-  it('reports Sys.Console for a host CD drive', async () => {
+  it('reports that a host CD drive requires Sys.Console', async () => {
     const lab = await open('g');
     expect((await lab.hub('doctor')).stdout).toMatch(/Sys\.Console missing on \//);
   });

@@ -26,7 +26,7 @@ async function outdate(): Promise<void> {
 }
 
 describe('an outdated replica', () => {
-  it('is replaced but kept if it is protected', async () => {
+  it('gets a replacement but is not removed if it is protected', async () => {
     await field.control({ do: 'set-guest', vmid: replica, config: { protection: '1' } });
     await outdate();
     const { stdout } = await field.hub('replicate', 'plan');

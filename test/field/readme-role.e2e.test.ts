@@ -65,14 +65,14 @@ describe("the README's commands", () => {
     expect(await lab.hubJson('replicate', 'status')).toMatchObject([{ outcome: 'SUCCEEDED', stepsDone: 1 }]);
   });
 
-  it('define the same role that doctor suggests', () => {
+  it('define the same role that the "doctor" command suggests', () => {
     const privileges = /-privs "([^"]*)"/.exec(readmeCommands[0] ?? '')?.[1]?.split(' ') ?? [];
     expect(privileges.toSorted()).toEqual(listRolePrivileges('8.4.21').toSorted());
   });
 });
 
-describe("the doctor's commands", () => {
-  it.each(['n', 'n2'])('fix the missing privileges in world %s', { timeout: 90_000 }, async (name) => {
+describe('the commands that "doctor" suggests', () => {
+  it.each(['n', 'n2'])('grant the missing privileges in simulator world %s', { timeout: 90_000 }, async (name) => {
     const lab = await open(name);
     const send = await logIn(lab);
     const { code, stdout } = await lab.hub('doctor');
@@ -90,7 +90,7 @@ describe("the doctor's commands", () => {
   });
 });
 
-describe('the doctor time check', () => {
+describe('the clock check of the "doctor" command', () => {
   it('accepts the accelerated clock of a simulator', async () => {
     const lab = await open('n2', { simulatorSpeed: 50 });
     await new Promise((resolve) => setTimeout(resolve, 500));

@@ -26,7 +26,7 @@ test('allows at most four concurrent linked clones per storage', () => {
   );
 });
 
-test('serializes linked clones of the same container', () => {
+test('creates linked clones of the same container one at a time', () => {
   const ready = [step(1, ['a'], 'LXC'), step(2, ['b'], 'LXC')];
   expect(selectLinkedClones({ ready, running: [] }).map(({ row }) => row.id)).toEqual([1]);
 });

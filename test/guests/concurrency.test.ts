@@ -42,7 +42,7 @@ describe('selectFullClones', () => {
     expect(selectFullClones({ ready, running: [], limits })).toEqual([ready[1]]);
   });
 
-  it('serves the busiest node first', () => {
+  it('starts with the source node that has the most pending work', () => {
     const alone = copy('pve1', 'pve4', { bytes: 12 });
     const many = ['pve3', 'pve4', 'pve5'].map((to) => copy('pve2', to));
     expect(
@@ -51,7 +51,7 @@ describe('selectFullClones', () => {
     ).toBe('pve2');
   });
 
-  it('serializes copies of the same container and replacements for the same source', () => {
+  it('selects only one copy at a time if copies clone the same container or replace replicas of one source', () => {
     const two = { ...limits, perSource: 2 };
     const containers = ['pve2', 'pve3'].map((to) => copy('pve1', to, { guestKind: 'lxc' }));
     expect(selectFullClones({ ready: containers, running: [], limits: two })).toHaveLength(1);
@@ -76,7 +76,7 @@ describe('selectFullClones', () => {
       [copy('pve5', 'pve6'), copy('pve7', 'pve8'), copy('pve9', 'pve4')],
       false,
     ],
-  ])('applies limits of two per resource and three per cluster if %s', (_, running, isSelected) => {
+  ])('applies the limits of two copies per resource and three per cluster if %s', (_, running, isSelected) => {
     const some = { perSource: 2, perTarget: 2, perStorage: 2, perCluster: 3 };
     const ready = [copy('pve1', 'pve2')];
     expect(selectFullClones({ ready, running, limits: some })).toEqual(isSelected ? ready : []);
@@ -114,7 +114,7 @@ describe('selectFullClones', () => {
     expect(chosen).toHaveLength(isSelected ? 1 : 0);
   });
 
-  it('respects every limit, counting running steps', () => {
+  it('respects every concurrency limit, including the steps that are already running', () => {
     fc.assert(
       fc.property(fc.array(anyCopy, { maxLength: 20 }), someLimits, (ready, some) => {
         const running = selectFullClones({ ready: ready.slice(0, 5), running: [], limits: some });

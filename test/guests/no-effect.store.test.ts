@@ -45,7 +45,7 @@ test.each([
   ['a conversion', { method: 'POST', path: /\/template$/, type: 'qmtemplate' }, 'is not a template'],
   ['a migration', { method: 'POST', path: /\/migrate$/, type: 'qmigrate' }, 'is still on pve1'],
 ] as const)(
-  'retries %s that succeeds without effect with backoff, then rolls back',
+  'retries with backoff and then rolls back if %s reports success but has no effect',
   async (_, call, missing) => {
     const { steps, calls, warnings, elapsedMs, guests } = await replicateOn(call);
     expect(steps).toMatchObject([{ phase: 'FAILED', errorCode: 'NO_EFFECT', vmid: null }]);
@@ -58,7 +58,7 @@ test.each([
   },
 );
 
-test('limits retries of a clone that succeeds without effect', async () => {
+test('limits retries of a clone task that reports success but has no effect', async () => {
   const { steps, calls, elapsedMs } = await replicateOn({
     method: 'POST',
     path: /\/clone$/,
@@ -69,7 +69,7 @@ test('limits retries of a clone that succeeds without effect', async () => {
   expect(elapsedMs).toBeGreaterThan(60_000);
 });
 
-test('limits retries of an ineffective container conversion, which returns no UPID', async () => {
+test('limits retries of a container conversion that has no effect and returns no task ID', async () => {
   const world = buildWorld({ nodes: 2, local: 0, shared: 0 });
   const content = ['images', 'rootdir'];
   world.clusters[0]?.storages?.push({ id: 'thin', type: 'lvmthin', content });
@@ -98,7 +98,7 @@ test.each([
     { method: 'POST', path: /\/snapshot$/, type: 'qmsnapshot' },
     'has no snapshot fresh',
   ],
-] as const)('limits retries of %s that succeeds without effect', async (_, recipe, call, missing) => {
+] as const)('limits retries of %s that reports success but has no effect', async (_, recipe, call, missing) => {
   const noOp = createNoOpTasks(call);
   laboratory = await createLaboratory({
     world: buildWorld({ nodes: 1, local: 1, shared: 0 }),
@@ -126,7 +126,7 @@ test.each([
   expect(noOp.count()).toBe(attempts);
 });
 
-test('limits retries of a removal that succeeds without effect, and keeps the template row', async () => {
+test('limits retries of a removal that reports success but has no effect, and keeps the template row', async () => {
   const noOp = createNoOpTasks({ method: 'DELETE', path: /\/qemu\/\d+$/, type: 'qmdestroy' });
   laboratory = await createLaboratory({
     world: buildWorld({ nodes: 2, local: 1, shared: 0 }),

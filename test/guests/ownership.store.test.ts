@@ -107,7 +107,7 @@ test('does not remove replicas as orphans while their original is temporarily a 
   expect(find(lab, 100)).toBeUndefined();
 });
 
-describe('a replica converted to a VM, after database loss', () => {
+describe('after the database is lost, a replica that was converted to a VM', () => {
   async function loseDatabase(world: WorldInput, config: Record<string, string | null>, policy?: unknown) {
     const { lab, server } = await open(world, policy);
     expect(find(lab, 100)).toMatchObject({ template: true });
@@ -174,7 +174,7 @@ test('does not convert a repurposed replica back to a template after an old data
   expect(find(lab, 101)).toMatchObject({ template: true, node: 'pve2' });
 });
 
-test('a removal step from a restored database keeps a newer copy with the same VMID', async () => {
+test('a removal step from a restored database does not remove a newer copy with the same VMID', async () => {
   const { lab, server } = await open(buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 }));
   // Replica 100 is replaced by 101, which is then replaced by a new 100.
   for (const [round, ctime] of [1_720_000_001, 1_720_000_002].entries()) {

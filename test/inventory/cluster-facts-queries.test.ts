@@ -38,11 +38,11 @@ it.each([
   [{ ide2: 'cdrom,media=cdrom' }, { paths: ['/'] }],
   [{ hostpci0: 'mapping=gpu' }, { mappings: ['pci/gpu'], paths: ['/mapping/pci/gpu'] }],
   [{ hostpci0: '0000:01:00' }, {}],
-])('a guest configured with %j requires the fact queries %j', (config, queries) => {
+])('a guest configured with %j requires the cluster lookups %j', (config, queries) => {
   expect(listQueries(config)).toEqual({ ...empty, ...queries });
 });
 
-it('deduplicates fact queries across guests', () => {
+it('requests a cluster fact only once if several guests need it', () => {
   const config = { usb0: 'mapping=key', cicustom: 'user=gone:a,meta=gone:b', net0: 'virtio,bridge=vmbr0' };
   const queries = {
     bridges: ['pve1', 'pve2'],

@@ -70,6 +70,6 @@ it('treats empty bridge and storage lists as unknown', async () => {
   expect(await read(partial)).toEqual(empty);
 });
 
-it('rejects with the abort reason', async () => {
+it("rejects with the signal's reason if reading cluster facts is aborted", async () => {
   await expect(read(responses, AbortSignal.abort(new Error('enough')))).rejects.toThrow('enough');
 });

@@ -100,7 +100,7 @@ it('does not wrap the client of a cluster that skips the duplicate check', () =>
   expect(guard.guard(client)).toBe(client);
 });
 
-it('allows only the first configured duplicate, regardless of request order', async () => {
+it('allows only the first entry of a cluster that is configured twice, regardless of request order', async () => {
   const request = start({ a: { authority: 'X' }, b: { authority: 'X' }, c: { authority: 'X' } });
   expect(await Promise.all(['c', 'b', 'a'].map((id) => request(id)))).toEqual([
     'SAME_CLUSTER',
@@ -109,7 +109,7 @@ it('allows only the first configured duplicate, regardless of request order', as
   ]);
 });
 
-it('explains how to merge duplicate entries', async () => {
+it('explains how to merge duplicate cluster entries', async () => {
   const guard = open({ a: { authority: 'X' }, b: { authority: 'X' } });
   await expect(getVersion(guard.guard(connect('b')))).rejects.toThrow('host: [a.example, b.example]');
 });
@@ -155,7 +155,7 @@ it('skips the identity lookup if only one cluster is configured', async () => {
   expect(lookups).toEqual([]);
 });
 
-it('waits once for an unresponsive cluster and compares again after it is identified', async () => {
+it('waits only once for an unresponsive cluster, and repeats the duplicate check once its identity is known', async () => {
   const request = start({ a: 'hang', b: { authority: 'X' } });
   const result = request('b');
   await expect.poll(() => clock.sleeping).toBe(1);
@@ -168,7 +168,7 @@ it('waits once for an unresponsive cluster and compares again after it is identi
   expect(await request('b')).toBe('SAME_CLUSTER');
 });
 
-it('detects a duplicate after a restart even if the first entry is unreachable', async () => {
+it('detects a duplicate cluster after a restart even if its first entry is unreachable', async () => {
   const request = start({ a: { authority: 'X' }, b: { authority: 'X' } });
   expect(await request('a')).toBe('ok');
   expect(await start({ a: { code: 'UNREACHABLE' }, b: { authority: 'X' } })('b')).toBe('SAME_CLUSTER');
@@ -191,7 +191,7 @@ it('retries an incomplete identity lookup after a minute', async () => {
   expect(await request('b')).toBe('SAME_CLUSTER');
 });
 
-it('stops waiting for identity lookups on abort', async () => {
+it('stops waiting for cluster identity lookups when the request is aborted', async () => {
   const controller = new AbortController();
   const result = start({ a: 'hang', b: 'hang' })('b', controller.signal);
   controller.abort(new Error('the server stops'));

@@ -138,7 +138,7 @@ test('a new kind of step resumes in its stored phase after a crash, and is retri
   expect(calls).toEqual(['plan', 'start', 'verify', 'verify']);
 });
 
-test('cancelling a new kind of step runs its own rollback and preserves its state', async () => {
+test("cancelling a step of a new kind runs its handler's rollback and preserves the step state", async () => {
   const { calls, cancel, resume, readStep } = await crashDuringBuild();
   await cancel();
   expect(await resume()).toMatchObject({ outcome: 'CANCELLED' });
@@ -146,7 +146,7 @@ test('cancelling a new kind of step runs its own rollback and preserves its stat
   expect(JSON.parse((await readStep()).parameters)).toMatchObject({ image: 'debian-13', verdict: 'CANCEL' });
 });
 
-test('a phase that the handler does not define fails the step', async () => {
+test('a step fails if its handler does not define the current phase', async () => {
   const { lab, resume } = await crashDuringBuild();
   await lab.store.prisma.replicationStep.updateMany({ data: { phase: 'CLONING' } });
   expect(await resume()).toMatchObject({ outcome: 'FAILED', errorCode: 'INTERNAL' });

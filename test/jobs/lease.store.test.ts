@@ -21,7 +21,7 @@ test('grants a lease to exactly one concurrent caller', async () => {
   expect(leases.filter((lease) => lease !== undefined)).toHaveLength(1);
 });
 
-test('allows takeover only after expiry, and then rejects writes by the previous holder', async () => {
+test('allows a lease to be taken over only after it expires, then rejects writes by the previous holder', async () => {
   const first = await acquire('a');
   await laboratory.clock.advance(700);
   await first?.renew();

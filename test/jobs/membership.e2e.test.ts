@@ -47,7 +47,7 @@ afterAll(async () => {
   await postgres.stop();
 });
 
-test('the assigned server executes a run requested on another server, and both are notified of changes', async () => {
+test('the server assigned to a cluster executes a run requested on another server, and both see the changes', async () => {
   const [store] = stores;
   if (store === undefined) throw new Error('no store');
   const servers = await readServers(store.prisma, clock.now());

@@ -88,7 +88,7 @@ test('drops a queued scan if its cluster is reassigned to another server', async
   expect(reads).toBeLessThanOrEqual(clusters + concurrency);
 });
 
-test('assigns no clusters to a process that does not join the membership', async () => {
+test('assigns no clusters to a process that has not registered as a server', async () => {
   const { replicator } = laboratory.boot();
   await laboratory.drive(replicator.start());
   expect(await readShares()).toEqual([]);

@@ -9,7 +9,7 @@ function countShares(shared: ReadonlyMap<string, string>, owners: readonly strin
   return owners.map((owner) => [...shared.values()].filter((holder) => holder === owner).length);
 }
 
-test('assigns every cluster to one server and balances the counts', () => {
+test('assigns every cluster to exactly one server and spreads the clusters evenly', () => {
   fc.assert(
     fc.property(several(40), several(8), (clusters, servers) => {
       const [clusterIds, owners] = [names('c', clusters), names('s', servers)];

@@ -54,7 +54,7 @@ function untilRetrying({ replicator }: LabServer, runId: number): Promise<void> 
   });
 }
 
-test("one retrying run does not hold up another class's deployment", async () => {
+test('a run that is retrying a step does not delay the deployment of another class', async () => {
   const { lab, server } = await open();
   const fault = { kind: 'guest-locked', vmid: 9000, lock: 'backup' } as const;
   const { fault: id } = await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
@@ -72,7 +72,7 @@ test("one retrying run does not hold up another class's deployment", async () =>
   expect(await lab.drive(server.replicator.finished(first.id))).toMatchObject({ outcome: 'SUCCEEDED' });
 });
 
-test('a retrying replication yields to a deployment and then resumes', async () => {
+test('a replication run that is retrying a step yields to a class deployment and then resumes', async () => {
   const { lab, server } = await open();
   const fault = {
     kind: 'refuse',
@@ -108,7 +108,7 @@ test('two runs in retry backoff do not livelock', async () => {
   ]);
 });
 
-test('a run is runnable unless it is deferred, or paused without active steps', () => {
+test('a run can proceed unless it is deferred, or it is paused and has no active steps', () => {
   const facts = fc.record({ isPaused: fc.boolean(), hasActiveSteps: fc.boolean(), isDeferred: fc.boolean() });
   fc.assert(
     fc.property(facts, (state) => {

@@ -10,7 +10,7 @@ test.each<[StepPhase[], boolean, string]>([
   [['DONE', 'FAILED'], false, 'PARTIAL'],
   [['FAILED'], false, 'FAILED'],
   [['DONE', 'CANCELLED'], true, 'CANCELLED'],
-])('steps %j with cancelled=%s have outcome %s', (phases, cancelled, outcome) => {
+])('a run with steps %j and cancelled=%s has the outcome %s', (phases, cancelled, outcome) => {
   expect(
     computeOutcome(
       phases.map((phase) => ({ phase })),

@@ -7,7 +7,7 @@ const second = 1_000;
 let laboratory: Laboratory;
 afterEach(() => laboratory.close());
 
-test('picks up database changes by another process within seconds without a notification', async () => {
+test("the worker detects another process's database changes within seconds, even without a notification", async () => {
   const world = buildWorld({ nodes: 2, local: 1, shared: 0 });
   laboratory = await createLaboratory({ world, intervals: { runMs: 60 * second } });
   const { store, clock, drive } = laboratory;

@@ -13,7 +13,6 @@ export interface ApiOptions extends SettingOptions {
   readonly server?: string;
   /** Allows sending the token over unencrypted HTTP. */
   readonly plainHttp?: boolean;
-  readonly json?: boolean;
 }
 
 /** Adds `--server`, `--database`, `--clusters` and `--json`. */
@@ -46,18 +45,12 @@ export async function withApi<T>(
   }
 }
 
-function openApi(options: ApiOptions, context: CliContext & ApiRequirements): Promise<ApiClient> {
+async function openApi(options: ApiOptions, context: CliContext & ApiRequirements): Promise<ApiClient> {
   if (options.server !== undefined) {
     const token = requireSecrets(context)['API_TOKEN']?.trim();
     const apiToken = token ? new Secret(token) : undefined;
-    return Promise.resolve(
-      connectRemoteApi({
-        url: options.server,
-        apiToken,
-        plainHttp: options.plainHttp,
-        signal: context.signal,
-      }),
-    );
+    const { server: url, plainHttp } = options;
+    return connectRemoteApi({ url, apiToken, plainHttp, signal: context.signal });
   }
   const { runsJobs, needsClusters } = context;
   return runsJobs || needsClusters

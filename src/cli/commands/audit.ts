@@ -1,6 +1,5 @@
 import { InvalidArgumentError, type Command } from 'commander';
 import { AuditOutcome } from '../../../prisma/generated/sqlite/enums.ts';
-import type { ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql, type ResultOf } from '../api/graphql.ts';
 import { parsePositiveInt, parseDurationArgument } from '../arguments.ts';
@@ -61,19 +60,14 @@ const auditDocument = graphql(`
 `);
 
 async function printAudit(options: AuditOptions, context: CliContext): Promise<void> {
-  const events = await withApi(options, context, (api) => readEvents(api, options, context));
+  const { limit, since, actor, action, outcome } = options;
+  const events = await withApi(options, context, async (api) => {
+    const from = since === undefined ? undefined : new Date(context.clock.now() - since).toISOString();
+    const variables = { first: Math.min(limit, 100), actor, action, outcome, since: from };
+    return (await api.request(auditDocument, variables)).auditEvents.nodes;
+  });
   if (options.json) return writeJson(context.stdout, events);
   writeBlocks(context, describeEvents(events));
-}
-
-async function readEvents(
-  api: ApiClient,
-  { limit, since, actor, action, outcome }: AuditOptions,
-  { clock }: CliContext,
-): Promise<AuditEventView[]> {
-  const from = since === undefined ? undefined : new Date(clock.now() - since).toISOString();
-  const variables = { first: Math.min(limit, 100), actor, action, outcome, since: from };
-  return (await api.request(auditDocument, variables)).auditEvents.nodes;
 }
 
 function describeEvents(events: readonly AuditEventView[]): Block[] {

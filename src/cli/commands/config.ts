@@ -8,23 +8,19 @@ import { pluralize } from '../output/format.ts';
 import { writeJson, writeLine } from '../output/writer.ts';
 import { addStoreOptions, loadSettings, type SettingOptions } from '../settings.ts';
 
-interface ConfigOptions extends SettingOptions {
-  readonly json?: boolean;
-}
-
 export function registerConfig(program: Command, context: CliContext): void {
   const group = program.command('config').description('validate or print the configuration');
   const check = group.command('check').description('validate the environment and the clusters file');
   addStoreOptions(check)
     .option('--json', 'print JSON')
-    .action((options: ConfigOptions) => checkConfig(options, context));
+    .action((options: SettingOptions) => checkConfig(options, context));
   const print = group.command('print').description('print the effective configuration with secrets redacted');
   addStoreOptions(print)
     .option('--json', 'print JSON')
-    .action((options: ConfigOptions) => printConfig(options, context));
+    .action((options: SettingOptions) => printConfig(options, context));
 }
 
-function checkConfig(options: ConfigOptions, context: CliContext): void {
+function checkConfig(options: SettingOptions, context: CliContext): void {
   const { clusters, warnings } = loadSettings(context, options);
   if (options.json) return writeJson(context.stdout, { clusters: clusters.length, warnings });
   for (const warning of warnings) writeLine(context.stdout, `warning: ${warning}`);
@@ -32,7 +28,7 @@ function checkConfig(options: ConfigOptions, context: CliContext): void {
   writeLine(context.stdout, `Configuration is valid: ${pluralize(clusters.length, 'cluster')}.`);
 }
 
-function printConfig(options: ConfigOptions, context: CliContext): void {
+function printConfig(options: SettingOptions, context: CliContext): void {
   const config = loadSettings(context, options);
   const { databaseUrl, databaseReadUrl } = config;
   const redacted = {

@@ -26,7 +26,6 @@ import { fetchLinkPlans, type LinkPlanView } from './links.ts';
 
 interface DoctorOptions extends SettingOptions {
   readonly cluster?: string;
-  readonly json?: boolean;
 }
 
 const marks = { ok: styled('green', '✓'), warn: styled('yellow', '!'), fail: styled('red', '✗') } as const;

@@ -152,22 +152,17 @@ function registerChannelCommands(group: Command, context: CliContext): void {
     .option('--force', 'promote even if the version is not ready');
   addMoveOptions(promote).action((family: string, version: string, channel: string, options: MoveOptions) => {
     const input = { family, version, channel, force: options.force ?? false, ...toMoveInput(options) };
-    return moveChannel((api) => api.request(promoteDocument, { input }), { options, context });
+    return moveChannel((api) => api.request(promoteDocument, { input }), options, context);
   });
   const rollback = group
     .command('rollback')
     .description('revert a channel to its previous version')
     .argument('<family>', 'family name')
     .argument('<channel>', 'channel name');
-  addMoveOptions(rollback).action((family: string, channel: string, options: MoveOptions) =>
-    moveChannel(
-      (api) => api.request(rollbackDocument, { input: { family, channel, ...toMoveInput(options) } }),
-      {
-        options,
-        context,
-      },
-    ),
-  );
+  addMoveOptions(rollback).action((family: string, channel: string, options: MoveOptions) => {
+    const input = { family, channel, ...toMoveInput(options) };
+    return moveChannel((api) => api.request(rollbackDocument, { input }), options, context);
+  });
   const revoke = group
     .command('revoke')
     .description('revoke a version so that lookups no longer return it')
@@ -226,7 +221,8 @@ function toMoveInput({ reason, dryRun = false }: MoveOptions) {
 
 async function moveChannel(
   send: (api: ApiClient) => Promise<ResultOf<typeof promoteDocument>>,
-  { options, context }: { options: MoveOptions; context: CliContext },
+  options: MoveOptions,
+  context: CliContext,
 ): Promise<void> {
   const { payload } = await withApi(options, { ...context, needsClusters: true }, send);
   throwOnUserErrors(payload.userErrors);

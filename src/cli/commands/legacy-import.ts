@@ -17,7 +17,6 @@ import { addStoreOptions, overrideEnvironment, type SettingOptions } from '../se
 
 interface ImportCommandOptions extends SettingOptions {
   readonly dryRun?: boolean;
-  readonly json?: boolean;
 }
 
 export function registerImport(program: Command, context: CliContext): void {

@@ -52,12 +52,9 @@ async function printLinks(options: ApiOptions, context: CliContext): Promise<voi
 
 async function printPlans(options: PlanOptions, context: CliContext): Promise<void> {
   const plans = await fetchLinkPlans(options, context);
-  if (options.json) writeJson(context.stdout, plans);
-  else
-    writeBlocks(
-      context,
-      plans.flatMap((plan) => describeLinkPlan(plan, options.all ?? false)),
-    );
+  if (options.json) return writeJson(context.stdout, plans);
+  const blocks = plans.flatMap((plan) => describeLinkPlan(plan, options.all ?? false));
+  writeBlocks(context, blocks);
 }
 
 async function checkLinks(options: PlanOptions, context: CliContext): Promise<void> {

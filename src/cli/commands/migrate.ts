@@ -24,12 +24,9 @@ export function registerMigrate(program: Command, context: CliContext): void {
 async function migrate(options: MigrateOptions, context: CliContext): Promise<void> {
   await withApi(options, { ...context, runsJobs: true }, async (api) => {
     const scans = await scanClusters(api);
-    if (!options.json)
-      printScan(
-        scans.filter((scan) => scan.error === undefined),
-        options,
-        context,
-      );
+    const succeeded = scans.filter((scan) => scan.error === undefined);
+    const failed = scans.filter((scan) => scan.error !== undefined);
+    if (!options.json) printScan(succeeded, options, context);
     const runs = options.scanOnly
       ? []
       : await followRuns(api, await requestRuns(api, {}), { options, context });
@@ -37,10 +34,6 @@ async function migrate(options: MigrateOptions, context: CliContext): Promise<vo
     if (options.json) writeJson(context.stdout, { scans, runs, stats });
     else writeBlocks(context, describeStats(stats));
     assertRunsSucceeded(runs);
-    printScan(
-      scans.filter((scan) => scan.error !== undefined),
-      { ...options, json: false },
-      context,
-    );
+    printScan(failed, { ...options, json: false }, context);
   });
 }

@@ -13,10 +13,6 @@ import { noClustersError } from '../errors.ts';
 import { writeJson } from '../output/writer.ts';
 import { addStoreOptions, loadSettings, type SettingOptions } from '../settings.ts';
 
-interface ServeOptions extends SettingOptions {
-  readonly json?: boolean;
-}
-
 export function registerServe(program: Command, context: CliContext): void {
   const command = program
     .command('serve')
@@ -26,10 +22,10 @@ export function registerServe(program: Command, context: CliContext): void {
     .option('--port <number>', 'listen port, 0 for any (default: PORT or 8080)')
     .option('--log-level <level>', 'log level (default: LOG_LEVEL or info)')
     .option('--json', 'log as JSON and print {"url": …} when listening');
-  addStoreOptions(command).action((options: ServeOptions) => serve(options, context));
+  addStoreOptions(command).action((options: SettingOptions) => serve(options, context));
 }
 
-async function serve(options: ServeOptions, context: CliContext): Promise<void> {
+async function serve(options: SettingOptions, context: CliContext): Promise<void> {
   const config = loadSettings(context, options);
   if (config.clusters.length === 0 && !config.offline)
     throw noClustersError('; or serve stored data with: hub serve --offline');
@@ -122,7 +118,9 @@ async function openWithRetry(options: OpenWithRetryOptions): Promise<TemplateHub
           logger.warn({ port: startupServer.port }, `${reason} Waiting for the database.`);
         lastReason = reason;
       }
-      await clock.sleep(computeBackoff(failures, backOff, random), signal).catch(ignoreAbort(signal));
+      await clock.sleep(computeBackoff(failures, backOff, random), signal).catch((error: unknown) => {
+        if (!signal.aborted) throw error;
+      });
     }
     return undefined;
   } finally {
@@ -133,10 +131,4 @@ async function openWithRetry(options: OpenWithRetryOptions): Promise<TemplateHub
 /** Detects the only transient database error. Other errors are not worth retrying. */
 function isDatabaseUnreachable(error: unknown): error is HubError {
   return error instanceof HubError && error.code === 'DATABASE_UNREACHABLE';
-}
-
-function ignoreAbort(signal: AbortSignal): (error: unknown) => void {
-  return (error) => {
-    if (!signal.aborted) throw error;
-  };
 }

@@ -313,9 +313,7 @@ function describeTemplateDetails(template: TemplateView, now: number): Block[] {
   ];
 }
 
-type Role = Pick<TemplateView, 'isReplica' | 'isClassTemplate'>;
-
-function getRole({ isReplica, isClassTemplate }: Role): 'original' | 'replica' | 'class' {
+function getRole({ isReplica, isClassTemplate }: TemplateView): 'original' | 'replica' | 'class' {
   if (isClassTemplate) return 'class';
   return isReplica ? 'replica' : 'original';
 }

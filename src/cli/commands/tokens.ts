@@ -7,7 +7,7 @@ import { parsePositiveInt, parseDurationArgument } from '../arguments.ts';
 import type { CliContext } from '../context.ts';
 import { pluralize, formatEnum } from '../output/format.ts';
 import { createTable, toDateCell } from '../output/table.ts';
-import { styled, type Text } from '../output/text.ts';
+import { styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 
 /** The fields that commands print with `--json`. */
@@ -66,17 +66,13 @@ function describeTokens(tokens: readonly TokenView[]): Block[] {
         entry.name,
         formatEnum(entry.role),
         entry.clusterIds?.join(', ') ?? 'all',
-        formatTokenState(entry.state),
+        styled(entry.state === 'ACTIVE' ? 'green' : 'yellow', formatEnum(entry.state)),
         toDateCell(entry.expiresAt),
         toDateCell(entry.lastUsedAt),
       ]),
     ),
     pluralize(tokens.length, 'token'),
   ];
-}
-
-function formatTokenState(state: string): Text {
-  return styled(state === 'ACTIVE' ? 'green' : 'yellow', formatEnum(state));
 }
 
 interface TokenOptions extends ApiOptions {

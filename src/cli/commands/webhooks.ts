@@ -93,7 +93,8 @@ async function printWebhooks(options: ApiOptions, context: CliContext): Promise<
 
 async function printWebhook(webhookId: number, options: WebhookOptions, context: CliContext): Promise<void> {
   const first = Math.min(options.limit ?? 20, 100);
-  const found = await withApi(options, context, (api) => findWebhook(api, webhookId, first));
+  const { webhooks } = await withApi(options, context, (api) => api.request(detailsDocument, { first }));
+  const found = webhooks.find(({ databaseId }) => databaseId === webhookId);
   if (!found)
     throw new CommandFailed('WEBHOOK_NOT_FOUND', `Webhook ${webhookId} not found. See: hub webhook list`);
   if (options.json) writeJson(context.stdout, found);
@@ -160,16 +161,6 @@ const detailsDocument = graphql(
   `,
   [webhookFields],
 );
-
-/** Fetches a webhook with its recent deliveries, or returns undefined if it does not exist. */
-async function findWebhook(
-  api: ApiClient,
-  webhookId: number,
-  first: number,
-): Promise<WebhookDetails | undefined> {
-  const { webhooks } = await api.request(detailsDocument, { first });
-  return webhooks.find(({ databaseId }) => databaseId === webhookId);
-}
 
 function describeWebhooks(webhooks: readonly WebhookView[]): Block[] {
   if (webhooks.length === 0) return [];

@@ -11,6 +11,7 @@ import {
   formatTimeRemaining,
   formatTransfer,
   joinParts,
+  pluralize,
   type TransferProgress,
 } from './format.ts';
 import { styled, renderLine, type Line } from './text.ts';
@@ -60,10 +61,6 @@ export interface ProgressView {
 
 const terminalPhases = new Set(['DONE', 'FAILED', 'CANCELLED']);
 
-function isTerminalPhase(phase: string): boolean {
-  return terminalPhases.has(phase);
-}
-
 const barLength = 10;
 const minTitleWidth = 12;
 const maxBars = 10;
@@ -102,7 +99,7 @@ function createBarView(output: TextOutput, clock: Clock): ProgressView {
     show: (step) => {
       const before = steps.get(step.id);
       steps.set(step.id, step);
-      if (isTerminalPhase(step.phase) && !(before && isTerminalPhase(before.phase)))
+      if (terminalPhases.has(step.phase) && !(before && terminalPhases.has(before.phase)))
         log(describeFinishedStep(step));
       drawSoon();
     },
@@ -117,7 +114,7 @@ function createBarView(output: TextOutput, clock: Clock): ProgressView {
 }
 
 function renderBars(steps: readonly StepView[], width: number): Line[] {
-  const active = steps.filter(({ phase }) => phase !== 'PLANNED' && !isTerminalPhase(phase));
+  const active = steps.filter(({ phase }) => phase !== 'PLANNED' && !terminalPhases.has(phase));
   const totals = sumSteps(steps);
   const total = fitBar(
     { percent: totalPercent(totals), title: 'total', details: describeTotalsBriefly(totals) },
@@ -133,13 +130,11 @@ function renderBars(steps: readonly StepView[], width: number): Line[] {
 }
 
 function renderStepBar(step: StepView, width: number): string {
-  const { bytesDone: done, bytesTotal: total, bytesPerSecond, errorMessage, percent } = step;
-  const transfer = { done, total, bytesPerSecond };
-  const [copied, rate, left] = [
-    formatBytesDone(transfer),
-    formatRate(transfer),
-    formatTimeRemaining(transfer),
-  ];
+  const { errorMessage, percent } = step;
+  const transfer = toTransfer(step);
+  const copied = formatBytesDone(transfer);
+  const rate = formatRate(transfer);
+  const left = formatTimeRemaining(transfer);
   const phase = formatEnum(step.phase);
   const title = `${toPrintable(step.name)} → ${toPrintable(step.targetNode)}`;
   const details = errorMessage
@@ -172,7 +167,7 @@ function fitBar({ percent, title, details }: BarContent, width: number): string 
 function drawBar(percent: number): string {
   const whole = Math.floor(percent);
   const full = Math.min(barLength, Math.floor((whole * barLength) / 100));
-  return `${'█'.repeat(full)}${'░'.repeat(barLength - full)} ${String(whole).padStart(3)}%`;
+  return `${'█'.repeat(full)}${'░'.repeat(barLength - full)} ${formatPercent(percent)}`;
 }
 
 function describeFinishedStep({ phase, name, targetNode, errorMessage }: StepView): Line {
@@ -193,7 +188,7 @@ function createPlainView(output: TextOutput): ProgressView {
     shown.set(step.id, stage);
     writeLine(output, describeStep(step));
   };
-  const showSums = () => {
+  const showTotals = () => {
     const totals = sumSteps(steps.values());
     const reached = Math.floor(totalPercent(totals) / 25);
     if (totals.steps < 2 || reached <= quarter) return;
@@ -207,7 +202,7 @@ function createPlainView(output: TextOutput): ProgressView {
     show: (step) => {
       steps.set(step.id, step);
       showStep(step);
-      showSums();
+      showTotals();
     },
     log: (line) => writeLine(output, line),
     end: () => {
@@ -218,8 +213,8 @@ function createPlainView(output: TextOutput): ProgressView {
 }
 
 function describeStep(step: StepView): string {
-  const { bytesDone: done, bytesTotal: total, errorMessage, phase } = step;
-  const transfer = formatTransfer({ done, total, bytesPerSecond: step.bytesPerSecond });
+  const { errorMessage, phase } = step;
+  const transfer = formatTransfer(toTransfer(step));
   const detail = errorMessage && phase !== 'DONE' ? errorMessage : transfer;
   const detailText = `${formatEnum(phase).padEnd(11)} ${formatPercent(step.percent)}`;
   return `${detailText}  ${step.name} → ${step.targetNode}${detail ? `  (${detail})` : ''}`;
@@ -241,7 +236,7 @@ export interface StepTotals {
 function sumSteps(steps: Iterable<StepView>): StepTotals {
   let totals = { steps: 0, ended: 0, bytesDone: 0n, bytesTotal: 0n, bytesPerSecond: 0 };
   for (const step of steps) {
-    const hasEnded = isTerminalPhase(step.phase);
+    const hasEnded = terminalPhases.has(step.phase);
     // Exclude the remaining bytes of failed and cancelled steps from the total.
     const isLost = hasEnded && step.phase !== 'DONE';
     totals = {
@@ -278,9 +273,9 @@ function describeTotalsBriefly(totals: StepTotals): string[] {
 }
 
 function countSteps({ steps, ended }: StepTotals): string {
-  return `${ended} of ${steps} ${steps === 1 ? 'step' : 'steps'}`;
+  return `${ended} of ${pluralize(steps, 'step')}`;
 }
 
-function toTransfer({ bytesDone, bytesTotal, bytesPerSecond }: StepTotals): TransferProgress {
+function toTransfer({ bytesDone, bytesTotal, bytesPerSecond }: StepTotals | StepView): TransferProgress {
   return { done: bytesDone, total: bytesTotal, bytesPerSecond };
 }

@@ -43,7 +43,7 @@ export const columnGap = 2;
 export function fitColumns(columns: readonly ColumnWidths[], width: number): number[] | undefined {
   const available = width - columnGap * (columns.length - 1);
   const widths = columns.map((column) => column.natural);
-  let excess = sum(widths) - available;
+  let excess = widths.reduce((total, columnWidth) => total + columnWidth, 0) - available;
   while (excess > 0) {
     const widest = findWidest(columns, widths);
     if (widest === undefined) return undefined;
@@ -60,10 +60,6 @@ function findWidest(columns: readonly ColumnWidths[], widths: readonly number[])
     if (width > least && (widest === undefined || width > (widths[widest] ?? 0))) widest = index;
   }
   return widest;
-}
-
-function sum(numbers: readonly number[]): number {
-  return numbers.reduce((total, number) => total + number, 0);
 }
 
 export interface RenderOptions {
@@ -130,7 +126,7 @@ function formatCell(cell: Cell, now: number): Text {
   return typeof cell === 'object' && cell !== null ? mapText(cell, toPrintable) : toPrintable(String(cell));
 }
 
-function measure({ heading, cells, alignRight }: Column): { natural: number; least: number } {
+function measure({ heading, cells, alignRight }: Column): ColumnWidths {
   const natural = Math.max(stringWidth(heading), ...cells.map((cell) => stringWidth(plainText(cell))));
   return {
     natural,

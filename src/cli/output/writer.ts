@@ -25,16 +25,9 @@ export function writeBlocks(context: CliContext, blocks: readonly Block[]): void
 }
 
 function renderBlock(block: Block, options: RenderOptions): string[] {
-  if (isTable(block)) return renderTable(block, options);
-  return isNote(block) ? renderNote(block, options) : [renderLine(block, options.output)];
-}
-
-function isNote(block: Block): block is Note {
-  return typeof block === 'object' && 'mark' in block;
-}
-
-function isTable(block: Block): block is Table {
-  return typeof block === 'object' && 'headings' in block;
+  if (typeof block === 'object' && 'headings' in block) return renderTable(block, options);
+  if (typeof block === 'object' && 'mark' in block) return renderNote(block, options);
+  return [renderLine(block, options.output)];
 }
 
 /** Used if the terminal does not report its width. */

@@ -1,6 +1,7 @@
 import { createContext, type ComponentChildren } from 'preact';
 import { useContext, useId } from 'preact/hooks';
 import type { FieldError } from './action.tsx';
+import { isOption } from './input-parsers.ts';
 
 /** Errors of the enclosing form. Each field displays the errors that match its name. */
 export const FieldErrorsContext = createContext<readonly FieldError[]>([]);
@@ -34,9 +35,9 @@ export function findFieldErrors(fieldErrors: readonly FieldError[], name: string
   return fieldErrors.filter(({ field }) => field && `.${field.join('.')}.`.includes(`.${name}.`));
 }
 
-type FieldWrapperProps = Pick<FieldBinding<unknown>, 'name' | 'hint'> & { children: ComponentChildren };
+type FieldLabels = Pick<FieldBinding<unknown>, 'name' | 'label' | 'hint'>;
 
-function FieldMessages({ id, name, hint }: Omit<FieldWrapperProps, 'children'> & { id?: string }) {
+function FieldMessages({ id, name, hint }: Omit<FieldLabels, 'label'> & { id?: string }) {
   const fieldErrors = findFieldErrors(useContext(FieldErrorsContext), name);
   return (
     <small id={id}>
@@ -51,7 +52,7 @@ function FieldMessages({ id, name, hint }: Omit<FieldWrapperProps, 'children'> &
 }
 
 /** Groups several inputs under one label. */
-export function FieldGroup({ name, label, hint, children }: FieldWrapperProps & { label: string }) {
+export function FieldGroup({ name, label, hint, children }: FieldLabels & { children: ComponentChildren }) {
   return (
     <fieldset class="field">
       <legend>{label}</legend>
@@ -127,17 +128,23 @@ export function SelectField<Value extends string>(
   );
 }
 
+export function Checkbox({ label, value, change }: Omit<FieldBinding<boolean>, 'name' | 'hint'>) {
+  return (
+    <label class="check">
+      <input
+        type="checkbox"
+        checked={value}
+        onChange={({ currentTarget }) => change(currentTarget.checked)}
+      />
+      {label}
+    </label>
+  );
+}
+
 export function CheckField({ name, label, hint, value, change }: FieldBinding<boolean>) {
   return (
     <div class="field">
-      <label class="check">
-        <input
-          type="checkbox"
-          checked={value}
-          onChange={({ currentTarget }) => change(currentTarget.checked)}
-        />
-        {label}
-      </label>
+      <Checkbox label={label} value={value} change={change} />
       <FieldMessages name={name} hint={hint} />
     </div>
   );
@@ -156,20 +163,14 @@ export function ChecksField<Value extends string>(
     <FieldGroup {...groupProps}>
       <div class="checks">
         {Object.entries(labels).map(([option, text]) => (
-          <label key={option} class="check">
-            <input
-              type="checkbox"
-              checked={value.some((selected) => selected === option)}
-              onChange={() => toggle(option)}
-            />
-            {String(text)}
-          </label>
+          <Checkbox
+            key={option}
+            label={String(text)}
+            value={value.some((selected) => selected === option)}
+            change={() => toggle(option)}
+          />
         ))}
       </div>
     </FieldGroup>
   );
-}
-
-function isOption<Value extends string>(labels: OptionLabels<Value>, text: string): text is Value {
-  return Object.hasOwn(labels, text);
 }

@@ -1,4 +1,4 @@
-/** Parsers for lists and numbers entered in text fields. */
+/** Parsers for values from form fields and URL parameters. */
 
 /** Splits a comma-separated list and drops empty items. */
 export function parseList(text: string): string[] {
@@ -17,4 +17,12 @@ export function parseInteger(text: string): number {
 /** Parses a VMID range. Returns null if both bounds are empty. */
 export function parseVmidRange(first: string, last: string): { first: number; last: number } | null {
   return first.trim() || last.trim() ? { first: parseInteger(first), last: parseInteger(last) } : null;
+}
+
+/** Returns whether `text` is one of the keys of `labels`. */
+export function isOption<Value extends string>(
+  labels: Readonly<Record<Value, string>>,
+  text: string | undefined,
+): text is Value {
+  return text !== undefined && Object.hasOwn(labels, text);
 }

@@ -30,7 +30,7 @@ export function ClusterTags({
       {cluster.quorate === false && <span class="tag bad">{texts.noQuorum}</span>}
       {isStale(cluster.lastScanAt, scanInterval, now.value) && (
         <span class="tag warn" title={texts.staleHint}>
-          {texts.stale} {cluster.lastScanAt !== null && <Age at={cluster.lastScanAt} />}
+          {texts.stale} <Age at={cluster.lastScanAt} />
         </span>
       )}
     </span>

@@ -1,10 +1,8 @@
 import { useState } from 'preact/hooks';
+import type { ConnectionPage } from '../live/client.ts';
 import { pagerTexts as texts } from '../texts/common.ts';
 
-interface Page {
-  readonly totalCount: number;
-  readonly pageInfo: { readonly hasNextPage: boolean; readonly endCursor: string | null };
-}
+type Page = Pick<ConnectionPage<unknown>, 'pageInfo'> & { readonly totalCount: number };
 
 /** The current cursor and navigation functions of a paginated list. */
 export interface Pagination {

@@ -9,7 +9,6 @@ import { Age } from './time.tsx';
 
 /** Transfer progress of a run or step. */
 interface CopyProgress {
-  readonly percent: number;
   readonly bytesDone: number | string;
   readonly bytesTotal: number | string;
   readonly bytesPerSecond: number | null;
@@ -26,12 +25,7 @@ export function ProgressBar({ percent, label }: { percent: number; label: string
 }
 
 /** Renders the available transfer statistics: `1.2 GiB of 8 GiB · 190 MiB/s · 40s left`. */
-export function TransferStats({
-  bytesDone,
-  bytesTotal,
-  bytesPerSecond,
-  estimatedEndAt,
-}: Omit<CopyProgress, 'percent'>) {
+export function TransferStats({ bytesDone, bytesTotal, bytesPerSecond, estimatedEndAt }: CopyProgress) {
   const parts = [
     Number(bytesTotal) > 0 && `${formatBytes(bytesDone)} of ${formatBytes(bytesTotal)}`,
     bytesPerSecond !== null && formatRate(bytesPerSecond),

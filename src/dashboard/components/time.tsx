@@ -1,8 +1,9 @@
 import { now } from '../live/connection.ts';
 import { formatAge, formatDuration, formatDateTime } from './format.ts';
 
-/** Renders a relative time with the exact time as a tooltip. */
-export function Age({ at }: { at: string }) {
+/** Renders a relative time with the exact time as a tooltip, or `fallback` if `at` is null. */
+export function Age({ at, fallback }: { at: string | null; fallback?: string }) {
+  if (at === null) return <>{fallback}</>;
   const time = Date.parse(at);
   return (
     <time dateTime={at} title={formatDateTime(time)}>

@@ -150,11 +150,7 @@ export function useLiveQuery<Data>(
   return query;
 }
 
-export interface RefreshOptions<Data> {
-  /** Entity types whose changes invalidate the data. */
-  readonly kinds: readonly ActivityKind[];
-  patch?(data: Data, activity: Activity): Data | undefined;
-}
+export type RefreshOptions<Data> = Pick<LiveQueryOptions<Data>, 'kinds' | 'patch'>;
 
 /** Runs a GraphQL query and keeps the result up to date while the component is mounted. */
 export function useQuery<Data, Variables extends object>(
@@ -171,21 +167,16 @@ export function useQuery<Data, Variables extends object>(
   return { ...state.value, refetch };
 }
 
-/** Prints a standalone, formatted query with its variables inlined. */
+/** Prints a standalone, formatted query with the variable values inlined as defaults. */
 export function printQuery<Data, Variables extends object>(
   document: TadaDocumentNode<Data, Variables>,
   variables: Variables,
 ): string {
-  return inlineVariables(print(document), variables);
-}
-
-/** Inlines variable values as defaults in the variable definitions. */
-function inlineVariables(text: string, variables: object): string {
   return Object.entries(variables).reduce((filled, [name, value]) => {
     if (value === null || value === undefined) return filled;
     const declared = new RegExp(`\\$${name}: ?([\\w![\\]]+)`);
     return filled.replace(declared, (all, type: string) => `${all} = ${printValue(value, type)}`);
-  }, text);
+  }, print(document));
 }
 
 /** Prints a GraphQL literal. Unlike in JSON, field names and enum values are unquoted. */

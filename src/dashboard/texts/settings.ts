@@ -140,7 +140,6 @@ export const auditTexts = {
   none: 'No matching audit events.',
   actor: 'Actor',
   outcome: 'Outcome',
-  all: 'All',
   columns: { action: 'Action', actor: 'Actor', outcome: 'Outcome', when: 'Time', input: 'Input' },
   outcomes: {
     DONE: ['Done', 'good'],

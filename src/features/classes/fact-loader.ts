@@ -16,7 +16,7 @@ import { getRetryingClient, refreshInventory, type ClassContext, type Deployable
 import { ClassError } from './errors.ts';
 import { inspectPendingRemovals } from './leftover-guests.ts';
 import { hasTeacher, listStudents, syncMachines } from './machines.ts';
-import { parseClassSettings, splitList, type TemplateRow } from './model.ts';
+import { parseClassSettings, splitList } from './model.ts';
 import type { BaseFacts, ClassFacts, ClassSpec, NodeFacts, SourceFacts } from './plan/facts.ts';
 import { readSource, readFallbackSource } from './source.ts';
 
@@ -32,8 +32,8 @@ export async function loadClassFacts(context: ClassContext, classRow: Deployable
   const client = getRetryingClient(context, clusterId);
   await refreshInventory(context, clusterId);
   const original = await readOriginal(context, client, classRow);
-  const spec = toClassSpec(classRow);
-  const { nodes, cloneBlocker } = await readNodeFacts(prisma, client, { classRow, spec, source: original });
+
+  const { nodes, cloneBlocker } = await readNodeFacts(prisma, client, classRow, original);
   const source = { ...original, cloneBlocker };
   const { machines, taken } = await syncMachines(context.store, client, classRow.id);
   const claimed = await readReservedVmids(prisma, clusterId);
@@ -41,7 +41,7 @@ export async function loadClassFacts(context: ClassContext, classRow: Deployable
   const isPendingRemoval = ({ vmid }: { vmid: number }) =>
     pendingRemovals.some((guest) => guest.vmid === vmid);
   return {
-    spec,
+    spec: toClassSpec(classRow),
     source,
     nodes,
     taken: new Set([...taken, ...claimed]),
@@ -74,32 +74,6 @@ async function readOriginal(
   }
 }
 
-interface NodeFactsQuery {
-  classRow: DeployableClass;
-  spec: ClassSpec;
-  source: SourceFacts;
-}
-
-/** Reads the nodes with their blockers, plus any blocker that prevents cloning on every node. */
-async function readNodeFacts(
-  database: Database,
-  client: ProxmoxClient,
-  { classRow: { clusterId, pool }, spec, source }: NodeFactsQuery,
-): Promise<Pick<ClassFacts, 'nodes'> & Pick<SourceFacts, 'cloneBlocker'>> {
-  const rows = await readNodes(database, clusterId, source.kind);
-  const nodes = rows.filter(({ online }) => online).map(({ name }) => name);
-  const target = { vmids: spec.vmids, clusterId, pool };
-  const { cloneBlocker, nodes: blockersByNode } = await readBlockers(database, client, {
-    spec: target,
-    source,
-    nodes,
-  });
-  return {
-    cloneBlocker,
-    nodes: rows.map((node) => ({ ...node, startBlockers: [], ...blockersByNode.get(node.name) })),
-  };
-}
-
 function toClassSpec(classRow: DeployableClass): ClassSpec {
   const { storage, snapshot, start, allowFullClones } = parseClassSettings(classRow);
   return {
@@ -119,19 +93,14 @@ function toClassSpec(classRow: DeployableClass): ClassSpec {
 async function readBaseFacts(database: Database, classRow: DeployableClass): Promise<BaseFacts[]> {
   const rows = await readBases(database, classRow);
   const managedVmids = await findManagedBaseVmids(database, classRow.id);
-  return rows.map((row) => toBase(row, managedVmids));
-}
-
-function toBase(row: TemplateRow & { node: string }, managedVmids: ReadonlySet<number>): BaseFacts {
-  const { vmid, node, name, generation, sourceGeneration } = row;
-  return {
+  return rows.map(({ vmid, node, name, generation, sourceGeneration }) => ({
     vmid,
     node,
     name,
     generation: generation ?? undefined,
     sourceGeneration: sourceGeneration ?? undefined,
     removable: managedVmids.has(vmid),
-  };
+  }));
 }
 
 /** Returns the nodes of a cluster and their storages as of the last scan. */
@@ -165,49 +134,35 @@ function subtract(total: bigint | null, used: number | null | undefined): number
   return total === null || used === null || used === undefined ? undefined : Number(total) - used;
 }
 
-export interface BlockerQuery {
-  spec: Pick<ClassSpec, 'vmids'> & { clusterId: string; pool: string | null };
-  source: Pick<SourceFacts, 'vmid' | 'node' | 'guest'>;
-  /** Online nodes. */
-  nodes: readonly string[];
-}
-
-/** Conditions that prevent clones from being created or started. */
-export interface CloneBlockers {
-  /** Set if the original cannot be cloned at all. */
-  cloneBlocker?: string;
-  /** Keyed by node name. */
-  nodes: Map<string, Pick<NodeFacts, 'startBlockers' | 'migrationBlocker'>>;
-}
-
 /**
- * Predicts which clone, migration and start requests Proxmox would reject. Conditions that cannot be checked
- * are not reported.
+ * Reads the nodes and predicts which clone, migration and start requests Proxmox would reject. Conditions
+ * that cannot be checked are not reported.
  */
-async function readBlockers(
-  database: Pick<Database, 'storage'>,
+async function readNodeFacts(
+  database: Database,
   client: ProxmoxClient,
-  { spec, source, nodes }: BlockerQuery,
-): Promise<CloneBlockers> {
-  const { vmid, node: sourceNode, guest } = source;
-  const storages = await readStorages(database, spec.clusterId);
+  { clusterId, pool, vmidFirst: first, vmidLast: last }: DeployableClass,
+  { vmid, node: sourceNode, kind, guest }: SourceFacts,
+): Promise<Pick<ClassFacts, 'nodes'> & Pick<SourceFacts, 'cloneBlocker'>> {
+  const rows = await readNodes(database, clusterId, kind);
+  const nodes = rows.filter(({ online }) => online).map(({ name }) => name);
+  const storages = await readStorages(database, clusterId);
   const facts = await readClusterFacts({ client, guests: [guest], nodes, storages });
   const map = createStorageMap(storages);
   const findBlocker = (target: string, migrates: boolean) =>
     findHostBlocker({ vmid, guest, node: sourceNode, target, migrates, facts })?.message;
   const privilegeBlocker = findPrivilegeBlocker(facts, {
-    pool: spec.pool ?? undefined,
-    vmidRange: spec.vmids,
+    pool: pool ?? undefined,
+    vmidRange: { first, last },
   });
   return {
     cloneBlocker: privilegeBlocker?.message ?? findBlocker(sourceNode, false),
-    nodes: new Map(
-      nodes.map((node) => {
-        const missing = findStartBlockers({ guest, node, facts, storages: map });
-        const startBlockers = missing.map(({ message }) => message);
-        return [node, { startBlockers, migrationBlocker: findBlocker(node, true) }];
-      }),
-    ),
+    nodes: rows.map((node) => {
+      if (!node.online) return { ...node, startBlockers: [] };
+      const missing = findStartBlockers({ guest, node: node.name, facts, storages: map });
+      const startBlockers = missing.map(({ message }) => message);
+      return { ...node, startBlockers, migrationBlocker: findBlocker(node.name, true) };
+    }),
   };
 }
 

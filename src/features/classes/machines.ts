@@ -7,21 +7,17 @@ import type { Store } from '../../store/store.ts';
 import type { MachineRow } from './model.ts';
 import type { StudentFacts } from './plan/facts.ts';
 
-/** The current guests of a class, and all VMIDs in use in the cluster. */
-export interface SyncedMachines {
-  machines: MachineRow[];
-  taken: Set<number>;
-}
-
 /**
  * Updates the node and state of each class guest from Proxmox. A guest is marked as missing only if Proxmox
  * confirms that its VMID is free or belongs to another guest. In the latter case the row's VMID is cleared.
+ *
+ * @returns The updated rows, and all VMIDs in use in the cluster.
  */
 export async function syncMachines(
   { prisma }: Pick<Store, 'prisma'>,
   client: ProxmoxClient,
   classId: number,
-): Promise<SyncedMachines> {
+): Promise<{ machines: MachineRow[]; taken: Set<number> }> {
   const { guests } = await listClusterResources(client, { type: 'vm' });
   const byVmid = new Map(guests.map((guest) => [guest.vmid, guest]));
   const readRows = () =>
@@ -59,13 +55,11 @@ async function isVmidReused({ prisma, client, row, isShared, byVmid }: IdentityC
   return needsCheck && !(await isSameGuest(prisma, client, { ...row, vmid }));
 }
 
-type MachineChange = Pick<MachineRow, 'state' | 'node'>;
-
 async function findChange(
   client: ProxmoxClient,
   row: MachineRow,
   guests: ReadonlyMap<number, GuestResource>,
-): Promise<MachineChange | undefined> {
+): Promise<Pick<MachineRow, 'state' | 'node'> | undefined> {
   if (row.vmid === null || row.clusterId === null) return undefined;
   const guest = guests.get(row.vmid);
   if (guest === undefined)

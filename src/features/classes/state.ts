@@ -70,17 +70,8 @@ export async function findIncompleteGuests(
     },
     orderBy: { id: 'asc' },
   });
-  return steps.flatMap(({ id, vmid, name, targetNode, errorMessage }) =>
-    vmid === null
-      ? []
-      : [
-          {
-            stepId: id,
-            vmid,
-            name,
-            node: targetNode,
-            message: errorMessage ?? 'the guest was only partially created',
-          },
-        ],
-  );
+  return steps.flatMap(({ id: stepId, vmid, name, targetNode: node, errorMessage }) => {
+    const message = errorMessage ?? 'the guest was only partially created';
+    return vmid === null ? [] : [{ stepId, vmid, name, node, message }];
+  });
 }

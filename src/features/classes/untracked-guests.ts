@@ -29,8 +29,7 @@ export async function reconcileUntrackedGuests(scan: RecordedScan, now: Date, ra
     if (guest === undefined) continue;
     await store.transaction(async (database) => {
       const tracked = await readTrackedVmids(database, observation.clusterId);
-      if (!tracked.has(vmid))
-        await recordUntrackedGuest(database, guest, { clusterId: observation.clusterId, now });
+      if (!tracked.has(vmid)) await recordUntrackedGuest(database, guest, observation.clusterId, now);
     });
   }
 }
@@ -78,15 +77,11 @@ async function releaseIfGone(
   }
 }
 
-interface RecordContext {
-  clusterId: string;
-  now: Date;
-}
-
 async function recordUntrackedGuest(
   database: Database,
   guest: MarkedGuest,
-  { clusterId, now }: RecordContext,
+  clusterId: string,
+  now: Date,
 ): Promise<void> {
   const { address, config, marker } = guest;
   const { vmid, node } = address;
@@ -95,7 +90,7 @@ async function recordUntrackedGuest(
   const name = config.name ?? String(vmid);
   if (action === 'ADOPT') {
     if (!(await adopt(database, { guest, facts, clusterId }))) return;
-  } else await recordLeftoverGuest(database, { guest, facts, action, clusterId, now });
+  } else await recordLeftoverGuest(database, { guest, facts, clusterId }, action, now);
   const owner = marker.classId === undefined ? '' : ` of class ${marker.classId}`;
   const detail = `${actionDescriptions[action]}; lineage marker: ${marker.kind}${owner}`;
   await database.templateChange.create({
@@ -152,13 +147,9 @@ async function adopt(
 
 async function recordLeftoverGuest(
   database: Database,
-  {
-    guest,
-    facts,
-    action,
-    clusterId,
-    now,
-  }: UntrackedGuestRecord & { action: UntrackedGuestAction; now: Date },
+  { guest, facts, clusterId }: UntrackedGuestRecord,
+  action: UntrackedGuestAction,
+  now: Date,
 ): Promise<void> {
   const { address, config, marker } = guest;
   const { vmid, node, kind } = address;

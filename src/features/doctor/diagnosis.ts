@@ -72,15 +72,16 @@ export async function diagnoseCluster(
 
 async function runChecks(context: DiagnosisContext): Promise<DoctorCheck[]> {
   const { client, policy, observation } = context;
+  const nodes = listOnlineNodes(context);
   const checks = await Promise.all([
     runCheck('nodes', async () => checkMembers(context.status)),
     runCheck('privileges', () => diagnosePrivileges(context)),
-    runCheck('time', async () => checkClocks(await readNodeTimes(client, listOnlineNodes(context)))),
-    runCheck('storages', async () => diagnoseStorages(context)),
+    runCheck('time', async () => checkClocks(await readNodeTimes(client, nodes))),
+    runCheck('storages', async () => checkStorages(unwrap(context.definitions), nodes)),
     ...(observation.reachable
       ? [
           runCheck('vmids', () => diagnoseVmids(context)),
-          runCheck('names', async () => [diagnoseNames(context)]),
+          runCheck('names', async () => [checkReplicaNames(policy, observation.templates, nodes[0] ?? '')]),
           runCheck('templates', () => diagnosePlan(client, { observation, policy })),
         ]
       : [[describeScanFailure(observation)]]),
@@ -122,18 +123,10 @@ async function diagnosePrivileges(context: DiagnosisContext): Promise<DoctorChec
   return checkPrivileges({ requirements, held, account, rolePrivileges: listRolePrivileges(version) });
 }
 
-function diagnoseStorages(context: DiagnosisContext): DoctorCheck[] {
-  return checkStorages(unwrap(context.definitions), listOnlineNodes(context));
-}
-
 async function diagnoseVmids({ client, policy, observation }: DiagnosisContext): Promise<DoctorCheck[]> {
   const range = policy.vmidRange ?? (await readVmidRange(client));
   const taken = observation.guests.map((guest) => guest.vmid);
   return [checkVmids(range, taken)];
-}
-
-function diagnoseNames({ policy, observation, status }: DiagnosisContext): DoctorCheck {
-  return checkReplicaNames(policy, observation.templates, listOnlineNodes({ status })[0] ?? '');
 }
 
 /** Returns the value of a request, or rethrows its error. */
@@ -142,7 +135,7 @@ function unwrap<Value>(result: RequestResult<Value>): Value {
   return result.value;
 }
 
-function listOnlineNodes({ status }: Pick<DiagnosisContext, 'status'>): string[] {
+function listOnlineNodes({ status }: DiagnosisContext): string[] {
   const members = 'value' in status ? status.value.members : [];
   return members.filter((member) => member.online).map((member) => member.name);
 }
@@ -151,10 +144,6 @@ function checkTlsMode({ id, tls }: ClusterConfig): DoctorCheck[] {
   if (tls.mode !== 'insecure') return [];
   const message = 'certificate verification is disabled, so credentials can be intercepted';
   return [{ level: 'warn', subject: 'certificate', message, commands: [`hub cluster pin ${id}`] }];
-}
-
-function describeAllOnline(nodes: number): string {
-  return nodes === 1 ? 'the only node is online' : `all ${nodes} nodes are online`;
 }
 
 function checkMembers(result: RequestResult<ClusterStatus>): DoctorCheck[] {
@@ -171,7 +160,8 @@ function checkMembers(result: RequestResult<ClusterStatus>): DoctorCheck[] {
     ];
   if (offline.length > 0)
     return [{ level: 'warn', subject: 'nodes', message: `offline: ${offline.join(', ')}` }];
-  return [{ level: 'ok', subject: 'nodes', message: describeAllOnline(members.length) }];
+  const message = members.length === 1 ? 'the only node is online' : `all ${members.length} nodes are online`;
+  return [{ level: 'ok', subject: 'nodes', message }];
 }
 
 const expiryWarningMs = 30 * 86_400_000;

@@ -9,5 +9,5 @@ export { checkLeftoverGuests } from './checks/leftover-guests.ts';
 export { checkLinks } from './checks/links.ts';
 export { withDiagnosticClient, withDuplicateClusterGuard } from './client.ts';
 export { diagnoseCluster } from './diagnosis.ts';
-export { createDoctor, type Doctor, type DoctorOptions } from './service.ts';
+export { createDoctor, type Doctor } from './service.ts';
 export type { Diagnosis, DoctorCheck } from './types.ts';

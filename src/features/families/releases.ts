@@ -53,12 +53,9 @@ export function promoteVersion(
     await lockFamilies(database);
     const family = await findFamily(database, promotion.family);
     const { channel, force = false } = promotion;
-    if (!familyName.safeParse(channel).success)
-      throw new FamilyError(
-        'INVALID_INPUT',
-        `The channel name ${familyName.safeParse(channel).error?.issues[0]?.message}`,
-        ['channel'],
-      );
+    const { error } = familyName.safeParse(channel);
+    if (error)
+      throw new FamilyError('INVALID_INPUT', `The channel name ${error.issues[0]?.message}`, ['channel']);
     const [version] = await readVersionFacts(database, [findVersion(family, promotion.version)]);
     if (!version) throw new TypeError('readVersionFacts returned no result for an existing version');
     const rejection = validateChannelMove({ channel, version, force, now });
@@ -68,7 +65,7 @@ export function promoteVersion(
         rejection.message,
         rejection.code === 'CHANNEL_READ_ONLY' ? ['channel'] : ['version'],
       );
-    return moveChannel(database, { family, request: promotion, to: version.id, now });
+    return moveChannel(database, family, promotion, { to: version, now });
   });
 }
 
@@ -108,7 +105,7 @@ export function rollbackChannel(
     }
     const rejection = validateChannelMove({ channel, version: target, force: true, now });
     if (rejection) throw new FamilyError(rejection.code, rejection.message, ['channel']);
-    return moveChannel(database, { family, request: rollback, to: target.id, now });
+    return moveChannel(database, family, rollback, { to: target, now });
   });
 }
 
@@ -131,31 +128,19 @@ async function readVersionFacts(
   return versions.map((version) => ({ ...version, hasOriginal: presentVersionIds.has(version.id) }));
 }
 
-interface Move {
-  readonly family: StoredFamily;
-  readonly request: RollbackRequest;
-  readonly to: number;
-  readonly now: number;
-}
-
 async function moveChannel(
   database: Database,
-  { family, request, to, now }: Move,
+  family: StoredFamily,
+  { channel, actor, reason, dryRun = false }: RollbackRequest,
+  { to, now }: { to: { id: number; name: string }; now: number },
 ): Promise<ChannelMoveResult> {
-  const { channel, actor, reason, dryRun = false } = request;
   const before = family.channels.find(({ name }) => name === channel);
-  const nameOf = (id: number | null | undefined) =>
-    family.versions.find((version) => version.id === id)?.name;
-  const moved = {
-    family: family.name,
-    channel,
-    from: nameOf(before?.versionId) ?? null,
-    to: nameOf(to) ?? '',
-  };
-  if (dryRun || before?.versionId === to) return moved;
+  const from = family.versions.find(({ id }) => id === before?.versionId)?.name ?? null;
+  const moved = { family: family.name, channel, from, to: to.name };
+  if (dryRun || before?.versionId === to.id) return moved;
   const at = new Date(now);
   const key = { familyId: family.id, name: channel };
-  const target = { versionId: to, movedAt: at };
+  const target = { versionId: to.id, movedAt: at };
   await database.familyChannel.upsert({
     where: { familyId_name: key },
     create: { ...key, ...target },

@@ -45,10 +45,7 @@ export async function findFamily(database: Pick<Database, 'family'>, name: strin
 }
 
 /** @throws {FamilyError} VERSION_NOT_FOUND */
-export function findVersion(
-  { name, versions }: StoredFamily,
-  version: string,
-): StoredFamily['versions'][number] {
+export function findVersion({ name, versions }: StoredFamily, version: string): FamilyVersion {
   const found = versions.find((candidate) => candidate.name === version);
   if (found) return found;
   const suggestions = didYouMean(

@@ -31,28 +31,25 @@ export function readLegacyTables(file: string): LegacyTables {
 }
 
 function readCopy(copy: string, file: string): LegacyTables {
-  const tables = wrapReadErrors(file, () => {
-    const database = new Database(copy);
-    try {
-      rejectVirtualTables(database, file);
-      checkIntegrity(database, file);
-      return readTables(database, file);
-    } finally {
-      database.close();
-    }
-  });
+  const tables = readDatabase(copy, file);
   if (tables.has('templates')) return tables;
   const found = [...tables.keys()].join(', ') || 'no tables';
   throw new LegacyFileError('LEGACY_FILE_UNKNOWN', `${file} has no table "templates" (it has ${found})`);
 }
 
-function wrapReadErrors<T>(file: string, work: () => T): T {
+function readDatabase(copy: string, file: string): LegacyTables {
+  let database: Database.Database | undefined;
   try {
-    return work();
+    database = new Database(copy);
+    rejectVirtualTables(database, file);
+    checkIntegrity(database, file);
+    return readTables(database, file);
   } catch (error) {
     if (error instanceof LegacyFileError) throw error;
     const message = `Cannot read ${file} as an SQLite database: ${describeError(error)}`;
     throw new LegacyFileError('LEGACY_FILE_UNREADABLE', message, { cause: error });
+  } finally {
+    database?.close();
   }
 }
 
@@ -127,7 +124,7 @@ function readTables(database: Database.Database, file: string): LegacyTables {
   return new Map(
     tables.map((table) => [
       table.name,
-      importedTables.has(table.name) ? readTable(database, table, file) : { columns: [], rows: [] },
+      importedTables.has(table.name) ? readTable(database, table, file) : emptyTable,
     ]),
   );
 }

@@ -67,7 +67,7 @@ async function loadPlanInput(
 ): Promise<LinkPlanInput> {
   const { observation, request, signal } = options;
   const { prisma } = context.store;
-  const names = listNames(observation, link);
+  const paths = listAclPaths(observation, link);
   await unlessScanSuperseded(context.store, target, (store) =>
     recordStaleLocks(
       { store, client: getClient(context, link.to), observation: target, signal },
@@ -80,7 +80,7 @@ async function loadPlanInput(
     await Promise.all([
       loadLinkSide(context, observation),
       loadLinkSide(context, target),
-      probeEndpoints(context, { link, paths: listPaths(names), signal }),
+      probeEndpoints(context, { link, paths, signal }),
       readBridges(context, { link, target, options }),
       readFirstVmid(context, link, signal),
       readReservedVmids(prisma, link.to),
@@ -100,19 +100,14 @@ async function loadPlanInput(
   };
 }
 
-/** Lists the target names of the storages and bridges that the source templates use. */
-function listNames({ templates }: ClusterObservation, link: Link): { storages: string[]; bridges: string[] } {
+/** Lists the target's ACL paths for guests and for the storages and bridges that the source templates use. */
+function listAclPaths({ templates }: ClusterObservation, link: Link): string[] {
   const details = templates.flatMap((template) => template.details ?? []);
   const storages = details.flatMap(({ disks }) => disks.flatMap(({ storage }) => storage ?? []));
   const bridges = details.flatMap(({ needs }) => needs.cards.map(({ bridge }) => bridge));
-  return {
-    storages: [...new Set(storages.map((name) => mapName(link.storage, name)))],
-    bridges: [...new Set(bridges.map((name) => mapName(link.bridge, name)))],
-  };
-}
-
-function listPaths({ storages, bridges }: { storages: string[]; bridges: string[] }): string[] {
-  return ['/', '/vms', ...storages.map((name) => `/storage/${name}`), ...bridges.map(toNetworkPath)];
+  const storagePaths = new Set(storages.map((name) => `/storage/${mapName(link.storage, name)}`));
+  const bridgePaths = new Set(bridges.map((name) => toNetworkPath(mapName(link.bridge, name))));
+  return ['/', '/vms', ...storagePaths, ...bridgePaths];
 }
 
 async function readBridges(

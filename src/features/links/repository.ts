@@ -46,10 +46,7 @@ export function toLinkStateKey({ from: fromId, to: toId }: Pick<Link, 'from' | '
 }
 
 /** Source and target cluster IDs. An omitted ID matches any cluster. */
-export interface LinkFilter {
-  readonly from?: string;
-  readonly to?: string;
-}
+export type LinkFilter = Partial<LinkKey>;
 
 /**
  * Filters links by source and target cluster.

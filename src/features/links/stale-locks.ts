@@ -1,5 +1,5 @@
 import { cloneTypes, inspectVmid, readClaimedVmids, type GuestInspection } from '../../guests/index.ts';
-import { listOnlineNodes, type ClusterObservation, type ObservedGuest } from '../../inventory/observation.ts';
+import { listOnlineNodes, type ObservedGuest } from '../../inventory/observation.ts';
 import { toRowKind } from '../../inventory/template-rows.ts';
 import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
@@ -31,8 +31,7 @@ export async function recordStaleLocks(scan: RecordedScan, now: Date): Promise<v
     const diagnosis = await diagnoseLock(scan, guest);
     // The VMID may now belong to another guest, so withdraw the advice to remove it.
     if (existing && diagnosis === 'NONE') await deleteLeftoverRecords(store, [existing]);
-    if (!existing && typeof diagnosis === 'object')
-      await recordStaleLock(scan, { guest, reason: diagnosis.reason, now });
+    if (!existing && typeof diagnosis === 'object') await recordStaleLock(scan, guest, diagnosis.reason, now);
   }
 }
 
@@ -44,16 +43,12 @@ async function deleteLeftoverRecords(
   await store.transaction(({ leftoverGuest }) => leftoverGuest.deleteMany({ where: { id } }));
 }
 
-interface StaleLock {
-  guest: ObservedGuest;
-  reason: string;
-  now: Date;
-}
-
 /** Records and reports a stale lock once, even if two scans find it concurrently. */
 async function recordStaleLock(
   { store, observation }: RecordedScan,
-  { guest, reason, now }: StaleLock,
+  guest: ObservedGuest,
+  reason: string,
+  now: Date,
 ): Promise<void> {
   const { clusterId } = observation;
   const { vmid, node } = guest;
@@ -133,12 +128,10 @@ async function diagnoseStub(scan: RecordedScan, guest: ObservedGuest): Promise<L
  * unlocked.
  */
 async function diagnoseClone(scan: RecordedScan, guest: ObservedGuest): Promise<LockDiagnosis> {
-  const { client, signal, observation } = scan;
+  const { client, signal } = scan;
   const inspection = await inspectVmid(client, guest.vmid, signal);
   if (isUnmarkedClone(inspection))
-    return (await isCloning({ client, signal }, observation))
-      ? 'NONE'
-      : { reason: describeLeftover('A clone task', guest) };
+    return (await isCloning(scan)) ? 'NONE' : { reason: describeLeftover('A clone task', guest) };
   const clone = toTransferClone(inspection);
   if (clone?.config.lock === undefined || (await hasRunningTask({ client, signal }, clone))) return 'NONE';
   const { vmid, node, kind } = guest;
@@ -162,12 +155,9 @@ function isUnmarkedClone(inspection: GuestInspection): boolean {
  * Returns whether any clone task is running. A new clone does not reveal its source, so any such task may own
  * it.
  */
-async function isCloning(
-  { client, signal }: Pick<RecordedScan, 'client' | 'signal'>,
-  { nodes }: ClusterObservation,
-): Promise<boolean> {
-  const online = nodes.filter(({ state }) => state === 'ONLINE');
-  const lists = online.map(({ name }) => listNodeTasks(client, name, { source: 'active', signal }));
+async function isCloning({ client, signal, observation }: RecordedScan): Promise<boolean> {
+  const online = listOnlineNodes(observation);
+  const lists = online.map((node) => listNodeTasks(client, node, { source: 'active', signal }));
   const tasks = (await Promise.all(lists)).flat();
   return tasks.some(({ running, type }) => running && cloneTypes.includes(type));
 }

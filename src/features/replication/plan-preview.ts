@@ -1,7 +1,7 @@
 import { toRowKind } from '../../inventory/template-rows.ts';
 import { getCluster, type EngineCluster } from '../../jobs/index.ts';
 import { isRequested } from './plan/placement-rules.ts';
-import type { PlannedPlacement, PlannedStep, PlanRequest } from './plan/types.ts';
+import type { PlannedPlacement, PlanRequest } from './plan/types.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import { describeRemovals, partitionRemovals } from './removals.ts';
 import { validateRequest } from './requests.ts';
@@ -71,18 +71,13 @@ function toLine(
     state: status,
     vmid,
     method,
-    ...describeStep(step),
+    ...(step && {
+      targetStorage: step.targetStorage,
+      cloneSourceVmid: step.cloneSourceVmid,
+      bytes: BigInt(step.bytes),
+    }),
     reasonCode: reason?.code,
     reason: reason?.message,
     warnings,
-  };
-}
-
-function describeStep(step: PlannedStep | undefined): Partial<PlanLine> {
-  if (step === undefined) return {};
-  return {
-    targetStorage: step.targetStorage,
-    cloneSourceVmid: step.cloneSourceVmid,
-    bytes: BigInt(step.bytes),
   };
 }

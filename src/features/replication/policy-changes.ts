@@ -26,7 +26,10 @@ export async function setPolicy(
   const { clusterId, idempotencyKey, dryRun = false } = change;
   const cluster = getCluster(engine, clusterId);
   const policy = validatePolicy(change.policy);
-  if (dryRun) return previewPolicy(engine, clusterId, policy);
+  if (dryRun) {
+    const [plan] = await previewPlan(engine, { clusterId }, await applyPause(engine, clusterId, policy));
+    return { clusterId, policy, source: 'STORED', plan, warnings: plan?.warnings };
+  }
   const storedAt = await storePolicy(engine, { clusterId, policy, idempotencyKey });
   requestPlanRefresh(engine, cluster);
   return {
@@ -42,16 +45,6 @@ export async function setPolicy(
 function requestPlanRefresh(engine: ReplicationRuntime, cluster: EngineCluster): void {
   cluster.hasNewPolicy = true;
   void wakeWorker(engine, cluster.id);
-}
-
-async function previewPolicy(
-  engine: ReplicationRuntime,
-  clusterId: string,
-  policy: ReplicationPolicy,
-): Promise<PolicyChangeResult> {
-  const proposed = await applyPause(engine, clusterId, policy);
-  const [plan] = await previewPlan(engine, { clusterId }, proposed);
-  return { clusterId, policy, source: 'STORED', plan, warnings: plan?.warnings };
 }
 
 /** Returns warnings for names in the policy that the last scan did not find. */

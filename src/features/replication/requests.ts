@@ -13,7 +13,7 @@ import {
 } from '../../jobs/index.ts';
 import { didYouMean } from '../../lib/suggestions.ts';
 import type { Database } from '../../store/database.ts';
-import type { PlacementKey } from './plan/types.ts';
+import type { PlacementKey, PlanRequest } from './plan/types.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import { scanOnce } from './scan.ts';
 import type { ReplicationRequest } from './types.ts';
@@ -119,11 +119,7 @@ export const storedRequestSchema = z.object({
  * The templates and nodes, or the individual placements, that a request covers. An empty scope covers
  * everything.
  */
-export interface RequestScope {
-  readonly vmids?: readonly number[];
-  readonly nodes?: readonly string[];
-  readonly places?: readonly PlacementKey[];
-}
+export type RequestScope = Omit<PlanRequest, 'retry'>;
 
 /**
  * Returns the smallest scope that covers both scopes. Returns undefined if only one of them lists individual

@@ -46,7 +46,7 @@ export interface ClusterPlan {
  * against privileges and host resources.
  */
 export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
-  const { engine, cluster, request } = options;
+  const { engine, cluster, request, signal } = options;
   const policy = options.policy ?? (await readPolicy(engine, cluster.id));
   const first = await observe(options);
   // Include rejected copies: only the facts read below show whether they are possible now.
@@ -58,7 +58,10 @@ export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
     // meantime.
     if (isIdle(plan)) return { observation: first, policy, plan };
   }
-  const observation = await confirm(options, first, draft);
+  const { client, cache } = cluster;
+  const nodes = first.nodes.map(({ name }) => name);
+  const sources = draft.steps.map(({ sourceVmid }) => sourceVmid);
+  const observation = await confirmObservation({ client, observation: first, cache, nodes, sources, signal });
   await record(options, observation);
   const facts = await readFacts(options, { observation, policy });
   return { observation, policy, plan: await computePlan(options, { observation, policy, facts }) };
@@ -66,17 +69,6 @@ export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
 
 function isIdle({ steps, removals }: Plan): boolean {
   return steps.length === 0 && removals.length === 0;
-}
-
-function confirm(
-  { cluster, signal }: ScanOptions,
-  observation: ClusterObservation,
-  draft: Plan,
-): Promise<ClusterObservation> {
-  const { client, cache } = cluster;
-  const nodes = observation.nodes.map(({ name }) => name);
-  const sources = draft.steps.map(({ sourceVmid }) => sourceVmid);
-  return confirmObservation({ client, observation, cache, nodes, sources, signal });
 }
 
 /**
@@ -260,8 +252,8 @@ export async function savePlanDecisions(
   plan: Plan,
 ): Promise<void> {
   const { clusterId } = plan;
-  const known = await database.placementDecision.findMany({ where: { clusterId } });
-  const { toInsert, toDelete } = diffPlacementDecisions(known, plan);
+  const stored = await database.placementDecision.findMany({ where: { clusterId } });
+  const { toInsert, toDelete } = diffPlacementDecisions(stored, plan);
   for (const [sourceVmid, decisions] of Map.groupBy(toDelete, (decision) => decision.sourceVmid)) {
     const nodes = decisions.map(({ node }) => node);
     await database.placementDecision.deleteMany({ where: { clusterId, sourceVmid, node: { in: nodes } } });

@@ -18,8 +18,16 @@ export async function runTimers(
   cluster: EngineCluster,
   signal: AbortSignal,
 ): Promise<number> {
-  const { runAt = Infinity, scanAt = Infinity } = await readDueTimes(engine, cluster.id);
+  const [row, policy] = await Promise.all([
+    engine.store.prisma.cluster.findUnique({ where: { id: cluster.id }, select: timerColumns }),
+    readPolicy(engine, cluster.id),
+  ]);
+  const nextRunAt = (await readNextRunTime(engine, cluster.id, policy)) ?? Infinity;
+  const scanAt = (row && findNextClusterScan(engine, row)) ?? Infinity;
   const now = engine.clock.now();
+  // During quiet hours, an overdue run is postponed one minute at a time.
+  const isPostponed = nextRunAt <= now && inQuietHours(policy, now);
+  const runAt = isPostponed ? Math.floor(now / minute) * minute + minute : nextRunAt;
   if (runAt <= now && !(await hasUnfinishedRun(engine, cluster.id))) {
     await queueReplication(engine, { clusterId: cluster.id, request: { trigger: 'TIMER' } });
   } else if (scanAt <= now) await scanIfAssigned(engine, cluster, signal);
@@ -67,36 +75,15 @@ interface TimedCluster {
 
 const timerColumns = { id: true, paused: true, lastScanAt: true, lastErrorAt: true } as const;
 
-/** Due times in epoch milliseconds. Undefined if nothing is scheduled. */
-export interface DueTimes {
-  scanAt: number | undefined;
-  runAt: number | undefined;
-}
-
-/** Returns a cluster's due times. During quiet hours, an overdue run is postponed one minute at a time. */
-async function readDueTimes(engine: ReplicationRuntime, clusterId: string): Promise<DueTimes> {
-  const [cluster, policy] = await Promise.all([
-    engine.store.prisma.cluster.findUnique({ where: { id: clusterId }, select: timerColumns }),
-    readPolicy(engine, clusterId),
-  ]);
-  const nextRunAt = await readNextRunTime(engine, clusterId, policy);
-  const now = engine.clock.now();
-  const isPostponed = nextRunAt !== undefined && nextRunAt <= now && inQuietHours(policy, now);
-  return {
-    scanAt: cluster === null ? undefined : findNextClusterScan(engine, cluster),
-    runAt: isPostponed ? Math.floor(now / minute) * minute + minute : nextRunAt,
-  };
-}
-
 /** Returns the intervals and the earliest upcoming scan and run among the given clusters. */
 export async function readSchedule(
   engine: ReplicationRuntime,
   clusterIds: readonly string[],
 ): Promise<Schedule> {
   const { store, intervals } = engine;
-  const known = clusterIds.filter((id) => engine.clusters.has(id));
+  const configuredIds = clusterIds.filter((id) => engine.clusters.has(id));
   const clusters = await store.prisma.cluster.findMany({
-    where: { id: { in: known } },
+    where: { id: { in: configuredIds } },
     select: timerColumns,
   });
   return {

@@ -10,7 +10,6 @@ import {
   validate,
   type DocumentNode,
   type GraphQLSchema,
-  type OperationDefinitionNode,
   type SelectionSetNode,
   type ValidationRule,
 } from 'graphql';
@@ -57,19 +56,9 @@ const maxErrors = 20;
 /** Creates a function that parses and validates documents and caches the results. */
 export function createPreparer(options: PrepareOptions): (source: string) => PreparedDocument {
   const checkLimits = createLimitCheck(options.schema);
-  const validCache = new LRUCache<string, PreparedDocument>({
-    max: maxCachedDocuments,
-    maxSize: maxCachedCharacters,
-    maxEntrySize: maxCachedDocumentLength,
-    sizeCalculation: measureDocument,
-  });
+  const validCache = createDocumentCache(maxCachedDocuments, maxCachedCharacters);
   // Use a separate cache, so that invalid documents cannot evict valid ones.
-  const invalidCache = new LRUCache<string, PreparedDocument>({
-    max: maxRejectedDocuments,
-    maxSize: maxRejectedCharacters,
-    maxEntrySize: maxCachedDocumentLength,
-    sizeCalculation: measureDocument,
-  });
+  const invalidCache = createDocumentCache(maxRejectedDocuments, maxRejectedCharacters);
   return (source) => {
     const cached = validCache.get(source) ?? invalidCache.get(source);
     if (cached) return cached;
@@ -79,9 +68,14 @@ export function createPreparer(options: PrepareOptions): (source: string) => Pre
   };
 }
 
-/** Returns at least 1, because the LRU cache requires a positive size. */
-function measureDocument(_prepared: PreparedDocument, source: string): number {
-  return Math.max(1, source.length);
+function createDocumentCache(max: number, maxSize: number) {
+  return new LRUCache<string, PreparedDocument>({
+    max,
+    maxSize,
+    maxEntrySize: maxCachedDocumentLength,
+    // The cache requires a positive size.
+    sizeCalculation: (_prepared, source) => Math.max(1, source.length),
+  });
 }
 
 /**
@@ -145,7 +139,7 @@ const storableStringsRule: ValidationRule = (context) => ({
 function splitOperations(document: DocumentNode, schema: GraphQLSchema): Map<string, PreparedOperation> {
   const fragments = document.definitions.filter(({ kind }) => kind === Kind.FRAGMENT_DEFINITION);
   const operations = document.definitions.filter(
-    (definition): definition is OperationDefinitionNode => definition.kind === Kind.OPERATION_DEFINITION,
+    (definition) => definition.kind === Kind.OPERATION_DEFINITION,
   );
   return new Map(
     operations.map((operation) => {

@@ -112,7 +112,7 @@ async function executeOperation(
   if (error) return { result: { errors: [error] }, cost };
   const { planner } = options;
   if (planner && operation.kind === 'query') {
-    const planned = await tryPlanner(planner, { operation, request, options });
+    const planned = await tryPlanner(planner, operation, request, options);
     if (planned) return { ...planned, cost };
   }
   return { result: await resolveOperation(operation, request, options), cost };
@@ -121,11 +121,9 @@ async function executeOperation(
 /** Executes a query with the SQL planner. Returns undefined to fall back to the resolvers. */
 async function tryPlanner(
   planner: Planner,
-  {
-    operation: { document },
-    request: { variables, context },
-    options: { deadlines, logger },
-  }: { operation: PreparedOperation; request: ExecuteOptions; options: ExecutorState },
+  { document }: PreparedOperation,
+  { variables, context }: ExecuteOptions,
+  { deadlines, logger }: ExecutorState,
 ): Promise<OperationResult | undefined> {
   const timeout = Promise.withResolvers<never>();
   const release = deadlines.watch(timeLimits.query, () => timeout.reject(timeoutError(timeLimits.query)));

@@ -78,25 +78,13 @@ export const BooleanFilter = builder.inputType('BooleanFilter', {
   }),
 });
 
-export const TemplateStateFilter = defineEnumFilter(
-  enums.TemplateState,
-  'Template state filter. All specified operators must match.',
-);
+export const TemplateStateFilter = defineEnumFilter(enums.TemplateState, 'Template state');
 
-export const GuestKindFilter = defineEnumFilter(
-  enums.GuestKind,
-  'Guest type filter. All specified operators must match.',
-);
+export const GuestKindFilter = defineEnumFilter(enums.GuestKind, 'Guest type');
 
-export const NodeStateFilter = defineEnumFilter(
-  enums.NodeState,
-  'Node state filter. All specified operators must match.',
-);
+export const NodeStateFilter = defineEnumFilter(enums.NodeState, 'Node state');
 
-export const ClassStateFilter = defineEnumFilter(
-  enums.ClassState,
-  'Class state filter. All specified operators must match.',
-);
+export const ClassStateFilter = defineEnumFilter(enums.ClassState, 'Class state');
 
 /** Defines a filter input type with the given fields plus AND, OR and NOT. */
 export function defineFilterInput(name: string, description: string, fields: FilterFields): InputRef<Where> {
@@ -117,9 +105,9 @@ export function defineFilterInput(name: string, description: string, fields: Fil
   return ref;
 }
 
-function defineEnumFilter(type: InputRef<string>, description: string) {
+function defineEnumFilter(type: InputRef<string>, label: string) {
   return builder.inputType(`${type.name}Filter`, {
-    description,
+    description: `${label} filter. All specified operators must match.`,
     fields: (t) => ({
       eq: t.field({ type, description: operatorDescriptions.eq }),
       ne: t.field({ type, description: operatorDescriptions.ne }),

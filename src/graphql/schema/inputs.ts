@@ -1,4 +1,11 @@
+import type { InputRef } from '@pothos/core';
 import { maxUnconfirmedRemovals } from '../../guests/index.ts';
+import { builder } from './builder.ts';
+
+/** Defines the required `input` argument of a mutation. */
+export function inputArgument<Type extends InputRef>(type: Type, description: string) {
+  return builder.args((t) => ({ input: t.field({ type, required: true, description }) }));
+}
 
 export const idempotencyKeyDescription =
   'A unique client-chosen key of 1 to 200 characters. Repeating the request with the same key within 30 days returns the first result without running it again.';

@@ -74,10 +74,7 @@ export interface UserErrorShape {
 
 const UserErrorCodeRef = builder.enumType('UserErrorCode', {
   description: 'Machine-readable error code.',
-  values: Object.entries(codes).reduce<Record<string, { description: string }>>(
-    (values, [code, description]) => ({ ...values, [code]: { description } }),
-    {},
-  ),
+  values: Object.fromEntries(Object.entries(codes).map(([code, description]) => [code, { description }])),
 });
 
 const UserError = builder.objectRef<UserErrorShape>('UserError').implement({

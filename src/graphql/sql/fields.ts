@@ -4,7 +4,7 @@ import { crossClusterColumns } from '../../store/sql/access-scope.ts';
 import { all, type SqlValue } from '../../store/sql/sql.ts';
 import { readTimeUncached, type GraphqlContext } from '../context.ts';
 import { RequestError } from '../errors.ts';
-import { parseIdArguments, type IdArguments } from '../ids.ts';
+import { parseIdArguments, type IdArguments, parseRowId } from '../ids.ts';
 import { describeField, exposesColumn, type ColumnValues, type RowsRead } from './descriptors.ts';
 import { equalColumns } from './rows.ts';
 
@@ -87,4 +87,15 @@ export function defineLookupById(
       throw new RequestError('BAD_USER_INPUT', `Specify the ${label} by "id" or "databaseId".`);
     },
   };
+}
+
+/** Returns the options of a Relay node type whose Prisma model has an integer primary key. */
+export function nodeOptions(model: keyof PrismaTypes) {
+  return {
+    extensions: { model },
+    nullable: true,
+    id: { field: 'id', description: 'Global ID, for use with `Query.node`.' },
+    select: {},
+    findUnique: (id: string) => ({ id: parseRowId(id) }),
+  } as const;
 }

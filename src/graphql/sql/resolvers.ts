@@ -14,7 +14,7 @@ import {
   type PageArguments,
   type PagedList,
 } from './pagination.ts';
-import { loadKeyed, loadList, writeCount, writeRowQuery, type KeyedRow, type RowsToLoad } from './rows.ts';
+import { loadKeyed, writeCount, writeRowQuery, type KeyedRow, type RowsToLoad } from './rows.ts';
 
 interface RowsRequest<Args, Key> {
   readonly args: Args;
@@ -23,13 +23,21 @@ interface RowsRequest<Args, Key> {
   readonly keys: z.ZodType<Key>;
 }
 
-/** Loads all rows that match the arguments. */
+/** Loads all matching rows: one SQL statement finds the sorted IDs, then Prisma loads the rows. */
 export async function resolveList<Args, Values, Key, Row extends KeyedRow<Key>>(
   { list, read }: RowsRead<Args, Values>,
   { args, store, keys }: RowsRequest<Args, Key>,
   load: (rows: RowsToLoad<Key>) => Promise<Row[]>,
 ): Promise<Row[]> {
-  return loadList(list, { values: read(args), store, keys }, load);
+  const values = read(args);
+  const statement = writeRowQuery(
+    { ...list, where: (row) => list.where(values, row) },
+    store,
+    (row) => sql`${row.column('id')} AS id`,
+  );
+  const found = z.array(z.object({ id: keys })).parse(await store.prisma.$queryRaw(statement));
+  const rows = await loadKeyed(found, load);
+  return found.flatMap(({ id }) => rows.get(id) ?? []);
 }
 
 /** Loads the first row that matches the arguments, or returns null. */

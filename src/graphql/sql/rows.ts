@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { RowRef, type SqlTarget } from '../../store/sql/row-ref.ts';
 import { empty, join, raw, sql, type Sql, type SqlValue } from '../../store/sql/sql.ts';
-import type { Store } from '../../store/store.ts';
 
 export interface RowQuery {
   /** Prisma model name. */
@@ -101,25 +100,6 @@ export interface KeyedRow<Key> {
 /** Prisma `findMany` arguments that select rows by ID. */
 export interface RowsToLoad<Key> {
   readonly where: { readonly id: { readonly in: Key[] } };
-}
-
-interface ListRequest<Values, Key> {
-  readonly values: Values;
-  readonly store: Store;
-  readonly keys: z.ZodType<Key>;
-}
-
-/** Loads a list: one SQL statement finds the sorted IDs, then Prisma loads the rows. */
-export async function loadList<Values, Key, Row extends KeyedRow<Key>>(
-  { where, ...list }: RowList<Values>,
-  { values, store, keys }: ListRequest<Values, Key>,
-  load: (rows: RowsToLoad<Key>) => Promise<Row[]>,
-): Promise<Row[]> {
-  const query = { ...list, where: (row: RowRef) => where(values, row) };
-  const statement = writeRowQuery(query, store, (row) => sql`${row.column('id')} AS id`);
-  const found = z.array(z.object({ id: keys })).parse(await store.prisma.$queryRaw(statement));
-  const rows = await loadKeyed(found, load);
-  return found.flatMap(({ id }) => rows.get(id) ?? []);
 }
 
 /** Maximum rows per statement. Each key uses one bind parameter. */

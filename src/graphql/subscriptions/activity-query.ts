@@ -47,13 +47,11 @@ export async function findActivity(query: ActivityQuery): Promise<Activity> {
   if (!families) return incomplete;
   const visible = changed.filter((entry) => entry.kind !== 'Family' && isVisible(entry, caller));
   if (visible.length === 0) return { ...empty, complete: true, familyIds: families };
-  const [templates, changeIds, stepIds] = [
-    listIds(visible, 'Template'),
-    listIds(visible, 'TemplateChange'),
-    listIds(visible, 'ReplicationStep'),
-  ];
+  const templates = listIds(visible, 'Template');
+  const changeIds = listIds(visible, 'TemplateChange');
+  const stepIds = listIds(visible, 'ReplicationStep');
   const clusterIds = listKeys(visible, 'Placements');
-  const changedRows = { templates, changeIds, stepIds, clusterIds, limit: maxChanges, affectsPlacements };
+  const changedRows = { templates, changeIds, stepIds, clusterIds, affectsPlacements };
   const found = await findAffectedTemplates(store.prisma, changedRows);
   if (found.updated.length > maxChanges) return incomplete;
   return {
@@ -123,8 +121,6 @@ interface ChangedRows {
   readonly stepIds: readonly number[];
   /** Clusters in which any placement may have changed. */
   readonly clusterIds: readonly string[];
-  /** Limit on the originals to load. One extra row is loaded to detect overflow. */
-  readonly limit: number;
   /** Returns false if only the step's progress changed. */
   affectsPlacements(step: StepSnapshot): boolean;
 }
@@ -140,7 +136,7 @@ interface TemplateLocation {
  */
 async function findAffectedTemplates(
   prisma: PrismaClient,
-  { templates, changeIds, stepIds, clusterIds, limit, affectsPlacements }: ChangedRows,
+  { templates, changeIds, stepIds, clusterIds, affectsPlacements }: ChangedRows,
 ): Promise<{ readonly updated: number[]; readonly removed: number[] }> {
   const changes = await prisma.templateChange.findMany({
     where: { id: { in: [...changeIds] } },
@@ -167,7 +163,7 @@ async function findAffectedTemplates(
   const sources = [...rows.filter(({ isReplica }) => isReplica), ...steps.filter(affectsPlacements)].flatMap(
     ({ clusterId, sourceVmid }) => (clusterId && sourceVmid ? [{ clusterId, vmid: sourceVmid }] : []),
   );
-  const originals = await readOriginals(prisma, { sources, clusterIds, limit });
+  const originals = await readOriginals(prisma, sources, clusterIds);
   const ids = rows.map(({ id }) => id);
   return {
     updated: [...new Set([...ids, ...originals])].toSorted((a, b) => a - b),
@@ -177,11 +173,8 @@ async function findAffectedTemplates(
 
 async function readOriginals(
   prisma: PrismaClient,
-  {
-    sources,
-    clusterIds,
-    limit,
-  }: { readonly sources: readonly TemplateLocation[] } & Pick<ChangedRows, 'clusterIds' | 'limit'>,
+  sources: readonly TemplateLocation[],
+  clusterIds: readonly string[],
 ): Promise<number[]> {
   const byCluster = Map.groupBy(sources, ({ clusterId }) => clusterId);
   const locations = [...byCluster].map(([clusterId, group]) => ({
@@ -193,7 +186,8 @@ async function readOriginals(
   const originals = await prisma.template.findMany({
     where: { isReplica: false, OR: [...locations, ...wholeClusters] },
     select: { id: true },
-    take: limit + 1,
+    // One extra row detects overflow.
+    take: maxChanges + 1,
   });
   return originals.map(({ id }) => id);
 }

@@ -15,9 +15,7 @@ import { awaitUnlock, classifyOwnership, ensureMarked, fingerprintGuest, isCompl
 import { formatCloneState, readCloneState, requireVmid } from '../step-state.ts';
 import {
   awaitTask,
-  cloneSourceNodes,
-  cloneSourceVmid,
-  cloneTypes,
+  cloneTaskFilter,
   describeTaskFailure,
   hasCloned,
   isRetryableTask,
@@ -43,7 +41,8 @@ export async function clonePhase(context: StepContext, step: StepRow): Promise<S
     throw new StepFailure('leave', describeHidden(requireVmid(step)));
   if (ownership === 'FOREIGN' || ownership === 'HIDDEN') throw vmidTaken(step, inspection);
   if (ownership === 'STUB' && !(await mayOwnStub(context, step, result))) throw vmidTaken(step, inspection);
-  return awaitClone(context, step);
+  await awaitUnlock(context, step, cloneTaskFilter(step));
+  return step;
 }
 
 /**
@@ -96,15 +95,12 @@ const ambiguousCodes: ReadonlySet<string> = new Set(['VMID_TAKEN', 'OUTCOME_UNKN
  */
 function toCallFailure(error: unknown): unknown {
   if (!(error instanceof ProxmoxError)) return error;
+  const reason = { code: error.code, message: error.message };
   // An earlier request from this step may have taken the VMID. The next inspection will show that.
-  if (ambiguousCodes.has(error.code)) return toRetryFailure(error);
+  if (ambiguousCodes.has(error.code)) return new StepFailure('retry', reason, error);
   const failure = toFailure(error);
   if (failure.action !== 'retry' || error.retryable === 'unknown-outcome') return failure;
-  return new StepFailure('restart', { code: error.code, message: error.message }, error);
-}
-
-function toRetryFailure(error: ProxmoxError): StepFailure {
-  return new StepFailure('retry', { code: error.code, message: error.message }, error);
+  return new StepFailure('restart', reason, error);
 }
 
 function failAbsent(result: TaskResult): never {
@@ -168,14 +164,4 @@ async function checkComplete(context: StepContext, step: StepRow, inspection: Pr
 function mayOwnStub(context: StepContext, step: StepRow, result: TaskResult | undefined): Promise<boolean> {
   if (result !== undefined) return Promise.resolve(result.outcome !== 'failed');
   return hasCloned(context, step);
-}
-
-/** Waits for a clone to the step's VMID to release its lock. */
-async function awaitClone(context: StepContext, step: StepRow): Promise<StepRow> {
-  await awaitUnlock(context, step, {
-    types: cloneTypes,
-    nodes: cloneSourceNodes(step),
-    vmid: cloneSourceVmid(step),
-  });
-  return step;
 }

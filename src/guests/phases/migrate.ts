@@ -2,7 +2,6 @@ import type { StepContext, StepRow } from '../../jobs/index.ts';
 import { migrateGuest, type MigrateParameters } from '../../proxmox/endpoints/guest-tasks.ts';
 import type { TaskResult } from '../../proxmox/tasks/polling.ts';
 import { countCloned } from '../copy-progress.ts';
-import type { PresentGuest } from '../inspection.ts';
 import { findOwnGuest } from '../ownership.ts';
 import { formatCloneState, nextPhase, readCloneState } from '../step-state.ts';
 import { awaitTask, describeTaskFailure, failWithoutEffect, findRunningTasks, isSuccess } from '../tasks.ts';
@@ -20,7 +19,15 @@ export async function migratePhase(context: StepContext, step: StepRow): Promise
   // Proxmox rolled the migration back, or it had no effect.
   if (result !== undefined)
     failWithoutEffect(result, { missing: `guest ${guest.address.vmid} is still on ${guest.address.node}` });
-  return (await adoptMigration(context, step, guest)) ?? startMigration(context, step, guest);
+  const { client, journal, signal } = context;
+  const { kind, node, vmid } = guest.address;
+  // Adopt a migration that an earlier process started and that has not locked the guest yet.
+  const type = kind === 'qemu' ? 'qmigrate' : 'vzmigrate';
+  const [running] = await findRunningTasks(client, { node, type, vmid, signal });
+  if (running) return journal.writeStep(step, { upid: running.upid });
+  const bytesDone = countCloned(step);
+  const upid = await migrateGuest(client, guest.address, { ...describeMigration(step), signal });
+  return journal.writeStep(step, { upid, bytesDone });
 }
 
 /** Advances to the next phase and reports any volumes that the migration left behind. */
@@ -42,29 +49,6 @@ async function finishMigration(
   const phase = nextPhase('MIGRATING', state.recipe);
   const change = { phase, upid: null, attempts: 0, bytesDone: step.bytesTotal };
   return context.journal.writeStep(step, { ...change, parameters });
-}
-
-/** Adopts a migration that an earlier process started and that has not locked the guest yet. */
-async function adoptMigration(
-  context: StepContext,
-  step: StepRow,
-  { address }: PresentGuest,
-): Promise<StepRow | undefined> {
-  const { client, signal, journal } = context;
-  const type = address.kind === 'qemu' ? 'qmigrate' : 'vzmigrate';
-  const [running] = await findRunningTasks(client, { node: address.node, type, vmid: address.vmid, signal });
-  return running && journal.writeStep(step, { upid: running.upid });
-}
-
-async function startMigration(
-  context: StepContext,
-  step: StepRow,
-  { address }: PresentGuest,
-): Promise<StepRow> {
-  const { client, journal, signal } = context;
-  const bytesDone = countCloned(step);
-  const upid = await migrateGuest(client, address, { ...describeMigration(step), signal });
-  return journal.writeStep(step, { upid, bytesDone });
 }
 
 /** Builds the parameters of the migration request. */

@@ -9,7 +9,7 @@ import { describeHidden, inspectVmid, type PresentGuest } from '../inspection.ts
 import { awaitUnlock, classifyOwnership, detectManualStart } from '../ownership.ts';
 import { beginDeletion } from '../removal/deletion.ts';
 import { formatCloneState, readCloneState, requireVmid, type CloneState } from '../step-state.ts';
-import { awaitTask, cloneSourceNodes, hasCloned, isCloning } from '../tasks.ts';
+import { awaitTask, cloneSourceNodes, hasCloned, hasRunningTask, cloneTaskFilter } from '../tasks.ts';
 import { addAdvice, findUnreferencedVolumes, addVolumeAdvice } from '../volumes.ts';
 
 const lockingTaskTypes = ['qmigrate', 'vzmigrate', 'qmtemplate', 'vztemplate', 'qmdestroy', 'vzdestroy'];
@@ -93,7 +93,7 @@ async function removeOwn(context: StepContext, step: StepRow, guest: PresentGues
 
 /** Waits for a running task to release its lock. Fails if the lock is stale. */
 async function awaitLock(context: StepContext, step: StepRow): Promise<void> {
-  if (await isCloning(context, step))
+  if (await hasRunningTask(context, cloneTaskFilter(step)))
     return context.clock.sleep(context.settings.guestPollMs, context.signal);
   const nodes = [...new Set([...cloneSourceNodes(step), step.targetNode])];
   await awaitUnlock(context, step, { types: lockingTaskTypes, nodes, vmid: requireVmid(step) });

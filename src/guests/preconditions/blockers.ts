@@ -145,24 +145,18 @@ export function findStartBlockers({ guest, node, facts, storages }: StartBlocker
   return [
     ...cards.flatMap(({ key, bridge }): Warning[] => {
       if (bridges === undefined || bridges.has(bridge)) return [];
-      return [
-        { code: 'BRIDGE_MISSING', message: `Node ${node} has no bridge or network ${bridge} (${key})` },
-      ];
+      const message = `Node ${node} has no bridge or network ${bridge} (${key})`;
+      return [{ code: 'BRIDGE_MISSING', message }];
     }),
     ...files.flatMap((file): Warning[] => {
       if (getFileAvailability(file, { node, facts, storages }) !== 'MISSING') return [];
-      return [
-        { code: 'SNIPPET_MISSING', message: `Node ${node} is missing the file ${file.volume} (${file.key})` },
-      ];
+      const message = `Node ${node} is missing the file ${file.volume} (${file.key})`;
+      return [{ code: 'SNIPPET_MISSING', message }];
     }),
     ...devices.flatMap(({ key, mapping }): Warning[] => {
       if (mapping === undefined || facts.mappings.get(mapping)?.has(node) !== false) return [];
-      return [
-        {
-          code: 'MAPPING_MISSING',
-          message: `Node ${node} has no device for mapping ${mapping} (${key})`,
-        },
-      ];
+      const message = `Node ${node} has no device for mapping ${mapping} (${key})`;
+      return [{ code: 'MAPPING_MISSING', message }];
     }),
   ];
 }

@@ -21,7 +21,7 @@ import {
   requireVmid,
   type RetiredOriginal,
 } from '../step-state.ts';
-import { awaitTask, failWithoutEffect, findRunningTasks, isSuccess } from '../tasks.ts';
+import { awaitTask, failWithoutEffect, hasRunningTask, isSuccess } from '../tasks.ts';
 import { findLeftoverVolumes, addVolumeAdvice } from '../volumes.ts';
 import { beginDeletion } from './deletion.ts';
 
@@ -141,8 +141,7 @@ async function awaitLock(context: StepContext, { address }: PresentGuest): Promi
   const { node, vmid } = address;
   for (let polls = 0; polls < maxLockPolls; polls += 1) {
     await clock.sleep(settings.guestPollMs, signal);
-    const searches = lockingTaskTypes.map((type) => findRunningTasks(client, { node, type, vmid, signal }));
-    if ((await Promise.all(searches)).flat().length > 0) return true;
+    if (await hasRunningTask(context, { types: lockingTaskTypes, nodes: [node], vmid })) return true;
     const inspection = await inspectVmid(client, vmid, signal);
     if (inspection.state !== 'present' || inspection.config.lock === undefined) return true;
   }

@@ -99,7 +99,8 @@ export function resolveLineage({ templates, rows, nodes, findFamily }: LineageIn
   for (const [vmid, lineage] of lineages) {
     if (isSourceReused(vmid, lineage, index)) lineages.set(vmid, { ...lineage, sourceReused: true });
   }
-  return flattenChains(supersedeTransferredCopies(index));
+  const chains = supersedeTransferredCopies(index);
+  return new Map([...chains].map(([vmid, lineage]) => [vmid, flattenChain(lineage, chains)]));
 }
 
 /** Checks whether the template at a copy's source VMID is neither the copy's source nor a successor of that source. */
@@ -218,20 +219,13 @@ function lineageFromRow({
  */
 function supersedeTransferredCopies(index: LineageIndex): Map<number, Lineage> {
   const { lineages, findFamily } = index;
-  const arrivals = [...lineages].flatMap(([vmid, { origin, marked }]) =>
-    origin
-      ? [
-          {
-            vmid,
-            origin,
-            marked,
-            identity: { ...identify(vmid, index), clusterId: origin.clusterId, vmid: origin.vmid },
-          },
-        ]
-      : [],
-  );
+  const transferred = [...lineages].flatMap(([vmid, { origin, marked }]) => {
+    if (!origin) return [];
+    const identity = { ...identify(vmid, index), clusterId: origin.clusterId, vmid: origin.vmid };
+    return [{ vmid, origin, marked, identity }];
+  });
   const renewed = new Map(lineages);
-  const groups = Map.groupBy(arrivals, ({ origin }) => `${origin.clusterId}/${origin.vmid}`);
+  const groups = Map.groupBy(transferred, ({ origin }) => `${origin.clusterId}/${origin.vmid}`);
   for (const group of groups.values()) {
     const newestFirst = group.toSorted((a, b) => b.origin.at - a.origin.at || b.vmid - a.vmid);
     for (const { vmid, origin, marked, identity } of newestFirst) {
@@ -248,13 +242,7 @@ function supersedeTransferredCopies(index: LineageIndex): Map<number, Lineage> {
   return renewed;
 }
 
-/** Points replicas of replicas, which the legacy application created, at the root source. */
-function flattenChains(lineages: Map<number, Lineage>): Map<number, Lineage> {
-  const shortened = new Map<number, Lineage>();
-  for (const [vmid, lineage] of lineages) shortened.set(vmid, flattenChain(lineage, lineages));
-  return shortened;
-}
-
+/** Points a replica of a replica, which the legacy application created, at the root source. */
 function flattenChain(lineage: Lineage, lineages: ReadonlyMap<number, Lineage>): Lineage {
   const visited = new Set<number>();
   let source = lineage.sourceVmid;

@@ -38,6 +38,7 @@ export type ScannedColumns = Pick<
 
 export interface RowContext {
   observation: ClusterObservation;
+  /** The cluster address, stored as `clusterIp`. */
   host: string;
   /** Classes in the database. A marker may reference a class that no longer exists. */
   classIds: ReadonlySet<number>;

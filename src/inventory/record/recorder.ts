@@ -73,18 +73,10 @@ const emptyResult: RecordResult = { verified: 0, changes: [] };
 async function recordResources(
   database: Database,
   observation: ClusterObservation,
-  cluster: RecordOptions,
+  { host, findFamily }: RecordOptions,
 ): Promise<RecordResult> {
   await recordNodes(database, observation);
   await recordStorages(database, observation);
-  return recordTemplates(database, observation, cluster);
-}
-
-async function recordTemplates(
-  database: Database,
-  observation: ClusterObservation,
-  { host, findFamily }: RecordOptions,
-): Promise<RecordResult> {
   const rows = await readTemplateRows(database, { id: observation.clusterId, host });
   const classes = await database.class.findMany({ select: { id: true, state: true } });
   const clusters = await database.cluster.findMany({ select: { id: true, host: true } });

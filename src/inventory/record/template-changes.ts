@@ -4,7 +4,7 @@ import { isImportedVmidReused } from '../lineage/legacy.ts';
 import { resolveLineage, type FamilyLookup, type Lineage } from '../lineage/lineage.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
-import { findChangedColumns, toTemplateColumns, type ScannedColumns } from './columns.ts';
+import { findChangedColumns, toTemplateColumns, type RowContext, type ScannedColumns } from './columns.ts';
 
 /** A change history entry. `rowId` is undefined if the template's row does not exist yet. */
 export interface RowChange {
@@ -26,16 +26,9 @@ export interface TemplateChanges {
   changes: RowChange[];
 }
 
-export interface ReconcileInput {
-  observation: ClusterObservation;
+export interface ReconcileInput extends Omit<RowContext, 'templatesByVmid'> {
   /** The cluster's rows, sorted by ID. */
   rows: readonly TemplateRow[];
-  /** The cluster address, stored as `clusterIp`. */
-  host: string;
-  classIds: ReadonlySet<number>;
-  /** Excludes deleted classes. */
-  activeClassIds: ReadonlySet<number>;
-  clusterIds: ReadonlySet<string>;
   findFamily?: FamilyLookup;
 }
 
@@ -44,7 +37,7 @@ export interface ReconcileInput {
  * keeps its row. A row becomes MISSING only if the template is confirmed gone, and rows are never deleted.
  */
 export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
-  const { observation, host, classIds, activeClassIds, clusterIds } = input;
+  const { observation, host, classIds, activeClassIds, clusterIds, findFamily } = input;
   const rows = input.rows.filter((row) => !isNewer(row, observation.at));
   const byVmid = Map.groupBy(rows, ({ vmid }) => vmid);
   const newer = new Set(input.rows.filter((row) => isNewer(row, observation.at)).map(({ vmid }) => vmid));
@@ -56,11 +49,15 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
     ]),
   );
   const templatesByVmid = new Map(observation.templates.map((template) => [template.vmid, template]));
-  const lineages = readLineages(input, primaryRows, templatesByVmid);
   const gone = new Set(observation.gone);
   const context = { observation, host, classIds, activeClassIds, clusterIds, templatesByVmid };
   const existingRows = new Map(input.rows.map((row) => [row.vmid, primaryRows.get(row.vmid) ?? row]));
 
+  const trustedRows = [...existingRows.values()].map((row) =>
+    isRowStale(row, templatesByVmid) ? clearLineage(row) : row,
+  );
+  const nodes = observation.nodes.map(({ name }) => name);
+  const lineages = resolveLineage({ templates: observation.templates, rows: trustedRows, nodes, findFamily });
   const result: TemplateChanges = { creates: [], updates: [], verified: [], changes: [] };
   for (const template of templates) {
     const row = primaryRows.get(template.vmid);
@@ -101,19 +98,6 @@ function choosePrimaryRow(
 ): TemplateRow | undefined {
   const onNode = rows.filter((row) => row.node === node);
   return onNode.find(({ clusterIp }) => clusterIp === host) ?? onNode[0] ?? rows[0];
-}
-
-function readLineages(
-  { observation, rows, findFamily }: ReconcileInput,
-  primaryRows: ReadonlyMap<number, TemplateRow | undefined>,
-  templatesByVmid: ReadonlyMap<number, ObservedTemplate>,
-): Map<number, Lineage> {
-  const unique = new Map(rows.map((row) => [row.vmid, primaryRows.get(row.vmid) ?? row]));
-  const trustedRows = [...unique.values()].map((row) =>
-    isRowStale(row, templatesByVmid) ? clearLineage(row) : row,
-  );
-  const nodes = observation.nodes.map(({ name }) => name);
-  return resolveLineage({ templates: observation.templates, rows: trustedRows, nodes, findFamily });
 }
 
 /** Checks whether a row's VMID now holds different content, which invalidates the stored lineage. */

@@ -5,7 +5,6 @@ import {
   toScanFailure,
   type ClusterObservation,
   type ObservedGuest,
-  type ObservedNode,
   type ObservedTemplate,
   type ScanFailure,
 } from '../observation.ts';
@@ -47,10 +46,9 @@ interface LiveNode {
 async function confirmNode(node: string, options: ConfirmOptions): Promise<LiveNode> {
   const { client, observation, signal } = options;
   try {
-    const lists = await Promise.all([
-      listOneKind(client, { kind: 'qemu', node, signal }),
-      listOneKind(client, { kind: 'lxc', node, signal }),
-    ]);
+    const list = async (kind: GuestKind): Promise<LiveRow[]> =>
+      (await listGuests(client, { kind, node }, { signal })).map((row) => ({ ...row, kind, node }));
+    const lists = await Promise.all([list('qemu'), list('lxc')]);
     const rows = lists.flat();
     // Per-node lists omit the pool and creation time.
     const previous = new Map(observation.guests.map(({ vmid, pool, builtAt }) => [vmid, { pool, builtAt }]));
@@ -73,14 +71,6 @@ async function confirmNode(node: string, options: ConfirmOptions): Promise<LiveN
 }
 
 type LiveRow = GuestRow & { kind: GuestKind; node: string };
-
-async function listOneKind(
-  client: ProxmoxClient,
-  { kind, node, signal }: { kind: GuestKind; node: string; signal?: AbortSignal },
-): Promise<LiveRow[]> {
-  const rows = await listGuests(client, { kind, node }, { signal });
-  return rows.map((row) => ({ ...row, kind, node }));
-}
 
 async function readTemplate(
   row: LiveRow,
@@ -117,18 +107,15 @@ function replaceNode(observation: ClusterObservation, live: LiveNode): ClusterOb
   const vmids = new Set(live.guests.map(({ vmid }) => vmid));
   const isUnaffected = (guest: { node: string; vmid: number }) =>
     guest.node !== live.node && !vmids.has(guest.vmid);
+  const status = { guests: live.guests.length, listed: live.failure === undefined, failure: live.failure };
   return {
     ...observation,
-    nodes: observation.nodes.map((node) => (node.name === live.node ? updateNode(node, live) : node)),
+    nodes: observation.nodes.map((node) => (node.name === live.node ? { ...node, ...status } : node)),
     guests: byVmid([...observation.guests.filter(isUnaffected), ...live.guests]),
     templates: byVmid([...observation.templates.filter(isUnaffected), ...live.templates]),
     gone: observation.gone.filter((vmid) => !live.templates.some((template) => template.vmid === vmid)),
     complete: observation.complete && live.failure === undefined,
   };
-}
-
-function updateNode(node: ObservedNode, { guests, failure }: LiveNode): ObservedNode {
-  return { ...node, guests: guests.length, listed: failure === undefined, failure };
 }
 
 /** Rereads sources on other nodes, because a rebuild may not be visible in any list. */

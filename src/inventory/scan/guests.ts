@@ -108,16 +108,12 @@ export function toTemplateDetails(
     onboot: config.options['onboot'] === '1',
     needs: parseHostRequirements(kind, config.options),
     cores: config.cores,
-    memoryBytes: toBytes(config.memory),
+    memoryBytes: config.memory === undefined ? undefined : config.memory * mebibyte,
     osType: config.ostype,
     builtAt: readBuildTime(config.options),
     lock: config.lock,
     readAt,
   };
-}
-
-function toBytes(mebibytes: number | undefined): number | undefined {
-  return mebibytes === undefined ? undefined : mebibytes * mebibyte;
 }
 
 /** VMIDs beyond this limit remain unconfirmed until the next scan. */

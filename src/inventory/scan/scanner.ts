@@ -11,7 +11,7 @@ import type {
 } from '../observation.ts';
 import type { TemplateCache } from './cache.ts';
 import { findConnectionFailure, listCluster, requestStatus, type ClusterLists } from './cluster-lists.ts';
-import { findFreeVmids, readGuests, type GuestReadOptions, type GuestReadResult } from './guests.ts';
+import { findFreeVmids, readGuests, type GuestReadResult } from './guests.ts';
 import { observeNodes, observeStorages, readNodeVersions } from './nodes.ts';
 
 /** A template in the database that is not marked MISSING. */
@@ -41,27 +41,21 @@ const defaultMaxAgeMs = 10 * 60_000;
  * reported in the result; the promise rejects only on abort.
  */
 export async function observeCluster(options: ObserveOptions): Promise<ClusterObservation> {
-  const { client, clusterId, clock, limiter, signal } = options;
+  const { client, clusterId, cache, clock, limiter, signal } = options;
   const at = clock.now();
   const status = await requestStatus(client, signal);
   const failure = findConnectionFailure(status);
-  if (failure) return describeUnreachable({ clusterId, at, lists: { failure } });
-  const read = async () => readCluster(options, { at, status });
+  if (failure) return describeUnreachable(clusterId, at, failure);
+  const read = async () => {
+    const lists = await listCluster(client, status, signal);
+    if (!lists.resources) return describeUnreachable(clusterId, at, lists.failure);
+    try {
+      return await observeGuests(options, { at, lists, resources: lists.resources });
+    } finally {
+      cache.guests.pack();
+    }
+  };
   return limiter ? limiter.run(read, signal) : read();
-}
-
-async function readCluster(
-  options: ObserveOptions,
-  { at, status }: { at: number; status: Awaited<ReturnType<typeof requestStatus>> },
-): Promise<ClusterObservation> {
-  const { client, clusterId, cache, signal } = options;
-  const lists = await listCluster(client, status, signal);
-  if (!lists.resources) return describeUnreachable({ clusterId, at, lists });
-  try {
-    return await observeGuests(options, { at, lists, resources: lists.resources });
-  } finally {
-    cache.guests.pack();
-  }
 }
 
 async function observeGuests(
@@ -81,14 +75,16 @@ async function observeGuests(
     candidates.filter(({ node }) => online.has(node)),
     readOptions,
   );
-  const sources = await readSources({
-    guests: guests.filter(({ node }) => online.has(node)),
-    read,
+  const readVmids = new Set(read.map(({ row }) => row.vmid));
+  const markerSources = new Set(listMarkerSources(read));
+  // A marker's source is not listed as a template if it was converted back or its VMID was reused.
+  const sources = await readGuests(
+    guests.filter(({ node, vmid }) => online.has(node) && markerSources.has(vmid) && !readVmids.has(vmid)),
     readOptions,
-  });
+  );
 
   const listed = new Set(guests.map(({ vmid }) => vmid));
-  const expected = new Set([...known, ...listMarkerSources(read)]);
+  const expected = new Set([...known, ...markerSources]);
   const absent = [...expected].filter((vmid) => !listed.has(vmid)).sort((a, b) => a - b);
   const free = await findFreeVmids(client, { vmids: absent, cache, signal });
 
@@ -112,25 +108,6 @@ async function observeGuests(
   });
 }
 
-/**
- * Reads marker sources that are not listed as templates, because they were converted back or their VMID was
- * reused.
- */
-function readSources({ guests, read, readOptions }: SourceReadInput): Promise<GuestReadResult[]> {
-  const already = new Set(read.map(({ row }) => row.vmid));
-  const named = new Set(listMarkerSources(read));
-  return readGuests(
-    guests.filter(({ vmid }) => named.has(vmid) && !already.has(vmid)),
-    readOptions,
-  );
-}
-
-interface SourceReadInput {
-  guests: readonly GuestResource[];
-  read: readonly GuestReadResult[];
-  readOptions: GuestReadOptions;
-}
-
 /** Lists the source VMIDs in markers, excluding sources in other clusters. */
 function listMarkerSources(read: readonly GuestReadResult[]): number[] {
   const markers = read.flatMap(({ read }) => read?.details?.marker ?? []);
@@ -144,15 +121,9 @@ function pruneCache(cache: TemplateCache, guests: readonly GuestResource[]): voi
   for (const vmid of listed) cache.free.delete(vmid);
 }
 
-function describeUnreachable({ clusterId, at, lists }: UnreachableInput): ClusterObservation {
+function describeUnreachable(clusterId: string, at: number, failure?: ScanFailure): ClusterObservation {
   const emptyLists = { nodes: [], storages: [], guests: [], templates: [], gone: [] };
-  return { clusterId, at, reachable: false, failure: lists.failure, complete: false, ...emptyLists };
-}
-
-interface UnreachableInput {
-  clusterId: string;
-  at: number;
-  lists: ClusterLists;
+  return { clusterId, at, reachable: false, failure, complete: false, ...emptyLists };
 }
 
 /** The raw data collected by a scan. */

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
-import type { CallOptions } from '../http/call.ts';
+import { get, type CallOptions } from '../http/call.ts';
 import { flag, listOf, maybe, text } from '../lenient-schemas.ts';
 
 /** ACL path → privilege → whether it propagates to child paths. Only granted privileges are present. */
@@ -19,13 +19,9 @@ export function getPermissions(
   client: ProxmoxClient,
   { path, user, ...options }: CallOptions & { path?: string; user?: string } = {},
 ): Promise<Permissions> {
-  return client.call({
-    method: 'GET',
-    path: '/access/permissions',
-    parameters: { path, userid: user },
-    schema: permissionsResponse,
-    ...options,
-  });
+  return client.call(
+    get('/access/permissions', permissionsResponse, { parameters: { path, userid: user }, ...options }),
+  );
 }
 
 export interface Pool {
@@ -39,5 +35,5 @@ const pool = z
 
 /** Lists the pools visible to the caller. */
 export function listPools(client: ProxmoxClient, options?: CallOptions): Promise<Pool[]> {
-  return client.call({ method: 'GET', path: '/pools', schema: listOf(pool), ...options });
+  return client.call(get('/pools', listOf(pool), options));
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
 import type { GuestKind } from '../guests/address.ts';
-import type { CallOptions } from '../http/call.ts';
+import { get, type CallOptions } from '../http/call.ts';
 import { flag, integer, listOf, maybe, maybeFlag, maybeNonEmpty, names, number } from '../lenient-schemas.ts';
 
 /**
@@ -101,13 +101,7 @@ export function listClusterResources(
   client: ProxmoxClient,
   { type, ...options }: CallOptions & { type?: 'vm' | 'node' | 'storage' } = {},
 ): Promise<ClusterResources> {
-  return client.call({
-    method: 'GET',
-    path: '/cluster/resources',
-    parameters: { type },
-    schema: resourcesResponse,
-    ...options,
-  });
+  return client.call(get('/cluster/resources', resourcesResponse, { parameters: { type }, ...options }));
 }
 
 function toGuest(found: Row): GuestResource[] {

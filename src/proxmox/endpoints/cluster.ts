@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
 import { parseProperties } from '../guests/host-requirements.ts';
-import { buildPath, type CallOptions } from '../http/call.ts';
+import { buildPath, get, type CallOptions } from '../http/call.ts';
 import { integer, listOf, maybe, maybeFlag, text } from '../lenient-schemas.ts';
 
 export interface ClusterMember {
@@ -41,7 +41,7 @@ const statusResponse = z.array(statusRow).transform((rows): ClusterStatus => {
 
 /** Fetches quorum and membership. Requires Sys.Audit on /. */
 export function getClusterStatus(client: ProxmoxClient, options?: CallOptions): Promise<ClusterStatus> {
-  return client.call({ method: 'GET', path: '/cluster/status', schema: statusResponse, ...options });
+  return client.call(get('/cluster/status', statusResponse, options));
 }
 
 function toMember({ name, nodeid, ip, online, local }: z.output<typeof statusRow>): ClusterMember {
@@ -57,13 +57,7 @@ export function getNextId(
   client: ProxmoxClient,
   { vmid, ...options }: CallOptions & { vmid?: number } = {},
 ): Promise<number> {
-  return client.call({
-    method: 'GET',
-    path: '/cluster/nextid',
-    parameters: { vmid },
-    schema: integer,
-    ...options,
-  });
+  return client.call(get('/cluster/nextid', integer, { parameters: { vmid }, ...options }));
 }
 
 /** Example status of an `lrm` row: `pve1 (maintenance mode, Fri Nov 27 22:31:42 2026)`. */
@@ -77,12 +71,7 @@ const haStatusResponse = listOf(
 
 /** Lists the nodes in HA maintenance mode. Requires Sys.Audit on /. */
 export function listNodesInMaintenance(client: ProxmoxClient, options?: CallOptions): Promise<string[]> {
-  return client.call({
-    method: 'GET',
-    path: '/cluster/ha/status/current',
-    schema: haStatusResponse,
-    ...options,
-  });
+  return client.call(get('/cluster/ha/status/current', haStatusResponse, options));
 }
 
 /** A resource mapping and the nodes that provide it. */
@@ -103,12 +92,7 @@ const mappingsResponse = listOf(
  * VE 8.0.
  */
 export function listMappings(client: ProxmoxClient, type: string, options?: CallOptions): Promise<Mapping[]> {
-  return client.call({
-    method: 'GET',
-    path: buildPath('cluster', 'mapping', type),
-    schema: mappingsResponse,
-    ...options,
-  });
+  return client.call(get(buildPath('cluster', 'mapping', type), mappingsResponse, options));
 }
 
 /** A Proxmox storage replication job. */
@@ -124,10 +108,5 @@ const replicationJobsResponse = listOf(z.object({ id: text }));
  * guest.
  */
 export function listReplicationJobs(client: ProxmoxClient, options?: CallOptions): Promise<ReplicationJob[]> {
-  return client.call({
-    method: 'GET',
-    path: '/cluster/replication',
-    schema: replicationJobsResponse,
-    ...options,
-  });
+  return client.call(get('/cluster/replication', replicationJobsResponse, options));
 }

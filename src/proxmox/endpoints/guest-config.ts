@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
 import { guestPath, type GuestAddress } from '../guests/address.ts';
 import { parseDisks, type Disk } from '../guests/disks.ts';
-import type { CallOptions, ParameterValue } from '../http/call.ts';
+import { get, type CallOptions, type ParameterValue } from '../http/call.ts';
 import { flag, integer, maybe, maybeFlag, maybeNonEmpty, names, nothing, text } from '../lenient-schemas.ts';
 
 /** A guest's configuration, with commonly used fields parsed and raw values in `options`. */
@@ -67,7 +67,7 @@ export function getGuestConfig(
   guest: GuestAddress,
   options?: CallOptions,
 ): Promise<GuestConfig> {
-  return client.call({ method: 'GET', path: guestPath(guest, 'config'), schema: configResponse, ...options });
+  return client.call(get(guestPath(guest, 'config'), configResponse, options));
 }
 
 export interface GuestConfigChange {
@@ -120,13 +120,7 @@ export function getFeature(
   { feature, snapname, ...options }: CallOptions & { feature: (typeof features)[number]; snapname?: string },
 ): Promise<FeatureSupport> {
   const path = guestPath(guest, 'feature');
-  return client.call({
-    method: 'GET',
-    path,
-    parameters: { feature, snapname },
-    schema: featureResponse,
-    ...options,
-  });
+  return client.call(get(path, featureResponse, { parameters: { feature, snapname }, ...options }));
 }
 
 /** Converts options to strings, dropping null and nested values such as a container's `lxc` entries. */

@@ -1,6 +1,6 @@
 import type { ProxmoxClient } from '../client.ts';
 import { guestPath, type GuestAddress } from '../guests/address.ts';
-import type { Call, CallOptions, Parameters } from '../http/call.ts';
+import type { CallOptions, Parameters } from '../http/call.ts';
 import { upidSchema } from '../tasks/upid.ts';
 
 /** Undefined parameters are omitted, so Proxmox's defaults apply. */
@@ -42,9 +42,9 @@ export function cloneGuest(
   guest: GuestAddress,
   { name, format, signal, timeoutMs, ...rest }: CloneParameters & CallOptions,
 ): Promise<string> {
-  const ofKind = guest.kind === 'qemu' ? { name, format } : { hostname: name };
-  const parameters = { ...rest, ...ofKind };
-  return client.call(start(guestPath(guest, 'clone'), parameters, { signal, timeoutMs }));
+  const kindParameters = guest.kind === 'qemu' ? { name, format } : { hostname: name };
+  const parameters = { ...rest, ...kindParameters };
+  return startTask(client, guestPath(guest, 'clone'), parameters, { signal, timeoutMs });
 }
 
 /** Starts a migration, which includes a stopped guest's local disks. Returns the UPID. */
@@ -54,12 +54,12 @@ export function migrateGuest(
   migration: MigrateParameters & CallOptions,
 ): Promise<string> {
   const { target, targetStorage, bwlimit, online, withLocalDisks, restart, signal, timeoutMs } = migration;
-  const ofKind: Parameters =
+  const kindParameters: Parameters =
     guest.kind === 'qemu'
       ? { targetstorage: targetStorage, 'with-local-disks': withLocalDisks }
       : { 'target-storage': targetStorage, restart };
-  const parameters = { target, bwlimit, online, ...ofKind };
-  return client.call(start(guestPath(guest, 'migrate'), parameters, { signal, timeoutMs }));
+  const parameters = { target, bwlimit, online, ...kindParameters };
+  return startTask(client, guestPath(guest, 'migrate'), parameters, { signal, timeoutMs });
 }
 
 /**
@@ -113,7 +113,7 @@ export function startGuest(
   guest: GuestAddress,
   options?: CallOptions,
 ): Promise<string> {
-  return client.call(start(guestPath(guest, 'status', 'start'), {}, options));
+  return startTask(client, guestPath(guest, 'status', 'start'), {}, options);
 }
 
 /** Stops a guest without a graceful shutdown; returns the UPID. */
@@ -122,7 +122,7 @@ export function stopGuest(
   guest: GuestAddress,
   options?: CallOptions,
 ): Promise<string> {
-  return client.call(start(guestPath(guest, 'status', 'stop'), {}, options));
+  return startTask(client, guestPath(guest, 'status', 'stop'), {}, options);
 }
 
 /** Creates a snapshot; returns the UPID. */
@@ -131,11 +131,11 @@ export function createSnapshot(
   guest: GuestAddress,
   { snapname, description, ...options }: CallOptions & { snapname: string; description?: string },
 ): Promise<string> {
-  return client.call(start(guestPath(guest, 'snapshot'), { snapname, description }, options));
+  return startTask(client, guestPath(guest, 'snapshot'), { snapname, description }, options);
 }
 
-function start(path: string, parameters: Parameters, options?: CallOptions): Call<string> {
-  return { method: 'POST', path, parameters, schema: upidSchema, ...options };
+function startTask(client: ProxmoxClient, path: string, parameters: Parameters, options?: CallOptions) {
+  return client.call({ method: 'POST', path, parameters, schema: upidSchema, ...options });
 }
 
 /** The address and credentials that the source node uses to reach the target cluster. */

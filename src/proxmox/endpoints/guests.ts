@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
 import { guestPath, type GuestAddress, type GuestKind } from '../guests/address.ts';
-import { buildPath, type CallOptions } from '../http/call.ts';
+import { buildPath, get, type CallOptions } from '../http/call.ts';
 import { integer, listOf, maybe, maybeFlag, maybeNonEmpty, names, number } from '../lenient-schemas.ts';
 
 /** Live guest data reported by its node. */
@@ -64,13 +64,9 @@ export function listGuests(
   { kind, node }: { kind: GuestKind; node: string },
   options?: CallOptions,
 ): Promise<GuestRow[]> {
-  return client.call({
-    method: 'GET',
-    path: buildPath('nodes', node, kind),
-    schema: listOf(row),
-    retryOn: ['GUEST_NOT_FOUND'],
-    ...options,
-  });
+  return client.call(
+    get(buildPath('nodes', node, kind), listOf(row), { retryOn: ['GUEST_NOT_FOUND'], ...options }),
+  );
 }
 
 /** Fetches a guest's live status. */
@@ -81,6 +77,6 @@ export async function getGuestStatus(
 ): Promise<GuestStatus> {
   const path = guestPath(guest, 'status', 'current');
   // Older Proxmox versions omit the VMID for containers.
-  const found = await client.call({ method: 'GET', path, schema: managedState, ...options });
+  const found = await client.call(get(path, managedState, options));
   return { vmid: guest.vmid, ...found };
 }

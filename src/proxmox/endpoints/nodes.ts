@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
-import { buildPath, type CallOptions } from '../http/call.ts';
+import { buildPath, get, type CallOptions } from '../http/call.ts';
 import { listOf, maybe, text } from '../lenient-schemas.ts';
 
 export interface Version {
@@ -15,17 +15,12 @@ const versionResponse = z.object({ version: text, release: text, repoid: text })
 
 /** Fetches the responding node's version. Nodes may differ during an upgrade. */
 export function getVersion(client: ProxmoxClient, options?: CallOptions): Promise<Version> {
-  return client.call({ method: 'GET', path: '/version', schema: versionResponse, ...options });
+  return client.call(get('/version', versionResponse, options));
 }
 
 /** Fetches a specific node's Proxmox VE version. */
 export function getNodeVersion(client: ProxmoxClient, node: string, options?: CallOptions): Promise<Version> {
-  return client.call({
-    method: 'GET',
-    path: buildPath('nodes', node, 'version'),
-    schema: versionResponse,
-    ...options,
-  });
+  return client.call(get(buildPath('nodes', node, 'version'), versionResponse, options));
 }
 
 const bridgesResponse = listOf(z.object({ iface: text }).transform(({ iface }) => iface));
@@ -36,13 +31,7 @@ const bridgesResponse = listOf(z.object({ iface: text }).transform(({ iface }) =
  */
 export function listBridges(client: ProxmoxClient, node: string, options?: CallOptions): Promise<string[]> {
   const path = buildPath('nodes', node, 'network');
-  return client.call({
-    method: 'GET',
-    path,
-    parameters: { type: 'any_bridge' },
-    schema: bridgesResponse,
-    ...options,
-  });
+  return client.call(get(path, bridgesResponse, { parameters: { type: 'any_bridge' }, ...options }));
 }
 
 const caFingerprintResponse = listOf(
@@ -57,12 +46,7 @@ export function getClusterCaFingerprint(
   client: ProxmoxClient,
   options?: CallOptions,
 ): Promise<string | undefined> {
-  return client.call({
-    method: 'GET',
-    path: '/nodes/localhost/certificates/info',
-    schema: caFingerprintResponse,
-    ...options,
-  });
+  return client.call(get('/nodes/localhost/certificates/info', caFingerprintResponse, options));
 }
 
 function isClusterCa({ filename, subject }: { filename?: string; subject?: string }): boolean {

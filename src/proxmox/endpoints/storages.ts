@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
-import { buildPath, type CallOptions } from '../http/call.ts';
+import { buildPath, get, type CallOptions } from '../http/call.ts';
 import { integer, listOf, maybe, maybeFlag, names, number, text } from '../lenient-schemas.ts';
 
 /** A storage's cluster-wide configuration. */
@@ -60,13 +60,7 @@ export function listStorageContent(
   { content, vmid, ...options }: CallOptions & { content?: string; vmid?: number } = {},
 ): Promise<StorageVolume[]> {
   const path = buildPath('nodes', node, 'storage', storage, 'content');
-  return client.call({
-    method: 'GET',
-    path,
-    parameters: { content, vmid },
-    schema: listOf(volume),
-    ...options,
-  });
+  return client.call(get(path, listOf(volume), { parameters: { content, vmid }, ...options }));
 }
 
 /** Lists the configuration of all storages visible to the caller. */
@@ -74,5 +68,5 @@ export function listStorageDefinitions(
   client: ProxmoxClient,
   options?: CallOptions,
 ): Promise<StorageDefinition[]> {
-  return client.call({ method: 'GET', path: '/storage', schema: listOf(definition), ...options });
+  return client.call(get('/storage', listOf(definition), options));
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
-import { buildPath, type CallOptions } from '../http/call.ts';
+import { buildPath, get, type CallOptions } from '../http/call.ts';
 import { integer, listOf, maybe, maybeNonEmpty, nothing, text } from '../lenient-schemas.ts';
 import { parseUpid, upidSchema } from '../tasks/upid.ts';
 
@@ -16,16 +16,14 @@ interface TaskOrigin {
   startTime: number;
 }
 
-export interface TaskRow extends TaskOrigin {
-  endTime?: number;
+export interface TaskStatus extends TaskOrigin {
   running: boolean;
   /** `OK`, `WARNINGS: n` or an error message; undefined while the task is running. */
   exitStatus?: string;
 }
 
-export interface TaskStatus extends TaskOrigin {
-  running: boolean;
-  exitStatus?: string;
+export interface TaskRow extends TaskStatus {
+  endTime?: number;
 }
 
 export interface TaskLog {
@@ -95,7 +93,7 @@ export function listNodeTasks(
 ): Promise<TaskRow[]> {
   const parameters = { source, vmid, typefilter, since, limit };
   const path = buildPath('nodes', node, 'tasks');
-  return client.call({ method: 'GET', path, parameters, schema: listOf(row), ...options });
+  return client.call(get(path, listOf(row), { parameters, ...options }));
 }
 
 /** Fetches a task's status. Fails with `TASK_NOT_FOUND` if its log was deleted or does not exist yet. */
@@ -105,7 +103,7 @@ export async function getTaskStatus(
   options?: CallOptions,
 ): Promise<TaskStatus> {
   const path = taskPath(upid, 'status');
-  const response = await client.call({ method: 'GET', path, schema: status, ...options });
+  const response = await client.call(get(path, status, options));
   const { status: state, exitstatus: exitStatus, ...fields } = response;
   return { ...describeTask(upid, fields), running: state === 'running', exitStatus };
 }
@@ -118,7 +116,7 @@ export async function getTaskLog(
 ): Promise<TaskLog> {
   const path = taskPath(upid, 'log');
   const parameters = { start, limit };
-  const lines = await client.call({ method: 'GET', path, parameters, schema: logResponse, ...options });
+  const lines = await client.call(get(path, logResponse, { parameters, ...options }));
   return { lines: lines.length === 1 && lines[0] === 'no content' ? [] : lines };
 }
 

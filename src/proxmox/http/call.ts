@@ -31,6 +31,15 @@ export interface Call<Result> extends CallOptions {
   retryOn?: readonly ProxmoxErrorCode[];
 }
 
+/** Builds a GET request. */
+export function get<Result>(
+  path: string,
+  schema: ZodType<Result>,
+  options?: CallOptions & Pick<Call<Result>, 'parameters' | 'retryOn'>,
+): Call<Result> {
+  return { method: 'GET', path, schema, ...options };
+}
+
 /**
  * Percent-encodes and joins path segments: `buildPath('nodes', 'pve1')` returns `/nodes/pve1`.
  *
@@ -52,15 +61,13 @@ function encodePart(part: string): string {
  */
 export function encodeForm(parameters: Parameters = {}): string {
   return Object.entries(parameters)
-    .flatMap(([key, value]) => {
-      const written = encodeValue(value);
-      return written === undefined ? [] : [`${encodeURIComponent(key)}=${encodeURIComponent(written)}`];
-    })
+    .flatMap(([key, value]) =>
+      value === undefined ? [] : [`${encodeURIComponent(key)}=${encodeURIComponent(encodeValue(value))}`],
+    )
     .join('&');
 }
 
-function encodeValue(value: ParameterValue): string | undefined {
-  if (value === undefined) return undefined;
+function encodeValue(value: NonNullable<ParameterValue>): string {
   if (typeof value === 'boolean') return value ? '1' : '0';
   if (typeof value === 'object') return value.join(',');
   return String(value);

@@ -15,6 +15,7 @@ import {
   ProxmoxError,
   type FailureClass,
   type ProxmoxErrorCode,
+  type ProxmoxErrorOptions,
 } from '../errors.ts';
 import type { Authorization } from '../session.ts';
 import { isUpid } from '../tasks/upid.ts';
@@ -154,12 +155,7 @@ export class Requester {
   #error(
     { method, path }: Call<unknown>,
     failure: FailureClass,
-    rest: {
-      status?: number;
-      serverMessage: string;
-      parameterErrors?: Record<string, string>;
-      advice?: string;
-    },
+    rest: Pick<ProxmoxErrorOptions, 'status' | 'serverMessage' | 'parameterErrors' | 'advice'>,
   ): ProxmoxError {
     return new ProxmoxError({ failure, clusterId: this.#options.clusterId, method, path, ...rest });
   }

@@ -44,7 +44,7 @@ export class TrustedAgent extends Agent {
     return null;
   }
 
-  async #connect(callback: ConnectionCallback = ignore): Promise<void> {
+  async #connect(callback: ConnectionCallback = () => undefined): Promise<void> {
     try {
       callback(null, await this.#open());
     } catch (error) {
@@ -58,7 +58,7 @@ export class TrustedAgent extends Agent {
     const socket = connect({ host, port, servername: getServerName(host), ...(await this.#trustOptions()) });
     await waitForHandshake(socket, connectMs);
     if (tls.mode === 'fingerprint') checkOrDestroy(socket, tls.sha256);
-    onCertificate?.(getCertificateExpiry(socket.getPeerCertificate()));
+    onCertificate?.(Date.parse(socket.getPeerCertificate().valid_to) || undefined);
     return socket;
   }
 
@@ -88,8 +88,6 @@ async function readCaFile(file: string): Promise<string> {
     throw new TransportError({ phase: 'connect', code: 'CERT_AUTHORITY_UNREADABLE', message });
   }
 }
-
-function ignore(): void {}
 
 export interface ServerCertificate {
   /** SHA-256 fingerprint in hexadecimal with colons, as Proxmox shows it. */
@@ -125,7 +123,15 @@ export async function fetchServerCertificate({
   signal?.addEventListener('abort', onAbort);
   try {
     await waitForHandshake(socket, timeoutMs);
-    return describeCertificate(new X509Certificate(socket.getPeerCertificate().raw));
+    const certificate = new X509Certificate(socket.getPeerCertificate().raw);
+    return {
+      sha256: certificate.fingerprint256,
+      pem: certificate.toString(),
+      subject: certificate.subject.replaceAll('\n', ', '),
+      issuer: certificate.issuer.replaceAll('\n', ', '),
+      validFrom: certificate.validFrom,
+      validTo: certificate.validTo,
+    };
   } finally {
     signal?.removeEventListener('abort', onAbort);
     socket.destroy();
@@ -168,29 +174,7 @@ export function checkFingerprint(certificate: PeerCertificate, pinned: string | 
   });
 }
 
-/** Returns the expiry in epoch milliseconds, if the certificate has one. */
-function getCertificateExpiry({ valid_to }: Pick<PeerCertificate, 'valid_to'>): number | undefined {
-  return Date.parse(valid_to) || undefined;
-}
-
 /** Returns the SNI name, which must be empty for an IP address. */
 export function getServerName(host: string): string {
   return isIP(host) === 0 ? host : '';
-}
-
-function describeCertificate(certificate: X509Certificate): ServerCertificate {
-  const { fingerprint256, subject, issuer, validFrom, validTo } = certificate;
-  const pem = certificate.toString();
-  return {
-    sha256: fingerprint256,
-    pem,
-    subject: oneLine(subject),
-    issuer: oneLine(issuer),
-    validFrom,
-    validTo,
-  };
-}
-
-function oneLine(name: string): string {
-  return name.split('\n').join(', ');
 }

@@ -169,13 +169,8 @@ class LogReader {
 function toResult(upid: string, exitStatus: string, logTail: string[]): TaskResult {
   const outcome = getTaskOutcome(exitStatus);
   const succeeded = outcome === 'ok' || outcome === 'warnings';
-  return {
-    upid,
-    outcome,
-    exitStatus,
-    logTail,
-    failure: succeeded ? undefined : classifyExitStatus(exitStatus, logTail),
-  };
+  const failure = succeeded ? undefined : classifyExitStatus(exitStatus, logTail);
+  return { upid, outcome, exitStatus, logTail, failure };
 }
 
 function unknownResult(upid: string, exitStatus: string, logTail: string[]): TaskResult {

@@ -21,18 +21,13 @@ export interface Authentication {
   readonly oidc: Oidc | undefined;
 }
 
-interface AuthenticationOptions {
-  readonly revision: Store['revision'];
-  readonly requests: RateLimiter;
-}
-
 /**
  * Installs token, session and OIDC authentication. Pending audit and token writes are flushed on shutdown.
  */
 export function installAuthentication(
   app: FastifyInstance,
   { settings, store, logger, clock }: HubServerOptions,
-  { revision, requests }: AuthenticationOptions,
+  { revision, requests }: { revision: Store['revision']; requests: RateLimiter },
 ): Authentication {
   const tokenCache = createTokenCache({ store, revision, clock, logger });
   app.addHook('onClose', () => tokenCache.flush());
@@ -50,7 +45,7 @@ export function installAuthentication(
   });
   const audit = createAuditLog({ store, clock, logger });
   app.addHook('onClose', () => audit.flush());
-  addAuthenticationHooks(app, { authenticate, logger, audit, requests });
+  addAuthenticationHooks(app, { authenticate, audit }, requests, logger);
   return { authenticate, audit, sessions, oidc };
 }
 
@@ -62,17 +57,12 @@ declare module 'fastify' {
   }
 }
 
-export interface HookOptions {
-  readonly authenticate: Authenticator;
-  readonly logger: Pick<Logger, 'error'>;
-  readonly audit: AuditLog;
-  readonly requests: RateLimiter;
-}
-
 /** Adds hooks that authenticate and rate-limit each request, set `request.caller`, and audit denials. */
 function addAuthenticationHooks(
   app: FastifyInstance,
-  { authenticate, logger, audit, requests }: HookOptions,
+  { authenticate, audit }: Pick<Authentication, 'authenticate' | 'audit'>,
+  requests: RateLimiter,
+  logger: Logger,
 ): void {
   app.decorateRequest('caller');
   app.decorateRequest('scopeKey', '');

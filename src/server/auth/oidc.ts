@@ -17,11 +17,11 @@ export interface Oidc {
 /** Creates the OIDC services, or returns undefined if single sign-on is not configured. */
 export function createOidc(
   config: OidcConfig | undefined,
-  { clock, logger }: Pick<JwtVerifierOptions, 'clock'> & Pick<IssuerOptions, 'logger'>,
+  { clock, logger }: { clock: Clock; logger: IssuerOptions['logger'] },
 ): Oidc | undefined {
   if (!config) return undefined;
   const issuer = createIssuer({ config, logger });
-  return { config, issuer, verifyJwt: createJwtVerifier({ config, issuer, clock }) };
+  return { config, issuer, verifyJwt: createJwtVerifier(config, issuer, clock) };
 }
 
 /** The verified identity, or a message explaining why the token is invalid. */
@@ -44,13 +44,7 @@ export function isJwt(text: string): boolean {
   return text.startsWith('eyJ') && text.split('.').length === 3;
 }
 
-export interface JwtVerifierOptions {
-  readonly config: OidcConfig;
-  readonly issuer: Issuer;
-  readonly clock: Clock;
-}
-
-function createJwtVerifier({ config, issuer, clock }: JwtVerifierOptions): JwtVerifier {
+function createJwtVerifier(config: OidcConfig, issuer: Issuer, clock: Clock): JwtVerifier {
   const cache = new LRUCache<string, { identity: OidcIdentity; until: number }>(jwtCacheOptions);
   const verify = async (jwt: string): Promise<{ identity: OidcIdentity; until: number }> => {
     const { name, findKey } = await issuer.discover();

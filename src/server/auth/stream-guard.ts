@@ -27,7 +27,14 @@ export function createStreamGuard({
   const watched = new Set<GuardedStream>();
   let isPolling = false;
   async function check(stream: GuardedStream): Promise<void> {
-    if (await isStillAuthorized(stream, authenticate)) return;
+    try {
+      const result = await authenticate(stream.request);
+      if ('caller' in result && accessScopeKey(result.caller) === stream.scopeKey) return;
+    } catch (error) {
+      if (!(error instanceof Error)) throw error;
+      // If the database is unavailable, the stream stays open until the next check.
+      return;
+    }
     watched.delete(stream);
     stream.end();
   }
@@ -46,20 +53,4 @@ export function createStreamGuard({
       return () => watched.delete(stream);
     },
   };
-}
-
-/**
- * Authenticates a stream again. If the database is unavailable, the stream stays open until the next check.
- */
-async function isStillAuthorized(
-  { request, scopeKey }: GuardedStream,
-  authenticate: Authenticator,
-): Promise<boolean> {
-  try {
-    const result = await authenticate(request);
-    return 'caller' in result && accessScopeKey(result.caller) === scopeKey;
-  } catch (error) {
-    if (!(error instanceof Error)) throw error;
-    return true;
-  }
 }

@@ -59,13 +59,6 @@ export interface ResponseCacheOptions {
   readonly maxBytes: number;
 }
 
-/** The cache state before a response was computed. */
-interface CacheSnapshot {
-  readonly versions: TableVersions;
-  /** Number of `clear` calls. A response computed across a clear may be stale. */
-  readonly clears: number;
-}
-
 interface CacheEntry {
   readonly response: CachedResponse;
   readonly tables: readonly string[];
@@ -85,32 +78,26 @@ export function createResponseCache({ revision, tables, maxBytes }: ResponseCach
    * space.
    */
   const seen = new RecentKeys(recentKeyCapacity);
+  /** Number of `clear` calls. A response computed across a clear may be stale. */
   let clears = 0;
-  function storeReply(
-    { cacheable, models, ...reply }: CacheableReply,
-    key: string,
-    snapshot: CacheSnapshot,
-  ): Reply {
-    if (!cacheable) return reply;
-    const tagged = withEtag(reply);
-    const name = hash('sha1', key, 'base64');
-    const { versions } = snapshot;
-    if (!seen.has(name)) seen.add(name);
-    else if (snapshot.clears === clears)
-      entries.set(key, {
-        tables: resolveTableNames(tables, models),
-        versions,
-        response: createCachedResponse(tagged),
-      });
-    return tagged;
-  }
   async function compute<Other>(
     key: string,
     work: () => Promise<CacheableReply | Other>,
   ): Promise<Reply | Other> {
-    const snapshot = { versions: revision.current(), clears };
+    const versions = revision.current();
+    const clearsBefore = clears;
     const result = await work();
-    return isCacheable(result) ? storeReply(result, key, snapshot) : result;
+    if (!isCacheable(result)) return result;
+    const { cacheable, models, ...reply }: CacheableReply = result;
+    if (!cacheable) return reply;
+    const tagged = withEtag(reply);
+    const name = hash('sha1', key, 'base64');
+    if (!seen.has(name)) seen.add(name);
+    else if (clearsBefore === clears) {
+      const response = createCachedResponse(tagged);
+      entries.set(key, { tables: resolveTableNames(tables, models), versions, response });
+    }
+    return tagged;
   }
   return {
     find: (key) => {

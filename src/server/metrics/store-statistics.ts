@@ -151,15 +151,12 @@ export function createPlacementCounter({ store, clock }: { store: Store; clock: 
   return async (): Promise<readonly MetricSample[]> => {
     if (cached && isFresh(cached)) return cached.samples;
     const [at, versions] = [clock.now(), store.revision.current()];
-    cached = { at, versions, samples: await countPlacements(store) };
-    return cached.samples;
+    const counts = await resolveAggregate(placementCounts, {}, store);
+    const samples = (counts ?? []).map(({ clusterId, status, count }) => ({
+      labels: { cluster: clusterId, state: status },
+      value: count,
+    }));
+    cached = { at, versions, samples };
+    return samples;
   };
-}
-
-async function countPlacements(store: Store): Promise<MetricSample[]> {
-  const counts = await resolveAggregate(placementCounts, {}, store);
-  return (counts ?? []).map(({ clusterId: cluster, status: state, count: value }) => ({
-    labels: { cluster, state },
-    value,
-  }));
 }

@@ -21,38 +21,22 @@ export const securityHeaders: Readonly<Record<string, string>> = {
 };
 
 /** Creates a JSON response. It ends with a newline for compatibility with the legacy application. */
-export function replyJson(
-  status: number,
-  value: unknown,
-  headers: Readonly<Record<string, string>> = {},
-): Reply {
+export function replyJson(status: number, value: unknown, headers: Reply['headers'] = {}): Reply {
   return replyJsonText(status, JSON.stringify(value), headers);
 }
 
 /** Creates a response from serialized JSON. */
-export function replyJsonText(
-  status: number,
-  json: string,
-  headers: Readonly<Record<string, string>> = {},
-): Reply {
+export function replyJsonText(status: number, json: string, headers: Reply['headers'] = {}): Reply {
   return { status, headers: { 'content-type': jsonContentType, ...headers }, body: `${json}\n` };
 }
 
 /** Creates a plain-text response with a trailing newline. */
-export function replyText(
-  status: number,
-  text: string,
-  headers: Readonly<Record<string, string>> = {},
-): Reply {
+export function replyText(status: number, text: string, headers: Reply['headers'] = {}): Reply {
   return { status, headers: { 'content-type': 'text/plain; charset=utf-8', ...headers }, body: `${text}\n` };
 }
 
 /** Creates a non-GraphQL error response: `{"error": "…"}`. */
-export function replyError(
-  status: number,
-  message: string,
-  headers: Readonly<Record<string, string>> = {},
-): Reply {
+export function replyError(status: number, message: string, headers: Reply['headers'] = {}): Reply {
   return replyJson(status, { error: message }, headers);
 }
 

@@ -24,10 +24,27 @@ export async function graphiqlRoute(
     frameguard: { action: 'deny' },
     strictTransportSecurity: false,
   });
-  const getPage = createGraphiqlPage();
-  addReadOnlyRoute(app, '/graphiql', async ({ caller, headers }) =>
-    getPage(await findGraphiqlExample(storeFor(caller)), headers['accept-encoding']),
-  );
+  const pages = new LRUCache<string, Promise<Page>>({ max: maxCachedPages });
+  addReadOnlyRoute(app, '/graphiql', async ({ caller, headers }): Promise<Reply> => {
+    const example = await findGraphiqlExample(storeFor(caller));
+    const key = JSON.stringify(example);
+    let page = pages.get(key);
+    if (!page) pages.set(key, (page = renderPage(example)));
+    const { plain, compressed, etag, policy } = await page;
+    const isCompressed = /\bgzip\b/.test(headers['accept-encoding'] ?? '');
+    return {
+      status: 200,
+      headers: {
+        'content-type': 'text/html; charset=utf-8',
+        'cache-control': 'private, no-cache',
+        vary: 'Accept-Encoding',
+        'content-security-policy': policy,
+        etag,
+        ...(isCompressed ? { 'content-encoding': 'gzip' } : {}),
+      },
+      body: isCompressed ? compressed : plain,
+    };
+  });
 }
 
 const compress = promisify(gzip);
@@ -41,33 +58,6 @@ interface Page {
   readonly etag: string;
   /** Value of the Content-Security-Policy header. */
   readonly policy: string;
-}
-
-/** Returns a function that renders and caches the GraphiQL page for an example template. */
-function createGraphiqlPage(): (
-  example: GraphiqlExample,
-  acceptEncoding: string | undefined,
-) => Promise<Reply> {
-  const pages = new LRUCache<string, Promise<Page>>({ max: maxCachedPages });
-  return async (example, acceptEncoding) => {
-    const key = JSON.stringify(example);
-    let page = pages.get(key);
-    if (!page) pages.set(key, (page = renderPage(example)));
-    const { plain, compressed, etag, policy } = await page;
-    const isCompressed = /\bgzip\b/.test(acceptEncoding ?? '');
-    return {
-      status: 200,
-      headers: {
-        'content-type': 'text/html; charset=utf-8',
-        'cache-control': 'private, no-cache',
-        vary: 'Accept-Encoding',
-        'content-security-policy': policy,
-        etag,
-        ...(isCompressed ? { 'content-encoding': 'gzip' } : {}),
-      },
-      body: isCompressed ? compressed : plain,
-    };
-  };
 }
 
 async function renderPage(example: GraphiqlExample): Promise<Page> {

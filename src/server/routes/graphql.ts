@@ -96,14 +96,8 @@ async function fetchFromYoga(
       body: response.body,
       end: () => ended?.abort(),
     };
-  const responseHeaders = cost === undefined ? headers : { ...headers, 'x-query-cost': String(cost) };
-  return {
-    status: response.status,
-    headers: responseHeaders,
-    body: await response.text(),
-    cacheable,
-    models,
-  };
+  if (cost !== undefined) headers['x-query-cost'] = String(cost);
+  return { status: response.status, headers, body: await response.text(), cacheable, models };
 }
 
 /** Passes on only the parts of a request that Yoga needs. */

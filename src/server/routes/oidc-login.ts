@@ -148,7 +148,7 @@ const invalidLoginReply = replyError(
  */
 function readPendingLogin(
   request: FastifyRequest,
-  { logins, clock }: Pick<CallbackOptions, 'logins' | 'clock'>,
+  { logins, clock }: CallbackOptions,
 ): PendingLogin | undefined {
   const text = readCookie(request, 'login');
   const pending = text === undefined ? undefined : logins.decrypt(text);
@@ -167,7 +167,7 @@ function requestUrl({ protocol, host, url }: FastifyRequest): URL {
 async function exchangeCode(
   request: FastifyRequest,
   { state, nonce, verifier }: PendingLogin,
-  { oidc, logger }: Pick<CallbackOptions, 'oidc' | 'logger'>,
+  { oidc, logger }: CallbackOptions,
 ): Promise<{ claims: OidcClaims } | Reply> {
   try {
     const { client } = await oidc.issuer.discover();

@@ -65,7 +65,7 @@ function authenticationError({ behaviour }: Cluster, reason: string): HttpError 
 
 /** Decodes a value that may be URL-encoded or raw. A lone % is preserved. */
 function decodeOnce(text: string): string {
-  return /%[0-9A-Fa-f]{2}/.test(text)
-    ? text.replace(/%([0-9A-Fa-f]{2})/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)))
-    : text;
+  return text.replace(/%([0-9A-Fa-f]{2})/g, (_, hex: string) =>
+    String.fromCharCode(Number.parseInt(hex, 16)),
+  );
 }

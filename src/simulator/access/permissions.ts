@@ -44,20 +44,16 @@ export class Permissions {
   }
 
   #compute(identity: Identity, path: string, pool: string | undefined): Privileges {
-    if (identity.token === undefined) return this.#computeOne(identity.user, 'user', { path, pool });
-    const userPrivileges = this.#computeOne(identity.user, 'user', { path, pool });
+    const userPrivileges = this.#computeOne(identity.user, 'user', path, pool);
+    if (identity.token === undefined) return userPrivileges;
     const token = this.#access.findToken(identity.user, identity.token);
     if (!token) return noPrivileges;
     if (!token.privsep) return userPrivileges;
-    const tokenPrivileges = this.#computeOne(`${identity.user}!${identity.token}`, 'token', { path, pool });
+    const tokenPrivileges = this.#computeOne(`${identity.user}!${identity.token}`, 'token', path, pool);
     return new Map([...tokenPrivileges].filter(([privilege]) => userPrivileges.has(privilege)));
   }
 
-  #computeOne(
-    id: string,
-    type: 'user' | 'token',
-    { path, pool }: { readonly path: string; readonly pool: string | undefined },
-  ): Privileges {
+  #computeOne(id: string, type: 'user' | 'token', path: string, pool: string | undefined): Privileges {
     if (id === 'root@pam') return this.#expand(new Map([['Administrator', true]]));
     const roles = this.#findRoles(id, type, path);
     if (roles.has('NoAccess')) return noPrivileges;

@@ -113,11 +113,7 @@ function listPrefixes(path: string): string[] {
   return parts.map((_, index) => `/${parts.slice(0, index + 1).join('/')}`);
 }
 
-function describePrivileges(
-  cluster: ApiCall['cluster'],
-  subject: Identity,
-  path: string,
-): Record<string, number> {
+function describePrivileges(cluster: Cluster, subject: Identity, path: string): Record<string, number> {
   return Object.fromEntries(
     [...cluster.permissions.find(subject, path)].map(([name, propagate]) => [name, propagate ? 1 : 0]),
   );

@@ -1,8 +1,11 @@
 import type { Identity } from '../access/permissions.ts';
 import type { Cluster } from '../engine/cluster.ts';
+import type { Guest } from '../engine/guests.ts';
 import { splitList } from '../engine/property-string.ts';
 import { startTask } from '../engine/start-task.ts';
 import { createSilentWorker, type Worker } from '../engine/tasks.ts';
+import type { CloneRequest } from '../guests/clone-plan.ts';
+import { requireGuest } from '../guests/guest-lock.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 
 /** An authenticated, authorized and validated API call. */
@@ -39,6 +42,29 @@ export async function forkWorker(
 /** Creates the context for work that runs within the request, without a task. */
 export function createRequestContext({ cluster, node }: ApiCall): StorageCall {
   return { cluster, node, worker: createSilentWorker(cluster.clock) };
+}
+
+/** Returns the guest named by the `vmid` parameter. Throws if it is not on the call's node. */
+export function requireCallGuest({ cluster, node, parameters }: ApiCall, type: Guest['type']): Guest {
+  return requireGuest(cluster, type, { node, vmid: parameters.requireInteger('vmid') });
+}
+
+/** Reads the clone parameters that VMs and containers have in common. */
+export function readCloneRequest({ identity, node, parameters }: ApiCall): CloneRequest {
+  const target = parameters.text('target');
+  return {
+    identity,
+    node,
+    vmid: parameters.requireInteger('vmid'),
+    newid: parameters.requireInteger('newid'),
+    full: parameters.flag('full'),
+    description: parameters.text('description'),
+    pool: parameters.text('pool'),
+    snapname: parameters.text('snapname'),
+    storage: parameters.text('storage'),
+    target: target === node || target === 'localhost' ? undefined : target,
+    bwlimit: parameters.integer('bwlimit'),
+  };
 }
 
 /** An unvalidated parameter: a form string, a JSON value or a repeated parameter. */

@@ -24,7 +24,7 @@ export function describeLiveGuest(cluster: Cluster, guest: Guest): Record<string
   const tags = guest.config.get('tags');
   const row = {
     vmid: guest.vmid,
-    name: describeGuestName(guest.type, guest.vmid, guest.config),
+    name: describeGuestName(guest),
     ...metrics,
     cpus: maxcpu,
     ...(guest.running ? { pid: guest.pid } : {}),

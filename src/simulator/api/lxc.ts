@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { changeDrive, formatDrive, listDrives, parseVolumeId } from '../engine/drives.ts';
+import { changeDrive, formatDrive, listDrives } from '../engine/drives.ts';
 import { type Guest, isTemplate } from '../engine/guests.ts';
 import { describeVolume } from '../engine/volumes.ts';
 import { serverError, parameterError } from '../errors.ts';
@@ -8,12 +8,19 @@ import { readChange } from '../guests/config-change.ts';
 import { applyChange, checkChangePrivileges, checkUnchanged } from '../guests/config-update.ts';
 import { checkDestruction, destroyGuest } from '../guests/destroy.ts';
 import { guestSupports, supportsFeature } from '../guests/features.ts';
-import { requireGuest, requireUnlocked, withGuestLock } from '../guests/guest-lock.ts';
+import { requireUnlocked, withGuestLock } from '../guests/guest-lock.ts';
 import { injectVmidConflict } from '../guests/identity.ts';
 import { checkTargetStorages } from '../guests/migration-volumes.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { convertToBase } from '../storage/volumes.ts';
-import { type ApiCall, forkWorker, type Handlers, createRequestContext } from './call.ts';
+import {
+  type ApiCall,
+  createRequestContext,
+  forkWorker,
+  type Handlers,
+  readCloneRequest,
+  requireCallGuest,
+} from './call.ts';
 import { describeCurrent, describeLiveGuest, getGuestConfig, listGuests } from './guest-views.ts';
 import { forkMigration, readStorageMap } from './migration.ts';
 import { powerHandlers } from './power.ts';
@@ -26,9 +33,9 @@ export function createLxcHandlers(options: Endpoint['parameters']): Handlers {
   return {
     'GET /nodes/{node}/lxc': (call) =>
       listGuests(call, 'lxc').map((guest) => describeLiveGuest(call.cluster, guest)),
-    [`GET ${base}/config`]: (call) => getGuestConfig(call, findContainer(call), options),
+    [`GET ${base}/config`]: (call) => getGuestConfig(call, requireCallGuest(call, 'lxc'), options),
     [`PUT ${base}/config`]: update,
-    [`GET ${base}/status/current`]: (call) => describeCurrent(call.cluster, findContainer(call)),
+    [`GET ${base}/status/current`]: (call) => describeCurrent(call.cluster, requireCallGuest(call, 'lxc')),
     [`GET ${base}/feature`]: getFeature,
     [`POST ${base}/clone`]: clone,
     [`POST ${base}/template`]: convert,
@@ -40,13 +47,9 @@ export function createLxcHandlers(options: Endpoint['parameters']): Handlers {
   };
 }
 
-function findContainer({ cluster, node, parameters }: ApiCall): Guest {
-  return requireGuest(cluster, 'lxc', { node, vmid: parameters.requireInteger('vmid') });
-}
-
 async function update(call: ApiCall): Promise<null> {
   const change = readChange(call.identity, call.parameters.entries());
-  const guest = findContainer(call);
+  const guest = requireCallGuest(call, 'lxc');
   checkChangePrivileges(call.cluster, guest, change);
   const work = createRequestContext(call);
   await withGuestLock(work, { type: 'lxc', vmid: guest.vmid }, async () => {
@@ -57,29 +60,15 @@ async function update(call: ApiCall): Promise<null> {
 }
 
 function getFeature(call: ApiCall): object {
-  const guest = findContainer(call);
+  const guest = requireCallGuest(call, 'lxc');
   const feature = z.enum(['snapshot', 'clone', 'copy']).parse(call.parameters.require('feature'));
   const snapshot = call.parameters.text('snapname');
   return { hasFeature: guestSupports(call.cluster, guest, { feature, snapshot }) ? 1 : 0 };
 }
 
 async function clone(call: ApiCall): Promise<string> {
-  const { cluster, identity, node, parameters } = call;
-  const target = parameters.text('target');
-  const request: ContainerClone = {
-    identity,
-    node,
-    vmid: parameters.requireInteger('vmid'),
-    newid: parameters.requireInteger('newid'),
-    full: parameters.flag('full'),
-    hostname: parameters.text('hostname'),
-    description: parameters.text('description'),
-    pool: parameters.text('pool'),
-    snapname: parameters.text('snapname'),
-    storage: parameters.text('storage'),
-    target: target === node || target === 'localhost' ? undefined : target,
-    bwlimit: parameters.integer('bwlimit'),
-  };
+  const { cluster, node, parameters } = call;
+  const request: ContainerClone = { ...readCloneRequest(call), hostname: parameters.text('hostname') };
   injectVmidConflict(cluster, request.newid, node);
   const started = beginContainerClone(cluster, request);
   return forkWorker(call, { type: 'vzclone', id: request.vmid }, (work) =>
@@ -93,7 +82,7 @@ async function clone(call: ApiCall): Promise<string> {
  */
 async function convert(call: ApiCall): Promise<null> {
   const { cluster } = call;
-  const guest = findContainer(call);
+  const guest = requireCallGuest(call, 'lxc');
   requireUnlocked(guest);
   if (guest.snapshots.size > 0) throw serverError('unable to create template, because CT contains snapshots');
   if (isTemplate(guest)) throw serverError(`you can't convert a template to a template`);
@@ -112,17 +101,16 @@ async function convertVolumes(call: StorageCall, guest: Guest): Promise<void> {
   const unsupported = drives.find((drive) => !supportsFeature(cluster, drive, { feature: 'template' }));
   if (unsupported) throw serverError(`Template feature is not available for '${unsupported.volume}'`);
   for (const drive of drives) {
-    const id = parseVolumeId(drive.volume);
-    const volume = id && cluster.volumes.find(id.storage, id.name, node);
+    const volume = cluster.volumes.findById(drive.volume, node);
     if (!volume) throw serverError(`no such volume '${drive.volume}'`);
     const line = formatDrive(changeDrive(drive, describeVolume(await convertToBase(call, volume))));
     cluster.guests.change(guest, ({ config }) => config.set(drive.key, line));
   }
 }
 
-function precheck({ cluster, node, parameters }: ApiCall): object {
-  const guest = requireGuest(cluster, 'lxc', { node, vmid: parameters.requireInteger('vmid') });
-  const others = [...cluster.nodes.keys()].filter((name) => name !== node);
+function precheck(call: ApiCall): object {
+  const guest = requireCallGuest(call, 'lxc');
+  const others = [...call.cluster.nodes.keys()].filter((name) => name !== call.node);
   return { running: guest.running ? 1 : 0, 'allowed-nodes': others, 'not-allowed-nodes': {} };
 }
 
@@ -132,7 +120,7 @@ async function migrate(call: ApiCall): Promise<string> {
   if (target === node || target === 'localhost') throw parameterError({ target: 'target is local node.' });
   cluster.requireQuorum(node);
   cluster.requireNode(target);
-  const guest = findContainer(call);
+  const guest = requireCallGuest(call, 'lxc');
   requireUnlocked(guest);
   if (guest.running && !parameters.flag('restart')) {
     throw serverError(`can't migrate running container without --online or --restart`);
@@ -144,7 +132,7 @@ async function migrate(call: ApiCall): Promise<string> {
 
 /** Destroys a container. Unlike for VMs, the configuration lock is checked before the task starts. */
 async function destroy(call: ApiCall): Promise<string> {
-  const guest = findContainer(call);
+  const guest = requireCallGuest(call, 'lxc');
   const options = {
     purge: call.parameters.flag('purge') ?? false,
     unreferenced: call.parameters.flag('destroy-unreferenced-disks') ?? false,

@@ -1,25 +1,18 @@
 import type { Pool } from '../engine/cluster.ts';
 import { ApiError, serverError } from '../errors.ts';
-import type { ApiCall, Handler, Handlers } from './call.ts';
+import type { ApiCall, Handlers } from './call.ts';
 import { describeMember, describeStorage } from './resources.ts';
 
 /** Pool handlers. The old endpoints take the pool ID in the path, the new ones as a parameter. */
 export const poolHandlers: Handlers = {
   'GET /pools': listPools,
   'POST /pools': createPool,
-  'PUT /pools': asChange(updatePool),
-  'DELETE /pools': asChange(deletePool),
+  'PUT /pools': updatePool,
+  'DELETE /pools': deletePool,
   'GET /pools/{poolid}': (call) => describePool(call, requirePool(call)),
-  'PUT /pools/{poolid}': asChange(updatePool),
-  'DELETE /pools/{poolid}': asChange(deletePool),
+  'PUT /pools/{poolid}': updatePool,
+  'DELETE /pools/{poolid}': deletePool,
 };
-
-function asChange(change: (call: ApiCall) => void): Handler {
-  return (call) => {
-    change(call);
-    return null;
-  };
-}
 
 /** Lists the pools visible to the caller. A pool requested by ID is returned to any caller. */
 function listPools(call: ApiCall): object[] {
@@ -43,9 +36,9 @@ function listMembers(call: ApiCall, pool: Pool): object[] {
   const { cluster, contacted, parameters } = call;
   const type = parameters.text('type');
   const guests = listPoolGuests(pool)
-    .map((vmid) => cluster.guests.get(vmid))
-    .filter((guest) => guest !== undefined && (type === undefined || guest.type === type))
-    .map((guest) => (guest ? describeMember(call, guest) : {}));
+    .flatMap((vmid) => cluster.guests.get(vmid) ?? [])
+    .filter((guest) => type === undefined || guest.type === type)
+    .map((guest) => describeMember(call, guest));
   if (type !== undefined && type !== 'storage') return guests;
   const storages = [...pool.storages].toSorted().flatMap((id) => cluster.storages.get(id) ?? []);
   const rows = storages.map((storage) => {
@@ -73,7 +66,7 @@ function createPool(call: ApiCall): null {
   return null;
 }
 
-function updatePool(call: ApiCall): void {
+function updatePool(call: ApiCall): null {
   const { cluster, parameters } = call;
   const pool = requirePool(call, 'update pools failed: ');
   requireWritable(call);
@@ -103,9 +96,10 @@ function updatePool(call: ApiCall): void {
     if (isRemoval) pool.storages.delete(storage);
     else pool.storages.add(storage);
   }
+  return null;
 }
 
-function deletePool(call: ApiCall): void {
+function deletePool(call: ApiCall): null {
   const pool = requirePool(call, 'delete pool failed: ');
   requireWritable(call);
   const { cluster } = call;
@@ -121,6 +115,7 @@ function deletePool(call: ApiCall): void {
     throw serverError(`delete pool failed: pool '${pool.id}' is not empty (contains storage '${storage}')`);
   }
   cluster.pools.delete(pool.id);
+  return null;
 }
 
 /** Returns the requested pool. If it does not exist, throws an error that starts with `prefix`. */

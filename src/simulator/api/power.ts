@@ -2,7 +2,7 @@ import type { Guest } from '../engine/guests.ts';
 import { isHaManaged } from '../engine/high-availability.ts';
 import { serverError } from '../errors.ts';
 import { requireGuest, requireVm } from '../guests/guest-lock.ts';
-import { type HaAction, requestState } from '../guests/ha-requests.ts';
+import { type HaAction, requestLater } from '../guests/ha-requests.ts';
 import { shutDownGuest, startGuest, stopGuest } from '../guests/power.ts';
 import { requireRootForOption } from '../guests/privileges.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
@@ -25,7 +25,7 @@ export function powerHandlers(type: Guest['type']): Handlers {
       if (parameters.flag('skiplock')) requireRootForOption(identity, 'skiplock');
       const vmid = parameters.requireInteger('vmid');
       const location = { node, vmid };
-      if (type === 'lxc') checkContainerState(cluster, { vmid, starts: name === 'start' });
+      if (type === 'lxc') checkContainerState(cluster, vmid, name === 'start');
       if (name === 'start') cluster.requireQuorum(node);
       const guest = cluster.guests.find(vmid, type, node);
       const kind = `${prefix}${name}`;
@@ -48,10 +48,7 @@ export function powerHandlers(type: Guest['type']): Handlers {
 }
 
 /** Checks a container's power state before the task starts. For VMs, the task performs this check. */
-function checkContainerState(
-  { guests }: ApiCall['cluster'],
-  { vmid, starts }: { readonly vmid: number; readonly starts: boolean },
-): void {
+function checkContainerState({ guests }: ApiCall['cluster'], vmid: number, starts: boolean): void {
   const isRunning = guests.get(vmid)?.running ?? false;
   if (starts && isRunning) throw serverError(`CT ${vmid} already running`);
   if (!starts && !isRunning) throw serverError(`CT ${vmid} not running`);
@@ -63,6 +60,7 @@ function requestHaAction(call: ApiCall, guest: Guest, action: HaAction): Promise
   return forkWorker(call, { type: isStart ? 'hastart' : 'hastop', id: guest.vmid }, async ({ worker }) => {
     const kind = guest.type === 'qemu' ? 'VM' : 'CT';
     worker.log(`Requesting HA ${isStart ? 'start' : 'stop'} for ${kind} ${guest.vmid}`);
-    requestState(call.cluster, guest, { state: isStart ? 'started' : 'stopped', action });
+    call.cluster.guests.change(guest, () => (guest.ha = isStart ? 'started' : 'stopped'));
+    requestLater(call.cluster, guest, action);
   });
 }

@@ -5,7 +5,7 @@ import { type ConfigChange, describeChange, readChange } from '../guests/config-
 import { applyChange, checkChangePrivileges, checkUnchanged } from '../guests/config-update.ts';
 import { checkDriveAccess } from '../guests/drives.ts';
 import { requireGuest, withGuestLock } from '../guests/guest-lock.ts';
-import { isRootUser } from '../guests/privileges.ts';
+import { requireRootForOption } from '../guests/privileges.ts';
 import { checkSshKeys } from '../guests/ssh-keys.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { type ApiCall, forkWorker, createRequestContext } from './call.ts';
@@ -85,8 +85,7 @@ function withLock(work: StorageCall, { vmid }: Guest, run: () => Promise<void>):
 function prepare(call: ApiCall, options: Options): { readonly guest: Guest; readonly change: ConfigChange } {
   const { cluster, identity, node, parameters } = call;
   const change = readChange(identity, parameters.entries());
-  if (change.skipLock && !isRootUser(identity))
-    throw parameterError({ skiplock: 'Only root may use this option.' });
+  if (change.skipLock) requireRootForOption(identity, 'skiplock');
   checkSshKeys(change.set.get('sshkeys'));
   checkRemoval(change, options);
   const guest = requireGuest(cluster, 'qemu', { node, vmid: parameters.requireInteger('vmid') });

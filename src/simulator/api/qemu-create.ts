@@ -1,6 +1,6 @@
 import { describeError } from '../../lib/hub-error.ts';
 import { isDriveKey, parseDrive } from '../engine/drives.ts';
-import { createGuest } from '../engine/guests.ts';
+import { createGuest, type Guest } from '../engine/guests.ts';
 import { serverError, permissionError, WorkerKilled } from '../errors.ts';
 import { composeBootOrder, normaliseTags } from '../guests/config-update.ts';
 import { removeGuest } from '../guests/destroy.ts';
@@ -95,11 +95,7 @@ async function run(call: StorageCall, { vmid, options, pool, start }: Creation):
     const guest = createGuest({ vmid, type: 'qemu', node }, [['lock', 'create']]);
     cluster.guests.add(guest);
     try {
-      const config = await composeConfig(call, { guest, options });
-      cluster.guests.change(guest, () => {
-        guest.config.clear();
-        for (const [key, value] of config) guest.config.set(key, value);
-      });
+      cluster.guests.replaceConfig(guest, await composeConfig(call, guest, options));
     } catch (error) {
       if (error instanceof WorkerKilled) throw error;
       for (const storage of cluster.storages.values()) {
@@ -117,10 +113,8 @@ async function run(call: StorageCall, { vmid, options, pool, start }: Creation):
 
 async function composeConfig(
   call: StorageCall,
-  {
-    guest,
-    options,
-  }: { readonly guest: ReturnType<typeof createGuest>; readonly options: ReadonlyMap<string, string> },
+  guest: Guest,
+  options: ReadonlyMap<string, string>,
 ): Promise<Map<string, string>> {
   const { cluster } = call;
   const config = new Map<string, string>();

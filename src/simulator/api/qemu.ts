@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { digestGuest, type Guest } from '../engine/guests.ts';
+import { digestGuest } from '../engine/guests.ts';
 import { serverError } from '../errors.ts';
 import { type CloneRequest, planClone } from '../guests/clone-plan.ts';
 import { cloneVm } from '../guests/clone-vm.ts';
@@ -7,10 +7,17 @@ import { checkConversion, convertVm } from '../guests/conversion.ts';
 import { checkDestruction, destroyGuest } from '../guests/destroy.ts';
 import { resizeDisk } from '../guests/drives.ts';
 import { guestSupports, listSharedNodes } from '../guests/features.ts';
-import { requireGuest, requireVm } from '../guests/guest-lock.ts';
+import { requireVm } from '../guests/guest-lock.ts';
 import { injectVmidConflict } from '../guests/identity.ts';
 import { requireRootForOption } from '../guests/privileges.ts';
-import { createRequestContext, forkWorker, type ApiCall, type Handlers } from './call.ts';
+import {
+  type ApiCall,
+  createRequestContext,
+  forkWorker,
+  type Handlers,
+  readCloneRequest,
+  requireCallGuest,
+} from './call.ts';
 import {
   describeCurrent,
   describeLiveGuest,
@@ -36,12 +43,12 @@ export function createQemuHandlers(options: Endpoint['parameters']): Handlers {
         subdir,
       })),
     [`DELETE ${base}`]: destroyVm,
-    [`GET ${base}/config`]: (call) => getGuestConfig(call, findVm(call), options),
+    [`GET ${base}/config`]: (call) => getGuestConfig(call, requireCallGuest(call, 'qemu'), options),
     [`GET ${base}/pending`]: (call) => listPending(call, options),
     [`PUT ${base}/config`]: (call) => updateNow(call, options),
     [`POST ${base}/config`]: (call) => updateAsync(call, options),
     [`GET ${base}/status`]: () => ['current', 'start', 'stop', 'shutdown'].map((subdir) => ({ subdir })),
-    [`GET ${base}/status/current`]: (call) => describeCurrent(call.cluster, findVm(call)),
+    [`GET ${base}/status/current`]: (call) => describeCurrent(call.cluster, requireCallGuest(call, 'qemu')),
     [`GET ${base}/feature`]: getFeature,
     [`POST ${base}/clone`]: clone,
     [`POST ${base}/template`]: convert,
@@ -62,13 +69,9 @@ function listVms(call: ApiCall): object[] {
   }));
 }
 
-function findVm({ cluster, node, parameters }: ApiCall): Guest {
-  return requireGuest(cluster, 'qemu', { node, vmid: parameters.requireInteger('vmid') });
-}
-
 /** Lists each option with its current value and any change that is pending until the VM stops. */
 function listPending(call: ApiCall, options: Endpoint['parameters']): object[] {
-  const guest = findVm(call);
+  const guest = requireCallGuest(call, 'qemu');
   const now: Record<string, unknown> = {
     ...serializeConfig(call.cluster, guest.config, options),
     digest: digestGuest(guest),
@@ -95,22 +98,11 @@ function getFeature(call: ApiCall): object {
 }
 
 async function clone(call: ApiCall): Promise<string> {
-  const { cluster, identity, node, parameters } = call;
-  const target = parameters.text('target');
+  const { cluster, node, parameters } = call;
   const request: CloneRequest = {
-    identity,
-    node,
-    vmid: parameters.requireInteger('vmid'),
-    newid: parameters.requireInteger('newid'),
-    full: parameters.flag('full'),
+    ...readCloneRequest(call),
     name: parameters.text('name'),
-    description: parameters.text('description'),
-    pool: parameters.text('pool'),
-    snapname: parameters.text('snapname'),
-    storage: parameters.text('storage'),
     format: parameters.text('format'),
-    target: target === node || target === 'localhost' ? undefined : target,
-    bwlimit: parameters.integer('bwlimit'),
   };
   injectVmidConflict(cluster, request.newid, node);
   const wasRunning = requireVm(cluster, request).running;
@@ -122,7 +114,7 @@ async function clone(call: ApiCall): Promise<string> {
 
 async function resize(call: ApiCall): Promise<string | null> {
   const { cluster, parameters } = call;
-  const guest = findVm(call);
+  const guest = requireCallGuest(call, 'qemu');
   const request = {
     disk: parameters.require('disk'),
     size: parameters.require('size'),
@@ -136,7 +128,7 @@ async function resize(call: ApiCall): Promise<string | null> {
 }
 
 async function convert(call: ApiCall): Promise<string> {
-  const guest = findVm(call);
+  const guest = requireCallGuest(call, 'qemu');
   const disk = call.parameters.text('disk');
   checkConversion(guest, disk);
   return forkWorker(call, { type: 'qmtemplate', id: guest.vmid }, (work) => convertVm(work, guest, disk));
@@ -145,7 +137,7 @@ async function convert(call: ApiCall): Promise<string> {
 async function destroyVm(call: ApiCall): Promise<string> {
   const { parameters } = call;
   if (parameters.flag('skiplock')) requireRootForOption(call.identity, 'skiplock');
-  const guest = findVm(call);
+  const guest = requireCallGuest(call, 'qemu');
   const options = {
     purge: parameters.flag('purge') ?? false,
     unreferenced: parameters.flag('destroy-unreferenced-disks') ?? false,

@@ -86,7 +86,7 @@ async function openTunnel(call: ApiCall, network: Network, type: GuestType): Pro
   }
   cluster.requireQuorum(node);
   injectVmidConflict(cluster, vmid, node);
-  reserve(call, { vmid, type });
+  reserve(call, vmid, type);
   const tunnel = new Tunnel(guest);
   const task = { type: type === 'qemu' ? 'qmtunnel' : 'vzmtunnel', id: vmid };
   const upid = await forkWorker(call, task, (work) => tunnel.run(work));
@@ -97,10 +97,7 @@ async function openTunnel(call: ApiCall, network: Network, type: GuestType): Pro
 }
 
 /** Reserves a VMID with an empty, locked configuration that does not yet identify the incoming guest. */
-function reserve(
-  { cluster, node }: ApiCall,
-  { vmid, type }: { readonly vmid: number; readonly type: GuestType },
-): void {
+function reserve({ cluster, node }: ApiCall, vmid: number, type: GuestType): void {
   const other = cluster.guests.get(vmid);
   const kind = type === 'qemu' ? 'VM' : 'CT';
   if (other) {

@@ -95,24 +95,18 @@ export interface Route {
 
 /** Finds endpoints by method and path segments. */
 export class Router {
-  readonly #byMethod = new Map<
-    string,
-    { readonly endpoint: Endpoint; readonly parts: readonly string[] }[]
-  >();
+  readonly #routes: readonly { readonly endpoint: Endpoint; readonly parts: readonly string[] }[];
 
   constructor(version: SchemaVersion) {
-    for (const endpoint of loadEndpoints(version)) {
-      const parts = endpoint.path.split('/').filter((part) => part !== '');
-      const list = this.#byMethod.get(endpoint.method) ?? [];
-      // Literal segments take precedence over parameters.
-      list.push({ endpoint, parts });
-      list.sort((left, right) => countParameters(left.parts) - countParameters(right.parts));
-      this.#byMethod.set(endpoint.method, list);
-    }
+    // Literal segments take precedence over parameters.
+    this.#routes = loadEndpoints(version)
+      .map((endpoint) => ({ endpoint, parts: endpoint.path.split('/').filter((part) => part !== '') }))
+      .toSorted((left, right) => countParameters(left.parts) - countParameters(right.parts));
   }
 
   find(method: string, segments: readonly string[]): Route | undefined {
-    for (const { endpoint, parts } of this.#byMethod.get(method) ?? []) {
+    for (const { endpoint, parts } of this.#routes) {
+      if (endpoint.method !== method) continue;
       const path = matchParts(parts, segments);
       if (path) return { endpoint, path };
     }

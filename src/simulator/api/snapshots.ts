@@ -1,16 +1,13 @@
 import { digestGuest, type Guest } from '../engine/guests.ts';
 import { serverError } from '../errors.ts';
-import { requireGuest } from '../guests/guest-lock.ts';
 import { takeSnapshot } from '../guests/snapshot.ts';
-import { type ApiCall, forkWorker, type Handlers } from './call.ts';
+import { type ApiCall, forkWorker, type Handlers, requireCallGuest } from './call.ts';
 
 export function snapshotHandlers(type: Guest['type']): Handlers {
   const path = `/nodes/{node}/${type}/{vmid}/snapshot`;
-  const find = ({ cluster, node, parameters }: ApiCall): Guest =>
-    requireGuest(cluster, type, { node, vmid: parameters.requireInteger('vmid') });
   return {
-    [`GET ${path}`]: (call) => listSnapshots(find(call)),
-    [`POST ${path}`]: (call) => createSnapshot(call, find(call)),
+    [`GET ${path}`]: (call) => listSnapshots(requireCallGuest(call, type)),
+    [`POST ${path}`]: (call) => createSnapshot(call, requireCallGuest(call, type)),
   };
 }
 

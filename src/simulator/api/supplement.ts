@@ -16,8 +16,14 @@ const flag = { in: 'body', type: 'boolean', optional: true } as const;
 const requiredText = { in: 'body', type: 'string' } as const;
 const userid = { type: 'string', format: 'pve-userid', maxLength: 64 } as const;
 const tokenid = { in: 'path', type: 'string', pattern: '(?:[A-Za-z][A-Za-z0-9.\\-_]+)' } as const;
-const expire = { in: 'body', type: 'integer', optional: true, minimum: 0 } as const;
 const node = { in: 'path', type: 'string', format: 'pve-node' } as const;
+const unsigned = { in: 'body', type: 'integer', optional: true, minimum: 0 } as const;
+const proxied = { proxiedToNodeParam: true };
+const all = { user: 'all' };
+
+function needs(path: string, privilege: string): object {
+  return { check: ['perm', path, [privilege]] };
+}
 
 /** Returns the additional endpoints, some of which reuse parameters from the bundled schema. */
 export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown[] {
@@ -30,7 +36,9 @@ export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown
     resizeDisk(bundled),
     ...listLxcPower(),
     ...listSnapshots(),
-    ...listClusterEndpoints(),
+    ...listHa(),
+    ...listNetworks(),
+    define('GET /nodes/{node}/certificates/info', all, { node }, proxied),
     ...listRemoteEndpoints(bundled),
   ];
 }
@@ -45,16 +53,12 @@ function listUsers(): object[] {
     groups: { ...text, format: 'pve-groupid-list' },
     keys: text,
     enable: flag,
-    expire,
+    expire: unsigned,
   };
   const permission = { check: ['userid-group', ['User.Modify']] };
   const updatePermission = { check: ['userid-group', ['User.Modify'], 'groups_param', 'update'] };
   return [
-    define(
-      'GET /access/users',
-      { user: 'all' },
-      { enabled: { ...flag, in: 'query' }, full: { ...flag, in: 'query' } },
-    ),
+    define('GET /access/users', all, { enabled: { ...flag, in: 'query' }, full: { ...flag, in: 'query' } }),
     define(
       'POST /access/users',
       {
@@ -79,7 +83,7 @@ function listUsers(): object[] {
 function listTokens(): object[] {
   const path = { userid: { ...userid, in: 'path' } };
   const tokenPath = { ...path, tokenid };
-  const details = { comment: text, expire, privsep: flag };
+  const details = { comment: text, expire: unsigned, privsep: flag };
   const permission = { check: ['or', ['userid-param', 'self'], ['userid-group', ['User.Modify']]] };
   const base = '/access/users/{userid}/token';
   return [
@@ -92,11 +96,11 @@ function listTokens(): object[] {
 
 function listRoles(): object[] {
   const path = { roleid: { in: 'path', type: 'string', format: 'pve-roleid' } };
-  const permission = { check: ['perm', '/access', ['Sys.Modify']] };
+  const permission = needs('/access', 'Sys.Modify');
   const list = (format: string): object => ({ ...text, format });
   return [
-    define('GET /access/roles', { user: 'all' }),
-    define('GET /access/roles/{roleid}', { user: 'all' }, path),
+    define('GET /access/roles', all),
+    define('GET /access/roles/{roleid}', all, path),
     define('POST /access/roles', permission, {
       roleid: { ...requiredText, format: 'pve-roleid' },
       privs: list('pve-priv-list'),
@@ -107,7 +111,7 @@ function listRoles(): object[] {
       append: { ...flag, requires: 'privs' },
     }),
     define('DELETE /access/roles/{roleid}', permission, path),
-    define('GET /access/acl', { user: 'all' }),
+    define('GET /access/acl', all),
     define(
       'PUT /access/acl',
       { check: ['perm-modify', '{path}'] },
@@ -126,37 +130,23 @@ function listRoles(): object[] {
 
 function listIndexes(): object[] {
   return [
-    define('GET /', { user: 'all' }),
-    define('GET /access', { user: 'all' }),
+    define('GET /', all),
+    define('GET /access', all),
     define('GET /access/domains', { user: 'world' }),
-    define('GET /cluster', { user: 'all' }),
-    define(
-      'PUT /cluster/options',
-      { check: ['perm', '/', ['Sys.Modify']] },
-      {
-        'next-id': text,
-        'tag-style': text,
-        bwlimit: text,
-        mac_prefix: text,
-        keyboard: text,
-        description: text,
-        migration: text,
-        delete: { ...text, format: 'pve-configid-list' },
-      },
-    ),
-    define('GET /nodes/{node}', { user: 'all' }, { node }, { proxiedToNodeParam: true }),
-    define(
-      'GET /nodes/{node}/time',
-      { check: ['perm', '/nodes/{node}', ['Sys.Audit']] },
-      { node },
-      { proxiedToNodeParam: true },
-    ),
-    define(
-      'GET /nodes/{node}/qemu/{vmid}/status',
-      { user: 'all' },
-      { node, vmid: vmid('path') },
-      { proxiedToNodeParam: true },
-    ),
+    define('GET /cluster', all),
+    define('PUT /cluster/options', needs('/', 'Sys.Modify'), {
+      'next-id': text,
+      'tag-style': text,
+      bwlimit: text,
+      mac_prefix: text,
+      keyboard: text,
+      description: text,
+      migration: text,
+      delete: { ...text, format: 'pve-configid-list' },
+    }),
+    define('GET /nodes/{node}', all, { node }, proxied),
+    define('GET /nodes/{node}/time', needs('/nodes/{node}', 'Sys.Audit'), { node }, proxied),
+    define('GET /nodes/{node}/qemu/{vmid}/status', all, { node, vmid: vmid('path') }, proxied),
   ];
 }
 
@@ -165,7 +155,7 @@ function createVm(bundled: readonly SchemaEndpoint[]): object {
   const { delete: _delete, revert: _revert, digest: _digest, ...options } = config?.parameters ?? {};
   return define(
     'POST /nodes/{node}/qemu',
-    { user: 'all' },
+    all,
     {
       ...options,
       node,
@@ -175,9 +165,9 @@ function createVm(bundled: readonly SchemaEndpoint[]): object {
       start: flag,
       archive: { ...text, maxLength: 255 },
       unique: { ...flag, requires: 'archive' },
-      bwlimit: { in: 'body', type: 'integer', optional: true, minimum: 0 },
+      bwlimit: unsigned,
     },
-    { proxiedToNodeParam: true },
+    proxied,
   );
 }
 
@@ -186,7 +176,7 @@ function resizeDisk(bundled: readonly SchemaEndpoint[]): object {
   const disk = z.looseObject({}).catch({}).parse(template?.parameters['disk']);
   return define(
     'PUT /nodes/{node}/qemu/{vmid}/resize',
-    { check: ['perm', '/vms/{vmid}', ['VM.Config.Disk']] },
+    needs('/vms/{vmid}', 'VM.Config.Disk'),
     {
       node,
       vmid: vmid('path'),
@@ -195,37 +185,18 @@ function resizeDisk(bundled: readonly SchemaEndpoint[]): object {
       digest: { ...text, maxLength: 40 },
       skiplock: flag,
     },
-    { proxiedToNodeParam: true },
+    proxied,
   );
 }
 
 function listLxcPower(): object[] {
-  const permission = { check: ['perm', '/vms/{vmid}', ['VM.PowerMgmt']] };
-  const proxied = { proxiedToNodeParam: true };
+  const permission = needs('/vms/{vmid}', 'VM.PowerMgmt');
+  const base = 'POST /nodes/{node}/lxc/{vmid}/status';
   const parameters = { node, vmid: vmid('path') };
   return [
-    define(
-      'POST /nodes/{node}/lxc/{vmid}/status/start',
-      permission,
-      { ...parameters, skiplock: flag, debug: flag },
-      proxied,
-    ),
-    define(
-      'POST /nodes/{node}/lxc/{vmid}/status/stop',
-      permission,
-      { ...parameters, skiplock: flag },
-      proxied,
-    ),
-    define(
-      'POST /nodes/{node}/lxc/{vmid}/status/shutdown',
-      permission,
-      {
-        ...parameters,
-        timeout: { in: 'body', type: 'integer', optional: true, minimum: 0 },
-        forceStop: flag,
-      },
-      proxied,
-    ),
+    define(`${base}/start`, permission, { ...parameters, skiplock: flag, debug: flag }, proxied),
+    define(`${base}/stop`, permission, { ...parameters, skiplock: flag }, proxied),
+    define(`${base}/shutdown`, permission, { ...parameters, timeout: unsigned, forceStop: flag }, proxied),
   ];
 }
 
@@ -236,8 +207,7 @@ function listSnapshots(): object[] {
     snapname: { ...requiredText, format: 'pve-configid', maxLength: 40 },
     description: text,
   };
-  const permission = { check: ['perm', '/vms/{vmid}', ['VM.Snapshot']] };
-  const proxied = { proxiedToNodeParam: true };
+  const permission = needs('/vms/{vmid}', 'VM.Snapshot');
   return [
     define(
       'POST /nodes/{node}/qemu/{vmid}/snapshot',
@@ -246,12 +216,7 @@ function listSnapshots(): object[] {
       proxied,
     ),
     define('POST /nodes/{node}/lxc/{vmid}/snapshot', permission, createParameters, proxied),
-    define(
-      'GET /nodes/{node}/lxc/{vmid}/snapshot',
-      { check: ['perm', '/vms/{vmid}', ['VM.Audit']] },
-      parameters,
-      proxied,
-    ),
+    define('GET /nodes/{node}/lxc/{vmid}/snapshot', needs('/vms/{vmid}', 'VM.Audit'), parameters, proxied),
   ];
 }
 
@@ -266,26 +231,16 @@ function vmid(location: 'path' | 'body'): object {
   };
 }
 
-const number = { in: 'body', type: 'integer', optional: true, minimum: 0 } as const;
-const proxied = { proxiedToNodeParam: true };
-const all = { user: 'all' };
-
-/** Defines the HA, network, resource mapping and certificate endpoints. */
-function listClusterEndpoints(): object[] {
-  const certificates = define('GET /nodes/{node}/certificates/info', all, { node }, proxied);
-  return [...listHa(), ...listNetworks(), certificates];
-}
-
 function listHa(): object[] {
-  const permission = { check: ['perm', '/', ['Sys.Console']] };
-  const auditPermission = { check: ['perm', '/', ['Sys.Audit']] };
+  const permission = needs('/', 'Sys.Console');
+  const auditPermission = needs('/', 'Sys.Audit');
   const sid = { type: 'string' } as const;
   const details = {
     state: { ...text, enum: haStateSchema.options },
     comment: text,
     group: text,
-    max_restart: number,
-    max_relocate: number,
+    max_restart: unsigned,
+    max_relocate: unsigned,
   };
   return [
     define('POST /cluster/ha/resources', permission, { sid: { ...sid, in: 'body' }, type: text, ...details }),
@@ -327,16 +282,13 @@ function listRemoteEndpoints(bundled: readonly SchemaEndpoint[]): object[] {
     storages: { ...text, format: 'pve-storage-id-list' },
     bridges: { ...text, format: 'pve-bridge-id-list' },
   };
-  const restart = {
-    restart: { in: 'body', type: 'boolean', optional: true },
-    timeout: { in: 'body', type: 'integer', optional: true },
-  };
+  const restart = { restart: flag, timeout: { in: 'body', type: 'integer', optional: true } };
   return [
     define(
       'POST /nodes/{node}/lxc/{vmid}/remote_migrate',
-      { check: ['perm', '/vms/{vmid}', ['VM.Migrate']] },
+      needs('/vms/{vmid}', 'VM.Migrate'),
       { ...vmParameters, ...restart },
-      { proxiedToNodeParam: true },
+      proxied,
     ),
     define('POST /nodes/{node}/qemu/{vmid}/mtunnel', incoming, tunnel),
     define('POST /nodes/{node}/lxc/{vmid}/mtunnel', incoming, tunnel),

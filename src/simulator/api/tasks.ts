@@ -151,13 +151,10 @@ function getLog(call: ApiCall): ApiResult | Download {
       throw serverError(`'download' cannot be used together with 'start' or 'limit' parameters`);
     return downloadLog(parts, task);
   }
-  return task ? pageLog(task.log, { start: start ?? 0, limit: limit ?? 50 }) : describeNoLog(call);
+  return task ? pageLog(task.log, start ?? 0, limit ?? 50) : describeNoLog(call);
 }
 
-function pageLog(
-  log: readonly string[],
-  { start, limit }: { readonly start: number; readonly limit: number },
-): ApiResult {
+function pageLog(log: readonly string[], start: number, limit: number): ApiResult {
   if (log.length === 0) return new ApiResult([{ n: 1, t: 'no content' }], { total: 1 });
   const lines = log
     .slice(start, limit > 0 ? start + limit : undefined)

@@ -52,12 +52,9 @@ function describePerson({ enabled, expire, firstname, lastname, email, comment }
 }
 
 function describeDetails({ cluster }: ApiCall, user: WorldUser): object {
-  const tokens = cluster.access.listTokens(user.id).map((token) => ({
-    tokenid: token.id,
-    expire: token.expire,
-    privsep: token.privsep ? 1 : 0,
-    ...(token.comment === undefined ? {} : { comment: token.comment }),
-  }));
+  const tokens = cluster.access
+    .listTokens(user.id)
+    .map((token) => ({ tokenid: token.id, ...describeToken(token) }));
   return { groups: user.groups.join(','), tokens };
 }
 

@@ -2,8 +2,8 @@ import type { Clock } from '../../lib/clock.ts';
 import { ManualClock } from '../../lib/manual-clock.ts';
 import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import { drive } from '../drive.ts';
-import type { Cluster } from '../engine/cluster.ts';
-import { changeDrive, formatDrive, listConfigVolumes, parseDrive, parseVolumeId } from '../engine/drives.ts';
+import type { Cluster, Node } from '../engine/cluster.ts';
+import { changeDrive, formatDrive, listConfigVolumes, parseDrive } from '../engine/drives.ts';
 import type { Guest } from '../engine/guests.ts';
 import { broadcast } from '../engine/statistics.ts';
 import type { Volume } from '../engine/volumes.ts';
@@ -78,9 +78,8 @@ async function runClusterStep(
   }
 }
 
-function setNode(cluster: Cluster, step: Extract<ControlStep, { do: 'set-node' }>): void {
-  const node = cluster.nodes.get(step.node);
-  if (!node) throw new ControlError(`Cluster '${cluster.id}' has no node '${step.node}'.`);
+function setNode(cluster: Cluster, step: StepByAction<'set-node'>): void {
+  const node = requireNode(cluster, step.node);
   node.maintenance = step.maintenance ?? node.maintenance;
   node.bridges = step.bridges ?? node.bridges;
 }
@@ -155,8 +154,7 @@ function setGuest(cluster: Cluster, step: StepByAction<'set-guest'>): ControlRep
 }
 
 function runAddGuest(cluster: Cluster, { guest }: StepByAction<'add-guest'>): ControlReport {
-  if (!cluster.nodes.has(guest.node))
-    throw new ControlError(`Cluster '${cluster.id}' has no node '${guest.node}'.`);
+  requireNode(cluster, guest.node);
   const expanded = expandCluster({
     ...cluster.world,
     storages: [...cluster.storages.values()],
@@ -174,8 +172,7 @@ function runRemoveGuest(cluster: Cluster, step: StepByAction<'remove-guest'>): C
   const guest = requireGuest(cluster, step.vmid);
   if (!step.keepVolumes) {
     for (const drive of listConfigVolumes(guest.config)) {
-      const id = parseVolumeId(drive.volume);
-      const volume = id && cluster.volumes.find(id.storage, id.name, guest.node);
+      const volume = cluster.volumes.findById(drive.volume, guest.node);
       if (volume?.vmid === guest.vmid) cluster.volumes.remove(volume);
     }
   }
@@ -210,6 +207,12 @@ function resizeDisk(cluster: Cluster, step: StepByAction<'resize-disk'>): Contro
   return {};
 }
 
+function requireNode(cluster: Cluster, name: string): Node {
+  const node = cluster.nodes.get(name);
+  if (!node) throw new ControlError(`Cluster '${cluster.id}' has no node '${name}'.`);
+  return node;
+}
+
 function requireGuest(cluster: Cluster, vmid: number): Guest {
   const guest = cluster.guests.get(vmid);
   if (!guest) throw new ControlError(`Cluster '${cluster.id}' has no guest ${vmid}.`);
@@ -221,28 +224,10 @@ function findDisk(
   { vmid, disk }: { vmid: number; disk: string },
 ): { guest: Guest; volume: Volume } {
   const guest = requireGuest(cluster, vmid);
-  const id = parseVolumeId(parseDrive(disk, guest.config.get(disk) ?? '').volume);
-  const volume = id && cluster.volumes.find(id.storage, id.name, guest.node);
+  const volume = cluster.volumes.findById(parseDrive(disk, guest.config.get(disk) ?? '').volume, guest.node);
   if (!volume) throw new ControlError(`Guest ${vmid} has no volume attached as '${disk}'.`);
   return { guest, volume };
 }
-
-type AccessStep = Extract<
-  ControlStep,
-  {
-    do:
-      | 'set-user'
-      | 'remove-user'
-      | 'set-token'
-      | 'remove-token'
-      | 'set-role'
-      | 'set-acl'
-      | 'remove-acl'
-      | 'set-pool'
-      | 'set-storage'
-      | 'set-options';
-  }
->;
 
 /** Executes an access control, pool, storage or datacenter option step. Ignores other steps. */
 function runAccessStep(cluster: Cluster, step: ControlStep): ControlReport {
@@ -255,7 +240,7 @@ function runAccessStep(cluster: Cluster, step: ControlStep): ControlReport {
   return { secret: token.secret };
 }
 
-function applyAccessStep(cluster: Cluster, step: AccessStep | ControlStep): void {
+function applyAccessStep(cluster: Cluster, step: ControlStep): void {
   const { access } = cluster;
   switch (step.do) {
     case 'set-user':
@@ -295,17 +280,13 @@ function applyAccessStep(cluster: Cluster, step: AccessStep | ControlStep): void
 }
 
 /** Enables a fault, applies its immediate effects and returns its ID. */
-function enableFault(cluster: Cluster, { fault, id }: Extract<ControlStep, { do: 'fault-on' }>): string {
-  if ('node' in fault && fault.node !== undefined && !cluster.nodes.has(fault.node)) {
-    throw new ControlError(`Cluster '${cluster.id}' has no node '${fault.node}'.`);
-  }
-  const unknown =
-    fault.kind === 'partition' ? fault.nodes.find((node) => !cluster.nodes.has(node)) : undefined;
-  if (unknown !== undefined) throw new ControlError(`Cluster '${cluster.id}' has no node '${unknown}'.`);
+function enableFault(cluster: Cluster, { fault, id }: StepByAction<'fault-on'>): string {
+  if ('node' in fault && fault.node !== undefined) requireNode(cluster, fault.node);
+  if (fault.kind === 'partition') for (const node of fault.nodes) requireNode(cluster, node);
   if ('storage' in fault && fault.storage !== undefined && !cluster.storages.has(fault.storage)) {
     throw new ControlError(`Cluster '${cluster.id}' has no storage '${fault.storage}'.`);
   }
-  if (fault.kind === 'guest-locked') setLock(cluster, fault.vmid, fault.lock);
+  if (fault.kind === 'guest-locked') cluster.guests.setLock(requireGuest(cluster, fault.vmid), fault.lock);
   const name = cluster.faults.enable(fault, id);
   if (fault.kind === 'node-off') cutPower(cluster, fault.node);
   return name;
@@ -320,14 +301,10 @@ function cutPower(cluster: Cluster, node: string): void {
 }
 
 /** Disables faults and unlocks any guests that they locked. */
-function disableFault(cluster: Cluster, filter: Extract<ControlStep, { do: 'fault-off' }>): void {
+function disableFault(cluster: Cluster, filter: StepByAction<'fault-off'>): void {
   for (const fault of cluster.faults.disable({ id: filter.id, kind: filter.kind })) {
-    if (fault.kind === 'guest-locked') setLock(cluster, fault.vmid, undefined);
+    if (fault.kind === 'guest-locked') cluster.guests.setLock(requireGuest(cluster, fault.vmid), undefined);
     const node = fault.kind === 'node-off' ? cluster.nodes.get(fault.node) : undefined;
     if (node) node.bootedAt = cluster.clock.now();
   }
-}
-
-function setLock(cluster: Cluster, vmid: number, lock: string | undefined): void {
-  cluster.guests.setLock(requireGuest(cluster, vmid), lock);
 }

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { serverError } from '../errors.ts';
 import type { HaState, WorldSnapshot } from '../world/schema.ts';
 
@@ -69,6 +69,13 @@ export class GuestRegistry {
     this.#revision += 1;
   }
 
+  replaceConfig(guest: Guest, config: ReadonlyMap<string, string>): void {
+    this.change(guest, () => {
+      guest.config.clear();
+      for (const [key, value] of config) guest.config.set(key, value);
+    });
+  }
+
   /** Sets the guest's configuration lock, or clears it if `lock` is undefined. */
   setLock(guest: Guest, lock: string | undefined): void {
     this.change(guest, ({ config }) => {
@@ -105,8 +112,9 @@ export function requireUnprotected(guest: Guest, prefix: string): void {
 }
 
 /** Returns the SHA-1 digest of the guest's configuration file. */
-export function digestGuest(guest: Guest): string {
-  return digestConfig(guest.config, guest.pending);
+export function digestGuest({ config, pending }: Guest): string {
+  const pendingSection = pending.size > 0 ? `\n[PENDING]\n${JSON.stringify([...pending])}` : '';
+  return hash('sha1', renderConfig(config) + pendingSection);
 }
 
 /** Returns the path of the configuration file relative to /etc/pve. */
@@ -125,16 +133,6 @@ export function renderConfig(config: ReadonlyMap<string, string>): string {
     .toSorted(([left], [right]) => (left < right ? -1 : 1))
     .map(([key, value]) => `${key}: ${value}\n`);
   return comments + lines.join('');
-}
-
-function digestConfig(
-  config: ReadonlyMap<string, string>,
-  pending: ReadonlyMap<string, string | undefined> = new Map(),
-): string {
-  const waiting = pending.size > 0 ? `\n[PENDING]\n${JSON.stringify([...pending])}` : '';
-  return createHash('sha1')
-    .update(renderConfig(config) + waiting)
-    .digest('hex');
 }
 
 function renderComments(description: string): string {

@@ -45,7 +45,7 @@ export function broadcast(
   for (const guest of cluster.guests.list()) {
     if (!senders.has(guest.node)) continue;
     const metrics = measureGuest(cluster, guest, at);
-    const name = describeGuestName(guest.type, guest.vmid, guest.config);
+    const name = describeGuestName(guest);
     const host = cluster.behaviour.hasMemhost && statistics.guestNodes.has(guest.node);
     statistics.guests.set(guest.vmid, {
       ...metrics,
@@ -59,11 +59,7 @@ export function broadcast(
 }
 
 /** Returns the configured guest name, or the Proxmox default. */
-export function describeGuestName(
-  type: 'qemu' | 'lxc',
-  vmid: number,
-  config: ReadonlyMap<string, string>,
-): string {
+export function describeGuestName({ type, vmid, config }: Guest): string {
   return type === 'qemu' ? (config.get('name') ?? `VM ${vmid}`) : (config.get('hostname') ?? `CT${vmid}`);
 }
 

@@ -1,3 +1,5 @@
+import { parseVolumeId } from './drives.ts';
+
 export interface Volume {
   readonly storage: string;
   /** Undefined on a shared storage. */
@@ -34,6 +36,12 @@ export class VolumeRegistry {
   find(storage: string, name: string, node: string | undefined): Volume | undefined {
     const volumes = this.#storages.get(storage);
     return volumes?.get(describeKey({ name, node })) ?? volumes?.get(describeKey({ name, node: undefined }));
+  }
+
+  /** Like `find`, for a `<storage>:<name>` ID. Returns undefined for `none`, `cdrom` and paths. */
+  findById(volumeId: string, node: string): Volume | undefined {
+    const id = parseVolumeId(volumeId);
+    return id && this.find(id.storage, id.name, node);
   }
 
   list(): Volume[] {

@@ -1,5 +1,4 @@
 import { describeError } from '../../lib/hub-error.ts';
-import type { Identity } from '../access/permissions.ts';
 import type { Cluster } from '../engine/cluster.ts';
 import { changeDrive, type Drive, formatDrive, listDrives, parseVolumeId } from '../engine/drives.ts';
 import { createGuest, type Guest, isTemplate } from '../engine/guests.ts';
@@ -10,6 +9,7 @@ import { allocateVolume, cleanUp, linkVolume } from '../storage/allocation.ts';
 import { copyTree } from '../storage/copy.ts';
 import { findKind } from '../storage/kinds.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
+import type { CloneRequest } from './clone-plan.ts';
 import { removeGuest } from './destroy.ts';
 import { readState, supportsFeature } from './features.ts';
 import { requireGuest, requireUnlocked } from './guest-lock.ts';
@@ -17,20 +17,8 @@ import { renewIdentity } from './identity.ts';
 import { requireBridges, requirePrivilege } from './privileges.ts';
 
 /** The parameters of a container clone request. */
-export interface ContainerClone {
-  readonly identity: Identity;
-  readonly node: string;
-  readonly vmid: number;
-  readonly newid: number;
-  readonly full: boolean | undefined;
+export interface ContainerClone extends Omit<CloneRequest, 'name' | 'format'> {
   readonly hostname: string | undefined;
-  readonly description: string | undefined;
-  readonly pool: string | undefined;
-  readonly snapname: string | undefined;
-  readonly storage: string | undefined;
-  readonly target: string | undefined;
-  /** KiB/s. */
-  readonly bwlimit: number | undefined;
 }
 
 /** The state before the clone worker starts. Both containers exist and are locked. */
@@ -66,7 +54,7 @@ export function beginContainerClone(cluster: Cluster, request: ContainerClone): 
   }
   checkVolumes(cluster, request, { config: readState(source, snapname), full });
   requireBridges(cluster, request.identity, source.config);
-  cluster.guests.change(source, ({ config }) => config.set('lock', 'disk'));
+  cluster.guests.setLock(source, 'disk');
   const copy = createGuest({ vmid: newid, type: 'lxc', node }, [['lock', 'create']]);
   cluster.guests.add(copy);
   return { source, copy, full };
@@ -108,12 +96,7 @@ export async function cloneContainer(
     const config = composeConfig(source, request);
     renewIdentity(cluster, 'lxc', config);
     for (const drive of listDrives(config)) {
-      const volume = await cloneVolume(call, {
-        drive,
-        full,
-        request,
-        onCreated: (newVolume) => void created.push(newVolume),
-      });
+      const volume = await cloneVolume(call, { drive, full, request, created });
       config.set(drive.key, formatDrive(changeDrive(drive, describeVolume(volume))));
     }
     cluster.guests.change(copy, () => {
@@ -125,17 +108,13 @@ export async function cloneContainer(
     if (error instanceof WorkerKilled) throw error;
     await cleanUp(call, created);
     removeGuest(cluster, copy);
-    unlock(cluster, source);
+    cluster.guests.setLock(source, undefined);
     throw serverError(`clone failed: ${describeError(error)}`);
   }
-  unlock(cluster, source);
+  cluster.guests.setLock(source, undefined);
   if (request.pool !== undefined) cluster.pools.get(request.pool)?.guests.add(request.newid);
   cluster.counts.clones += 1;
   cluster.counts[full ? 'fullClones' : 'linkedClones'] += 1;
-}
-
-function unlock(cluster: Cluster, guest: Guest): void {
-  cluster.guests.change(guest, ({ config }) => config.delete('lock'));
 }
 
 function composeConfig(source: Guest, request: ContainerClone): Map<string, string> {
@@ -150,21 +129,21 @@ interface VolumeClone {
   readonly drive: Drive;
   readonly full: boolean;
   readonly request: ContainerClone;
-  onCreated(volume: Volume): void;
+  /** Receives each new volume, so that it can be freed on failure. */
+  readonly created: Volume[];
 }
 
 async function cloneVolume(
   call: StorageCall,
-  { drive, full, request, onCreated }: VolumeClone,
+  { drive, full, request, created }: VolumeClone,
 ): Promise<Volume> {
   const { cluster, node, worker } = call;
-  const id = parseVolumeId(drive.volume);
-  const source = id && cluster.volumes.find(id.storage, id.name, node);
+  const source = cluster.volumes.findById(drive.volume, node);
   if (!source) throw serverError(`no such volume '${drive.volume}'`);
   if (!full) {
     worker.log(`create linked clone of mountpoint ${drive.key} (${drive.volume})`);
     const volume = await linkVolume(call, source, request.newid);
-    onCreated(volume);
+    created.push(volume);
     return volume;
   }
   worker.log(`create full clone of mountpoint ${drive.key} (${drive.volume})`);
@@ -176,7 +155,7 @@ async function cloneVolume(
     size: source.size,
     format,
   });
-  onCreated(target);
+  created.push(target);
   await copyTree(call, { source, target, limit: request.bwlimit ? request.bwlimit * 1024 : undefined });
   return target;
 }

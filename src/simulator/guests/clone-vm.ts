@@ -89,25 +89,17 @@ async function build(
   const mirrors = plan.isMirrored ? new MirrorJobs(call) : undefined;
   for (const [index, { drive, method }] of plan.drives.entries()) {
     const isLast = index === plan.drives.length - 1;
-    const clone = {
-      drive,
-      method,
-      request,
-      mirrors,
-      isLast,
-      onCreated: (newVolume: Volume) => void created.push(newVolume),
-    };
-    const volume = await cloneDrive(call, clone);
+    const volume = await cloneDrive(call, { drive, method, request, mirrors, isLast, created });
     config.set(
       drive.key,
       formatDrive(
         changeDrive(drive, describeVolume(volume), { size: formatSize(volume.size), format: undefined }),
       ),
     );
-    writeConfig(call, stub, new Map([...config, ['lock', 'clone']]));
+    cluster.guests.replaceConfig(stub, new Map([...config, ['lock', 'clone']]));
   }
   cluster.requireWritable(call.node, describeConfigPath('qemu', call.node, request.newid));
-  writeConfig(call, stub, config);
+  cluster.guests.replaceConfig(stub, config);
 }
 
 /** Activates all source volumes before any of them is copied. */
@@ -118,13 +110,6 @@ function activateSources({ cluster, node }: StorageCall, { drives }: ClonePlan):
     if (!id || !cluster.volumes.find(id.storage, id.name, node))
       throw serverError(`volume '${drive.volume}' does not exist`);
   }
-}
-
-function writeConfig({ cluster }: StorageCall, guest: Guest, config: ReadonlyMap<string, string>): void {
-  cluster.guests.change(guest, () => {
-    guest.config.clear();
-    for (const [key, value] of config) guest.config.set(key, value);
-  });
 }
 
 /** Copies the source configuration, except for options that a clone does not inherit. */
@@ -152,8 +137,8 @@ export interface DriveClone extends PlannedDrive {
   /** The mirror jobs, if the source VM is running. */
   readonly mirrors: MirrorJobs | undefined;
   readonly isLast: boolean;
-  /** Called as soon as the volume exists, so that it can be freed on failure. */
-  onCreated(volume: Volume): void;
+  /** Receives each new volume as soon as it exists, so that it can be freed on failure. */
+  readonly created: Volume[];
 }
 
 async function cloneDrive(call: StorageCall, clone: DriveClone): Promise<Volume> {
@@ -164,14 +149,10 @@ async function cloneDrive(call: StorageCall, clone: DriveClone): Promise<Volume>
   return volume;
 }
 
-async function linkDrive(
-  { worker, ...call }: StorageCall,
-  source: Volume,
-  clone: DriveClone,
-): Promise<Volume> {
-  worker.log(`create linked clone of drive ${clone.drive.key} (${clone.drive.volume})`);
-  const volume = await linkVolume({ ...call, worker }, source, clone.request.newid);
-  clone.onCreated(volume);
+async function linkDrive(call: StorageCall, source: Volume, clone: DriveClone): Promise<Volume> {
+  call.worker.log(`create linked clone of drive ${clone.drive.key} (${clone.drive.volume})`);
+  const volume = await linkVolume(call, source, clone.request.newid);
+  clone.created.push(volume);
   return volume;
 }
 
@@ -187,7 +168,7 @@ async function copyDrive(call: StorageCall, source: Volume, clone: DriveClone): 
     format: isTpmState(drive) ? 'raw' : format,
     ...(method === 'cloudinit' ? { suffix: 'cloudinit' } : {}),
   });
-  clone.onCreated(target);
+  clone.created.push(target);
   if (method === 'cloudinit') return target;
   if (cluster.behaviour.logsCloneIds) worker.log(`allocated target volume '${describeVolume(target)}'`);
   const images: ImageCopy = { source, target, limit: findLimit(call, request), snapshot: request.snapname };
@@ -198,8 +179,7 @@ async function copyDrive(call: StorageCall, source: Volume, clone: DriveClone): 
 }
 
 function requireVolume({ cluster, node }: StorageCall, drive: Drive): Volume {
-  const id = parseVolumeId(drive.volume);
-  const volume = id && cluster.volumes.find(id.storage, id.name, node);
+  const volume = cluster.volumes.findById(drive.volume, node);
   if (!volume) throw serverError(`volume '${drive.volume}' does not exist`);
   return volume;
 }

@@ -79,11 +79,7 @@ function listReplaced(guest: Guest, values: ReadonlyMap<string, string>): string
   });
 }
 
-async function prepareValue(
-  call: StorageCall,
-  guest: Guest,
-  { key, value }: { readonly key: string; readonly value: string },
-): Promise<string> {
+async function prepareValue(call: StorageCall, guest: Guest, { key, value }: Line): Promise<string> {
   const { cluster } = call;
   if (key === 'tags') return normaliseTags(cluster, value);
   if (/^net\d+$/.test(key)) return renewMac(cluster, guest.type, value, true);

@@ -1,11 +1,4 @@
-import {
-  changeDrive,
-  type Drive,
-  formatDrive,
-  isCdrom,
-  listDrives,
-  parseVolumeId,
-} from '../engine/drives.ts';
+import { changeDrive, type Drive, formatDrive, isCdrom, listDrives } from '../engine/drives.ts';
 import { describeConfigPath, type Guest, isTemplate } from '../engine/guests.ts';
 import { describeVolume } from '../engine/volumes.ts';
 import { serverError } from '../errors.ts';
@@ -48,8 +41,7 @@ async function convertDisks(call: StorageCall, guest: Guest, disk?: string): Pro
 async function convertDrive(call: StorageCall, drive: Drive): Promise<string> {
   const { cluster, node } = call;
   if (isCdrom(drive) || !supportsFeature(cluster, drive, { feature: 'template' })) return formatDrive(drive);
-  const id = parseVolumeId(drive.volume);
-  const volume = id && cluster.volumes.find(id.storage, id.name, node);
+  const volume = cluster.volumes.findById(drive.volume, node);
   if (!volume) throw serverError(`volume '${drive.volume}' does not exist`);
   return formatDrive(changeDrive(drive, describeVolume(await convertToBase(call, volume))));
 }

@@ -1,6 +1,6 @@
 import { describeError } from '../../lib/hub-error.ts';
 import type { Cluster } from '../engine/cluster.ts';
-import { isCdrom, listConfigVolumes, parseVolumeId } from '../engine/drives.ts';
+import { isCdrom, listConfigVolumes } from '../engine/drives.ts';
 import { describeConfigPath, isTemplate, requireUnprotected, type Guest } from '../engine/guests.ts';
 import { describeVolume, type Volume } from '../engine/volumes.ts';
 import { ApiError, serverError } from '../errors.ts';
@@ -66,8 +66,7 @@ function logPurge(worker: StorageCall['worker'], { type, vmid, ha }: Guest): voi
 function listOwnVolumes({ cluster, node }: StorageCall, guest: Guest): Volume[] {
   return listConfigVolumes(guest.config)
     .filter((drive) => !isCdrom(drive) || drive.volume.includes('cloudinit'))
-    .map((drive) => parseVolumeId(drive.volume))
-    .map((id) => id && cluster.volumes.find(id.storage, id.name, node))
+    .map((drive) => cluster.volumes.findById(drive.volume, node))
     .filter((volume): volume is Volume => volume !== undefined && volume.vmid === guest.vmid);
 }
 

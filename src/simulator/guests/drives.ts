@@ -44,7 +44,7 @@ export async function attachDrive(call: StorageCall, guest: Guest, drive: Drive)
   if (!id) return formatDrive(changeDrive(drive, drive.volume, { size: undefined }));
   const storage = requireUsable(call.cluster, id.storage, call.node).id;
   if (id.name === 'cloudinit') return attachCloudinit(call, guest, { drive, storage });
-  if (/^\d+(?:\.\d+)?$/.test(id.name)) {
+  if (isNewDisk(id)) {
     return attachDisk(call, guest, { drive, storage, gibibytes: Number(id.name) });
   }
   const volume = call.cluster.volumes.find(id.storage, id.name, call.node);
@@ -57,8 +57,7 @@ export async function detachDrive(call: StorageCall, guest: Guest, key: string):
   const line = guest.config.get(key);
   if (line === undefined || !(isDriveKey(key) || key.startsWith('unused'))) return;
   const drive = parseDrive(key, line);
-  const id = parseVolumeId(drive.volume);
-  const volume = id && call.cluster.volumes.find(id.storage, id.name, call.node);
+  const volume = call.cluster.volumes.findById(drive.volume, call.node);
   if (!volume || volume.vmid !== guest.vmid) return;
   if (isCdrom(drive) || key.startsWith('unused')) return freeVolume(call, volume);
   const number = Array.from({ length: 256 }, (_, index) => index).find(

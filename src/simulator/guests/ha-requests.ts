@@ -2,20 +2,9 @@ import type { Cluster } from '../engine/cluster.ts';
 import type { Guest } from '../engine/guests.ts';
 import { startTask } from '../engine/start-task.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
-import type { HaState } from '../world/schema.ts';
 
 /** Milliseconds before the HA manager acts on a request. */
 const managerTime = 10_000;
-
-/** Requests an HA state. After a delay, the HA manager starts or stops the guest as root. */
-export function requestState(
-  cluster: Cluster,
-  guest: Guest,
-  { state, action }: { readonly state: HaState; readonly action: HaAction },
-): void {
-  cluster.guests.change(guest, () => (guest.ha = state));
-  requestLater(cluster, guest, action);
-}
 
 /** A task that the HA manager runs on the guest's node. */
 export interface HaAction {

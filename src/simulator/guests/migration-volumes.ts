@@ -142,7 +142,7 @@ export function scanVmVolumes(cluster: Cluster, scan: ScanTarget, log: Migration
   if (lines.length > 0)
     throw serverError(`Problem found while scanning volumes - can't migrate VM - check log`);
   for (const drive of drives) {
-    const base = findBaseName(findVolume(cluster, guest, drive));
+    const base = findBaseName(cluster.volumes.findById(drive.volume, guest.node));
     if (base === undefined) continue;
     const reason = `can't migrate '${drive.volume}' as it's a clone of '${base}'`;
     const location = `at /usr/share/perl5/PVE/QemuMigrate.pm line 540${isRemote ? ', <GEN2048> line 2' : ''}.`;
@@ -170,7 +170,7 @@ function explainBlocked(
   if (guest.running && isAttached && !withLocalDisks)
     return `can't live migrate attached local disks without with-local-disks option`;
   if (isIso(drive)) return 'local cdrom image';
-  const volume = findVolume(cluster, guest, drive);
+  const volume = cluster.volumes.findById(drive.volume, guest.node);
   if (volume?.vmid !== undefined && volume.vmid !== guest.vmid)
     return `owned by other VM (owner = VM ${volume.vmid})`;
   if (isRemote && isInSnapshot(guest, drive)) return 'remote migration with snapshots not supported yet';
@@ -191,7 +191,7 @@ export function scanContainerVolumes(
   const drives = isRemote ? listMovingDrives(guest) : listLocalDrives(cluster, guest);
   for (const { volume } of drives) log.write(`found local volume '${volume}' (in current VM config)`);
   const lines = drives.flatMap((drive) => {
-    const volume = findVolume(cluster, guest, drive);
+    const volume = cluster.volumes.findById(drive.volume, guest.node);
     if (isRemote && isInSnapshot(guest, drive))
       return [
         `can't migrate local volume '${drive.volume}': remote migration with snapshots not supported yet`,
@@ -212,11 +212,6 @@ function isInSnapshot({ snapshots }: Guest, { volume }: Drive): boolean {
   return [...snapshots.values()].some(({ config }) =>
     Object.values(config).some((line) => line.split(',')[0] === volume),
   );
-}
-
-function findVolume(cluster: Cluster, guest: Guest, { volume }: Drive): Volume | undefined {
-  const id = parseVolumeId(volume);
-  return id && cluster.volumes.find(id.storage, id.name, guest.node);
 }
 
 /** Returns the base volume name of a linked clone, if the storage records it. */

@@ -48,7 +48,7 @@ async function run(call: StorageCall, migration: Migration): Promise<void> {
     throw serverError('migration aborted');
   }
   moveConfig(call, migration, copies);
-  await finish(call, { migration, log, sources: copies.map(({ local }) => local.volume) });
+  await finish(call, { migration, log, copies });
 }
 
 interface CopiedVolume {
@@ -67,7 +67,7 @@ async function copyOrRollBack(call: StorageCall, { migration, log, copies }: Pha
   try {
     const locals = scanVolumes(call.cluster, migration, log);
     breakEarly(call, migration);
-    await copyAll(call, { migration, log, locals, onCopy: (copy) => void copies.push(copy) });
+    await copyAll(call, { migration, log, copies }, locals);
   } catch (error) {
     if (error instanceof WorkerKilled) throw error;
     log.write(`ERROR: ${describeError(error)}`);
@@ -89,14 +89,11 @@ function breakEarly({ cluster }: StorageCall, { guest }: Migration): void {
   if (broken) throw serverError(broken.message);
 }
 
-interface CopyOptions {
-  readonly migration: Migration;
-  readonly log: MigrationLog;
-  readonly locals: readonly LocalVolume[];
-  onCopy(copy: CopiedVolume): void;
-}
-
-async function copyAll(call: StorageCall, { migration, log, locals, onCopy }: CopyOptions): Promise<void> {
+async function copyAll(
+  call: StorageCall,
+  { migration, log, copies }: Phase,
+  locals: readonly LocalVolume[],
+): Promise<void> {
   if (locals.length > 0 && migration.guest.type === 'qemu') log.write('copying local disk images');
   for (const local of locals) {
     const { volume, to } = local;
@@ -110,7 +107,7 @@ async function copyAll(call: StorageCall, { migration, log, locals, onCopy }: Co
     const spec = { storage: to.id, vmid: migration.guest.vmid, size: volume.size, format: volume.format };
     const name = translateVolumeName(volume, { from: local.from.type, to: to.type });
     const copy = await allocateVolume(targetCall, { ...spec, ...(name === undefined ? {} : { name }) });
-    onCopy({ local, copy });
+    copies.push({ local, copy });
     await sendImage(call, { local, target: migration.target, log });
     copy.data = measureData(call.cluster, volume);
     log.write(`successfully imported '${describeVolume(copy)}'`);
@@ -133,10 +130,7 @@ function moveConfig(
 }
 
 /** Cleans up after the configuration has moved. A failure here leaves the guest on the target. */
-async function finish(
-  call: StorageCall,
-  { migration, log, sources }: { migration: Migration; log: MigrationLog; sources: readonly Volume[] },
-): Promise<void> {
+async function finish(call: StorageCall, { migration, log, copies }: Phase): Promise<void> {
   const { cluster, worker } = call;
   const { guest } = migration;
   const broken = cluster.faults.trigger(
@@ -149,7 +143,7 @@ async function finish(
     log.write(`ERROR: migration finished with problems (duration ${log.duration()})`);
     throw serverError('migration problems');
   }
-  for (const volume of sources) await freeVolume({ ...call, worker: log.prefix(worker) }, volume);
+  for (const { local } of copies) await freeVolume({ ...call, worker: log.prefix(worker) }, local.volume);
   call.cluster.guests.setLock(guest, undefined);
   cluster.counts.migrations += 1;
   log.write(`migration finished successfully (duration ${log.duration()})`);

@@ -70,13 +70,9 @@ export function setRunning(cluster: Cluster, guest: Guest, running: boolean, upt
 
 function hasSystem(cluster: Cluster, guest: Guest): boolean {
   if (guest.type === 'lxc') return true;
-  return listVolumes(cluster, guest).some((volume) => volume !== undefined && volume.data > 0);
-}
-
-function listVolumes(cluster: Cluster, guest: Guest) {
   return listDrives(guest.config)
-    .map((drive) => parseVolumeId(drive.volume))
-    .map((id) => id && cluster.volumes.find(id.storage, id.name, guest.node));
+    .map((drive) => cluster.volumes.findById(drive.volume, guest.node))
+    .some((volume) => volume !== undefined && volume.data > 0);
 }
 
 /** Checks that the node has every resource the guest needs, in the same order as Proxmox. */
@@ -88,7 +84,7 @@ function checkStart(call: StorageCall, guest: Guest): void {
   for (const volume of listStartVolumes(guest)) requireContent(call, volume);
   if (call.cluster.behaviour.readsBridgeSize) requireReadableBridges(call, guest);
   for (const volume of listStartVolumes(guest)) requireVolume(call, volume);
-  plugIn(call, guest);
+  connectNics(call, guest);
 }
 
 /** Checks the custom cloud-init snippets, which are read when the cloud-init drive is generated. */
@@ -144,14 +140,14 @@ function requireContent({ cluster }: StorageCall, volume: string): void {
   }
 }
 
-interface Plug {
+interface Nic {
   readonly key: string;
   readonly value: string;
   readonly bridge: string;
 }
 
 /** Lists the NICs whose bridge does not exist on the node. */
-function listUnpluggable({ cluster, node }: StorageCall, { config }: Guest): Plug[] {
+function listNicsWithoutBridge({ cluster, node }: StorageCall, { config }: Guest): Nic[] {
   const available = listBridges(cluster, node);
   return [...config].flatMap(([key, value]) => {
     const bridge = readBridge(key, value);
@@ -161,13 +157,13 @@ function listUnpluggable({ cluster, node }: StorageCall, { config }: Guest): Plu
 
 /** Throws if a virtio NIC's bridge is missing. Proxmox VE 9.0 and later read its MTU before starting QEMU. */
 function requireReadableBridges(call: StorageCall, guest: Guest): void {
-  const missing = listUnpluggable(call, guest).find(({ value }) => isVirtio(value));
+  const missing = listNicsWithoutBridge(call, guest).find(({ value }) => isVirtio(value));
   if (missing) throw serverError(`bridge '${missing.bridge}' does not exist`);
 }
 
 /** Simulates the network script that QEMU runs, which fails if a bridge is missing. */
-function plugIn(call: StorageCall, guest: Guest): void {
-  const [missing] = listUnpluggable(call, guest);
+function connectNics(call: StorageCall, guest: Guest): void {
+  const [missing] = listNicsWithoutBridge(call, guest);
   if (!missing) return;
   const { key, value, bridge } = missing;
   const folder = call.cluster.behaviour.major < 8 ? '/var/lib/qemu-server' : '/usr/libexec/qemu-server';
@@ -188,7 +184,7 @@ function checkContainerStart(call: StorageCall, guest: Guest): void {
     if (parseVolumeId(drive.volume) && !isCdrom(drive)) requireVolume(call, drive.volume);
   }
   checkHookScript(call, guest);
-  const [missing] = listUnpluggable(call, guest);
+  const [missing] = listNicsWithoutBridge(call, guest);
   if (!missing) return;
   call.worker.log(`bridge '${missing.bridge}' does not exist`);
   throw serverError(`startup for container '${guest.vmid}' failed`);

@@ -12,11 +12,9 @@ interface Pattern {
 
 /** Calls `serve` with the matching connection and HTTP faults applied. */
 export async function withConnectionFaults(
-  {
-    cluster,
-    request,
-    contacted,
-  }: { readonly cluster: Cluster; readonly request: SimulatorRequest; readonly contacted: string },
+  cluster: Cluster,
+  request: SimulatorRequest,
+  contacted: string,
   serve: () => Promise<SimulatorResponse>,
 ): Promise<SimulatorResponse> {
   const { faults, clock } = cluster;

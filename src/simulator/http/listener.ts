@@ -1,4 +1,5 @@
-import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
+import { once } from 'node:events';
+import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { createServer as createTlsServer } from 'node:tls';
 import { formatEndpoint } from '../../lib/endpoint.ts';
 import type { Cluster } from '../engine/cluster.ts';
@@ -125,7 +126,7 @@ async function openServer(listener: Listener, { host, port, cert, key }: ServerO
       plain: () => void serveConnection(listener, socket, false),
     });
   });
-  await listen(server, host, port);
+  await once(server.listen(port, host), 'listening');
   const close = async (): Promise<void> => {
     const closed = new Promise<void>((resolve) => server.close(() => resolve()));
     for (const socket of sockets) socket.destroy();
@@ -151,16 +152,6 @@ function detectProtocol(
     socket.unshift(first);
     if (first[0] === handshake) next.tls();
     else next.plain();
-  });
-}
-
-function listen(server: Server, host: string, port: number): Promise<void> {
-  return new Promise((resolve, reject) => {
-    server.once('error', reject);
-    server.listen(port, host, () => {
-      server.off('error', reject);
-      resolve();
-    });
   });
 }
 

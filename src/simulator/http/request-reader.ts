@@ -25,22 +25,12 @@ const maxBytes = 8192;
 /** The protocol of error responses sent before the request protocol is known. */
 const fallbackProtocol = 'HTTP/1.0';
 
-function parseRequestLine(
-  line: string,
-):
-  | { readonly method: string; readonly target: string; readonly major: number; readonly minor: number }
-  | undefined {
-  const match = /(\S+) (\S+) HTTP\/(\d+)\.(\d+)/.exec(line);
-  if (!match) return undefined;
-  const [, method = '', target = '', major, minor] = match;
-  return { method, target, major: Number(major), minor: Number(minor) };
-}
-
 /** Parses the request line and reads the headers that follow it. */
 export async function readHead(reader: ByteReader, line: string): Promise<HeadResult> {
-  const first = parseRequestLine(line);
-  if (!first) return rejectHead('bad request', 400);
-  const { method, target, major, minor } = first;
+  const match = /(\S+) (\S+) HTTP\/(\d+)\.(\d+)/.exec(line);
+  if (!match) return rejectHead('bad request', 400);
+  const [, method = '', target = ''] = match;
+  const [major, minor] = [Number(match[3]), Number(match[4])];
   if (major !== 1) return rejectHead(`http protocol version ${major}.${minor} not supported`, 506);
   if (/^[^/]*@/.test(target)) return rejectHead('invalid url', 400);
   const protocol = `HTTP/${major}.${minor}`;

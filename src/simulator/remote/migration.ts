@@ -199,7 +199,7 @@ async function closeTunnel(connection: TunnelClient): Promise<void> {
 
 function unlock({ cluster, node }: StorageCall, { tunnel }: TunnelClient): void {
   const guest = requireGuest(cluster, tunnel.guest.type, { node, vmid: tunnel.guest.vmid });
-  cluster.guests.change(guest, ({ config }) => config.delete('lock'));
+  cluster.guests.setLock(guest, undefined);
   tunnel.lock = undefined;
   cluster.counts.arrivals += 1;
 }

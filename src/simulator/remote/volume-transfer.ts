@@ -243,15 +243,7 @@ function checkImport(image: Image, to: { readonly id: string; readonly type: Sto
 }
 
 /** Adapts a volume name to the new VMID and the target storage's naming scheme. */
-function renameVolume(
-  {
-    name,
-    format,
-    vmid: owner,
-  }: { readonly name: string; readonly format: string; readonly vmid: number | undefined },
-  to: StorageType,
-  vmid: number,
-): string {
+function renameVolume({ name, format, vmid: owner }: Volume, to: StorageType, vmid: number): string {
   const file = (name.split('/').at(-1) ?? name).replaceAll(`-${owner}-`, `-${vmid}-`);
   const stem = file.endsWith(`.${format}`) ? file.slice(0, -format.length - 1) : file;
   return findKind(to).layout === 'file' ? `${vmid}/${stem}.${format}` : stem;

@@ -166,18 +166,10 @@ function failCopy(worker: Worker, command: string, { at, reason }: { at: number;
   return serverError(`copy failed: command '${command}' failed: exit code 1`);
 }
 
-/** The parameters for copying a container's file system. */
-export interface TreeCopy {
-  readonly source: Volume;
-  readonly target: Volume;
-  /** Bytes per second. */
-  readonly limit: number | undefined;
-}
-
 const treeCopySteps = 50;
 
 /** Simulates rsync, copying the written data at the storage bandwidth shared with concurrent copies. */
-export async function copyTree(call: StorageCall, { source, target, limit }: TreeCopy): Promise<void> {
+export async function copyTree(call: StorageCall, { source, target, limit }: ImageCopy): Promise<void> {
   const { cluster, worker, node } = call;
   const from = requireActive(cluster, source.storage, node);
   const to = requireActive(cluster, target.storage, node);

@@ -10,7 +10,7 @@ import {
   type ChangeFeed,
   type FeedTrigger,
 } from '../change-feed.ts';
-import { nonProgressKey, buildNonProgressConditions } from '../revision.ts';
+import { nonProgressKey, buildNonProgressConditions, type TriggerCondition } from '../revision.ts';
 import { notifyChannel, writePrefix } from './listener.ts';
 
 const feedEndSchema = z.tuple([z.object({ feed: z.string(), snapshot: z.string(), moved: z.boolean() })]);
@@ -138,13 +138,7 @@ function buildNotifyTriggers(tables: readonly string[]): string[] {
 }
 
 /** Builds triggers that send an additional notification for writes other than progress updates. */
-function buildNonProgressTriggers({
-  table,
-  condition,
-}: {
-  table: string;
-  condition: string | undefined;
-}): string {
+function buildNonProgressTriggers({ table, condition }: TriggerCondition): string {
   if (condition === undefined) return '';
   const trigger = (verbs: string, suffix: string, when: string) =>
     `CREATE OR REPLACE TRIGGER "noted_still_${suffix}" AFTER ${verbs} ON "${table}" FOR EACH ROW ${when} EXECUTE FUNCTION noted_tables('${nonProgressKey(table)}');`;

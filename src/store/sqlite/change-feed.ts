@@ -9,7 +9,7 @@ import {
   type ChangeFeed,
   type FeedTrigger,
 } from '../change-feed.ts';
-import { nonProgressKey, buildNonProgressConditions } from '../revision.ts';
+import { nonProgressKey, buildNonProgressConditions, type TriggerCondition } from '../revision.ts';
 
 const feedEndSchema = z.tuple([z.object({ feed: z.string(), position: z.string() })]);
 
@@ -56,9 +56,10 @@ const createFeedTableSql = `CREATE TABLE IF NOT EXISTS changed_rows (
  */
 export function installChangeTracking(database: Database.Database): void {
   database.exec(createFeedTableSql);
-  const readColumnsOf = (table: string) => readColumns(database, { table });
+  const readColumnsOf = (table: string) =>
+    columnNamesSchema.parse(database.prepare('SELECT name FROM pragma_table_info(?)').pluck().all(table));
   const desired = new Map([
-    ...feedTriggers.flatMap((write) => buildFeedTriggers(write, readColumns(database, write))),
+    ...feedTriggers.flatMap((write) => buildFeedTriggers(write, readColumnsOf(write.table))),
     ...buildNonProgressConditions(readColumnsOf).flatMap(buildNonProgressTriggers),
   ]);
   const existing = readTriggers(database);
@@ -86,20 +87,8 @@ function readTriggers(database: Database.Database): Map<string, string> {
   return new Map(triggerRowsSchema.parse(found));
 }
 
-function readColumns(database: Database.Database, { table }: Pick<FeedTrigger, 'table'>): string[] {
-  return columnNamesSchema.parse(
-    database.prepare('SELECT name FROM pragma_table_info(?)').pluck().all(table),
-  );
-}
-
 /** Builds triggers that separately count writes other than progress updates. */
-function buildNonProgressTriggers({
-  table,
-  condition,
-}: {
-  table: string;
-  condition: string | undefined;
-}): [string, string][] {
+function buildNonProgressTriggers({ table, condition }: TriggerCondition): [string, string][] {
   if (condition === undefined) return [];
   return ['INSERT', 'UPDATE', 'DELETE'].map((verb) => {
     const name = `noted_${table}_still_${verb.toLowerCase()}`;

@@ -24,7 +24,7 @@ function listVolumes(vmid: number | null) {
 }
 
 describe('class base creation', () => {
-  it('clones local replicas of the original without a migration', async () => {
+  it('needs no migration if the nodes already have replicas of the original', async () => {
     classroom = await openClassroom({ nodes: 3 });
     const [replication] = await classroom.drive(classroom.replicator.request({ trigger: 'COMMAND' }));
     await classroom.drive(classroom.replicator.finished(replication?.id ?? 0));
@@ -60,7 +60,7 @@ describe('class base creation', () => {
 });
 
 describe('the default replication policy', () => {
-  it('neither replicates bases nor counts them as replicas', async () => {
+  it('does not replicate class bases or count them as replicas', async () => {
     classroom = await openClassroom({ storage: 'nas', nodes: 3 });
     const id = await deploy({ nodes: ['pve1', 'pve2', 'pve3'] });
     const [replication] = await classroom.drive(classroom.replicator.request({ trigger: 'COMMAND' }));

@@ -27,8 +27,8 @@ async function captureRejection(request: Promise<unknown>): Promise<string> {
   return typeof error === 'object' && error !== null && 'code' in error ? String(error.code) : String(error);
 }
 
-describe('storage without linked clone support', () => {
-  it('rejects the deployment unless full clones are allowed', async () => {
+describe('deploying to storage without linked clone support', () => {
+  it('is rejected unless full clones are allowed', async () => {
     classroom = await openClassroom({ storage: 'thick', nodes: 2 });
     const { id } = await create();
     const before = classroom.simulator.state().clusters[0]?.tasks.length;
@@ -81,7 +81,7 @@ describe('class request validation', () => {
     expect(classroom.simulator.state().clusters[0]?.counts.clones).toBe(0);
   });
 
-  it('rejects an overlapping VMID range and a class base as the source', async () => {
+  it('rejects a class whose VMID range overlaps another range or whose source is a class base', async () => {
     classroom = await openClassroom({ nodes: 1 });
     const { id } = await create({ vmids: { first: 500, last: 520 } });
     expect(await captureRejection(create({ vmids: { first: 510, last: 530 } }))).toBe('VMID_RANGE_TAKEN');

@@ -57,7 +57,7 @@ it.each([
   else await expect(found).rejects.toMatchObject({ code, field: ['sourceVmid'] });
 });
 
-it('loads only present bases with a node, and treats bases without a step as unmanaged', async () => {
+it('loads only bases that exist on a known node, and treats those that no step created as unmanaged', async () => {
   const bases = await readBases(store.prisma, { id: createdClassId, clusterId });
   expect(bases.map(({ vmid }) => vmid)).toEqual([103]);
   expect(await findManagedBaseVmids(store.prisma, createdClassId)).toEqual(new Set());
@@ -126,7 +126,7 @@ describe('loading the class source', () => {
     });
   });
 
-  it('falls back to a base and leaves the generation unknown', async () => {
+  it('reports an unknown generation when a class base substitutes for the deleted original', async () => {
     const [base] = await readBases(store.prisma, { id: createdClassId, clusterId });
     if (!base) throw new Error('expected a class base');
     const mixed = { digest: 'd', scsi0: 'thin:base-1-disk-0', scsi1: 'thin:vm-1-disk-1' };

@@ -68,7 +68,7 @@ async function addStep(runId: number, more: object = {}): Promise<void> {
 
 const readLeftovers = () => store.prisma.leftoverGuest.findMany({ orderBy: { vmid: 'asc' } });
 
-it('converts a class VM to a pending removal, using the VMID if it has no name', async () => {
+it('marks a class VM for removal and uses the VMID as the name of an unnamed VM', async () => {
   await addMachine({ node: null, baseVmid: 100 });
   const [machine] = await store.prisma.classMachine.findMany();
   if (!machine) throw new TypeError('expected a class VM');
@@ -83,7 +83,7 @@ it('converts a class VM to a pending removal, using the VMID if it has no name',
   expect(toPendingRemoval({ ...machine, clusterId: null }, 'QEMU')).toBeUndefined();
 });
 
-describe('failed removals', () => {
+describe('tracking of failed removals', () => {
   it.each<[RunRow['kind'], object, number, number]>([
     ['CLASS_DELETE', {}, 1, 0],
     ['CLASS_RESET', {}, 0, 1],
@@ -118,7 +118,7 @@ describe('failed removals', () => {
     },
   );
 
-  it('records and clears the reason that blocks a removal', async () => {
+  it('records and clears the reason why a removal is blocked', async () => {
     const guest = { clusterId, vmid: 200, kind: 'QEMU', node: 'pve1', name: 'x', number: 1 } as const;
     await markForRemoval(store.prisma, { ...guest, baseVmid: null, role: 'STUDENT', classId }, new Date(0));
     const keep = [{ vmid: 200, reason: 'PROTECTED', message: 'it is protected' }];
@@ -131,7 +131,7 @@ describe('failed removals', () => {
     expect(await readLeftovers()).toMatchObject([{ reasonCode: null, reason: null }]);
   });
 
-  it('updates the reason of an existing record, and deletes it if the guest is unmanaged', async () => {
+  it('updates the reason in an existing leftover record, or deletes the record if the guest is unmanaged', async () => {
     const guest = {
       clusterId,
       vmid: 200,
@@ -177,7 +177,7 @@ describe('findCandidates', () => {
     expect(await find(...vmids.map((vmid) => guest(vmid)))).toEqual([500, 599, 700, 799]);
   });
 
-  it('includes guests whose VMID was created by a step', async () => {
+  it('includes guests with a VMID that a step has used to create a guest', async () => {
     const { id } = await addRun('CLASS_DEPLOY');
     await addStep(id, { kind: 'CLASS_STUDENT', phase: 'DONE', vmid: 300 });
     await addStep(id, { phase: 'DONE', vmid: 301 });

@@ -52,7 +52,7 @@ async function readState({ id }: ClassRow): Promise<string> {
 }
 
 describe('two classes with the same original and similar names', () => {
-  it('deleting one class leaves the other class and the original unchanged', async () => {
+  it('are independent, so deleting one class affects neither the other class nor the original', async () => {
     const before = readRecords();
     const firstClass = await open('Linux', 4);
     const vmids = new Set(readRecords().guests.map(({ vmid }) => vmid));
@@ -70,7 +70,7 @@ describe('two classes with the same original and similar names', () => {
     expect(await classroom.store.prisma.template.count({ where: { isClassTemplate: true } })).toBe(0);
   });
 
-  it('each class gets a separate VMID range', async () => {
+  it('get separate VMID ranges', async () => {
     const [firstClass, secondClass] = [await open('Linux', 2), await open('linux', 2)];
     expect(firstClass.vmidLast).toBeLessThan(secondClass.vmidFirst ?? 0);
     for (const { id, vmidFirst, vmidLast } of [firstClass, secondClass]) {
@@ -84,7 +84,7 @@ describe('two classes with the same original and similar names', () => {
 });
 
 describe('class deployment', () => {
-  it('creates VMs with the class marker, the initial snapshot and no start at boot', async () => {
+  it('creates VMs that have the class marker and an initial snapshot and do not start at boot', async () => {
     const found = await open('Linux', 3);
     const machines = classroom
       .guests()
@@ -167,7 +167,7 @@ describe('resetStudent', () => {
     expect(await readState(found)).toBe('READY');
   });
 
-  it('rolls out a new base and removes the old base with its last linked clone', async () => {
+  it('rolls out a new base and removes the old base once it has no linked clones', async () => {
     const found = await open('Linux', 2);
     const nodes = new Set((await listStudents(found)).map(({ node }) => node));
     const uuid = 'uuid=00000000-0000-4000-8000-ffffffffffff';
@@ -192,8 +192,8 @@ describe('resetStudent', () => {
   });
 });
 
-describe('incomplete guests', () => {
-  it('the next run rolls back the step after an administrator removes the locked guest', async () => {
+describe('a step that left an incomplete, locked guest', () => {
+  it('is rolled back by the next run after an administrator removes the guest', async () => {
     const found = await open('Linux', 1);
     const fault = { kind: 'worker-killed', type: 'qmclone', afterMs: 10, times: 1 } as const;
     await classroom.simulator.control({ do: 'fault-on', fault });
@@ -216,7 +216,7 @@ describe('incomplete guests', () => {
 });
 
 describe('a class whose original was deleted', () => {
-  it('can still reset and add students from its existing bases', async () => {
+  it('can still reset and add student VMs by cloning its existing bases', async () => {
     const found = await open('Linux', 3);
     await classroom.simulator.control({ do: 'remove-guest', vmid: original });
     const reset = classroom.classes.resetStudent({ classId: found.id, numbers: [2], trigger: 'MUTATION' });
@@ -230,7 +230,7 @@ describe('a class whose original was deleted', () => {
 });
 
 describe('deleteClass', () => {
-  it('keeps attached guests and bases with unmanaged linked clones', async () => {
+  it('keeps attached guests, and keeps bases that have unmanaged linked clones', async () => {
     const found = await open('Linux', 3);
     const attached = await classroom.drive(
       classroom.classes.attachMachine({ classId: found.id, vmid: unmanagedVmid, assignedTo: 'eve' }),
@@ -277,7 +277,7 @@ describe('deleteClass', () => {
     expect(classroom.guests().some(({ vmid }) => vmid === first?.vmid)).toBe(true);
   });
 
-  it('deletes an empty class without a run', async () => {
+  it('deletes an empty class without starting a run', async () => {
     const created = await classroom.drive(
       classroom.classes.createClass({ name: 'Empty', clusterId, sourceVmid: original }),
     );

@@ -82,7 +82,7 @@ describe('the VMID of a destroyed student VM', () => {
     expect(classroom.guests().map(({ vmid }) => vmid)).toEqual([original, unmanagedVmid]);
   });
 
-  it('is resolved by the lineage marker if two rows share it', async () => {
+  it('is assigned according to the lineage marker if two database rows claim it', async () => {
     const [lost, second] = [await findVmid(1), await findVmid(2)];
     await destroy(lost);
     // Earlier versions could leave two rows with the same VMID.
@@ -169,7 +169,7 @@ describe('attaching a guest', () => {
     expect(guestExists(old)).toBe(true);
   });
 
-  it('keeps a protected former student VM and its base even before it is attached', async () => {
+  it('is not required for a protected former student VM and its base to survive class deletion', async () => {
     const old = await resetProtected();
     const { plan } = await classroom.drive(
       classroom.classes.deleteClass({ classId, dryRun: true, trigger: 'MUTATION' }),
@@ -214,7 +214,7 @@ describe('attaching a guest', () => {
     await expect(attach(old)).rejects.toMatchObject({ code: 'CLASS_BUSY', field: ['vmid'] });
   });
 
-  it('replaces a destroyed attached student VM with exactly one managed VM', async () => {
+  it('as a student VM results in exactly one managed replacement if the guest is destroyed', async () => {
     await attach(unmanagedVmid);
     await destroy(unmanagedVmid);
     await classroom.finish(classroom.classes.addStudents({ classId, count: 1, trigger: 'MUTATION' }));
@@ -226,7 +226,7 @@ describe('attaching a guest', () => {
     expect(await students()).toEqual(five);
   });
 
-  it('replaces a destroyed attached teacher VM with exactly one managed VM', async () => {
+  it('as a teacher VM results in exactly one managed replacement if the guest is destroyed', async () => {
     await classroom.drive(classroom.classes.attachMachine({ classId, vmid: unmanagedVmid, role: 'TEACHER' }));
     await destroy(unmanagedVmid);
     const { settings } = await classroom.store.prisma.class.findUniqueOrThrow({ where: { id: classId } });

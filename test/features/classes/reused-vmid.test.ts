@@ -5,7 +5,7 @@ import { openClassroom } from './support/classroom.ts';
 test.each([
   ['a rebuild of the original', {}, 2],
   ['an unrelated template', { name: 'windows' }, 1],
-])('a class refreshes its base only from a successor: %s', async (_title, change, basesCreated) => {
+])('a class refreshes its base only from a newer build of its original: %s', async (_title, change, basesCreated) => {
   const classroom = await openClassroom({ nodes: 1 });
   onTestFinished(() => classroom.close());
   const { id: classId } = await classroom.drive(

@@ -72,7 +72,7 @@ describe('a scan that finds an untracked guest with a lineage marker', () => {
     expect(await changes(lab)).toMatchObject([{ vmid, detail: expect.stringContaining('adopted') }]);
   });
 
-  it('eventually finds a guest listed after more unmarked guests than one scan inspects', async () => {
+  it('eventually reaches the guest even if the unmarked guests before it exceed the per-scan limit', async () => {
     const { lab, classId } = await openClass();
     const vmid = 10_070;
     for (let unmarked = vmid - 60; unmarked < vmid; unmarked += 1)
@@ -84,7 +84,7 @@ describe('a scan that finds an untracked guest with a lineage marker', () => {
     expect(await readLeftovers(lab)).toMatchObject([{ vmid, state: 'UNKNOWN' }]);
   });
 
-  it('only reports a guest with an unknown token, until the guest is deleted', async () => {
+  it('reports the guest but leaves it unchanged if the token in its marker is unknown', async () => {
     const { lab, classId } = await openClass();
     const vmid = 10_050;
     const lineage = { vmid, source: 10_000, generation: '0'.repeat(16), classId, token: 'of-another-hub' };
@@ -115,7 +115,7 @@ describe('a scan that finds an untracked guest with a lineage marker', () => {
 });
 
 describe('decideUntrackedGuestAction', () => {
-  it('only reports guests of unknown origin and adopts only complete VMs of active classes', () => {
+  it('reports guests of unknown origin without changing them, and adopts only complete VMs of active classes', () => {
     const guest: fc.Arbitrary<UntrackedGuest> = fc.record({
       marker: fc.constant({ kind: 'student', vmid: 10_001, source: 10_000, generation: '0', token: 't' }),
       step: fc.option(

@@ -57,7 +57,7 @@ test('a saveFamily dry run lists the members and saves nothing', async () => {
   expect(wrong.data).toEqual({ saveFamily: { members: null, userErrors } });
 });
 
-test('lists versions and points latest to the newest fully replicated one', async () => {
+test('lists versions and points the "latest" channel to the newest fully replicated version', async () => {
   await hub.query(saveDocument, { input: { rules } });
   const { data } = await hub.query(
     '{ family(name: "alpine") { managedByConfig warnings channels { name version } versions { name state originals { vmid } } moves { channel actor toVersion } } }',
@@ -135,7 +135,7 @@ test('the channel route returns JSON or a plain VMID and reflects promotions and
   });
 });
 
-test('does not resolve to a cluster that was removed from the configuration', async () => {
+test('does not resolve a template on a cluster that was removed from the configuration', async () => {
   const document =
     '{ resolveTemplate(family: "alpine", channel: "1.0", clusterId: "cluster1", node: "pve1") { vmid reasonCode } }';
   const before = await hub.query(document);

@@ -33,7 +33,7 @@ async function openWithRetiredVersion() {
 test.each([
   ['versions that do not fit the order', { ...family.version, order: 'DATE' }, 'template-9000'],
   ['a pattern that RE2 rejects', { pattern: 'template-(?<version>.{1,2000})' }, 'RE2'],
-])('a stored family with %s is reported and retires nothing', async (_title, version, reported) => {
+])('reports a stored family with %s and retires none of its versions', async (_title, version, reported) => {
   const { lab, run, prisma } = await openWithRetiredVersion();
   await prisma.family.updateMany({ data: { spec: JSON.stringify({ ...family, version }) } });
   await recordConfiguredFamilies(lab, { families: [] });

@@ -24,7 +24,7 @@ beforeAll(async () => {
 });
 afterAll(() => server.stop());
 
-describe.each(['sqlite', 'postgresql'])('families in %s', (provider) => {
+describe.each(['sqlite', 'postgresql'])('family reconciliation on %s', (provider) => {
   let store: Store;
   let close: () => Promise<void>;
   let clock: ManualClock;

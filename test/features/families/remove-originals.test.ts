@@ -139,7 +139,7 @@ const lateChanges: Record<string, () => Promise<unknown>> = {
 };
 
 test.each(Object.entries(lateChanges))(
-  'a change after planning prevents the removal: %s',
+  'keeps an original if conditions change after its removal was planned: %s',
   async (name, applyChange) => {
     await runReplication();
     await laboratory.clock.advance(8 * day);

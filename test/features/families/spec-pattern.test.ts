@@ -12,7 +12,7 @@ it.each([
   expect(createVersionReader('debian-(?<version>.*)')(name)).toBe(version);
 });
 
-it('accepts any number of repetitions', () => {
+it('accepts a version pattern with multiple and nested quantifiers', () => {
   const pattern = String.raw`ubuntu-\d{4}-kube-(?<version>v\d+(?:\.\d+)+)`;
   expect(validateVersionPattern(pattern)).toBeUndefined();
   expect(createVersionReader(pattern)('ubuntu-2404-kube-v1.33.4')).toBe('v1.33.4');
@@ -29,6 +29,6 @@ it.each([
   expect(createVersionReader(pattern)('aa')).toBeUndefined();
 });
 
-it('terminates on a pattern that makes a backtracking engine hang', () => {
+it('does not hang on a pattern that causes catastrophic backtracking in other regex engines', () => {
   expect(createVersionReader(`${'.?'.repeat(60)}(?<version>!)`)('a'.repeat(28))).toBeUndefined();
 });

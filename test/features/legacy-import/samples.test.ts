@@ -23,7 +23,7 @@ function cutToMilliseconds(text: unknown): string | null {
   return typeof text === 'string' ? `${text.slice(0, 10)}T${text.slice(11, 23).padEnd(12, '.000')}Z` : null;
 }
 
-describe.each(samples)('%s.db', (name) => {
+describe.each(samples)('importing %s.db', (name) => {
   it('imports every template row with its values', async () => {
     await runImport(fixture.store, findSample(name));
     const { templates } = await dumpStore(fixture.store);
@@ -91,7 +91,7 @@ describe.each(samples)('%s.db', (name) => {
   });
 });
 
-describe('lab_portal.db', () => {
+describe('importing lab_portal.db', () => {
   it('imports clusters, classes and VMs', async () => {
     const report = await runImport(fixture.store, findSample('lab_portal'));
     expect(report.created).toEqual({ clusters: 2, templates: 36, classes: 2, machines: 3 });
@@ -148,7 +148,7 @@ describe('lab_portal.db', () => {
     expect(template.id).toBe(999);
   });
 
-  it('imports without configured clusters and assigns them on a later import', async () => {
+  it('imports templates if no cluster is configured, and a later import assigns them to their clusters', async () => {
     const first = await runImport(fixture.store, findSample('lab_portal'), { clusters: [] });
     expect(first.repaired.map((note) => note.reason)).toContainEqual(
       expect.stringMatching(/rows refer to 10\.220\.12\.6, which matches no configured cluster/),
@@ -174,7 +174,7 @@ describe('lab_portal.db', () => {
   });
 });
 
-it('converts the hardware columns of later versions to bytes and cores', async () => {
+it('converts the hardware columns of later legacy schemas to bytes and cores', async () => {
   const file = copySample('s3_december');
   const { default: Database } = await import('better-sqlite3');
   const database = new Database(file);

@@ -31,7 +31,7 @@ const firstMigration = `
   ALTER TABLE templates ADD COLUMN source_node TEXT;
   ALTER TABLE templates ADD COLUMN last_verified_at TIMESTAMP;`;
 
-describe('the earliest schema after its first migration', () => {
+describe('importing the earliest legacy schema after its first migration', () => {
   it('merges duplicate rows, keeping the latest verification time and remapping references', async () => {
     const file = createFile(`${beforeTracking} ${firstMigration}
       INSERT INTO templates (id, name, proxmox_vmid, cluster_ip, node, cluster_name, is_replica, original_template_id,
@@ -66,7 +66,7 @@ describe('the earliest schema after its first migration', () => {
     expect((await runImport(fixture.store, file)).created.templates).toBe(0);
   });
 
-  it('keeps rows without a node separate and recognizes them on a second import', async () => {
+  it('does not merge rows that have no node, and recognizes them on a second import', async () => {
     const file = createFile(`${beforeTracking} ${firstMigration}
       INSERT INTO templates (id, name, proxmox_vmid, cluster_ip, node) VALUES
         (1, 'win', 112, '10.220.15.249', NULL), (2, 'win', 112, '10.220.15.249', NULL), (5, 'win', 112, NULL, 'pve1');`);
@@ -82,7 +82,7 @@ describe('the earliest schema after its first migration', () => {
   });
 });
 
-describe('the schema without a primary key', () => {
+describe('importing the legacy schema that has no primary key', () => {
   /** migrate_refactor.py: CREATE TABLE AS SELECT. */
   const rebuilt = `
     CREATE TABLE old (id INTEGER, name TEXT, proxmox_vmid INTEGER, cluster_ip TEXT, node TEXT, is_replica BOOLEAN,
@@ -125,7 +125,7 @@ describe('the schema without a primary key', () => {
   });
 });
 
-describe('the latest schema with a populated clusters table', () => {
+describe('importing the latest legacy schema with a populated clusters table', () => {
   const head = `
     CREATE TABLE users (id INTEGER PRIMARY KEY, username VARCHAR(80));
     CREATE TABLE clusters (id INTEGER PRIMARY KEY, cluster_id VARCHAR(50) UNIQUE NOT NULL, name VARCHAR(120) NOT NULL,
@@ -153,7 +153,7 @@ describe('the latest schema with a populated clusters table', () => {
       (4, NULL, 300, 'loose', 'pve1', NULL, 'available', 0, 0, NULL, NULL),
       (5, 9, 301, 'lost', 'pve1', NULL, 'available', 0, 0, NULL, NULL);`;
 
-  it('imports clusters without passwords and matches both configured and legacy hosts', async () => {
+  it('omits cluster passwords and matches clusters by both configured and legacy hosts', async () => {
     const report = await runImport(fixture.store, createFile(head));
     const { clusters, templates } = await dumpStore(fixture.store);
     expect(clusters.map(({ id, host, port }) => [id, host, port])).toEqual([

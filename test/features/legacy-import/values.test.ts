@@ -51,7 +51,7 @@ it.each([
   expect(readFlag(value)).toBe(flag);
 });
 
-it('reads integers of any affinity', () => {
+it('reads integers regardless of SQLite column affinity', () => {
   expect(['111', 111, 111.0, ' 7 ', '8.0'].map(readInteger)).toEqual([111, 111, 111, 7, 8]);
   expect([1.5, 'x', '', null, '1e3'].map(readInteger)).toEqual([
     undefined,
@@ -67,7 +67,7 @@ it('accepts only positive 32-bit IDs', () => {
   expect([0, -1, 2_147_483_648, null].map(readId)).toEqual([undefined, undefined, undefined, undefined]);
 });
 
-it('reads numbers and strings of any affinity', () => {
+it('reads numbers and strings regardless of SQLite column affinity', () => {
   expect([32.5, '32.5', null, ' ', 'x'].map(readNumber)).toEqual([
     32.5,
     32.5,

@@ -33,7 +33,7 @@ function timeIn({ clock }: Laboratory, hours: number): string {
   return new Date(clock.now() + hours * hour).toISOString().slice(11, 16);
 }
 
-test('a schedule allows one run per slot but does not delay manual requests', async () => {
+test('a link schedule starts one run per scheduled time but does not delay manual requests', async () => {
   const open = await openSites({ links: [northToSouth({ templates: pick('debian-12') })] });
   laboratory = open;
   const [hours, minutes] = timeIn(open, 6).split(':').map(Number);
@@ -62,7 +62,7 @@ test('a schedule allows one run per slot but does not delay manual requests', as
 
 const weekly = northToSouth({ templates: pick('debian-12'), schedule: '0 3 * * 0', timezone: 'UTC' });
 
-test('a crash while recording a schedule slot does not lose the transfer', async () => {
+test('a scheduled transfer is not lost if the server crashes while recording the scheduled time', async () => {
   const trial = await openSites({ links: [weekly] });
   laboratory = trial;
   const first = trial.boot();
@@ -83,7 +83,7 @@ test('a crash while recording a schedule slot does not lose the transfer', async
   laboratory = undefined;
 }, 120_000);
 
-test('a schedule slot stays open until a template locked by a backup can be transferred', async () => {
+test('a scheduled transfer stays due until a backup releases its lock on the template', async () => {
   const open = await openSites({ links: [weekly] });
   laboratory = open;
   const lock = (value: string | null) =>
@@ -129,7 +129,7 @@ test('quiet hours delay transfers but not other runs', async () => {
   expect(maxConcurrent).toBe(1);
 }, 120_000);
 
-test('stored link rules override the clusters file until they are reset', async () => {
+test('link rules stored in the database override the clusters file until the rules are reset', async () => {
   const open = await openSites({ links: [northToSouth({ bandwidthLimit: 1000 })] });
   laboratory = open;
   const { links } = open.boot();

@@ -71,7 +71,7 @@ const failures = failurePoints.map(
 
 describe('an interrupted transfer', () => {
   test.each(failures)(
-    'recovers or reports locked guests (at %s, cause %s)',
+    'either recovers or reports the locked guests (interrupted at %s, cause: %s)',
     async (at, by) => {
       const open = await openSites({ links });
       laboratory = open;

@@ -118,7 +118,7 @@ test('the target cluster replicates a template locally after a single transfer',
   expect(arrivals(laboratory)).toBe(1);
 }, 120_000);
 
-test('a suspended server that lost the source lease does not change the target cluster', async () => {
+test('a suspended server that lost its lease on the source cluster does not change the target cluster', async () => {
   const converted: string[] = [];
   const suspended = Promise.withResolvers<void>();
   let first: LabServer | undefined;

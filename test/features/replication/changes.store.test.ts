@@ -68,7 +68,7 @@ test('replaces replicas after the original was converted to a VM and back, even 
   });
 });
 
-test('keeps an outdated replica that has linked clones alongside its replacement', async () => {
+test('keeps an outdated replica after replacing it if the replica has linked clones', async () => {
   await withLaboratory({ nodes: 2, local: 0, shared: 1 }, async (laboratory, server) => {
     const old = await laboratory.store.prisma.template.findFirstOrThrow({ where: { isReplica: true } });
     await cloneLinked(laboratory, server, old.vmid);

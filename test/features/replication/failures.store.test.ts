@@ -46,7 +46,7 @@ test('replicates containers from local and shared storage', async () => {
   );
 });
 
-test('reports the unlock command for a killed clone and does not copy again until the guest is removed', async () => {
+test('reports the unlock command after a clone task is killed, and retries only once the guest is removed', async () => {
   const lab = await open(buildWorld({ nodes: 2, local: 0, shared: 1 }));
   const fault = { kind: 'worker-killed', type: 'qmclone', afterMs: 1000, times: 1 } as const;
   await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
@@ -95,7 +95,7 @@ test('fails the step and the run on a permission error', async () => {
   expect(run).toMatchObject({ outcome: 'FAILED', errorCode: 'FORBIDDEN' });
 });
 
-test('starts no steps without quorum and replicates in the next run', async () => {
+test('starts no steps while the cluster has no quorum, and replicates in the next run', async () => {
   const lab = await open(buildWorld({ nodes: 2, local: 0, shared: 1 }));
   const { fault } = await lab.simulator.control({
     do: 'fault-on',

@@ -46,7 +46,7 @@ function readState(): { nodes: string[]; clones: number } {
 }
 const replicated = { nodes: ['pve2', 'pve2', 'pve3', 'pve3'], clones: 2 };
 
-test('replicates within the majority partition if the first address has lost quorum', async () => {
+test('replicates within the majority partition if the node at the first address has lost quorum', async () => {
   await open();
   await injectFault({ kind: 'partition', nodes: ['pve1'] });
   await laboratory.settle(laboratory.boot());
@@ -55,7 +55,7 @@ test('replicates within the majority partition if the first address has lost quo
   expect(nodes.map(({ state }) => state)).toEqual(['OFFLINE', 'ONLINE', 'ONLINE']);
 });
 
-test('polls through the second address if the first loses quorum during a clone', async () => {
+test('polls a clone task through the second address if the node at the first address loses quorum', async () => {
   await open();
   const server = laboratory.boot();
   await laboratory.drive(server.replicator.start());

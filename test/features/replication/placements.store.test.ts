@@ -66,7 +66,7 @@ async function readPlacements(vmid: number): Promise<string[]> {
 /** Returns the revision of the placement decision table. */
 const countWrites = () => laboratory.store.revision.current().get('plan_verdicts');
 
-test('reports excluded and shared placements, and does not rewrite unchanged decisions', async () => {
+test('reports placements that are excluded or on shared storage, and does not rewrite unchanged decisions', async () => {
   await boot({ nodes: { exclude: ['pve4'] }, sharedStorage: 'skip' });
   expect(await readPlacements(9000)).toEqual(['PRESENT', 'PRESENT', 'PRESENT', 'EXCLUDED EXCLUDED_NODE']);
   const shared = 'SHARED SHARED_STORAGE';
@@ -168,7 +168,7 @@ test('replicates only the requested template and node pairs', async () => {
   });
 });
 
-test('merges placement requests into a queued run but queues template and node lists separately', async () => {
+test('merges requests for specific placements into a queued run, but not requests with template or node lists', async () => {
   await boot({ mode: 'ON_DEMAND' });
   await laboratory.drive(server.replicator.pause(clusterId));
   const request = async (scope: object) => {
@@ -201,7 +201,7 @@ test.each([
     });
 });
 
-test('rejects placements without a valid cluster ID or combined with a node list', async () => {
+test('rejects a request for placements that lacks a valid cluster ID or also has a node list', async () => {
   await boot({ mode: 'ON_DEMAND' });
   const placements = [{ vmid: 9000, node: 'pve2' }];
   const expectUserError = async (input: object, code: string, field: string) =>

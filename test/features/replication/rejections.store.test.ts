@@ -48,7 +48,7 @@ const unknownError =
   "storage migration for 'data:100/vm-100-disk-0.qcow2' to storage 'data' failed - the flux capacitor is not charged";
 
 describe('a migration that fails with an unrecognized error', () => {
-  test('is attempted once in three runs, and the plan reports the error', async () => {
+  test('is attempted only once across three runs, and the plan reports the error', async () => {
     const { lab, server } = await open();
     await breakMigrations(lab, unknownError);
     expect(await startupRun(lab, server)).toMatchObject({ outcome: 'FAILED' });
@@ -61,7 +61,7 @@ describe('a migration that fails with an unrecognized error', () => {
     expect(lab.simulator.state().clusters[0]?.guests.some(({ vmid }) => vmid === 100)).toBe(false);
   });
 
-  test('is retried on request, and its rejection is cleared on success', async () => {
+  test('is retried on request, and the recorded rejection is cleared if the retry succeeds', async () => {
     const { lab, server } = await open();
     await breakMigrations(lab, unknownError);
     await startupRun(lab, server);
@@ -105,7 +105,7 @@ describe('a migration that fails with an unrecognized error', () => {
   });
 });
 
-test('retries a migration once if it fails without a reason', async () => {
+test('retries a migration once if Proxmox gives no reason for the failure', async () => {
   const { lab, server } = await open();
   await breakMigrations(lab, 'migration aborted');
   expect(await startupRun(lab, server)).toMatchObject({ outcome: 'FAILED' });
@@ -154,7 +154,7 @@ test('retries a copy to a full storage once space is available', async () => {
   expect(await runOnce(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
 });
 
-test('a run in the two seconds after a conversion finds the template', async () => {
+test('a run finds a template that was converted from a VM within the last two seconds', async () => {
   const { lab, server } = await open();
   await startupRun(lab, server);
   await lab.simulator.control({ do: 'broadcast', cluster: clusterId });
@@ -180,7 +180,7 @@ test('the startup run copies nothing in ON_DEMAND mode', async () => {
   expect(counts(lab)).toEqual({ clones: 0, migrations: 0 });
 });
 
-test('replicates to a node only after it leaves maintenance', async () => {
+test('replicates to a node only after the node leaves maintenance mode', async () => {
   const world = buildWorld({ nodes: 2, local: 1, shared: 0 });
   const [cluster] = world.clusters;
   const [, second] = cluster?.nodes ?? [];

@@ -31,7 +31,7 @@ test('clones nothing across twenty restarts, even if the database is deleted', a
   }
 });
 
-test('leaves the Proxmox task running on shutdown and resumes it after a restart', async () => {
+test('leaves the Proxmox task running on shutdown and resumes tracking it after a restart', async () => {
   const laboratory = await createLaboratory({ world: buildWorld({ nodes: 2, local: 0, shared: 1 }) });
   try {
     const first = laboratory.boot();

@@ -49,7 +49,7 @@ async function listReplicas({ store }: Laboratory): Promise<string[]> {
   return rows.map(({ name, state }) => `${name} ${state}`).sort();
 }
 
-test('a new replica does not take the VMID that an orphan names as its source', async () => {
+test('a new replica does not reuse the source VMID of an orphaned replica', async () => {
   const lab = await open();
   await lab.simulator.control({ do: 'remove-guest', vmid: 100 });
   await lab.simulator.control({ do: 'add-guest', guest: template(9001, 'rocky-9') });
@@ -59,7 +59,7 @@ test('a new replica does not take the VMID that an orphan names as its source', 
   ]);
 });
 
-test('an orphan does not follow its source VMID to a replica of another template', async () => {
+test('a replica stays orphaned if a replica of another template reuses its source VMID', async () => {
   const lab = await open();
   await lab.simulator.control({ do: 'add-guest', guest: template(9001, 'rocky-9') });
   const description = formatMarker({
@@ -105,7 +105,7 @@ test('the orphan policy applies if the source VMID was reused', async () => {
   expect(await listReplicas(lab)).toEqual(['windows-replica PRESENT']);
 });
 
-test('a successor of the same family replaces the replica', async () => {
+test('a replica is replaced if a successor from the same family reuses its source VMID', async () => {
   const lab = await open({ namePattern: 'copy-<name>' });
   await saveFamily(lab, 'debian');
   await rebuild(lab, 'debian-2');
@@ -117,7 +117,7 @@ test.each([
   ['windows', ['debian-12', 'windows']],
   ['debian-13', ['debian-13']],
 ])(
-  'if %s takes the VMID of a linked original, the target has %j',
+  'if %s reuses the VMID of a transferred original, the target cluster has the templates %j',
   async (name, expected) => {
     const { exclude } = pick(name);
     const links = [northToSouth({ templates: { include: { ...exclude, vmids: [9000] }, exclude } })];

@@ -15,7 +15,7 @@ async function open(policy: unknown = { mode: 'ON_DEMAND' }) {
 
 const request = { clusterId, trigger: 'MUTATION' } as const;
 
-test('a run on a paused cluster reports when the pause began and continues after resume', async () => {
+test('a run on a paused cluster reports when the pause began, and continues once the cluster is resumed', async () => {
   const lab = await open();
   const server = lab.boot();
   await lab.settle(server);

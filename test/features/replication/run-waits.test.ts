@@ -26,7 +26,7 @@ function findWait(facts: Partial<RunWaitFacts>) {
   return findRunWait({ now, run: queued, policy: plain, configured: true, steps: [], ...facts });
 }
 
-test('reports no wait for a run that is finished, active, about to start or being cancelled', () => {
+test('reports no wait reason for a run that is finished, active, about to start or being cancelled', () => {
   expect(findWait({})).toBeUndefined();
   expect(findWait({ run: buildRun({ status: 'FINISHED' }), pause: {} })).toBeUndefined();
   expect(
@@ -71,7 +71,7 @@ test('reports the start and end of quiet hours in the policy time zone', () => {
   expect(findWait({ policy: { ...quiet, quietHours: [] } })).toBeUndefined();
 });
 
-test('reports waits for another run, another server or an unconfigured cluster', () => {
+test('reports that a run is waiting for another run or server, or that its cluster is not configured', () => {
   const before = buildRun({ id: 20, startedAt: new Date(now - 5 * minute) });
   expect(findWait({ before })).toEqual({
     reason: 'OTHER_RUN',
@@ -118,7 +118,7 @@ test('reports the next retry time and the last error', () => {
   });
 });
 
-test('the computed start and end of quiet hours are the exact window boundaries', () => {
+test('the computed start and end of quiet hours match the configured window exactly', () => {
   const time = fc
     .tuple(fc.nat(23), fc.nat(59))
     .map((parts) => parts.map((part) => String(part).padStart(2, '0')).join(':'));

@@ -94,7 +94,7 @@ test('a run cancelled at the end of a migration leaves no locked guest and can b
   });
 });
 
-test('rejects unknown runs and clusters, and cancelling or retrying a successful run', async () => {
+test('rejects unknown runs and clusters, and refuses to cancel or retry a successful run', async () => {
   const { replicator } = server;
   await expect(laboratory.drive(replicator.cancel(4711))).rejects.toMatchObject({ code: 'RUN_NOT_FOUND' });
   await expect(
@@ -108,7 +108,7 @@ test('rejects unknown runs and clusters, and cancelling or retrying a successful
   });
 });
 
-test('removes replicas on request, but not originals or replicas with linked clones', async () => {
+test('removes replicas on request unless they have linked clones, and never removes originals', async () => {
   const { replicator } = server;
   const run = await replicate({ vmids: [9500] });
   await laboratory.drive(replicator.finished(run.id));

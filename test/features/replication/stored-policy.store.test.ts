@@ -51,7 +51,7 @@ test('a stored policy changes the next plan, survives a restart and is carried o
   await laboratory.drive(next.replicator.stop());
 });
 
-test('a schedule saved while the server is idle starts runs', async () => {
+test('an idle server starts runs according to a newly saved schedule', async () => {
   const before = await laboratory.store.prisma.replicationRun.count();
   const policy = { mode: 'ON_DEMAND', schedule: '* * * * *' };
   await laboratory.drive(server.replicator.setPolicy({ clusterId, policy }));
@@ -63,7 +63,7 @@ test('a schedule saved while the server is idle starts runs', async () => {
   expect(runs[0]).toMatchObject({ trigger: 'TIMER' });
 });
 
-test('a cluster remains paused even if the new policy is not paused', async () => {
+test('saving a policy that is not paused does not resume a paused cluster', async () => {
   const { replicator } = server;
   await laboratory.drive(replicator.pause(clusterId));
   const change = { clusterId, policy: {}, dryRun: true };

@@ -45,7 +45,7 @@ function plan(
 const big = { total: 1000, used: 0 };
 
 describe('a thin disk of 200 GiB', () => {
-  it('with 5 GiB of data fits into a 100 GiB pool with a warning', () => {
+  it('fits into a 100 GiB pool, with a warning, if it holds 5 GiB of data', () => {
     const { method, warnings } = plan({
       size: 200,
       sourcePool: { total: 100, used: 5 },
@@ -55,7 +55,7 @@ describe('a thin disk of 200 GiB', () => {
     expect(warnings).toEqual(['OVERCOMMITTED', 'OVERCOMMITTED']);
   });
 
-  it('fits if all data on its source storage would fit', () => {
+  it('fits if the target has room for all the data on the source storage', () => {
     const fits = (used: number) =>
       plan({ size: 200, sourcePool: { total: 400, used }, targetPool: { total: 100, used: 0 } }).warnings;
     expect(fits(100)).toEqual(['OVERCOMMITTED']);
@@ -73,7 +73,7 @@ describe('a thin disk of 200 GiB', () => {
     });
   });
 
-  it('counts in full if its storage reports no usage', () => {
+  it('requires its full size if its storage reports no usage', () => {
     const route = (bytes: number, from: string) => ({
       permanent: [{ key: 'pve1/thin', from, target: 'pve1', bytes }],
       temporary: [],
@@ -86,7 +86,7 @@ describe('a thin disk of 200 GiB', () => {
     expect(ledger.reserve(route(100, 'pve2/silent'))).toEqual({ warnings: [] });
   });
 
-  it('requires its full size if overcommit is 1', () => {
+  it('requires its full size if the overcommit factor is 1', () => {
     const pools = { size: 200, sourcePool: big, targetPool: { total: 100, used: 0 } };
     expect(plan(pools, { overcommit: 1 }).reason?.code).toBe('NO_SPACE');
     expect(
@@ -94,7 +94,7 @@ describe('a thin disk of 200 GiB', () => {
     ).toBeUndefined();
   });
 
-  it('needs temporary space on the source pool under the same rules', () => {
+  it('also needs temporary space in the source pool, where the same overcommit rules apply', () => {
     const pools = { size: 200, sourcePool: { total: 300, used: 180 }, targetPool: big };
     expect(plan(pools).reason?.code).toBe('NO_SPACE_ON_SOURCE');
     expect(plan(pools, { overcommit: 2 }).warnings).toEqual(['OVERCOMMITTED']);
@@ -106,7 +106,7 @@ describe('a thin disk of 200 GiB', () => {
   });
 });
 
-describe('the ledger', () => {
+describe('the storage space ledger', () => {
   const use = fc.record({
     key: fc.constantFrom('pve1/thin', 'pve1/thick'),
     from: fc.constantFrom('pve2/thin', 'pve3/thin'),
@@ -158,7 +158,7 @@ describe('the ledger', () => {
   });
 });
 
-it('reports free space minus reservations as unreserved', () => {
+it('computes the unreserved space as the free space minus all reservations', () => {
   const ledger = createSpaceLedger([storage('pve2/pool', { available: 100 * gibibyte })]);
   const permanent = [{ key: 'pve2/pool', bytes: 30 * gibibyte, from: 'pve1/pool', target: 'pve2' }];
   ledger.reserve({ permanent, temporary: [] });

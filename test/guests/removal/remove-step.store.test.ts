@@ -38,7 +38,7 @@ test('retrying a cancelled removal deletes the guest', async () => {
   expect(findGuest()).toBeUndefined();
 });
 
-test('a cancelled removal keeps its VMID without claiming it or becoming a leftover', async () => {
+test('a cancelled removal step still records its VMID but does not reserve it', async () => {
   const { lab, replicator, runId } = await cancelRemoval();
   expect(await lab.drive(replicator.steps(runId))).toMatchObject([{ phase: 'CANCELLED', vmid }]);
   expect(await readClaimedVmids(lab.store.prisma, clusterId)).toEqual(new Set());

@@ -30,7 +30,7 @@ describe('resolveLineage', () => {
     });
   });
 
-  it('ends a chain at a class base', () => {
+  it('stops following a chain of replicas at a class base', () => {
     const lineages = resolve(
       row(100),
       row(101, { isReplica: true, isClassTemplate: true, sourceVmid: 100, classId: 5 }),
@@ -45,12 +45,12 @@ describe('resolveLineage', () => {
     expect(lineages.get(100)).toEqual({ role: 'original', marked: false });
   });
 
-  it('treats a replica with no source, or itself as source, as an original', () => {
+  it('treats a replica as an original if it has no source or names itself as its source', () => {
     const lineages = resolve(row(100, { isReplica: true, sourceVmid: 100 }), row(101, { isReplica: true }));
     expect([...lineages.values()].map(({ role }) => role)).toEqual(['original', 'original']);
   });
 
-  it('resolves transferred copies from their rows and makes the newest the original', () => {
+  it('resolves transferred copies from their database rows and treats the newest copy as the original', () => {
     const copy = { sourceClusterId: 'north', sourceVmid: 9000, sourceGeneration: 'g' };
     const lineages = resolve(
       row(700, { ...copy, copiedAt: new Date(1000) }),

@@ -45,7 +45,7 @@ describe('the lineage marker', () => {
     expect(formatMarker({ ...sample, classId: 5 })).toContain(' class=5 token=');
   });
 
-  it('round-trips through any description', () => {
+  it('can be written into any guest description and parsed back', () => {
     fc.assert(
       fc.property(text, marker, (description, value) => {
         const marked = markDescription(description, value);

@@ -59,7 +59,7 @@ function replica(vmid: number, node: string, more: Partial<Marker> = {}) {
 }
 
 describe('a template that was temporarily converted to a VM', () => {
-  it('marks only its earlier replicas as outdated', async () => {
+  it('has only the replicas that predate the conversion marked as outdated', async () => {
     cluster.guests.push(replica(200, 'pve3'));
     await scan();
     const original = cluster.guests[0];
@@ -126,7 +126,7 @@ describe('recordObservation', () => {
     expect(await store.prisma.cluster.findMany()).toMatchObject([{ quorate: null, lastErrorAt }]);
   });
 
-  it('keeps an unlisted storage but marks it disabled and inactive', async () => {
+  it('keeps a storage that Proxmox no longer lists, but marks it disabled and inactive', async () => {
     await scan();
     cluster.storages = cluster.storages.slice(1);
     await scan();
@@ -151,7 +151,7 @@ describe('recordObservation', () => {
     expect(await changes()).toHaveLength(2);
   });
 
-  it('keeps the row of a template that moved, was renamed or rebuilt', async () => {
+  it('keeps the row of a template that was moved, renamed or rebuilt', async () => {
     await scan();
     const before = await row(100);
     cluster.guests[0] = fakeTemplate(100, 'pve3', { name: 'debian-12', config: { smbios1: 'uuid=new' } });
@@ -174,7 +174,7 @@ describe('recordObservation', () => {
     expect((await changes()).slice(2)).toEqual(['MISSING 100', 'REAPPEARED 100']);
   });
 
-  it('reads lineage from markers into an empty database', async () => {
+  it('restores lineage from markers if the database is empty', async () => {
     await store.prisma.class.create({ data: { id: 5, name: 'course' } });
     cluster.guests.push(
       replica(201, 'pve2'),
@@ -205,7 +205,7 @@ describe('recordObservation', () => {
     expect(await row(204)).toMatchObject({ isClassTemplate: true, classId: null });
   });
 
-  it('releases the registered bases of a deleted class but not the bases created for it', async () => {
+  it('releases the registered bases of a deleted class, but not the bases that Template Hub created', async () => {
     await store.prisma.class.create({ data: { id: 6, name: 'last term', state: 'DELETED' } });
     const base = { kind: 'class-base', classId: 6 } as const;
     cluster.guests.push(replica(201, 'pve2', { ...base, token: 'registered' }), replica(202, 'pve2', base));
@@ -221,7 +221,7 @@ describe('recordObservation', () => {
     expect(await row(300)).toMatchObject({ isReplica: false, sourceVmid: null });
   });
 
-  it('marks a replica as outdated after a rebuild and orphaned after its source is deleted', async () => {
+  it('marks a replica as outdated if its source is rebuilt, and as orphaned if its source is deleted', async () => {
     const generation = (await scan()).observation.templates[0]?.details?.generation ?? '';
     cluster.guests.push(replica(201, 'pve2', { generation }));
     await scan();

@@ -52,7 +52,7 @@ describe('a replica', () => {
     });
   });
 
-  it('has its node and outdated state updated while its node is offline', () => {
+  it('still has its node and its outdated state recorded while the node is offline', () => {
     const stored = { isReplica: true, sourceVmid: 100, sourceGeneration: 'f'.repeat(16), node: 'pve3' };
     const row = templateRow({ id: 2, vmid: 101, ...stored });
     const { updates } = reconcile([original, { ...replica(), seen: false }], [row]);
@@ -76,7 +76,7 @@ describe('a replica', () => {
     expect(written).toMatchObject({ sourceClusterId: 'north', sourceVmid: 9000, sourceGeneration: null });
   });
 
-  it('records its source node and keeps it if the source is not observed', () => {
+  it('keeps its recorded source node if the scan does not see the source', () => {
     const { creates } = reconcile([original, replica()], []);
     expect(creates[1]).toMatchObject({ sourceVmid: 100, sourceNode: 'pve1', sourceGeneration: generation });
     const row = { vmid: 101, sourceNode: 'pve3' };
@@ -148,13 +148,13 @@ describe('stored lineage', () => {
     expect(written).toMatchObject({ ...row, generation, ...changed });
   });
 
-  it('is not written for a plain original', () => {
+  it('is not written for an ordinary original', () => {
     for (const column of ['isReplica', 'isClassTemplate', 'sourceVmid', 'classId'])
       expect(write(original, {})).not.toHaveProperty(column);
   });
 });
 
-describe('template storages', () => {
+describe('the storages of a template', () => {
   const config = { scsi0: 'a:100/base-100-disk-0.raw,size=1G', scsi1: 'b:100/base-100-disk-1.raw,size=1G' };
   const [a, b] = ['a', 'b'].map((name) => storage(`pve1/${name}`, { shared: true }));
   const elsewhere = storage('pve2/b', { shared: true });
@@ -165,13 +165,13 @@ describe('template storages', () => {
     [[elsewhere, a, local], false],
     [[a, elsewhere], undefined],
     [[], undefined],
-  ])('count as shared only if all are shared on the node (case %#)', (storages, onSharedStorage) => {
+  ])("count as shared only if each of them is shared on the template's node (case %#)", (storages, onSharedStorage) => {
     const seen = { storages: storages.filter((entry) => entry !== undefined) };
     const written = write(template({ vmid: 100, node: 'pve1', config }), undefined, seen);
     expect(written).toMatchObject({ storageNames: 'a,b', onSharedStorage });
   });
 
-  it('are empty for a template without disks', () => {
+  it('are an empty list if the template has no disks', () => {
     const bare = template({ vmid: 100, node: 'pve1', config: { ide2: 'none,media=cdrom' } });
     expect(write(bare)).toMatchObject({ storageNames: '', onSharedStorage: undefined, diskBytes: 0n });
   });
@@ -224,7 +224,7 @@ describe('a template row', () => {
     expect(reconcile([], [templateRow(row)], { gone: [100] }).changes).toHaveLength(isWritten ? 1 : 0);
   });
 
-  it('is marked as missing once, and as reopened unless it is a duplicate', () => {
+  it('is marked as missing only once, and gets a reopenedAt time unless it is a duplicate row', () => {
     const markGone = (row: Partial<TemplateRow>) =>
       reconcile([], [templateRow(row)], { gone: [100] }).updates[0]?.columns;
     const missing = { state: 'MISSING', missingSince: new Date(now) };

@@ -40,14 +40,14 @@ describe('an empty guest list', () => {
   });
 });
 
-describe('visibility with a non-empty guest list', () => {
+describe('the visibility check with a non-empty guest list', () => {
   it('does not require cluster-wide privileges', () => {
     expect(computeVisibility({ guests: [{ ...guest, tags: [] }], storages: [storage] }, {}, 'lab')).toEqual(
       {},
     );
   });
 
-  it('reports an empty storage list as hidden without Datastore.Audit', () => {
+  it('reports an empty storage list as hidden if the account lacks Datastore.Audit', () => {
     const seen = { guests: [{ ...guest, tags: [] }], storages: [] };
     expect(computeVisibility(seen, {}, 'lab').storagesHidden).toMatchObject({ code: 'NO_STORAGES_VISIBLE' });
     expect(computeVisibility(seen, all, 'lab')).toEqual({});
@@ -61,7 +61,7 @@ describe('a scan', () => {
     return observeCluster({ client, clusterId: 'lab', known: [], cache, clock });
   }
 
-  it('requests permissions only if a list is empty', async () => {
+  it("requests the account's permissions only if the guest or storage list is empty", async () => {
     const cluster = new FakeCluster();
     cluster.guests = [fakeTemplate(100, 'pve1')];
     cluster.storages = [localStorage('pve1')];

@@ -45,7 +45,7 @@ describe('confirmObservation', () => {
     ]);
   });
 
-  it('lists only the requested nodes and rereads the sources', async () => {
+  it('lists guests only on the requested nodes and rereads the source configurations', async () => {
     await confirm(['pve2', 'pve3']);
     expect(cluster.takeCalls()).toEqual([
       '/nodes/pve1/qemu/100/config',
@@ -79,7 +79,7 @@ describe('confirmObservation', () => {
     expect(seen.templates).toMatchObject([{ name: 'renamed', seen: true }]);
   });
 
-  it('restores reappeared templates and leaves unreadable templates unverified', async () => {
+  it('restores templates that have reappeared and leaves unreadable templates unverified', async () => {
     const { client, clock } = cluster;
     cluster.guests = [];
     const known = [{ vmid: 200 }, { vmid: 201 }, { vmid: 202 }];
@@ -96,7 +96,7 @@ describe('confirmObservation', () => {
     expect(seen.nodes[1]).toMatchObject({ listed: false, guests: 2 });
   });
 
-  it('detects a rebuilt source even if the lists are unchanged', async () => {
+  it('detects a rebuilt source even if the guest lists are unchanged', async () => {
     const first = (await confirm([])).templates[0]?.details?.generation;
     const before = () => {
       cluster.guests[0] = fakeTemplate(100, 'pve1', { config: { smbios1: 'uuid=new' } });

@@ -105,7 +105,7 @@ describe('a guest', () => {
       { running: false, template: true },
     ],
     [{ status: 'unknown' }, { running: false }],
-  ])('combines its configuration with the list row %j', (more, expected) => {
+  ])('is built from its configuration and the guest list entry %j', (more, expected) => {
     const entry = row(more);
     const { guests } = assemble({
       guests: [entry],
@@ -127,7 +127,7 @@ it('keeps the last known state of templates on offline nodes', () => {
   ]);
 });
 
-it('reports tracked templates that are unlisted but whose VMIDs are in use', () => {
+it('reports tracked templates that are absent from the guest list although their VMIDs are in use', () => {
   const found = assemble({ unconfirmed: [7, 9], free: [12, 11] });
   expect(found).toMatchObject({
     complete: false,

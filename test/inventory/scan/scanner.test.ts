@@ -98,7 +98,7 @@ describe('observeCluster', () => {
     expect(cluster.takeCalls()).toHaveLength(5);
   });
 
-  it('refreshes a node version after an outage, a failed request or an hour', async () => {
+  it('rereads the Proxmox version of a node after an outage, after a failed request and every hour', async () => {
     const scanVersions = async () => {
       const { nodes } = await observe(100, 101);
       const requested = cluster.takeCalls().filter((path) => versions.includes(path));
@@ -125,7 +125,7 @@ describe('observeCluster', () => {
     expect((await observe(100)).templates[0]?.details?.generation).not.toBe(before);
   });
 
-  it('ignores a marker with a different VMID', async () => {
+  it('ignores a lineage marker that names a different VMID', async () => {
     const marker = {
       kind: 'replica',
       vmid: 101,
@@ -140,7 +140,7 @@ describe('observeCluster', () => {
     expect(seen.templates.map(({ details }) => details?.marker)).toEqual([undefined, marker, undefined]);
   });
 
-  it('reads the configuration if list data is missing or stale', async () => {
+  it("reads a guest's configuration if its data in the guest list is missing or stale", async () => {
     cluster.guests.push(
       fakeTemplate(102, 'pve3', { stale: { template: undefined, name: undefined, status: 'unknown' } }),
       fakeTemplate(103, 'pve3', { stale: { template: 0 } }),
@@ -237,7 +237,7 @@ describe('an incomplete scan', () => {
     expect((await observe(100, 101)).nodes[1]?.listed).toBe(true);
   });
 
-  it('rejects with the abort reason', async () => {
+  it("rejects with the signal's reason if it is aborted", async () => {
     const { client, clock } = cluster;
     const signal = AbortSignal.abort(new Error('stop'));
     const work = observeCluster({ client, clock, cache, clusterId: 'lab', known: [], signal });
@@ -246,7 +246,7 @@ describe('an incomplete scan', () => {
 });
 
 describe('detection of deleted templates', () => {
-  it('reports a tracked template whose VMID is free and caches the probe', async () => {
+  it('reports a tracked template whose VMID is free, and caches the result of the VMID check', async () => {
     await observe();
     cluster.guests.splice(0, 1);
     cluster.takeCalls();
@@ -256,7 +256,7 @@ describe('detection of deleted templates', () => {
     expect(cluster.takeCalls()).toEqual(lists);
   });
 
-  it('reports a legacy row with an invalid VMID without probing it', async () => {
+  it('reports a legacy row that has an invalid VMID without querying Proxmox for that VMID', async () => {
     expect(await observe(7, 100)).toMatchObject({ gone: [7], complete: true });
     // Both boundaries of the VMID range are valid.
     const last = 999_999_999;
@@ -270,7 +270,7 @@ describe('detection of deleted templates', () => {
     expect(await observe(100, 101)).toMatchObject({ gone: [100], complete: true });
   });
 
-  it('reports a marker source that does not exist', async () => {
+  it('reports a source that a lineage marker names but that does not exist', async () => {
     const marker = {
       kind: 'replica',
       vmid: 101,

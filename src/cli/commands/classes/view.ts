@@ -7,7 +7,7 @@ import type { Block } from '../../output/writer.ts';
 
 /** Selects the guests of a class that are incomplete or pending removal. */
 const leftoverFields = graphql(`
-  fragment HangingFields on Class {
+  fragment LeftoverFields on Class {
     pendingRemovals {
       role
       number
@@ -92,7 +92,7 @@ export const classFields = graphql(
         assignedTo
         baseVmid
       }
-      ...HangingFields
+      ...LeftoverFields
     }
   `,
   [leftoverFields],

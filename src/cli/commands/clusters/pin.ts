@@ -22,7 +22,6 @@ import {
 interface PinOptions extends SettingOptions {
   readonly expect?: string;
   readonly replace?: boolean;
-  readonly json?: boolean;
 }
 
 const pinHelp = `\nAfter pinning, only this certificate is accepted. Verify the fingerprint with\n"pvenode cert info" on a node, or pass it with --expect.\n`;

@@ -17,7 +17,6 @@ import { addStoreOptions, loadSettings, type SettingOptions } from '../../settin
 
 interface ProbeOptions extends SettingOptions {
   readonly pvePort?: number;
-  readonly json?: boolean;
 }
 
 /** Cluster information that requires authentication. */

@@ -10,7 +10,6 @@ import { addDatabaseOption, findDatabase, type SettingOptions } from '../../sett
 
 interface BackupCommandOptions extends SettingOptions {
   readonly force?: boolean;
-  readonly json?: boolean;
 }
 
 export function registerBackup(program: Command, context: CliContext): void {
@@ -39,22 +38,18 @@ async function backUp(file: string, options: BackupCommandOptions, context: CliC
   writeLine(context.stdout, `Restore with: hub restore ${file}`);
 }
 
-interface RestoreCommandOptions extends SettingOptions {
-  readonly json?: boolean;
-}
-
 export function registerRestore(program: Command, context: CliContext): void {
   const command = program
     .command('restore')
     .description('restore a backup, keeping the old database file')
     .argument('<file>', 'backup file to read')
     .option('--json', 'print JSON');
-  addDatabaseOption(command).action((file: string, options: RestoreCommandOptions) =>
+  addDatabaseOption(command).action((file: string, options: SettingOptions) =>
     restore(resolve(context.folder, file), options, context),
   );
 }
 
-async function restore(file: string, options: RestoreCommandOptions, context: CliContext): Promise<void> {
+async function restore(file: string, options: SettingOptions, context: CliContext): Promise<void> {
   const location = findDatabase(context, options);
   if (location.provider === 'postgresql') throw usePostgresqlToolError('pg_restore', location.url, file);
   const database = location.file;

@@ -6,10 +6,6 @@ import { pluralize } from '../../output/format.ts';
 import { writeJson, writeLine } from '../../output/writer.ts';
 import { addStoreOptions, overrideEnvironment, type SettingOptions } from '../../settings.ts';
 
-interface SecretOptions extends SettingOptions {
-  readonly json?: boolean;
-}
-
 const rotateHelp = `
 The key file next to a SQLite database is rotated automatically. If you use
 SECRET_KEY, set it to the new key and SECRET_KEY_PREVIOUS to the old key, run
@@ -23,10 +19,10 @@ export function registerSecret(program: Command, context: CliContext): void {
     .description('re-encrypt stored secrets with a new key')
     .option('--json', 'print JSON')
     .addHelpText('after', rotateHelp);
-  addStoreOptions(rotate).action((options: SecretOptions) => rotateKey(options, context));
+  addStoreOptions(rotate).action((options: SettingOptions) => rotateKey(options, context));
 }
 
-async function rotateKey(options: SecretOptions, context: CliContext): Promise<void> {
+async function rotateKey(options: SettingOptions, context: CliContext): Promise<void> {
   const environment = overrideEnvironment(context.environment, options);
   const { folder, stdout } = context;
   const { databaseUrl, secretKeys } = loadStoreConfig({ environment, folder });

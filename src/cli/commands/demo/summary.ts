@@ -28,6 +28,11 @@ const missingStates = new Set(['PLANNED', 'IN_PROGRESS', 'FAILED', 'BLOCKED']);
 export async function countDemo(hub: TemplateHub, plan: readonly PlanPreview[]): Promise<DemoCounts> {
   const { prisma } = hub.store;
   const present = { state: { not: 'MISSING' } } as const;
+  const onlineNodes = await prisma.node.findMany({ where: { state: 'ONLINE' } });
+  const online = new Set(onlineNodes.map((node) => `${node.clusterId}/${node.name}`));
+  const missing = plan
+    .flatMap(({ lines }) => lines)
+    .filter((line) => missingStates.has(line.state) && online.has(`${line.clusterId}/${line.targetNode}`));
   return {
     clusters: await prisma.cluster.count(),
     nodes: await prisma.node.count(),
@@ -35,7 +40,7 @@ export async function countDemo(hub: TemplateHub, plan: readonly PlanPreview[]):
       where: { ...present, isReplica: false, isClassTemplate: false },
     }),
     replicas: await prisma.template.count({ where: { ...present, isReplica: true, isClassTemplate: false } }),
-    missing: countMissing(plan, await findOnlineNodes(hub)),
+    missing: missing.length,
   };
 }
 
@@ -70,16 +75,4 @@ export async function describeTransfers({ store }: TemplateHub): Promise<string[
   return transferred.map(
     ({ name, clusterId, sourceClusterId }) => `${name} transferred from ${sourceClusterId} to ${clusterId}`,
   );
-}
-
-async function findOnlineNodes(hub: TemplateHub): Promise<ReadonlySet<string>> {
-  const nodes = await hub.store.prisma.node.findMany({ where: { state: 'ONLINE' } });
-  return new Set(nodes.map((node) => `${node.clusterId}/${node.name}`));
-}
-
-function countMissing(plans: readonly PlanPreview[], online: ReadonlySet<string>): number {
-  const lines = plans.flatMap((plan) => plan.lines);
-  return lines.filter(
-    (line) => missingStates.has(line.state) && online.has(`${line.clusterId}/${line.targetNode}`),
-  ).length;
 }

@@ -151,13 +151,11 @@ function planRow(line: PlanLine): Cell[] {
 
 /** Formats one note per state, node and reason, listing the affected templates. */
 function describeReasons(lines: readonly PlanLine[]): Block[] {
-  const groups = new Map<string, PlanLine[]>();
-  for (const line of lines) {
-    if (line.reason === null) continue;
-    const key = JSON.stringify([line.state, line.targetNode, line.reason]);
-    groups.set(key, [...(groups.get(key) ?? []), line]);
-  }
-  return [...groups.values()].flatMap((group) => describeGroup(group));
+  const groups = Map.groupBy(
+    lines.filter(({ reason }) => reason !== null),
+    ({ state, targetNode, reason }) => JSON.stringify([state, targetNode, reason]),
+  );
+  return [...groups.values()].flatMap(describeGroup);
 }
 
 function describeGroup(group: readonly PlanLine[]): Block[] {
@@ -170,7 +168,7 @@ function describeGroup(group: readonly PlanLine[]): Block[] {
 }
 
 export function describePolicyWarnings(warnings: readonly string[]): Block[] {
-  return warnings.map((remark) => createNote(styled('yellow', '!'), remark));
+  return warnings.map((warning) => createNote(styled('yellow', '!'), warning));
 }
 
 /** Formats placement warnings without duplicates. */

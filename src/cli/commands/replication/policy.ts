@@ -72,20 +72,12 @@ export function registerPolicy(group: Command, context: CliContext): void {
   );
 }
 
-function withPolicyApi<T>(
-  options: ApiOptions,
-  context: CliContext,
-  work: (api: ApiClient) => Promise<T>,
-): Promise<T> {
-  return withApi(options, { ...context, needsClusters: true }, work);
-}
-
 async function showPolicy(
   requestedId: string | undefined,
   options: PolicyOptions,
   context: CliContext,
 ): Promise<void> {
-  const policies = await withPolicyApi(options, context, async (api) => {
+  const policies = await withApi(options, { ...context, needsClusters: true }, async (api) => {
     if (requestedId === undefined) return listPolicies(api);
     return [await findPolicy(api, requestedId)];
   });
@@ -154,12 +146,12 @@ async function setPolicy(
     throw new UsageError(`Specify the cluster first: hub replicate policy set <cluster> ${clusterId}`);
   if ((changes.length === 0) === (options.file === undefined))
     throw new UsageError('Specify either key=value changes or a complete policy with --file.');
-  await withPolicyApi(options, context, async (api) => {
+  await withApi(options, { ...context, needsClusters: true }, async (api) => {
     const before = await findPolicy(api, clusterId);
     const updated =
       options.file === undefined
         ? applyPolicyChanges(before.policy, changes)
-        : parsePolicy(await readPolicyFile(options.file, context));
+        : validatePolicyOrFail(parseYaml(await readPolicyFile(options.file, context)) ?? {});
     const input = { clusterId, policy: toPolicyInput(updated), dryRun: options.dryRun ?? false };
     const { payload } = await api.request(setDocument, { input });
     printPolicyResult(clusterId, payload, { options, context });
@@ -171,7 +163,7 @@ function readPolicyFile(file: string, { folder }: CliContext): Promise<string> |
 }
 
 async function resetPolicy(clusterId: string, options: PolicyOptions, context: CliContext): Promise<void> {
-  await withPolicyApi(options, context, async (api) => {
+  await withApi(options, { ...context, needsClusters: true }, async (api) => {
     const { payload } = await api.request(resetDocument, { input: { clusterId } });
     printPolicyResult(clusterId, { ...payload, plan: null, warnings: [] }, { options, context });
   });
@@ -202,11 +194,6 @@ function printPolicyResult(
  */
 function applyPolicyChanges(policy: ReplicationPolicy, changes: readonly string[]): ReplicationPolicy {
   return validatePolicyOrFail(changes.reduce<unknown>(applyChange, policy));
-}
-
-/** Parses a YAML or JSON policy. @throws {CommandFailed} `INVALID_POLICY` */
-function parsePolicy(text: string): ReplicationPolicy {
-  return validatePolicyOrFail(parseYaml(text) ?? {});
 }
 
 function applyChange(policy: unknown, change: string): unknown {

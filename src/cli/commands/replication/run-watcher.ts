@@ -69,14 +69,13 @@ export function addWatchOptions(command: Command): Command {
 export async function followRuns(
   api: ApiClient,
   runs: readonly RunView[],
-  invocation: WatchInvocation,
+  { options, context }: WatchInvocation,
 ): Promise<readonly RunDetails[]> {
-  const { options, context } = invocation;
   const { stdout, stderr, clock } = context;
   const view = createProgressView(options.json ? stderr : stdout, clock);
   const runIds = runs.map((run) => run.databaseId);
   try {
-    const watched = await pollRuns(api, runIds, { view, context, timeout: options.timeout });
+    const watched = await pollRuns(api, runIds, { view, context, options });
     if (watched.end === 'FINISHED') return watched.runs;
     view.end();
     throw watchEndedError(watched, runIds, options);
@@ -135,18 +134,11 @@ export interface PollResult {
   readonly end: 'FINISHED' | 'INTERRUPTED' | 'TIMEOUT';
 }
 
-interface PollOptions {
-  readonly view: ProgressView;
-  readonly context: CliContext;
-  /** Maximum time to wait, in milliseconds. */
-  readonly timeout?: number;
-}
-
 /** Polls runs and displays their progress. Polling works whichever process executes the runs. */
 async function pollRuns(
   api: ApiClient,
   runIds: readonly number[],
-  { view, context, timeout }: PollOptions,
+  { view, context, options: { timeout } }: WatchInvocation & { view: ProgressView },
 ): Promise<PollResult> {
   const { clock, signal } = context;
   const deadline = timeout === undefined ? undefined : clock.now() + timeout;
@@ -161,7 +153,7 @@ async function pollRuns(
     if (runs.every((run) => run.status === 'FINISHED')) return { runs, end: 'FINISHED' };
     const left = deadline === undefined ? interval : deadline - clock.now();
     if (left <= 0) return { runs, end: 'TIMEOUT' };
-    await sleepUnlessAborted(context.clock, Math.min(left, interval), context.signal);
+    await sleepUnlessAborted(clock, Math.min(left, interval), signal);
     interval = Math.min(interval * 1.5, pollIntervalMs.last);
   }
   return { runs, end: 'INTERRUPTED' };

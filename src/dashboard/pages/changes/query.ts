@@ -1,3 +1,4 @@
+import { isOption } from '../../actions/input-parsers.ts';
 import { collectPages, send } from '../../live/client.ts';
 import { changeFields, type ChangeRow } from '../../live/fragments.ts';
 import { graphql, type VariablesOf } from '../../live/graphql.ts';
@@ -55,13 +56,9 @@ export function readChangeFilter(
 ): ChangeFilter {
   const number = Number(vmid);
   return {
-    kinds: isKind(kind) ? [kind] : null,
+    kinds: isOption(changeLabels, kind) ? [kind] : null,
     clusterId: cluster || null,
     vmid: Number.isSafeInteger(number) && number > 0 ? number : null,
     since: since === 'visit' && visit !== undefined ? new Date(visit).toISOString() : null,
   };
-}
-
-function isKind(kind: string | undefined): kind is ChangeRow['kind'] {
-  return kind !== undefined && Object.hasOwn(changeLabels, kind);
 }

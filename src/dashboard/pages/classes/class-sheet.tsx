@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { ActionSheet, type ActionRequest, type ActionResult } from '../../actions/sheets.tsx';
+import { ActionSheet, type ActionRequest } from '../../actions/sheets.tsx';
 import { formatBytes } from '../../components/format.ts';
 import { Lines } from '../../components/plan-lines.tsx';
 import { send } from '../../live/client.ts';
@@ -40,11 +40,7 @@ const titles = {
 export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
   const [allowFullClones, setAllow] = useState<true>();
   const isDeletion = action.kind === 'delete';
-  const submit = async ({
-    dryRun,
-    idempotencyKey,
-    confirm,
-  }: ActionRequest): Promise<ActionResult<ClassPlan | null>> => {
+  const submit = async ({ dryRun, idempotencyKey, confirm }: ActionRequest) => {
     const baseInput = {
       classId: classView.databaseId,
       dryRun,

@@ -1,5 +1,6 @@
 import { useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
+import { Checkbox } from '../../actions/fields.tsx';
 import { parseInteger } from '../../actions/input-parsers.ts';
 import { Fact } from '../../components/fact.tsx';
 import { usePageTitle, useSearchParams } from '../../components/hooks.ts';
@@ -184,10 +185,7 @@ function Students({ students, start }: StudentsProps) {
   const [refreshBase, setRefresh] = useState(false);
   const all = new Set(students.flatMap(({ number }) => number ?? []));
   const numbers = [...selected].filter((number) => all.has(number));
-  const toggle = (number: number) => {
-    const item = new Set([number]);
-    setSelected(selected.has(number) ? selected.difference(item) : selected.union(item));
-  };
+  const toggle = (number: number) => setSelected(selected.symmetricDifference(new Set([number])));
   return (
     <section>
       <h2>{texts.students}</h2>
@@ -204,24 +202,14 @@ function Students({ students, start }: StudentsProps) {
       </ul>
       {start && students.length > 0 && (
         <div class="actions above">
-          <label class="check">
-            <input
-              type="checkbox"
-              checked={numbers.length === all.size}
-              onChange={({ currentTarget }) => setSelected(currentTarget.checked ? all : new Set())}
-            />
-            {texts.all}
-          </label>
+          <Checkbox
+            label={texts.all}
+            value={numbers.length === all.size}
+            change={(isChecked) => setSelected(isChecked ? all : new Set())}
+          />
           {numbers.length > 0 && (
             <>
-              <label class="check">
-                <input
-                  type="checkbox"
-                  checked={refreshBase}
-                  onChange={({ currentTarget }) => setRefresh(currentTarget.checked)}
-                />
-                {texts.refresh}
-              </label>
+              <Checkbox label={texts.refresh} value={refreshBase} change={setRefresh} />
               <button
                 type="button"
                 class="danger"
@@ -263,6 +251,6 @@ function Student({ vm, isSelected, toggle }: StudentProps) {
 }
 
 export function ClassTag({ state }: Pick<ClassView, 'state'>) {
-  const [label, displayState] = classStateLabels[state];
-  return <span class={`tag ${displayState}`}>{label}</span>;
+  const [label, tagClass] = classStateLabels[state];
+  return <span class={`tag ${tagClass}`}>{label}</span>;
 }

@@ -70,7 +70,7 @@ function ClusterState({ cluster }: { cluster: ClusterView }) {
       {status !== 'ONLINE' && lastErrorMessage !== null && <p class="notice bad">{lastErrorMessage}</p>}
       {paused && (
         <p class="notice warn">
-          {texts.pausedSince} {pausedAt !== null && <Age at={pausedAt} />}
+          {texts.pausedSince} <Age at={pausedAt} />
           {pausedBy !== null && texts.by(pausedBy)}. {texts.pausedHint}
         </p>
       )}
@@ -106,7 +106,7 @@ function Facts({ cluster }: { cluster: ClusterView }) {
         )}
       </Fact>
       <Fact name={clustersTexts.columns.scanned}>
-        {lastScanAt === null ? clustersTexts.never : <Age at={lastScanAt} />}
+        <Age at={lastScanAt} fallback={clustersTexts.never} />
       </Fact>
       <Fact name={texts.address}>
         <a href={`https://${host.includes(':') ? `[${host}]` : host}:${port}/`} rel="noreferrer">
@@ -141,6 +141,11 @@ function Certificate({ end }: { end: string }) {
   );
 }
 
+/** Formats two sizes as `2 GiB of 8 GiB`. Returns null if either is unknown. */
+function formatShare(part: number | string | null, total: number | string | null): string | null {
+  return part === null || total === null ? null : texts.of(formatBytes(part), formatBytes(total));
+}
+
 function Nodes({ nodes }: Pick<ClusterView, 'nodes'>) {
   const names = texts.nodes;
   return (
@@ -164,14 +169,8 @@ function Nodes({ nodes }: Pick<ClusterView, 'nodes'>) {
         [clustersTexts.columns.version, ({ version }) => version],
         [names.guests, ({ guests }) => guests],
         [names.cpus, ({ cpus }) => cpus],
-        [
-          names.memory,
-          ({ memoryUsed, memoryTotal }) =>
-            memoryUsed !== null &&
-            memoryTotal !== null &&
-            texts.of(formatBytes(memoryUsed), formatBytes(memoryTotal)),
-        ],
-        [names.seen, ({ lastSeenAt }) => lastSeenAt !== null && <Age at={lastSeenAt} />],
+        [names.memory, ({ memoryUsed, memoryTotal }) => formatShare(memoryUsed, memoryTotal)],
+        [names.seen, ({ lastSeenAt }) => <Age at={lastSeenAt} />],
       ]}
     />
   );
@@ -193,13 +192,7 @@ function Storages({ storages }: Pick<ClusterView, 'storages'>) {
         [names.name, ({ name }) => name],
         [names.node, ({ node }) => node],
         [names.type, ({ type, shared }) => (shared ? `${type}, ${texts.shared}` : type)],
-        [
-          names.free,
-          ({ availableBytes, totalBytes }) =>
-            availableBytes !== null &&
-            totalBytes !== null &&
-            texts.of(formatBytes(availableBytes), formatBytes(totalBytes)),
-        ],
+        [names.free, ({ availableBytes, totalBytes }) => formatShare(availableBytes, totalBytes)],
         [
           names.full,
           ({ node, name, availableBytes, totalBytes }) =>

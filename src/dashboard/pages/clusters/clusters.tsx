@@ -75,10 +75,7 @@ export function ClustersPage() {
                 ],
                 [names.templates, ({ templateCount }) => templateCount],
                 [names.version, ({ version }) => version],
-                [
-                  names.scanned,
-                  ({ lastScanAt }) => (lastScanAt === null ? texts.never : <Age at={lastScanAt} />),
-                ],
+                [names.scanned, ({ lastScanAt }) => <Age at={lastScanAt} fallback={texts.never} />],
               ]}
             />
           </>

@@ -119,10 +119,7 @@ const planLinksDocument = graphql(
   [userErrorFields],
 );
 
-interface LinkClusters {
-  readonly fromClusterId: string;
-  readonly toClusterId: string;
-}
+type LinkClusters = Pick<Link, 'fromClusterId' | 'toClusterId'>;
 
 /** Previews the next transfers over a link and their blockers. Planning queries both clusters. */
 function LinkSheet({ link, onClose }: { link: LinkClusters; onClose: () => void }) {

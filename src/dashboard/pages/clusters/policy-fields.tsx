@@ -130,22 +130,16 @@ function QuietHoursField({ value, change, ...groupProps }: FieldBinding<Hours>) 
     <FieldGroup {...groupProps}>
       {value.map((hours, index) => (
         <div key={index} class="hours" role="group" aria-label={`${groupProps.label} ${index + 1}`}>
-          <label>
-            {texts.from}{' '}
-            <input
-              type="time"
-              value={hours.from}
-              onInput={({ currentTarget }) => set(index, { from: currentTarget.value })}
-            />
-          </label>
-          <label>
-            {texts.to}{' '}
-            <input
-              type="time"
-              value={hours.to}
-              onInput={({ currentTarget }) => set(index, { to: currentTarget.value })}
-            />
-          </label>
+          {(['from', 'to'] as const).map((bound) => (
+            <label key={bound}>
+              {texts[bound]}{' '}
+              <input
+                type="time"
+                value={hours[bound]}
+                onInput={({ currentTarget }) => set(index, { [bound]: currentTarget.value })}
+              />
+            </label>
+          ))}
           {weekDays.map((day) => (
             <label key={day} class="check" title={texts.weekdays[day]}>
               <input
@@ -173,7 +167,7 @@ function QuietHoursField({ value, change, ...groupProps }: FieldBinding<Hours>) 
 function toggle(days: readonly number[], day: number): number[] {
   return days.includes(day)
     ? days.filter((other) => other !== day)
-    : [...days, day].toSorted((item, other) => item - other);
+    : [...days, day].toSorted((a, b) => a - b);
 }
 
 /** Renders a 24-hour bar for each weekday with the quiet hours highlighted. */

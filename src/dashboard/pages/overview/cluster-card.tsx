@@ -38,7 +38,7 @@ export function ClusterCard({ cluster, counts, scanInterval }: ClusterCardProps)
         {facts.filter(Boolean).join(', ')}
         <br />
         <small>
-          {texts.scanned}: {lastScanAt === null ? texts.never : <Age at={lastScanAt} />}
+          {texts.scanned}: <Age at={lastScanAt} fallback={texts.never} />
         </small>
       </p>
       <ClusterProblems cluster={cluster} />

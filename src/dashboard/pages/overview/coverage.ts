@@ -90,10 +90,7 @@ export function describeCoverage({ counts, clusters, blockerCodes }: CoverageInp
   return { sentence: `${[share, ...gaps, ...problems].join('; ')}.`, isHealthy };
 }
 
-function describeRatio(
-  { covered, required }: { covered: number; required: number },
-  isPartlyKnown: boolean,
-): string {
+function describeRatio({ covered, required }: Coverage, isPartlyKnown: boolean): string {
   if (required === 0) return texts.noPlacements;
   if (covered < required) return texts.share(covered, required);
   return isPartlyKnown ? texts.allKnown(required) : texts.all(required);
@@ -121,13 +118,7 @@ export interface PlacementProblem {
 }
 
 /** Statuses that need attention, most severe first. */
-const problemStatuses = [
-  'FAILED',
-  'BLOCKED',
-  'UNKNOWN',
-  'OUTDATED',
-  'MISSING',
-] as const satisfies readonly PlacementStatus[];
+const problemStatuses: readonly PlacementStatus[] = ['FAILED', 'BLOCKED', 'UNKNOWN', 'OUTDATED', 'MISSING'];
 
 type Original = Pick<TemplateRow, 'name' | 'vmid' | 'clusterId'> & {
   readonly placements: readonly Pick<Placement, 'node' | 'status' | 'reason'>[];
@@ -137,14 +128,14 @@ type Original = Pick<TemplateRow, 'name' | 'vmid' | 'clusterId'> & {
 export function groupProblems(originals: readonly Original[]): PlacementProblem[] {
   const incomplete = originals.flatMap(({ name, vmid, clusterId, placements }) =>
     placements
-      .filter(({ status }) => problemStatuses.some((item) => item === status))
+      .filter(({ status }) => problemStatuses.includes(status))
       .map(({ node, status, reason }) => ({ clusterId: clusterId ?? '', status, reason, name, vmid, node })),
   );
   const groups = Map.groupBy(
     incomplete,
     ({ clusterId, status, reason }) => `${clusterId}\n${status}\n${reason}`,
   );
-  const rank = ({ status }: PlacementProblem) => problemStatuses.findIndex((item) => item === status);
+  const rank = ({ status }: PlacementProblem) => problemStatuses.indexOf(status);
   return [...groups.values()]
     .flatMap((placements) =>
       placements

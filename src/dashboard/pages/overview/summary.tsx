@@ -3,7 +3,7 @@ import { QueryResult } from '../../components/query-result.tsx';
 import { StateIcon } from '../../components/state-icon.tsx';
 import type { ClusterRow, PlacementStatus } from '../../live/fragments.ts';
 import { useLiveQuery } from '../../live/queries.ts';
-import { overviewTexts, overviewTexts as texts, problemTexts } from '../../texts/overview.ts';
+import { overviewTexts as texts, problemTexts } from '../../texts/overview.ts';
 import { placementLabels } from '../../texts/states.ts';
 import { originalsQuery, type Originals } from '../templates/originals.ts';
 import {
@@ -99,7 +99,7 @@ function ProblemList({ originals: { rows, total } }: { originals: Originals }) {
   if (problems.length === 0) return null;
   return (
     <section aria-labelledby="attention">
-      <h2 id="attention">{overviewTexts.attention}</h2>
+      <h2 id="attention">{texts.attention}</h2>
       {rows.length < total && <p class="notice">{problemTexts.truncated(rows.length)}</p>}
       <ul class="lines card">
         {problems.map((problem) => (

@@ -149,10 +149,10 @@ const retryDocument = graphql(
 function RunActions({ run }: { run: RunView }) {
   const [dialog, setDialog] = useState<'cancel' | 'retry'>();
   const close = () => setDialog(undefined);
-  const isOpen = run.status !== 'FINISHED';
+  const isActive = run.status !== 'FINISHED';
   return (
     <div class="actions">
-      {isOpen && run.cancelRequestedAt === null && canActAs('OPERATOR') && (
+      {isActive && run.cancelRequestedAt === null && canActAs('OPERATOR') && (
         <button type="button" class="danger" onClick={() => setDialog('cancel')}>
           {texts.cancel}
         </button>

@@ -1,3 +1,4 @@
+import { isOption } from '../../actions/input-parsers.ts';
 import { usePageTitle, useSearchParams } from '../../components/hooks.ts';
 import { Pager, usePagination } from '../../components/pager.tsx';
 import { RunCards, RunState } from '../../components/progress.tsx';
@@ -124,10 +125,7 @@ export function RunTable({ runs }: { runs: readonly RunRow[] }) {
         ],
         [columns.cluster, ({ clusterId }) => clusterId],
         [columns.trigger, ({ trigger }) => triggerLabels[trigger]],
-        [
-          columns.started,
-          ({ startedAt }) => (startedAt === null ? texts.neverStarted : <Age at={startedAt} />),
-        ],
+        [columns.started, ({ startedAt }) => <Age at={startedAt} fallback={texts.neverStarted} />],
         [
           columns.duration,
           ({ startedAt, finishedAt }) => startedAt !== null && <Duration from={startedAt} to={finishedAt} />,
@@ -150,8 +148,8 @@ export interface RunFilter {
 export function readRunFilter({ cluster, kind, status }: Readonly<Record<string, string>>): RunFilter {
   return {
     cluster: cluster || undefined,
-    kind: isKey(runKindLabels, kind) ? kind : undefined,
-    status: isKey(runStateTexts, status) ? status : undefined,
+    kind: isOption(runKindLabels, kind) ? kind : undefined,
+    status: isOption(runStateTexts, status) ? status : undefined,
   };
 }
 
@@ -164,11 +162,4 @@ export function matchesRun(
     (kind === undefined || run.kind === kind) &&
     (status === undefined || run.status === status)
   );
-}
-
-function isKey<Name extends string>(
-  labels: Readonly<Record<Name, string>>,
-  name: string | undefined,
-): name is Name {
-  return name !== undefined && Object.hasOwn(labels, name);
 }

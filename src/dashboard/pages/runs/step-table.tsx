@@ -49,15 +49,6 @@ function ErrorDetail({ id }: { id: string }) {
   );
 }
 
-function StepTask({ upid }: { upid: string }) {
-  return (
-    <details>
-      <summary>{texts.task}</summary>
-      <Snippet text={upid} label={texts.task} />
-    </details>
-  );
-}
-
 const tagClasses: Partial<Record<StepRow['phase'], string>> = {
   DONE: 'good',
   FAILED: 'bad',
@@ -123,7 +114,12 @@ const StepState = memo(function StepState({ step }: { step: StepRow }) {
         </>
       )}
       <StepError step={step} />
-      {upid !== null && <StepTask upid={upid} />}
+      {upid !== null && (
+        <details>
+          <summary>{texts.task}</summary>
+          <Snippet text={upid} label={texts.task} />
+        </details>
+      )}
     </div>
   );
 });

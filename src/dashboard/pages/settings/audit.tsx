@@ -1,6 +1,7 @@
 import { useSearchParams } from '../../components/hooks.ts';
 import { Pager, usePagination } from '../../components/pager.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
+import { FilterSelect } from '../../components/selectors.tsx';
 import { Snippet } from '../../components/snippet.tsx';
 import { Table } from '../../components/table.tsx';
 import { Age } from '../../components/time.tsx';
@@ -29,20 +30,12 @@ export function Audit() {
             onChange={({ currentTarget }) => change({ actor: currentTarget.value.trim() })}
           />
         </label>
-        <label>
-          {texts.outcome}
-          <select
-            value={outcome ?? ''}
-            onChange={({ currentTarget }) => change({ outcome: currentTarget.value })}
-          >
-            <option value="">{texts.all}</option>
-            {outcomes.map((name) => (
-              <option key={name} value={name}>
-                {texts.outcomes[name][0]}
-              </option>
-            ))}
-          </select>
-        </label>
+        <FilterSelect
+          label={texts.outcome}
+          value={outcome ?? ''}
+          choices={outcomes.map((name) => [name, texts.outcomes[name][0]])}
+          change={(name) => change({ outcome: name })}
+        />
       </search>
       <QueryResult result={result}>
         {({ auditEvents }) =>

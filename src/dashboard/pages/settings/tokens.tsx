@@ -107,7 +107,7 @@ function TokenTable({ tokens, open }: { tokens: readonly ApiToken[]; open: (dial
             </span>
           ),
         ],
-        [names.used, ({ lastUsedAt }) => (lastUsedAt === null ? texts.never : <Age at={lastUsedAt} />)],
+        [names.used, ({ lastUsedAt }) => <Age at={lastUsedAt} fallback={texts.never} />],
         [
           names.actions,
           (token) =>

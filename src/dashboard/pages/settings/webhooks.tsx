@@ -11,7 +11,7 @@ import { send } from '../../live/client.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
-import { deliveriesTexts, webhooksTexts, webhooksTexts as texts } from '../../texts/settings.ts';
+import { deliveriesTexts, webhooksTexts as texts } from '../../texts/settings.ts';
 import {
   createWebhookDocument,
   deleteWebhookDocument,
@@ -199,7 +199,7 @@ function Deliveries({ id }: { id: string }) {
         return (
           <>
             <Table
-              label={webhooksTexts.deliveries}
+              label={texts.deliveries}
               rows={page.nodes}
               getKey={(delivery) => delivery.id}
               columns={[
@@ -226,8 +226,8 @@ function Deliveries({ id }: { id: string }) {
 }
 
 function describeDelivery({ change, event }: Delivery): string {
-  if (change) return `${change.name}: ${webhooksTexts.kinds[change.kind]}`;
+  if (change) return `${change.name}: ${texts.kinds[change.kind]}`;
   return event
-    ? [event.clusterId, webhooksTexts.events[event.kind]].filter(Boolean).join(': ')
+    ? [event.clusterId, texts.events[event.kind]].filter(Boolean).join(': ')
     : deliveriesTexts.gone;
 }

@@ -41,14 +41,12 @@ export function CloneSnippets({ template }: { template: TemplateRow }) {
           nearest ? (
             <>
               <p>{texts.nearest(nearest.vmid, nearest.node)}</p>
-              {buildSnippets({ nearest, clusterId, vmid: template.vmid, node, origin: location.origin }).map(
-                ({ tool, text }) => (
-                  <details key={tool} open={tool === 'shell'}>
-                    <summary>{texts.tools[tool]}</summary>
-                    <Snippet text={text} label={texts.tools[tool]} />
-                  </details>
-                ),
-              )}
+              {buildSnippets({ ...variables, nearest, origin: location.origin }).map(({ tool, text }) => (
+                <details key={tool} open={tool === 'shell'}>
+                  <summary>{texts.tools[tool]}</summary>
+                  <Snippet text={text} label={texts.tools[tool]} />
+                </details>
+              ))}
             </>
           ) : (
             <p>{texts.none}</p>

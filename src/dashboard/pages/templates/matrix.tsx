@@ -13,7 +13,7 @@ import { isCovered, isRequired, getDisplayState } from './filter.ts';
 import { MatrixCell, PlacementList, PlacementSheet } from './placements.tsx';
 
 /** Node counts above which cells become compact and rows collapse into a summary. */
-const nodeThresholds = { nodes: 24, tooManyNodes: 60, onNarrowScreens: 6 };
+const nodeThresholds = { compact: 24, summary: 60, narrowSummary: 6 };
 
 /** Number of rows rendered in the first frame. */
 const initialRows = 5;
@@ -73,9 +73,8 @@ function ClusterMatrix({ clusterId, rows, first, selected, toggle }: ClusterMatr
     setOpened({ row, node: placement?.node });
   }, []);
   const nodes = rows[0]?.placements.map(({ node }) => node) ?? [];
-  const isCompact = nodes.length > nodeThresholds.nodes;
-  const summarized =
-    nodes.length > (isNarrow.value ? nodeThresholds.onNarrowScreens : nodeThresholds.tooManyNodes);
+  const isCompact = nodes.length > nodeThresholds.compact;
+  const summarized = nodes.length > (isNarrow.value ? nodeThresholds.narrowSummary : nodeThresholds.summary);
   const widths = measureColumns(rows, { nodes, isCompact, summarized });
   const move = (event: KeyboardEvent) => {
     const size = { rows: rows.length, columns: summarized ? 1 : nodes.length };
@@ -242,12 +241,9 @@ interface StateCountsProps {
 
 /** Shows the number of nodes in each state. */
 function StateCounts({ row: { name, placements }, at, isActive, open }: StateCountsProps) {
-  const counts = [...Map.groupBy(placements, getDisplayState)].map(([displayState, { length }]) => ({
-    displayState,
-    length,
-  }));
+  const counts = [...Map.groupBy(placements, getDisplayState)];
   const labels = counts
-    .map(({ displayState, length }) => `${length} ${placementLabels[displayState]}`)
+    .map(([displayState, { length }]) => `${length} ${placementLabels[displayState]}`)
     .join(', ');
   return (
     <button
@@ -259,7 +255,7 @@ function StateCounts({ row: { name, placements }, at, isActive, open }: StateCou
       title={labels}
       onClick={open}
     >
-      {counts.map(({ displayState, length }) => (
+      {counts.map(([displayState, { length }]) => (
         <span key={displayState} class={`state-${displayState}`}>
           <StateIcon state={displayState} /> {length}
         </span>

@@ -101,7 +101,7 @@ export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps)
   if (dialog === 'remove' && replica !== undefined) {
     return <RemoveSheet clusterId={row.clusterId ?? ''} vmids={[replica]} onClose={onClose} />;
   }
-  const isOpen = ['MISSING', 'FAILED', 'OUTDATED', 'EXCLUDED', 'BLOCKED'].includes(status);
+  const canCopy = ['MISSING', 'FAILED', 'OUTDATED', 'EXCLUDED', 'BLOCKED'].includes(status);
   const actions = canActAs('OPERATOR') && (
     <>
       {replica !== undefined && canActAs('ADMIN') && (
@@ -109,7 +109,7 @@ export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps)
           {placementTexts.remove}
         </button>
       )}
-      {isOpen && (
+      {canCopy && (
         <button type="button" class="primary" onClick={() => setDialog('copy')}>
           {placementTexts.copyHere}
         </button>

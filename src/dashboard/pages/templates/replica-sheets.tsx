@@ -93,8 +93,6 @@ const removeDocument = graphql(
   [userErrorFields],
 );
 
-type Removal = ResultOf<typeof removeDocument>['removeReplicas'];
-
 /** Removing more replicas than this requires typing the cluster ID. */
 const confirmationThreshold = 5;
 
@@ -106,11 +104,7 @@ interface RemoveSheetProps {
 
 /** Previews and starts the removal of the given replicas. */
 export function RemoveSheet({ clusterId, vmids, onClose }: RemoveSheetProps) {
-  const submit = async ({
-    dryRun,
-    idempotencyKey,
-    confirm,
-  }: ActionRequest): Promise<ActionResult<Removal>> => {
+  const submit = async ({ dryRun, idempotencyKey, confirm }: ActionRequest) => {
     const input = {
       clusterId,
       vmids: [...vmids],

@@ -4,7 +4,7 @@ import { Pager, usePagination } from '../../components/pager.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Table } from '../../components/table.tsx';
 import { Age } from '../../components/time.tsx';
-import { graphql } from '../../live/graphql.ts';
+import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { listTexts as texts, templatesTexts } from '../../texts/templates.ts';
 
@@ -78,8 +78,7 @@ export function TemplateList() {
                   [names.size, ({ diskBytes }) => diskBytes !== null && formatBytes(diskBytes)],
                   [
                     names.verified,
-                    ({ lastVerifiedAt }) =>
-                      lastVerifiedAt === null ? texts.never : <Age at={lastVerifiedAt} />,
+                    ({ lastVerifiedAt }) => <Age at={lastVerifiedAt} fallback={texts.never} />,
                   ],
                 ]}
               />
@@ -92,14 +91,9 @@ export function TemplateList() {
   );
 }
 
-interface Role {
-  isReplica: boolean;
-  isClassTemplate: boolean;
-  sourceVmid: number | null;
-  sourceClusterId: string | null;
-}
+type ListRow = ResultOf<typeof listDocument>['templates']['nodes'][number];
 
-function describeKind(row: Role): string {
+function describeKind(row: ListRow): string {
   if (row.isClassTemplate) return texts.classTemplate;
   if (row.sourceClusterId !== null) return texts.copiedFrom(row.sourceClusterId, row.sourceVmid);
   return row.isReplica ? texts.replicaOf(row.sourceVmid) : texts.original;

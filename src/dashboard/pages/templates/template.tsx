@@ -172,7 +172,7 @@ function Facts({ template }: { template: Template }) {
           ) : null,
         )}
         <Fact name={texts.lastSeen}>
-          {template.lastVerifiedAt === null ? texts.never : <Age at={template.lastVerifiedAt} />}
+          <Age at={template.lastVerifiedAt} fallback={texts.never} />
         </Fact>
       </dl>
     </section>

@@ -64,9 +64,7 @@ function Placements({ originals, view, filter, change }: PlacementsProps) {
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
   const [dialog, setDialog] = useState<'replicate' | 'remove'>();
   const toggle = useCallback(({ id }: TemplateRow) => {
-    setSelected((before) =>
-      before.has(id) ? before.difference(new Set([id])) : before.union(new Set([id])),
-    );
+    setSelected((before) => before.symmetricDifference(new Set([id])));
   }, []);
   if (originals.total === 0) return <p class="empty">{texts.none}</p>;
   const shown = originals.rows.filter((row) => matches(row, filter));

@@ -50,7 +50,7 @@ async function planClassRemovals(
   const plan = planDeletion({ guestKind, guests });
   await recordRemovalBlockers(store, clusterId, { keep: plan.keep, now });
   const specs = toClassStepSpecs(classRow, { ...plan, attempt: [] }, () => createToken(random));
-  return specs.filter((order) => order.kind === 'REMOVE');
+  return specs.filter((spec) => spec.kind === 'REMOVE');
 }
 
 /**
@@ -77,11 +77,11 @@ async function listClasses(database: Database, { classId, clusterId, kind }: Run
   if (classId !== null) return [classId];
   if (kind !== 'REPLICATION') return [];
   const hasPendingRemovals = { leftoverGuests: { some: { state: 'PENDING_REMOVAL' } } } as const;
-  const classRow = await database.class.findMany({
+  const classes = await database.class.findMany({
     where: { clusterId, OR: [{ state: 'DEGRADED' }, hasPendingRemovals] },
     select: { id: true },
   });
-  return classRow.map(({ id }) => id);
+  return classes.map(({ id }) => id);
 }
 
 /**

@@ -2,7 +2,6 @@ import { recordCreatedTemplate } from '../../../guests/index.ts';
 import type { StepRow } from '../../../jobs/index.ts';
 import type { Database } from '../../../store/database.ts';
 import { markForRemoval, deleteLeftoverRecord, toPendingRemoval, type GuestKey } from '../leftover-guests.ts';
-import type { MachineRow } from '../model.ts';
 
 /**
  * Records a newly created guest in the planned row with the same name. After a reset, that row still refers
@@ -25,10 +24,15 @@ export async function recordClassMachine(database: Database, step: StepRow, now:
     managed: true,
   } as const;
   await clearVmidReferences(database, { clusterId, vmid });
-  const row = await findMachineRow(database, { classId, role, name });
+  // Ignore attached guests, so that a matching name cannot overwrite their rows.
+  const row = await database.classMachine.findFirst({
+    where: { classId, role, name, OR: [{ managed: true }, { vmid: null }] },
+    orderBy: { id: 'asc' },
+  });
   if (row === null) await database.classMachine.create({ data: { ...data, classId, role } });
   else {
-    await markReplacedForRemoval(database, row, { step, now });
+    const replaced = toPendingRemoval(row, step.guestKind);
+    if (replaced !== undefined && row.state === 'PRESENT') await markForRemoval(database, replaced, now);
     await database.classMachine.update({ where: { id: row.id }, data: { ...data, updatedAt: now } });
   }
 }
@@ -52,26 +56,6 @@ export async function isAttached(
 ): Promise<boolean> {
   if (classId === null || vmid === null) return false;
   return (await database.classMachine.count({ where: { clusterId, vmid, managed: false } })) > 0;
-}
-
-async function markReplacedForRemoval(
-  database: Database,
-  row: MachineRow,
-  { step, now }: { step: StepRow; now: Date },
-): Promise<void> {
-  const removal = toPendingRemoval(row, step.guestKind);
-  if (removal !== undefined && row.state === 'PRESENT') await markForRemoval(database, removal, now);
-}
-
-/** Ignores attached guests, so that a matching name cannot overwrite their rows. */
-function findMachineRow(
-  database: Database,
-  where: Pick<MachineRow, 'classId' | 'role'> & { name: string },
-): Promise<MachineRow | null> {
-  return database.classMachine.findFirst({
-    where: { ...where, OR: [{ managed: true }, { vmid: null }] },
-    orderBy: { id: 'asc' },
-  });
 }
 
 /** Records a base template that a step has created. */

@@ -67,9 +67,15 @@ async function validateRegistration(
   }
   const existingRow = await prisma.template.findFirst({ where: { clusterId, vmid }, orderBy: { id: 'asc' } });
   await rejectFamilyMember(prisma, registration);
-  const confirmed = await confirmIfOnline(context, registration);
+  // In offline mode, the caller's input is trusted.
+  const confirmed =
+    context.replicator && (await confirmTemplate(getRetryingClient(context, clusterId), registration));
   const storedClassId = existingRow?.isClassTemplate === true ? existingRow.classId : null;
-  assertSameClass({ vmid, classId }, confirmed?.marker?.classId ?? storedClassId ?? classId);
+  const currentClassId = confirmed?.marker?.classId ?? storedClassId ?? classId;
+  if (currentClassId !== classId) {
+    const message = `Template ${vmid} is already a base of class ${currentClassId}.`;
+    throw new ClassError('BELONGS_TO_ANOTHER_CLASS', message, { field: ['vmid'] });
+  }
   const original = await findOriginal(prisma, { clusterId, vmid: sourceVmid });
   return {
     owner,
@@ -100,21 +106,6 @@ async function rejectFamilyMember(database: Database, { clusterId, vmid }: Regis
   if (members === 0) return;
   const message = `Cannot register template ${vmid} as a class base: it belongs to a family. Register a clone that no family selects.`;
   throw new ClassError('INVALID_INPUT', message, { field: ['vmid'] });
-}
-
-/** Verifies the template in Proxmox. In offline mode, the caller's input is trusted instead. */
-async function confirmIfOnline(
-  context: ClassServiceOptions,
-  registration: Registration,
-): Promise<ConfirmedTemplate | undefined> {
-  if (context.replicator === undefined) return undefined;
-  return confirmTemplate(getRetryingClient(context, registration.clusterId), registration);
-}
-
-function assertSameClass({ vmid, classId }: Pick<Registration, 'vmid' | 'classId'>, owner: number): void {
-  if (owner === classId) return;
-  const message = `Template ${vmid} is already a base of class ${owner}.`;
-  throw new ClassError('BELONGS_TO_ANOTHER_CLASS', message, { field: ['vmid'] });
 }
 
 async function recordRegistration(

@@ -53,8 +53,8 @@ const emptyPlan: ClassPlan = {
  * used before, and only the plan for a dry run or if there is nothing to do.
  */
 export async function submitClassRequest(context: ClassContext, request: ClassRequest): Promise<ClassResult> {
-  const { classRow, kind, trigger, dryRun, idempotencyKey } = request;
-  const repeated = await findRunByIdempotencyKey(context, { classId: classRow.id, kind, idempotencyKey });
+  const { classRow, kind, dryRun } = request;
+  const repeated = await findRunByIdempotencyKey(context, request);
   if (repeated !== undefined)
     return { class: await reloadClass(context, classRow), plan: emptyPlan, run: repeated };
   const lastRunId = dryRun ? 0 : await findLastRun(context.store.prisma, classRow);
@@ -69,23 +69,14 @@ export async function submitClassRequest(context: ClassContext, request: ClassRe
   if (plan.create.length + plan.remove.length + plan.attempt.length + rollBack.length === 0) {
     await context.store.transaction(async (database) => {
       // Do not delete a class whose deployment started during planning.
-      if (kind === 'CLASS_DELETE') await assertNoNewerRun(database, classRow, lastRunId);
+      if (kind === 'CLASS_DELETE' && (await findLastRun(database, classRow)) !== lastRunId)
+        throw createBusyError(classRow);
       await updateSettings(database, classRow, request.settings);
       await request.onNoChanges?.(database);
     });
     return { class: await reloadClass(context, classRow), plan };
   }
-  const parameters = { ...request.request, idempotencyKey };
-  const { settings } = request;
-  const run = await submitPlan(context, {
-    classRow,
-    plan,
-    kind,
-    trigger,
-    request: parameters,
-    settings,
-    lastRunId,
-  });
+  const run = await submitPlan(context, request, plan, lastRunId);
   const { create, remove } = plan;
   context.logger.info(
     { classId: classRow.id, runId: run.id, create: create.length, remove: remove.length },
@@ -106,27 +97,19 @@ function reloadClass({ store }: ClassContext, { id }: ClassRow): Promise<ClassRo
   return findClass(store.prisma, id);
 }
 
-export interface PlanSubmission {
-  classRow: ClassRow & { clusterId: string };
-  plan: ClassPlan;
-  kind: Extract<RunKind, `CLASS_${string}`>;
-  trigger: RunTrigger;
-  /** Request parameters, stored with the run. */
-  request: Readonly<Record<string, unknown>>;
-  /** Settings to save together with the run. */
-  settings?: Partial<ClassSettings>;
-  /** ID of the class's latest run at planning time, or 0 if it had none. */
-  lastRunId: number;
-}
-
 /**
  * Records the planned guests and queues the run. The idempotency key contains the ID of the class's previous
  * run, so only one of two concurrent requests succeeds, even across servers. The other writes nothing.
  *
  * @throws {ClassError} `CLASS_BUSY`
  */
-async function submitPlan(context: ClassContext, submission: PlanSubmission): Promise<RunRow> {
-  const { classRow, plan, kind, trigger, request, lastRunId } = submission;
+async function submitPlan(
+  context: ClassContext,
+  submission: ClassRequest,
+  plan: ClassPlan,
+  lastRunId: number,
+): Promise<RunRow> {
+  const { classRow, kind, trigger, request, idempotencyKey } = submission;
   try {
     return await context.replicator.submit({
       kind,
@@ -134,10 +117,10 @@ async function submitPlan(context: ClassContext, submission: PlanSubmission): Pr
       trigger,
       classId: classRow.id,
       idempotencyKey: `class-${classRow.id}-after-${lastRunId}`,
-      request: { ...request, token: createToken(context.random) },
+      request: { ...request, idempotencyKey, token: createToken(context.random) },
       steps: toClassStepSpecs(classRow, plan, () => createToken(context.random)),
       rollBack: plan.rollBack.map(({ stepId }) => stepId),
-      onCreated: (database) => recordPlan(database, submission),
+      onCreated: (database) => recordPlan(database, submission, plan),
     });
   } catch (error) {
     if (error instanceof JobError && error.code === 'IDEMPOTENCY_CONFLICT')
@@ -163,11 +146,6 @@ async function findLastRun(database: Database, classRow: ClassRow): Promise<numb
   throw new ClassError('CLASS_BUSY', message, { field: ['classId'] });
 }
 
-/** @throws {ClassError} `CLASS_BUSY` if another run of the class was created during planning. */
-async function assertNoNewerRun(database: Database, classRow: ClassRow, lastRunId: number): Promise<void> {
-  if ((await findLastRun(database, classRow)) !== lastRunId) throw createBusyError(classRow);
-}
-
 async function updateSettings(
   database: Database,
   { id }: ClassRow,
@@ -179,11 +157,11 @@ async function updateSettings(
 
 async function findRunByIdempotencyKey(
   { store }: ClassContext,
-  { classId, kind, idempotencyKey }: { classId: number; kind: RunKind; idempotencyKey: string | undefined },
+  { classRow, kind, idempotencyKey }: ClassRequest,
 ): Promise<RunRow | undefined> {
   if (idempotencyKey === undefined) return undefined;
   const runs = await store.prisma.replicationRun.findMany({
-    where: { classId, kind },
+    where: { classId: classRow.id, kind },
     orderBy: { id: 'asc' },
   });
   return runs.find(({ request }) => request.includes(`"idempotencyKey":${JSON.stringify(idempotencyKey)}`));
@@ -192,7 +170,8 @@ async function findRunByIdempotencyKey(
 /** Creates rows for the planned guests, reusing the rows of attached guests that no longer exist. */
 async function recordPlan(
   database: Database,
-  { classRow, plan, kind, settings }: PlanSubmission,
+  { classRow, kind, settings }: ClassRequest,
+  plan: ClassPlan,
 ): Promise<void> {
   const { id: classId, clusterId } = classRow;
   const machines = await database.classMachine.findMany({ where: { classId } });

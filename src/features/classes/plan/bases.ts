@@ -29,13 +29,17 @@ export interface BaseRequest {
  * Chooses a base for each node and plans the missing ones: one per node, or a single base on shared storage.
  */
 export function planBases(facts: ClassFacts, { nodes, capabilities, refresh }: BaseRequest): BasePlan {
+  const online = new Set(facts.nodes.filter((node) => node.online).map(({ name }) => name));
   const eligible = facts.bases.filter(
-    (base) => isBaseNodeOnline(facts, base) && (!refresh || isCurrentBase(facts, base)),
+    (base) => online.has(base.node) && (!refresh || isCurrentBase(facts, base)),
   );
   const choices = new Map<string, BaseChoice>();
   const planned = new Map<string, PlannedGuest>();
   for (const node of nodes) {
-    const existing = chooseBase(facts, capabilities, { node, bases: eligible });
+    // Prefer the current generation first and the same node second.
+    const rank = (base: BaseFacts) => (isCurrentBase(facts, base) ? 2 : 0) + (base.node === node ? 1 : 0);
+    const reachable = eligible.filter((base) => base.node === node || capabilities.linkToTarget);
+    const [existing] = reachable.toSorted((left, right) => rank(right) - rank(left));
     if (existing !== undefined) {
       choices.set(node, { node: existing.node, source: existing });
       continue;
@@ -57,24 +61,6 @@ export function isCurrentBase({ source }: Pick<ClassFacts, 'source'>, base: Base
     source.generation === undefined ||
     base.sourceGeneration === source.generation
   );
-}
-
-function chooseBase(
-  facts: ClassFacts,
-  capabilities: StorageCapabilities,
-  { node, bases }: { node: string; bases: readonly BaseFacts[] },
-): BaseFacts | undefined {
-  const reachable = bases.filter((base) => base.node === node || capabilities.linkToTarget);
-  return reachable.toSorted((left, right) => rank(facts, right, node) - rank(facts, left, node))[0];
-}
-
-/** Scores a base, preferring the current generation first and the same node second. */
-function rank(facts: ClassFacts, base: BaseFacts, node: string): number {
-  return (isCurrentBase(facts, base) ? 2 : 0) + (base.node === node ? 1 : 0);
-}
-
-function isBaseNodeOnline({ nodes }: ClassFacts, base: BaseFacts): boolean {
-  return nodes.some(({ name, online }) => name === base.node && online);
 }
 
 /**

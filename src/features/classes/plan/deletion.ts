@@ -63,32 +63,21 @@ export function planRemovals(guests: readonly ClassGuest[]): Removals {
     }));
   const all = [...machines, ...bases];
   const candidates = all.filter(({ reason }) => reason === undefined || !finalReasons.has(reason));
-  const machinesOf = (decisions: readonly RemovalDecision[]) =>
-    decisions.flatMap(({ guest }) => (guest.role === 'BASE' ? [] : [guest]));
-  const pick = (decisions: readonly RemovalDecision[], children: readonly ClassGuest[]) =>
-    decisions.map(({ guest }) =>
-      planRemoval(guest, [
-        ...(guest.after ?? []),
-        ...(guest.role === 'BASE' ? listChildKeys(guest, children) : []),
-      ]),
-    );
+  const blocked = candidates.filter(({ reason }) => reason !== undefined);
+  const unblocked = candidates.filter(({ reason }) => reason === undefined);
+  const candidateMachines = candidates.map(({ guest }) => guest).filter(({ role }) => role !== 'BASE');
   return {
-    remove: pick(
-      candidates.filter(({ reason }) => reason === undefined),
-      removable,
-    ),
-    attempt: pick(
-      candidates.filter(({ reason }) => reason !== undefined),
-      machinesOf(candidates),
-    ),
+    remove: unblocked.map(({ guest }) => planRemoval(guest, removable)),
+    attempt: blocked.map(({ guest }) => planRemoval(guest, candidateMachines)),
     keep: all.flatMap(toRetainedGuest),
   };
 }
 
-/** Plans a removal that waits for the plan keys in `after`. */
-function planRemoval(guest: ClassGuest, after: readonly string[]): PlannedGuestRemoval {
-  const { role, number, vmid, node, name, halfMade = false } = guest;
-  return { key: `remove-${vmid}`, role, number, vmid, node, name, halfMade, after: [...after] };
+/** Plans one removal. A base waits for the removal of those `machines` that may depend on it. */
+function planRemoval(guest: ClassGuest, machines: readonly ClassGuest[]): PlannedGuestRemoval {
+  const { role, number, vmid, node, name, halfMade = false, after = [] } = guest;
+  const children = role === 'BASE' ? listChildKeys(guest, machines) : [];
+  return { key: `remove-${vmid}`, role, number, vmid, node, name, halfMade, after: [...after, ...children] };
 }
 
 interface RemovalDecision {

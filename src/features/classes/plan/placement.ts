@@ -1,6 +1,6 @@
 import { compareStrings } from '../../../lib/compare.ts';
 import { ClassError } from '../errors.ts';
-import type { BaseFacts, ClassFacts, NodeFacts } from './facts.ts';
+import type { ClassFacts, NodeFacts } from './facts.ts';
 import { findNodeBlocker, type StorageCapabilities } from './storage.ts';
 
 export interface NodeCapacity {
@@ -80,7 +80,10 @@ export function findUsableNodes(facts: ClassFacts, capabilities: StorageCapabili
   for (const name of spec.nodes) assertNodeUsable(name, { nodes, findBlocker });
   const candidates = spec.nodes.length === 0 ? nodes : nodes.filter(({ name }) => spec.nodes.includes(name));
   const usable = candidates.filter((node) => findBlocker(node) === undefined);
-  if (usable.length > 0) return source.gone ? filterNodesWithBase(usable, { bases, capabilities }) : usable;
+  // Without the original, no base can be created, so each node must reach an existing one.
+  const needsLocalBase = source.gone && !capabilities.linkToTarget;
+  const hasBase = ({ name }: NodeFacts) => bases.some(({ node }) => node === name);
+  if (usable.length > 0) return needsLocalBase ? usable.filter(hasBase) : usable;
   const blockers = candidates.map(findBlocker).join('; ');
   throw new ClassError('NO_NODE', `No node can host the class: ${blockers}.`, { field: ['nodes'] });
 }
@@ -101,15 +104,6 @@ function findMigrationBlocker(
 
 function findStartBlocker({ startBlockers }: NodeFacts): string | undefined {
   return startBlockers.length === 0 ? undefined : `VMs would fail to start: ${startBlockers.join(', ')}`;
-}
-
-/** Keeps the nodes that can reach an existing base. New bases cannot be created without the original. */
-function filterNodesWithBase(
-  usable: NodeFacts[],
-  { bases, capabilities }: { bases: readonly BaseFacts[]; capabilities: StorageCapabilities },
-): NodeFacts[] {
-  if (capabilities.linkToTarget) return usable;
-  return usable.filter(({ name }) => bases.some(({ node }) => node === name));
 }
 
 function assertNodeUsable(

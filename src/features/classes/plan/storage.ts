@@ -41,7 +41,7 @@ export function computeStorageCapabilities(
   const sourceStorages = listStorages(source, ['DISK', 'CLOUDINIT', 'CD']);
   const diskStorages = listStorages(source, ['DISK', 'CLOUDINIT']);
   const names = spec.storage === undefined ? diskStorages : [spec.storage];
-  const types = findTypes(nodes);
+  const types = new Map(nodes.flatMap(({ storages }) => storages).map((storage) => [storage.name, storage]));
   const isShared = (name: string) => types.get(name)?.shared ?? false;
   const disks = spec.storage === undefined ? listStorages(source, ['DISK']) : [spec.storage];
   const useFeatureCheck = spec.storage === undefined && source.baseVolumes;
@@ -77,12 +77,6 @@ function listStorages(source: SourceFacts, uses: readonly string[]): string[] {
   return [
     ...new Set(source.drives.filter(({ use }) => uses.includes(use)).map(({ storage }) => storage)),
   ].toSorted();
-}
-
-function findTypes(nodes: readonly NodeFacts[]): Map<string, { type: string; shared: boolean }> {
-  return new Map(
-    nodes.flatMap(({ storages }) => storages.map((storage) => [storage.name, storage] as const)),
-  );
 }
 
 function canLink({ kind, canLink: reported }: SourceFacts, type = 'unknown'): boolean {

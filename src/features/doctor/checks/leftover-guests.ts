@@ -18,28 +18,16 @@ export function checkLeftoverGuests(
   guests: readonly LeftoverGuestSummary[],
 ): DoctorCheck[] {
   return guests.map((guest) => {
-    const { vmid, name, node, state } = guest;
+    const { vmid, name, node, state, reason, reasonCode } = guest;
     const label = `${vmid} ${name} on ${node}${describeOwner(guest)}`;
-    return state === 'UNKNOWN'
-      ? reportUntracked(label, guest)
-      : reportPendingRemoval(label, guest, clusterId);
+    const warning = { level: 'warn', subject: 'leftovers' } as const;
+    if (state === 'UNKNOWN')
+      return { ...warning, message: `${label}: ${reason ?? `Guest ${vmid} on ${node} is not tracked`}` };
+    const detail = reason === null ? 'in progress' : `${reasonCode ?? 'FAILED'}: ${reason}`;
+    // A replication run removes the guest once its blocker has cleared.
+    const commands = [`hub replicate run --cluster ${clusterId}`];
+    return { ...warning, message: `${label} is pending removal: ${detail}`, commands };
   });
-}
-
-function reportUntracked(label: string, { reason, vmid, node }: LeftoverGuestSummary): DoctorCheck {
-  const message = `${label}: ${reason ?? `Guest ${vmid} on ${node} is not tracked`}`;
-  return { level: 'warn', subject: 'leftovers', message };
-}
-
-/** Suggests a replication run, which removes the guest once its blocker has cleared. */
-function reportPendingRemoval(
-  label: string,
-  { reasonCode, reason }: LeftoverGuestSummary,
-  clusterId: string,
-): DoctorCheck {
-  const detail = reason === null ? 'in progress' : `${reasonCode ?? 'FAILED'}: ${reason}`;
-  const commands = [`hub replicate run --cluster ${clusterId}`];
-  return { level: 'warn', subject: 'leftovers', message: `${label} is pending removal: ${detail}`, commands };
 }
 
 function describeOwner({ classId, number }: LeftoverGuestSummary): string {

@@ -2,7 +2,7 @@ import type { ClusterConfig } from '../../../config/config.ts';
 import { formatTokenId, parseToken } from '../../../lib/account.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { getPermissions, type Permissions } from '../../../proxmox/endpoints/access.ts';
-import { tryRequest } from '../client.ts';
+import { orUndefined } from '../client.ts';
 import type { DoctorCheck } from '../types.ts';
 import type { PrivilegeRequirement } from './privilege-requirements.ts';
 
@@ -66,8 +66,8 @@ export async function readAccountPrivileges(
   const queryPaths = [...new Set([...wanted, ...wanted.flatMap((path) => probePaths[path] ?? [])])];
   const effective = await readPrivileges(client, queryPaths);
   if (token === undefined) return { effective };
-  const users = await tryRequest(readPrivileges(client, queryPaths, user));
-  return 'value' in users ? { effective, users: users.value } : { effective };
+  const users = await orUndefined(readPrivileges(client, queryPaths, user));
+  return users ? { effective, users } : { effective };
 }
 
 async function readPrivileges(
@@ -102,15 +102,12 @@ export function findMissingPrivileges(
   return privileges.filter((privilege) => {
     const propagates = granted[privilege];
     if (propagates === undefined) return true;
-    return below && !(propagates && isPropagated({ path, privilege }, held));
+    return below && !(propagates && isPropagated(path, privilege, held));
   });
 }
 
 /** Checks propagation on a child path, because a token's propagate flag does not reflect that of its user. */
-function isPropagated(
-  { path, privilege }: { path: string; privilege: string },
-  held: PrivilegesByPath,
-): boolean {
+function isPropagated(path: string, privilege: string, held: PrivilegesByPath): boolean {
   const aclPath = probePaths[path];
   const granted = aclPath === undefined ? undefined : held.get(aclPath)?.[aclPath];
   return granted === undefined || granted[privilege] !== undefined;
@@ -191,7 +188,7 @@ function grantUser(
     ...requirement.privileges,
     ...listGrantedPrivileges(held, path),
   ]);
-  return grantRole(`-user '${user}'`, { path, wanted, rolePrivileges });
+  return grantRole(`-user '${user}'`, path, wanted, rolePrivileges);
 }
 
 /**
@@ -218,7 +215,7 @@ function grantToken(
   );
   if (path !== '/' && !isOwn) return userLacks ? [] : grantUser({ ...requirement, path }, users, input);
   const wanted = new Set([...rolePrivileges, ...requirement.privileges]);
-  return grantRole(`-token '${token}'`, { path, wanted, rolePrivileges });
+  return grantRole(`-token '${token}'`, path, wanted, rolePrivileges);
 }
 
 /** Returns whether the first set grants or propagates a privilege on a path and the second set does not. */
@@ -244,12 +241,8 @@ function grantUserAndToken(
       `$(pveum user permissions '${user}' --path ${path} | grep -oE '${privilegePattern}' | tr '\\n' ' ')`,
   );
   return [
-    ...grantRole(`-user '${user}'`, {
-      path: '/',
-      wanted: new Set([...rolePrivileges, ...lookups]),
-      rolePrivileges,
-    }),
-    ...grantRole(`-token '${token}'`, { path: '/', wanted: new Set(rolePrivileges), rolePrivileges }),
+    ...grantRole(`-user '${user}'`, '/', new Set([...rolePrivileges, ...lookups]), rolePrivileges),
+    ...grantRole(`-token '${token}'`, '/', new Set(rolePrivileges), rolePrivileges),
   ];
 }
 
@@ -259,11 +252,9 @@ function grantUserAndToken(
  */
 function grantRole(
   holder: string,
-  {
-    path,
-    wanted,
-    rolePrivileges,
-  }: { path: string; wanted: ReadonlySet<string>; rolePrivileges: readonly string[] },
+  path: string,
+  wanted: ReadonlySet<string>,
+  rolePrivileges: readonly string[],
 ): string[] {
   const isStandard = wanted.size === rolePrivileges.length;
   const name = isStandard ? roleName : `${roleName}${path === '/' ? '' : path.replaceAll('/', '-')}-more`;

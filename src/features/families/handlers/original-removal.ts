@@ -123,15 +123,12 @@ export async function listOriginalRemovals(
   const originals = await readPendingOriginals(store.prisma, clusterId);
   const now = clock.now();
   return Promise.all(
-    originals.map(async (original) => {
-      const { vmid } = original;
-      return {
-        ...original,
-        blocker:
-          findGracePeriodBlocker(original, now) ??
-          (await findDependentBlocker(store.prisma, { clusterId, vmid })),
-      };
-    }),
+    originals.map(async (original) => ({
+      ...original,
+      blocker:
+        findGracePeriodBlocker(original, now) ??
+        (await findDependentBlocker(store.prisma, { clusterId, vmid: original.vmid })),
+    })),
   );
 }
 
@@ -175,19 +172,10 @@ export async function readPendingOriginals(
     const { vmid, tags, version: templateVersion } = template;
     const isSame = template.name === name && template.generation === generation;
     if (!templateVersion || !isSame) return [];
-    const spec = parseStoredFamily(templateVersion.family.spec);
+    const { family, name: versionName } = templateVersion;
+    const spec = parseStoredFamily(family.spec);
     if (!spec.removeOriginals) return [];
     const removeAfter = computeRemovalDate(spec, { since });
-    return [
-      {
-        vmid,
-        name,
-        generation,
-        tags,
-        family: templateVersion.family.name,
-        version: templateVersion.name,
-        removeAfter,
-      },
-    ];
+    return [{ vmid, name, generation, tags, family: family.name, version: versionName, removeAfter }];
   });
 }

@@ -25,10 +25,8 @@ export function findLatest({ family, versions, current, now }: LatestSearch): st
     .filter((version) => computeVersionState(version, now) === 'READY' && isBefore(version.readySince, since))
     .map(({ name }) => name)
     .filter((name) => isValidVersion(order, name))
-    .reduce<string | undefined>(
-      (best, name) => (best === undefined || compareVersions(order, best, name) < 0 ? name : best),
-      undefined,
-    );
+    .sort((a, b) => compareVersions(order, a, b))
+    .at(-1);
   const currentVersion = versions.find(({ name }) => name === current);
   if (currentVersion === undefined || ['REVOKED', 'GONE'].includes(computeVersionState(currentVersion, now)))
     return newest;
@@ -81,16 +79,12 @@ export function validateChannelMove({ channel, version, force, now }: Move): Mov
   };
 }
 
-export interface PastMove {
-  readonly toVersion: string | null;
-}
-
 /**
  * Returns the most recent usable version that a channel pointed to before its current one. Returning to an
  * earlier version truncates the history, so that repeated rollbacks keep moving backwards.
  */
 export function findPreviousVersion(
-  moves: readonly PastMove[],
+  moves: readonly { readonly toVersion: string | null }[],
   isUsable: (version: string) => boolean,
 ): string | undefined {
   const history: string[] = [];

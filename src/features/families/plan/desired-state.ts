@@ -72,7 +72,7 @@ export function computeDesiredFamily(
 function listVersions(
   family: StoredFamily,
   { members, coverage, now }: DesiredFamilyInput,
-): (VersionFacts & { readonly id: number | undefined })[] {
+): DesiredVersion[] {
   const originals = Map.groupBy(
     members.filter(({ version }) => version !== undefined),
     ({ version }) => version ?? '',

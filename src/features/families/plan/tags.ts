@@ -58,7 +58,7 @@ export function computeDesiredTags(
 }
 
 function intersect(tags: readonly string[], others: readonly string[]): string[] {
-  const otherTags = new Set(others.map(normalizeTag));
+  const otherTags = toSet(others);
   return tags.filter((tag) => otherTags.has(normalizeTag(tag)));
 }
 
@@ -91,7 +91,7 @@ export function mergeTags({ current, wanted, before, own }: TagFacts): readonly 
 /** Compares two tag lists, ignoring order and case. */
 export function isSameTags(first: readonly string[], second: readonly string[]): boolean {
   const [left, right] = [toSet(first), toSet(second)];
-  return left.size === right.size && [...left].every((tag) => right.has(tag));
+  return left.size === right.size && left.isSubsetOf(right);
 }
 
 function toSet(tags: readonly string[]): ReadonlySet<string> {

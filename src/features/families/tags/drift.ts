@@ -68,12 +68,8 @@ function planGuestTags(guest: GuestTagState, policy: ReplicaTags | undefined): G
   const { tags } = guest;
   const { facts, wanted } = computeDesiredTags(guest, policy);
   const next = mergeTags({ ...facts, current: tags });
-  return {
-    guest,
-    facts,
-    wanted,
-    tagCountChange: isSameTags(next, tags) ? undefined : next.length - tags.length,
-  };
+  const tagCountChange = isSameTags(next, tags) ? undefined : next.length - tags.length;
+  return { guest, facts, wanted, tagCountChange };
 }
 
 /** Excludes templates that are busy or waiting for a retry. */
@@ -83,7 +79,8 @@ async function selectActionable(
   { others, now }: { others: readonly GuestTagPlan[]; now: number },
 ): Promise<DriftedGuest[]> {
   const busy = await findBusyVmids(database, clusterId);
-  const online = await findOnlineNodes(database, clusterId);
+  const nodes = await database.node.findMany({ where: { clusterId, state: 'ONLINE' } });
+  const online = new Set(nodes.map(({ name }) => name));
   return others
     .map((plan) => ({ ...plan, isReachable: online.has(plan.guest.row.node) }))
     .filter((plan) => !busy.has(plan.guest.row.vmid) && !isWaiting(plan, now))
@@ -127,14 +124,6 @@ async function findBusyVmids(
   );
 }
 
-async function findOnlineNodes(
-  database: Pick<Database, 'node'>,
-  clusterId: string,
-): Promise<ReadonlySet<string>> {
-  const nodes = await database.node.findMany({ where: { clusterId, state: 'ONLINE' } });
-  return new Set(nodes.map(({ name }) => name));
-}
-
 export interface FamilyTags extends ChannelTags {
   readonly family: string;
 }
@@ -163,12 +152,6 @@ export interface GuestTagState extends TaggedGuest {
   readonly family: string | undefined;
 }
 
-export interface ClusterTagState {
-  readonly guests: readonly GuestTagState[];
-  /** VMIDs of guests that have a tag record but no longer exist. */
-  readonly gone: readonly number[];
-}
-
 /**
  * Reads the tag state of a cluster's existing templates. Replicas and class bases count as members of their
  * original's family, because Proxmox copies tags when cloning.
@@ -177,14 +160,15 @@ export async function readTagState(
   database: Pick<Database, 'template' | 'appliedTags'>,
   clusterId: string,
   findFamily: (versionId: number) => FamilyTags | undefined,
-): Promise<ClusterTagState> {
+): Promise<{ guests: GuestTagState[]; gone: TagDrift['gone'] }> {
   const where = { clusterId };
   const rows = await database.template.findMany({ where, select: columns, orderBy: { id: 'asc' } });
   const records = await database.appliedTags.findMany({ where });
   const recordsByKey = new Map(records.map((note) => [`${note.vmid} ${note.generation}`, note]));
   const findRecord = ({ vmid, generation }: Row) => recordsByKey.get(`${vmid} ${generation}`);
   // If two rows share a VMID, prefer the template that still exists.
-  const byVmid = new Map(rows.toSorted((a, b) => Number(exists(a)) - Number(exists(b))).map(toEntry));
+  const existingLast = rows.toSorted((a, b) => Number(exists(a)) - Number(exists(b)));
+  const byVmid = new Map(existingLast.map((row) => [row.vmid, row]));
   const guests = rows.flatMap((row): GuestTagState[] => {
     const { node, generation } = row;
     if (!exists(row) || node === null || generation === null) return [];
@@ -220,10 +204,6 @@ export async function readTagState(
   });
   const matched = new Set(guests.map(({ note }) => note));
   return { guests, gone: records.filter((note) => !matched.has(note)).map(({ vmid }) => vmid) };
-}
-
-function toEntry(row: Row): [number, Row] {
-  return [row.vmid, row];
 }
 
 function exists({ state }: Row): boolean {

@@ -103,10 +103,9 @@ async function applyTags(
   { guest, facts, wanted }: GuestTagPlan,
 ): Promise<void> {
   const { clusterId } = client;
-  const { id, vmid, node, kind, generation } = guest.row;
+  const { id, vmid } = guest.row;
   await store.transaction((database) => recordIntent({ database, clusterId }, guest));
-  const address = { vmid, node, kind: fromRowKind(kind) };
-  const tags = await writeTags(client, { guest: address, generation, facts }, signal);
+  const tags = await writeTags(client, guest, facts, signal);
   if (tags === undefined) return;
   await store.transaction(async (database) => {
     await recordAppliedTags({ database, clusterId }, guest, wanted);
@@ -124,15 +123,9 @@ async function reportFailure(
   const { vmid, name } = guest.row;
   const message = `Failed to update the tags of ${name} (${vmid} in ${clusterId}), will retry: ${cause}`;
   logger.warn({ clusterId, vmid, code }, message);
-  const failure = { code, message, retryAt };
-  await store.transaction((database) => recordFailure({ database, clusterId }, guest, failure));
-}
-
-export interface TagChange {
-  readonly guest: GuestAddress;
-  /** Expected fingerprint of the template. */
-  readonly generation: string;
-  readonly facts: Omit<TagFacts, 'current'>;
+  const failures = (guest.note?.failures ?? 0) + 1;
+  const failure = { failures, errorCode: code, errorMessage: message, retryAt, family: guest.family ?? null };
+  await store.transaction((database) => upsertTagRecord({ database, clusterId }, guest, failure));
 }
 
 /**
@@ -143,9 +136,11 @@ export interface TagChange {
  */
 async function writeTags(
   client: ProxmoxClient,
-  { guest, generation, facts }: TagChange,
+  { row: { vmid, node, kind, generation } }: GuestTagState,
+  facts: Omit<TagFacts, 'current'>,
   signal: AbortSignal,
 ): Promise<readonly string[] | undefined> {
+  const guest: GuestAddress = { vmid, node, kind: fromRowKind(kind) };
   const config = await getGuestConfig(client, guest, { signal }).catch((error: unknown) => {
     if (isProxmoxError(error, 'GUEST_NOT_FOUND')) return undefined;
     throw error;
@@ -201,22 +196,6 @@ async function recordAppliedTags(
     const wanted = byPolicy?.join(';') ?? null;
     await upsertTagRecord(context, guest, { wanted, channels: channels.join(';'), ...noFailure });
   }
-}
-
-async function recordFailure(
-  context: RecordContext,
-  guest: GuestTagState,
-  { code, message, retryAt }: TagFailure,
-): Promise<void> {
-  const failures = (guest.note?.failures ?? 0) + 1;
-  const { family = null } = guest;
-  await upsertTagRecord(context, guest, {
-    failures,
-    errorCode: code,
-    errorMessage: message,
-    retryAt,
-    family,
-  });
 }
 
 async function upsertTagRecord(

@@ -344,7 +344,7 @@ function convertMachines(
   context: ConversionContext,
 ): MachineDraft[] {
   const classesById = new Map(classes.map((entry) => [entry.legacyId, entry]));
-  const students = new Map<number, number>();
+  const studentCounts = new Map<number, number>();
   return rows.flatMap((row) => {
     const owner = classesById.get(readId(row['class_id']));
     const reason = findSkipReason(row, owner);
@@ -352,7 +352,7 @@ function convertMachines(
       context.notes.skipped.push({ table: 'vm_assignments', id: readInteger(row['id']), reason });
       return [];
     }
-    return owner ? [convertMachine(row, owner, { students, context })] : [];
+    return owner ? [convertMachine(row, owner, studentCounts, context)] : [];
   });
 }
 
@@ -367,24 +367,19 @@ function findSkipReason(row: LegacyRow, owner: ClassDraft | undefined): string |
   return undefined;
 }
 
-interface MachineContext {
-  /** Number of students converted so far, by class ID. */
-  readonly students: Map<number, number>;
-  readonly context: ConversionContext;
-}
-
 function convertMachine(
   row: LegacyRow,
   owner: ClassDraft,
-  { students, context }: MachineContext,
+  studentCounts: Map<number, number>,
+  context: ConversionContext,
 ): MachineDraft {
   const legacyId = readId(row['id']);
   const reportRepair = (reason: string) =>
     context.notes.repaired.push({ table: 'vm_assignments', id: legacyId, reason });
   const classId = readId(row['class_id']) ?? 0;
   const isTeacher = readFlag(row['is_teacher_vm']) === true || readFlag(row['is_template_vm']) === true;
-  const number = (students.get(classId) ?? 0) + 1;
-  if (!isTeacher) students.set(classId, number);
+  const number = (studentCounts.get(classId) ?? 0) + 1;
+  if (!isTeacher) studentCounts.set(classId, number);
   return {
     legacyId,
     classId,

@@ -46,20 +46,20 @@ export function mergeLegacy(content: LegacyContent, stored: StoredContent, notes
       id,
       data: data.classId === undefined ? data : { ...data, classId: translateClass(data.classId) },
     })),
-    machines: machines.creates,
+    machines: machines,
     highestIds: { templates: templates.highestId, classes: classes.highestId },
     created: {
       clusters: clusters.length,
       templates: templates.creates.length,
       classes: classes.creates.length,
-      machines: machines.creates.length,
+      machines: machines.length,
     },
     updated: { clusters: 0, templates: templates.updates.length, classes: 0, machines: 0 },
     unchanged: {
       clusters: content.clusters.clusters.length - clusters.length,
       templates: templates.unchanged,
       classes: classes.unchanged,
-      machines: machines.unchanged,
+      machines: content.machines.length - machines.length,
     },
   };
 }
@@ -93,10 +93,7 @@ function mergeClasses(
 ): ClassMerge {
   const { stored, notes } = context;
   const oldIds = drafts.map((draft) => draft.legacyId);
-  const allocator = new IdAllocator(
-    stored.map((row) => row.id),
-    [...oldIds, ...context.claimed],
-  );
+  const allocator = new IdAllocator(stored, [...oldIds, ...context.claimed]);
   const tokens = new Set(stored.map((row) => row.joinToken));
   const ids = new Map<number, number>();
   const creates: Prisma.ClassCreateManyInput[] = [];
@@ -136,29 +133,23 @@ function buildClassRow(
   return { ...data, id, joinToken: isTaken ? null : data.joinToken };
 }
 
-export interface MachineMerge {
-  readonly creates: Prisma.ClassMachineCreateManyInput[];
-  readonly unchanged: number;
-}
-
 /** Selects the guests that are not stored yet. `classIds` maps legacy class IDs to final IDs. */
 function mergeMachines(
   drafts: readonly MachineDraft[],
   stored: StoredContent['machines'],
   classIds: ReadonlyMap<number, number>,
-): MachineMerge {
+): Prisma.ClassMachineCreateManyInput[] {
   const existing = new Set(stored.map((row) => `${row.classId}/${row.vmid}`));
   const allocator = new IdAllocator(
-    stored.map((row) => row.id),
+    stored,
     drafts.map((draft) => draft.legacyId),
   );
-  const creates = drafts.flatMap(({ legacyId, ...data }) => {
+  return drafts.flatMap(({ legacyId, ...data }) => {
     const classId = classIds.get(data.classId) ?? data.classId;
     if (existing.has(`${classId}/${data.vmid}`)) return [];
     existing.add(`${classId}/${data.vmid}`);
     return [{ ...data, classId, id: allocator.claim(legacyId) ? legacyId : allocator.next() }];
   });
-  return { creates, unchanged: drafts.length - creates.length };
 }
 
 /** Fields that an import can add to a row created by a scan. */
@@ -186,10 +177,7 @@ function mergeTemplates(
   const match = createTemplateMatcher(stored);
   const builtAt = new Map(stored.map((row) => [`${row.clusterId} ${row.vmid}`, row.builtAt?.getTime()]));
   const references = drafts.flatMap((draft) => [draft.legacyId, draft.originalTemplateId]);
-  const allocator = new IdAllocator(
-    stored.map((row) => row.id),
-    references,
-  );
+  const allocator = new IdAllocator(stored, references);
   const ids = new Map<number, number>();
   const creates: Prisma.TemplateCreateManyInput[] = [];
   const updates: TemplateMerge['updates'] = [];
@@ -340,9 +328,9 @@ class IdAllocator {
   readonly #used: Set<number>;
   #highest: number;
 
-  /** `taken` lists the IDs of stored rows. `claimed` lists legacy IDs that `next` must not return. */
-  constructor(created: Iterable<number>, claimed: Iterable<number | null | undefined>) {
-    this.#used = new Set(created);
+  /** `claimed` lists legacy IDs that `next` must not return. */
+  constructor(stored: readonly { id: number }[], claimed: Iterable<number | null | undefined>) {
+    this.#used = new Set(stored.map(({ id }) => id));
     this.#highest = 0;
     for (const id of this.#used) this.#highest = Math.max(this.#highest, id);
     for (const id of claimed) this.#highest = Math.max(this.#highest, id ?? 0);

@@ -97,8 +97,7 @@ async function adoptTask(context: StepContext, step: StepRow): Promise<StepRow |
  */
 async function completeMigration(context: StepContext, step: StepRow): Promise<StepRow> {
   const inspection = await inspectVmid(context.client, requireVmid(step), context.signal);
-  const hasSourceClone =
-    classifyOwnership(inspection, step) === 'OURS' || classifyOwnership(inspection, step) === 'LOCKED';
+  const hasSourceClone = ['OURS', 'LOCKED'].includes(classifyOwnership(inspection, step));
   // A locked clone cannot be removed. The next run reports it with instructions.
   if (hasSourceClone && inspection.state === 'present' && inspection.config.lock === undefined)
     return beginDeletion(context, step, { guest: inspection, stop: false, halfMade: true });
@@ -139,14 +138,11 @@ async function writeTargetMarker(
   await updateGuestConfig(client, address, { set: { description }, digest: config.digest, signal });
 }
 
-interface MigrationInput {
-  guest: PresentGuest;
-  target: TransferTarget;
-  route: TransferRoute;
-}
-
-async function startMigration(context: StepContext, step: StepRow, input: MigrationInput): Promise<StepRow> {
-  const { guest, target, route } = input;
+async function startMigration(
+  context: StepContext,
+  step: StepRow,
+  { guest, target, route }: { guest: PresentGuest; target: TransferTarget; route: TransferRoute },
+): Promise<StepRow> {
   const { client, journal, lease, signal } = context;
   const { crossing: mapping } = readCloneState(step).recipe;
   if (mapping === undefined) {

@@ -85,7 +85,7 @@ async function planStepsForLink(
   const { observation, request, signal, random, store } = planner;
   try {
     const { plan, target } = await loadLinkPlan(context, link, { observation, request, signal });
-    logPlan(context, plan.lines, link);
+    logPlan(context, plan);
     await updateCopyStates(store, plan);
     const client = getClient(context, link.to);
     const received = await findLeftoverClones({ client, store, observation: target, names, signal });
@@ -95,17 +95,9 @@ async function planStepsForLink(
     const slot = request === undefined ? await findDueSlot(context, link) : undefined;
     const canStart = plan.blocker === undefined && (request !== undefined || slot !== undefined);
     // Copies that have already arrived are converted regardless of blockers and schedule.
-    if (!canStart)
-      return {
-        steps: toLinkStepSpecs({
-          link,
-          plan: { lines: [], steps: [] },
-          sourceClones: [],
-          targetCopies,
-          random,
-        }),
-      };
-    const steps = toLinkStepSpecs({ link, plan, sourceClones, targetCopies, random });
+    const conversions = targetCopies.filter(isUnlocked).map((guest) => toConversionSpec(guest, link));
+    if (!canStart) return { steps: conversions };
+    const steps = [...conversions, ...toLinkStepSpecs({ link, plan, sourceClones, targetCopies, random })];
     const now = context.clock.now();
     if (slot === undefined || !isSlotComplete(slot, plan, now)) return { steps };
     return { steps, onCreated: (database) => recordSlot(database, link, now) };
@@ -120,11 +112,7 @@ async function planStepsForLink(
   }
 }
 
-function logPlan(
-  { logger }: LinkContext,
-  lines: readonly { reason?: { code: string } }[],
-  { from, to }: Link,
-): void {
+function logPlan({ logger }: LinkContext, { from, to, lines }: LinkPlan): void {
   const reasons: Record<string, number> = {};
   for (const { reason } of lines) if (reason) reasons[reason.code] = (reasons[reason.code] ?? 0) + 1;
   logger.info({ from, to, reasons }, 'Link planned');
@@ -179,40 +167,27 @@ function toLinkStepSpecs({
   random,
 }: LinkStepsInput): PlannedStepSpec[] {
   // A locked copy waits for an administrator and is not transferred again.
-  const arrived = targetCopies.filter(isUnlocked).map((guest) => toConversionSpec(guest, link));
   const received = new Set(targetCopies.map(({ marker }) => marker.token));
-  const remaining = plan.steps.filter(
-    (step) =>
-      !targetCopies.some(
-        ({ marker }) => marker.source === step.sourceVmid && isSameGeneration(marker.generation, step),
-      ),
-  );
+  const remaining = plan.steps.filter((step) => !targetCopies.some((copy) => isCloneFor(copy, step)));
   const deferred = plan.lines.filter(({ reason }) => reason?.code === 'NOT_REQUESTED');
   const planned = sourceClones
     .filter((guest) => !received.has(guest.marker.token) && (guest.busy || isUnlocked(guest)))
     .filter(({ marker }) => !deferred.some(({ sourceVmid }) => sourceVmid === marker.source))
     .map((guest): PlannedStepSpec => {
-      const step = remaining.find(
-        ({ sourceVmid, sourceGeneration }) =>
-          sourceVmid === guest.marker.source && sourceGeneration === guest.marker.generation,
-      );
+      const step = remaining.find((transfer) => isCloneFor(guest, transfer));
       if (step === undefined) return toRemovalSpec(guest, random);
       remaining.splice(remaining.indexOf(step), 1);
       return toResumeSpec(guest, step, link);
     });
-  return [
-    ...arrived,
-    ...planned,
-    ...remaining.map((step) => toTransferSpec(step, link, createToken(random))),
-  ];
+  return [...planned, ...remaining.map((step) => toTransferSpec(step, link, createToken(random)))];
+}
+
+function isCloneFor({ marker }: LeftoverClone, { sourceVmid, sourceGeneration }: PlannedTransfer): boolean {
+  return marker.source === sourceVmid && marker.generation === sourceGeneration;
 }
 
 function isUnlocked({ config }: LeftoverClone): boolean {
   return config.lock === undefined;
-}
-
-function isSameGeneration(generation: string, { sourceGeneration }: PlannedTransfer): boolean {
-  return generation === sourceGeneration;
 }
 
 /** Resumes the transfer of an existing clone, taking the target VMID from its lineage marker. */

@@ -70,22 +70,17 @@ export async function startTransfer(
 ): Promise<StepRow> {
   const now = context.clock.now();
   const opensAt = findQuietEnd(link, now) ?? now + maxDeferralMs;
-  if (opensAt > now) return deferForQuietHours(context, step, { link, opensAt });
+  if (opensAt > now) {
+    const errorMessage = `Waiting for the quiet hours of the link to cluster ${link.to} to end`;
+    const notBefore = new Date(opensAt);
+    return context.journal.writeStep(step, { notBefore, errorCode: 'QUIET_HOURS', errorMessage });
+  }
   const remoteVmid = (await isVmidFree(target.context.client, target.vmid, target.context.signal))
     ? target.vmid
     : await allocateTargetVmid(context, target);
   const state = readCloneState(step);
   const parameters = formatCloneState({ ...state, avoid: [...new Set([...state.avoid, remoteVmid])] });
   return allocatePhase(context, await context.journal.writeStep(step, { remoteVmid, parameters }));
-}
-
-function deferForQuietHours(
-  { journal }: StepContext,
-  step: StepRow,
-  { link, opensAt }: { link: Link; opensAt: number },
-): Promise<StepRow> {
-  const errorMessage = `Waiting for the quiet hours of the link to cluster ${link.to} to end`;
-  return journal.writeStep(step, { notBefore: new Date(opensAt), errorCode: 'QUIET_HOURS', errorMessage });
 }
 
 /**

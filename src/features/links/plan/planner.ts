@@ -11,17 +11,8 @@ import {
   type ObservedPlanTemplate,
   type PlanTemplate,
 } from '../../replication/index.ts';
-import { planTransfer, type Ledgers } from './transfer.ts';
+import { planTransfer, type TransferContext } from './transfer.ts';
 import type { LinkPlacement, LinkPlan, LinkPlanInput, LinkReason, PlannedTransfer } from './types.ts';
-
-interface PlanContext {
-  input: LinkPlanInput;
-  source: ClusterModel;
-  target: ClusterModel;
-  ledgers: Ledgers;
-  /** Target VMIDs already assigned by this plan. */
-  taken: Set<number>;
-}
 
 /**
  * Decides which originals to transfer over a link and gives a reason for each one skipped. Class bases and
@@ -29,7 +20,7 @@ interface PlanContext {
  */
 export function planLink(input: LinkPlanInput): LinkPlan {
   const { link, source, target } = input;
-  const context: PlanContext = {
+  const context: TransferContext = {
     input,
     source: buildClusterModel({ ...source, running: [] }),
     target: buildClusterModel({ ...target, running: [] }),
@@ -43,7 +34,7 @@ export function planLink(input: LinkPlanInput): LinkPlan {
     ({ lineage }) => lineage.role === 'original' && lineage.origin === undefined,
   );
   const blocker = findLinkBlocker(input, context.target);
-  const results = originals.map((original) => planOriginal(original, { ...context, blocker }));
+  const results = originals.map((original) => planOriginal(original, context, blocker));
   return {
     from: link.from,
     to: link.to,
@@ -58,8 +49,8 @@ interface OriginalPlan {
   step?: PlannedTransfer;
 }
 
-function planOriginal(original: PlanTemplate, context: PlanContext & { blocker?: LinkReason }): OriginalPlan {
-  const { input, blocker } = context;
+function planOriginal(original: PlanTemplate, context: TransferContext, blocker?: LinkReason): OriginalPlan {
+  const { input } = context;
   const { vmid: sourceVmid, name: sourceName } = original;
   const base = { sourceVmid, sourceName, warnings: [] };
   const copy = findCopy(original, context);
@@ -85,22 +76,12 @@ function planOriginal(original: PlanTemplate, context: PlanContext & { blocker?:
   const { step, warnings } = draft;
   context.taken.add(step.vmid);
   const { vmid, node, bytes } = step;
-  return {
-    line: {
-      ...base,
-      status: copy ? 'OUTDATED' : 'PLANNED',
-      replacesVmid: copy?.vmid,
-      vmid,
-      node,
-      bytes,
-      warnings,
-    },
-    step,
-  };
+  const status = copy ? 'OUTDATED' : 'PLANNED';
+  return { line: { ...base, status, replacesVmid: copy?.vmid, vmid, node, bytes, warnings }, step };
 }
 
 /** Finds the target's copy of an original. Ignores copies of unrelated templates that had the same VMID. */
-function findCopy(original: PlanTemplate, { input, target }: PlanContext): PlanTemplate | undefined {
+function findCopy(original: PlanTemplate, { input, target }: TransferContext): PlanTemplate | undefined {
   const { vmid } = original;
   const identify = ({ name, seen }: PlanTemplate) => ({
     vmid,

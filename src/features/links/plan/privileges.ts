@@ -1,6 +1,6 @@
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import { mapName } from '../link.ts';
-import type { EndpointFacts, LinkPlanInput } from './types.ts';
+import type { LinkPlanInput } from './types.ts';
 
 /** The resources of a transferred guest that require privileges. */
 export interface IncomingGuest {
@@ -86,15 +86,9 @@ export function checkLinkEndpoints({ link, source, target }: LinkPlanInput): Lin
     cloudinit: disks.some(({ cloudinit }) => cloudinit),
   };
   const needed = listRequiredPrivileges(guest, target.observation.version);
-  return target.endpoints.map((entry) => checkEndpoint(entry, needed, link.to));
-}
-
-function checkEndpoint(
-  { entry, node, permissions, error }: EndpointFacts,
-  needed: ReturnType<typeof listRequiredPrivileges>,
-  to: string,
-): LinkEndpointStatus {
-  const missing = findMissingPrivileges(needed, permissions);
-  const privilegeError = missing.length > 0 ? describeMissingPrivileges(missing, to) : undefined;
-  return { address: `${entry.host}:${entry.port}`, node, error: error ?? privilegeError };
+  return target.endpoints.map(({ entry, node, permissions, error }) => {
+    const missing = findMissingPrivileges(needed, permissions);
+    const privilegeError = missing.length > 0 ? describeMissingPrivileges(missing, link.to) : undefined;
+    return { address: `${entry.host}:${entry.port}`, node, error: error ?? privilegeError };
+  });
 }

@@ -14,18 +14,14 @@ import { mapName } from '../link.ts';
 import { chooseDestination, type TransferDestination } from './destination.ts';
 import type { LinkPlanInput, LinkReason, PlannedTransfer } from './types.ts';
 
-/** Free space in both clusters, minus the plan's reservations. */
-export interface Ledgers {
-  source: SpaceLedger;
-  target: SpaceLedger;
-}
-
-interface TransferContext {
+export interface TransferContext {
   input: LinkPlanInput;
   source: ClusterModel;
   target: ClusterModel;
-  ledgers: Ledgers;
-  taken: ReadonlySet<number>;
+  /** Free space in both clusters, minus the plan's reservations. */
+  ledgers: { source: SpaceLedger; target: SpaceLedger };
+  /** Target VMIDs already assigned by this plan. */
+  taken: Set<number>;
 }
 
 type TransferResult = { step: PlannedTransfer; warnings: Warning[] } | { reason: LinkReason };
@@ -49,20 +45,17 @@ export function planTransfer(original: ObservedPlanTemplate, context: TransferCo
   if ('reason' in described) return described;
   const chosen = chooseDestination({ original, disks: described.source.disks, ...context });
   if ('reason' in chosen) return chosen;
+  const { source: copy } = described;
+  const { destination } = chosen;
   const free = pickVmid(context);
   if (free === undefined) {
     const message = `No VMID is free in both cluster ${input.link.to} and cluster ${input.link.from}`;
     return { reason: { code: 'NO_FREE_VMID', message } };
   }
-  const step = toPlannedTransfer(original, {
-    copy: described.source,
-    destination: chosen.destination,
-    vmid: free,
-    input,
-  });
+  const step = toPlannedTransfer(original, { copy, destination, vmid: free, input });
   const repeated = findPreviousRejection(step, input);
   if (repeated) return { reason: repeated };
-  const reservation = reserveSpace(described.source, { destination: chosen.destination, context });
+  const reservation = reserveSpace(copy, destination, context);
   return 'reason' in reservation
     ? reservation
     : { step, warnings: [...reservation.warnings, ...listDriveWarnings(original, step)] };
@@ -141,9 +134,9 @@ function findPreviousRejection(step: PlannedTransfer, { rejections = [], request
 /** Reserves temporary space in the source cluster and permanent space in the target cluster. */
 function reserveSpace(
   copy: CopySource,
-  { destination, context }: { destination: TransferDestination; context: TransferContext },
+  destination: TransferDestination,
+  { ledgers, input }: TransferContext,
 ): { warnings: Warning[] } | { reason: LinkReason } {
-  const { ledgers, input } = context;
   const sourceSpace = ledgers.source.reserve({
     permanent: [],
     temporary: listSpaceUses(copy.disks, { target: copy.node }),

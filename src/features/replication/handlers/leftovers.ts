@@ -7,7 +7,7 @@ import {
   type GuestInspection,
   type PresentGuest,
 } from '../../../guests/index.ts';
-import type { ClusterObservation } from '../../../inventory/observation.ts';
+import { listOnlineNodes, type ClusterObservation } from '../../../inventory/observation.ts';
 import type { StepChange, StepRow } from '../../../jobs/index.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
@@ -49,7 +49,7 @@ export async function findLeftoverSteps({
   return Promise.all(
     steps.map(async (step) => ({
       step,
-      inspection: await tryInspect(cluster.client, step.vmid ?? 0, signal),
+      inspection: await ignoreProxmoxError(inspectVmid(cluster.client, step.vmid ?? 0, signal)),
     })),
   );
 }
@@ -63,13 +63,13 @@ export async function findUntrackedClones(
   { observation, policy }: { observation: ClusterObservation; policy: ReplicationPolicy },
 ): Promise<UntrackedClone[]> {
   const names = replicaNames(observation, policy);
-  const online = observation.nodes.filter(({ state }) => state === 'ONLINE').map(({ name }) => name);
+  const online = listOnlineNodes(observation);
   const candidates = observation.guests.filter(
     ({ template, running, name }) => !template && !running && (name === undefined || names.has(name)),
   );
   const inspections = candidates
     .filter(({ node }) => online.includes(node))
-    .map(({ vmid }) => tryInspect(cluster.client, vmid, signal));
+    .map(({ vmid }) => ignoreProxmoxError(inspectVmid(cluster.client, vmid, signal)));
   const found = (await Promise.all(inspections)).flatMap(
     (inspection) => (inspection && toUntrackedClone(inspection)) ?? [],
   );
@@ -88,14 +88,6 @@ export async function findUntrackedClones(
     unknown.map(({ guest }) => ignoreProxmoxError(wasFinished(guest, context))),
   );
   return unknown.filter((_clone, index) => finished[index] === false);
-}
-
-function tryInspect(
-  client: ProxmoxClient,
-  vmid: number,
-  signal: AbortSignal,
-): Promise<GuestInspection | undefined> {
-  return ignoreProxmoxError(inspectVmid(client, vmid, signal));
 }
 
 /** The next run inspects unreadable guests again. */

@@ -24,6 +24,11 @@ export interface ClusterModel {
 
 export type ClusterModelInput = Pick<PlanInput, 'observation' | 'rows' | 'running' | 'facts' | 'findFamily'>;
 
+export interface PlanContext {
+  input: PlanInput;
+  model: ClusterModel;
+}
+
 export function formatPlacementKey(sourceVmid: number | undefined, node: string | null): string {
   return `${sourceVmid}/${node}`;
 }
@@ -57,16 +62,12 @@ export function buildClusterModel({
     ),
     running: new Map(
       running
-        .filter(isReplicaStep)
+        .filter(({ kind }) => kind === 'REPLICA')
         .map((step) => [formatPlacementKey(step.sourceVmid, step.targetNode), step]),
     ),
     gone,
     facts,
   };
-}
-
-function isReplicaStep({ kind }: RunningStep): boolean {
-  return kind === 'REPLICA';
 }
 
 /** Keeps one row per VMID, preferring a row with a source. The legacy application could create duplicates. */

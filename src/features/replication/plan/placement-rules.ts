@@ -3,7 +3,12 @@ import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
 import type { ObservedStorage } from '../../../inventory/observation.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
 import { findNodeExclusion, findTemplateExclusion } from '../policy/selection.ts';
-import { formatPlacementKey, type ClusterModel, type PlanTemplate } from './cluster-model.ts';
+import {
+  formatPlacementKey,
+  type ClusterModel,
+  type PlanContext,
+  type PlanTemplate,
+} from './cluster-model.ts';
 import type { PlanInput, PlannedPlacement, PlanRequest } from './types.ts';
 
 /** A placement that needs a copy. `outdated` is the replica that the copy would replace. */
@@ -22,7 +27,7 @@ export interface PlacementEvaluation {
 /** Evaluates one placement against all rules except those for storage and free space. */
 export function evaluatePlacement(
   { source, node }: { source: PlanTemplate; node: ClusterModel['nodes'][number] },
-  { input, model }: { input: PlanInput; model: ClusterModel },
+  { input, model }: PlanContext,
 ): PlacementEvaluation {
   const base = {
     sourceVmid: source.vmid,
@@ -41,15 +46,19 @@ export function evaluatePlacement(
   const running = model.running.get(formatPlacementKey(source.vmid, node.name));
   if (running) return { placement: { ...base, status: 'IN_PROGRESS', vmid: running.vmid ?? outdated?.vmid } };
 
-  const reasons = findPlacementReasons({ source, node }, { input, model });
-  if (!outdated) return evaluateMissing(base, { source, reasons });
-  return evaluateOutdated(
-    { ...base, status: 'OUTDATED', vmid: outdated.vmid },
-    { source, outdated, reasons, input },
-  );
+  const { exclusion, blocker } = findPlacementReasons({ source, node }, { input, model });
+  const reason = exclusion ?? blocker;
+  if (!outdated) {
+    if (reason) return { placement: { ...base, status: exclusion ? 'EXCLUDED' : 'BLOCKED', reason } };
+    return { placement: { ...base, status: 'PLANNED' }, candidate: { source, node: node.name } };
+  }
+  const placement: PlannedPlacement = { ...base, status: 'OUTDATED', vmid: outdated.vmid };
+  if (reason) return { placement: { ...placement, reason } };
+  if (input.policy.outdated === 'replace')
+    return { placement, candidate: { source, node: node.name, outdated } };
+  const message = 'The policy keeps outdated replicas (outdated: keep)';
+  return { placement: { ...placement, reason: { code: 'OUTDATED_KEPT', message } } };
 }
-
-type PlacementBase = Omit<PlannedPlacement, 'status'>;
 
 /** Reasons not to copy. Exclusions come from the policy, blockers from the state of the cluster. */
 interface PlacementReasons {
@@ -59,47 +68,20 @@ interface PlacementReasons {
 
 function findPlacementReasons(
   { source, node }: { source: PlanTemplate; node: ClusterModel['nodes'][number] },
-  { input, model }: { input: PlanInput; model: ClusterModel },
+  { input, model }: PlanContext,
 ): PlacementReasons {
   const pair = { source, node: node.name };
   const { policy } = input;
   return {
     exclusion:
       findExclusion(pair, input) ??
-      findSharedStorageExclusion(pair, { policy, model }) ??
+      findSharedStorageExclusion(pair, { input, model }) ??
       findSameNameExclusion({ ...pair, policy, others: model.sameNames.others(source) }),
     blocker:
       findNodeBlocker(node, model) ??
       findSourceBlocker(source, model) ??
-      findSharedStorageBlocker(pair, { policy, model }),
+      findSharedStorageBlocker(pair, { input, model }),
   };
-}
-
-function evaluateMissing(
-  base: PlacementBase,
-  { source, reasons }: { source: PlanTemplate; reasons: PlacementReasons },
-): PlacementEvaluation {
-  const { exclusion, blocker } = reasons;
-  if (exclusion) return { placement: { ...base, status: 'EXCLUDED', reason: exclusion } };
-  if (blocker) return { placement: { ...base, status: 'BLOCKED', reason: blocker } };
-  return { placement: { ...base, status: 'PLANNED' }, candidate: { source, node: base.node } };
-}
-
-function evaluateOutdated(
-  placement: PlannedPlacement,
-  {
-    source,
-    outdated,
-    reasons,
-    input,
-  }: { source: PlanTemplate; outdated: PlanTemplate; reasons: PlacementReasons; input: PlanInput },
-): PlacementEvaluation {
-  const reason = reasons.exclusion ?? reasons.blocker;
-  if (reason) return { placement: { ...placement, reason } };
-  if (input.policy.outdated === 'replace')
-    return { placement, candidate: { source, node: placement.node, outdated } };
-  const message = 'The policy keeps outdated replicas (outdated: keep)';
-  return { placement: { ...placement, reason: { code: 'OUTDATED_KEPT', message } } };
 }
 
 /**
@@ -115,7 +97,7 @@ export function isCurrentReplica({ lineage, row }: PlanTemplate, source: PlanTem
 
 /** Returns the reason a source should not be replicated to a node, if any. */
 function findExclusion(
-  { source, node }: { source: PlanTemplate; node: string },
+  { source, node }: CopyCandidate,
   { policy, classes = [], request, retired }: Pick<PlanInput, 'policy' | 'classes' | 'request' | 'retired'>,
 ): Reason | undefined {
   const nodeExclusion = findNodeExclusion(policy, node);
@@ -126,7 +108,8 @@ function findExclusion(
       return { code: 'VERSION_RETIRED', message };
     }
     const requested = request !== undefined && isRequested(request, { source, node });
-    return findTemplateExclusion(policy, { ...toSelectable(source), vmid: source.vmid }, requested);
+    const { vmid, name, seen } = source;
+    return findTemplateExclusion(policy, { vmid, name, tags: seen?.tags ?? [], pool: seen?.pool }, requested);
   }
   const demand = classes.find(({ classId }) => classId === source.lineage.classId);
   if (demand?.nodes.includes(node)) return undefined;
@@ -165,19 +148,11 @@ export function findSourceBlocker(source: PlanTemplate, model: ClusterModel): Re
   };
 }
 
-interface SharedStorageInput {
-  readonly policy: ReplicationPolicy;
-  readonly model: Pick<ClusterModel, 'storages'>;
-}
-
 /**
  * With `sharedStorage: skip`, excludes a node that can reach all of the template's disks on shared storage.
  */
-function findSharedStorageExclusion(
-  pair: { source: PlanTemplate; node: string },
-  input: SharedStorageInput,
-): Reason | undefined {
-  const storages = findSharedStorages(pair, input);
+function findSharedStorageExclusion(pair: CopyCandidate, context: PlanContext): Reason | undefined {
+  const storages = findSharedStorages(pair, context);
   if (storages === undefined || storages.some(({ active }) => !active)) return undefined;
   const { source, node } = pair;
   const message = `Template ${source.vmid} is available to node ${node} on shared storage and needs no replica (sharedStorage: skip)`;
@@ -187,11 +162,8 @@ function findSharedStorageExclusion(
 /**
  * Avoids creating a replica just because shared storage is temporarily inactive, for example after a reboot.
  */
-function findSharedStorageBlocker(
-  pair: { source: PlanTemplate; node: string },
-  input: SharedStorageInput,
-): Reason | undefined {
-  const inactive = findSharedStorages(pair, input)?.find(({ active }) => !active);
+function findSharedStorageBlocker(pair: CopyCandidate, context: PlanContext): Reason | undefined {
+  const inactive = findSharedStorages(pair, context)?.find(({ active }) => !active);
   if (inactive === undefined) return undefined;
   const message = `Shared storage ${inactive.name} is currently inactive on node ${pair.node}`;
   return { code: 'STORAGE_UNAVAILABLE', message };
@@ -199,22 +171,14 @@ function findSharedStorageBlocker(
 
 /** Returns the template's storages if the policy skips shared storage and the node shares all of them. */
 function findSharedStorages(
-  { source, node }: { source: PlanTemplate; node: string },
-  { policy, model }: SharedStorageInput,
+  { source, node }: CopyCandidate,
+  { input: { policy }, model }: PlanContext,
 ): readonly ObservedStorage[] | undefined {
   const disks = source.seen?.details.disks ?? [];
   const names = disks.flatMap(({ storage, cdrom, unused }) => (cdrom || unused ? [] : (storage ?? [])));
   const storages = names.flatMap((name) => model.storages.find(node, name) ?? []);
   const isShared = storages.length === names.length && storages.every(({ shared }) => shared);
   return policy.sharedStorage === 'skip' && names.length > 0 && isShared ? storages : undefined;
-}
-
-function toSelectable({ name, seen }: PlanTemplate): {
-  name: string;
-  tags: readonly string[];
-  pool?: string;
-} {
-  return { name, tags: seen?.tags ?? [], pool: seen?.pool };
 }
 
 interface SameNameInput {

@@ -6,6 +6,7 @@ import {
   buildClusterModel,
   formatPlacementKey,
   type ClusterModel,
+  type PlanContext,
   type ObservedPlanTemplate,
   type PlanTemplate,
 } from './cluster-model.ts';
@@ -20,7 +21,7 @@ import {
 import { findRejectionBlocker } from './rejections.ts';
 import { planOriginalRemovals, planReplicaRemovals } from './removals.ts';
 import { draftStep, type StepDraft } from './step-draft.ts';
-import type { PastRejection, PlannedPlacement, Plan, PlanInput, PlannedStep } from './types.ts';
+import type { PlannedPlacement, Plan, PlanInput, PlannedStep } from './types.ts';
 
 /**
  * Computes the copies and removals that bring a cluster to its desired state. The function is pure and
@@ -36,7 +37,7 @@ export function planReplication(input: PlanInput): Plan {
     .sort(bySizeDescending);
   const results = evaluations.map((evaluation) => planPlacement(evaluation, { input, model, ledger }));
   const steps = blocker ? [] : results.flatMap(({ step }) => step ?? []);
-  const removals = blocker ? { now: [], later: [] } : planReplicaRemovals({ input, model, policy }, steps);
+  const removals = blocker ? { now: [], later: [] } : planReplicaRemovals({ input, model }, steps);
   const originals = blocker ? { ready: [], deferred: [] } : planOriginalRemovals({ input, model });
   return {
     clusterId: observation.clusterId,
@@ -72,9 +73,7 @@ function findClusterBlocker({ observation, policy }: PlanInput): Reason | undefi
     : undefined;
 }
 
-interface PlanningContext {
-  input: PlanInput;
-  model: ClusterModel;
+interface PlanningContext extends PlanContext {
   ledger: SpaceLedger;
 }
 
@@ -112,20 +111,16 @@ function admitDraft(
   { input, model, ledger }: PlanningContext,
 ): StepDraft | { reason: Reason } {
   const { step } = draft;
-  const past = input.request?.retry ? undefined : findPastRejection(step, input);
-  const repeated = findRejectionBlocker(past, step);
+  const past = input.rejections?.find(
+    ({ sourceVmid, targetNode }) => sourceVmid === step.sourceVmid && targetNode === step.targetNode,
+  );
+  const repeated = input.request?.retry ? undefined : findRejectionBlocker(past, step);
   if (repeated) return { reason: repeated };
   const reservation = ledger.reserve(draft.route);
   if ('reason' in reservation) return reservation;
   const source = model.sources.find(({ vmid }) => vmid === step.sourceVmid);
   const nameWarnings = source ? listSameNameWarnings({ source, others: model.sameNames.others(source) }) : [];
   return { ...draft, warnings: [...draft.warnings, ...reservation.warnings, ...nameWarnings] };
-}
-
-function findPastRejection(step: PlannedStep, { rejections = [] }: PlanInput): PastRejection | undefined {
-  return rejections.find(
-    ({ sourceVmid, targetNode }) => sourceVmid === step.sourceVmid && targetNode === step.targetNode,
-  );
 }
 
 function blockPlacement(placement: PlannedPlacement, reason: Reason): PlannedPlacement {

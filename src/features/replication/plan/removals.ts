@@ -1,20 +1,14 @@
 import { describeDependentCopies } from '../../../guests/index.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
-import type { ReplicationPolicy } from '../policy/policy.ts';
 import {
   formatPlacementKey,
   type ClusterModel,
+  type PlanContext,
   type ObservedPlanTemplate,
   type PlanTemplate,
 } from './cluster-model.ts';
 import { isCurrentReplica, isRequested } from './placement-rules.ts';
 import type { DeferredOriginalRemoval, PlanInput, PlannedRemoval, PlannedStep } from './types.ts';
-
-interface RemovalInput {
-  input: PlanInput;
-  model: ClusterModel;
-  policy: ReplicationPolicy;
-}
 
 /** Removals that can start now, and removals that must wait for the plan's copies. */
 export interface PlannedRemovals {
@@ -27,12 +21,12 @@ export interface PlannedRemovals {
  * orphans. Considers only guests with their own lineage marker on online nodes. Blockers such as protection,
  * linked clones and locks are checked later.
  */
-export function planReplicaRemovals(removal: RemovalInput, steps: readonly PlannedStep[]): PlannedRemovals {
-  const replicas = [...removal.model.replicas.values()].flat();
+export function planReplicaRemovals(context: PlanContext, steps: readonly PlannedStep[]): PlannedRemovals {
+  const replicas = [...context.model.replicas.values()].flat();
   const planned = new Set(
     steps.map(({ sourceVmid, targetNode }) => formatPlacementKey(sourceVmid, targetNode)),
   );
-  const decisions = replicas.map((replica) => decideRemoval(replica, removal, planned));
+  const decisions = replicas.map((replica) => decideRemoval(replica, context, planned));
   const pick = (when: RemovalDecision['when']) =>
     decisions
       .flatMap((decision) => (decision?.when === when ? [decision.removal] : []))
@@ -47,9 +41,10 @@ interface RemovalDecision {
 
 function decideRemoval(
   replica: PlanTemplate,
-  { input, model, policy }: RemovalInput,
+  { input, model }: PlanContext,
   planned: ReadonlySet<string>,
 ): RemovalDecision | undefined {
+  const { policy } = input;
   const { lineage, seen, vmid, name } = replica;
   const { sourceVmid } = lineage;
   const marker = seen?.details.marker;
@@ -129,13 +124,7 @@ export interface PlannedOriginalRemovals {
  * Splits the originals pending removal into ready and deferred. An original is deferred while it has copies.
  * Skips guests that were not scanned, are not on an online node or are no longer originals.
  */
-export function planOriginalRemovals({
-  input,
-  model,
-}: {
-  input: PlanInput;
-  model: ClusterModel;
-}): PlannedOriginalRemovals {
+export function planOriginalRemovals({ input, model }: PlanContext): PlannedOriginalRemovals {
   const planned: PlannedOriginalRemovals = { ready: [], deferred: [] };
   for (const { vmid, removeAfter, blocker, tags: _tags, ...original } of input.pendingRemovals ?? []) {
     const source = model.sources.find((candidate) => candidate.vmid === vmid);

@@ -108,7 +108,7 @@ function routeToStorage(request: RouteRequest, storage: ObservedStorage): RouteR
       },
     };
   }
-  return findConvertingRoute({ source, target, storage, storages: request.storages });
+  return findConvertingRoute(request, storage);
 }
 
 /** Proxmox accepts a clone without a `storage` parameter only if the source storages allow guest disks. */
@@ -174,23 +174,17 @@ function checkLinkedCloneSupport(
   return blockedBy('STORAGE_CANNOT_HOLD_BASES', message);
 }
 
-export interface ConvertingRequest {
-  source: CopySource;
-  target: string;
-  /** The destination storage. */
-  storage: ObservedStorage;
-  storages: StorageMap;
-}
-
 /**
  * Finds a route through an intermediate storage on the source node, because a full clone can convert disk
  * formats but a migration cannot. If the destination is shared, the clone writes to it directly.
  */
-function findConvertingRoute(request: ConvertingRequest): RouteResult {
-  const { source, target, storage, storages } = request;
+function findConvertingRoute(
+  { source, target, storages }: RouteRequest,
+  storage: ObservedStorage,
+): RouteResult {
   const candidates = storages
     .usable(source.node, source.kind)
-    .filter((candidate) => canMigrateVia(candidate, request));
+    .filter((candidate) => canMigrateVia(candidate, storage));
   // Prefer a storage with the same name, which needs no mapping, then the one with the most free space.
   const via = candidates.find(({ name }) => name === storage.name) ?? candidates[0];
   if (!via) {
@@ -200,7 +194,7 @@ function findConvertingRoute(request: ConvertingRequest): RouteResult {
   const renamed = via.name !== storage.name;
   const route: CopyRoute = {
     method: 'CONVERTING_CLONE',
-    clone: { storage: via.name, format: needsRaw(via, request) ? 'raw' : undefined },
+    clone: { storage: via.name, format: needsRaw(source, via, storage) ? 'raw' : undefined },
     migrate: { target, targetStorage: renamed ? storage.name : undefined },
     targetStorage: storage.name,
     permanent: listSpaceUses(source.disks, { target, storage }),
@@ -209,7 +203,7 @@ function findConvertingRoute(request: ConvertingRequest): RouteResult {
   return { route };
 }
 
-function canMigrateVia(via: ObservedStorage, { storage }: ConvertingRequest): boolean {
+function canMigrateVia(via: ObservedStorage, storage: ObservedStorage): boolean {
   if (storage.shared) return via.shared && via.name === storage.name;
   if (via.shared) return false;
   return canMigrateVolume({ from: via.type, format: 'raw', to: storage.type });
@@ -219,7 +213,7 @@ function canMigrateVia(via: ObservedStorage, { storage }: ConvertingRequest): bo
  * A clone to file storage keeps the source format by default, but only raw images can migrate to block
  * storage.
  */
-function needsRaw(via: ObservedStorage, { storage, source }: ConvertingRequest): boolean {
+function needsRaw(source: CopySource, via: ObservedStorage, storage: ObservedStorage): boolean {
   const hasNonRawDisk = source.disks.some(({ format }) => format !== 'raw');
   return source.kind === 'qemu' && isFileStorage(via.type) && !isFileStorage(storage.type) && hasNonRawDisk;
 }

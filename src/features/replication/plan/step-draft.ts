@@ -50,11 +50,8 @@ export function draftStep(request: DraftRequest): StepDraft | { reason: Reason }
   const routes = results.flatMap(({ copy, result }) =>
     'route' in result ? [{ copy, route: result.route }] : [],
   );
-  const best = routes.sort(
-    (a, b) =>
-      getRouteCost(a.route) - getRouteCost(b.route) ||
-      request.copies.indexOf(a.copy) - request.copies.indexOf(b.copy),
-  )[0];
+  // The sort is stable, so the source wins a tie with its replicas.
+  const [best] = routes.sort((a, b) => getRouteCost(a.route) - getRouteCost(b.route));
   if (best) return buildDraft(request, best);
   const [blocked] = results.flatMap(({ result }) => ('reason' in result ? [result] : []));
   return (
@@ -102,7 +99,7 @@ function buildDraft(request: DraftRequest, { copy, route }: SelectedRoute): Step
   return {
     step: { ...step, basis },
     route,
-    warnings: [...warnings, ...listHostWarnings(copy, { target, route, prepare, model })],
+    warnings: [...warnings, ...listHostWarnings(request, { copy, route }, prepare)],
   };
 }
 
@@ -111,6 +108,7 @@ function buildStep(
   { copy, route, prepare }: SelectedRoute & { prepare: CopyPreparation },
 ): Omit<PlannedStep, 'basis'> {
   const { vmid, name, seen, lineage } = source;
+  const writtenStorages = [...route.temporary, ...route.permanent].map(({ key }) => key);
   return {
     kind: 'REPLICA',
     guestKind: seen.kind,
@@ -129,13 +127,7 @@ function buildStep(
     name: formatReplicaName(policy.namePattern, { name, node: target, vmid }),
     bytes: copy.seen.details.diskBytes,
     bandwidthLimit: policy.bandwidthLimit,
-    storages: [
-      ...new Set([
-        ...listSourceStorageKeys(copy, model),
-        ...route.temporary.map(toKey),
-        ...route.permanent.map(toKey),
-      ]),
-    ].sort(),
+    storages: [...new Set([...listSourceStorageKeys(copy, model), ...writtenStorages])].sort(),
     replacesVmid,
     classId: lineage.classId,
   };
@@ -147,10 +139,6 @@ function listSourceStorageKeys({ seen }: ObservedPlanTemplate, model: ClusterMod
       storage === undefined || cdrom || unused ? undefined : model.storages.find(seen.node, storage);
     return found ? [getStorageKey(found)] : [];
   });
-}
-
-function toKey({ key }: { key: string }): string {
-  return key;
 }
 
 /** Determines the CD images and options to remove from the copy, and the resulting warnings. */
@@ -196,16 +184,13 @@ function planPreparation(
   };
 }
 
-interface HostWarningInput {
-  target: string;
-  route: CopyRoute;
-  prepare: CopyPreparation;
-  model: ClusterModel;
-}
-
 /** Lists warnings about host resources that are missing or different on the target node. */
-function listHostWarnings({ seen, vmid }: ObservedPlanTemplate, step: HostWarningInput): Warning[] {
-  const { target, route, prepare, model } = step;
+function listHostWarnings(
+  { target, model }: DraftRequest,
+  { copy, route }: SelectedRoute,
+  prepare: CopyPreparation,
+): Warning[] {
+  const { seen, vmid } = copy;
   const { needs, disks } = seen.details;
   const { facts = unknownFacts, storages } = model;
   const files = needs.files.filter(({ key }) => !prepare.remove.includes(key));
@@ -225,15 +210,12 @@ function listHostWarnings({ seen, vmid }: ObservedPlanTemplate, step: HostWarnin
       code: 'HOST_DEVICE',
       message: `${key} is a host device, so the replica will use the hardware of its own node`,
     })),
-    ...listDiskWarnings({ disks, vmid }),
+    ...listDiskWarnings(copy),
   ];
 }
 
-function listDiskWarnings({
-  disks,
-  vmid,
-}: Pick<ObservedPlanTemplate['seen']['details'], 'disks'> & { vmid: number }): Warning[] {
-  if (disks.some(isCopiedDisk)) return [];
+function listDiskWarnings({ seen, vmid }: ObservedPlanTemplate): Warning[] {
+  if (seen.details.disks.some(isCopiedDisk)) return [];
   const message = `Template ${vmid} has no disks, so its clones will be empty`;
   return [{ code: 'NO_DISK', message }];
 }

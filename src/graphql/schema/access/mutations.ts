@@ -4,6 +4,7 @@ import type { GraphqlContext } from '../../context.ts';
 import { RequestError } from '../../errors.ts';
 import { parseId } from '../../ids.ts';
 import { builder } from '../builder.ts';
+import { inputArgument } from '../inputs.ts';
 import { runMutation, definePayload } from '../payloads.ts';
 import { AccessRole, ApiTokenRef } from './types.ts';
 
@@ -80,14 +81,14 @@ builder.mutationFields((t) => ({
   createToken: t.field({
     authScopes: { hubAdmin: true },
     type: CreatePayload,
-    args: { input: t.arg({ type: CreateTokenInput, required: true, description: 'The token to create.' }) },
+    args: inputArgument(CreateTokenInput, 'The token to create.'),
     description: 'Creates an API token. Its secret cannot be retrieved later.',
     resolve: (_parent, { input }, context) => runMutation(async () => requireTokens(context).create(input)),
   }),
   revokeToken: t.field({
     authScopes: { hubAdmin: true },
     type: RevokePayload,
-    args: { input: t.arg({ type: RevokeTokenInput, required: true, description: 'The token to revoke.' }) },
+    args: inputArgument(RevokeTokenInput, 'The token to revoke.'),
     description: 'Permanently revokes a token. Its subscriptions are closed within 5 seconds.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => requireTokens(context).revoke(parseId('ApiToken', input.id))),
@@ -95,7 +96,7 @@ builder.mutationFields((t) => ({
   rotateToken: t.field({
     authScopes: { hubAdmin: true },
     type: RotatePayload,
-    args: { input: t.arg({ type: RotateTokenInput, required: true, description: 'The token to rotate.' }) },
+    args: inputArgument(RotateTokenInput, 'The token to rotate.'),
     description:
       "Replaces a token's secret and invalidates the previous one. The new secret cannot be retrieved later.",
     resolve: (_parent, { input: { id, expiresAt } }, context) =>

@@ -3,7 +3,7 @@ import type { Caller } from '../../../access/caller.ts';
 import { getTokenState, parseTokenClusters } from '../../../access/token.ts';
 import { all } from '../../../store/sql/sql.ts';
 import { readCallerUncached, readTimeUncached } from '../../context.ts';
-import { parseRowId } from '../../ids.ts';
+import { nodeOptions } from '../../sql/fields.ts';
 import { writeOperators } from '../../sql/filters.ts';
 import { pageComplexity, totalCountField, type PageArguments, type PagedList } from '../../sql/pagination.ts';
 import { resolvePage } from '../../sql/resolvers.ts';
@@ -32,13 +32,9 @@ const ApiTokenState = builder.enumType('ApiTokenState', {
 });
 
 export const ApiTokenRef = builder.prismaNode('ApiToken', {
-  extensions: { model: 'ApiToken' },
+  ...nodeOptions('ApiToken'),
   authScopes: { hubAdmin: true },
-  nullable: true,
   description: 'An API token. Its secret is returned only on creation or rotation.',
-  id: { field: 'id', description: 'Global ID, for use with `Query.node`.' },
-  select: {},
-  findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
     databaseId: t.exposeInt('id', { description: "Database ID, which is also part of the token's prefix." }),
     name: t.exposeString('name', { description: 'Owner or purpose of the token.' }),
@@ -136,13 +132,9 @@ const AuditOutcome = builder.enumType(stored.AuditOutcome, {
 });
 
 const AuditEventRef = builder.prismaNode('AuditEvent', {
-  extensions: { model: 'AuditEvent' },
+  ...nodeOptions('AuditEvent'),
   authScopes: { hubAdmin: true },
-  nullable: true,
   description: 'An audit log entry for a performed or denied action.',
-  id: { field: 'id', description: 'Global ID, for use with `Query.node`.' },
-  select: {},
-  findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
     databaseId: t.exposeInt('id', { description: 'Database ID.' }),
     at: t.expose('at', { type: 'DateTime', description: 'When the action was requested.' }),

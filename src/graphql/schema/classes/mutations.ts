@@ -1,19 +1,32 @@
+import type { InputFieldBuilder } from '@pothos/core';
 import type { Class, ClassMachine, Template } from '../../../../prisma/generated/sqlite/client.ts';
 import type { ClassPlan, ClassResult } from '../../../features/classes/index.ts';
+import type { GraphqlContext } from '../../context.ts';
 import { parseIdArguments } from '../../ids.ts';
 import { builder } from '../builder.ts';
 import { MachineRole } from '../enums.ts';
-import { confirmDescription, dropNulls, idempotencyKeyDescription } from '../inputs.ts';
+import { confirmDescription, dropNulls, idempotencyKeyDescription, inputArgument } from '../inputs.ts';
 import { definePayload, MutationError, requireService, runMutation } from '../payloads.ts';
 import { ReplicationRunRef } from '../runs/types.ts';
 import { TemplateRef } from '../templates/types.ts';
 import { ClassPlanRef } from './plan.ts';
 import { ClassMachineRef, ClassRef } from './types.ts';
 
-const classKey = {
-  id: 'Global ID or database ID of the class.',
-  classId: 'Database ID of the class, as an alternative to `id`.',
-} as const;
+type InputFields = InputFieldBuilder<typeof builder.$inferSchemaTypes, 'InputObject'>;
+
+function classKeyFields(t: InputFields) {
+  return {
+    id: t.id({ description: 'Global ID or database ID of the class.' }),
+    classId: t.int({ description: 'Database ID of the class, as an alternative to `id`.' }),
+  };
+}
+
+function classRunFields(t: InputFields) {
+  return {
+    dryRun: t.boolean({ defaultValue: false, description: 'Return the plan without applying it.' }),
+    idempotencyKey: t.string({ description: idempotencyKeyDescription }),
+  };
+}
 
 interface ClassKey {
   readonly id?: string | null;
@@ -29,6 +42,10 @@ function readClassInput<Input extends ClassKey>({ id, classId, ...input }: Input
   if (number === undefined)
     throw new MutationError('INVALID_INPUT', 'Specify the class by "id" or "classId".');
   return { ...dropNulls(input), classId: number };
+}
+
+function readRunInput<Input extends ClassKey>(input: Input, { trigger }: GraphqlContext) {
+  return { ...readClassInput(input), trigger };
 }
 
 /** Defines the payload of a mutation that returns a class, a plan and a run. */
@@ -56,10 +73,6 @@ function defineClassPayload(name: string) {
     }),
   });
 }
-
-const classFields = {
-  dryRun: 'Return the plan without applying it.',
-} as const;
 
 const VmidRangeInput = builder.inputType('VmidRangeInput', {
   description: 'An inclusive range of VMIDs.',
@@ -131,7 +144,7 @@ const CreateClassPayload = definePayload<CreateClassResult>('CreateClassPayload'
 builder.mutationField('createClass', (t) =>
   t.field({
     type: CreateClassPayload,
-    args: { input: t.arg({ type: CreateClassInput, required: true, description: 'The class to create.' }) },
+    args: inputArgument(CreateClassInput, 'The class to create.'),
     description:
       'Creates a class and reserves its VMID range. Call `deployClass` to create its guests in Proxmox.',
     resolve: (_parent, { input }, context) =>
@@ -147,27 +160,23 @@ builder.mutationField('createClass', (t) =>
 const DeployClassInput = builder.inputType('DeployClassInput', {
   description: 'Input for `deployClass`.',
   fields: (t) => ({
-    id: t.id({ description: classKey.id }),
-    classId: t.int({ description: classKey.classId }),
+    ...classKeyFields(t),
     students: t.int({
       description: 'Total number of students. Unchanged if omitted.',
     }),
     allowFullClones: t.boolean({
       description: 'Whether to allow full clones. Unchanged if omitted.',
     }),
-    dryRun: t.boolean({ defaultValue: false, description: classFields.dryRun }),
-    idempotencyKey: t.string({ description: idempotencyKeyDescription }),
+    ...classRunFields(t),
   }),
 });
 
 const AddStudentsInput = builder.inputType('AddStudentsInput', {
   description: 'Input for `addStudents`.',
   fields: (t) => ({
-    id: t.id({ description: classKey.id }),
-    classId: t.int({ description: classKey.classId }),
+    ...classKeyFields(t),
     count: t.int({ required: true, description: 'Number of students to add, at least 1.' }),
-    dryRun: t.boolean({ defaultValue: false, description: classFields.dryRun }),
-    idempotencyKey: t.string({ description: idempotencyKeyDescription }),
+    ...classRunFields(t),
   }),
 });
 
@@ -177,42 +186,25 @@ const AddStudentsPayload = defineClassPayload('AddStudentsPayload');
 builder.mutationFields((t) => ({
   deployClass: t.field({
     type: DeployClassPayload,
-    args: { input: t.arg({ type: DeployClassInput, required: true, description: 'The class to deploy.' }) },
+    args: inputArgument(DeployClassInput, 'The class to deploy.'),
     description:
       'Creates the missing guests of a class: base templates, the teacher VM, and student VMs as linked clones. Call it again to repair a degraded class.',
     resolve: (_parent, { input }, context) =>
-      runMutation(async () =>
-        requireService(context, 'classes').deployClass({
-          ...readClassInput(input),
-          trigger: context.trigger,
-        }),
-      ),
+      runMutation(async () => requireService(context, 'classes').deployClass(readRunInput(input, context))),
   }),
   addStudents: t.field({
     type: AddStudentsPayload,
-    args: {
-      input: t.arg({
-        type: AddStudentsInput,
-        required: true,
-        description: 'The class and the number of students to add.',
-      }),
-    },
+    args: inputArgument(AddStudentsInput, 'The class and the number of students to add.'),
     description: 'Creates VMs for additional students.',
     resolve: (_parent, { input }, context) =>
-      runMutation(async () =>
-        requireService(context, 'classes').addStudents({
-          ...readClassInput(input),
-          trigger: context.trigger,
-        }),
-      ),
+      runMutation(async () => requireService(context, 'classes').addStudents(readRunInput(input, context))),
   }),
 }));
 
 const ResetStudentInput = builder.inputType('ResetStudentInput', {
   description: 'Input for `resetStudent`.',
   fields: (t) => ({
-    id: t.id({ description: classKey.id }),
-    classId: t.int({ description: classKey.classId }),
+    ...classKeyFields(t),
     numbers: t.intList({ required: true, description: 'Student numbers whose VMs to reset.' }),
     refreshBase: t.boolean({
       defaultValue: false,
@@ -220,19 +212,16 @@ const ResetStudentInput = builder.inputType('ResetStudentInput', {
         'Clone from the current generation of the original, creating a new base template if needed.',
     }),
     confirm: t.string({ description: confirmDescription('the class') }),
-    dryRun: t.boolean({ defaultValue: false, description: classFields.dryRun }),
-    idempotencyKey: t.string({ description: idempotencyKeyDescription }),
+    ...classRunFields(t),
   }),
 });
 
 const DeleteClassInput = builder.inputType('DeleteClassInput', {
   description: 'Input for `deleteClass`.',
   fields: (t) => ({
-    id: t.id({ description: classKey.id }),
-    classId: t.int({ description: classKey.classId }),
+    ...classKeyFields(t),
     confirm: t.string({ description: confirmDescription('the class') }),
-    dryRun: t.boolean({ defaultValue: false, description: classFields.dryRun }),
-    idempotencyKey: t.string({ description: idempotencyKeyDescription }),
+    ...classRunFields(t),
   }),
 });
 
@@ -242,40 +231,27 @@ const DeleteClassPayload = defineClassPayload('DeleteClassPayload');
 builder.mutationFields((t) => ({
   resetStudent: t.field({
     type: ResetStudentPayload,
-    args: {
-      input: t.arg({ type: ResetStudentInput, required: true, description: 'The students to reset.' }),
-    },
+    args: inputArgument(ResetStudentInput, 'The students to reset.'),
     description:
       'Replaces the selected student VMs with fresh clones. Each old VM is removed only after its replacement exists.',
     resolve: (_parent, { input }, context) =>
-      runMutation(async () =>
-        requireService(context, 'classes').resetStudent({
-          ...readClassInput(input),
-          trigger: context.trigger,
-        }),
-      ),
+      runMutation(async () => requireService(context, 'classes').resetStudent(readRunInput(input, context))),
   }),
   deleteClass: t.field({
     authScopes: { admin: true },
     type: DeleteClassPayload,
-    args: { input: t.arg({ type: DeleteClassInput, required: true, description: 'The class to delete.' }) },
+    args: inputArgument(DeleteClassInput, 'The class to delete.'),
     description:
       'Removes the guests created for a class, clones before base templates. The original and attached VMs are kept.',
     resolve: (_parent, { input }, context) =>
-      runMutation(async () =>
-        requireService(context, 'classes').deleteClass({
-          ...readClassInput(input),
-          trigger: context.trigger,
-        }),
-      ),
+      runMutation(async () => requireService(context, 'classes').deleteClass(readRunInput(input, context))),
   }),
 }));
 
 const AttachClassMachineInput = builder.inputType('AttachClassMachineInput', {
   description: 'Input for `attachClassMachine`.',
   fields: (t) => ({
-    id: t.id({ description: classKey.id }),
-    classId: t.int({ description: classKey.classId }),
+    ...classKeyFields(t),
     vmid: t.int({ required: true, description: "VMID of a guest in the class's cluster." }),
     role: t.field({
       type: MachineRole,
@@ -299,9 +275,7 @@ const AttachClassMachinePayload = definePayload<ClassMachine>('AttachClassMachin
 builder.mutationField('attachClassMachine', (t) =>
   t.field({
     type: AttachClassMachinePayload,
-    args: {
-      input: t.arg({ type: AttachClassMachineInput, required: true, description: 'The VM to attach.' }),
-    },
+    args: inputArgument(AttachClassMachineInput, 'The VM to attach.'),
     description: 'Adds an externally created VM to a class. `deleteClass` does not remove it.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => requireService(context, 'classes').attachMachine(readClassInput(input))),
@@ -311,8 +285,7 @@ builder.mutationField('attachClassMachine', (t) =>
 const RegisterClassTemplateInput = builder.inputType('RegisterClassTemplateInput', {
   description: 'Input for `registerClassTemplate`. Repeating the same input has no effect.',
   fields: (t) => ({
-    id: t.id({ description: classKey.id }),
-    classId: t.int({ description: classKey.classId }),
+    ...classKeyFields(t),
     clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
     vmid: t.int({ required: true, description: 'VMID of the base template.' }),
     sourceVmid: t.int({ required: true, description: 'VMID of the original that it was cloned from.' }),
@@ -342,13 +315,7 @@ const RegisterClassTemplatePayload = definePayload<Template | null>('RegisterCla
 builder.mutationField('registerClassTemplate', (t) =>
   t.field({
     type: RegisterClassTemplatePayload,
-    args: {
-      input: t.arg({
-        type: RegisterClassTemplateInput,
-        required: true,
-        description: 'The template to register and its class.',
-      }),
-    },
+    args: inputArgument(RegisterClassTemplateInput, 'The template to register and its class.'),
     description:
       'Registers an existing template as the base template of a class. Proxmox is modified only if `writeMarker` is true.',
     resolve: (_parent, { input }, context) =>

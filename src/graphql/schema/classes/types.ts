@@ -1,9 +1,8 @@
 import type { Class, Prisma } from '../../../../prisma/generated/sqlite/client.ts';
 import { findIncompleteGuests } from '../../../features/classes/index.ts';
 import { sql } from '../../../store/sql/sql.ts';
-import { parseRowId } from '../../ids.ts';
 import { describeField, describeRoot, exposesColumn, type RowsRead } from '../../sql/descriptors.ts';
-import { belongsTo, computed, defineLookupById, related } from '../../sql/fields.ts';
+import { belongsTo, computed, defineLookupById, related, nodeOptions } from '../../sql/fields.ts';
 import { resolveList, resolveOne } from '../../sql/resolvers.ts';
 import { numberKeys } from '../../sql/rows.ts';
 import { alsoReads } from '../../sql/table-dependencies.ts';
@@ -19,12 +18,8 @@ const byNumber: Prisma.ClassMachineOrderByWithRelationInput[] = [{ number: 'asc'
 const maxRecentRuns = 20;
 
 export const ClassMachineRef = builder.prismaNode('ClassMachine', {
-  extensions: { model: 'ClassMachine' },
-  nullable: true,
+  ...nodeOptions('ClassMachine'),
   description: 'A teacher or student VM in a class.',
-  id: { field: 'id', description: 'Global ID, for use with `Query.node`.' },
-  select: {},
-  findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
     databaseId: t.exposeInt('id', { extensions: exposesColumn('id'), description: 'Database ID.' }),
     role: t.expose('role', {
@@ -54,12 +49,8 @@ export const ClassMachineRef = builder.prismaNode('ClassMachine', {
 });
 
 export const ClassRef = builder.prismaNode('Class', {
-  extensions: { model: 'Class' },
-  nullable: true,
+  ...nodeOptions('Class'),
   description: 'A teaching class, consisting of base templates, a teacher VM and student VMs.',
-  id: { field: 'id', description: 'Global ID, for use with `Query.node`.' },
-  select: {},
-  findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
     databaseId: t.exposeInt('id', {
       extensions: exposesColumn('id'),

@@ -2,13 +2,13 @@ import type { Cluster } from '../../../../prisma/generated/sqlite/client.ts';
 import { getActorName } from '../../../access/caller.ts';
 import type { DoctorCheck } from '../../../features/doctor/index.ts';
 import { builder } from '../builder.ts';
+import { inputArgument } from '../inputs.ts';
 import { definePayload, requireService, runMutation } from '../payloads.ts';
 import { defineClusterInput, readCluster } from './arguments.ts';
 import { ClusterRef } from './types.ts';
 
-function defineClusterPayload(name: string, description: string) {
+function defineClusterPayload(name: string) {
   return definePayload<Cluster>(name, {
-    description,
     fields: (t) => ({
       cluster: t.expose('result', {
         type: ClusterRef,
@@ -19,9 +19,9 @@ function defineClusterPayload(name: string, description: string) {
   });
 }
 
-const PausePayload = defineClusterPayload('PauseReplicationPayload', 'Result of `pauseReplication`.');
-const ResumePayload = defineClusterPayload('ResumeReplicationPayload', 'Result of `resumeReplication`.');
-const ScanPayload = defineClusterPayload('ScanClusterPayload', 'Result of `scanCluster`.');
+const PausePayload = defineClusterPayload('PauseReplicationPayload');
+const ResumePayload = defineClusterPayload('ResumeReplicationPayload');
+const ScanPayload = defineClusterPayload('ScanClusterPayload');
 const PauseInput = defineClusterInput('PauseReplicationInput', 'Input for `pauseReplication`.');
 const ResumeInput = defineClusterInput('ResumeReplicationInput', 'Input for `resumeReplication`.');
 const ScanInput = defineClusterInput('ScanClusterInput', 'Input for `scanCluster`.');
@@ -29,7 +29,7 @@ const ScanInput = defineClusterInput('ScanClusterInput', 'Input for `scanCluster
 builder.mutationFields((t) => ({
   pauseReplication: t.field({
     type: PausePayload,
-    args: { input: t.arg({ type: PauseInput, required: true, description: 'The target cluster.' }) },
+    args: inputArgument(PauseInput, 'The target cluster.'),
     description:
       'Pauses replication on a cluster. Running steps finish, but no new steps start. The pause persists across restarts.',
     resolve: (_parent, { input }, context) =>
@@ -40,7 +40,7 @@ builder.mutationFields((t) => ({
   }),
   resumeReplication: t.field({
     type: ResumePayload,
-    args: { input: t.arg({ type: ResumeInput, required: true, description: 'The target cluster.' }) },
+    args: inputArgument(ResumeInput, 'The target cluster.'),
     description: 'Resumes replication on a paused cluster.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => {
@@ -50,7 +50,7 @@ builder.mutationFields((t) => ({
   }),
   scanCluster: t.field({
     type: ScanPayload,
-    args: { input: t.arg({ type: ScanInput, required: true, description: 'The target cluster.' }) },
+    args: inputArgument(ScanInput, 'The target cluster.'),
     description:
       "Scans a cluster and updates the inventory without replicating. Scan failures are reported in the cluster's error fields.",
     resolve: (_parent, { input }, context) =>
@@ -107,7 +107,7 @@ const DiagnoseInput = defineClusterInput('DiagnoseClusterInput', 'Input for `dia
 builder.mutationField('diagnoseCluster', (t) =>
   t.field({
     type: DiagnosePayload,
-    args: { input: t.arg({ type: DiagnoseInput, required: true, description: 'The target cluster.' }) },
+    args: inputArgument(DiagnoseInput, 'The target cluster.'),
     description:
       'Runs the read-only checks of `hub doctor` and returns problems that affect replication, with commands to fix them. An unreachable cluster is reported as a finding.',
     resolve: (_parent, { input }, context) =>

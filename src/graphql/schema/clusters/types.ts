@@ -2,9 +2,8 @@ import type { Prisma } from '../../../../prisma/generated/sqlite/client.ts';
 import { findMeasurement, parseMeasurement, type Measurement } from '../../../inventory/measurements.ts';
 import type { RowRef } from '../../../store/sql/row-ref.ts';
 import { raw, sql, type Sql, type SqlValue } from '../../../store/sql/sql.ts';
-import { parseRowId } from '../../ids.ts';
 import { describeField, describeRoot, exposesColumn, type RowsRead } from '../../sql/descriptors.ts';
-import { belongsTo, related } from '../../sql/fields.ts';
+import { belongsTo, related, nodeOptions } from '../../sql/fields.ts';
 import { resolveList, resolveOne } from '../../sql/resolvers.ts';
 import { stringKeys } from '../../sql/rows.ts';
 import { alsoReads } from '../../sql/table-dependencies.ts';
@@ -167,13 +166,9 @@ builder.prismaObjectFields('Cluster', (t) => ({
 }));
 
 builder.prismaNode('Node', {
-  extensions: { model: 'Node' },
-  nullable: true,
+  ...nodeOptions('Node'),
   name: 'ClusterNode',
   description: 'A node of a cluster.',
-  id: { field: 'id', description: 'Global ID, for use with `Query.node`.' },
-  select: {},
-  findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
     databaseId: t.exposeInt('id', { extensions: exposesColumn('id'), description: 'Database ID.' }),
     name: t.exposeString('name', { description: 'Name of the node.' }),

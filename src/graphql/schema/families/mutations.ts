@@ -7,6 +7,7 @@ import type {
 } from '../../../features/families/index.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { builder } from '../builder.ts';
+import { inputArgument } from '../inputs.ts';
 import { definePayload, MutationError, runMutation } from '../payloads.ts';
 
 /** @throws {MutationError} OFFLINE */
@@ -116,7 +117,7 @@ builder.mutationFields((t) => ({
   promoteVersion: t.field({
     authScopes: { hubOperator: true },
     type: PromotePayload,
-    args: { input: t.arg({ type: PromoteInput, required: true, description: 'The version and channel.' }) },
+    args: inputArgument(PromoteInput, 'The version and channel.'),
     description: 'Points a channel to a version. The `latest` channel is managed automatically.',
     resolve: (_parent, { input }, context) =>
       runMutation(() =>
@@ -130,7 +131,7 @@ builder.mutationFields((t) => ({
   rollbackChannel: t.field({
     authScopes: { hubOperator: true },
     type: RollbackPayload,
-    args: { input: t.arg({ type: RollbackInput, required: true, description: 'The channel to roll back.' }) },
+    args: inputArgument(RollbackInput, 'The channel to roll back.'),
     description: 'Points a channel to its previous version, skipping revoked versions.',
     resolve: (_parent, { input }, context) =>
       runMutation(() => requireFamilies(context).rollback(readMove(input, context))),
@@ -138,7 +139,7 @@ builder.mutationFields((t) => ({
   revokeVersion: t.field({
     authScopes: { hubOperator: true },
     type: RevokePayload,
-    args: { input: t.arg({ type: RevokeInput, required: true, description: 'The version to revoke.' }) },
+    args: inputArgument(RevokeInput, 'The version to revoke.'),
     description:
       'Revokes a version so that it no longer resolves. The `latest` channel moves to another version.',
     resolve: (_parent, { input }, context) =>
@@ -223,7 +224,7 @@ builder.mutationFields((t) => ({
   saveFamily: t.field({
     authScopes: { hubAdmin: true },
     type: SaveFamilyPayload,
-    args: { input: t.arg({ type: SaveFamilyInput, required: true, description: 'The family to save.' }) },
+    args: inputArgument(SaveFamilyInput, 'The family to save.'),
     description:
       'Creates a family or replaces the family with the same name. A dry run previews its members.',
     resolve: (_parent, { input }, context) =>
@@ -234,7 +235,7 @@ builder.mutationFields((t) => ({
   removeFamily: t.field({
     authScopes: { hubAdmin: true },
     type: RemoveFamilyPayload,
-    args: { input: t.arg({ type: RemoveFamilyInput, required: true, description: 'The family to remove.' }) },
+    args: inputArgument(RemoveFamilyInput, 'The family to remove.'),
     description: 'Removes a family with its versions, channels and history. Its templates are kept.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>

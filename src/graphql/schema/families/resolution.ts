@@ -16,6 +16,16 @@ import { builder } from '../builder.ts';
 import { TemplateRef } from '../templates/types.ts';
 import { readTimeForRevocations } from './types.ts';
 
+const resolutionModels = [
+  'Family',
+  'FamilyChannel',
+  'FamilyVersion',
+  'Template',
+  'Node',
+  'Cluster',
+  'ReplicationStep/still',
+] as const;
+
 /** Resolves a family and channel to the template to clone. */
 const templateResolution: AggregateRead<ResolutionRequest, ResolutionRequest, ResolutionFact, Resolution> = {
   kind: 'aggregate',
@@ -24,15 +34,7 @@ const templateResolution: AggregateRead<ResolutionRequest, ResolutionRequest, Re
     throw new RequestError('BAD_USER_INPUT', 'Specify the clone\'s location with "node" or "clusterId".');
   },
   select: (request, target, { write }) => selectResolvedVersion(request, target, write),
-  cacheModels: [
-    'Family',
-    'FamilyChannel',
-    'FamilyVersion',
-    'Template',
-    'Node',
-    'Cluster',
-    'ReplicationStep/still',
-  ],
+  cacheModels: resolutionModels,
   parse: parseResolutionFact,
   // Revocations depend on the current time, and failed lookups need an explanation. The resolver handles
   // both.
@@ -120,10 +122,7 @@ builder.queryField('resolveTemplate', (t) =>
       }),
     },
     extensions: {
-      ...alsoReads(
-        ...(['Family', 'FamilyChannel', 'FamilyVersion', 'Template', 'Node', 'Cluster'] as const),
-        'ReplicationStep/still',
-      ),
+      ...alsoReads(...resolutionModels),
       ...describeRoot(templateResolution),
     },
     description:

@@ -2,7 +2,7 @@ import type { Link, LinkPlanResult } from '../../../features/links/index.ts';
 import { InvalidPolicyError, type PolicyIssue } from '../../../features/replication/index.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { builder } from '../builder.ts';
-import { dropAllNulls } from '../inputs.ts';
+import { dropAllNulls, inputArgument } from '../inputs.ts';
 import {
   definePayload,
   MutationError,
@@ -146,9 +146,7 @@ builder.mutationFields((t) => ({
   setLinkRules: t.field({
     authScopes: { admin: true },
     type: SetLinkRulesPayload,
-    args: {
-      input: t.arg({ type: SetLinkRulesInput, required: true, description: 'The link and its rules.' }),
-    },
+    args: inputArgument(SetLinkRulesInput, 'The link and its rules.'),
     description:
       'Overrides the transfer rules of a link. Its token and endpoints still come from the clusters file. The rules apply from the next run and persist across restarts.',
     resolve: (_parent, { input }, context) => setRules(input, context),
@@ -156,7 +154,7 @@ builder.mutationFields((t) => ({
   resetLinkRules: t.field({
     authScopes: { admin: true },
     type: ResetLinkRulesPayload,
-    args: { input: t.arg({ type: ResetLinkRulesInput, required: true, description: 'The link to reset.' }) },
+    args: inputArgument(ResetLinkRulesInput, 'The link to reset.'),
     description: 'Removes the stored rules of a link and restores those from the clusters file.',
     resolve: (_parent, { input: { fromClusterId: from, toClusterId: to } }, context) =>
       runMutation(async () => requireService(context, 'links').reset({ from, to })),

@@ -5,6 +5,7 @@ import {
   type LinkPlanResult,
 } from '../../../features/links/index.ts';
 import { builder } from '../builder.ts';
+import { inputArgument } from '../inputs.ts';
 import { runMutation, requireService, definePayload } from '../payloads.ts';
 import { PlanState, ReplicationPlanWarning } from '../replication/plan.ts';
 
@@ -112,7 +113,7 @@ const PlanLinksInput = builder.inputType('PlanLinksInput', {
 builder.mutationField('planLinks', (t) =>
   t.field({
     type: PlanLinksPayload,
-    args: { input: t.arg({ type: PlanLinksInput, required: true, description: 'The links to plan.' }) },
+    args: inputArgument(PlanLinksInput, 'The links to plan.'),
     description:
       "Previews the next run's transfers and their blockers. Checks privileges, storages, bridges and free space in both clusters without copying anything.",
     resolve: (_parent, { input }, context) =>

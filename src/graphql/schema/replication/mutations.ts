@@ -2,7 +2,7 @@ import type { ReplicationRun } from '../../../../prisma/generated/sqlite/client.
 import type { PlanPreview, RemovalResult } from '../../../features/replication/index.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { builder } from '../builder.ts';
-import { confirmDescription, idempotencyKeyDescription } from '../inputs.ts';
+import { confirmDescription, idempotencyKeyDescription, inputArgument } from '../inputs.ts';
 import { definePayload, MutationError, requireService, runMutation } from '../payloads.ts';
 import { ReplicationRunRef } from '../runs/types.ts';
 import { DeferredRemovalRef, ReplicaRemovalRef, ReplicationPlan } from './plan.ts';
@@ -67,9 +67,7 @@ const ReplicateInput = builder.inputType('ReplicateInput', {
 builder.mutationField('replicate', (t) =>
   t.field({
     type: ReplicatePayload,
-    args: {
-      input: t.arg({ type: ReplicateInput, required: true, description: 'The originals and target nodes.' }),
-    },
+    args: inputArgument(ReplicateInput, 'The originals and target nodes.'),
     description:
       'Creates missing replicas in the background and returns immediately. Subscribe to `replicationRun` for progress.',
     resolve: (_parent, { input }, context) => runMutation(() => replicate(input, context)),
@@ -153,9 +151,7 @@ builder.mutationField('removeReplicas', (t) =>
   t.field({
     authScopes: { admin: true },
     type: RemoveReplicasPayload,
-    args: {
-      input: t.arg({ type: RemoveReplicasInput, required: true, description: 'The replicas to remove.' }),
-    },
+    args: inputArgument(RemoveReplicasInput, 'The replicas to remove.'),
     description:
       'Removes replicas created by Template Hub. Replicas that are protected or have linked clones are kept.',
     resolve: (_parent, { input }, context) =>

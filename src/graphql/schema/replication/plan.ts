@@ -1,3 +1,4 @@
+import type { ObjectFieldBuilder } from '@pothos/core';
 import type {
   DeferredRemoval,
   PlanPreview,
@@ -20,44 +21,32 @@ const RemovalCause = builder.enumType('RemovalCause', {
   } as const,
 });
 
-const removalDescriptions = {
-  vmid: 'Proxmox VMID.',
-  name: 'Name in Proxmox.',
-  node: 'Node that hosts the guest.',
-  sourceVmid: 'VMID of the original. Equals `vmid` if the template is itself an original.',
-  cause: 'Reason for the removal.',
-  removeAfter: 'Earliest removal time of an original. Null for replicas.',
-} as const;
-
-export const ReplicaRemovalRef = builder.objectRef<ReplicaRemoval>('ReplicaRemoval').implement({
-  description: 'A planned removal of a replica or retired original.',
-  fields: (t) => ({
-    vmid: t.exposeInt('vmid', { description: removalDescriptions.vmid }),
-    name: t.exposeString('name', { description: removalDescriptions.name }),
-    node: t.exposeString('node', { description: removalDescriptions.node }),
-    sourceVmid: t.exposeInt('sourceVmid', { description: removalDescriptions.sourceVmid }),
-    cause: t.expose('cause', { type: RemovalCause, description: removalDescriptions.cause }),
+function removalFields(t: ObjectFieldBuilder<typeof builder.$inferSchemaTypes, ReplicaRemoval>) {
+  return {
+    vmid: t.exposeInt('vmid', { description: 'Proxmox VMID.' }),
+    name: t.exposeString('name', { description: 'Name in Proxmox.' }),
+    node: t.exposeString('node', { description: 'Node that hosts the guest.' }),
+    sourceVmid: t.exposeInt('sourceVmid', {
+      description: 'VMID of the original. Equals `vmid` if the template is itself an original.',
+    }),
+    cause: t.expose('cause', { type: RemovalCause, description: 'Reason for the removal.' }),
     removeAfter: t.expose('removeAfter', {
       type: 'DateTime',
       nullable: true,
-      description: removalDescriptions.removeAfter,
+      description: 'Earliest removal time of an original. Null for replicas.',
     }),
-  }),
+  };
+}
+
+export const ReplicaRemovalRef = builder.objectRef<ReplicaRemoval>('ReplicaRemoval').implement({
+  description: 'A planned removal of a replica or retired original.',
+  fields: removalFields,
 });
 
 export const DeferredRemovalRef = builder.objectRef<DeferredRemoval>('DeferredRemoval').implement({
   description: 'A replica or original whose removal is deferred.',
   fields: (t) => ({
-    vmid: t.exposeInt('vmid', { description: removalDescriptions.vmid }),
-    name: t.exposeString('name', { description: removalDescriptions.name }),
-    node: t.exposeString('node', { description: removalDescriptions.node }),
-    sourceVmid: t.exposeInt('sourceVmid', { description: removalDescriptions.sourceVmid }),
-    cause: t.expose('cause', { type: RemovalCause, description: removalDescriptions.cause }),
-    removeAfter: t.expose('removeAfter', {
-      type: 'DateTime',
-      nullable: true,
-      description: removalDescriptions.removeAfter,
-    }),
+    ...removalFields(t),
     reasonCode: t.exposeString('reasonCode', {
       description: 'Code for the condition that blocks removal, such as PROTECTED.',
     }),

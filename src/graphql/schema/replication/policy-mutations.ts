@@ -7,7 +7,7 @@ import type { GraphqlContext } from '../../context.ts';
 import { builder } from '../builder.ts';
 import { defineClusterInput, readCluster } from '../clusters/arguments.ts';
 import { ClusterRef } from '../clusters/types.ts';
-import { dropAllNulls, idempotencyKeyDescription } from '../inputs.ts';
+import { dropAllNulls, idempotencyKeyDescription, inputArgument } from '../inputs.ts';
 import {
   definePayload,
   MutationError,
@@ -117,13 +117,7 @@ builder.mutationFields((t) => ({
   setReplicationPolicy: t.field({
     authScopes: { admin: true },
     type: SetReplicationPolicyPayload,
-    args: {
-      input: t.arg({
-        type: SetReplicationPolicyInput,
-        required: true,
-        description: 'The cluster and its policy.',
-      }),
-    },
+    args: inputArgument(SetReplicationPolicyInput, 'The cluster and its policy.'),
     description:
       'Sets the replication policy of a cluster, overriding its entire `replication` section in the clusters file. The policy applies from the next plan and persists across restarts.',
     resolve: (_parent, { input }, context) => setPolicy(input, context),
@@ -131,7 +125,7 @@ builder.mutationFields((t) => ({
   resetReplicationPolicy: t.field({
     authScopes: { admin: true },
     type: ResetReplicationPolicyPayload,
-    args: { input: t.arg({ type: ResetInput, required: true, description: 'The target cluster.' }) },
+    args: inputArgument(ResetInput, 'The target cluster.'),
     description: 'Removes the stored policy and restores the policy from the clusters file, or the default.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => requireService(context, 'replicator').resetPolicy(input.clusterId)),

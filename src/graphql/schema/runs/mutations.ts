@@ -1,6 +1,7 @@
 import type { ReplicationRun } from '../../../../prisma/generated/sqlite/client.ts';
 import { parseId } from '../../ids.ts';
 import { builder } from '../builder.ts';
+import { inputArgument } from '../inputs.ts';
 import { definePayload, requireService, runMutation } from '../payloads.ts';
 import { ReplicationRunRef } from './types.ts';
 
@@ -24,9 +25,7 @@ const RetryPayload = defineRunPayload('RetryReplicationRunPayload', 'The new run
 builder.mutationFields((t) => ({
   cancelReplicationRun: t.field({
     type: CancelPayload,
-    args: {
-      input: t.arg({ type: CancelReplicationRunInput, required: true, description: 'The run to cancel.' }),
-    },
+    args: inputArgument(CancelReplicationRunInput, 'The run to cancel.'),
     description: 'Cancels a run, stops its Proxmox tasks and rolls back incomplete guests.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>
@@ -35,9 +34,7 @@ builder.mutationFields((t) => ({
   }),
   retryReplicationRun: t.field({
     type: RetryPayload,
-    args: {
-      input: t.arg({ type: RetryReplicationRunInput, required: true, description: 'The run to retry.' }),
-    },
+    args: inputArgument(RetryReplicationRunInput, 'The run to retry.'),
     description: 'Starts a new run that retries the failed and cancelled steps of a finished run.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>

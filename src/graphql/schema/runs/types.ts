@@ -1,7 +1,7 @@
 import { all } from '../../../store/sql/sql.ts';
 import { parseRowId } from '../../ids.ts';
 import { describeField, describeRoot, exposesColumn } from '../../sql/descriptors.ts';
-import { belongsTo, crossClusterField, defineLookupById, related } from '../../sql/fields.ts';
+import { belongsTo, crossClusterField, defineLookupById, related, nodeOptions } from '../../sql/fields.ts';
 import { pageComplexity, totalCountField, type PageArguments, type PagedList } from '../../sql/pagination.ts';
 import { resolveOne, resolvePage } from '../../sql/resolvers.ts';
 import { equalColumns, numberKeys } from '../../sql/rows.ts';
@@ -126,12 +126,8 @@ builder.queryFields((t) => ({
 }));
 
 builder.prismaNode('ReplicationStep', {
-  extensions: { model: 'ReplicationStep' },
-  nullable: true,
+  ...nodeOptions('ReplicationStep'),
   description: 'The part of a run that creates or removes one guest.',
-  id: { field: 'id', description: 'Global ID, for use with `Query.node`.' },
-  select: {},
-  findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
     databaseId: t.exposeInt('id', {
       extensions: exposesColumn('id'),
@@ -163,23 +159,6 @@ builder.prismaNode('ReplicationStep', {
       description: 'Node of the guest used as the clone source.',
     }),
     targetNode: t.exposeString('targetNode', { description: 'Target node.' }),
-    remoteClusterId: t.string({
-      ...crossClusterField('ReplicationStep', 'remoteClusterId'),
-      description:
-        'For a transfer, the ID of the target cluster. `targetNode` is then the node of the intermediate clone.',
-    }),
-    remoteNode: t.string({
-      ...crossClusterField('ReplicationStep', 'remoteNode'),
-      description: 'For a transfer, the node in the target cluster.',
-    }),
-    remoteVmid: t.int({
-      ...crossClusterField('ReplicationStep', 'remoteVmid'),
-      description: 'For a transfer, the VMID in the target cluster.',
-    }),
-    remoteUpid: t.string({
-      ...crossClusterField('ReplicationStep', 'remoteUpid'),
-      description: 'For a transfer, the UPID of the receiving Proxmox task.',
-    }),
     targetStorage: t.exposeString('targetStorage', {
       nullable: true,
       description: 'Target storage for the disks. Null if they use the same storages as the source.',
@@ -220,3 +199,24 @@ builder.prismaNode('ReplicationStep', {
     run: t.relation('run', { ...belongsTo('run'), description: 'The run that contains the step.' }),
   }),
 });
+
+// Fields of transfers between clusters.
+builder.prismaObjectFields('ReplicationStep', (t) => ({
+  remoteClusterId: t.string({
+    ...crossClusterField('ReplicationStep', 'remoteClusterId'),
+    description:
+      'For a transfer, the ID of the target cluster. `targetNode` is then the node of the intermediate clone.',
+  }),
+  remoteNode: t.string({
+    ...crossClusterField('ReplicationStep', 'remoteNode'),
+    description: 'For a transfer, the node in the target cluster.',
+  }),
+  remoteVmid: t.int({
+    ...crossClusterField('ReplicationStep', 'remoteVmid'),
+    description: 'For a transfer, the VMID in the target cluster.',
+  }),
+  remoteUpid: t.string({
+    ...crossClusterField('ReplicationStep', 'remoteUpid'),
+    description: 'For a transfer, the UPID of the receiving Proxmox task.',
+  }),
+}));

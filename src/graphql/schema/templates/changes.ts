@@ -2,9 +2,8 @@ import type { Prisma, TemplateChange } from '../../../../prisma/generated/sqlite
 import { isUnchanged, type TableVersions } from '../../../store/revision.ts';
 import { all } from '../../../store/sql/sql.ts';
 import type { GraphqlContext } from '../../context.ts';
-import { parseRowId } from '../../ids.ts';
 import { describeRoot, exposesColumn } from '../../sql/descriptors.ts';
-import { belongsTo } from '../../sql/fields.ts';
+import { belongsTo, nodeOptions } from '../../sql/fields.ts';
 import { validateFilterValues, writeOperators } from '../../sql/filters.ts';
 import { pageComplexity, totalCountField, type PageArguments, type PagedList } from '../../sql/pagination.ts';
 import { resolvePage } from '../../sql/resolvers.ts';
@@ -14,12 +13,8 @@ import { builder } from '../builder.ts';
 import { ChangeKind } from '../enums.ts';
 
 export const TemplateChangeRef = builder.prismaNode('TemplateChange', {
-  extensions: { model: 'TemplateChange' },
-  nullable: true,
+  ...nodeOptions('TemplateChange'),
   description: "An entry in a template's change history.",
-  id: { field: 'id', description: 'Global ID, for use with `Query.node`.' },
-  select: {},
-  findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
     databaseId: t.exposeInt('id', {
       extensions: exposesColumn('id'),

@@ -123,7 +123,7 @@ const Stats = builder.objectRef<TemplateCounts>('Stats').implement({
 
 function countByNode(groups: readonly TemplateGroup[]): NodeCountShape[] {
   const byName = sumCountsBy(groups, ({ node }) => node ?? '');
-  return byName.map(({ heading, total }) => ({ node: heading === '' ? null : heading, ...total }));
+  return byName.map(({ key, total }) => ({ node: key === '' ? null : key, ...total }));
 }
 
 function countByCluster(groups: readonly TemplateGroup[]): ClusterCountShape[] {

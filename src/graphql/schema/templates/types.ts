@@ -1,19 +1,14 @@
 import type { Template } from '../../../../prisma/generated/sqlite/client.ts';
-import { parseRowId } from '../../ids.ts';
 import { replicaLink, sourceLink } from '../../loaders.ts';
 import { describeField, exposesColumn } from '../../sql/descriptors.ts';
-import { belongsTo, computed, crossClusterField } from '../../sql/fields.ts';
+import { belongsTo, computed, crossClusterField, nodeOptions } from '../../sql/fields.ts';
 import { builder } from '../builder.ts';
 import { splitList } from '../conversions.ts';
 import { GuestKind, TemplateState } from '../enums.ts';
 
 export const TemplateRef = builder.prismaNode('Template', {
-  extensions: { model: 'Template' },
-  nullable: true,
+  ...nodeOptions('Template'),
   description: 'A Proxmox template: an original, a replica or a class base template.',
-  id: { field: 'id', description: 'Global ID, for use with `Query.node`.' },
-  select: {},
-  findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
     databaseId: t.exposeInt('id', {
       extensions: exposesColumn('id'),
@@ -81,7 +76,7 @@ export const TemplateRef = builder.prismaNode('Template', {
     lastVerifiedAt: t.expose('lastVerifiedAt', {
       type: 'DateTime',
       nullable: true,
-      description: 'When a scan last found the storage. Null if never found.',
+      description: 'When a scan last found the template. Null if never found.',
     }),
     missingSince: t.expose('missingSince', {
       type: 'DateTime',

@@ -6,7 +6,7 @@ import { RequestError } from '../../errors.ts';
 import { parseId } from '../../ids.ts';
 import { builder } from '../builder.ts';
 import { ChangeKind, HubEventKind } from '../enums.ts';
-import { dropNulls, idempotencyKeyDescription } from '../inputs.ts';
+import { dropNulls, idempotencyKeyDescription, inputArgument } from '../inputs.ts';
 import { definePayload, runMutation } from '../payloads.ts';
 import { WebhookRef } from './types.ts';
 
@@ -55,7 +55,7 @@ const UpdateWebhookInput = builder.inputType('UpdateWebhookInput', {
   }),
 });
 
-function addWebhookPayload(name: string, description: string) {
+function defineWebhookPayload(name: string, description: string) {
   return definePayload<Webhook>(name, {
     description,
     fields: (t) => ({
@@ -68,16 +68,14 @@ function addWebhookPayload(name: string, description: string) {
   });
 }
 
-const CreatePayload = addWebhookPayload('CreateWebhookPayload', 'The new webhook.');
-const UpdatePayload = addWebhookPayload('UpdateWebhookPayload', 'The updated webhook.');
+const CreatePayload = defineWebhookPayload('CreateWebhookPayload', 'The new webhook.');
+const UpdatePayload = defineWebhookPayload('UpdateWebhookPayload', 'The updated webhook.');
 
 builder.mutationFields((t) => ({
   createWebhook: t.field({
     authScopes: { hubAdmin: true },
     type: CreatePayload,
-    args: {
-      input: t.arg({ type: CreateWebhookInput, required: true, description: 'The webhook to create.' }),
-    },
+    args: inputArgument(CreateWebhookInput, 'The webhook to create.'),
     description: 'Creates a webhook that receives future events.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => requireWebhooks(context).create(dropNulls(input))),
@@ -85,9 +83,7 @@ builder.mutationFields((t) => ({
   updateWebhook: t.field({
     authScopes: { hubAdmin: true },
     type: UpdatePayload,
-    args: {
-      input: t.arg({ type: UpdateWebhookInput, required: true, description: 'The changes to apply.' }),
-    },
+    args: inputArgument(UpdateWebhookInput, 'The changes to apply.'),
     description: 'Updates a webhook. Pending deliveries use the new URL and secret.',
     resolve: (_parent, { input: { id, clusterId, ...changes } }, context) =>
       runMutation(async () =>
@@ -117,9 +113,7 @@ builder.mutationField('deleteWebhook', (t) =>
   t.field({
     authScopes: { hubAdmin: true },
     type: DeleteWebhookPayload,
-    args: {
-      input: t.arg({ type: DeleteWebhookInput, required: true, description: 'The webhook to delete.' }),
-    },
+    args: inputArgument(DeleteWebhookInput, 'The webhook to delete.'),
     description: 'Deletes a webhook and its delivery history. Pending deliveries are discarded.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => {
@@ -169,7 +163,7 @@ builder.mutationField('testWebhook', (t) =>
   t.field({
     authScopes: { hubAdmin: true },
     type: TestWebhookPayload,
-    args: { input: t.arg({ type: TestWebhookInput, required: true, description: 'The webhook to test.' }) },
+    args: inputArgument(TestWebhookInput, 'The webhook to test.'),
     description:
       'Sends a signed TEST event, even if the webhook is disabled, and waits up to 5 seconds for the response.',
     resolve: (_parent, { input }, context) =>

@@ -1,7 +1,7 @@
 import * as stored from '../../../../prisma/generated/sqlite/enums.ts';
 import type { RowRef } from '../../../store/sql/row-ref.ts';
 import { all, sql, type Sql } from '../../../store/sql/sql.ts';
-import { parseRowId } from '../../ids.ts';
+import { nodeOptions } from '../../sql/fields.ts';
 import { pageComplexity, totalCountField, type PageArguments, type PagedList } from '../../sql/pagination.ts';
 import { resolvePage } from '../../sql/resolvers.ts';
 import { builder } from '../builder.ts';
@@ -48,13 +48,9 @@ const HubEventRef = builder.prismaObject('HubEvent', {
 });
 
 const WebhookDeliveryRef = builder.prismaNode('WebhookDelivery', {
-  extensions: { model: 'WebhookDelivery' },
+  ...nodeOptions('WebhookDelivery'),
   authScopes: { hubAdmin: true },
-  nullable: true,
   description: 'The delivery of one change or event to a webhook. Retained for 30 days after completion.',
-  id: { field: 'id', description: 'Global ID, for use with `Query.node`.' },
-  select: {},
-  findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
     databaseId: t.exposeInt('id', { description: 'Database ID, sent in the `webhook-id` header.' }),
     changeId: t.exposeInt('changeId', {
@@ -135,14 +131,10 @@ function isInState(state: State, row: RowRef): Sql {
 }
 
 export const WebhookRef = builder.prismaNode('Webhook', {
-  extensions: { model: 'Webhook' },
+  ...nodeOptions('Webhook'),
   authScopes: { hubAdmin: true },
-  nullable: true,
   description:
     'An endpoint that receives template changes and events as signed POST requests. Its secret is never returned.',
-  id: { field: 'id', description: 'Global ID, for use with `Query.node`.' },
-  select: {},
-  findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
     databaseId: t.exposeInt('id', { description: 'Database ID of the webhook.' }),
     url: t.exposeString('url', { description: 'Delivery URL.' }),

@@ -53,10 +53,9 @@ export function planPage(
   const connection = getNamedType(type);
   if (!isObjectType(connection)) return undefined;
   const columns = new PageColumns(new RowRef(scope.target, list.model, 't'), scope);
-  const write = writeObject(connection, selected, {
-    selectionContext: scope.selectionContext,
-    write: (field) => writeConnectionField(connection, field, columns),
-  });
+  const write = writeObject(connection, selected, scope, (field) =>
+    writeConnectionField(connection, field, columns),
+  );
   if (!write) return undefined;
   const statement = sql`SELECT ${selectRows(columns, list, request)} AS found, ${selectTotal(columns, list, request)} AS total`;
   return {
@@ -124,18 +123,15 @@ function writeEdges(
   columns: PageColumns,
 ): WritePage | undefined {
   columns.hasRows = true;
-  const write = writeObject<readonly string[]>(type, selected, {
-    selectionContext: columns.scope.selectionContext,
-    write: (field) => {
-      if (field.name === 'cursor') {
-        columns.hasPositions = true;
-        return (row) => `"${writeCursor(row.at(-1) ?? '')}"`;
-      }
-      const nodeType = getNamedType(type.getFields()[field.name]?.type);
-      if (field.name !== 'node' || !isObjectType(nodeType)) return undefined;
-      const index = columns.add(nodeType, field);
-      return index === undefined ? undefined : (row) => row[index] ?? '';
-    },
+  const write = writeObject<readonly string[]>(type, selected, columns.scope, (field) => {
+    if (field.name === 'cursor') {
+      columns.hasPositions = true;
+      return writeRowCursor;
+    }
+    const nodeType = getNamedType(type.getFields()[field.name]?.type);
+    if (field.name !== 'node' || !isObjectType(nodeType)) return undefined;
+    const index = columns.add(nodeType, field);
+    return index === undefined ? undefined : (row) => row[index] ?? '';
   });
   return write && (({ rows }) => `[${rows.map(write).join(',')}]`);
 }
@@ -145,16 +141,13 @@ function writePageInfo(
   selected: SelectedField,
   columns: PageColumns,
 ): WritePage | undefined {
-  return writeObject<SerializedPage>(type, selected, {
-    selectionContext: columns.scope.selectionContext,
-    write: ({ name }) => {
-      columns.hasRows = true;
-      if (name === 'hasNextPage') return ({ hasNextPage }) => String(hasNextPage);
-      if (name === 'hasPreviousPage') return ({ hasPreviousPage }) => String(hasPreviousPage);
-      columns.hasPositions = true;
-      if (name === 'startCursor') return ({ rows }) => writeRowCursor(rows[0]);
-      return name === 'endCursor' ? ({ rows }) => writeRowCursor(rows.at(-1)) : undefined;
-    },
+  return writeObject<SerializedPage>(type, selected, columns.scope, ({ name }) => {
+    columns.hasRows = true;
+    if (name === 'hasNextPage') return ({ hasNextPage }) => String(hasNextPage);
+    if (name === 'hasPreviousPage') return ({ hasPreviousPage }) => String(hasPreviousPage);
+    columns.hasPositions = true;
+    if (name === 'startCursor') return ({ rows }) => writeRowCursor(rows[0]);
+    return name === 'endCursor' ? ({ rows }) => writeRowCursor(rows.at(-1)) : undefined;
   });
 }
 

@@ -12,14 +12,7 @@ import { z } from 'zod';
 import { asList, decodeColumn, encodeColumns, type ColumnValue } from '../../../store/sql/json-codec.ts';
 import type { RowRef } from '../../../store/sql/row-ref.ts';
 import { all, empty, raw, sql, type Sql } from '../../../store/sql/sql.ts';
-import type {
-  ComputedRead,
-  CountRead,
-  FieldRead,
-  LinkRead,
-  RelationRead,
-  SubqueryRead,
-} from '../descriptors.ts';
+import type { ComputedRead, CountRead, FieldRead, RelationRead, SubqueryRead } from '../descriptors.ts';
 import { writeOrder, type Order, type Orders } from '../rows.ts';
 import { isColumnCompatible, writeColumn, writeNumberOr } from './column-json.ts';
 import { joinParts, ResolverFallback, type JsonParts } from './json-parts.ts';
@@ -37,22 +30,21 @@ export interface SelectedRow {
  * Builds SQL that serializes the selected fields of a row as JSON. Returns undefined if any field needs a
  * resolver.
  */
-export function writeRow({ type, fields, row }: SelectedRow, scope: PlanScope): JsonParts | undefined {
+export function writeRow(selectedRow: SelectedRow, scope: PlanScope): JsonParts | undefined {
   const parts: JsonParts[number][] = ['{'];
-  for (const [index, field] of fields.entries()) {
-    const value = writeField({ type, row }, field, scope);
+  for (const [index, field] of selectedRow.fields.entries()) {
+    const value = writeField(selectedRow, field, scope);
     if (!value) return undefined;
     parts.push(`${index === 0 ? '' : ','}"${field.key}":`, ...value);
   }
   return [...parts, '}'];
 }
 
-interface Owner {
-  readonly type: GraphQLObjectType;
-  readonly row: RowRef;
-}
-
-function writeField({ type, row }: Owner, selected: SelectedField, scope: PlanScope): JsonParts | undefined {
+function writeField(
+  { type, row }: SelectedRow,
+  selected: SelectedField,
+  scope: PlanScope,
+): JsonParts | undefined {
   if (selected.name === '__typename') return [`"${type.name}"`];
   const field = type.getFields()[selected.name];
   if (!field || field.args.length > 0) return undefined;
@@ -84,8 +76,14 @@ function writeDescribed(read: FieldRead, rowField: RowField, scope: PlanScope): 
         : writeNumberOr(row.column(read.column), read.none);
     case 'relation':
       return writeRelated(read, rowField, scope);
-    case 'link':
-      return writeLinked(read, rowField, scope);
+    case 'link': {
+      const other = row.sibling(read.model);
+      return writeNestedRows(
+        { row: other, where: read.where(other, row), orders: read.orders },
+        rowField,
+        scope,
+      );
+    }
     case 'count':
       return writeCount(read, row);
     case 'computed':
@@ -113,15 +111,6 @@ function writeRelated(
     rowField,
     scope,
   );
-}
-
-function writeLinked(
-  { model, where, orders }: LinkRead,
-  rowField: RowField,
-  scope: PlanScope,
-): JsonParts | undefined {
-  const row = rowField.row.sibling(model);
-  return writeNestedRows({ row, where: where(row, rowField.row), orders }, rowField, scope);
 }
 
 function writeNestedRows(

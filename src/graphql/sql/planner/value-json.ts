@@ -59,10 +59,7 @@ function writePresent(
   if (isLeafType(type)) return (value) => JSON.stringify(type.coerceOutputValue(value));
   if (!isObjectType(type)) return undefined;
   return isPlainType(type)
-    ? writeObject(type, selected, {
-        selectionContext: scope.selectionContext,
-        write: (field) => writeField(type, field, scope),
-      })
+    ? writeObject(type, selected, scope, (field) => writeField(type, field, scope))
     : scope.embed?.(type, selected);
 }
 
@@ -92,13 +89,8 @@ function findResolver({ name, resolve }: GraphQLField<unknown, unknown>): (objec
 export function writeObject<Source>(
   type: GraphQLObjectType,
   selected: SelectedField,
-  {
-    selectionContext,
-    write,
-  }: {
-    selectionContext: SelectionContext;
-    write: (field: SelectedField) => ((source: Source) => string) | undefined;
-  },
+  { selectionContext }: ValueScope,
+  write: (field: SelectedField) => ((source: Source) => string) | undefined,
 ): ((source: Source) => string) | undefined {
   const writers: ((source: Source) => string)[] = [];
   for (const field of collectSubfields(type, selected, selectionContext)) {

@@ -165,12 +165,7 @@ function preferClusterWithNode(rows: readonly Candidate[]): readonly Candidate[]
 
 /** Returns the best-ranked candidate. The first one wins ties. */
 function pickNearest(candidates: readonly Candidate[], node: SqlValue): Candidate | null {
-  const [first, ...others] = candidates;
-  if (!first) return null;
-  return others.reduce(
-    (best, candidate) => (rankCandidate(candidate, node) < rankCandidate(best, node) ? candidate : best),
-    first,
-  );
+  return candidates.toSorted((a, b) => rankCandidate(a, node) - rankCandidate(b, node))[0] ?? null;
 }
 
 /** Lower is better. */

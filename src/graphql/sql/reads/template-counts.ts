@@ -89,16 +89,16 @@ export function sumCounts(groups: Iterable<TemplateCount>): TemplateCount {
   return { count, bytes };
 }
 
-/** Sums the groups that share a heading, sorted by heading. */
+/** Sums the groups that share a key, sorted by key. */
 export function sumCountsBy<Group extends TemplateCount>(
   groups: readonly Group[],
-  heading: (group: Group) => string,
-): { heading: string; groups: [Group, ...Group[]]; total: TemplateCount }[] {
-  return [...Map.groupBy(groups, heading)]
+  getKey: (group: Group) => string,
+): { key: string; groups: [Group, ...Group[]]; total: TemplateCount }[] {
+  return [...Map.groupBy(groups, getKey)]
     .sort(([left], [right]) => compareStrings(left, right))
     .flatMap(([name, [first, ...rest]]) => {
       if (!first) return [];
       const members: [Group, ...Group[]] = [first, ...rest];
-      return [{ heading: name, groups: members, total: sumCounts(members) }];
+      return [{ key: name, groups: members, total: sumCounts(members) }];
     });
 }

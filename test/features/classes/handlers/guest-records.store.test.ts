@@ -49,11 +49,11 @@ async function addStep(more: Partial<StepRow>): Promise<StepRow> {
 
 const machines = () => store.prisma.classMachine.findMany({ orderBy: { id: 'asc' } });
 
-describe('class VM records', () => {
+describe('tracking class VMs in the database', () => {
   it.each([
     ['CLASS_STUDENT', 'STUDENT', 200],
     ['CLASS_TEACHER', 'TEACHER', null],
-  ] as const)('records a %s step with role %s and base %s', async (kind, role, baseVmid) => {
+  ] as const)('records the guest of a %s step with role %s and base %s', async (kind, role, baseVmid) => {
     await recordClassMachine(store.prisma, await addStep({ kind }), now);
     expect(await machines()).toMatchObject([{ role, baseVmid, vmid: 300, state: 'PRESENT', managed: true }]);
   });

@@ -92,7 +92,7 @@ describe('toClassStepSpecs', () => {
       expect(spec.recipe.remove).toEqual(['onboot', 'startup']);
   });
 
-  it('omits the node from shared storage keys and clones directly to the target node', () => {
+  it('clones directly to the target node on shared storage and omits the node from the storage key', () => {
     const shared = toSpecs(planDeployment(shareStorage(facts), { students: 4, teacher: true }));
     const students = findCreateSpec(shared, 'CLASS_STUDENT');
     expect(students.every(({ recipe }) => recipe.storages?.join() === 'ceph')).toBe(true);
@@ -119,7 +119,7 @@ describe('toClassStepSpecs', () => {
     expect(removal?.recipe).toEqual({ stop: true, classId: 7, after: [student?.token] });
   });
 
-  it('keeps the tags of the original if the class has none', () => {
+  it('keeps the tags of the original if the class defines no tags', () => {
     const [base] = findCreateSpec(toSpecs(plan, { ...row, tags: '' }), 'CLASS_BASE');
     expect(base?.recipe.set).toEqual({});
   });

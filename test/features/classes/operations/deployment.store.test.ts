@@ -5,7 +5,7 @@ import { openClassroom, type Classroom } from '../support/classroom.ts';
 let classroom: Classroom;
 afterEach(() => classroom.close());
 
-describe.each(['data', 'thin', 'nas'] as const)('a class of 30 on 3 nodes, originals on %s', (storage) => {
+describe.each(['data', 'thin', 'nas'] as const)('deploying a class of 30 students to 3 nodes with originals on %s', (storage) => {
   it('creates a teacher VM, bases and 30 evenly spread linked clones', async () => {
     classroom = await openClassroom({ storage });
     const { classes, store } = classroom;

@@ -49,7 +49,7 @@ describe('registerClassTemplate', () => {
     expect(classroom.guests().find(({ vmid }) => vmid === base)?.config['description']).toBeUndefined();
   });
 
-  it('writes a marker on request, from which a scan restores the registration', async () => {
+  it('optionally writes a lineage marker so that a scan can restore the registration', async () => {
     const { id } = await open();
     await register(id, { writeMarker: true });
     const description = classroom.guests().find(({ vmid }) => vmid === base)?.config['description'];
@@ -64,7 +64,7 @@ describe('registerClassTemplate', () => {
     expect(row).toMatchObject({ isClassTemplate: true, classId: id, sourceVmid: original });
   });
 
-  it('clones student VMs from the registered base and keeps it when the class is deleted', async () => {
+  it('registers a base that is used to clone student VMs and survives class deletion', async () => {
     const { id } = await open();
     await register(id, { writeMarker: true });
     await classroom.finish(classroom.classes.deployClass({ classId: id, students: 4, trigger: 'COMMAND' }));
@@ -137,7 +137,7 @@ describe('registerClassTemplate', () => {
     await expect(register(other.id)).rejects.toMatchObject({ code: 'BELONGS_TO_ANOTHER_CLASS' });
   });
 
-  it('registers without verification in offline mode, where other operations are rejected', async () => {
+  it('registers a template without verifying it in offline mode, which rejects other operations', async () => {
     const { id } = await open();
     const { store, clock } = classroom;
     const offline = createClassService({

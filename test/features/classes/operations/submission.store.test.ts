@@ -97,7 +97,7 @@ it('a rejected addStudents request writes nothing and can be repeated', async ()
   expect(JSON.parse(after.settings)).toMatchObject({ students: 5 });
 });
 
-it('deletes a class that has no cluster without a run', async () => {
+it('starts no run to delete a class that has no cluster', async () => {
   const { id } = await classroom.store.prisma.class.create({ data: { name: 'Paper', state: 'DRAFT' } });
   const { run, plan } = await classroom.drive(
     classroom.classes.deleteClass({ classId: id, trigger: 'MUTATION' }),
@@ -116,7 +116,7 @@ it('a rejected deletion leaves the class state unchanged', async () => {
   await reset();
 });
 
-it('rejects deleting an empty class that is deployed concurrently', async () => {
+it('rejects deleting an empty class while another request is deploying it', async () => {
   await classroom.finish(classroom.classes.deleteClass({ classId, confirm: 'Linux', trigger: 'MUTATION' }));
   const input = { name: 'Unix', clusterId, sourceVmid: original, students: 1, teacherMachine: false };
   classId = (await classroom.drive(classroom.classes.createClass(input))).id;

@@ -20,7 +20,7 @@ function plan(facts: ClassFacts, nodes: string[], refresh = false) {
   return { chosen: Object.fromEntries(chosen), create: create.map(({ key, transfer }) => [key, transfer]) };
 }
 
-describe('on local storage', () => {
+describe('planning class bases on local storage', () => {
   it('creates one base per node', () => {
     expect(plan(createClassFacts(), ['pve1', 'pve2'])).toEqual({
       chosen: { pve1: 'base-pve1', pve2: 'base-pve2' },
@@ -39,7 +39,7 @@ describe('on local storage', () => {
     });
   });
 
-  it('a refresh reuses only bases of the current or an unknown generation', () => {
+  it('reuses a base during a refresh only if its generation is current or unknown', () => {
     const bases = [base(1, 'pve1', 'old'), { ...base(2, 'pve2'), sourceGeneration: undefined }];
     const facts = createClassFacts({ bases });
     expect(plan(facts, ['pve1', 'pve2'], true).chosen).toEqual({ pve1: 'base-pve1', pve2: 2 });
@@ -57,11 +57,11 @@ describe('on local storage', () => {
   });
 });
 
-describe('on shared storage', () => {
+describe('planning class bases on shared storage', () => {
   it.each([
     [['pve1', 'pve2'], 'base-pve1', 'SAME_NODE'],
     [['pve3', 'pve2'], 'base-pve2', 'TARGET'],
-  ])('one base serves %j', (nodes, key, transfer) => {
+  ])('creates a single base for the nodes %j', (nodes, key, transfer) => {
     expect(plan(shareStorage(createClassFacts()), nodes)).toEqual({
       chosen: Object.fromEntries(nodes.map((node) => [node, key])),
       create: [[key, transfer]],

@@ -55,7 +55,7 @@ describe('planDeletion', () => {
     expect(plan.keep).toEqual([]);
   });
 
-  it('makes a base wait only for student VMs that may depend on it', () => {
+  it('makes the removal of a base wait only for the student VMs that may depend on that base', () => {
     const others = [
       createGuest({ vmid: 303 }),
       createGuest({ vmid: 304, baseVmid: 201 }),
@@ -84,7 +84,7 @@ describe('planDeletion', () => {
     expect(plan).toMatchObject({ remove: [], keep: [{ vmid: 301, reason: 'NO_LONGER_MANAGED' }] });
   });
 
-  it('attempts removal only for guests whose status is unknown', () => {
+  it('attempts to remove a guest that could not be inspected, but not a deleted or unmanaged guest', () => {
     const guests = [
       createGuest({ vmid: 301, status: 'UNSEEN' }),
       createGuest({ vmid: 302, status: 'OTHER' }),

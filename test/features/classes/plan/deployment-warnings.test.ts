@@ -111,7 +111,7 @@ it.each([
   [generation, 'BASE', 0],
   [undefined, 'BASE', 0],
 ] as const)(
-  'checks for mixed generations with a base from %s and a new %s',
+  'checks for mixed generations if a base has generation %s and a new %s guest is planned',
   (sourceGeneration, role, count) => {
     const bases = [{ vmid: 10_001, node: 'pve1', name: 'base', sourceGeneration, removable: true }];
     const warnings = warn(createClassFacts({ bases }), [guest(role, 'pve1')]);

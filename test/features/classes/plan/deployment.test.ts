@@ -34,7 +34,7 @@ const clusters: fc.Arbitrary<ClassFacts> = fc
     return shared ? shareStorage(facts) : facts;
   });
 
-describe('planDeployment of a class of 30 on 3 nodes', () => {
+describe('planDeployment for 30 students on 3 nodes', () => {
   it('accepts a VMID range of exactly the required size and rejects a smaller one', () => {
     const facts = createClassFacts();
     const needed = planDeployment(facts, complete).create.length;
@@ -46,7 +46,7 @@ describe('planDeployment of a class of 30 on 3 nodes', () => {
     expect(() => planIn(needed - 1)).toThrow(`needs ${needed} VMIDs`);
   });
 
-  it('creates a base on each node and clones students locally on local storage', () => {
+  it('creates a base on each node and clones the student VMs there if the storage is local', () => {
     const plan = planDeployment(createClassFacts(), complete);
     expect(plan.create.map(({ role }) => role)).toEqual([
       ...Array.from({ length: 3 }, () => 'BASE'),
@@ -64,7 +64,7 @@ describe('planDeployment of a class of 30 on 3 nodes', () => {
     expect(plan.warnings).toEqual([]);
   });
 
-  it('creates one base and clones directly to the target nodes on shared storage', () => {
+  it('creates one base and clones it directly to the target nodes if the storage is shared', () => {
     const plan = planDeployment(shareStorage(createClassFacts()), complete);
     expect(plan.create.filter(({ role }) => role === 'BASE')).toMatchObject([
       { node: 'pve1', transfer: 'SAME_NODE', full: true },
@@ -105,7 +105,7 @@ describe('teacher VM placement', () => {
   });
 });
 
-it('clones added students from the existing bases even if the original was rebuilt', () => {
+it('clones the VMs of new students from the existing bases even if the original was rebuilt', () => {
   const before = applyPlan(
     createClassFacts(),
     planDeployment(createClassFacts(), { students: 3, teacher: false }),
@@ -145,7 +145,7 @@ describe('planDeployment validation', () => {
     expect(students.every(({ full, bytes }) => full && bytes === 8 * gib)).toBe(true);
   });
 
-  it('rejects a source that Proxmox cannot link, regardless of storage type', () => {
+  it('rejects a source from which Proxmox cannot create linked clones, regardless of storage type', () => {
     const facts = createClassFacts();
     const rejected = { ...facts, source: { ...facts.source, canLink: false } };
     expect(() => planDeployment(rejected, complete)).toThrow(
@@ -189,7 +189,7 @@ describe('planDeployment validation', () => {
 });
 
 describe('planDeployment', () => {
-  it('places the teacher VM by free memory if the source node is offline', () => {
+  it('places the teacher VM on the node with the most free memory if the source node is offline', () => {
     const nodes = [
       createNodeFacts('pve1', { online: false }),
       createNodeFacts('pve2', { freeMemory: undefined }),
@@ -263,7 +263,7 @@ describe('planDeployment', () => {
     );
   });
 
-  it('spreads students over the nodes so that counts differ by at most one', () => {
+  it('spreads students so that the number per node differs by at most one', () => {
     fc.assert(
       fc.property(clusters, fc.integer({ min: 6, max: 60 }), (facts, students) => {
         const counts = countByNode(planDeployment(facts, { students, teacher: false }));

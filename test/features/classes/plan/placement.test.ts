@@ -30,7 +30,7 @@ describe('placeStudents', () => {
     expect(count(nodes, placeStudents({ nodes, count: 30, memory: gib }).nodes)).toEqual([10, 10, 10]);
   });
 
-  it('breaks ties by free memory', () => {
+  it('prefers the node with more free memory if nodes have equally many students', () => {
     const nodes = [
       { node: 'a', freeMemory: 4 * gib, students: 0 },
       { node: 'b', freeMemory: 8 * gib, students: 0 },
@@ -38,7 +38,7 @@ describe('placeStudents', () => {
     expect(placeStudents({ nodes, count: 1, memory: gib }).nodes).toEqual(['b']);
   });
 
-  it('places VMs that exceed the free memory and counts them as overcommitted', () => {
+  it('still places VMs that do not fit in free memory and counts them as overcommitted', () => {
     const nodes = [{ node: 'a', freeMemory: 2 * gib, students: 0 }];
     expect(placeStudents({ nodes, count: 3, memory: gib })).toEqual({
       nodes: ['a', 'a', 'a'],
@@ -60,7 +60,7 @@ describe('placeStudents', () => {
     );
   });
 
-  it('keeps node counts within one of each other if there is enough memory', () => {
+  it('balances the nodes to within one student if there is enough memory', () => {
     fc.assert(
       fc.property(capacities, fc.nat(60), fc.nat(8), (inputs, wanted, size) => {
         const memory = size * gib;

@@ -14,7 +14,7 @@ function rebuild(facts: ClassFacts): ClassFacts {
 }
 
 describe('planReset', () => {
-  it('recreates the VM on the same node and base, then removes the old VM', () => {
+  it('creates a new VM on the same node from the same base, then removes the old VM', () => {
     const facts = deploy();
     const old = facts.students.find(({ number }) => number === 2);
     const plan = planReset(facts, { numbers: [2], refreshBase: false });
@@ -24,7 +24,7 @@ describe('planReset', () => {
     expect(plan.remove).toMatchObject([{ vmid: old?.vmid, after: ['student-2'] }]);
   });
 
-  it('rolls out a new generation per student and removes the old base with its last VM', () => {
+  it('moves each reset student to the new generation and removes the old base once no VM uses it', () => {
     let facts = rebuild(deploy(3, createClassFacts({ nodes: [createNodeFacts('pve1')] })));
     const [oldBase] = facts.bases;
     for (const number of [1, 2, 3]) {

@@ -32,7 +32,7 @@ function compute({ spec, source, nodes }: ClassFacts, storage?: string) {
 }
 
 describe('computeStorageCapabilities', () => {
-  it('clones directly to the target node if every storage is shared', () => {
+  it('allows cloning directly to the target node if every storage is shared', () => {
     expect(
       compute(
         createCase([
@@ -67,7 +67,7 @@ describe('computeStorageCapabilities', () => {
         ['CLOUDINIT', 'dir'],
       ],
     ],
-  ] as const)('does not clone across nodes with %s', (_title, drives) => {
+  ] as const)('does not allow cloning across nodes with %s', (_title, drives) => {
     const found = compute(createCase(drives.map(([use, storage]) => [use, storage])));
     expect(found).toMatchObject({ copyToTarget: false, linkToTarget: false });
   });

@@ -11,7 +11,7 @@ const ranges = fc.array(
 );
 
 describe('chooseRange', () => {
-  it('allocates blocks of 100 starting at 10000', () => {
+  it('allocates blocks of 100 VMIDs, starting at 10000', () => {
     expect(chooseRange({ size: 64, taken: new Set([100]), ranges: [] })).toEqual({
       first: 10_000,
       last: 10_099,

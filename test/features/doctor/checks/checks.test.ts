@@ -117,7 +117,7 @@ describe('checkVmids', () => {
     [{ first: 100, last: 199 }, [100, 101, 500], 'ok', '98 of VMIDs 100 to 199 are free'],
     [{ first: 100, last: 149 }, [100], 'warn', 'only 49 of VMIDs 100 to 149 are free'],
     [{ first: 100, last: 101 }, [100, 101], 'fail', /^VMIDs 100 to 101 are all in use/],
-  ])('rates range %j with %j in use as %s', (range, taken, level, message) => {
+  ])('rates the VMID range %j, with VMIDs %j in use, as %s', (range, taken, level, message) => {
     expect(checkVmids(range, taken)).toMatchObject({ level, message: expect.stringMatching(message) });
   });
 });

@@ -3,7 +3,7 @@ import { checkLinks } from '../../../../src/features/doctor/checks/links.ts';
 
 const open = { toClusterId: 'edge', errorCode: null, errorMessage: null, endpoints: [], lines: [] };
 
-test('passes a link with no blocked transfers', () => {
+test('the link check passes if no transfers are blocked', () => {
   const excluded = [{ state: 'EXCLUDED', reason: 'The link excludes template 9000' }];
   expect(checkLinks([{ ...open, lines: excluded }])).toEqual([
     { level: 'ok', subject: 'link', message: 'to edge: no problems found' },

@@ -52,7 +52,7 @@ describe('listRequirements', () => {
     expect(listRolePrivileges('7.4-17')).not.toContain('SDN.Use');
   });
 
-  it('requires privileges on all storages if some are hidden', () => {
+  it('requires privileges on all storages if some storages are hidden from the account', () => {
     const hidden = listRequirements({ ...demand, storages: [], storagesHidden: true });
     expect(hidden).toContainEqual(
       expect.objectContaining({
@@ -82,7 +82,7 @@ describe('checkPrivileges', () => {
     ]);
   });
 
-  it('reports a missing privilege with commands for the token and, if needed, its user', () => {
+  it('reports a missing privilege and the commands that grant it to the token and, if needed, the user', () => {
     const lacking = without('SDN.Use');
     const [check, ...others] = runCheck(lacking, lacking);
     expect(others).toEqual([]);
@@ -111,13 +111,13 @@ describe('checkPrivileges', () => {
     );
   });
 
-  it('grants the token the role on the highest path where it has less than its user', () => {
+  it('suggests granting the role on the highest path where the token has fewer privileges than its user', () => {
     const effective = new Map([...without(), ['/sdn/zones', { '/sdn/zones': {} }], [zone, { [zone]: {} }]]);
     const commands = runCheck(effective, without())[0]?.commands;
     expect(commands).toContain("pveum acl modify /sdn/zones -token 'hub@pve!main' -role TemplateHub");
   });
 
-  it('grants the role only to the user if both user and token lack the privilege', () => {
+  it('suggests granting the role only to the user if both the user and the token lack the privilege', () => {
     const lacking = new Map([...without(), [zone, { [zone]: {} }]]);
     const commands = runCheck(lacking, lacking)[0]?.commands?.join();
     expect(commands).toContain('-user');
@@ -136,7 +136,7 @@ describe('checkPrivileges', () => {
     );
   });
 
-  it('warns and preserves existing privileges if those of the user cannot be read', () => {
+  it("warns if the user's privileges cannot be read, and suggests commands that preserve them", () => {
     const checks = runCheck(hold([]));
     expect(checks.at(-1)).toMatchObject({
       level: 'warn',

@@ -26,7 +26,7 @@ test('returns CHANNEL_EMPTY for a channel without a version', () => {
   expect(resolveTemplate(request, empty, 0).reasonCode).toBe('CHANNEL_EMPTY');
 });
 
-test('each rollback goes further back and skips unusable versions', () => {
+test('each channel rollback selects an earlier version and skips unusable versions', () => {
   const moves = ['1', '2', '3'].map((toVersion) => ({ toVersion }));
   expect(findPreviousVersion(moves, () => true)).toBe('2');
   expect(findPreviousVersion(moves, (version) => version !== '2')).toBe('1');

@@ -15,7 +15,7 @@ const since = new Date(today - 40 * day);
 const original = { id: 1, name: 'x-1', generation: 'a' };
 
 describe('findOriginalsToRemove', () => {
-  it('selects only retired versions without a channel in families with removeOriginals', () => {
+  it('selects a retired version only if no channel points to it and its family enables removeOriginals', () => {
     const setting = fc.record({ removeOriginals: fc.boolean(), isPointedTo: fc.boolean(), keep: fc.nat(3) });
     fc.assert(
       fc.property(families, originals, fc.infiniteStream(setting), (specs, inputs, settings) => {
@@ -75,7 +75,7 @@ describe('findOriginalsToRemove', () => {
     expect(computeRemovalDate({ graceDays: 30 }, { since })).toEqual(new Date(today - 10 * day));
   });
 
-  it('keeps originals by default and if their generation is unknown', () => {
+  it('keeps originals by default, and always keeps those whose generation is unknown', () => {
     const silent = familySchema.parse({
       name: 'x',
       originals: { names: ['x-*'] },

@@ -59,7 +59,7 @@ describe('isSameTags', () => {
     [['a'], [], false],
     [[], ['a'], false],
     [['a', 'b'], ['a', 'c'], false],
-  ])('%o and %o: %o', (first, other, expected) => {
+  ])('compares %o with %o and returns %o', (first, other, expected) => {
     expect(isSameTags(first, other)).toBe(expected);
   });
 });

@@ -23,7 +23,7 @@ describe('computeDesiredTags', () => {
     expect(compute({ tags }, policy)).toEqual({ tags, byPolicy: null, channels: [] });
   });
 
-  it('treats tags that a replica shares with its original as copied', () => {
+  it('assumes that tags present on both a replica and its original were copied from the original', () => {
     expect(compute({ tags: ['old', 'mine'], originalTags: ['OLD', 'linux'] }, policy)).toEqual({
       tags: ['mine', 'linux', 'copy'],
       byPolicy: ['linux', 'copy'],
@@ -31,7 +31,7 @@ describe('computeDesiredTags', () => {
     });
   });
 
-  it('applies only changes since the last reconciliation', () => {
+  it('applies only the tag changes made since the last reconciliation', () => {
     const last = { byPolicy: ['linux', 'copy'], channels: [] };
     const originalTags = ['gold', 'linux'];
     expect(compute({ tags: ['linux', 'mine'], last, originalTags }, policy).tags).toEqual([
@@ -41,7 +41,7 @@ describe('computeDesiredTags', () => {
     ]);
   });
 
-  it('restores the tags of the original and stops tracking when the tag policy is removed', () => {
+  it("restores the original's tags on a replica and stops tracking them when the tag policy is removed", () => {
     const last = { byPolicy: ['copy'], channels: [] };
     expect(compute({ tags: ['copy', 'mine'], last, originalTags: ['old'] })).toEqual({
       tags: ['mine', 'old'],

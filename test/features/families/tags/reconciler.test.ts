@@ -147,7 +147,7 @@ describe('channel tags', { timeout: 90_000 }, () => {
     expect(await readTags()).toEqual(everywhere('channel-latest;channel-stable;linux;old', ''));
   });
 
-  it('are restored after manual edits without changing other tags or outdating replicas', async () => {
+  it('are restored after manual edits without changing other tags or marking replicas as outdated', async () => {
     await promote('9000');
     await reconcile();
     await configure(9000, { tags: 'channel-other;mine' });
@@ -181,7 +181,7 @@ describe('channel tags', { timeout: 90_000 }, () => {
     expect(await readTags()).toEqual(everywhere('linux;old', ''));
   });
 
-  it('are retried with backoff on a locked template without delaying the others', async () => {
+  it('are retried with backoff on a locked template without delaying other templates', async () => {
     await configure(9000, { lock: 'backup' });
     await promote('9000');
     await reconcile();
@@ -209,7 +209,7 @@ describe('channel tags', { timeout: 90_000 }, () => {
     expect(await readTagErrors()).toEqual([]);
   });
 
-  it('are deferred until an offline node is back online', async () => {
+  it('are not written to the templates of an offline node until the node is back online', async () => {
     await laboratory.simulator.control({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve3' } });
     await sleep(60_000);
     await promote('9000');
@@ -228,7 +228,7 @@ describe('channel tags', { timeout: 90_000 }, () => {
     expect(await readTagErrors()).toEqual([]);
   });
 
-  it('record an error that names the missing privilege', async () => {
+  it('are reported with the name of the missing privilege if Proxmox denies the update', async () => {
     const role = { id: 'Reader', privileges: ['VM.Audit', 'Sys.Audit', 'Datastore.Audit'] };
     await laboratory.simulator.control({ do: 'set-role', role });
     const acl = { path: '/vms/9000', type: 'user', id: user, role: 'Reader' } as const;
@@ -301,7 +301,7 @@ describe('replica tag policy', { timeout: 90_000 }, () => {
     expect(changes).toEqual([]);
   });
 
-  it('updates existing replicas, follows the original and preserves manual edits', async () => {
+  it('updates the tags of existing replicas, follows tag changes on the original and keeps manual edits', async () => {
     const copies = async () => {
       const { '9000 on pve2': first, '9000 on pve3': second, '9001 on pve1': other } = await readTags();
       return [first, second, other];

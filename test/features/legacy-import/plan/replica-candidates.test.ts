@@ -30,7 +30,7 @@ describe('formatLegacyReplicaName', () => {
 });
 
 describe('findReplicaCandidates', () => {
-  it('traces unflagged replicas and replicas of replicas to their original', () => {
+  it('finds the original of replicas that lack the replica flag or were cloned from other replicas', () => {
     const found = findReplicaCandidates([
       template(100, 'x'),
       template(201, 'x-replica-pve2', { node: 'pve2', isReplica: true, sourceVmid: 100 }),
@@ -74,7 +74,7 @@ describe('findReplicaCandidates', () => {
     ).toEqual([]);
   });
 
-  it('terminates on duplicate names', () => {
+  it('does not loop forever if templates have the same name', () => {
     const names = fc.array(
       fc.constantFrom('x', 'x-replica-a', 'x-replica-a-replica-b', 'x-replica-b', '-replica-a'),
     );

@@ -69,8 +69,8 @@ function findReason(result: ReturnType<typeof plan>) {
   return result.lines[0]?.reason?.code;
 }
 
-describe('planned transfers', () => {
-  it('transfers each original without a current copy exactly once', () => {
+describe('the transfer planner', () => {
+  it('plans exactly one transfer for each original that has no current copy on the target cluster', () => {
     fc.assert(
       fc.property(
         fc.uniqueArray(fc.integer({ min: 100, max: 140 }), { maxLength: 12 }),
@@ -167,7 +167,7 @@ describe('no transfer is planned if', () => {
     expect(findReason(plan([huge]))).toMatch(/^NO_SPACE/);
   });
 
-  it('Proxmox rejected it before, nothing changed and no retry was requested', () => {
+  it('Proxmox has already rejected the transfer, nothing has changed and no retry was requested', () => {
     const basis = plan([original]).steps[0]?.basis ?? '';
     const rejections = [{ sourceVmid: 9000, runId: 7, message: 'No.', basis }];
     expect(plan([original], [], { rejections }).lines[0]).toMatchObject({

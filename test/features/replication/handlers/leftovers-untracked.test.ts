@@ -34,7 +34,7 @@ function untracked(node: string, generation = '0123456789abcdef'): UntrackedClon
   return { guest: { ...guest, marker, address: { ...guest.address, node } } };
 }
 
-test('assigns an untracked clone to a step that targets its node or clones on its node', () => {
+test("a step adopts an untracked clone found on the step's target node or source node", () => {
   const steps = [planned('pve2'), planned('pve3')];
   const onTarget = assignUntrackedClones(steps, [untracked('pve3')]);
   expect(onTarget.adopted.map(({ step }) => step.targetNode)).toEqual(['pve3']);
@@ -44,7 +44,7 @@ test('assigns an untracked clone to a step that targets its node or clones on it
   ).toEqual(['pve2']);
 });
 
-test('treats untracked clones as surplus if they are outdated, on unrelated nodes or duplicates', () => {
+test('treats an untracked clone as surplus if it is outdated, is a duplicate or is on an unrelated node', () => {
   const steps = [planned('pve2')];
   const untrackedClones = [
     untracked('pve1', 'ffffffffffffffff'),

@@ -39,14 +39,14 @@ beforeEach(async () => {
 
 const guests = () => laboratory.simulator.state().clusters[0]?.guests ?? [];
 
-test('removes the leftover and replicates after the policy is corrected', async () => {
+test('removes the leftover guest and creates the replica after the policy is corrected', async () => {
   await laboratory.settle(laboratory.boot({ policy: { storage: { pve2: 'new' } } }));
   const copies = guests().filter(({ name }) => name === 'template-9000-replica');
   expect(copies).toMatchObject([{ node: 'pve2', template: true }]);
   expect(copies[0]?.config['scsi0']).toMatch(/^new:/);
 });
 
-test('an explicit retry creates a replica even if a hidden guest has reused the VMID of the leftover', async () => {
+test("an explicit retry creates a replica even if a hidden guest has reused the leftover guest's VMID", async () => {
   await control({ do: 'remove-guest', cluster: clusterId, vmid: 100 });
   await control({ do: 'add-guest', cluster: clusterId, guest: { vmid: 100, node: 'pve1', name: 'payroll' } });
   await control({

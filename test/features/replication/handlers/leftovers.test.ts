@@ -20,7 +20,7 @@ function planWith(status: PlannedPlacementStatus): Plan {
   };
 }
 
-test('keeps the step and blocks its placement if the guest is hidden', () => {
+test('keeps a failed step and blocks its placement if the account cannot see the guest', () => {
   expect(
     reopenStep({ step: failed, inspection: { state: 'hidden' } }, { runId: 2, plan: planWith('EXCLUDED') }),
   ).toMatchObject({
@@ -29,7 +29,7 @@ test('keeps the step and blocks its placement if the guest is hidden', () => {
   });
 });
 
-test('releases the VMID if the guest no longer exists', () => {
+test('releases the VMID of a failed step if its guest no longer exists', () => {
   const plan = planWith('EXCLUDED');
   expect(reopenStep({ step: failed, inspection: { state: 'absent' } }, { runId: 2, plan })).toMatchObject({
     change: { vmid: null },
@@ -37,7 +37,7 @@ test('releases the VMID if the guest no longer exists', () => {
   });
 });
 
-test('keeps the step and blocks its placement if the node is unreachable', () => {
+test('keeps a failed step and blocks its placement if the node is unreachable', () => {
   expect(
     reopenStep({ step: failed, inspection: undefined }, { runId: 2, plan: planWith('PLANNED') }),
   ).toMatchObject({
@@ -46,7 +46,7 @@ test('keeps the step and blocks its placement if the node is unreachable', () =>
   });
 });
 
-test('marks the step done if the guest became a template despite the failure', () => {
+test('marks a failed step as done if its guest was converted to a template anyway', () => {
   const inspection = buildPresentGuest({ template: '1' });
   expect(reopenStep({ step: failed, inspection }, { runId: 2, plan: planWith('PRESENT') })).toMatchObject({
     change: { phase: 'DONE' },
@@ -54,7 +54,7 @@ test('marks the step done if the guest became a template despite the failure', (
   });
 });
 
-test('rolls back a guest that is no longer needed in the new run', () => {
+test('rolls back a failed step if the new run no longer needs its guest', () => {
   const { change, active } = reopenStep(
     { step: failed, inspection: buildPresentGuest() },
     { runId: 2, plan: planWith('PRESENT') },
@@ -63,7 +63,7 @@ test('rolls back a guest that is no longer needed in the new run', () => {
   expect(change).toMatchObject({ runId: 2, phase: 'ROLLING_BACK' });
 });
 
-test('leaves the step unchanged while its placement is blocked', () => {
+test('leaves a failed step unchanged while its placement is blocked', () => {
   expect(
     reopenStep({ step: failed, inspection: buildPresentGuest() }, { runId: 2, plan: planWith('BLOCKED') }),
   ).toMatchObject({
@@ -83,7 +83,7 @@ test('preserves cleanup advice when a step is reopened', () => {
   expect(readCloneState({ parameters: written })).toMatchObject({ verdict: 'CANCEL', rounds: 0, advice });
 });
 
-test('a hidden guest does not block an explicit retry', () => {
+test('a guest that the account cannot see does not block an explicit retry', () => {
   const order = { runId: 2, plan: planWith('PLANNED'), request: { retry: true } };
   expect(reopenStep({ step: failed, inspection: { state: 'hidden' } }, order)).toMatchObject({
     change: {},

@@ -81,7 +81,7 @@ describe('a replica step', () => {
     });
   });
 
-  it('stores the planned values in its columns', () => {
+  it('stores the planned values in its database row', () => {
     check((planned, row) => {
       const { sourceVmid, sourceNode, sourceGeneration, cloneSourceVmid, cloneSourceNode, targetNode } =
         planned;

@@ -10,7 +10,7 @@ describe('multiple rows with the same VMID', () => {
     row(201, { name: 'late' }),
   ];
 
-  it('merge into one template, preferring the row with a source in any order', () => {
+  it('are merged into one template, and the row that has a source wins regardless of row order', () => {
     const shuffled = fc.shuffledSubarray(rows, { minLength: 3 });
     fc.assert(
       fc.property(shuffled, (some) => {
@@ -38,7 +38,7 @@ it.each([
   expect(sources.map((source) => source.name)).toEqual([name]);
 });
 
-it('includes unobserved templates unless they are missing or confirmed deleted', () => {
+it('includes templates that the scan did not see, unless they are marked missing or confirmed deleted', () => {
   const rows = [row(201), row(202, { state: 'MISSING' }), row(203), row(204, { state: 'ORPHANED' })];
   const model = buildClusterModel(input({ ...cluster(), gone: [203] }, { rows }));
   expect(model.sources.map(({ vmid, seen }) => [vmid, seen])).toEqual([

@@ -31,7 +31,7 @@ it.each([
   [{ nodes: ['pve2'] }, false],
   [{ vmids: [101], nodes: ['pve1'] }, false],
   [{ vmids: [100], nodes: ['pve2'] }, false],
-])('request %j covers template 100 on pve1: %s', (request, covered) => {
+])('checks whether request %j covers template 100 on pve1 (expected: %s)', (request, covered) => {
   expect(isRequested(request, { source: { vmid: 100 }, node: 'pve1' })).toBe(covered);
 });
 
@@ -58,7 +58,7 @@ describe('a template on shared storage', () => {
     [{ ide2: 'none,media=cdrom' }, 'SHARED_STORAGE'],
     [{ unused0: 'local:100/vm-100-disk-1.raw' }, 'SHARED_STORAGE'],
     [{ scsi1: 'local:100/base-100-disk-1.raw,size=1G' }, undefined],
-  ])('with additional drives %j has reason %s', (overrides, code) => {
+  ])('with the additional drives %j gets the placement reason %s', (overrides, code) => {
     expect(place({ config: { ...onSan, ...overrides } }, policy)).toBe(code);
     expect(place({ config: { ...onSan, ...overrides } })).toBeUndefined();
   });
@@ -73,7 +73,7 @@ describe('a template on shared storage', () => {
   });
 });
 
-it('blocks an unobserved template and names its node if known', () => {
+it('blocks a template that the scan did not see, and names its node if the node is known', () => {
   const rows = [row(100, { node: null }), row(101, { node: 'pve1' })];
   const observation = observe({ nodes: [node('pve1'), node('pve2')] });
   const { placements } = planReplication(input(observation, { rows, policy: { sharedStorage: 'skip' } }));

@@ -34,7 +34,7 @@ describe('every plan', () => {
     });
   });
 
-  it('has at most one step per placement, and none for copying or synced placements', () => {
+  it('has at most one step per placement, and no step for placements that are Copying or Synced', () => {
     check((planned) => {
       const plan = planReplication(planned);
       const pairs = plan.steps.map(pairOf);
@@ -46,7 +46,7 @@ describe('every plan', () => {
     });
   });
 
-  it('has one placement per source and node, with a copy method only if it has a step', () => {
+  it('has one placement per source and node, and sets a copy method only on placements that have a step', () => {
     check((planned) => {
       const plan = planReplication(planned);
       const pairs = plan.placements.map(({ sourceVmid, node }) => `${sourceVmid}/${node}`);
@@ -159,7 +159,7 @@ describe('every plan', () => {
     });
   });
 
-  it('avoids copies that Proxmox would reject, and does not block on unknown facts', () => {
+  it('avoids copies that Proxmox would reject, but does not block a copy because information is missing', () => {
     check((planned) => {
       const { facts = unknownFacts, observation } = planned;
       for (const step of planReplication(planned).steps) {
@@ -193,7 +193,7 @@ describe('every plan', () => {
     });
   });
 
-  it('repeats rejected copies only on an explicit retry if nothing has changed', () => {
+  it('repeats a rejected copy under unchanged conditions only if a retry was requested', () => {
     check((planned) => {
       const { steps } = planReplication(planned);
       const rejections = steps.map(({ sourceVmid, targetNode, basis }) => ({
@@ -245,7 +245,7 @@ describe('every plan', () => {
     );
   });
 
-  it('converges to an empty plan without creating duplicates', () => {
+  it('leads to an empty plan after repeated runs, without creating duplicate replicas', () => {
     check((planned) => {
       const created: string[] = [];
       let observation = planned.observation;

@@ -99,7 +99,7 @@ describe('planReplication', () => {
     expect(planReplication(input(observation)).steps).toEqual([]);
   });
 
-  it('assumes that a recorded but unobserved replica still exists', () => {
+  it('assumes that a recorded replica still exists even if the scan did not see it', () => {
     const observation = cluster(template({ vmid: 100, node: 'pve1' }));
     const rows = [
       row(201, { isReplica: true, sourceVmid: 100, node: 'pve2' }),
@@ -211,7 +211,7 @@ describe('policies', () => {
     expect([...chosen].sort()).toEqual(vmids);
   });
 
-  it('exclude nodes and templates with a reason', () => {
+  it('exclude nodes and templates and report the reason', () => {
     const policy = { nodes: { exclude: ['*3'] }, templates: { exclude: { vmids: [101] } } };
     expect(placements(input(observation, { policy }))).toEqual([
       '100@pve1 PRESENT',
@@ -228,13 +228,13 @@ describe('policies', () => {
     expect(steps(input(observation, { policy, request: { vmids: [101] } }))).toEqual([]);
   });
 
-  it('let a request narrow the nodes', () => {
+  it('allow a request to select a subset of the nodes', () => {
     const planned = input(observation, { request: { vmids: [100], nodes: ['pve3'] } });
     expect(steps(planned)).toEqual(['100→pve3']);
     expect(placements(planned)).toContain('100@pve2 PLANNED NOT_REQUESTED');
   });
 
-  it('skip templates on shared storage if configured', () => {
+  it('can be configured to skip templates on shared storage', () => {
     const shared = cluster(
       template({ vmid: 100, node: 'pve1', config: { scsi0: 'san:100/base-100-disk-0.raw,size=1G' } }),
     );
@@ -362,12 +362,12 @@ describe('a deleted source', () => {
     gone: [100],
   };
 
-  it('leaves orphans that are neither removed nor replicated', () => {
+  it('leaves orphaned replicas that are neither removed nor replicated', () => {
     const plan = planReplication(input(observation));
     expect([plan.steps, plan.removals, plan.placements]).toEqual([[], [], []]);
   });
 
-  it('has its orphans removed if the policy is "remove"', () => {
+  it('has its orphaned replicas removed if the orphan policy is "remove"', () => {
     const policy = { orphans: 'remove' as const };
     expect(planReplication(input(observation, { policy })).removals).toMatchObject([
       { vmid: 201, cause: 'ORPHANED' },
@@ -381,7 +381,7 @@ describe('a deleted source', () => {
     ['are kept while it is rebuilt', { builtAt: 2000 }, 0],
     ['are removed if another VM reuses its VMID', { builtAt: 2000, name: 'payroll' }, 1],
     ['are removed if a container reuses its VMID', { kind: 'lxc' }, 1],
-  ])('its replicas %s', (_title, overrides, count) => {
+  ])('leaves replicas that %s', (_title, overrides, count) => {
     const guest = { vmid: 100, kind: 'qemu', node: 'pve1', name: 't100', template: false } as const;
     const guests = [{ ...guest, running: false, tags: [], builtAt: 1000, ...overrides }];
     const rows = [row(100, { state: 'MISSING', builtAt: new Date(1000) })];

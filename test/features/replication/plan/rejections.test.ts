@@ -66,7 +66,7 @@ describe('a rejected copy', () => {
     expect(retries(buildInput({ facts }))).toBe(true);
   });
 
-  it('is not retried because of irrelevant changes or unknown facts', () => {
+  it('is not retried if only irrelevant details change or information is missing', () => {
     const { storages, ...observation } = cluster(original());
     const fuller = storages.map((item) => ({ ...item, available: 700 * gibibyte }));
     expect(retries(buildInput({}, { ...observation, storages: fuller }))).toBe(false);

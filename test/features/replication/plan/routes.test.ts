@@ -49,7 +49,7 @@ describe('a template on shared storage', () => {
     });
   });
 
-  it('uses another storage if the target lacks access, which Proxmox does not check', () => {
+  it('uses another storage if the target node cannot access the shared one (Proxmox does not check this)', () => {
     const { step } = plan([san('pve1'), local('pve1'), local('pve2')], source(onSan));
     expect(step).toMatchObject({
       method: 'CONVERTING_CLONE',
@@ -100,7 +100,7 @@ describe('a template on local storage', () => {
     });
   });
 
-  it('is migrated with targetstorage if the storage types are compatible', () => {
+  it('is migrated with the "targetstorage" option if the storage types are compatible', () => {
     const { step } = plan([thin('pve1'), local('pve2')], source(onThin));
     expect(step).toMatchObject({
       method: 'LOCAL_MIGRATE_STORAGE',
@@ -128,7 +128,7 @@ describe('a template on local storage', () => {
     });
   });
 
-  it('is cloned off ZFS before migrating to another storage type', () => {
+  it('is cloned from ZFS to another storage first if the target storage is not ZFS', () => {
     const { step } = plan([zfs('pve1'), thin('pve1'), local('pve2')], source(onZfs));
     expect(step).toMatchObject({
       method: 'CONVERTING_CLONE',
@@ -146,7 +146,7 @@ describe('a template on local storage', () => {
     });
   });
 
-  it('is cloned to another storage if its own no longer accepts images', () => {
+  it('is cloned to another storage if its current storage no longer accepts disk images', () => {
     const bare = (nodeName: string) => storage(`${nodeName}/local`, { content: ['iso', 'snippets'] });
     const storages = [bare('pve1'), bare('pve2'), thin('pve1'), thin('pve2')];
     const { step } = plan(storages, source(onLocal));
@@ -179,7 +179,7 @@ describe('disks on several storages', () => {
     expect(step?.storages.toSorted()).toEqual(['pve1/local', 'pve1/thin', 'pve2/local', 'pve2/thin']);
   });
 
-  it('are consolidated on one storage, as raw if necessary, if the target lacks a storage', () => {
+  it('are moved to a single storage, in raw format if necessary, if the target lacks one of their storages', () => {
     expect(plan([...here, thin('pve2')], source(config)).step).toMatchObject({
       method: 'CONVERTING_CLONE',
       clone: { storage: 'thin', format: undefined },
@@ -288,15 +288,15 @@ describe('containers', () => {
     expect(reason?.code).toBe('NO_STORAGE');
   });
 
-  it('on ZFS require ZFS on the target', () => {
+  it('that are stored on ZFS require ZFS storage on the target node', () => {
     const container = source({ rootfs: 'tank:basevol-100-disk-0,size=4G' }, 'lxc');
     expect(plan([zfs('pve1'), zfs('pve2')], container).step?.method).toBe('LOCAL_MIGRATE');
     expect(plan([zfs('pve1'), local('pve2')], container).reason?.code).toBe('FORMAT_NOT_CONVERTIBLE');
   });
 });
 
-describe('the copy', () => {
-  it('does not inherit protection or onboot', () => {
+describe('a planned copy', () => {
+  it('does not inherit the "protection" or "onboot" option', () => {
     const config = {
       ...onLocal,
       protection: '1',
@@ -308,7 +308,7 @@ describe('the copy', () => {
     expect(step?.prepare).toEqual({ detach: [], remove: ['protection', 'onboot'] });
   });
 
-  it('keeps a hook script and an image that the target can reach', () => {
+  it('keeps a hook script and an ISO image that the target node can access', () => {
     const config = { ...onSan, hookscript: 'san:snippets/hook.pl', ide2: 'san:iso/debian.iso,media=cdrom' };
     const { step } = plan([san('pve1'), san('pve2')], source(config));
     expect(step).toMatchObject({ method: 'SHARED_TARGET', prepare: { detach: [], remove: [] } });
@@ -349,7 +349,7 @@ it('does not count ISOs or unused disks against storage concurrency limits', () 
   ]);
 });
 
-it('prefers a converting clone to a route that transfers data between nodes', () => {
+it('converts the disk format while cloning if that avoids transferring data between nodes', () => {
   const names = ['pve1', 'pve2', 'pve3'];
   const original = source({ scsi0: 'fast:base-100-disk-0,size=10G' });
   const generation = original.details?.generation ?? '';

@@ -58,7 +58,7 @@ describe('a host device', () => {
     expect(plan({ config: { ...onLocal, [key]: value } }).step).toBeDefined();
   });
 
-  it('that prevents only migration is copied on shared storage with a warning', () => {
+  it('causes only a warning on shared storage if it prevents migration but not cloning', () => {
     const { step, warnings } = plan({ config: { ...onSan, serial0: '/dev/ttyS0' }, storages: san });
     expect(step?.method).toBe('SHARED_TARGET');
     expect(warnings).toContain('HOST_DEVICE');
@@ -102,7 +102,7 @@ describe('a mapped device', () => {
     });
   });
 
-  it('that the target lacks causes only a warning if no migration is needed', () => {
+  it('causes only a warning if the target node lacks the mapping and no migration is needed', () => {
     const shared = { ...onSan, hostpci0: 'mapping=gpu' };
     const { step, warnings } = plan({ config: shared, storages: san, facts: mappings('pve1') });
     expect(step?.method).toBe('SHARED_TARGET');
@@ -122,7 +122,7 @@ describe('a CD drive', () => {
     },
   );
 
-  it('has a local ISO ejected with a warning, and causes no warning if empty', () => {
+  it('is emptied with a warning if it holds a local ISO, and causes no warning if it is already empty', () => {
     const iso = plan({ config: { ...onLocal, ide2: 'local:iso/debian.iso,media=cdrom' } });
     expect(iso.step?.prepare.detach).toEqual(['ide2']);
     expect(iso.warnings).toEqual(['ISO_EJECTED']);
@@ -138,7 +138,7 @@ describe('a CD drive', () => {
   });
 });
 
-describe('resources required to start the guest', () => {
+describe('checking the resources that a guest needs to start', () => {
   it('warns if the target lacks a bridge', () => {
     const config = { ...onLocal, net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr1', net1: 'e1000,bridge=vnet7' };
     const bridges = (...names: string[]) => ({ bridges: new Map([['pve2', new Set(names)]]) });
@@ -162,7 +162,7 @@ describe('resources required to start the guest', () => {
     expect(plan({ config }).warnings).toEqual([]);
   });
 
-  it('removes a hook script that the target lacks if connected as root', () => {
+  it('removes a hook script that the target node lacks if the account is root', () => {
     const config = { ...onLocal, hookscript: 'local:snippets/hook.pl' };
     const files = new Map([['pve2/local', new Set<string>()]]);
     const byRoot = plan({ config, facts: { isRoot: true, files } });

@@ -38,12 +38,12 @@ describe('replicationPolicySchema', () => {
     expect(policy.quietHours[0]?.days).toHaveLength(7);
   });
 
-  it('accepts a range with a single VMID', () => {
+  it('accepts a VMID range that contains a single VMID', () => {
     const vmidRange = { first: 900, last: 900 };
     expect(replicationPolicySchema.parse({ vmidRange }).vmidRange).toEqual(vmidRange);
   });
 
-  it('survives a JSON round trip', () => {
+  it('parses a policy unchanged after a JSON round trip', () => {
     const policy = replicationPolicySchema.parse({
       templates: { include: { tags: ['gold'] } },
       vmidRange: { first: 900, last: 999 },

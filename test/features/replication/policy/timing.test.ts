@@ -33,7 +33,7 @@ describe('findNextRunTime', () => {
     expect(isDue(nightly, { lastStartedAt, now: at('2026-01-11T01:00:00Z'), intervalMs: hour })).toBe(true);
   });
 
-  it('catches up on missed runs only once', () => {
+  it('schedules a single catch-up run after several missed runs', () => {
     const now = at('2026-01-20T12:00:00Z');
     expect(isDue(nightly, { lastStartedAt: at('2026-01-10T12:00:00Z'), now, intervalMs: hour })).toBe(true);
     expect(isDue(nightly, { lastStartedAt: now, now, intervalMs: hour })).toBe(false);
@@ -73,7 +73,7 @@ describe('inQuietHours', () => {
     expect(inQuietHours(hours, at(time))).toBe(quiet);
   });
 
-  it('becomes false exactly at findQuietEnd', () => {
+  it('becomes false exactly at the time that findQuietEnd returns', () => {
     const moment = fc.integer({ min: at('2026-01-01T00:00:00Z'), max: at('2026-12-31T00:00:00Z') });
     fc.assert(
       fc.property(moment, fc.constantFrom(office, night), (now, hours) => {
@@ -85,13 +85,13 @@ describe('inQuietHours', () => {
     );
   });
 
-  it('becomes true at findQuietStart', () => {
+  it('becomes true at the time that findQuietStart returns', () => {
     expect(findQuietStart(office, at('2026-01-12T11:30:20Z'))).toBe(at('2026-01-12T07:00:00Z'));
     expect(findQuietStart(office, at('2026-01-12T07:00:00Z'))).toBe(at('2026-01-12T07:00:00Z'));
     expect(findQuietStart(office, at('2026-01-12T06:59:00Z'))).toBeUndefined();
   });
 
-  it('has no start or end for a permanent window', () => {
+  it('finds no start or end if quiet hours apply at all times', () => {
     const always = policy({ quietHours: [{ from: '00:00', to: '00:00' }] });
     expect([findQuietStart(always, 0), findQuietEnd(always, 0)]).toEqual([undefined, undefined]);
   });
