@@ -44,7 +44,7 @@ export interface AuditLog {
     work: () => Promise<Result>,
     toResult: (settled: { readonly result: Result } | { readonly error: unknown }) => AuditResult,
   ): Promise<Result>;
-  /** Records a denial. Identical denials from one address within a minute share a row with a count. */
+  /** Records a denial. Identical denials from one address within a minute are counted in one row. */
   recordDenial(denial: AuditDenial): void;
   /** Waits for pending writes. */
   flush(): Promise<void>;
@@ -79,7 +79,10 @@ export function createAuditLog(options: AuditLogOptions): AuditLog {
 
 /** Identical denials within this window share one row. */
 const denialWindowMs = 60_000;
-/** Detailed rows per caller and window. Further denials share one row per code. Anonymous clients count as one caller. */
+/**
+ * Maximum number of detailed rows per caller in each window. Further denials are counted in one row per error
+ * code. All anonymous clients count as one caller.
+ */
 const maxDetailedRows = 100;
 
 const flushIntervalMs = 1000;

@@ -16,13 +16,13 @@ export interface Caller {
   readonly tokenId: number | null;
 }
 
-/** The caller that presents `API_TOKEN`. */
+/** The identity of a client that authenticates with `API_TOKEN`. */
 export const bootstrapAdmin: Caller = { name: 'API_TOKEN', role: 'ADMIN', clusters: null, tokenId: null };
 
-/** The caller of a loopback-only server on which authentication is not configured. */
+/** The identity of every client if the server is loopback-only and has no authentication. */
 export const localAdmin: Caller = { name: 'anyone', role: 'ADMIN', clusters: null, tokenId: null };
 
-/** The caller for CLI commands that open the database directly, and for the server's own actions. */
+/** The identity used by the server itself and by CLI commands that open the database directly. */
 export const systemCaller: Caller = { name: 'command line', role: 'ADMIN', clusters: null, tokenId: null };
 
 /** Returns the name to attribute an action to, or undefined if authentication is not configured. */
@@ -40,7 +40,10 @@ export function describeCaller({ role, clusters }: Pick<Caller, 'role' | 'cluste
   return clusters === null ? `the role ${role}` : `the role ${role} restricted to specific clusters`;
 }
 
-/** Checks whether the caller administers all clusters, which global resources such as tokens require. */
+/**
+ * Checks whether the caller is an administrator of all clusters. Only such callers may manage global
+ * resources, such as tokens.
+ */
 export function isHubAdmin(caller: Pick<Caller, 'role' | 'clusters'>): boolean {
   return caller.clusters === null && hasRole(caller, 'ADMIN');
 }
@@ -50,7 +53,7 @@ export function accessScopeKey({ role, clusters }: Pick<Caller, 'role' | 'cluste
   return clusters === null ? role : `${role} ${JSON.stringify(clusters.toSorted())}`;
 }
 
-/** The caller on public routes. It has no access to any cluster. */
+/** The identity used on public routes. It has no access to any cluster. */
 export const anonymousCaller: Caller = { name: 'nobody', role: 'VIEWER', clusters: [], tokenId: null };
 
 export function canAccessCluster({ clusters }: Pick<Caller, 'clusters'>, clusterId: string): boolean {

@@ -26,7 +26,7 @@ function redactProperty(key: string, value: unknown): unknown {
   return /url$/i.test(key) && typeof value === 'string' ? redactUrl(value) : redact(value);
 }
 
-/** Keeps only the origin: the path or query of a webhook URL is often its credential. */
+/** Reduces a URL to its origin, because the path or query of a webhook URL often holds a secret. */
 function redactUrl(text: string): string {
   // With an "@", the parser may mistake part of a malformed password for the host.
   const url = text.includes('@') ? null : URL.parse(text);

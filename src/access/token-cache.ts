@@ -12,7 +12,10 @@ export type TokensById = ReadonlyMap<number, StoredToken>;
 export interface TokenCache {
   /** Returns the cached tokens, or undefined if they must be reloaded. */
   getIfFresh(): TokensById | undefined;
-  /** Reloads the tokens. Concurrent calls share a query, but never one that started before the call. */
+  /**
+   * Reloads the tokens. Concurrent calls may share a database query, but a call never reuses a query that is
+   * already running.
+   */
   read(): Promise<TokensById>;
   /** Updates the token's last-used time, at most once a minute. */
   recordUse(id: number): void;

@@ -15,7 +15,7 @@ import {
   type SecretGenerator,
 } from './token.ts';
 
-/** A token row and its plaintext, which cannot be retrieved later. */
+/** A token's database row and the plaintext token. The plaintext cannot be retrieved later. */
 export interface IssuedToken {
   readonly row: ApiToken;
   readonly text: string;
@@ -110,7 +110,7 @@ async function requireClusters(database: Database, clusterIds: readonly string[]
 const tokenNameSchema = z
   .string()
   .trim()
-  .min(1, 'must not be empty; name the owner or purpose of the token')
+  .min(1, "must not be empty; use a name that describes the token's owner or purpose")
   .max(100, 'must be at most 100 characters long');
 
 export const createTokenSchema = z.strictObject({

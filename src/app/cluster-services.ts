@@ -43,11 +43,11 @@ export interface ClusterServicesOptions {
 
 /** Services for the configured clusters. Recreated when the configuration changes. */
 export interface ClusterServices {
-  /** Undefined in offline mode, like `doctor` and `links`. */
+  /** Undefined in offline mode. The same applies to `doctor` and `links`. */
   readonly replicator: Replicator | undefined;
   readonly classes: ClassService;
   readonly doctor: Doctor | undefined;
-  /** Reconciles versions and tags after a family changes. Does nothing before `start`. */
+  /** Reconciles versions and tags after a family changes. Has no effect until `start` is called. */
   reconcileFamilies(): void;
   readonly links: LinkService | undefined;
   start(): Promise<void>;
@@ -90,7 +90,8 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
     families.trigger();
     if (tags) void families.settled().then(tags.trigger);
   };
-  // Planning commands also scan but must not modify Proxmox, so tags are reconciled only after `start`.
+  // Commands that only compute a plan also scan clusters, but must not modify Proxmox. Tags are therefore
+  // reconciled only after `start` is called.
   replicator?.events.on('scan', () => (isStarted ? reconcile() : families.trigger()));
   replicator?.events.on('assigned', reconcile);
   replicator?.events.on('run', ({ status }) => {
@@ -138,7 +139,10 @@ function toLink({ rules, ...access }: LinkConfig): Link {
   return { ...access, ...linkRulesSchema.parse(rules) };
 }
 
-/** Creates a client per cluster, or none in offline mode. A cluster configured twice uses its first entry. */
+/**
+ * Creates one Proxmox client per cluster, or no clients in offline mode. If a cluster is configured twice,
+ * its first entry is used.
+ */
 function connectClusters({ config, store, clock, ...dependencies }: ClusterServicesOptions): {
   clients: ReadonlyMap<string, ProxmoxClient>;
   duplicates: DuplicateClusterGuard;

@@ -27,9 +27,9 @@ export function listFamilyNames({ families = [] }: Pick<Config, 'families'>): st
 }
 
 /**
- * How long a stopped server's clusters and families stay configured, in case that server returns. They are
- * dropped earlier if another server loads its configuration. This period ends before a cluster is reported as
- * `degraded`.
+ * How long the database keeps the clusters and families of a stopped server marked as configured, in case the
+ * server restarts. The period ends early if another server loads a configuration. It is shorter than the time
+ * after which a cluster is reported as `degraded`.
  */
 const serverRetentionMs = 600_000;
 
@@ -61,8 +61,9 @@ export async function runConfigSync(
 }
 
 /**
- * Saves the configuration again if a stopped server's retention period has expired, or if another server
- * dropped this server's clusters or families because it did not know this server was running.
+ * Saves the configuration again if the saved copy is stale. This happens when the retention period of a
+ * stopped server expires, or when another server, unaware of this one, drops this server's clusters or
+ * families.
  *
  * @returns Whether the configuration was saved.
  */

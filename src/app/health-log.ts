@@ -5,27 +5,27 @@ import type { Log } from '../lib/log.ts';
 /** A logged failure that is not yet resolved. */
 interface ActiveFailure {
   readonly code: string;
-  /** Epoch milliseconds. */
+  /** When the failure began, in epoch milliseconds. */
   readonly since: number;
 }
 
 interface HealthReport {
   readonly clusterId: string;
-  /** Undefined if the scan or run succeeded. */
+  /** The error code, or undefined if the scan or run succeeded. */
   readonly code: string | undefined;
   readonly reason?: string;
   readonly text: string;
   readonly recoveryMessage: string;
 }
 
-/** Log messages by scan error code. */
+/** The message to log for each scan error code. */
 const messagesByCode: Readonly<Record<string, string>> = {
   TLS_UNTRUSTED: 'Cluster certificate is not trusted; no requests will be sent',
   UNAUTHENTICATED: 'Cluster authentication failed',
   SAME_CLUSTER: 'Cluster is configured twice; ignoring this entry',
 };
 
-/** Run error codes that are already logged as scan failures. */
+/** Error codes that are not logged for runs, because they are already logged as scan failures. */
 const clusterErrorCodes = new Set([
   'UNREACHABLE',
   'TLS_UNTRUSTED',
@@ -34,7 +34,7 @@ const clusterErrorCodes = new Set([
   'TIMEOUT',
 ]);
 
-/** Logs each cluster failure once, and again on recovery. */
+/** Logs one message when a cluster starts failing and another when it recovers. */
 export class HealthLog {
   readonly #logger: Log<'info' | 'warn'>;
   readonly #clock: Clock;

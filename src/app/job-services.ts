@@ -43,7 +43,7 @@ import { type ProxmoxClient, createProxmoxClient } from '../proxmox/client.ts';
 
 export interface JobServicesOptions
   extends ReplicatorOptions, Partial<Pick<LinksOptions, 'links' | 'connect'>> {
-  /** Called after the features' own scan listeners. */
+  /** Additional scan listeners, which are called after the built-in listeners. */
   readonly scanListeners?: ReplicationHooks['scanListeners'];
 }
 
@@ -82,9 +82,9 @@ export function createJobServices(options: JobServicesOptions): {
   };
 }
 
-/** The registry of job kinds. To add a kind, extend its Prisma enum and register its handler here. */
+/** Creates a handler for each job kind. To add a kind, extend the Prisma enum and register a handler here. */
 function createJobHandlers(runtime: ReplicationRuntime, links: LinkContext): JobHandlers {
-  // Replication runs also remove class guests, so they update class states too.
+  // A replication run can remove guests that belong to a class, so it must also update class states.
   const onFinished: RunHandler['onFinished'] = (database, run) =>
     finishClassRun(database, run, new Date(runtime.clock.now()));
   const classRun: RunHandler = { pausable: false, onFinished };

@@ -31,9 +31,9 @@ export interface TemplateHubOptions {
   readonly folder?: string;
   readonly clock?: Clock;
   readonly random?: Random;
-  /** Lease duration in milliseconds, under five minutes. Defaults to 25 seconds. */
+  /** Lease duration in milliseconds. Must be less than five minutes. Defaults to 25 seconds. */
   readonly leaseMs?: number;
-  /** Traces HTTP requests, runs and Proxmox calls. Disabled by default. The caller must close it. */
+  /** Optional tracer for HTTP requests, runs and Proxmox calls. The caller must close the tracer. */
   readonly tracing?: Tracing;
   /** Cancels the wait for an unresponsive database. */
   readonly signal?: AbortSignal;
@@ -42,7 +42,7 @@ export interface TemplateHubOptions {
 /** A Template Hub instance. The database is open, but nothing runs until `start` is called. */
 export interface TemplateHub {
   readonly store: Store;
-  /** Undefined in offline mode. */
+  /** The replicator, or undefined in offline mode. */
   readonly replicator: Replicator | undefined;
   /** The service layer, shared by the GraphQL resolvers and the CLI. */
   readonly services: Services;
@@ -172,8 +172,8 @@ interface ReloadableServices {
   current(): ClusterServices;
   start(): Promise<void>;
   /**
-   * Restarts the services if the configuration changed. Calls `record` either way, because another server may
-   * have overwritten the saved configuration. Concurrent calls are serialized.
+   * Restarts the services if the configuration has changed. Always calls `record`, because another server may
+   * have overwritten the saved configuration. Concurrent calls run one at a time.
    */
   replace(config: Config, record: () => Promise<void>): Promise<readonly string[]>;
   stop(): Promise<void>;
@@ -210,7 +210,7 @@ function createReloadableServices(
     start: () => services.start(),
     replace: (nextConfig, record) => {
       const replaced = pendingReload.then(() => replaceNow(nextConfig, record));
-      // A failure is reported to its caller and must not affect later reloads.
+      // A failed reload is reported to the caller and must not affect later reloads.
       pendingReload = replaced.catch(() => undefined);
       return replaced;
     },

@@ -7,7 +7,7 @@ export interface Confirmation {
   readonly options: { readonly yes?: boolean; readonly json?: boolean };
   /** The action as a verb phrase, such as `remove 4 replicas from cluster lab`. */
   readonly action: string;
-  /** Names accepted as confirmation. The prompt shows the first. */
+  /** Names that the user can type to confirm. The prompt shows the first name. */
   readonly names: readonly string[];
 }
 

@@ -17,12 +17,12 @@ export interface TextInput extends NodeJS.ReadableStream {
   readonly isTTY?: boolean;
 }
 
-/** The process resources that commands use, injectable for tests. */
+/** The process resources that commands use. Tests can supply their own. */
 export interface CliContext {
   readonly environment: Environment;
   /** Base directory for relative paths. */
   readonly folder: string;
-  /** If omitted, commands cannot prompt the user. */
+  /** The input stream for prompts. Without it, commands cannot prompt the user. */
   readonly stdin?: TextInput;
   readonly stdout: TextOutput;
   readonly stderr: TextOutput;
@@ -49,7 +49,7 @@ export function createProcessContext(): CliContext {
   };
 }
 
-/** Returns the command to show in hints, given the path of the script or link that was started. */
+/** Returns the command name to show in hints, based on the path that was used to start the CLI. */
 export function detectCommandName(script: string): string {
   const name = basename(script);
   return name === 'hub' || name === 'template-hub' ? name : 'npm run -s hub --';

@@ -3,7 +3,7 @@ import { HubError } from '../lib/hub-error.ts';
 
 export const exitCodes = { done: 0, failed: 1, usage: 2 } as const;
 
-/** A signal interrupted the command before it finished. */
+/** Thrown when a signal interrupts a command. */
 export class InterruptedError extends HubError {
   readonly signal: 'SIGINT' | 'SIGTERM' | 'SIGHUP';
 
@@ -21,14 +21,14 @@ export function signalExitCode({ signal }: InterruptedError): number {
 /** An expected command failure, printed without a stack trace. */
 export class CommandFailed extends HubError {}
 
-/** Invalid command-line arguments. */
+/** Thrown when the command-line arguments are invalid. */
 export class UsageError extends HubError {
   constructor(message: string) {
     super('USAGE', message);
   }
 }
 
-/** Creates the error for an empty configuration, which usually means a wrong working directory. */
+/** Creates the "no clusters configured" error. The usual cause is a wrong working directory. */
 export function noClustersError(otherwise = ''): CommandFailed {
   const message = `No clusters are configured. Create clusters.json or set PVE_HOST${otherwise}`;
   return new CommandFailed('NO_CLUSTERS', message);

@@ -21,7 +21,7 @@ const overrides = {
   logLevel: 'LOG_LEVEL',
 } as const;
 
-/** Lists the overrides present on the command line. */
+/** Lists the environment variables that the given command-line options override. */
 function listOverrides(options: SettingOptions): { variable: string; option: string; value: string }[] {
   const values = new Map<string, unknown>(Object.entries(options));
   return Object.entries(overrides).flatMap(([name, variable]) => {
@@ -68,7 +68,7 @@ export function overrideEnvironment(environment: Environment, options: SettingOp
   };
 }
 
-/** The configured standby replicates DATABASE_URL, so it does not apply to `--database`. */
+/** Disables the standby when `--database` is used, because the standby is a replica of DATABASE_URL. */
 const withoutStandby = { DATABASE_READ_URL: undefined, DATABASE_READ_URL_FILE: undefined };
 
 /**
@@ -91,7 +91,10 @@ export function loadSettings(context: CliContext, options: SettingOptions = {}):
   }
 }
 
-/** Rewrites validation issues to name the option instead of the variable that it overrides. */
+/**
+ * Rewrites validation issues so that they name the command-line option that the user passed, rather than the
+ * corresponding environment variable.
+ */
 function withOptionNames({ issues, warnings }: ConfigError, options: SettingOptions): ConfigError {
   const rename = (text: string) =>
     listOverrides(options).reduce(

@@ -5,7 +5,7 @@ import { parseFingerprint } from '../lib/fingerprint.ts';
 
 const nonEmptyString = z.string().trim().min(1, 'must not be empty');
 
-/** Also accepts strings, 0 and 1, which are common in hand-written files. */
+/** A boolean that can also be written as a string, 0 or 1, as is common in hand-written files. */
 const lenientBoolean = z.union(
   [z.boolean(), z.stringbool(), z.literal([0, 1]).transform((number) => number === 1)],
   {
@@ -52,7 +52,7 @@ const tokenSchema = nonEmptyString.transform((raw, context) => {
   return z.NEVER;
 });
 
-/** An entry in the clusters file. The format is a superset of the legacy application's. */
+/** An entry in the clusters file. Entries written for the legacy application remain valid. */
 export const clusterEntrySchema = z.object({
   id: z.coerce.string().regex(/^[A-Za-z0-9][\w.-]{0,49}$/, 'must be 1–50 letters, digits, ".", "_" or "-"'),
   name: nonEmptyString.optional(),

@@ -21,7 +21,10 @@ export function readClustersFile(
   return content === undefined ? undefined : pickEntries(content, options.file, issues);
 }
 
-/** Reads an optional list from the clusters file. `example` is shown if the section is not a list. */
+/**
+ * Reads an optional list section of the clusters file. If the section is not a list, the error message shows
+ * `example`.
+ */
 export function readSection(
   { file, issues }: { file: string; issues: ConfigIssue[] },
   section: 'families' | 'links',

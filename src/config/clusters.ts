@@ -20,24 +20,25 @@ import { readTextFile } from './text-file.ts';
 
 const maxCertificateBytes = 1_000_000;
 
-/** Maximum edit distance at which an unknown key counts as a typo and is safe to print. */
+/** An unknown key within this edit distance of a valid key is treated as a typo and is safe to print. */
 const maxTypoDistance = 2;
 
 export interface ClusterEntryContext {
   /** Base directory for a relative `ca_file`. */
   readonly folder: string;
-  /** Schema for the `replication` key. If omitted, the policy is passed through unvalidated. */
+  /** Schema that validates the `replication` policy. Without a schema, the policy is not validated. */
   readonly replication?: z.ZodType;
   /** Formats a key's location for error messages. */
   readonly where: (key: string) => string;
   readonly issues: ConfigIssue[];
   readonly warnings: string[];
-  /** Makes credentials optional. */
+  /** Whether offline mode is enabled, in which case credentials are optional. */
   readonly offline?: boolean;
 }
 
 /**
- * Validates a cluster entry, adding issues and warnings to the context. Returns undefined if it is invalid.
+ * Validates a cluster entry and adds any issues and warnings to the context. Returns undefined if the entry
+ * is invalid.
  */
 export function readCluster(raw: unknown, context: ClusterEntryContext): ClusterConfig | undefined {
   const before = context.issues.length;
@@ -61,7 +62,7 @@ export function readCluster(raw: unknown, context: ClusterEntryContext): Cluster
   };
 }
 
-/** Returns the valid fields of an entry and records issues for the rest. */
+/** Returns the valid fields of a cluster entry and records an issue for each invalid field. */
 function readEntry(raw: unknown, context: ClusterEntryContext): Partial<ClusterEntry> {
   const result = clusterEntrySchema.safeParse(raw);
   const where = context.where;
@@ -156,7 +157,7 @@ function describeFileError(error: unknown): string {
   return `${code}: the file cannot be read`;
 }
 
-/** Checks that PEM data contains at least one certificate and that all of them parse. */
+/** Returns whether PEM data contains at least one certificate and no malformed certificates. */
 function containsCertificates(pem: string): boolean {
   const parts = pem.match(/-----BEGIN CERTIFICATE-----[^]*?-----END CERTIFICATE-----/g) ?? [];
   return parts.length > 0 && parts.every(isCertificate);

@@ -20,7 +20,7 @@ export type TlsTrust =
   /** No verification. Credentials can be intercepted. */
   | { readonly mode: 'insecure' };
 
-/** A cluster's settings. `replication` is validated only if its schema is passed to `loadConfig`. */
+/** The settings of one cluster. `replication` is validated only if `loadConfig` is given a schema for it. */
 export interface ClusterConfig {
   /** Stable identifier consisting of letters, digits, `.`, `_` and `-`. */
   readonly id: string;
@@ -46,7 +46,7 @@ export interface ClusterConfig {
 export interface PersistedOperations {
   /** Documents by ID. An ID can be any string and is usually the document's SHA-256 hash. */
   readonly documents: ReadonlyMap<string, string>;
-  /** Whether to reject all other operations. */
+  /** Whether to reject operations that are not in `documents`. */
   readonly only: boolean;
 }
 
@@ -54,7 +54,7 @@ export interface PersistedOperations {
 export const defaultLimits = {
   streams: { each: 1000, all: 2000 },
   connections: 10_000,
-  /** High enough for 20 dashboard tabs and a fleet of build agents. */
+  /** These rate limits are high enough for 20 dashboard tabs and a fleet of build agents. */
   perMinute: { requests: 6000, mutations: 120 },
 } as const;
 
@@ -67,18 +67,18 @@ export interface ServerTlsConfig {
   readonly files: readonly string[];
 }
 
-/** The validated configuration. Intervals are in milliseconds; 0 disables the task. */
+/** The validated configuration. Intervals are in milliseconds. An interval of 0 disables its task. */
 export interface Config {
   readonly host: string;
   readonly port: number;
   /** A static admin token, accepted in addition to the tokens in the database. */
   readonly apiToken?: Secret;
   readonly signOn?: OidcConfig;
-  /** May contain a password. Use `redactUrl` before displaying it. */
+  /** The database URL. It may contain a password, so call `redactUrl` before displaying it. */
   readonly databaseUrl: string;
   /** URL of a standby database for read queries. May contain a password. */
   readonly databaseReadUrl?: string;
-  /** Encryption keys for stored secrets, current key first. */
+  /** Keys that encrypt stored secrets. The first key is the current one. */
   readonly secretKeys?: readonly Secret[];
   readonly clusters: readonly ClusterConfig[];
   /** Family definitions. An original belongs to the first family that matches it. */
@@ -90,7 +90,7 @@ export interface Config {
   readonly replicateAtStart: boolean;
   /** Audit log retention in milliseconds. 0 keeps events forever. */
   readonly auditKeep: number;
-  /** Retention of finished runs, their steps and template changes, in milliseconds. 0 keeps them forever. */
+  /** How long to keep finished runs, their steps and template changes, in milliseconds. 0 means forever. */
   readonly historyRetention: number;
   readonly scanInterval: number;
   readonly replicationInterval: number;
@@ -103,7 +103,7 @@ export interface Config {
   /** Whether eligible queries are compiled to SQL. If false, resolvers execute every query. Default true. */
   readonly sqlPlanner?: boolean;
   readonly persistedOperations?: PersistedOperations;
-  /** Enables HTTPS if set. */
+  /** The server's certificate and key. Setting them enables HTTPS. */
   readonly certificate?: ServerTlsConfig;
   /** Maximum concurrent streams, per client and in total. */
   readonly streams: { readonly each: number; readonly all: number };
@@ -128,11 +128,14 @@ export interface LinkConfig {
   readonly to: string;
   /** API token for the target cluster: `user@realm!tokenid=secret`. */
   readonly token: Secret;
-  /** SHA-256 fingerprint of the target's certificate. If omitted, the source nodes must trust its CA. */
+  /**
+   * SHA-256 fingerprint of the target's certificate. Without a fingerprint, the source nodes must trust the
+   * CA that signed the certificate.
+   */
   readonly fingerprint?: string;
   /** Target node addresses that are reachable from the source nodes. */
   readonly endpoints: readonly NodeEndpoint[];
-  /** Template selection, schedule and limits, parsed by the `linkRules` schema passed to `loadConfig`. */
+  /** The link's template selection, schedule and limits. `loadConfig` parses them with `linkRules`. */
   readonly rules: unknown;
 }
 

@@ -11,7 +11,7 @@ export interface DescribedSetting {
   readonly value: string;
 }
 
-/** A displayable value, or a secret wrapped so that only its presence is shown. */
+/** The value of a setting. Secrets are wrapped so that the output shows only whether they are set. */
 type SettingValue = { readonly secret: unknown } | string | number | boolean | readonly string[] | undefined;
 
 /** Lists the server's settings, sorted by name and with secrets redacted. */

@@ -79,7 +79,7 @@ export function readSettings(environment: Environment, issues: ConfigIssue[]): S
   return result.success ? settings : undefined;
 }
 
-/** Returns the configured encryption keys, current key first. */
+/** Returns the configured encryption keys, starting with the current key. */
 export function listSecretKeys({ SECRET_KEY: current, SECRET_KEY_PREVIOUS: previous }: Settings): Secret[] {
   return [current, previous].filter((key) => key !== undefined);
 }
@@ -99,13 +99,16 @@ export function findUnknownSettings(environment: Environment, others: readonly s
     .map((name) => `${name} is not recognized and was ignored${didYouMean(name, validNames)}`);
 }
 
-/** Matches names within two edits of a setting. A larger distance would match other programs' variables. */
+/**
+ * Returns whether a name is within two edits of a valid setting name. Allowing more edits would flag
+ * variables that belong to other programs.
+ */
 function isLikelyTypo(name: string, validNames: readonly string[]): boolean {
   const similar = findSimilar(name, validNames, 2);
   return similar !== undefined && similar.includes('_');
 }
 
-/** Returns the clusters file path. The file is required only if it was set explicitly. */
+/** Returns the path of the clusters file. The file must exist only if the path was set explicitly. */
 export function chooseClustersFile(environment: Environment): { file: string; required: boolean } {
   const file = environment['CLUSTERS_FILE']?.trim();
   return file ? { file, required: true } : { file: defaultClustersFile, required: false };
@@ -115,7 +118,7 @@ export function isLoopback(host: string): boolean {
   return host.toLowerCase() === 'localhost' || isLoopbackAddress(host);
 }
 
-/** Parses a listen host, removing the brackets from an IPv6 address. */
+/** Parses the address to listen on, removing the brackets from an IPv6 address. */
 function listenHostField(): z.ZodType<string> {
   return optionalString().transform((text, context) => {
     const endpoint = parseEndpoint(text ?? '127.0.0.1');

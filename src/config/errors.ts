@@ -11,7 +11,7 @@ export interface ConfigIssue {
   readonly message: string;
 }
 
-/** An invalid configuration. Lists every issue found, not only the first. */
+/** Thrown when the configuration is invalid. Lists every issue, not only the first. */
 export class ConfigError extends HubError {
   readonly issues: readonly ConfigIssue[];
   /** Non-fatal problems, such as unknown keys. */

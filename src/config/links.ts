@@ -26,7 +26,10 @@ export const linkEntrySchema = z.strictObject({
   password: noPassword.optional(),
   fingerprint: fingerprint
     .unwrap()
-    .refine((value) => typeof value === 'string', 'must be a single fingerprint, that of the target node')
+    .refine(
+      (value) => typeof value === 'string',
+      'must be a single fingerprint; use the fingerprint of the target node',
+    )
     .transform(String)
     .optional(),
   endpoints: host.optional(),
@@ -121,7 +124,10 @@ function findCluster(
   return cluster;
 }
 
-/** Selects the fingerprint that source nodes use to verify the target. They do not share our TLS settings. */
+/**
+ * Selects the fingerprint that the source nodes use to verify the target. The nodes connect to the target
+ * directly, so this server's TLS settings do not apply.
+ */
 function chooseFingerprint(
   { fingerprint }: LinkEntry,
   { tls, id }: ClusterConfig,

@@ -8,15 +8,15 @@ import { Secret } from './secret.ts';
 export interface OidcConfig {
   /** Issuer URL for discovery. Must use HTTPS, except on loopback. */
   readonly issuer: string;
-  /** Accepted bearer token audiences. If empty, OIDC bearer tokens are rejected. */
+  /** The audiences accepted in bearer tokens. An empty list rejects all OIDC bearer tokens. */
   readonly audience: readonly string[];
-  /** OAuth client for browser sign-in, which is disabled if this is omitted. */
+  /** The OAuth client for browser sign-in. Without a client, browser sign-in is disabled. */
   readonly client?: { readonly id: string; readonly secret?: Secret; readonly scope: string };
   /** Name or dotted path of the claim that determines the user's role. */
   readonly roleClaim: string;
   /** The claim values that grant each role. */
   readonly roles: Readonly<Record<'VIEWER' | 'OPERATOR' | 'ADMIN', readonly string[]>>;
-  /** The claim that lists a user's clusters. If omitted, users can access all clusters. */
+  /** The claim that lists the clusters a user may access. By default, users can access all clusters. */
   readonly clustersClaim?: string;
 }
 
@@ -86,7 +86,7 @@ export function buildOidcConfig(settings: OidcSettings): OidcConfig | undefined 
   };
 }
 
-/** Splits on commas only, because group names may contain spaces. */
+/** Parses a comma-separated list. Spaces are not separators, because group names may contain them. */
 function commaListField(): z.ZodType<readonly string[]> {
   return optionalString().transform((text = '') =>
     text

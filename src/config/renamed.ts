@@ -1,4 +1,7 @@
-/** Settings that version 0.2.0 renamed. The old names are errors, because ignoring them would silently restore defaults. */
+/**
+ * Settings that were renamed in version 0.2.0. Using an old name is an error, because ignoring it would
+ * silently restore the default value.
+ */
 
 const renamedVariables: ReadonlyMap<string, string> = new Map([
   ['STREAMS_OF_ONE', 'MAX_STREAMS_PER_CLIENT'],

@@ -64,13 +64,16 @@ export function requireSecrets(options: Pick<SecretsContext, 'environment' | 'fo
   return environment;
 }
 
-/** Returns a cluster's secret variable names, such as `PVE_TOKEN_LAB_1` for `lab-1`. */
+/** Returns the names of the variables that hold a cluster's secrets, such as `PVE_TOKEN_LAB_1`. */
 function clusterSecretVariables(id: string): { readonly token: string; readonly password: string } {
   const suffix = toSuffix(id);
   return { token: `PVE_TOKEN_${suffix}`, password: `PVE_ADMIN_PASS_${suffix}` };
 }
 
-/** Returns a link's token variable name, such as `PVE_LINK_TOKEN_LAB_1_EDGE` for `lab-1` to `edge`. */
+/**
+ * Returns the name of the variable that holds a link's token. For example, the link from `lab-1` to `edge`
+ * uses `PVE_LINK_TOKEN_LAB_1_EDGE`.
+ */
 export function linkSecretVariable({ from, to }: { readonly from: string; readonly to: string }): string {
   return `PVE_LINK_TOKEN_${toSuffix(from)}_${toSuffix(to)}`;
 }
@@ -146,7 +149,7 @@ export function addClusterSecrets(entry: unknown, environment: Environment): unk
   return { ...data, ...(token && { token }), ...(password && { password }) };
 }
 
-/** Returns a warning for each per-cluster secret that matches no cluster. */
+/** Returns a warning for each secret variable whose name refers to an unknown cluster. */
 export function findUnusedSecrets(entries: readonly unknown[], environment: Environment): string[] {
   const used = entries.flatMap((entry) =>
     Object.values(clusterSecretVariables(entryWithId.safeParse(entry).data?.id ?? '')),

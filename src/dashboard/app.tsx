@@ -20,7 +20,7 @@ import { TemplatePage } from './pages/templates/template.tsx';
 import { TemplatesPage } from './pages/templates/templates.tsx';
 import { notFoundTexts as texts } from './texts/common.ts';
 
-/** Links that the router handles. The browser loads all others, such as GraphiQL. */
+/** Matches the URLs that the client-side router handles. Other URLs cause a full page load. */
 const scope = /^(?:\?|\/(?:templates|runs|clusters|families|classes|changes|settings)?(?:[/?]|$))/;
 
 const pages: ReadonlyMap<string, ComponentType> = new Map([

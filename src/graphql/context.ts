@@ -20,7 +20,10 @@ export interface ContextOptions {
   readonly clientAddress: string | null;
   /** Omit to disable audit logging. */
   readonly audit?: AuditLog;
-  /** Disables page size and cost limits. For trusted internal documents, such as those of the REST routes. */
+  /**
+   * Disables the page size and cost limits. Set it only for trusted queries, such as those of the REST
+   * routes.
+   */
   readonly unlimited: boolean;
   /** The trigger recorded on runs that this request starts. */
   readonly trigger: ManualTrigger;

@@ -77,7 +77,7 @@ export function createLoaders({ store, services, clock }: LoaderOptions): Loader
   };
 }
 
-/** Creates a loader from a lookup that returns a map. A key that the map lacks resolves to `missing`. */
+/** Creates a loader from a function that returns a map. Keys not in the map resolve to `missing`. */
 function createLoader<Key, Value>(
   loadMany: (keys: readonly Key[]) => Promise<ReadonlyMap<Key, Value>>,
   missing: Value,

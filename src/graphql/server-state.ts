@@ -17,7 +17,7 @@ export interface SettingView {
 /** State shared by all requests for the lifetime of the server. */
 export interface ServerState {
   readonly startedAt: Date;
-  /** Undefined if no settings were provided. */
+  /** The effective settings, or undefined if none were provided. */
   readonly settings: readonly SettingView[] | undefined;
   /** Whether GraphiQL is enabled. */
   readonly graphiql: boolean;

@@ -43,8 +43,9 @@ export interface Services {
 }
 
 /**
- * Wraps the services in access checks for a caller. Each method is listed explicitly, so a new unguarded
- * method fails to compile. Getters pick up services that a configuration reload has replaced.
+ * Wraps the services in access checks for a caller. Each method is listed explicitly, so adding a method
+ * without a check is a compile error. The services are exposed through getters because a configuration reload
+ * can replace them.
  */
 export function guardServices(services: Services, access: { caller: Caller; store: Store }): Services {
   if (isHubAdmin(access.caller)) return services;
@@ -152,15 +153,18 @@ function guardClasses(inner: ClassService, guard: AccessGuard): ClassService {
  * existence.
  */
 export interface AccessGuard {
-  /** @throws {JobError} `CLUSTER_NOT_FOUND` */
+  /** Checks that the caller can access the cluster. @throws {JobError} `CLUSTER_NOT_FOUND` */
   readonly requireCluster: (clusterId: string) => string;
-  /** Like `requireCluster`, but an omitted ID means all clusters, or a restricted caller's only cluster. */
+  /**
+   * Like `requireCluster`, but the ID is optional. Omitting it selects all clusters or, if the caller is
+   * restricted to one cluster, that cluster.
+   */
   readonly resolveCluster: (clusterId: string | undefined) => string | undefined;
-  /** @throws {JobError} `RUN_NOT_FOUND` */
+  /** Checks that the caller can access the run. @throws {JobError} `RUN_NOT_FOUND` */
   readonly requireRun: (runId: number) => Promise<number>;
   /** Like `requireRun`, but also requires the ADMIN role if the run removes guests. */
   readonly requireRetryableRun: (runId: number) => Promise<number>;
-  /** @throws {ClassError} `CLASS_NOT_FOUND` */
+  /** Checks that the caller can access the class. @throws {ClassError} `CLASS_NOT_FOUND` */
   readonly requireClass: (classId: number) => Promise<number>;
 }
 

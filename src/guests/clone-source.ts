@@ -72,7 +72,7 @@ function findGeneration(step: StepRow, address: GuestAddress, config: GuestConfi
   const marker = parseMarker(config.description, address.vmid);
   if (marker?.source === step.sourceVmid && marker.generation === step.sourceGeneration)
     return marker.generation;
-  const message = `Guest ${address.vmid} is no longer a current replica of ${step.sourceVmid}.`;
+  const message = `Guest ${address.vmid} is no longer an up-to-date replica of template ${step.sourceVmid}.`;
   throw new StepFailure('give-up', { code: 'SOURCE_CHANGED', message });
 }
 

@@ -15,8 +15,8 @@ export const cloneStepTraits: Omit<StepHandler, 'phases'> = {
 };
 
 /**
- * Releases the step's VMID and excludes it from allocation. A conflicting volume is reported when the step
- * finishes.
+ * Releases the step's VMID and prevents the step from choosing it again. If a leftover volume caused the
+ * conflict, that volume is reported when the step finishes.
  */
 function avoidId(step: StepRow, { code, message }: StepFailure): { vmid: null; parameters: string } {
   const state = readCloneState(step);
@@ -28,7 +28,7 @@ function avoidId(step: StepRow, { code, message }: StepFailure): { vmid: null; p
 /** Phases after the clone has completed. Restarting from these phases repeats the whole copy. */
 const copied: readonly StepPhase[] = ['PREPARING', 'MIGRATING', 'CONVERTING', 'STARTING'];
 
-/** Counts the restart against the limit if it discards a completed copy. */
+/** Counts a restart toward the step's restart limit if a completed copy is discarded. */
 function nextRound(step: StepRow): { rounds: number; change: { parameters?: string } } {
   if (!copied.includes(step.phase)) return { rounds: 0, change: {} };
   const state = readCloneState(step);

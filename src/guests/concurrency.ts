@@ -78,8 +78,8 @@ function isWithinLimits(
 }
 
 /**
- * Detects conflicting steps: cloning locks a source container, and a source's replicas are replaced one at a
- * time.
+ * Returns whether two steps must not run at the same time. A container is locked while it is cloned, and
+ * replicas of the same source are replaced one at a time.
  */
 function excludes(other: Schedulable, step: Schedulable): boolean {
   if (step.guestKind === 'lxc' && other.cloneSourceVmid === step.cloneSourceVmid) return true;
@@ -112,13 +112,13 @@ export function selectLinkedClones<Step extends Schedulable>({
   });
 }
 
-/** Full clones, limited per cluster, node and storage. */
+/** The concurrency group for full clones, which are limited per cluster, node and storage. */
 export const fullCloneGroup: ConcurrencyGroup = ({ ready, running, limits }) =>
   selectFullClones({ ready: ready.map(toSchedulable), running: running.map(toSchedulable), limits }).map(
     ({ row }) => row,
   );
 
-/** Linked clones, limited by the storage lock only. */
+/** The concurrency group for linked clones, which are limited only by Proxmox locks. */
 export const linkedCloneGroup: ConcurrencyGroup = ({ ready, running }) =>
   selectLinkedClones({ ready: ready.map(toSchedulable), running: running.map(toSchedulable) }).map(
     ({ row }) => row,

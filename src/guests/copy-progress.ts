@@ -43,7 +43,8 @@ export interface CopySum {
 }
 
 /**
- * Creates an accumulator for one task log, read from its first line. A drop in progress marks the next disk.
+ * Creates an accumulator for one task log, which must be read from its first line. A drop in the reported
+ * progress means that the task has started on the next disk.
  */
 export function createCopySum(): CopySum {
   let before = 0;

@@ -42,7 +42,7 @@ export async function findOwnGuest(
     const message = `Guest ${vmid} was deleted outside Template Hub while it was being created.`;
     throw new StepFailure('restart', { code: 'GUEST_VANISHED', message });
   }
-  const message = `Guest ${vmid} is no longer the guest that this step created, so it was left untouched.`;
+  const message = `VMID ${vmid} no longer belongs to the guest that this step created, so the guest that now uses it was left untouched.`;
   throw new StepFailure('new-vmid', { code: 'NOT_MANAGED', message });
 }
 
@@ -73,9 +73,12 @@ function isOwn({ marker, address, config }: PresentGuest, step: OwningStep): boo
 }
 
 /**
- * Detects an apparently unfinished template that a user has taken over: it has a snapshot or its own base
- * volumes. Proxmox sets a VM's template flag before creating base volumes, so such a VM was once finished and
- * the database is out of date. Containers can also get base volumes from an interrupted conversion.
+ * Returns whether a user has taken over a guest that looks like an unfinished template. The evidence is a
+ * snapshot, or base volumes that belong to the guest.
+ *
+ * Proxmox sets a VM's template flag before it creates base volumes, so a VM that has them was once a finished
+ * template and the database is out of date. This does not hold for containers, which can also get base
+ * volumes from an interrupted conversion.
  */
 function isRepurposed({ address: { kind, vmid }, config }: PresentGuest, step: OwningStep): boolean {
   if (config.template || step.kind === 'REMOVE' || !readCloneState(step).recipe.convert) return false;
@@ -88,7 +91,8 @@ export function fingerprintGuest({ address, config }: Pick<PresentGuest, 'addres
 }
 
 /**
- * Container stubs have no placeholder description, so they are recognized by their lock and missing disks.
+ * Returns whether the guest is the placeholder that Proxmox creates when a clone starts. Container
+ * placeholders have no special description, so they are recognized by their lock and missing disks.
  */
 function isCloneStub({ stub, config, marker }: PresentGuest): boolean {
   const beingCloned = config.lock === 'clone' || config.lock === 'create' || config.lock === 'disk';
@@ -110,8 +114,8 @@ export function isComplete(copy: GuestConfig, source: GuestConfig): boolean {
 }
 
 /**
- * Returns a failure reason if a user has started a guest that was to become a template. The guest may now
- * contain their work, so it must be neither converted nor removed, even if it has stopped again.
+ * Returns a failure reason if a user has started a guest before its conversion to a template. The guest may
+ * now contain user data, so it must be neither converted nor removed, even if it has stopped again.
  *
  * @throws {ProxmoxError} If the node is unreachable.
  */
@@ -168,8 +172,8 @@ export async function checkRepurposed(
 }
 
 /**
- * Ignores starts before the first conversion, which may belong to an earlier guest with this VMID that left
- * the node.
+ * Returns whether the guest was started after its first conversion to a template. Earlier starts may belong
+ * to another guest that had the same VMID and has left the node.
  */
 function wasStartedBetween({ starts, conversions }: TaskHistory): boolean {
   return starts.some((start) => conversions.some((conversion) => conversion < start));
@@ -218,7 +222,7 @@ export async function awaitUnlock(context: StepContext, step: StepRow, holders: 
   throw staleLock(inspection, volumes);
 }
 
-/** Checks for any task on the guest, such as a migration started before the database was lost. */
+/** Returns whether any task is running on the guest, including tasks unknown to the database. */
 async function isBusy({ client, signal }: StepContext, { address }: PresentGuest): Promise<boolean> {
   const { node, vmid } = address;
   const tasks = await listNodeTasks(client, node, { source: 'active', vmid, signal });
@@ -226,8 +230,8 @@ async function isBusy({ client, signal }: StepContext, { address }: PresentGuest
 }
 
 /**
- * Builds a failure with recovery commands. A stub must also be destroyed manually, because it has no marker
- * and does not reference its partially written volumes.
+ * Builds the failure for a stale lock, including the commands that resolve it. A clone placeholder must also
+ * be destroyed manually, because it has no marker and does not reference its partially written volumes.
  */
 function staleLock(
   { address, config, stub }: PresentGuest,

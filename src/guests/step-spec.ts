@@ -30,7 +30,7 @@ export interface CloneStepSpec {
   /** The copy method, for display and filtering, such as SHARED_TARGET or LINKED_CLONE. */
   method: string;
   name: string;
-  /** A fixed VMID. By default, one is allocated from `recipe.vmids`. */
+  /** The VMID of the new guest. By default, a VMID is allocated from `recipe.vmids`. */
   vmid?: number;
   classId?: number;
   /** The destination of a TRANSFER. */
@@ -39,7 +39,10 @@ export interface CloneStepSpec {
   replacesVmid?: number;
   /** Bytes to copy, used for progress and scheduling. */
   bytes?: bigint;
-  /** The planning inputs, serialized by `formatBasis`. A rejected copy is not repeated until they change. */
+  /**
+   * The planning inputs, serialized by `formatBasis`. If Proxmox rejects the copy, it is not attempted again
+   * until these inputs change.
+   */
   basis?: string;
   recipe: CloneOptionsInput;
 }

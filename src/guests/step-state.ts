@@ -18,7 +18,7 @@ export const cloneOptionsSchema = z.object({
   pool: z.string().optional(),
   /** Storage on the target node, or a mapping such as `a:b,c:d`. */
   migrateStorage: z.string().optional(),
-  /** KiB/s, for the clone and for the migration. */
+  /** Bandwidth limit in KiB/s. Applies to both the clone and the migration. */
   bandwidthLimit: z.int().positive().optional(),
   /** CD drives to eject before the migration. */
   detach: z.array(z.string()).default([]),
@@ -44,7 +44,7 @@ export const cloneOptionsSchema = z.object({
     .object({
       storage: z.string(),
       bridge: z.string().optional(),
-      /** Fingerprint of the planning inputs. A rejected transfer is not repeated until it changes. */
+      /** Fingerprint of the planning inputs. A rejected transfer is not retried until the inputs change. */
       basis: z.string(),
       /** Maximum number of concurrent transfers to the target cluster. */
       concurrency: z.int().positive().default(2),
@@ -62,9 +62,7 @@ export const removeOptionsSchema = z.object({
   classId: z.int().optional(),
   /** The token that the lineage marker must contain. Guards against VMID reuse. */
   made: z.string().optional(),
-  /**
-   * Whether the guest is incomplete. Its protection flag is then inherited from the source and is cleared.
-   */
+  /** Whether the guest is incomplete. If so, the protection flag that it inherited is cleared. */
   halfMade: z.boolean().default(false),
   /** The identity that an original must still have. `generation` comes from `fingerprintGeneration`. */
   original: z

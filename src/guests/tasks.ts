@@ -58,7 +58,7 @@ const taskNames: readonly (readonly [string, string])[] = [
   ['stop', 'stop'],
 ];
 
-/** Longer reasons are truncated in the message. The detail keeps the full text. */
+/** Maximum length of a failure reason in an error message. `detail` keeps the full text. */
 const maxReasonLength = 300;
 
 /** Describes a task that failed or has an unknown outcome, with the end of its log as the detail. */
@@ -74,10 +74,11 @@ export function describeTaskFailure(result: TaskResult): FailureReason<ProxmoxEr
 }
 
 /**
- * Fails the phase after a task finished without the expected effect. A successful task also counts as a
- * failed attempt, so that the backoff grows.
+ * Fails the phase after a task finished without the expected effect. The attempt counts as failed even if the
+ * task reported success, so that the retry delay grows.
  *
- * @throws {StepFailure} Always. The action is `retry`, or `otherwise` if the error is permanent.
+ * @throws {StepFailure} Always. Its action is `retry` for a transient error and the value of `otherwise` for
+ * a permanent error.
  */
 export function failWithoutEffect(
   result: TaskResult,
@@ -203,7 +204,10 @@ export function cloneSourceNodes(step: Pick<StepRow, 'cloneSourceNode' | 'source
   return [...new Set([step.cloneSourceNode, step.sourceNode].filter((node) => node !== null))];
 }
 
-/** Matches every clone of the step's source, because the task list does not show a clone's target VMID. */
+/**
+ * Builds a filter that matches every task that clones the step's source. The filter cannot be narrower,
+ * because the task list does not show a clone's target VMID.
+ */
 export function cloneTaskFilter(step: StepRow): TaskFilter {
   return { types: cloneTypes, nodes: cloneSourceNodes(step), vmid: cloneSourceVmid(step) };
 }
@@ -214,8 +218,8 @@ export function earliestTask({ startedAt }: Pick<StepRow, 'startedAt'>): number 
 }
 
 /**
- * Returns whether a clone of the source has started since the step did. If so, a stub at its VMID may belong
- * to the step.
+ * Returns whether any task has begun cloning the source since the step started. If so, a clone placeholder at
+ * the step's VMID may belong to the step.
  */
 export async function hasCloned({ client, signal }: StepContext, step: StepRow): Promise<boolean> {
   const since = earliestTask(step);

@@ -72,7 +72,7 @@ export async function findLeftoverVolumes(
   });
 }
 
-/** Returns the state with cleanup instructions for the volumes appended to `advice`. */
+/** Returns a copy of the state whose `advice` also explains how to delete the volumes. */
 export function addVolumeAdvice<State extends { advice?: string }>(
   state: State,
   volumes: readonly UnreferencedVolume[],
@@ -119,7 +119,10 @@ function parseStorageKey(key: string, { cloneSourceNode, sourceNode, targetNode 
   return { node: cloneSourceNode ?? sourceNode ?? targetNode, storage: first, shared: true };
 }
 
-/** Also compares nodes, because a migrated volume may have the same ID as its leftover on the source node. */
+/**
+ * Returns whether the guest uses the volume. A local volume must also be on the guest's node, because a
+ * migration may leave behind a volume with the same ID on the source node.
+ */
 function isUsed(
   { node, volume, shared }: UnreferencedVolume & { shared: boolean },
   inspection: GuestInspection,

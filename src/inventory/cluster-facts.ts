@@ -157,7 +157,7 @@ export interface FactQueries {
   storages: string[];
   /** Resource mappings, such as `pci/gpu`. */
   mappings: string[];
-  /** ACL paths. */
+  /** ACL paths on which the account's privileges must be checked. */
   paths: string[];
 }
 

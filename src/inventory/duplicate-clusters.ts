@@ -18,7 +18,7 @@ export interface GuardedCluster extends NodeEndpoint {
 }
 
 export interface DuplicateClusterGuardOptions {
-  /** In configuration order. If several entries point to the same cluster, the first is used. */
+  /** The cluster entries in configuration order. If several point to the same cluster, the first is used. */
   readonly entries: readonly GuardedCluster[];
   /** Clients for identity lookups, by cluster ID. */
   readonly clients: ReadonlyMap<string, ProxmoxClient>;
@@ -26,14 +26,17 @@ export interface DuplicateClusterGuardOptions {
   readonly clock: Clock;
 }
 
-/** Identities expire because an address may later point to a different cluster. */
+/** How long a cluster's identity is cached. Its address may later point to another cluster. */
 const identityMaxAgeMs = 3_600_000;
-/** Comparisons expire because another cluster may have been unreachable at the time. */
+/**
+ * How long the result of a duplicate check is cached. The result expires because another cluster may have
+ * been unreachable during the check.
+ */
 const comparisonMaxAgeMs = 60_000;
 /** Maximum wait for another cluster's identity. */
 const identifyTimeoutMs = 15_000;
 
-/** Errors that would also fail every other request. */
+/** Error codes that mean that every other request to the cluster would fail too. */
 const connectionErrorCodes = ['UNREACHABLE', 'TLS_UNTRUSTED', 'UNAUTHENTICATED'] as const;
 
 /** Prevents a cluster that is configured twice from being managed twice. */
@@ -127,8 +130,8 @@ export class DuplicateClusterGuard {
   }
 
   /**
-   * Looks up another cluster's identity once, with a timeout. That cluster's scans keep it current
-   * afterwards.
+   * Looks up another cluster's identity once, with a timeout. After that, scans of the other cluster keep the
+   * stored identity up to date.
    */
   #identifyOnce(id: string): Promise<void> {
     const { clients, clock } = this.#options;

@@ -14,19 +14,19 @@ export type ObservedNodeState = 'ONLINE' | 'OFFLINE' | 'UNKNOWN';
 
 export interface ObservedNode {
   name: string;
-  /** UNKNOWN: a member of the cluster whose statistics are missing. */
+  /** The node's state. UNKNOWN means that it is a cluster member but reports no statistics. */
   state: ObservedNodeState;
   /** Proxmox VE version, cached for up to an hour. */
   version?: string;
-  /** Cores. */
+  /** Number of CPU cores. */
   cpus?: number;
-  /** Bytes. */
+  /** Total memory in bytes. */
   memoryTotal?: number;
-  /** Bytes. */
+  /** Used memory in bytes. */
   memoryUsed?: number;
   /** Number of guests visible to the account. */
   guests: number;
-  /** True if the scan accounted for every possible template on the node. */
+  /** True if the scan cannot have missed any template on the node. */
   listed: boolean;
   /** The reason why `listed` is false. */
   failure?: ScanFailure;
@@ -42,9 +42,9 @@ export interface ObservedStorage {
   content: string[];
   /** True if the node can reach the storage and reports current statistics for it. */
   active: boolean;
-  /** Bytes. */
+  /** Capacity in bytes. */
   total?: number;
-  /** Bytes; an estimate on thin storages. */
+  /** Free space in bytes. This is an estimate on thin-provisioned storage. */
   available?: number;
 }
 
@@ -78,7 +78,10 @@ export interface TemplateDetails {
   disks: Disk[];
   /** Total size of the disks that a full clone copies. */
   diskBytes: number;
-  /** True if every copied disk is named as a base volume, which linked clones require. */
+  /**
+   * True if the volume names show that every disk to copy is a base volume. Linked clones require base
+   * volumes.
+   */
   linkedClones: boolean;
   protection: boolean;
   onboot: boolean;
@@ -113,7 +116,7 @@ export interface ClusterObservation {
   clusterId: string;
   /** Start of the scan, in epoch milliseconds. */
   at: number;
-  /** If false, only `failure` is meaningful. */
+  /** Whether the cluster responded. If it did not, only `failure` is meaningful. */
   reachable: boolean;
   failure?: ScanFailure;
   /**
@@ -133,8 +136,8 @@ export interface ClusterObservation {
   guests: ObservedGuest[];
   templates: ObservedTemplate[];
   /**
-   * VMIDs of tracked templates and marker sources that are confirmed to be free or to belong to a regular
-   * guest. Absence from a list is not enough.
+   * VMIDs of tracked templates, and of sources named in lineage markers, that are confirmed to be free or to
+   * belong to a regular guest. A template is not considered gone just because Proxmox does not list it.
    */
   gone: number[];
   /** True if all nodes and tracked templates are accounted for. */

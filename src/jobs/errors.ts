@@ -19,7 +19,8 @@ export type JobErrorCode =
 export class JobError extends HubError {
   declare readonly code: JobErrorCode;
   /**
-   * Path of the invalid input field, such as `['placements', '2', 'node']`, if the code does not imply it.
+   * Path of the invalid input field, such as `['placements', '2', 'node']`. Undefined if the error code
+   * already identifies the field.
    */
   readonly field: readonly string[] | undefined;
 

@@ -24,9 +24,12 @@ export interface JobEventMap {
   step: [StepRow];
   template: [TemplateChanged];
   scan: [ClusterScanned];
-  /** Another server changed the runs of the cluster with this ID. */
+  /** Emitted with a cluster's ID when another server changes that cluster's runs. */
   remoteChange: [string];
-  /** These clusters were assigned to this server. Their previous server may have left unfinished work. */
+  /**
+   * Emitted with the IDs of clusters that were just assigned to this server. Their previous server may have
+   * left unfinished work.
+   */
   assigned: [readonly string[]];
 }
 

@@ -16,8 +16,9 @@ export interface JobHandlers {
 }
 
 /**
- * Advances a step and returns its updated row. The engine calls the handler of the stored phase, also after a crash, so a
- * handler must observe Proxmox before it acts and must record its intent before each call.
+ * Advances a step and returns its updated row. After a crash, the engine calls the handler of the stored
+ * phase again. A handler must therefore check the state in Proxmox before it acts, and record its intent
+ * before each request.
  *
  * @throws {StepFailure} Its `action` determines whether the engine retries, rolls back or fails the step.
  */
@@ -35,9 +36,9 @@ export interface StepHandler {
   readonly createsGuest: boolean;
   /** Returns the group whose limits apply to the step in its current phase. */
   concurrencyGroup(step: StepRow): ConcurrencyGroup;
-  /** Applies an additional limit, given the other active steps of the same kind. */
+  /** Returns whether the step may start alongside the other active steps of the same kind. */
   canStart?(step: StepRow, active: readonly StepRow[]): boolean;
-  /** Whether the step only waits for a long task, so that other runs may use the cluster in the meantime. */
+  /** Whether the step is only waiting for a long task. If so, other runs may use the cluster. */
   isDetached?(step: StepRow): boolean;
   /** Resets the handler's state before a failed step returns to PLANNED. The step fails if `rounds` exceeds the limit. */
   restart?(step: StepRow, failure: StepFailure): { rounds: number; change: StepChange };
@@ -45,7 +46,10 @@ export interface StepHandler {
   describeRejection?(context: StepContext, step: StepRow): Promise<RejectionRecord>;
 }
 
-/** Selects which ready steps start now. Steps whose handlers return the same function share its limits. */
+/**
+ * Selects which of the ready steps to start now. Steps share concurrency limits if their handlers return the
+ * same function from `concurrencyGroup`.
+ */
 export type ConcurrencyGroup = (steps: {
   ready: readonly StepRow[];
   running: readonly StepRow[];
@@ -62,11 +66,11 @@ export interface ConcurrencyLimits {
 
 /** Defines how the engine executes one kind of run. */
 export interface RunHandler {
-  /** Whether the run starts no new steps while its cluster is paused. */
+  /** Whether pausing the cluster prevents the run from starting new steps. */
   readonly pausable: boolean;
-  /** Creates the steps of a run that has none, in one transaction. Omitted if runs are submitted with their steps. */
+  /** Creates a run's steps in one transaction. Not needed if runs are submitted with their steps. */
   plan?(context: RunContext, run: RunRow): Promise<PlanFailure | undefined>;
-  /** Adds the steps that completed steps have made possible, and returns their number. */
+  /** Adds follow-up steps after earlier steps have completed. Returns the number of steps added. */
   followUp?(context: RunContext, run: RunRow): Promise<number>;
   /** Queues a retry. By default, the failed and cancelled steps move to a new run. */
   retry?(run: RunRow, trigger: ManualTrigger): Promise<RunRow>;
@@ -80,7 +84,7 @@ export interface ClusterScheduler {
   readLimits(clusterId: string): Promise<ConcurrencyLimits>;
   /** Starts periodic work that is due. Returns the next due time in epoch milliseconds, or Infinity. */
   runTimers(cluster: EngineCluster, signal: AbortSignal): Promise<number>;
-  /** Runs under the cluster's lease after `hasNewPolicy` was set. */
+  /** Called while this server holds the cluster's lease, after `hasNewPolicy` has been set. */
   onPolicyChanged(context: RunContext): Promise<void>;
 }
 
@@ -134,5 +138,8 @@ export interface StepContext {
 /** The abort reason when a run is cancelled. */
 export class Cancelled extends Error {}
 
-/** The abort reason when this server stops working on a run. Proxmox tasks continue and are adopted later. */
+/**
+ * The abort reason when this server stops working on a run. Proxmox tasks keep running, and the server that
+ * resumes the run takes them over.
+ */
 export class Stopped extends Error {}

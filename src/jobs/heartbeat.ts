@@ -14,9 +14,9 @@ export interface LeaseRequest {
 /** A client and a store that reject writes once the lease is lost. */
 export interface LeasedResources {
   client: ProxmoxClient;
-  /** Write through `transaction`; direct writes are not fenced. */
+  /** Use `transaction` for all writes, because other writes do not check the lease. */
   store: Store;
-  /** Also aborted when the lease is lost. */
+  /** Aborted when the caller's signal is aborted or the lease is lost. */
   signal: AbortSignal;
 }
 
@@ -100,7 +100,8 @@ async function runHeartbeat(
   }
 
   /**
-   * Limits the wait to the lease duration, because a query to an unreachable database can hang for minutes.
+   * Renews the lease, waiting no longer than the lease duration. A query to an unreachable database could
+   * otherwise hang for minutes.
    */
   async function renewWithTimeout(): Promise<void> {
     const controller = new AbortController();

@@ -20,8 +20,8 @@ export function createOwnerId(random: Random): string {
 }
 
 /**
- * Returns true if the owner ran on this host and its PID no longer exists, so its lease can be taken over
- * before it expires. Owners on other hosts are assumed to be alive.
+ * Returns true if a lease's owner ran on this host and its process no longer exists. The lease can then be
+ * taken over before it expires. Owners on other hosts are assumed to be alive.
  */
 export function isOwnerDead(owner: string): boolean {
   const [host, pid, , ownerNamespace = pidNamespace] = owner.split('/');

@@ -20,7 +20,8 @@ export interface ProgressEntry {
 }
 
 /**
- * Writes steps and runs and emits their events. Every method throws `LeaseLostError` once the lease is lost.
+ * Saves changes to steps and runs, and emits the corresponding events. Every method throws `LeaseLostError`
+ * once the lease is lost.
  */
 export interface Journal {
   /** Updates a step, calls `afterWrite` and refreshes the run's totals, all in one transaction. */
@@ -36,7 +37,7 @@ export interface Journal {
   ): Promise<RunRow>;
   /** Updates the progress of several steps and the totals of their runs in one transaction. */
   writeProgress(entries: readonly ProgressEntry[]): Promise<void>;
-  /** Runs a short transaction that is fenced by the lease. */
+  /** Runs a short transaction that fails if the lease has been lost. */
   transaction<Result>(work: (database: Database) => Promise<Result>): Promise<Result>;
 }
 
@@ -76,7 +77,7 @@ export function createJournal(options: { store: Store; lease: Lease; events: Job
   };
 }
 
-/** A new phase or task invalidates the measured transfer rate. */
+/** Returns whether the step's phase or task changes, which invalidates its transfer rate. */
 function endsCopy({ phase, upid }: StepChange): boolean {
   return phase !== undefined || upid !== undefined;
 }

@@ -6,10 +6,16 @@ import { isUniqueViolation } from '../store/errors.ts';
 import type { Store } from '../store/store.ts';
 import { isOwnerDead } from './identifiers.ts';
 
-/** Another server may hold the lease, so this server must stop writing to the database and to Proxmox. */
+/**
+ * Thrown when another server may have taken over the lease. This server must stop writing to the database and
+ * to Proxmox.
+ */
 export class LeaseLostError extends HubError {
   constructor(name: string) {
-    super('LEASE_LOST', `Lost lease ${name}. The next server to hold it will resume the work.`);
+    super(
+      'LEASE_LOST',
+      `This server lost the lease ${name}. The next server to acquire the lease will resume the work.`,
+    );
   }
 }
 
@@ -44,8 +50,8 @@ export class Lease {
   }
 
   /**
-   * Checks the local clock before a request that modifies Proxmox. Allows other servers' clocks to be ahead
-   * by a fifth of the lease duration.
+   * Verifies against the local clock that the lease is still valid. Call this before a request that modifies
+   * Proxmox. The check allows other servers' clocks to be ahead by a fifth of the lease duration.
    *
    * @throws {LeaseLostError} If the lease may have expired.
    */

@@ -77,8 +77,8 @@ export interface Membership {
   /** Whether the cluster is assigned to this server. Always false while the server's heartbeat is overdue. */
   isAssigned(clusterId: string): boolean;
   /**
-   * Expires this server's row so that others take over immediately. The row keeps its cluster and family
-   * lists.
+   * Marks this server as expired so that other servers take over immediately. The server's row keeps its
+   * lists of clusters and families.
    */
   leave(): Promise<void>;
 }
@@ -88,7 +88,7 @@ export interface MembershipOptions {
   clock: Clock;
   logger: JobLogger;
   owner: string;
-  /** Epoch milliseconds. */
+  /** When this server started, in epoch milliseconds. */
   startedAt: number;
   clusterIds: readonly string[];
   /** Family names in this server's configuration. */
@@ -128,7 +128,10 @@ function createMembership(options: MembershipOptions): Membership {
     isErrorLogged = false;
     if (!isChanged) return;
     const level = servers.length > 1 ? 'info' : 'debug';
-    logger[level]({ servers: servers.length, clusters: [...holds] }, 'The clusters assigned to this server changed');
+    logger[level](
+      { servers: servers.length, clusters: [...holds] },
+      'The clusters assigned to this server changed',
+    );
     options.onAssigned(added);
   };
   return {
@@ -160,7 +163,10 @@ export interface ServerInstance {
 
 const namesSchema = z.array(z.string());
 
-/** An expiry further ahead was written with a wrong clock and does not prove that the server is alive. */
+/**
+ * An expiry time further in the future than this must come from an incorrect clock, so it does not prove that
+ * the server is alive.
+ */
 const maxExpiryAheadMs = 300_000;
 
 /** Lists the servers alive at `now` (epoch milliseconds) with their clusters, oldest first. */
@@ -209,8 +215,8 @@ export interface Candidate {
 
 /**
  * Assigns each cluster to a server. The result is deterministic, so servers agree without coordination, and
- * most assignments survive a membership change. Servers with the same configuration differ by at most one
- * cluster.
+ * most assignments stay the same when a server joins or leaves. Among servers with the same configuration,
+ * the numbers of assigned clusters differ by at most one.
  *
  * @returns Owner IDs by cluster ID.
  */

@@ -18,7 +18,7 @@ export interface Measured {
   progressAt: Date | null;
 }
 
-/** Older transfer rates are ignored as stale. */
+/** A transfer rate measured longer ago than this is ignored. */
 const rateMaxAgeMs = 30_000;
 
 /** Returns the percentage of bytes copied, rounded down to 0.1, or undefined if there is nothing to copy. */
@@ -37,8 +37,8 @@ export type CountedRun = Pick<
 >;
 
 /**
- * Returns a run's progress in percent of its bytes, or of its steps if it copies no data. Capped at 99 until
- * the run finishes.
+ * Returns a run's progress as the percentage of bytes copied or, if the run copies no data, of steps
+ * finished. The result is capped at 99 until the run finishes.
  */
 export function measureRun(run: CountedRun): number {
   if (run.outcome === 'SUCCEEDED') return 100;
@@ -61,7 +61,7 @@ export function estimateEnd(measured: Measured, now: number): number | undefined
   return Math.round(now + (Number(measured.bytesTotal - measured.bytesDone) * 1000) / rate);
 }
 
-/** Below this progress, the average rate is too unreliable for an estimate. */
+/** Minimum progress, in percent, at which the average rate gives a usable time estimate. */
 const minPercentForEstimate = 2;
 
 /**

@@ -3,8 +3,8 @@ import { finalPhases, type RunRow, type StepRow } from './rows.ts';
 import type { EngineCluster } from './runtime.ts';
 
 /**
- * Returns the cluster's running run, or else the oldest queued run that can make progress. Runs that are
- * paused or waiting for a retry do not block the queue.
+ * Returns the run in progress on the cluster or, if there is none, the oldest queued run that can proceed.
+ * Runs that are paused or waiting for a retry do not block the queue.
  */
 export async function findNextRun(
   engine: Engine,
@@ -48,7 +48,7 @@ export interface RunConditions {
   /** The cluster is paused or in quiet hours. */
   isPaused: boolean;
   hasActiveSteps: boolean;
-  /** The run has yielded to other runs until its next attempt. */
+  /** Whether the run is waiting for its next attempt, so that other runs may go first. */
   isDeferred: boolean;
 }
 

@@ -106,7 +106,8 @@ export function waitForRun(engine: JobRuntime, runId: number, { signal }: WaitOp
 }
 
 /**
- * Calls `check` on every run event until it returns a value. Also polls, because notifications can be lost.
+ * Calls `check` whenever a run changes, until `check` returns a value. Also calls it periodically, because
+ * notifications can be lost.
  */
 async function waitFor<Result>(
   { events, clock, intervals }: JobRuntime,

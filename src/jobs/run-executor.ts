@@ -48,7 +48,7 @@ function requeue({ engine, journal }: RunContext, run: RunRow): Promise<RunRow> 
   return journal.writeRun(run, { status: 'QUEUED' });
 }
 
-/** Plans the run, unless it already has steps or its handler does not plan. */
+/** Plans the run, unless it already has steps or its handler has no `plan` method. */
 async function planWithRetries(
   context: RunContext,
   run: RunRow,
@@ -134,7 +134,8 @@ async function writeEvent(database: Database, run: RunRow, at: Date): Promise<vo
 /** Derives a run's outcome from its steps. A run without steps succeeds unless it was cancelled. */
 export function computeOutcome(steps: readonly Pick<StepRow, 'phase'>[], cancelled: boolean): RunOutcome {
   const done = steps.filter(({ phase }) => phase === 'DONE').length;
-  // If the run was not cancelled, a CANCELLED step is a successful rollback of an earlier run's leftover.
+  // If the run was not cancelled, a CANCELLED step has successfully removed a guest that an earlier run left
+  // behind.
   const settled = cancelled
     ? done
     : steps.filter(({ phase }) => phase === 'DONE' || phase === 'CANCELLED').length;

@@ -18,7 +18,7 @@ export interface EngineCluster {
   client: ProxmoxClient;
   cache: TemplateCache;
   wakeSignal: WakeSignal;
-  /** Time of the next attempt of each deferred run, in epoch milliseconds, by run ID. */
+  /** Maps each deferred run's ID to the time of its next attempt, in epoch milliseconds. */
   deferredRuns: Map<number, number>;
   /** Whether the policy has changed since the last plan. */
   hasNewPolicy: boolean;
@@ -29,7 +29,7 @@ export interface EngineCluster {
 export interface JobIntervals {
   /** How often an idle worker polls for runs queued by other servers. Default 5 s. */
   pollMs?: number;
-  /** Lifetime of a lease or server membership. Heartbeats renew it every third of this time. Default 25 s. */
+  /** Lifetime of a lease or server membership, which is renewed three times per lifetime. Default: 25 s. */
   leaseMs?: number;
   /** Initial and maximum retry delay. Defaults: 2 s and 5 minutes. */
   backOffMs?: number;
@@ -69,7 +69,10 @@ export interface JobRuntime {
   tracing: Tracing;
   events: JobEvents;
   owner: string;
-  /** Start time in epoch milliseconds. The timer counts from here until a cluster has had its first run. */
+  /**
+   * When the engine started, in epoch milliseconds. A cluster's first periodic run is scheduled relative to
+   * this time.
+   */
   startedAt: number;
 }
 

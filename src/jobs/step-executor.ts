@@ -130,7 +130,7 @@ function isLastAttempt(
   step: StepRow,
   { failure, attempts }: { failure: StepFailure; attempts: number },
 ): boolean {
-  // Leave a guest on an offline node to the next run, so that its rollback does not block other steps.
+  // If the guest's node is offline, leave the rollback to the next run so that it does not block other steps.
   const isNodeOffline =
     step.phase === 'ROLLING_BACK' &&
     failure.code === 'NODE_UNREACHABLE' &&

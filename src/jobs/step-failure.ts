@@ -95,7 +95,7 @@ export function isTransient({ code, retryable }: FailureClass): boolean {
   return transientCodes.has(code) && !(messageDependentCodes.has(code) && retryable === 'never');
 }
 
-/** How many consecutive identical errors of an unclassified kind are still treated as transient. */
+/** How many times in a row an unclassified error may recur and still be treated as transient. */
 const maxIdenticalFailures: ReadonlyMap<StepFailureCode, number> = new Map<StepFailureCode, number>([
   ['TASK_FAILED', 1],
   ['MIGRATION_ABORTED', 1],
@@ -114,7 +114,7 @@ export function isRepeatedFailure(
   return same && attempts >= (maxIdenticalFailures.get(code) ?? Number.POSITIVE_INFINITY);
 }
 
-/** Logins count as reads because they modify nothing. */
+/** Returns whether the failed request was read-only. Logins count as read-only. */
 function isReadRequest({ method, path }: ProxmoxError): boolean {
   return method === 'GET' || path === '/access/ticket';
 }

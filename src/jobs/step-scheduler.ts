@@ -141,7 +141,7 @@ async function startPlannedSteps(execution: Execution, steps: readonly StepRow[]
     startStep(execution, step);
 }
 
-/** Applies the limit of each step's kind, then the limits of its concurrency group. */
+/** Selects the steps to start, applying the limits of each step's kind and concurrency group. */
 function selectSteps(
   { steps: handlers }: JobHandlers,
   { ready, running, limits }: Parameters<ConcurrencyGroup>[0],

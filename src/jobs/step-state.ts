@@ -7,7 +7,10 @@ const rollbackOutcomeSchema = z.enum(['RETRY', 'FAIL', 'CANCEL']);
 
 export type RollbackOutcome = z.output<typeof rollbackOutcomeSchema>;
 
-/** The keys of a step's `parameters` JSON that the engine writes. It preserves all other keys for the step's handler. */
+/**
+ * The keys that the engine writes in a step's `parameters` JSON. All other keys belong to the step's handler
+ * and are preserved.
+ */
 export const rollbackStateSchema = z.looseObject({
   verdict: rollbackOutcomeSchema.optional(),
   /** The failure that caused the rollback. Errors during the rollback do not replace it. */
@@ -20,7 +23,7 @@ export const rollbackStateSchema = z.looseObject({
 
 type RollbackState = z.output<typeof rollbackStateSchema>;
 
-/** @throws {ZodError} If the stored JSON is invalid. */
+/** Parses a step's rollback state. @throws {ZodError} If the stored JSON is invalid. */
 export function readRollbackState(step: Pick<StepRow, 'parameters'>): RollbackState {
   return rollbackStateSchema.parse(JSON.parse(step.parameters));
 }

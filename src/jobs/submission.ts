@@ -22,7 +22,7 @@ export interface RunSpec<Step = NewStep> {
   trigger: RunTrigger;
   classId?: number;
   idempotencyKey?: string;
-  /** Stored with the run as JSON. */
+  /** The original request, which is stored with the run as JSON. */
   request?: Readonly<Record<string, unknown>>;
   steps: readonly Step[];
   /** IDs of earlier steps that left a guest behind. They move to this run and are rolled back. */
@@ -59,7 +59,7 @@ export async function submitRun(engine: Engine, spec: RunSpec): Promise<RunRow> 
   return run;
 }
 
-/** Moves earlier steps that left a guest behind into this run, to roll them back. */
+/** Moves earlier steps into this run so that it can remove the guests that they left behind. */
 async function adoptForRollback(
   { handlers }: Engine,
   database: Database,
@@ -93,7 +93,10 @@ async function checkTokens(database: Database, steps: readonly StepData[]): Prom
   throw new JobError('IDEMPOTENCY_CONFLICT', message);
 }
 
-/** Requires unique tokens, and allows dependencies only on earlier steps, which rules out cycles. */
+/**
+ * Checks that step tokens are unique and that each step depends only on earlier steps, which rules out
+ * cycles.
+ */
 function validateSteps(steps: readonly NewStep[]): void {
   const earlierTokens = new Set<string>();
   for (const step of steps) {
@@ -110,7 +113,7 @@ function invalid(reason: string): JobError {
 }
 
 export interface IdempotencyOptions {
-  /** If undefined, requests are not deduplicated. */
+  /** The idempotency key. Requests without a key are not deduplicated. */
   key: string | undefined;
   mutation: string;
   input: unknown;

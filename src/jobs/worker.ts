@@ -106,8 +106,8 @@ async function traceRun(context: RunContext, run: RunRow): Promise<void> {
 }
 
 /**
- * Polls all clusters at once for pending runs and changed settings, and wakes their workers. Polling is
- * required because notifications can be lost and SQLite has none between processes.
+ * Polls the database for pending runs and changed settings, and wakes the workers of the affected clusters.
+ * Polling is required because notifications can be lost and SQLite cannot notify other processes.
  */
 async function watchRequests(engine: Engine, signal: AbortSignal): Promise<void> {
   const { clock, intervals, clusters } = engine;

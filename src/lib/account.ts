@@ -48,7 +48,7 @@ export function formatToken(token: ApiToken): string {
   return `${formatTokenId(token)}=${token.secret}`;
 }
 
-/** Returns the owner of a token ID. A user ID is returned unchanged. */
+/** Returns the user who owns a token. If `account` is already a user ID, returns it unchanged. */
 export function getAccountUser(account: string): string {
   return parseTokenId(account)?.user ?? account;
 }

@@ -28,7 +28,7 @@ export function createAddressRule(allow: readonly string[]): AddressRule {
   };
 }
 
-/** Checks for an IP address, CIDR network or host name. */
+/** Checks whether a string is an IP address, a CIDR network or a host name. */
 export function isAllowEntry(entry: string): boolean {
   if (isNetwork(entry)) return true;
   return /^[a-z0-9](?:[a-z0-9._-]*[a-z0-9])?$/i.test(entry) && !/^[\d.]+$/.test(entry);
@@ -48,7 +48,8 @@ function isWithin(address: Address, networks: readonly Network[]): boolean {
 }
 
 /**
- * Checks for an IP address or CIDR network. IPv4 must be in dotted decimal; other forms are likely mistakes.
+ * Checks whether a string is an IP address or a CIDR network. IPv4 addresses must use dotted decimal
+ * notation, because other forms are probably mistakes.
  */
 export function isNetwork(entry: string): boolean {
   const [address = ''] = entry.split('/', 1);

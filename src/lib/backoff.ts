@@ -5,7 +5,7 @@ export interface Backoff {
   readonly firstMs: number;
   /** Maximum delay, in milliseconds, before jitter. */
   readonly maxMs: number;
-  /** Growth of the delay per failure. Default: 2. */
+  /** Factor by which the delay grows after each failure. Default: 2. */
   readonly factor?: number;
   /** Range of the random multiplier. Default: 0.5 to 1. */
   readonly jitter?: readonly [min: number, max: number];

@@ -3,9 +3,7 @@ import type { Clock } from './clock.ts';
 
 /** Limits the number of concurrent tasks. Waiting tasks run in FIFO order. */
 export interface Limiter {
-  /**
-   * Runs `task` when a slot is free. Rejects with the signal's reason if it aborts while the task is queued.
-   */
+  /** Runs `task` when a slot is free. Rejects if `signal` aborts while the task is still queued. */
   run<Result>(task: () => Promise<Result>, signal?: AbortSignal): Promise<Result>;
   /** Number of running tasks. */
   readonly running: number;
@@ -72,7 +70,7 @@ export function createWakeSignal(clock: Clock): WakeSignal {
   }
 }
 
-/** Awaits `work`, or rejects with the signal's reason if it aborts first. The work is not cancelled. */
+/** Awaits `work`, but rejects if `signal` aborts first. Aborting does not cancel the work. */
 export async function abortable<Result>(work: Promise<Result>, signal?: AbortSignal): Promise<Result> {
   if (!signal) return work;
   const aborted = Promise.withResolvers<never>();

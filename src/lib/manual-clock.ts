@@ -8,8 +8,8 @@ interface Sleeper {
 }
 
 /**
- * A clock that advances only on request. Sleeps resolve in order of deadline, then of creation, and each
- * continuation runs before the next sleep resolves.
+ * A clock that must be advanced manually. Pending `sleep` calls resolve in deadline order, with ties resolved
+ * in call order. The code that awaits each call resumes before the next call resolves.
  */
 export class ManualClock implements Clock {
   #now: number;
@@ -24,7 +24,7 @@ export class ManualClock implements Clock {
     return this.#now;
   }
 
-  /** Number of pending sleeps. */
+  /** Number of pending `sleep` calls. */
   get sleeping(): number {
     return this.#sleepers.length;
   }
@@ -58,7 +58,7 @@ export class ManualClock implements Clock {
     });
   }
 
-  /** Advances time by `ms`, resolving due sleeps in order. */
+  /** Advances time by `ms` and resolves the `sleep` calls that become due, in order. */
   async advance(ms: number): Promise<void> {
     const end = this.#now + ms;
     for (let next = this.#sleepers[0]; next && next.at <= end; next = this.#sleepers[0]) {

@@ -31,7 +31,8 @@ export function urlContainsSecret(text: string): boolean {
 }
 
 /**
- * Parses a URL, rejecting any with `@` after the host: its password may contain an unescaped `/`, `?` or `#`.
+ * Parses a URL. Returns undefined if an `@` follows the host, because that suggests a password with an
+ * unescaped `/`, `?` or `#`.
  */
 export function parseUnambiguousUrl(text: string): URL | undefined {
   const url = URL.parse(text);

@@ -23,7 +23,7 @@ export function parseInput<Schema extends z.ZodType>(
   throw createError({ message: `${name}: ${issue?.message ?? 'is not valid'}`, field, cause: result.error });
 }
 
-/** Checks whether both SQLite and PostgreSQL can store a value. PostgreSQL rejects other values. */
+/** Checks whether a value can be stored in both SQLite and PostgreSQL, which is stricter. */
 export function isStorable(value: string | bigint | Date): boolean {
   if (typeof value === 'string') return !value.includes('\0');
   if (typeof value === 'bigint') return BigInt.asIntN(64, value) === value;

@@ -59,7 +59,10 @@ export interface ProxmoxClient {
 
 const defaultTimeouts: ClientTimeouts = { connectMs: 10_000, responseMs: 60_000 };
 
-/** Errors that are retried if it is safe. Timeouts are excluded to avoid adding load to a slow server. */
+/**
+ * Error codes after which a request is retried, provided that resending it is safe. Timeouts are excluded to
+ * avoid adding load to a slow server.
+ */
 const transientCodes: readonly ProxmoxErrorCode[] = ['UNREACHABLE', 'NODE_UNREACHABLE', 'MALFORMED_RESPONSE'];
 
 class Client implements ProxmoxClient {

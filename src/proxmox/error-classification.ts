@@ -94,7 +94,10 @@ function classifyParameters(message: string, errors: Readonly<Record<string, str
   );
 }
 
-/** Allows retrying only reads, because a write may have succeeded even though its response was lost. */
+/**
+ * Classifies a request whose response was lost. Only reads may be retried, because a write may already have
+ * succeeded.
+ */
 function classifyLostResponse(method: HttpMethod, code: ProxmoxErrorCode): FailureClass {
   if (method === 'GET') return { code, retryable: 'safe' };
   return { code: 'OUTCOME_UNKNOWN', retryable: 'unknown-outcome' };

@@ -5,7 +5,7 @@ export interface ProxmoxErrorOptions {
   failure: FailureClass;
   clusterId: string;
   method: HttpMethod;
-  /** Excludes the query string. */
+  /** The request path, without the query string. */
   path: string;
   /** HTTP status; undefined if there was no response. */
   status?: number;

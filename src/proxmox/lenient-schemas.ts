@@ -1,6 +1,6 @@
 import { z, type ZodType } from 'zod';
 
-/** Perl serializes a number as 101 or "101", depending on how the variable was last used. */
+/** Accepts a number or a numeric string, because Perl may serialize a number either way. */
 export const number = z
   .union([z.number(), z.string().regex(/^\s*-?\d+(\.\d+)?([eE][-+]?\d+)?\s*$/)])
   .transform(Number)
@@ -8,15 +8,18 @@ export const number = z
 
 export const integer = number.pipe(z.int());
 
-/** 1, "1", true, "on", "yes" are true; 0, "", "0", false, "off", "no" are false. */
+/** Parses 1, "1", true, "on" and "yes" as true, and 0, "", "0", false, "off" and "no" as false. */
 export const flag = z
   .union([z.boolean(), z.number(), z.string()])
   .transform((value) => !['', '0', 'false', 'off', 'no'].includes(String(value).toLowerCase()));
 
-/** Longer than any real Proxmox name, description or log line. */
+/** Maximum string length. No real Proxmox name, description or log line is this long. */
 const maxStringLength = 65_536;
 
-/** Accepts numbers too, because Perl may serialize numeric strings as numbers. Truncates overlong strings. */
+/**
+ * Parses a string and truncates it if it is too long. Also accepts a number, because Perl may serialize
+ * numeric strings as numbers.
+ */
 export const text = z
   .union([z.string(), z.number()])
   .transform((value) => String(value).slice(0, maxStringLength));
@@ -26,7 +29,7 @@ export function maybe<Value>(shape: ZodType<Value>) {
   return shape.nullish().transform((value) => value ?? undefined);
 }
 
-/** An optional string that treats empty as absent. For example, an empty `lock` means unlocked. */
+/** Parses an optional string, treating "" as undefined. For example, an empty `lock` means no lock. */
 export const maybeNonEmpty = text.nullish().transform((value) => value || undefined);
 
 /** A flag that defaults to false. */

@@ -1,7 +1,7 @@
 import { Histogram, type Registry } from 'prom-client';
 import type { ObservedCall } from './http/requester.ts';
 
-/** Upper bounds, in seconds. */
+/** Upper bounds of the histogram buckets, in seconds. */
 const buckets = [0.01, 0.05, 0.1, 0.5, 1, 5, 10, 30, 60];
 
 /** Registers the Proxmox request duration histogram and returns a function that records a request. */

@@ -44,7 +44,7 @@ export function createTokenSession(text: string): Session {
   return { authorize: async () => authorization, invalidate: () => false };
 }
 
-/** Tickets expire after two hours and are renewed early. */
+/** The age at which a ticket is renewed. Proxmox tickets expire after two hours. */
 const renewAfterMs = 90 * 60_000;
 const ticketLifetimeMs = 2 * 60 * 60_000;
 
@@ -152,8 +152,9 @@ function secondFactorError({ clusterId, user }: TicketSessionOptions): ProxmoxEr
 const authBackoff: Backoff = { firstMs: 5 * 60_000, maxMs: 60 * 60_000 };
 
 /**
- * Suspends requests for 5 minutes after credentials are rejected, doubling up to an hour, to avoid constant
- * failed logins. Changing the credentials creates a new client and so resets the backoff.
+ * Suspends requests after Proxmox rejects the credentials, to avoid repeated failed logins. The delay starts
+ * at 5 minutes and doubles up to an hour. Changing the credentials creates a new client, which resets the
+ * delay.
  */
 export class AuthBackoff {
   readonly #clock: Clock;

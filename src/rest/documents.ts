@@ -1,6 +1,6 @@
 /**
- * The template selection of the list routes. Aliases produce the keys of the legacy REST contract, in the
- * same order.
+ * The template fields that the list routes select. The aliases and their order match the keys of the legacy
+ * REST responses.
  */
 const row = `{
   id: databaseId

@@ -42,7 +42,7 @@ export const channelParameters = z.object({
   node: text.optional().describe('Node on which the clone will be created.'),
   cluster_id: text
     .optional()
-    .describe('Cluster ID. Required if the node is omitted or its name exists in several clusters.'),
+    .describe('Cluster ID. Required if `node` is omitted or several clusters have a node of that name.'),
 });
 
 /** Parameters of GET /api/templates/nodes. */

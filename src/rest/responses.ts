@@ -15,7 +15,7 @@ export const templateRow = z.object({
   name: z.string(),
   proxmox_vmid: z.int().describe('Proxmox VMID.'),
   cluster_ip: z.string().nullable().describe('Cluster address.'),
-  node: z.string().nullable().describe('Node that hosts the guest.'),
+  node: z.string().nullable().describe('Node that hosts the template.'),
   is_replica: z.boolean(),
   source_vmid: z.int().nullable().describe('VMID of the original.'),
   source_node: z.string().nullable().describe('Node of the original.'),
@@ -109,8 +109,8 @@ export const emptyStats: z.output<typeof statsResponse> = {
 };
 
 /**
- * Builds the node map. If a node has several instances, the original wins, then the replica with the lowest
- * ID.
+ * Builds the response that maps each node to its template. If a node has several, the original is preferred,
+ * followed by the replica with the lowest ID.
  */
 export function toNodesResponse({
   nodes,
@@ -198,7 +198,7 @@ export const channelResponse = z.object({
   version: z.string().describe('The version that the channel points to.'),
   vmid: z.int().describe('VMID of the template to clone from.'),
   name: z.string(),
-  node: z.string().describe('Node that hosts the guest.'),
+  node: z.string().describe('Node that hosts the template.'),
   cluster_id: z.string().describe('Cluster ID.'),
   is_replica: z.boolean(),
   linked_clones: z

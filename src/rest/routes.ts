@@ -30,7 +30,7 @@ export interface RestResponse {
   /** The JSON body. Large bodies are streamed in chunks that are loaded on demand. */
   readonly json: string | AsyncIterable<string>;
   readonly headers?: Readonly<Record<string, string>>;
-  /** If set, sent as plain text instead of `json`. */
+  /** A plain text body. If set, it is sent instead of `json`. */
   readonly text?: string;
 }
 

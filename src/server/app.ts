@@ -187,7 +187,10 @@ export function replaceCertificate({ server }: FastifyInstance, { cert, key }: S
 
 const maxScopedStores = 100;
 
-/** Returns a function that provides a cached store restricted to the caller's access scope. */
+/**
+ * Returns a function that maps a caller to a store restricted to that caller's access scope. The stores are
+ * cached.
+ */
 function createScopedStoreCache(store: Store): (caller: Caller) => Store {
   const cache = new LRUCache<string, Store>({ max: maxScopedStores });
   return (caller) => {

@@ -35,7 +35,10 @@ export function handleFrameworkError(
   sendReply(reply, replyError(status, describeFrameworkError(error), headers));
 }
 
-/** Maps a Fastify error to a message. Names are the only path parameters, so a bad URL implies a bad name. */
+/**
+ * Maps a Fastify error to a message. A malformed URL is reported as an invalid name, because names are the
+ * only path parameters.
+ */
 function describeFrameworkError({ code, message }: FastifyError): string {
   if (code === 'FST_ERR_CTP_BODY_TOO_LARGE') return 'The request body is too large.';
   if (code === 'FST_ERR_BAD_URL') return 'name must be percent-encoded UTF-8';
@@ -43,7 +46,7 @@ function describeFrameworkError({ code, message }: FastifyError): string {
   return message;
 }
 
-/** Responses by Node HTTP error code. */
+/** Maps the error codes of Node's HTTP server to responses. */
 const clientErrorResponses: Readonly<Record<string, readonly [status: number, message: string]>> = {
   HPE_HEADER_OVERFLOW: [431, 'The URL and headers are too long. Send long queries with POST.'],
   ERR_HTTP_REQUEST_TIMEOUT: [408, 'Timed out while receiving the request.'],

@@ -2,10 +2,10 @@ import type { Caller } from '../access/caller.ts';
 import type { Clock } from '../lib/clock.ts';
 import { replyError, type Reply } from './response/reply.ts';
 
-/** Limits per caller and minute. 0 means unlimited. */
+/** Per-minute rate limits for each caller. 0 means unlimited. */
 export interface RequestLimits {
   readonly requests: number;
-  /** Mutation fields and browser logins, each of which writes an audit row. */
+  /** Limit on mutation fields and browser logins, each of which adds a row to the audit log. */
   readonly mutations: number;
 }
 

@@ -21,7 +21,7 @@ export function isPublicPath(url: string): boolean {
 /** URL prefix of the dashboard's static files. */
 export const assetsPath = '/assets/';
 
-/** Top-level client-side routes of the dashboard. Each serves `index.html`. */
+/** Top-level client-side routes of the dashboard. The server returns `index.html` for each. */
 export const dashboardPages = [
   'templates',
   'runs',

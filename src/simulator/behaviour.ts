@@ -28,11 +28,11 @@ export interface Behaviour {
   readonly sortsNewTags: boolean;
   readonly extendedLinkedClones: boolean;
   readonly hasMemhost: boolean;
-  /** A disk that cannot be removed makes a destroy end with warnings. */
+  /** A destroy task ends with warnings if it cannot remove a disk. */
   readonly destroyWarns: boolean;
   /**
-   * Configuration updates check the digest and configuration lock before waiting for the lock file. POST
-   * waits inside its task.
+   * Configuration updates check the digest and the configuration lock before waiting for the lock file. For a
+   * POST request, the wait happens in the worker task.
    */
   readonly configLockInTask: boolean;
   readonly networkResources: boolean;

@@ -1,6 +1,9 @@
 import type { ManualClock } from '../lib/manual-clock.ts';
 
-/** Advances a manual clock until the promise settles. Needed for delayed 401s, lock waits and workers. */
+/**
+ * Advances a manual clock until the promise settles. Use this for anything that takes simulated time, such as
+ * delayed 401 responses, waiting for locks, and worker tasks.
+ */
 export async function drive<T>(clock: ManualClock, promise: Promise<T>): Promise<T> {
   const progress = { isSettled: false };
   const settle = (): void => {

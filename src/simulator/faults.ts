@@ -35,7 +35,8 @@ export const faultSchema = z.discriminatedUnion('kind', [
     times,
   }),
   /**
-   * pvedaemon is down but pveproxy is up. Endpoints that run as root, including login, return an empty 595.
+   * pvedaemon is down but pveproxy is up. Endpoints that run as root, including login, return status 595 with
+   * an empty body.
    */
   z.object({ kind: z.literal('daemon-down'), node: z.string().optional() }),
   /** Isolates these nodes. Quorum is computed per side, and requests across the partition return 595. */
@@ -73,7 +74,8 @@ export const faultSchema = z.discriminatedUnion('kind', [
     when: z.enum(['start', 'end']).default('start'),
   }),
   /**
-   * The worker receives SIGKILL after `afterMs`. The task ends with `unexpected status` and leaves its lock.
+   * The worker receives SIGKILL after `afterMs`. The task ends with `unexpected status` and leaves the guest
+   * locked.
    */
   z.object({ kind: z.literal('worker-killed'), ...tasks, afterMs: z.int().default(1000) }),
   /**
@@ -114,9 +116,7 @@ export const faultSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('clusters-apart'), other: z.string().optional() }),
   /** Truncates the body of a 200 response. */
   z.object({ kind: z.literal('broken-json'), ...requests }),
-  /**
-   * Resets the connection before the request is executed, or after it is executed but before the response.
-   */
+  /** Resets the connection without responding, either before or after the request is executed. */
   z.object({ kind: z.literal('cut-connection'), when: z.enum(['before', 'after']), ...requests }),
   /** Executes requests immediately but delays the responses by `ms`. */
   z.object({ kind: z.literal('slow-answers'), ms: z.int(), ...requests }),

@@ -50,7 +50,7 @@ export interface Simulator extends SimulatorBackend {
 /**
  * Creates a simulator without opening any sockets.
  *
- * @ src/simulator/throws {ZodError} If the world is invalid..ts
+ * @throws {ZodError} If the world is invalid.
  */
 export function createSimulator({ world, clock, random, onRequest }: SimulatorOptions): Simulator {
   const clusters = worldSchema

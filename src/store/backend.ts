@@ -38,10 +38,7 @@ export const noNotifications: Notifications = {
 export interface StandbyOptions {
   /** Value of DATABASE_READ_URL. */
   readonly standbyUrl: string;
-  /**
-   * Called with an error message when the standby becomes unusable, and with undefined when it becomes
-   * usable.
-   */
+  /** Called with an error message when the standby fails, and with undefined once it is usable. */
   onStatusChange(error: string | undefined): void;
 }
 
@@ -61,8 +58,8 @@ interface ReadableStore {
 }
 
 /**
- * Returns a store that reads from the standby, if any. Do not use it for writes, for decisions, or to read
- * back a write.
+ * Returns a store that reads from the standby, if one is configured. Do not use this store to write, to read
+ * data that a decision depends on, or to read data that was just written.
  */
 export function preferStandby<Store extends ReadableStore>(store: Store): Store {
   return store.queries ? { ...store, prisma: store.queries.prisma } : store;

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
 /**
- * Entry kinds, named after models. `Family` includes versions and channels; `Placements` covers a whole
- * cluster.
+ * The kinds of change feed entries, named after Prisma models. A `Family` entry also covers the family's
+ * versions and channels. A `Placements` entry covers all placements in a cluster.
  */
 export const feedEntryKinds = [
   'Cluster',
@@ -51,7 +51,7 @@ export interface ChangeFeed {
   read(range: FeedRange): Promise<readonly FeedEntry[] | undefined>;
 }
 
-/** Defines the writes to a table that enter the change feed. Uses SQL names, not Prisma names. */
+/** Defines which writes to a table are recorded in the change feed. All names are SQL names. */
 export interface FeedTrigger {
   readonly kind: FeedEntryKind;
   readonly table: string;
@@ -68,7 +68,7 @@ const keyedByCluster = { key: 'cluster_id', cluster: 'cluster_id' } as const;
 const clustersTable = { table: 'clusters', key: 'id', cluster: 'id' } as const;
 const exceptTimestamps = { allBut: ['updated_at'] } as const;
 
-/** The tracked writes. Timestamps that every scan refreshes are ignored. */
+/** The writes that the change feed records. Timestamps that change on every scan are ignored. */
 export const feedTriggers: readonly FeedTrigger[] = [
   {
     kind: 'Template',
@@ -98,7 +98,7 @@ export const feedTriggers: readonly FeedTrigger[] = [
   { kind: 'Placements', table: 'plan_verdicts', ...keyedByCluster, columns: { allBut: [] } },
 ];
 
-/** Returns the name prefix of the SQL triggers and functions for a definition. */
+/** Returns the name prefix of the SQL triggers and functions that implement a `FeedTrigger`. */
 export function feedTriggerName({ table, kind }: FeedTrigger): string {
   return `noted_${table}_${kind.toLowerCase()}`;
 }

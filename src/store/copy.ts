@@ -11,7 +11,7 @@ export interface StoreCopyOptions {
   readonly to: Store;
   /** Whether to overwrite existing data in the target. */
   readonly force: boolean;
-  /** Called after verification and before the commit. Rejecting rolls back the copy. */
+  /** Called after verification and before the commit. If it rejects, the copy is rolled back. */
   confirm(): Promise<void>;
 }
 
@@ -20,7 +20,7 @@ export interface StoreCopyResult {
   readonly rows: number;
 }
 
-/** Milliseconds. */
+/** Time limits for the copy transactions, in milliseconds. */
 const transactionLimits = { maxWait: 30_000, timeout: 3_600_000 };
 
 /**

@@ -19,7 +19,10 @@ export function isUniqueViolation(error: unknown): boolean {
   return readErrorCode(error) === 'P2002';
 }
 
-/** Wraps a SQLite error with its cause and remedy. A `HubError` is returned unchanged. */
+/**
+ * Wraps a SQLite error in an error that explains the cause and how to fix it. A `HubError` is returned
+ * unchanged.
+ */
 export function explainSqliteError(
   file: string,
   error: unknown,
@@ -116,7 +119,7 @@ const networkCodesByKind = new Map([
 ]);
 
 interface DatabaseAddress {
-  /** A DATABASE_URL. */
+  /** The database URL, in the format of `DATABASE_URL`. */
   readonly url: string;
   /** Base directory for a relative SQLite path. */
   readonly folder?: string;
@@ -137,7 +140,10 @@ export function explainStoreError({ url, folder }: DatabaseAddress, error: unkno
   return code === undefined ? undefined : explainPostgresqlError(url, withCode(code), 'used');
 }
 
-/** Wraps a PostgreSQL error with its cause and remedy. The message never contains the password. */
+/**
+ * Wraps a PostgreSQL error in an error that explains the cause and how to fix it. The message never contains
+ * the password.
+ */
 export function explainPostgresqlError(
   url: string,
   error: unknown,

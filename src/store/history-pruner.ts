@@ -8,7 +8,7 @@ import type { Store } from './store.ts';
 
 /** Retention periods in milliseconds. 0 keeps the rows forever. */
 export interface HistoryRetention {
-  /** Applies to finished runs, their steps, and template changes. */
+  /** How long to keep finished runs, their steps, and template changes. */
   readonly historyMs: number;
   readonly auditMs: number;
 }
@@ -22,7 +22,7 @@ export interface HistoryPrunerOptions extends HistoryRetention {
 /** Prunes history at startup and then hourly. Several servers may run a pruner on one database. */
 export interface HistoryPruner {
   start(): void;
-  /** Resolves after the batch in progress. */
+  /** Stops pruning. Resolves once the current batch of deletions has finished. */
   stop(): Promise<void>;
 }
 
@@ -116,7 +116,7 @@ async function findPrunableRuns(database: Database, clusterId: string, cutoff: D
   const clusterIds = new Set([clusterId, ...steps.flatMap((step) => step.remoteClusterId ?? [])]);
   const guests = await readRecordedGuests(database, [...clusterIds]);
   const needed = new Set(selectNeededSteps(steps, guests).map(({ runId }) => runId));
-  // The schedule counts from the latest replication run.
+  // Keep the latest replication run, because the next scheduled run is calculated from it.
   const latest = await database.replicationRun.aggregate({
     where: { clusterId, kind: 'REPLICATION' },
     _max: { id: true },
@@ -124,7 +124,7 @@ async function findPrunableRuns(database: Database, clusterId: string, cutoff: D
   return expired.map(({ id }) => id).filter((id) => !needed.has(id) && id !== latest._max.id);
 }
 
-/** Returns the key of every recorded guest. Missing templates count, because they may reappear. */
+/** Returns the keys of all guests in the database, including missing templates, which may reappear. */
 async function readRecordedGuests(database: Database, clusterIds: string[]): Promise<Set<string>> {
   const query = {
     where: { clusterId: { in: clusterIds } },
@@ -142,7 +142,8 @@ async function readRecordedGuests(database: Database, clusterIds: string[]): Pro
 
 /** Selects the steps that later decisions depend on. `steps` must be ordered oldest first. */
 function selectNeededSteps(steps: readonly Step[], guests: ReadonlySet<string>): Step[] {
-  // The latest creation of a guest proves ownership. Its latest removal ends ownership or, if it failed, is pending.
+  // The latest step that created a guest proves that Template Hub owns it. The latest removal step shows that
+  // ownership has ended or, if the step failed, that the removal is still pending.
   const ownership = Map.groupBy(
     steps.filter((step) => guests.has(targetKey(step))),
     (step) => `${targetKey(step)}/${step.kind}/${step.phase}`,
@@ -179,7 +180,7 @@ function guestKey(clusterId: string | null, vmid: number | null): string {
   return `${clusterId}/${vmid}`;
 }
 
-/** Deletes a batch of expired template changes and returns its size. */
+/** Deletes a batch of expired template changes and returns the number of deleted rows. */
 async function pruneChangeBatch(database: Database, cutoff: Date): Promise<number> {
   // Webhooks and subscriptions use the newest ID as their cursor, and `db copy` restarts the sequence from it.
   const newest = await database.templateChange.aggregate({ _max: { id: true } });
@@ -195,7 +196,7 @@ async function pruneChangeBatch(database: Database, cutoff: Date): Promise<numbe
     undelivered._min.changeId ?? Infinity,
   );
   const changes = await database.templateChange.findMany({
-    // The metrics report how long a replica has been outdated.
+    // Keep the changes from which the metrics calculate how long a replica has been outdated.
     where: {
       id: { lt: firstNeeded },
       at: { lt: cutoff },
@@ -215,7 +216,10 @@ const historyTables = {
   TemplateChange: 'template_changes',
 };
 
-/** Deletes the change feed's entries for pruned rows. The newest entry stays, because the next position follows from it. */
+/**
+ * Deletes the change feed entries of pruned rows. Keeps the newest entry, because the next feed position is
+ * calculated from it.
+ */
 async function pruneChangeFeed(database: Database): Promise<void> {
   for (const [kind, table] of Object.entries(historyTables)) {
     // CASE keeps PostgreSQL from casting the non-numeric keys of other kinds.

@@ -96,8 +96,8 @@ export const selectAppliedMigrationsSql =
 export const appliedMigrationsSchema = z.array(z.object({ name: z.string(), checksum: z.string() }));
 
 /**
- * Returns a check that resolves to undefined if exactly the bundled migrations are applied, and to the
- * mismatch otherwise.
+ * Returns a function that compares the applied migrations with the bundled ones. The function resolves to the
+ * mismatch, or to undefined if they are identical.
  */
 export function createMigrationCheck({
   prisma,

@@ -18,7 +18,7 @@ const conflictErrorSchema = z.union([
   z.object({ cause: conflictCauseSchema }),
 ]);
 
-/** Runs a transaction once, calling `beforeCommit` when only the commit remains. */
+/** Runs a transaction once and calls `beforeCommit` immediately before committing. */
 type TransactionAttempt<Result> = (beforeCommit: () => void) => Promise<Result>;
 
 /**

@@ -1,8 +1,8 @@
 import { buildUpdateCondition } from './change-feed.ts';
 
 /**
- * A snapshot of write counters. An equal counter means an unchanged table. The same object is reused until
- * any table changes.
+ * A snapshot of each table's write counter. If a counter is the same in two snapshots, its table has not
+ * changed. The snapshot object is reused until a table changes.
  */
 export interface TableVersions {
   /** Returns the counter for a SQL table name. */
@@ -45,12 +45,12 @@ export interface TriggerCondition {
 
 const nonProgressSuffix = '/still';
 
-/** Returns the key of the table's write counter that ignores progress updates. */
+/** Returns the key of the counter that tracks all writes to a table except progress updates. */
 export function nonProgressKey<Name extends string>(name: Name): `${Name}${typeof nonProgressSuffix}` {
   return `${name}${nonProgressSuffix}`;
 }
 
-/** Splits a version key into its model name and whether it ignores progress updates. */
+/** Parses a version key into a model name and a flag for ignoring progress updates. */
 export function parseVersionKey(name: string): { model: string; ignoresProgress: boolean } {
   const ignoresProgress = name.endsWith(nonProgressSuffix);
   return { model: ignoresProgress ? name.slice(0, -nonProgressSuffix.length) : name, ignoresProgress };
@@ -67,8 +67,8 @@ export function includesProgressColumn(columns: readonly string[]): boolean {
 }
 
 /**
- * Builds a trigger condition for each progress table that matches updates to other columns. The condition is
- * undefined if the table does not exist.
+ * Builds a trigger condition for each table that has progress columns. The condition is true if an update
+ * changes any other column. It is undefined if the table does not exist.
  */
 export function buildNonProgressConditions(
   columnsOf: (table: string) => readonly string[],

@@ -75,8 +75,8 @@ function getRowFilter(model: string, { tables, scope }: ScopeContext): RowFilter
 }
 
 /**
- * Applies the scope to nested selections. Filters list relations, and selects the scope column of to-one
- * relations.
+ * Applies the access scope to nested selections. Adds a filter to each to-many relation. For each to-one
+ * relation, selects the column that determines access.
  */
 function scopeRelations<Args extends object>(args: Args, model: string, context: ScopeContext): Args {
   const { select, include } = selectionSchema.parse(args);

@@ -26,7 +26,7 @@ export interface Store {
   readonly provider: DatabaseLocation['provider'];
   /** Table metadata for generating SQL. */
   readonly tables: Tables;
-  /** The caller's access scope. Unrestricted if omitted. */
+  /** The caller's access scope. Without a scope, all rows are accessible. */
   readonly scope?: AccessScope;
   /** Names of the migrations applied when the database was opened. */
   readonly appliedMigrations: readonly string[];
@@ -57,15 +57,15 @@ export interface Store {
 }
 
 export interface OpenStoreOptions {
-  /** A DATABASE_URL. */
+  /** The database URL, in the format of `DATABASE_URL`. */
   readonly url: string;
   /** Base directory for a relative SQLite path. Defaults to the working directory. */
   readonly folder?: string;
-  /** Fails if the SQLite file is missing, instead of creating an empty database. */
+  /** If true, a missing SQLite file is an error. Otherwise an empty database is created. */
   readonly mustExist?: boolean;
   /**
-   * Encryption keys, current key first. If omitted, SQLite uses a key file created on demand next to the
-   * database, and PostgreSQL cannot store secrets.
+   * Encryption keys, with the current key first. Without keys, a SQLite store creates a key file next to the
+   * database when needed, and a PostgreSQL store cannot save secrets.
    */
   readonly secretKeys?: readonly string[];
   /** PostgreSQL only. The standby is connected in the background. */
@@ -77,8 +77,8 @@ export interface OpenStoreOptions {
 }
 
 /**
- * In milliseconds. `maxWait` exceeds `timeout` so that a transaction can outwait another process's SQLite
- * lock.
+ * Transaction time limits in milliseconds. `maxWait` exceeds `timeout` so that a transaction can wait until
+ * another process releases its SQLite lock.
  */
 const transactionLimits = { maxWait: 30_000, timeout: 15_000 };
 

@@ -104,7 +104,7 @@ function getErrorType(error: unknown): string {
   return 'code' in error && typeof error.code === 'string' ? error.code : error.name;
 }
 
-/** Logs export failures once, and again on recovery. OpenTelemetry does not report them by default. */
+/** Logs when exports start failing and when they recover. OpenTelemetry is silent by default. */
 function logExportFailures(exporter: SpanExporter, logger: Log<'info' | 'warn'>): SpanExporter {
   let isFailing = false;
   return {

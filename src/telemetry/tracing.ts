@@ -37,7 +37,7 @@ export type AnnotateSpan = (more: {
 export interface Tracing {
   /** If false, callers can skip computing span attributes. */
   readonly isEnabled: boolean;
-  /** Runs `work` in a span. Spans that it starts, including asynchronously, become children. */
+  /** Runs `work` in a span. Any span that `work` starts, even asynchronously, becomes a child span. */
   withSpan<Result>(span: SpanOptions, work: (annotate: AnnotateSpan) => Promise<Result>): Promise<Result>;
   /** Flushes pending spans, subject to the export timeout. */
   close(): Promise<void>;

@@ -29,7 +29,7 @@ export interface DeliveryContext {
   readonly claimMs: number;
 }
 
-/** Sends a webhook's due deliveries one at a time, oldest first. */
+/** Sends the deliveries that are due for a webhook, one at a time and oldest first. */
 export async function deliverInOrder(
   context: DeliveryContext,
   webhookId: number,
@@ -151,7 +151,7 @@ export async function attemptDelivery(attempt: DeliveryAttempt): Promise<Deliver
 function describeStatus(status: number): string {
   if (status === goneStatus) return 'The receiver returned HTTP 410 Gone, so the webhook was deactivated.';
   if (status >= 300 && status < 400) {
-    return `The receiver returned HTTP ${status}. Redirects are not followed; set the webhook to the final URL.`;
+    return `The receiver returned HTTP ${status}. Redirects are not followed; change the webhook URL to the final URL.`;
   }
   return `The receiver returned HTTP ${status}.`;
 }
@@ -164,8 +164,8 @@ export interface WebhookRetryPolicy extends Backoff {
 export type DeliveryDecision = 'DELIVERED' | 'RETRY' | 'FAILED' | 'GONE';
 
 /**
- * Records the result of an attempt. If the claim was lost or the webhook's URL or secret changed, only a
- * success is recorded.
+ * Records the result of a delivery attempt. A failure is ignored if this server has lost its claim on the
+ * delivery, or if the webhook's URL or secret has changed.
  */
 async function recordOutcome(
   context: DeliveryContext,

@@ -10,8 +10,8 @@ interface EnqueueContext {
 }
 
 /**
- * Queues deliveries of new changes and events for each matching active webhook. Writes nothing if none are
- * new.
+ * Queues deliveries of new changes and events for each active webhook that subscribes to them. Does not write
+ * to the database if there is nothing new.
  */
 export async function enqueueDeliveries(context: EnqueueContext): Promise<void> {
   const { prisma } = context.store;

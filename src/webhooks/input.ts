@@ -6,7 +6,7 @@ import { WebhookError } from './errors.ts';
 const minSecretLength = 16;
 
 const standardPrefix = 'whsec_';
-/** Minimum key size of the Standard Webhooks specification. */
+/** Minimum key size required by the Standard Webhooks specification. */
 const minKeyBytes = 24;
 
 /** Returns the key of a Standard Webhooks secret (`whsec_<base64>`), or undefined for any other string. */
@@ -71,7 +71,7 @@ function findUrlIssue(text: string): string | undefined {
   if (address.protocol !== 'https:' && address.protocol !== 'http:')
     return 'must begin with https:// or http://';
   if (address.username !== '' || address.password !== '') {
-    return 'must not contain a user name or password, because webhook URLs are displayed; verify the signature instead';
+    return 'must not contain a user name or password, because webhook URLs are displayed to users; authenticate deliveries by their signature instead';
   }
   if (address.hash !== '') return 'must not contain a fragment (#…), because fragments are never sent';
   return undefined;

@@ -71,8 +71,8 @@ export async function releaseClaim({ prisma }: Store, delivery: ClaimedDelivery)
 }
 
 /**
- * Makes pending deliveries due and resets their attempt counts. Call it in the transaction that changes the
- * URL or secret.
+ * Schedules a webhook's pending deliveries for immediate retry and resets their attempt counts. Call this in
+ * the transaction that changes the webhook's URL or secret.
  */
 export async function resetPendingDeliveries(database: Database, webhookId: number): Promise<void> {
   await database.webhookDelivery.updateMany({

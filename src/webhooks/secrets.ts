@@ -10,8 +10,8 @@ export interface SecretEncryptionResult {
 }
 
 /**
- * Encrypts webhook secrets that are in plaintext or use a previous key, then erases the old values from the
- * file.
+ * Encrypts webhook secrets with the current key if they are in plaintext or use a previous key. Then erases
+ * the old values from the database file.
  */
 export async function encryptWebhookSecrets(store: Store): Promise<SecretEncryptionResult> {
   const { prisma, vault } = store;

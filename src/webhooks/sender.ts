@@ -34,7 +34,7 @@ export interface WebhookSenderOptions {
 export interface WebhookSender {
   /** Starts polling and resumes pending deliveries. */
   start(): void;
-  /** Aborts attempts in progress. They are retried at the next start. */
+  /** Stops the sender. Deliveries in progress are aborted and retried when a sender next starts. */
   stop(): Promise<void>;
   /** Triggers an immediate poll. */
   wake(): void;

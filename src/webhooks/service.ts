@@ -136,7 +136,7 @@ async function updateWebhook(
   });
 }
 
-/** Shorter than the delivery timeout, because a user is waiting. */
+/** Test messages time out sooner than regular deliveries, because a user is waiting. */
 const testTimeoutMs = 5000;
 
 /** Sends one test message without retries, even if the webhook is inactive. */

@@ -25,7 +25,7 @@ afterEach(async () => {
 
 const request = { caller: systemCaller, clientAddress: null, action: 'scanCluster', input: {} };
 
-it('aggregates repeated denials per minute and writes pending counts on flush', async () => {
+it('aggregates repeated denials per minute and writes the pending counts when the log is flushed', async () => {
   const audit = createAuditLog({ store, clock, logger });
   const denial = { clientAddress: '10.0.0.9', action: 'GET /', code: 'UNAUTHENTICATED' };
   const deny = (times: number) => {
@@ -60,20 +60,23 @@ it.each([
   ['unknown', undefined],
   ['nobody', anonymousCaller],
   ['noisy', { ...anonymousCaller, name: 'noisy', tokenId: 1 }],
-])('records other callers in full during a flood of denials for %s', async (actor, caller) => {
-  const audit = createAuditLog({ store, clock, logger });
-  for (let index = 0; index < 110; index += 1)
-    audit.recordDenial({
-      caller,
-      clientAddress: `10.0.0.${index}`,
-      action: `GET /${index}`,
-      code: 'FORBIDDEN',
-    });
-  const denial = { clientAddress: '10.0.1.1', action: 'removeReplicas', code: 'FORBIDDEN' };
-  audit.recordDenial({ ...denial, caller: { ...anonymousCaller, name: 'ci', tokenId: 2 } });
-  await audit.flush();
-  expect(await store.prisma.auditEvent.findMany({ orderBy: { id: 'asc' }, skip: 100 })).toMatchObject([
-    { actor, action: 'requests', count: 10 },
-    { actor: 'ci', tokenId: 2, ...denial },
-  ]);
-});
+])(
+  'still records the denials of other callers individually while %s floods the audit log',
+  async (actor, caller) => {
+    const audit = createAuditLog({ store, clock, logger });
+    for (let index = 0; index < 110; index += 1)
+      audit.recordDenial({
+        caller,
+        clientAddress: `10.0.0.${index}`,
+        action: `GET /${index}`,
+        code: 'FORBIDDEN',
+      });
+    const denial = { clientAddress: '10.0.1.1', action: 'removeReplicas', code: 'FORBIDDEN' };
+    audit.recordDenial({ ...denial, caller: { ...anonymousCaller, name: 'ci', tokenId: 2 } });
+    await audit.flush();
+    expect(await store.prisma.auditEvent.findMany({ orderBy: { id: 'asc' }, skip: 100 })).toMatchObject([
+      { actor, action: 'requests', count: 10 },
+      { actor: 'ci', tokenId: 2, ...denial },
+    ]);
+  },
+);

@@ -24,7 +24,7 @@ it('produces valid JSON of bounded length for input of any size', () => {
   expect(redactInput(Array.from({ length: 10_000 }, () => 'abc')).length).toBeLessThan(10_000);
 });
 
-it('truncates input only above 4,000 characters', () => {
+it('truncates the input only if it exceeds 4,000 characters', () => {
   const lines = (count: number) => Array.from({ length: count }, () => 'x'.repeat(497));
   expect(redactInput([...lines(7), 'y'.repeat(496)])).toHaveLength(4000);
   expect(redactInput([...lines(7), 'y'.repeat(497)])).toMatch(/…"$/);

@@ -115,12 +115,15 @@ test.each([
   ['Cluster', ['id'], { column: 'id', values: ['lab'] }],
   ['Webhook', ['clusterId'], 'none'],
   ['Lease', ['name'], 'none'],
-])('scopes the %s table for a caller restricted to one cluster', (model, names, expected) => {
-  const column = { name: '', type: 'String', isEnum: false, nullable: false };
-  const table = { model, columns: new Map(names.map((name) => [name, column])) };
-  expect(getTableScope(table, getAccessScope({ role: 'ADMIN', clusters: ['lab'] }))).toEqual(expected);
-  expect(getTableScope(table, getAccessScope({ role: 'ADMIN', clusters: null }))).toBe('all');
-});
+])(
+  'determines which rows of the %s table a caller restricted to one cluster can read',
+  (model, names, expected) => {
+    const column = { name: '', type: 'String', isEnum: false, nullable: false };
+    const table = { model, columns: new Map(names.map((name) => [name, column])) };
+    expect(getTableScope(table, getAccessScope({ role: 'ADMIN', clusters: ['lab'] }))).toEqual(expected);
+    expect(getTableScope(table, getAccessScope({ role: 'ADMIN', clusters: null }))).toBe('all');
+  },
+);
 
 it('reports no actor name for a local caller without a token', () => {
   expect([localAdmin, bootstrapAdmin].map(getActorName)).toEqual([undefined, 'API_TOKEN']);

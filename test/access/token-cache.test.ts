@@ -44,7 +44,7 @@ it('invalidates the cache when another process writes a token, but not on writes
   expect((await cache.read()).size).toBe(1);
 });
 
-it('sees a revocation that happened while an earlier read was in progress', async () => {
+it('detects that a token was revoked while an earlier read was in progress', async () => {
   const { row } = await createToken();
   const pending = cache.read();
   await createTokenService({ store: other, clock: systemClock }).revoke(row.id);
@@ -52,7 +52,7 @@ it('sees a revocation that happened while an earlier read was in progress', asyn
   expect(later.get(row.id)?.revokedAt).toBeInstanceOf(Date);
 });
 
-it('records the last use at most once a minute, and again if the clock moves backwards', async () => {
+it('records the last use of a token at most once a minute, unless the clock moves backwards', async () => {
   const { row } = await createToken();
   const logger = { warn: () => undefined };
   let now = 0;
@@ -72,7 +72,7 @@ it('records the last use at most once a minute, and again if the clock moves bac
   expect(await useAt(0)).toBe(0);
 });
 
-it('logs a warning instead of throwing if the last use cannot be recorded', async () => {
+it('logs a warning instead of throwing if the last use of a token cannot be recorded', async () => {
   await store.prisma.$executeRawUnsafe('DROP TABLE api_tokens');
   cache.recordUse(1);
   await cache.flush();

@@ -131,7 +131,7 @@ it('starting a server with an outdated clusters file removes no clusters or fami
     expect(await readState(hub)).toEqual({ clusters: ['new', 'old'], families: [expected] });
 });
 
-it('hides a family that no file defines, and restores its channels and revocations when it is added back', async () => {
+it('hides a family that is no longer configured, and restores its state when it is added back', async () => {
   const first = await start('new', 'old');
   const expected = await promoteAndRevoke(first);
   await first.reload(configure('old'));
@@ -150,7 +150,7 @@ it('a reload writes the configuration to the database even if the file is unchan
   expect(await readState(hub)).toMatchObject({ clusters: before.clusters, families: [{}] });
 });
 
-it('removes entries ten minutes after the last server that defined them stops, and restores configured entries', async () => {
+it('restores configured clusters and families, and removes others ten minutes after their last server stops', async () => {
   const store = await openStore({ url: databaseUrl });
   const minute = 60_000;
   const now = Date.now();

@@ -38,13 +38,13 @@ function node(args: readonly string[], NODE_OPTIONS = '') {
 test.each([
   ['serve', manifest.config.nodeFlags.split(' ')],
   ['import', []],
-])('%s runs in the process that was started, with the options %j', (command, execArgv) => {
+])('`hub %s` runs with the Node options %j without spawning a child process', (command, execArgv) => {
   const { pid, stdout, stderr, status } = node(['hub', command, '--json']);
   expect(JSON.parse(stdout)).toMatchObject({ pid, execArgv, argv: [join(folder, 'hub'), command, '--json'] });
   expect({ status, stderr }).toEqual({ status: 7, stderr: '' });
 });
 
-test('Node accepts every default option in NODE_OPTIONS, unlike undocumented V8 flags', () => {
+test('every default Node option is allowed in NODE_OPTIONS', () => {
   expect(node(['-e', ''], manifest.config.nodeFlags).status).toBe(0);
 });
 
@@ -56,7 +56,7 @@ test.each(['--max-old-space-size=7168', '--max_old_space_size=7168'])(
   },
 );
 
-test('a checkout runs its sources instead of a stale build', () => {
+test('the CLI in a source checkout runs the source files instead of a stale build', () => {
   writeCli('src/cli/main.ts');
   expect(JSON.parse(node(['hub']).stdout)).toMatchObject({ file: 'src/cli/main.ts' });
 });
@@ -72,7 +72,7 @@ test.each(['22.18.0', '24.0.0'])('the CLI accepts Node %s', (version) => {
   expect(node([fakeNodeVersion(version), 'hub']).status).toBe(7);
 });
 
-test('importing the library throws on an unsupported Node', () => {
+test('importing the library throws on an unsupported Node version', () => {
   const { status, stderr } = node([fakeNodeVersion('20.20.2'), join(root, 'src/index.ts')]);
   expect(status).toBe(1);
   expect(stderr).toContain('NODE_UNSUPPORTED');

@@ -45,7 +45,7 @@ describe('usage errors', () => {
     ['an invalid choice', ['template', 'list', '--role', 'king'], /Expected original, replica or class/],
     ['an invalid option combination', ['demo', '--forget-database'], /requires --exit-when-settled/],
     ['an invalid port', ['demo', '--port', '70000'], /Expected a port from 0 to 65535/],
-  ])('reports %s and exits with 2', async (_name, args, message) => {
+  ])('reports %s and exits with code 2', async (_name, args, message) => {
     const { code, stdout, stderr } = await hub(...args);
     expect(code).toBe(2);
     expect(stdout).toBe('');
@@ -54,7 +54,7 @@ describe('usage errors', () => {
 });
 
 describe('config', () => {
-  it('check reports all validation issues and exits with 1', async () => {
+  it('`hub config check` reports all validation issues and exits with code 1', async () => {
     const environment = { HOST: '0.0.0.0', PORT: 'http', PVE_HOST: '10.0.0.1' };
     const { code, stderr } = await runHub(['config', 'check'], { folder: temp.folder, environment });
     expect(code).toBe(1);
@@ -65,26 +65,30 @@ describe('config', () => {
     );
   });
 
-  it('attributes an error to the option instead of the variable that it overrides', async () => {
+  it('names the invalid command-line option, not the environment variable that it overrides', async () => {
     const { stderr } = await hub('serve', '--port', 'http', '--log-level', 'loud', '--clusters', 'none.json');
     expect(stderr).toMatch(/^ {2}--port: must be a port/m);
     expect(stderr).toMatch(/^ {2}--log-level: /m);
     expect(stderr).toMatch(/none\.json: does not exist; create it or correct --clusters$/m);
   });
 
-  it('serve requires a token to listen on a non-loopback address', { timeout: 90_000 }, async () => {
-    const args = ['serve', '--offline', '--host', '0.0.0.0', '--port', '0', '--json'];
-    const { code, stderr } = await runHub(args, { folder: temp.folder });
-    expect(code).toBe(1);
-    expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'AUTH_NOT_CONFIGURED' } });
-    expect(stderr).toMatch(/HOST=0\.0\.0\.0 is reachable .* "hub token create <name> --role admin/);
-    await runHub(['token', 'create', 'me', '--role', 'admin'], { folder: temp.folder });
-    const server = startHub(args, { folder: temp.folder });
-    const [, port] = await server.waitFor(/"url":"http:.*:(\d+)"/);
-    expect((await fetch(`http://127.0.0.1:${port}/health`)).status).toBe(401);
-    server.kill();
-    expect((await server.ended).code).toBe(0);
-  });
+  it(
+    '`hub serve` listens on a non-loopback address only if a token is configured',
+    { timeout: 90_000 },
+    async () => {
+      const args = ['serve', '--offline', '--host', '0.0.0.0', '--port', '0', '--json'];
+      const { code, stderr } = await runHub(args, { folder: temp.folder });
+      expect(code).toBe(1);
+      expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'AUTH_NOT_CONFIGURED' } });
+      expect(stderr).toMatch(/HOST=0\.0\.0\.0 is reachable .*"hub token create <name> --role admin/);
+      await runHub(['token', 'create', 'me', '--role', 'admin'], { folder: temp.folder });
+      const server = startHub(args, { folder: temp.folder });
+      const [, port] = await server.waitFor(/"url":"http:.*:(\d+)"/);
+      expect((await fetch(`http://127.0.0.1:${port}/health`)).status).toBe(401);
+      server.kill();
+      expect((await server.ended).code).toBe(0);
+    },
+  );
 
   it('prints errors as JSON with --json', async () => {
     const environment = { PORT: 'x' };
@@ -98,7 +102,7 @@ describe('config', () => {
     });
   });
 
-  it('print shows the effective configuration with secrets redacted', async () => {
+  it('`hub config print` shows the effective configuration with secrets redacted', async () => {
     writeFileSync(join(temp.folder, 'lab.json'), JSON.stringify(legacyClusters));
     const environment = {
       API_TOKEN: 'hunter2-and-as-long-as-it-has-to-be',

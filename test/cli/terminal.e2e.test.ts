@@ -37,7 +37,7 @@ describe('tables', { timeout: 120_000 }, () => {
     }
   });
 
-  it('omit colors and respect COLUMNS without a terminal', async () => {
+  it('omit colors and respect COLUMNS if the output is not a terminal', async () => {
     const { stdout } = await runHubInProcess(['template', 'list'], temp);
     expect(stdout).not.toContain('\u001B');
     const narrow = await runHubInProcess(['stats'], { ...temp, environment: { COLUMNS: '40' } });
@@ -87,7 +87,7 @@ const planLine = {
   warnings: [],
 };
 
-describe('untrusted server responses', () => {
+describe('with untrusted server responses, the CLI', () => {
   it('prints no control characters in text or JSON output', async () => {
     const cluster = {
       clusterId: 'lab',

@@ -77,7 +77,7 @@ describe('host settings', () => {
     expect(findIssues()).toMatch(/clusters\.json: \[0\]\.hosts: is an alias of "host", which is also set/);
   });
 
-  it('rejects a host whose port conflicts with "port"', () => {
+  it('rejects a host whose port conflicts with the "port" setting', () => {
     write([{ id: 'lab', token, host: 'pve1:443', port: 8006 }]);
     expect(findIssues()).toContain('[0].port: is 8006, but the host specifies port 443');
   });
@@ -89,7 +89,7 @@ describe('host settings', () => {
     ]);
   });
 
-  it('strips IPv6 brackets from HOST and rejects a port in it', () => {
+  it('strips IPv6 brackets from HOST and rejects a HOST value that includes a port', () => {
     expect(load({ HOST: '[::1]' }).host).toBe('::1');
     expect(load({ HOST: '[::1]' }).apiToken).toBeUndefined();
     expect(findIssues({ HOST: '127.0.0.1:9000' })).toContain('HOST: must not include a port; set PORT=9000');
@@ -97,7 +97,7 @@ describe('host settings', () => {
 });
 
 describe('clusters', () => {
-  it('may share a host on different ports', () => {
+  it('two clusters can use the same host with different ports', () => {
     write([
       { id: 'one', token, host: 'pve1:8006' },
       { id: 'two', token, host: 'pve1:8007' },
@@ -105,7 +105,7 @@ describe('clusters', () => {
     expect(load().clusters.map(({ port }) => port)).toEqual([8006, 8007]);
   });
 
-  it('may not share an endpoint, regardless of notation', () => {
+  it('two clusters cannot use the same endpoint, even if it is written differently', () => {
     write([
       { id: 'one', token, host: 'PVE1' },
       { id: 'two', token, host: ['pve2', 'pve1:8006'] },

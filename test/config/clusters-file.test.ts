@@ -69,7 +69,7 @@ it.each([
   expect(messages).not.toMatch(/hunter2|unter/);
 });
 
-it('reports a misspelled key without its value', () => {
+it('reports a misspelled key without revealing its value', () => {
   const messages = readMessages('[{"id": "a", "passwort": "hunter2", "host": "h"}]', 'lab.json');
   expect(messages).toMatch(/\[0\]\.passwort is not recognized and was ignored; did you mean "password"\?/);
   expect(messages).not.toMatch(/hunter2/);

@@ -29,7 +29,7 @@ test.each([
     /families\[0\]\.version\.pattern: must contain the named group/,
   ],
   [[family, family], /families\[1\]\.name: duplicate family name x/],
-])('rejects the invalid families %j', (families, message) => {
+])('rejects the invalid family configuration %j', (families, message) => {
   const output = (() => {
     try {
       return JSON.stringify(load(families));

@@ -81,7 +81,7 @@ test.each([
   [[{ ...link, to: 'several' }], /links\[0\]\.fingerprint: is required because cluster several has several/],
   [[{ from: 'lab', to: 'edge' }], /links\[0\]\.token: is missing/],
   [[link, link], /links\[1\]: duplicate link lab → edge/],
-])('rejects the invalid links %j without leaking the token', (links, message) => {
+])('rejects the invalid link configuration %j without leaking the token', (links, message) => {
   const output = (() => {
     try {
       return JSON.stringify(load(links));

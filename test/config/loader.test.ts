@@ -46,7 +46,7 @@ function findIssues(environment: Record<string, string>, options: Partial<LoadOp
   return [];
 }
 
-describe('an empty environment', () => {
+describe('loadConfig with an empty environment', () => {
   it('produces the documented defaults', () => {
     expect(load({})).toEqual({
       families: [],
@@ -83,7 +83,7 @@ describe('an empty environment', () => {
   });
 });
 
-describe('the clusters file', () => {
+describe('loading the clusters file', () => {
   it('accepts entries in the legacy format', () => {
     writeClusters([legacy]);
     const config = load({});
@@ -95,7 +95,7 @@ describe('the clusters file', () => {
     expect(config.warnings[0]).toMatch(/cluster1.*NOT checked/);
   });
 
-  it('supports YAML with port, token, fingerprint and ca_file', async () => {
+  it('supports a YAML file with the port, token, fingerprint and ca_file keys', async () => {
     const pem = await createPem();
     writeFileSync(join(folder, 'ca.pem'), pem);
     const sha256 = 'AB:'.repeat(31) + 'CD';
@@ -125,7 +125,7 @@ describe('the clusters file', () => {
     ]);
   });
 
-  it('takes precedence over PVE_HOST', () => {
+  it('prefers the clusters file to PVE_HOST', () => {
     writeClusters([{ ...legacy, verify_ssl: true }]);
     const config = load({ PVE_HOST: '10.0.0.9', PVE_ADMIN_USER: 'root@pam', PVE_ADMIN_PASS: 'x' });
     expect(config.clusters.map((cluster) => cluster.host)).toEqual(['10.220.15.249']);
@@ -141,7 +141,7 @@ describe('the clusters file', () => {
   });
 });
 
-describe('a cluster configured by environment variables', () => {
+describe('loading a cluster from environment variables', () => {
   const environment = { PVE_HOST: '10.0.0.9', PVE_ADMIN_USER: 'root@pam', PVE_ADMIN_PASS: 'pw' };
 
   it.each([
@@ -293,7 +293,7 @@ describe('validation', () => {
   });
 });
 
-describe('the API token', () => {
+describe('API token validation', () => {
   const token = '0123456789abcdef0123456789abcdef';
 
   it.each(['secret', token.slice(1), 'ab'.repeat(40)])(
@@ -305,7 +305,7 @@ describe('the API token', () => {
     },
   );
 
-  it('is optional because tokens can be stored in the database', () => {
+  it('accepts a missing API_TOKEN, because tokens can be stored in the database', () => {
     expect(load({ HOST: '0.0.0.0' }).apiToken).toBeUndefined();
     expect(load({ HOST: '0.0.0.0', API_TOKEN: token }).apiToken?.reveal()).toBe(token);
   });

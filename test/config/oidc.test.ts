@@ -56,7 +56,7 @@ it.each([
 });
 
 it.each(['http://localhost:8080/realms/lab', 'http://127.0.0.1:9', 'http://[::1]:9'])(
-  'accepts the HTTP loopback issuer %s',
+  'accepts the plain HTTP issuer %s because it is a loopback address',
   (url) => {
     expect(findIssues({ ...validSettings, OIDC_ISSUER: url })).toEqual([]);
   },

@@ -37,7 +37,7 @@ test.each([
   [{ cluster: { replication: { sameName: 'one' } } }, 'merge'],
   [{ link: { atOnce: 3 } }, 'concurrency'],
   [{ link: { entry: 'gateway.test' } }, 'endpoints'],
-])('rejects %j and names its replacement %s', (settings, replacement) => {
+])('rejects the obsolete setting %j and names its replacement, %s', (settings, replacement) => {
   expect(() => load(settings)).toThrow(
     expect.objectContaining({ code: 'CONFIG_INVALID', message: expect.stringContaining(replacement) }),
   );
@@ -48,7 +48,7 @@ test('rejects a systemd credential that has an old name', () => {
   expect(() => load({ environment: { CREDENTIALS_DIRECTORY: folder } })).toThrow('SECRET_KEY_PREVIOUS');
 });
 
-test('accepts the new names', () => {
+test('accepts the new names of renamed settings', () => {
   const config = load({
     environment: { MAX_CONNECTIONS: '7' },
     cluster: { skip_duplicate_check: true, replication: { sameName: 'merge' } },

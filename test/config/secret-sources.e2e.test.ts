@@ -49,7 +49,7 @@ describe('secret sources', () => {
   });
 });
 
-it('database-only commands read DATABASE_URL_FILE, and --database overrides it', async () => {
+it('commands that need only the database read DATABASE_URL_FILE unless --database is passed', async () => {
   const environment = { DATABASE_URL_FILE: write('url', 'file:./from-file.db\n') };
   expect(loadStoreConfig({ environment, folder }).databaseUrl).toBe('file:./from-file.db');
   const { stdout } = await runHub(['config', 'print', '--database', 'file:./given.db'], {

@@ -8,7 +8,7 @@ import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 const oddName = '<i>Büro & Söhne</i>, 100 % "alles", was hier je gewesen ist';
 const longName = `template-${'x'.repeat(51)}`;
 
-describe('large clusters with unusual names', { timeout: 120_000 }, () => {
+describe('the dashboard with large clusters and unusual names', { timeout: 120_000 }, () => {
   let dashboard: Dashboard;
   let page: Page;
   beforeAll(async () => {
@@ -20,7 +20,7 @@ describe('large clusters with unusual names', { timeout: 120_000 }, () => {
   const go = (path: string) => page.goto(`${dashboard.url}${path}`);
   const title = () => page.locator('main h1').first().innerText();
 
-  test('shows compact cells for 40 nodes and an expandable summary for 70', async () => {
+  test('shows compact cells for 40 nodes and an expandable summary for 70 nodes', async () => {
     await expect.poll(() => page.locator('[aria-label=middle] tbody [data-cell]').count()).toBe(80);
     const wide = page.locator('[aria-label=wide] tbody tr').first();
     await expect.poll(() => wide.innerText()).toContain('69');
@@ -113,7 +113,7 @@ describe('a matrix taller than the viewport', { timeout: 60_000 }, () => {
   });
 });
 
-describe('an empty or offline server', { timeout: 60_000 }, () => {
+describe('the dashboard of an empty or offline server', { timeout: 60_000 }, () => {
   test('shows setup instructions if no clusters are configured', async () => {
     const dashboard = await openDashboard({ config: { clusters: [] } });
     const page = await dashboard.open('/');

@@ -42,7 +42,7 @@ describe('family page', { timeout: 120_000 }, () => {
     await page.getByText('tests are green').waitFor();
   });
 
-  test('shows a promotion by another client without a reload', async () => {
+  test('updates without a reload when another client promotes a version', async () => {
     const request = async (query: string) => {
       const headers = { 'content-type': 'application/json' };
       const body = JSON.stringify({ query });

@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
-describe('dashboard live updates', { timeout: 120_000 }, () => {
+describe('the live dashboard', { timeout: 120_000 }, () => {
   let dashboard: Dashboard;
   beforeAll(async () => {
     dashboard = await openDashboard({ speed: 200 });
@@ -59,7 +59,7 @@ describe('dashboard live updates', { timeout: 120_000 }, () => {
     await page.context().close();
   });
 
-  test('keeps 20 tabs live despite the browser limit of six connections', async () => {
+  test('keeps 20 tabs up to date despite the browser limit of six connections', async () => {
     const first = await dashboard.open('/templates');
     const tabs = [first];
     while (tabs.length < 20) {

@@ -102,13 +102,17 @@ const replicated = { originalTemplates: 3, replicaTemplates: 6 };
 test.each([
   ['docs/getting-started.md', undefined],
   ['README.md', 'Quick start'],
-])('%s replicates a simulated cluster and shows the actual output', { timeout }, async (file, heading) => {
-  const terminal = openTerminal();
-  await terminal.follow(readBlocks(file, heading));
-  expect(await terminal.readStats('alpha')).toMatchObject(replicated);
-});
+])(
+  'the commands in %s replicate a simulated cluster and print the documented output',
+  { timeout },
+  async (file, heading) => {
+    const terminal = openTerminal();
+    await terminal.follow(readBlocks(file, heading));
+    expect(await terminal.readStats('alpha')).toMatchObject(replicated);
+  },
+);
 
-test('the README connects and replicates a new cluster', { timeout }, async () => {
+test('following the README connects a new cluster and replicates its templates', { timeout }, async () => {
   const terminal = openTerminal();
   await terminal.run('hub simulator --world demo --speed 50 --write-clusters simulated.json');
   const [{ host, port, token }] = z

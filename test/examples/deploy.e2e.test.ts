@@ -84,7 +84,7 @@ describe('Dockerfile', () => {
   const find = (word: string) =>
     instructions.filter((line) => line.startsWith(`${word} `)).map((line) => line.slice(word.length + 1));
 
-  it('copies only from earlier stages and sets USER in the final stage', () => {
+  it('copies only from earlier build stages and sets USER in the final stage', () => {
     const stages = find('FROM').map((args) => args.split(' AS ')[1]);
     expect(stages).toEqual(['build', 'install', undefined]);
     const sources = find('COPY').flatMap((args) => /--from=(\w+)/.exec(args)?.[1] ?? []);

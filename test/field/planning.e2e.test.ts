@@ -111,14 +111,17 @@ describe('replicating templates that depend on host resources', () => {
     ['fg', 'PRIVILEGE_MISSING', 'Mapping.Use on /mapping/pci/gpu'],
     ['g', 'PRIVILEGE_MISSING', 'Sys.Console on /'],
     ['h', 'SOURCE_ISO_LOST', 'sata0'],
-  ])('blocks the template in simulator world %s with reason %s and never clones it', async (world, code, expected) => {
-    const lab = await open(world);
-    expect(await plan(lab)).toMatchObject([
-      { state: 'BLOCKED', reasonCode: code, reason: expect.stringContaining(expected) },
-    ]);
-    expect(await runThrice(lab)).toEqual([0, 0, 0]);
-    expect(countCopies(lab)).toEqual({ clones: 0, migrations: 0 });
-  });
+  ])(
+    'blocks the template in simulator world %s with reason %s and never clones it',
+    async (world, code, expected) => {
+      const lab = await open(world);
+      expect(await plan(lab)).toMatchObject([
+        { state: 'BLOCKED', reasonCode: code, reason: expect.stringContaining(expected) },
+      ]);
+      expect(await runThrice(lab)).toEqual([0, 0, 0]);
+      expect(countCopies(lab)).toEqual({ clones: 0, migrations: 0 });
+    },
+  );
 
   it.each([
     ['f2', /Template 9000 uses a local device of node pve1 \(serial0\)/],

@@ -50,7 +50,9 @@ describe('an account restricted to a pool', () => {
 
   it('is blocked by a missing privilege if the policy has no pool', async () => {
     const lab = await open('n', { change: limitToPool });
-    const reason = expect.stringMatching(/VM\.Allocate is missing on \/vms\. .* set the policy's pool/);
+    const reason = expect.stringMatching(
+      /VM\.Allocate is missing on \/vms\. .* change the policy to use a pool/,
+    );
     const line = expect.objectContaining({ state: 'BLOCKED', reasonCode: 'PRIVILEGE_MISSING', reason });
     expect(await lab.hubJson('replicate', 'plan')).toMatchObject([{ lines: expect.arrayContaining([line]) }]);
     const { stdout } = await lab.hub('doctor');

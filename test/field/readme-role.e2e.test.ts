@@ -72,22 +72,28 @@ describe("the README's commands", () => {
 });
 
 describe('the commands that "doctor" suggests', () => {
-  it.each(['n', 'n2'])('grant the missing privileges in simulator world %s', { timeout: 90_000 }, async (name) => {
-    const lab = await open(name);
-    const send = await logIn(lab);
-    const { code, stdout } = await lab.hub('doctor');
-    expect(code).toBe(1);
-    expect(stdout).toMatch(/Datastore\.Audit, Datastore\.AllocateSpace missing on \/storage and below/);
-    expect(stdout).not.toMatch(/available for disk images: *$/m);
-    const commands = stdout.split('\n').flatMap((line) => /^ {2}(pveum .*)$/.exec(line)?.[1] ?? []);
-    for (const command of commands)
-      expect({ command, code: (await runShell(command, send)).code }).toEqual({ command, code: 0 });
-    const second = await lab.hub('doctor');
-    expect(second.code).toBe(0);
-    expect(second.stdout).not.toContain('pvesm');
-    expect((await lab.hub('replicate', 'run')).code).toBe(0);
-    expect(await lab.hubJson('replicate', 'status')).toMatchObject([{ outcome: 'SUCCEEDED', stepsDone: 1 }]);
-  });
+  it.each(['n', 'n2'])(
+    'grant the missing privileges in simulator world %s',
+    { timeout: 90_000 },
+    async (name) => {
+      const lab = await open(name);
+      const send = await logIn(lab);
+      const { code, stdout } = await lab.hub('doctor');
+      expect(code).toBe(1);
+      expect(stdout).toMatch(/Datastore\.Audit, Datastore\.AllocateSpace missing on \/storage and below/);
+      expect(stdout).not.toMatch(/available for disk images: *$/m);
+      const commands = stdout.split('\n').flatMap((line) => /^ {2}(pveum .*)$/.exec(line)?.[1] ?? []);
+      for (const command of commands)
+        expect({ command, code: (await runShell(command, send)).code }).toEqual({ command, code: 0 });
+      const second = await lab.hub('doctor');
+      expect(second.code).toBe(0);
+      expect(second.stdout).not.toContain('pvesm');
+      expect((await lab.hub('replicate', 'run')).code).toBe(0);
+      expect(await lab.hubJson('replicate', 'status')).toMatchObject([
+        { outcome: 'SUCCEEDED', stepsDone: 1 },
+      ]);
+    },
+  );
 });
 
 describe('the clock check of the "doctor" command', () => {

@@ -115,11 +115,11 @@ async function runPlanner(query: string, caller: Caller, store = storeFor(caller
   return json === undefined ? undefined : JSON.parse(json);
 }
 
-test('every Node type has an access expectation', () => {
+test('the tests define the expected access rules for every Node type', () => {
   expect(nodeTypes.toSorted()).toEqual(Object.keys(requiredAccess).toSorted());
 });
 
-test('node is the only query that returns arbitrary Node types', () => {
+test('`node` is the only query that returns arbitrary Node types', () => {
   const fields = Object.values(schema.getQueryType()?.getFields() ?? {});
   expect(fields.filter(({ type }) => getNamedType(type) === nodeInterface).map(({ name }) => name)).toEqual([
     'node',
@@ -142,20 +142,23 @@ test.each(nodeTypes.filter((type) => requiredAccess[type] === 'hubAdmin'))(
 describe.each([
   ['the SQL planner', runPlanner],
   ['the resolvers', runResolvers],
-])('through %s', (_path, run) => {
+])('authorization in %s', (_path, run) => {
   const restricted = createCaller('ADMIN', ['cluster1']);
   const permitted = [createCaller('VIEWER', null), createCaller('VIEWER', ['cluster1', 'cluster2'])];
 
-  test.each(nodeTypes)('node returns a %s only to callers with access', async (type) => {
-    for (const caller of callers) {
-      const isAllowed =
-        requiredAccess[type] === 'cluster'
-          ? (caller.clusters?.includes('cluster1') ?? true)
-          : isUnrestrictedAdmin(caller);
-      const node = isAllowed ? { __typename: type, id: globalId(type) } : null;
-      expect(await run(nodeQuery(type, '__typename id'), caller), caller.name).toEqual({ data: { node } });
-    }
-  });
+  test.each(nodeTypes)(
+    'the `node` query returns a %s only to callers who have access to it',
+    async (type) => {
+      for (const caller of callers) {
+        const isAllowed =
+          requiredAccess[type] === 'cluster'
+            ? (caller.clusters?.includes('cluster1') ?? true)
+            : isUnrestrictedAdmin(caller);
+        const node = isAllowed ? { __typename: type, id: globalId(type) } : null;
+        expect(await run(nodeQuery(type, '__typename id'), caller), caller.name).toEqual({ data: { node } });
+      }
+    },
+  );
 
   test.each([
     ['Template', source],
@@ -169,7 +172,7 @@ describe.each([
     }
   });
 
-  test('the source of a replica in the same cluster stays visible', async () => {
+  test('the source of a replica stays visible if both are in the same cluster', async () => {
     const query = '{ templates(where: { sourceVmid: { eq: 4711 } }) { nodes { sourceNode } } }';
     expect(await run(query, restricted)).toEqual({
       data: { templates: { nodes: [{ sourceNode: 'node-of-cluster1' }] } },
@@ -177,7 +180,7 @@ describe.each([
   });
 
   test.each(['sourceNode: { eq: "far" }', 'sourceNode: { contains: "far" }', 'sourceVmid: { in: [8001] }'])(
-    'the filter %s does not match hidden values',
+    'the filter %s does not match values that are hidden from the caller',
     async (filter) => {
       const query = `{ templates(where: { ${filter} }) { totalCount } }`;
       expect(await run(query, restricted)).toEqual({ data: { templates: { totalCount: 0 } } });
@@ -210,7 +213,7 @@ describe('a family that spans clusters', () => {
     await prisma.familyChannel.create({ data: { familyId, name: 'stable', versionId, movedAt: at } });
   });
 
-  test('shows the selection of originals only to unrestricted callers', async () => {
+  test('shows its `originals` rule only to callers who can access all clusters', async () => {
     const query = `{ family(name: "${name}") { rules } }`;
     expect(await runResolvers(query, restricted)).toEqual({
       data: { family: { rules: expect.not.stringContaining('originals') } },
@@ -223,16 +226,19 @@ describe('a family that spans clusters', () => {
   test.each([
     ['stable', 'CHANNEL_EMPTY'],
     ['2', 'CHANNEL_NOT_FOUND'],
-  ])('does not resolve %s to a version of an inaccessible cluster', async (channel, reasonCode) => {
-    const query = `{ resolveTemplate(family: "${name}", channel: "${channel}", clusterId: "cluster1") { version reasonCode reason } }`;
-    expect(await runPlanner(query, restricted)).toBeUndefined();
-    expect(await runResolvers(query, restricted)).toEqual({
-      data: {
-        resolveTemplate: { version: null, reasonCode, reason: expect.not.stringContaining('confidential') },
-      },
-    });
-    expect(await runResolvers(query, unrestricted)).toMatchObject({
-      data: { resolveTemplate: { version: '2', reasonCode: 'REVOKED' } },
-    });
-  });
+  ])(
+    'does not resolve the %s channel to a version in an inaccessible cluster',
+    async (channel, reasonCode) => {
+      const query = `{ resolveTemplate(family: "${name}", channel: "${channel}", clusterId: "cluster1") { version reasonCode reason } }`;
+      expect(await runPlanner(query, restricted)).toBeUndefined();
+      expect(await runResolvers(query, restricted)).toEqual({
+        data: {
+          resolveTemplate: { version: null, reasonCode, reason: expect.not.stringContaining('confidential') },
+        },
+      });
+      expect(await runResolvers(query, unrestricted)).toMatchObject({
+        data: { resolveTemplate: { version: '2', reasonCode: 'REVOKED' } },
+      });
+    },
+  );
 });

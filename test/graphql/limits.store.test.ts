@@ -40,7 +40,7 @@ test.each([
   ['a malformed cursor', '{ templates(after: "nonsense") { nodes { vmid } } }', 'BAD_USER_INPUT'],
   ['a malformed ID', '{ template(id: "nonsense") { vmid } }', 'BAD_USER_INPUT'],
   ['an ID of the wrong type', '{ template(id: "Q2x1c3RlcjpjbHVzdGVyMQ==") { vmid } }', 'BAD_USER_INPUT'],
-])('validates an operation with %s', async (_name, document, code) => {
+])('applies the query limits to an operation with %s', async (_name, document, code) => {
   const { errors } = await hub.query(document);
   expect(errors?.[0]?.extensions['code']).toBe(code);
 });
@@ -110,7 +110,7 @@ test.each([
   expect(data).toEqual({ node: null });
 });
 
-test('resolves every returned ID through the node query', async () => {
+test('resolves every returned ID through the `node` query', async () => {
   const { data } = await hub.query(
     '{ clusters { id } classes { id machines { id } } templates(first: 1) { nodes { id } } }',
   );

@@ -76,11 +76,14 @@ describe('selectFullClones', () => {
       [copy('pve5', 'pve6'), copy('pve7', 'pve8'), copy('pve9', 'pve4')],
       false,
     ],
-  ])('applies the limits of two copies per resource and three per cluster if %s', (_, running, isSelected) => {
-    const some = { perSource: 2, perTarget: 2, perStorage: 2, perCluster: 3 };
-    const ready = [copy('pve1', 'pve2')];
-    expect(selectFullClones({ ready, running, limits: some })).toEqual(isSelected ? ready : []);
-  });
+  ])(
+    'applies the limits of two copies per resource and three per cluster if %s',
+    (_, running, isSelected) => {
+      const some = { perSource: 2, perTarget: 2, perStorage: 2, perCluster: 3 };
+      const ready = [copy('pve1', 'pve2')];
+      expect(selectFullClones({ ready, running, limits: some })).toEqual(isSelected ? ready : []);
+    },
+  );
 
   it.each<[string, Partial<Schedulable>, Partial<Schedulable>, boolean]>([
     ['waits for a copy of the same container', { guestKind: 'lxc' }, { guestKind: 'lxc' }, false],

@@ -98,33 +98,36 @@ test.each([
     { method: 'POST', path: /\/snapshot$/, type: 'qmsnapshot' },
     'has no snapshot fresh',
   ],
-] as const)('limits retries of %s that reports success but has no effect', async (_, recipe, call, missing) => {
-  const noOp = createNoOpTasks(call);
-  laboratory = await createLaboratory({
-    world: buildWorld({ nodes: 1, local: 1, shared: 0 }),
-    spoil: noOp.spoil,
-  });
-  const server = laboratory.boot({ policy: { mode: 'ON_DEMAND' } });
-  await laboratory.settle(server);
-  const token = createToken(laboratory.random);
-  const step = {
-    kind: 'CLASS_STUDENT',
-    token,
-    sourceVmid: 9000,
-    sourceNode: 'pve1',
-    targetNode: 'pve1',
-    method: 'LINKED_CLONE',
-    name: 'student',
-    recipe: { full: false, convert: false, ...recipe },
-  } as const;
-  const kind: RunKind = 'CLASS_DEPLOY';
-  const submitted = server.replicator.submit({ kind, clusterId, trigger: 'COMMAND', steps: [step] });
-  const run = await laboratory.drive(submitted);
-  const finished = await laboratory.drive(server.replicator.finished(run?.id ?? 0));
-  expect(finished).toMatchObject({ outcome: 'FAILED', errorCode: 'NO_EFFECT' });
-  expect(finished?.errorMessage).toContain(missing);
-  expect(noOp.count()).toBe(attempts);
-});
+] as const)(
+  'limits retries of %s that reports success but has no effect',
+  async (_, recipe, call, missing) => {
+    const noOp = createNoOpTasks(call);
+    laboratory = await createLaboratory({
+      world: buildWorld({ nodes: 1, local: 1, shared: 0 }),
+      spoil: noOp.spoil,
+    });
+    const server = laboratory.boot({ policy: { mode: 'ON_DEMAND' } });
+    await laboratory.settle(server);
+    const token = createToken(laboratory.random);
+    const step = {
+      kind: 'CLASS_STUDENT',
+      token,
+      sourceVmid: 9000,
+      sourceNode: 'pve1',
+      targetNode: 'pve1',
+      method: 'LINKED_CLONE',
+      name: 'student',
+      recipe: { full: false, convert: false, ...recipe },
+    } as const;
+    const kind: RunKind = 'CLASS_DEPLOY';
+    const submitted = server.replicator.submit({ kind, clusterId, trigger: 'COMMAND', steps: [step] });
+    const run = await laboratory.drive(submitted);
+    const finished = await laboratory.drive(server.replicator.finished(run?.id ?? 0));
+    expect(finished).toMatchObject({ outcome: 'FAILED', errorCode: 'NO_EFFECT' });
+    expect(finished?.errorMessage).toContain(missing);
+    expect(noOp.count()).toBe(attempts);
+  },
+);
 
 test('limits retries of a removal that reports success but has no effect, and keeps the template row', async () => {
   const noOp = createNoOpTasks({ method: 'DELETE', path: /\/qemu\/\d+$/, type: 'qmdestroy' });

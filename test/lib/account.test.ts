@@ -14,7 +14,7 @@ const name = fc.stringMatching(/^[^\s:/]{1,20}$/);
 const word = fc.stringMatching(/^[A-Za-z][A-Za-z0-9.\-_]{1,10}$/);
 const user = fc.tuple(name, word).map(([name, realm]) => `${name}@${realm}`);
 
-describe('Proxmox user IDs', () => {
+describe('Proxmox user ID parsing', () => {
   it.each(['root@pam', 'jane.doe@example.com@entra', 'a=b!c@pve'])('accepts %s', (text) => {
     expect(isProxmoxUser(text)).toBe(true);
   });
@@ -31,7 +31,7 @@ describe('Proxmox user IDs', () => {
   });
 });
 
-describe('Proxmox API tokens', () => {
+describe('Proxmox API token parsing', () => {
   it('parses a token whose user name contains an @', () => {
     expect(parseToken('jane.doe@example.com@entra!hub=0-1')).toEqual({
       user: 'jane.doe@example.com@entra',

@@ -4,7 +4,7 @@ import { computeBackoff } from '../../src/lib/backoff.ts';
 
 const backOff = { firstMs: 2_000, maxMs: 300_000 };
 
-test('doubles the delay up to the maximum, and jitter reduces it by at most half', () => {
+test('doubles the delay up to the maximum and subtracts at most half of the delay as jitter', () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 2_000 }),

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createWakeSignal } from '../../src/lib/concurrency.ts';
 import { ManualClock } from '../../src/lib/manual-clock.ts';
 
-test('notify ends a wait, even if it is called before the wait starts', async () => {
+test('notify() wakes the waiter, even if it is called before the wait starts', async () => {
   const clock = new ManualClock();
   const wakeSignal = createWakeSignal(clock);
   const { signal } = new AbortController();
@@ -14,7 +14,7 @@ test('notify ends a wait, even if it is called before the wait starts', async ()
   expect(clock.sleeping).toBe(0);
 });
 
-test('a wait without a notification ends on timeout or abort', async () => {
+test('stops waiting on timeout or abort if no notification arrives', async () => {
   const clock = new ManualClock();
   const wakeSignal = createWakeSignal(clock);
   const stop = new AbortController();

@@ -30,7 +30,7 @@ it('rejects a ciphertext that was modified at any position', () => {
   );
 });
 
-it('decrypts with a previous key, encrypts with the current key and detects which was used', () => {
+it('decrypts with a previous key, encrypts with the current key and detects which key a ciphertext uses', () => {
   const old = createVault(first).encrypt('a secret');
   const vault = createVault(second);
   expect(vault.decrypt(old)).toBe('a secret');
@@ -42,7 +42,7 @@ it('decrypts with a previous key, encrypts with the current key and detects whic
   expect(() => createVault(first).decrypt(vault.encrypt('a secret'))).toThrow(/SECRET_KEY/);
 });
 
-it('creates a private key file on first encryption and retains the previous key on rotation', () => {
+it('creates an owner-only key file on first use and keeps the previous key after a rotation', () => {
   const folder = mkdtempSync(join(tmpdir(), 'hub-key-'));
   const [database, file] = [join(folder, 'hub.db'), join(folder, 'hub.db.key')];
   writeFileSync(database, '');

@@ -214,7 +214,7 @@ describe('retries', () => {
     }
   });
 
-  test('retries a guest listing that failed because a guest was deleted', async () => {
+  test('retries listing the guests if the request failed because a guest was deleted', async () => {
     const gone = errorResponse(500, "Configuration file 'nodes/pve1/qemu-server/100.conf' does not exist");
     let count = 0;
     const { client, clock } = withToken(async () => ((count += 1) === 1 ? gone : okResponse([])), {
@@ -239,7 +239,7 @@ test.each([
   [{ user: 'root@pam', password: 'x' }, true],
   [{ user: 'hub@pve', password: 'x' }, false],
   [{ user: 'root@pam', token: 'root@pam!hub=secret' }, false],
-])('derives isRoot from the credentials %j: %s', (credentials, isRoot) => {
+])('derives isRoot from the credentials %j (expected: %s)', (credentials, isRoot) => {
   expect(connect(credentials, undefined).client.isRoot).toBe(isRoot);
 });
 
@@ -283,7 +283,7 @@ test.each([
   else expect(await failure(getVersion(client))).toMatchObject({ code });
 });
 
-test('times out an unresponsive server using the injected clock', async () => {
+test('uses the injected clock to time out a request to an unresponsive server', async () => {
   const { client, clock } = withToken(() => new Promise(() => {}), { timeouts: { responseMs: 30_000 } });
   const failed = failure(getVersion(client));
   await advanceClock(clock, 30_000);

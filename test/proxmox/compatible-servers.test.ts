@@ -40,17 +40,17 @@ describe('empty strings', () => {
 });
 
 describe('task responses', () => {
-  test('fills in missing status fields from the UPID', async () => {
+  test('derives fields that are missing from a task status from the UPID', async () => {
     const status = await getTaskStatus(respondWith({ status: 'running' }).client, upid);
     expect(status).toEqual({ ...origin, user: 'hub@pve!t', running: true, exitStatus: undefined });
   });
 
-  test('fills in missing list fields from the UPID', async () => {
+  test('derives fields that are missing from a task list entry from the UPID', async () => {
     const [row] = await listNodeTasks(respondWith([{ upid, endtime: 5, status: 'OK' }]).client, 'pve1');
     expect(row).toMatchObject({ ...origin, user: 'hub@pve!t', running: false, exitStatus: 'OK' });
   });
 
-  test('prefers response fields to the UPID', async () => {
+  test('prefers the fields in the response to values derived from the UPID', async () => {
     const fields = {
       node: 'pve2',
       type: 'qmmove',

@@ -160,7 +160,7 @@ describe('classifyTransportError', () => {
   });
 });
 
-test('classifies any failed read, and never as OUTCOME_UNKNOWN', () => {
+test('never classifies a failed read request as OUTCOME_UNKNOWN', () => {
   const status = fc.integer({ min: 400, max: 620 });
   fc.assert(
     fc.property(

@@ -42,7 +42,7 @@ const floods: readonly (readonly [string, Responder])[] = [
   ],
 ];
 
-describe('requests to a malicious server', () => {
+describe('a client connected to a malicious server', () => {
   test.each(floods)('rejects %s with bounded memory use', async (_name, responder) => {
     const { server, client } = await open(responder);
     const memory = watchMemory();

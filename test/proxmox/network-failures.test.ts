@@ -58,7 +58,7 @@ describe('connection failures', () => {
     ['before the response', cut],
     ['during the response', cutInside],
   ])(
-    'reports an unknown outcome without resending a write if the connection drops %s',
+    'does not resend a write, and reports its outcome as unknown, if the connection drops %s',
     async (_when, fault) => {
       const { server, client } = await open(fault);
       expect(await failure(clone(client))).toMatchObject({
@@ -69,7 +69,7 @@ describe('connection failures', () => {
     },
   );
 
-  test('fails a read after its last attempt', async () => {
+  test('fails a read request once its retries are exhausted', async () => {
     const { server, client } = await open(cut);
     expect(await failure(getVersion(client))).toMatchObject({ code: 'UNREACHABLE', retryable: 'safe' });
     expect(server.seen).toHaveLength(3);
@@ -100,7 +100,7 @@ describe('connection failures', () => {
     expect(await failure(clone(client))).toMatchObject({ code: 'UNREACHABLE', retryable: 'safe' });
   });
 
-  test('rejects with the abort reason', async () => {
+  test('rejects an aborted request with the abort reason', async () => {
     const controller = new AbortController();
     const { client } = await open(() => controller.abort(new Error('enough')));
     await expect(getVersion(client, { signal: controller.signal })).rejects.toThrow('enough');
@@ -189,7 +189,7 @@ describe('request encoding', () => {
     expect(deleted?.headers).not.toHaveProperty('content-length');
   });
 
-  test('omits the delete parameter if no options are removed', async () => {
+  test('omits the `delete` parameter if no options are removed', async () => {
     const { server, client } = await open((_request, response) => sendData(response, null));
     await updateGuestConfig(client, guest, { set: { tags: 'a;b' }, remove: [], digest: 'ab' });
     await updateGuestConfig(client, guest, { remove: ['ide2', 'tags'] });

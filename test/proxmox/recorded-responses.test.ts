@@ -60,14 +60,14 @@ describe.each(['8.4.21', '9.2.11'])('recorded responses from Proxmox VE %s', (ve
 
   test.each(
     ofVersion.map((found) => [`${found.note}: ${found.request.method} ${found.request.path}`, found]),
-  )('parses %s', async (_name, found) => {
+  )('the client parses %s', async (_name, found) => {
     const { result, sent } = await replay(found);
     expect(sent.method).toBe(found.request.method);
     expect(sent.parts).toEqual(readRequest(found.request).parts.filter((part) => part !== ''));
     if (result !== undefined && result !== null) expect(preservesIdentifiers(result, found)).toBe(true);
   });
 
-  test('include more than 80 successful requests', () => {
+  test('the recording includes more than 80 successful requests', () => {
     expect(ofVersion.length).toBeGreaterThan(80);
   });
 });

@@ -9,7 +9,7 @@ function makeLock(entries: Record<string, object>): Packages {
 }
 
 describe('bundled packages', () => {
-  it('include transitive production dependencies, resolved as in Node', () => {
+  it('include transitive production dependencies, following the module resolution of Node', () => {
     const lock = makeLock({
       '': { dependencies: { a: '1' }, devDependencies: { tool: '1' } },
       'node_modules/a': { dependencies: { b: '2' }, optionalDependencies: { absent: '1' } },
@@ -22,7 +22,7 @@ describe('bundled packages', () => {
     expect([...findBundledPackages(lock).keys()]).toEqual(expected);
   });
 
-  it('include required peers but not optional peers', () => {
+  it('include required peer dependencies but not optional ones', () => {
     const lock = makeLock({
       '': { dependencies: { a: '1' } },
       'node_modules/a': {

@@ -41,18 +41,21 @@ function provide(version = '20.20.2') {
   return { status, calls, linked: existsSync(join(folder, 'node_modules/.bin/node')) };
 }
 
-test('does nothing on a supported Node', () => {
+test('installs nothing if the current Node version is supported', () => {
   stub('npm');
   expect(provide('22.18.0')).toEqual({ status: 0, calls: [], linked: false });
 });
 
-test.each(['micromamba', 'npm'] as const)('installs once with %s and relinks after npm ci', (name) => {
-  stub('npm');
-  stub(name);
-  expect(provide()).toEqual({ status: 0, calls: [name], linked: true });
-  rmSync(join(folder, 'node_modules'), { recursive: true });
-  expect(provide()).toEqual({ status: 0, calls: [name], linked: true });
-});
+test.each(['micromamba', 'npm'] as const)(
+  'installs Node once with %s and only restores the link after `npm ci`',
+  (name) => {
+    stub('npm');
+    stub(name);
+    expect(provide()).toEqual({ status: 0, calls: [name], linked: true });
+    rmSync(join(folder, 'node_modules'), { recursive: true });
+    expect(provide()).toEqual({ status: 0, calls: [name], linked: true });
+  },
+);
 
 test('falls back to npm if micromamba fails', () => {
   stub('micromamba', 1);
@@ -60,7 +63,7 @@ test('falls back to npm if micromamba fails', () => {
   expect(provide()).toEqual({ status: 0, calls: ['micromamba', 'npm'], linked: true });
 });
 
-test('fails if no Node can be installed', () => {
+test('fails if Node cannot be installed', () => {
   stub('npm', 1);
   expect(provide()).toEqual({ status: 1, calls: ['npm'], linked: false });
 });

@@ -38,7 +38,7 @@ test.each([
   expect(breaks.join('\n')).toMatch(message);
 });
 
-test('allows removing deprecated elements and the types that only they use', () => {
+test('allows removing deprecated schema elements along with the types that nothing else uses', () => {
   const after = `
 type Query { templates(first: Int): [Template!]! }
 type Template implements Node { id: ID!, name: String, state: State! }
@@ -66,6 +66,9 @@ test.each([
   ['0.2.0', '0.1.0', false],
   ['1.0.0', '1.1.0', false],
   ['1.0.0', '0.3.0', false],
-])('a version change from %s to %s permits breaking changes: %s', (from, to, expected) => {
-  expect(isBreakingRelease(from, to)).toBe(expected);
-});
+])(
+  'decides whether going from version %s to %s permits breaking changes (expected: %s)',
+  (from, to, expected) => {
+    expect(isBreakingRelease(from, to)).toBe(expected);
+  },
+);

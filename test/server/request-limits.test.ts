@@ -12,7 +12,7 @@ import { apiToken } from './access/callers.ts';
 import { startHub, type StartedHub } from './start-hub.ts';
 
 describe('createRateLimiter', () => {
-  it('counts per caller and resets after a minute or if the clock moves backwards', () => {
+  it('counts requests per caller and resets the count after a minute or if the clock moves backwards', () => {
     const clock = { time: 1_000_000, now: () => clock.time };
     const limiter = createRateLimiter(2, clock);
     const takeThree = () => [1, 1, 1].map((count) => limiter.take('a', count));
@@ -83,7 +83,7 @@ describe('server rate limits', () => {
 
   const remove = 'deleteWebhook(input: { id: 99 }) { userErrors { code } }';
 
-  it('serves probes after anonymous requests have reached the limit', async () => {
+  it('serves health probes after anonymous requests have reached the limit', async () => {
     await start({ requests: 1, mutations: 0 });
     const statuses: number[] = [];
     for (const path of ['/readyz', '/metrics', '/metrics', '/readyz', '/livez'])
@@ -91,7 +91,7 @@ describe('server rate limits', () => {
     expect(statuses).toEqual([200, 401, 429, 200, 200]);
   });
 
-  it('counts token logins as mutations', async () => {
+  it('counts signing in with a token toward the mutation limit', async () => {
     const [busy, quiet] = await start({ requests: 0, mutations: 2 });
     await hub.query(`mutation { ${remove} }`, {}, bearer(busy));
     const responses: Response[] = [];

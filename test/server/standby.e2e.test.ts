@@ -84,7 +84,7 @@ const executeOnStandby = async (sql: string) => {
 };
 const readHealth = async () => (await fetch(`${hub.url}/health`)).json();
 
-describe('reading from a standby', () => {
+describe('a server that reads from a standby database', () => {
   it.each(documents)('sends %s to the standby', async (document) => {
     const reads = await watchReads(async () => {
       for (let round = 0; round < 10; round += 1) {
@@ -115,7 +115,7 @@ describe('reading from a standby', () => {
   });
 
   it(
-    'falls back to the primary and reports degraded while WAL replay is paused',
+    'falls back to the primary and reports a degraded status while WAL replay is paused',
     { timeout: 60_000 },
     async () => {
       await executeOnStandby('SELECT pg_wal_replay_pause()');
@@ -172,7 +172,7 @@ describe('reading from a standby', () => {
     },
   );
 
-  it('applies the access scope to standby reads', async () => {
+  it('enforces the access restrictions of the caller when reading from the standby', async () => {
     const { prisma } = preferStandby(createScopedStore(hub.store, { clusters: ['lab'], hub: false }));
     expect(await prisma.template.findMany()).toEqual([]);
     expect(await preferStandby(hub.store).prisma.template.count()).toBe(1);
@@ -188,7 +188,7 @@ describe('reading from a standby', () => {
     ],
     ['an invalid address', () => 'postgresql://hub:hunter2#@db/hub', /^(?![^]*hunter2).*DATABASE_READ_URL/],
   ])(
-    'uses the primary and reports why if the standby URL points to %s',
+    'falls back to the primary, with an explanation, if the standby URL points to %s',
     async (_name, createUrl, message) => {
       const reported: (string | undefined)[] = [];
       const standbyUrl = createUrl();

@@ -25,7 +25,7 @@ describe('createStreamLimiter', () => {
     expect(limiter.take({ name: 'grafana', tokenId: 2 }, '10.0.0.1')).toBeDefined();
   });
 
-  it('never exceeds the limits or leaks a slot in any sequence of opens and closes', () => {
+  it('never exceeds the limits or leaks a slot, in whatever order streams open and close', () => {
     const step = fc.record({ client: fc.integer({ min: 0, max: 3 }), opens: fc.boolean() });
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {

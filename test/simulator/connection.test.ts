@@ -37,7 +37,7 @@ describe.each(['8.4.21', '9.2.11'])('HTTP connections to Proxmox VE %s', (versio
     expect(await isEnded(socket)).toBe(true);
   });
 
-  test('responds to HTTP/1.0 in kind and closes the connection unless keep-alive is requested', async () => {
+  test('responds to an HTTP/1.0 request with HTTP/1.0 and disconnects unless keep-alive is requested', async () => {
     const [plain = ''] = await exchange(`GET /api2/json/version HTTP/1.0\r\n${token}\r\n\r\n`);
     expect(plain).toMatch(/^HTTP\/1\.0 200 OK\r\nCache-Control: max-age=0\r\nConnection: close\r\nDate: /);
     const [keepAlive = ''] = await exchange(
@@ -126,7 +126,7 @@ describe.each(['8.4.21', '9.2.11'])('HTTP connections to Proxmox VE %s', (versio
   test.each([
     ['GET', 301, 'Moved Permanently'],
     ['POST', 308, 'Permanent Redirect'],
-  ])('redirects a plain HTTP %s to HTTPS', async (method, status, text) => {
+  ])('redirects a plain HTTP %s request to HTTPS', async (method, status, text) => {
     const { host, port } = lab.address;
     const socket = connectPlain({ host, port });
     const response = await sendRaw(

@@ -96,7 +96,7 @@ describe('containers', () => {
     expect((await lab.run('DELETE', '/nodes/pve2/lxc/200')).exit).toBe('OK');
   });
 
-  test('rejects a redundant start or stop without creating a task', async () => {
+  test('rejects starting a running container or stopping a stopped one, without creating a task', async () => {
     const lab = createLab();
     const change = async (how: string) =>
       (await lab.call('POST', `/nodes/pve1/lxc/200/status/${how}`)).reason;
@@ -105,7 +105,7 @@ describe('containers', () => {
     expect(await change('start')).toBe('CT 200 already running');
   });
 
-  test('lists VMIDs as strings in 7.4 and supports the migration precheck only in 9.x', async () => {
+  test('lists VMIDs as strings in Proxmox VE 7.4 and supports the migration precheck only in 9.x', async () => {
     const list = async (version: string) =>
       (await createLab('lvmthin', version).call('GET', '/nodes/pve1/lxc')).data;
     expect(await list('7.4-17')).toContainEqual(

@@ -41,7 +41,7 @@ const clone = (lab: Lab, headers: Record<string, string>) =>
   lab.call('POST', '/nodes/pve1/qemu/9000/clone', { headers, body: { newid: '850', full: '1' } });
 
 describe('root-only options', () => {
-  test('lets any user clone a hook script but only root@pam set or delete it', async () => {
+  test('lets any user clone a guest with a hook script, but only root@pam can set or delete the script', async () => {
     const lab = createLab({ hookscript: 'local:snippets/hook.pl' });
     const { data } = await clone(lab, hub);
     expect((await lab.finish(String(data))).exit).toBe('OK');
@@ -97,7 +97,7 @@ describe('root-only options', () => {
     expect(asRoot.status).toBe(200);
   });
 
-  test('rejects creating a VM with root-only options using a token', async () => {
+  test('does not let an API token create a VM with root-only options', async () => {
     const lab = createLab({});
     const create = (body: Record<string, string>) =>
       lab.call('POST', '/nodes/pve1/qemu', { body: { vmid: '700', ...body } });

@@ -34,7 +34,7 @@ describe('EFI and TPM state disks', () => {
     tpmstate0: 'local:1,version=v2.0',
   };
 
-  test('creates and clones them at a fixed size, ignoring the requested size', async () => {
+  test('creates and clones these disks at a fixed size, ignoring the requested size', async () => {
     const lab = createLab();
     const { log } = await create(lab, drives);
     expect(log.filter((line) => line.includes('successfully created'))).toEqual([
@@ -79,7 +79,7 @@ describe('disk creation', () => {
     );
   });
 
-  test('generates the cloud-init ISO on start rather than on creation', async () => {
+  test('generates the cloud-init ISO when the VM starts, not when it is created', async () => {
     const lab = createLab();
     const created = await create(lab, { ide2: 'local:cloudinit', ciuser: 'x' });
     expect(created.log).toContain(

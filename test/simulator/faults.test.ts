@@ -31,7 +31,7 @@ async function getStatus(row: string): Promise<unknown> {
 }
 
 describe('node faults', () => {
-  test('a powered-off node drops connections, causes 595 responses and has unknown guests after 300 s', async () => {
+  test('a powered-off node drops connections and causes HTTP 595, and its guests show as unknown after 300 s', async () => {
     await lab.control({ do: 'set-guest', vmid: 100, node: 'pve2' });
     await lab.fault({ kind: 'node-off', node: 'pve2' });
     expect((await lab.send('GET', '/api2/json/version', { node: 'pve2' })).failure).toBe('ECONNRESET');
@@ -45,7 +45,7 @@ describe('node faults', () => {
     expect([await getStatus('node/pve2'), await getStatus('qemu/100')]).toEqual(['online', 'stopped']);
   });
 
-  test('a power loss during a clone leaves the guest locked and the task with an unexpected status', async () => {
+  test('after a power loss during a clone, the guest stays locked and the task reports "unexpected status"', async () => {
     await lab.control({ do: 'set-guest', vmid: 100, running: true });
     const upid = await cloneOverHttps({ ...full, bwlimit: '1024' });
     await lab.fault({ kind: 'node-off', node: 'pve1' });
@@ -78,7 +78,7 @@ describe('node faults', () => {
     expect(lab.guest(101)).toMatchObject({ name: 'copy', lock: undefined });
   });
 
-  test('serves reads and rejects writes without quorum', async () => {
+  test('a cluster without quorum serves reads but rejects writes', async () => {
     await lab.fault({ kind: 'no-quorum' });
     expect((await lab.send('GET', '/api2/json/nodes/pve1/qemu')).status).toBe(200);
     expect((await lab.send('POST', clonePath, { body: full })).reason).toBe('cluster not ready - no quorum?');
@@ -90,7 +90,7 @@ describe('node faults', () => {
 });
 
 describe('storage faults', () => {
-  test('fails a clone to a full storage and removes the new guest', async () => {
+  test('cloning fails and the new guest is removed if the target storage is full', async () => {
     await lab.fault({ kind: 'storage-full', storage: 'local' });
     const { exit } = await lab.finish(await cloneOverHttps());
     expect(exit).toMatch(/^clone failed: .*No space left on device$/);
@@ -105,7 +105,7 @@ describe('storage faults', () => {
     expect(lab.volumes().join()).not.toContain('vm-101');
   });
 
-  test('reports the matching lock timeout error for local and shared storages', async () => {
+  test('reports different lock timeout errors for local and shared storage', async () => {
     await lab.fault({ kind: 'storage-locked', storage: 'local' });
     await lab.fault({ kind: 'storage-locked', storage: 'tank' });
     const local = await lab.finish(await cloneOverHttps());
@@ -137,7 +137,7 @@ describe('storage faults', () => {
 });
 
 describe('task faults', () => {
-  test('a worker killed during a copy leaves the guest locked and the task with an unexpected status', async () => {
+  test('if a worker is killed during a copy, the guest stays locked and the task reports "unexpected status"', async () => {
     await lab.fault({ kind: 'worker-killed', type: 'qmclone', afterMs: 1500 });
     const { exit, log } = await lab.finish(await cloneOverHttps());
     expect(exit).toBe('unexpected status');
@@ -148,7 +148,7 @@ describe('task faults', () => {
     expect(response.exit).toBe('VM is locked (clone)');
   });
 
-  test('fails a task with the configured message before or after its work', async () => {
+  test('makes a task fail with the configured message, either before or after it takes effect', async () => {
     await lab.fault({ kind: 'task-fails', type: 'qmclone', message: 'the sky fell', times: 1 });
     expect((await lab.finish(await cloneOverHttps())).exit).toBe('the sky fell');
     expect(lab.guest(101)).toBeUndefined();
@@ -157,7 +157,7 @@ describe('task faults', () => {
     expect(lab.guest(101)).toBeDefined();
   });
 
-  test('an early migration failure keeps the source; a late failure leaves the guest locked on the target', async () => {
+  test('a migration leaves the guest on the source if it fails early, or locked on the target if it fails late', async () => {
     const migrate = () => lab.run('POST', '/nodes/pve1/qemu/100/migrate', { body: { target: 'pve2' } });
     await lab.fault({ kind: 'migration-breaks', when: 'early', times: 1 });
     expect((await migrate()).exit).toBe('migration aborted');

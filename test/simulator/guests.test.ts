@@ -37,7 +37,7 @@ describe('clone', () => {
     expect(Math.round((lab.clock.now() - startedAt) / 1000)).toBe(21);
   });
 
-  test('shows a locked placeholder and blocks template changes while a clone runs', async () => {
+  test('shows the new guest as locked and blocks changes to the template while cloning', async () => {
     const lab = new Lab();
     const body = { newid: '101', full: '1', bwlimit: '10240' };
     const { data } = await lab.call('POST', clonePath, { body });
@@ -182,7 +182,7 @@ describe('migration blockers', () => {
   const stripTimestamps = (log: readonly string[]) =>
     log.map((line) => line.slice('2026-01-01 00:00:00 '.length));
 
-  test('logs all local volumes, then the reason each blocked volume cannot migrate', async () => {
+  test('logs all local volumes, then explains why each blocked volume cannot be migrated', async () => {
     const lab = new Lab();
     const config = {
       ide0: 'cdrom,media=cdrom',
@@ -309,7 +309,7 @@ describe('asynchronous configuration updates', () => {
     },
   );
 
-  test('rejects unknown or conflicting deletions and invalid SSH keys', async () => {
+  test('rejects invalid SSH keys and requests to delete unknown or conflicting options', async () => {
     const lab = new Lab();
     expect((await post(lab, { delete: 'nosuch' })).errors).toEqual({ delete: "unknown option 'nosuch'" });
     expect((await post(lab, { delete: 'cores', cores: '2' })).errors).toEqual({
@@ -326,7 +326,7 @@ describe('asynchronous configuration updates', () => {
     );
   });
 
-  test('hides passwords in the log and reports deletions of unset options', async () => {
+  test('hides passwords in the task log and reports attempts to delete options that are not set', async () => {
     const lab = new Lab();
     const body = { name: 'x', cipassword: 'secret', delete: 'onboot', ide2: 'local:cloudinit' };
     const { log } = await lab.run('POST', '/nodes/pve1/qemu/100/config', { body });
@@ -352,7 +352,7 @@ describe('asynchronous configuration updates', () => {
 });
 
 describe('snapshots', () => {
-  test('creates, lists and clones snapshots, which block template conversion', async () => {
+  test('creates, lists and clones snapshots, and refuses to convert a VM with snapshots to a template', async () => {
     const lab = new Lab();
     const taken = await lab.run('POST', '/nodes/pve1/qemu/100/snapshot', {
       body: { snapname: 'start', description: 'first' },

@@ -33,7 +33,7 @@ describe('HA resources', () => {
     expect(await getRow(lab, 'node/pve1')).toMatchObject({ hastate: 'online' });
   });
 
-  test('requires purge to delete an HA-managed guest', async () => {
+  test('requires the `purge` parameter to delete an HA-managed guest', async () => {
     const lab = createLab();
     await lab.control({ do: 'set-guest', vmid: 100, running: false });
     expect(await lab.call('DELETE', '/nodes/pve1/qemu/100')).toMatchObject({
@@ -53,7 +53,7 @@ describe('HA resources', () => {
     expect((await lab.call('DELETE', '/nodes/pve1/qemu/100')).reason).toContain('used in HA resources');
   });
 
-  test('defers stop, start and migration to the HA manager, which runs them as root', async () => {
+  test('hands stop, start and migration requests to the HA manager, which runs them as root', async () => {
     const lab = createLab();
     const { data: upid } = await lab.call('POST', '/nodes/pve1/qemu/100/status/stop');
     expect(upid).toContain(':hastop:100:');

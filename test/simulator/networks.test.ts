@@ -34,7 +34,7 @@ describe('node networks', () => {
     expect(await listNames(lab, '/nodes/pve1/network?type=any_bridge', { headers })).toEqual(['vmbr1']);
   });
 
-  test('checks SDN.Use on a VNet under the path of its zone', async () => {
+  test('checks the SDN.Use privilege for a VNet under the ACL path of its zone', async () => {
     const grant = (path: string, role: string) => ({ path, id: 'low@pve', role });
     const acl = [grant('/vms', 'PVEVMAdmin'), grant('/storage', 'PVEDatastoreUser')];
     const lab = new Lab(createCluster({ nodes, vnets, acl }));
@@ -98,7 +98,7 @@ describe('users with an @ in their name', () => {
     expect((await lab.call('GET', '/cluster/status', { headers })).status).toBe(200);
   });
 
-  test('supports them in the user, token, realm and ACL endpoints', async () => {
+  test('accepts such user names in the user, token, realm and ACL endpoints', async () => {
     const lab = createLab();
     expect((await lab.call('GET', `/access/users/${user}/token/hub`)).data).toMatchObject({ privsep: 1 });
     expect((await lab.call('GET', '/access/domains')).data).toContainEqual({

@@ -34,7 +34,7 @@ describe('network partition', () => {
     expect((await lab.call('POST', '/pools', { node: 'pve2', body: { poolid: 'p' } })).status).toBe(200);
   });
 
-  test('fails only cross-partition requests with 595, and recovers when the partition ends', async () => {
+  test('returns HTTP 595 only for requests that cross the partition, and recovers when the partition ends', async () => {
     const lab = new Lab(createCluster({ nodes }));
     await lab.fault({ kind: 'partition', nodes: ['pve1'], reason: 'Connection timed out', afterMs: 30_000 });
     const before = lab.clock.now();
@@ -48,7 +48,7 @@ describe('network partition', () => {
     expect((await lab.call('GET', '/nodes/pve1/qemu', { node: 'pve3' })).status).toBe(200);
   });
 
-  test('reports guests across the partition as unknown after five minutes', async () => {
+  test('reports guests on the other side of the partition as unknown after five minutes', async () => {
     const lab = new Lab(createCluster({ nodes }));
     const getStatus = async (node: string) => {
       const { data } = await lab.call('GET', '/cluster/resources?type=vm', { node });
@@ -85,7 +85,7 @@ describe('network partition', () => {
 });
 
 describe('pvedaemon outage', () => {
-  test('returns an empty 595 for logins and privileged endpoints but serves other requests', async () => {
+  test('returns an empty HTTP 595 response for logins and privileged endpoints but serves other requests', async () => {
     const lab = new Lab();
     await lab.fault({ kind: 'daemon-down', node: 'pve1' });
     const rejection = { status: 595, reason: 'Connection refused' };

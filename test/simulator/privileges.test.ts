@@ -34,11 +34,11 @@ describe('clone privileges', () => {
       'Permission check failed (/sdn/zones/localnetwork/vmbr0, SDN.Use)',
     ],
     ['the source, new VMID, storage and bridge', [source, copy, storage, bridge], 'OK'],
-  ])('checks a clone by a user with access to %s', async (_label, acl, reason) => {
+  ])('checks the clone privileges of a user who has access to %s', async (_label, acl, reason) => {
     expect(await getDenial(acl)).toBe(reason);
   });
 
-  test('accepts privileges on the target pool in place of the new VMID', async () => {
+  test('accepts privileges on the target pool instead of privileges on the new VMID', async () => {
     const acl = [source, storage, bridge, grant('/pool/p1', 'PVEVMAdmin')];
     expect(await getDenial(acl)).toBe('Permission check failed');
     expect(await getDenial(acl, { pool: 'p1' })).toBe('OK');
@@ -131,7 +131,7 @@ describe('administration', () => {
     );
   });
 
-  test('lists effective permissions for every ACL tree level and pool member', async () => {
+  test('lists the effective permissions for every level of the ACL tree and every pool member', async () => {
     const acl = [
       { path: '/', id: 'low@pve', role: 'PVEPoolUser' },
       { path: '/sdn/zones/localnetwork', id: 'root@pam', role: 'PVESDNUser' },
@@ -161,7 +161,7 @@ describe('administration', () => {
     expect((await request('root@pam')).reason).toBe('Permission check failed (/access, Sys.Audit)');
   });
 
-  test('replaces VM.Monitor with guest agent privileges in 9.x', async () => {
+  test('replaces VM.Monitor with guest agent privileges in Proxmox VE 9', async () => {
     const privileges = async (version: string) =>
       Object.keys(
         (await new Lab(createCluster({ version })).call('GET', '/access/roles/PVEVMAdmin')).data ?? {},

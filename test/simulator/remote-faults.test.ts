@@ -127,14 +127,14 @@ describe('leftover guest of an interrupted remote migration', () => {
   });
 
   test.each<[Caller]>([['link'], ['root'], ['login']])(
-    'cannot be deleted without skiplock by the %s caller',
+    'cannot be deleted by the %s caller without `skiplock`',
     async (as) => {
       const { exit } = await sites.run('DELETE', rest, { site: 'south', as });
       expect([exit, describeGuest('south')]).toEqual(['VM is locked (create)', 'create']);
     },
   );
 
-  test('can be deleted by root@pam with skiplock, which leaves its volume behind', async () => {
+  test('can be deleted by root@pam with `skiplock`, but its volume is left behind', async () => {
     const rejected = await sites.call('DELETE', `${rest}?skiplock=1`, { site: 'south' });
     expect(rejected.errors).toEqual({ skiplock: 'Only root may use this option.' });
     const { exit } = await sites.run('DELETE', `${rest}?skiplock=1`, { site: 'south', as: 'login' });

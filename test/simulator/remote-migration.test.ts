@@ -40,7 +40,7 @@ describe('remote migration', () => {
     expect([template.exit, sites.guest('south', 500)?.template]).toEqual(['OK', true]);
   });
 
-  test('leaves the source locked if delete is not set', async () => {
+  test('leaves the source guest locked if the `delete` parameter is not set', async () => {
     await sites.clone(9000, 700);
     const { exit } = await sites.run('POST', send, { body: sites.parameters({ delete: '0' }) });
     expect([exit, sites.guest('north', 700)?.lock, sites.guest('south', 700)?.lock]).toEqual([
@@ -55,7 +55,7 @@ describe('remote migration', () => {
     expect(removal.exit).toBe('VM is locked (migrate)');
   });
 
-  test('shows only a create lock on the target during the transfer', async () => {
+  test('shows nothing but a `create` lock on the target guest during the transfer', async () => {
     await sites.clone(9000, 700);
     const { data } = await sites.call('POST', send, { body: sites.parameters({ bwlimit: '102400' }) });
     await sites.control({ do: 'pause', ms: 20_000 });
@@ -97,7 +97,7 @@ describe('remote migration', () => {
     ]);
   });
 
-  test('migrates from a 9.2 source, logging one progress line per second', async () => {
+  test('migrates from Proxmox VE 9.2 and logs one progress line per second', async () => {
     const token = 'link@pve!south=00000000-0000-4000-8000-0000000000b1';
     const endpoint = ['host=10.40.0.12', `apitoken=PVEAPIToken=${token}`];
     const body = sites.parameters({ 'target-storage': 'files', 'target-bridge': 'vmbr0' }, endpoint);
@@ -201,7 +201,7 @@ describe('remote migration errors', () => {
     expect(response.errors).toEqual({ vmid: 'cannot remote-migrate VM that is configured for HA' });
   });
 
-  test('rejects a running guest, with a 501 if online migration is requested', async () => {
+  test('rejects a running guest, and returns HTTP 501 if online migration is requested', async () => {
     await sites.clone(9000, 700);
     await sites.control({ do: 'set-guest', vmid: 700, running: true });
     const rejected = await sites.call('POST', send, { body: sites.parameters() });
@@ -227,19 +227,24 @@ describe('target token privileges', () => {
     'SDN.Use',
   ];
 
-  test.each(needed)('reports a missing %s and leaves nothing on the target', async (missing) => {
-    await sites.clone(9000, 700);
-    const role = { id: 'TemplateLink', privileges: needed.filter((privilege) => privilege !== missing) };
-    await sites.control({ do: 'set-role', cluster: 'south', role });
-    const response = await sites.call('POST', send, { body: sites.parameters() });
-    const output =
-      response.status === 200 ? (await sites.finish(String(response.data))).log.join('\n') : response.reason;
-    expect(output).toMatch(
-      new RegExp(`403 Permission check failed \\(/.*, ${missing.replaceAll('.', String.raw`\.`)}\\)`),
-    );
-    expect([sites.guest('south', 700), sites.volumes('south', 700)]).toEqual([undefined, []]);
-    expect(sites.guest('north', 700)?.lock).toBeUndefined();
-  });
+  test.each(needed)(
+    'reports that the %s privilege is missing and leaves nothing on the target',
+    async (missing) => {
+      await sites.clone(9000, 700);
+      const role = { id: 'TemplateLink', privileges: needed.filter((privilege) => privilege !== missing) };
+      await sites.control({ do: 'set-role', cluster: 'south', role });
+      const response = await sites.call('POST', send, { body: sites.parameters() });
+      const output =
+        response.status === 200
+          ? (await sites.finish(String(response.data))).log.join('\n')
+          : response.reason;
+      expect(output).toMatch(
+        new RegExp(`403 Permission check failed \\(/.*, ${missing.replaceAll('.', String.raw`\.`)}\\)`),
+      );
+      expect([sites.guest('south', 700), sites.volumes('south', 700)]).toEqual([undefined, []]);
+      expect(sites.guest('north', 700)?.lock).toBeUndefined();
+    },
+  );
 
   test('succeeds with exactly the required privileges', async () => {
     await sites.clone(9000, 700);

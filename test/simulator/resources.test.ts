@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { Lab, createCluster } from './support.ts';
 
 describe('resources', () => {
-  test('shows a template conversion only after the next broadcast', async () => {
+  test('lists a converted guest as a template only after the next status broadcast', async () => {
     const lab = new Lab();
     await lab.run('POST', '/nodes/pve1/qemu/100/template');
     const row = async () => (await lab.call('GET', '/cluster/resources?type=vm')).data;
@@ -11,7 +11,7 @@ describe('resources', () => {
     expect(await row()).toContainEqual(expect.objectContaining({ vmid: 100, template: 1 }));
   });
 
-  test('sorts guests by VMID and filters them by privilege', async () => {
+  test('sorts guests by VMID and lists only those that the caller is allowed to see', async () => {
     const acl = [{ path: '/vms/100', id: 'low@pve', role: 'PVEAuditor' }];
     const lab = new Lab(createCluster({ acl }));
     const ids = async (headers?: Record<string, string>) => {
@@ -98,7 +98,7 @@ describe('resources', () => {
     );
   });
 
-  test('reports the capacity of an offline node for five minutes', async () => {
+  test('keeps reporting the capacity of a node for five minutes after it goes offline', async () => {
     const lab = new Lab();
     await lab.fault({ kind: 'node-off', node: 'pve2' });
     const row = async (node: string) => {
@@ -116,7 +116,7 @@ describe('resources', () => {
   test.each([
     ['8.4.21', undefined],
     ['9.2.11', 0],
-  ])('%s reports the memhost of a stopped guest as %s', async (version, memhost) => {
+  ])('Proxmox VE %s reports the `memhost` field of a stopped guest as %s', async (version, memhost) => {
     const lab = new Lab(createCluster({ version }));
     const { data } = await lab.call('GET', '/cluster/resources?type=vm');
     const row = Array.isArray(data) ? data.find((entry) => entry.vmid === 100) : {};
@@ -124,7 +124,7 @@ describe('resources', () => {
     expect(row.memhost).toBe(memhost);
   });
 
-  test('omits memhost until the node has broadcast guest statistics once', async () => {
+  test('omits the `memhost` field until the node first broadcasts guest statistics', async () => {
     const lab = new Lab(createCluster({ version: '9.2.11', guests: [] }));
     await lab.run('POST', '/nodes/pve1/qemu', { body: { vmid: '150', scsi0: 'local:1' } });
     const row = async () => {

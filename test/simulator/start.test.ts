@@ -26,7 +26,7 @@ const snippet = {
 };
 
 describe('VM start checks', () => {
-  test('names a missing bridge only in the task log in 8.4', async () => {
+  test('names a missing bridge only in the task log on Proxmox VE 8.4', async () => {
     const { exit, log } = await start({ net0: 'virtio=BC:24:11:00:00:09,bridge=vmbr1' });
     expect(exit).toBe('start failed: QEMU exited with code 1');
     expect(log).toEqual([
@@ -36,7 +36,7 @@ describe('VM start checks', () => {
     ]);
   });
 
-  test('detects the missing bridge of a virtio NIC before starting QEMU in 9.x', async () => {
+  test('detects the missing bridge of a virtio NIC before starting QEMU on Proxmox VE 9', async () => {
     const version = '9.2.11';
     expect((await start({ net0: 'virtio=BC:24:11:00:00:09,bridge=vmbr1' }, { version })).exit).toBe(
       "bridge 'vmbr1' does not exist",

@@ -46,7 +46,7 @@ describe.each([
     });
   });
 
-  test('blocks deleting a template with linked clones if the storage can detect them', async () => {
+  test('refuses to delete a template if the storage can detect that it has linked clones', async () => {
     const lab = createLab(type);
     await lab.run('POST', '/nodes/pve1/qemu/100/template');
     await lab.run('POST', '/nodes/pve1/qemu/100/clone', clone('101'));
@@ -90,16 +90,19 @@ describe('offline migration between storage types', () => {
     ['zfspool', 'zfspool', true],
     ['zfspool', 'dir', false],
     ['lvm', 'rbd', true],
-  ] as const)('supports %s to %s: %s', async (from, to, isPossible) => {
-    const lab = createLab(from, to);
-    const body = { target: 'pve2', targetstorage: 'second' };
-    const { exit, log } = await lab.run('POST', '/nodes/pve1/qemu/100/migrate', { body });
-    expect(exit).toBe(isPossible ? 'OK' : 'migration aborted');
-    expect(log.some((line) => line.includes(`cannot migrate from storage type '${from}' to '${to}'`))).toBe(
-      !isPossible,
-    );
-    expect(lab.guest(100)).toMatchObject({ node: isPossible ? 'pve2' : 'pve1', lock: undefined });
-  });
+  ] as const)(
+    'checks whether a disk can migrate from %s to %s (expected: %s)',
+    async (from, to, isPossible) => {
+      const lab = createLab(from, to);
+      const body = { target: 'pve2', targetstorage: 'second' };
+      const { exit, log } = await lab.run('POST', '/nodes/pve1/qemu/100/migrate', { body });
+      expect(exit).toBe(isPossible ? 'OK' : 'migration aborted');
+      expect(log.some((line) => line.includes(`cannot migrate from storage type '${from}' to '${to}'`))).toBe(
+        !isPossible,
+      );
+      expect(lab.guest(100)).toMatchObject({ node: isPossible ? 'pve2' : 'pve1', lock: undefined });
+    },
+  );
 });
 
 describe('storage definitions', () => {
@@ -145,7 +148,7 @@ describe('storage definitions', () => {
     ]);
   });
 
-  test('silently falls back from an unsupported format and counts the copied data as used space', async () => {
+  test('silently replaces an unsupported disk format and counts the copied data as used space', async () => {
     const lab = createLab('dir', 'lvmthin');
     const before = await lab.call('GET', '/nodes/pve1/storage/second/status');
     expect(before.data).toMatchObject({ used: 0 });
@@ -159,7 +162,7 @@ describe('storage definitions', () => {
   });
 });
 
-test('logs the fallback from an unsupported format in 9.2', async () => {
+test('logs that an unsupported disk format was replaced on Proxmox VE 9.2', async () => {
   const lab = createLab('dir', 'lvmthin', '9.2.11');
   const options = clone('101', { full: '1', storage: 'second', format: 'qcow2' });
   const { log } = await lab.run('POST', '/nodes/pve1/qemu/100/clone', options);
@@ -195,7 +198,7 @@ describe('storage status', () => {
     }
   });
 
-  test('lists inactive storages unless the enabled or content filter excludes them', async () => {
+  test('lists inactive storages unless the `enabled` or `content` filter excludes them', async () => {
     const list = async (query: string) => {
       const { data } = await lab.call('GET', `/nodes/pve1/storage${query}`);
       return Array.isArray(data) ? data.map((row) => [row.storage, row.enabled]) : data;

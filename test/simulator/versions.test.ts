@@ -3,19 +3,22 @@ import { Lab, createCluster } from './support.ts';
 
 const missing = '/nodes/pve1/qemu/999/config';
 
-describe('versions', () => {
+describe('differences between Proxmox VE versions', () => {
   test.each([
     ['7.4-17', undefined],
     ['8.2.4', undefined],
     ['8.4.21', "Configuration file 'nodes/pve1/qemu-server/999.conf' does not exist\n"],
     ['9.2.11', "Configuration file 'nodes/pve1/qemu-server/999.conf' does not exist\n"],
-  ])('includes the error message in the body only since 8.4 (%s)', async (version, message) => {
-    const lab = new Lab(createCluster({ version }));
-    const { status, reason, raw } = await lab.call('GET', missing);
-    expect(status).toBe(500);
-    expect(reason).toBe("Configuration file 'nodes/pve1/qemu-server/999.conf' does not exist");
-    expect(JSON.parse(raw.body)).toEqual(message === undefined ? { data: null } : { data: null, message });
-  });
+  ])(
+    'includes the error message in the response body only in 8.4 and later (%s)',
+    async (version, message) => {
+      const lab = new Lab(createCluster({ version }));
+      const { status, reason, raw } = await lab.call('GET', missing);
+      expect(status).toBe(500);
+      expect(reason).toBe("Configuration file 'nodes/pve1/qemu-server/999.conf' does not exist");
+      expect(JSON.parse(raw.body)).toEqual(message === undefined ? { data: null } : { data: null, message });
+    },
+  );
 
   test.each([
     ['7.4-17', 'invalid token value!'],
@@ -29,7 +32,7 @@ describe('versions', () => {
     expect((await lab.call('GET', '/version', { headers })).reason).toBe(reason);
   });
 
-  test('returns memory as a number in 7.4 and as a string in 9.2', async () => {
+  test('returns the `memory` option as a number in 7.4 and as a string in 9.2', async () => {
     const config = async (version: string) => {
       const guests = [{ vmid: 100, node: 'pve1', config: { memory: '64', cores: '2' } }];
       return (await new Lab(createCluster({ version, guests })).call('GET', '/nodes/pve1/qemu/100/config'))
@@ -88,7 +91,7 @@ describe('versions', () => {
     }
   });
 
-  test('requires SDN.Use on bridges since 8.0', async () => {
+  test('requires the SDN.Use privilege on bridges in 8.0 and later', async () => {
     const clone = async (version: string) => {
       const lab = new Lab(
         createCluster({

@@ -61,7 +61,7 @@ describe.each(Object.entries(providers))('the change feed on %s', (_name, create
     expect(cursor).toBe(before);
   });
 
-  test('reports deleted rows, and reports node changes under their cluster', async () => {
+  test('reports deleted rows, and reports a change to a node as a change to its cluster', async () => {
     const { prisma } = store;
     const { id } = await prisma.template.findFirstOrThrow();
     await prisma.template.delete({ where: { id } });
@@ -71,7 +71,7 @@ describe.each(Object.entries(providers))('the change feed on %s', (_name, create
     expect(await readEntries()).toEqual(['Cluster lab lab']);
   });
 
-  test('includes a transaction that started earlier but committed later', async () => {
+  test('includes a transaction that started before another one but committed after it', async () => {
     const { prisma } = store;
     const started = Promise.withResolvers<void>();
     const proceed = Promise.withResolvers<void>();

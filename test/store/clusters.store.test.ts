@@ -30,7 +30,7 @@ it('assigns imported templates to the cluster with the same host', async () => {
   expect(rows.map((row) => row.clusterId)).toEqual(['lab', null]);
 });
 
-it('matches imported templates by alternative host or by host and port', async () => {
+it('matches imported templates to a cluster by an alternative host, or by host and port', async () => {
   const alternatives = [{ host: '127.0.0.2', port: 443 }];
   for (const clusterIp of ['127.0.0.1:8006', '127.0.0.2', '127.0.0.2:443', '127.0.0.2:8006'])
     await store.prisma.template.create({ data: { name: clusterIp, vmid: 100, clusterIp } });
@@ -48,7 +48,7 @@ it('handles concurrent writes from several servers', async () => {
   expect(await store.prisma.cluster.count({ where: { configured: true } })).toBe(51);
 });
 
-it('records more clusters than the legacy SQLite limit of 999 parameters', async () => {
+it('records a cluster list that exceeds the legacy SQLite limit of 999 parameters', async () => {
   const many = Array.from({ length: 1_500 }, (_, index) => ({ ...lab, id: `lab${index}` }));
   await recordConfiguredClusters(store, many);
   await recordConfiguredClusters(store, many.slice(1));
@@ -61,7 +61,7 @@ it('updates the name and port of an existing cluster', async () => {
   expect(await store.prisma.cluster.findMany()).toMatchObject([{ name: 'New', port: 443, configured: true }]);
 });
 
-it('leaves unchanged clusters untouched and assigns templates of a shared host to the first cluster', async () => {
+it('does not rewrite unchanged clusters, and assigns templates to the first cluster if several share a host', async () => {
   const clusters = [lab, { ...lab, id: 'other', port: 443 }];
   await recordConfiguredClusters(store, clusters);
   const before = await store.prisma.cluster.findMany();

@@ -48,7 +48,7 @@ function log(error: unknown): string {
   return text;
 }
 
-it('logs a full disk with the path and a remedy but no stack trace, then recovers', async () => {
+it('logs a disk-full error with the path and a suggested fix but no stack trace, then recovers', async () => {
   await store.prisma.$queryRawUnsafe('PRAGMA max_page_count = 1');
   const error = await fail(async () => {
     for (let number = 0; number < 100; number += 1) await write(`${number}`.padEnd(4000, 'x'));
@@ -65,7 +65,7 @@ it('logs a full disk with the path and a remedy but no stack trace, then recover
   expect(await write('room')).toMatchObject({ name: 'room' });
 });
 
-it('logs a read-only database with an explanation, then recovers', async () => {
+it('logs an explanation if the database is read-only, then recovers', async () => {
   await store.prisma.$queryRawUnsafe('PRAGMA query_only = 1');
   expect(log(await fail(() => write('x')))).toContain('not writable');
   await store.prisma.$queryRawUnsafe('PRAGMA query_only = 0');

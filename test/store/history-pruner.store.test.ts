@@ -85,7 +85,7 @@ it('prunes expired runs with their steps, except the latest replication run', as
   expect(await store.prisma.replicationStep.count()).toBe(0);
 });
 
-it('keeps steps with pending cleanup or removal', async () => {
+it('keeps steps whose cleanup or removal is still pending', async () => {
   await addTemplate(203);
   await addStep({ phase: 'FAILED' });
   await addStep({ kind: 'REMOVE', phase: 'FAILED', vmid: 204 });
@@ -99,7 +99,7 @@ it('keeps steps with pending cleanup or removal', async () => {
   expect(await readRuns()).toEqual(kept);
 });
 
-it('keeps the latest steps that prove or end ownership of a recorded guest', async () => {
+it('keeps the latest steps that show whether the hub created or removed a guest in the inventory', async () => {
   await addTemplate(200);
   await addTemplate(201, { state: 'MISSING' });
   await addTemplate(300, { clusterId: 'remote' });
@@ -115,7 +115,7 @@ it('keeps the latest steps that prove or end ownership of a recorded guest', asy
   expect(await readRuns()).toEqual(kept);
 });
 
-it('keeps a permanent rejection until a later copy succeeds', async () => {
+it('keeps a step that was permanently rejected until a later copy succeeds', async () => {
   await addTemplate(100);
   const rejected = await addStep({ phase: 'FAILED', refusedAt: old });
   await prune();
@@ -135,7 +135,7 @@ it('keeps the runs of a class until the class is deleted', async () => {
   expect(await readRuns()).toEqual([]);
 });
 
-it('prunes expired changes, except the newest and those that date an outdated replica', async () => {
+it('prunes expired changes, except the newest one and those that show when a replica became outdated', async () => {
   const outdated = await addTemplate(200, { state: 'OUTDATED' });
   await addChange();
   await addChange({ templateId: (await addTemplate(201)).id });
@@ -216,7 +216,7 @@ it('prunes hourly, and continues after a failure', async () => {
   expect(logger.warn).toHaveBeenCalledOnce();
 });
 
-it('prunes history and the audit log by their own settings on an idle server', async () => {
+it('an idle server prunes the history and the audit log, each with its own retention period', async () => {
   await addRun();
   await addAuditEvent(300 * hour);
   const recent = await addAuditEvent(100 * hour);

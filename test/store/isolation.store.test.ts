@@ -48,7 +48,7 @@ it('hides uncommitted rows from Prisma queries', async () => {
   expect(await duringRollback(() => store.prisma.cluster.findMany())).toEqual([]);
 });
 
-it('shows planner statements committed rows only', async () => {
+it('hides uncommitted rows from SQL planner queries', async () => {
   const statement = prepareStatement(sql`SELECT id FROM clusters LIMIT ${5}`, store.provider);
   const read = () => store.prisma.$queryRawUnsafe(statement.text, ...statement.bind([]));
   expect(await duringRollback(read)).toEqual([]);
@@ -56,7 +56,7 @@ it('shows planner statements committed rows only', async () => {
   expect(await read()).toEqual([{ id: 'committed' }]);
 });
 
-it('does not move the change feed past a later write', async () => {
+it('the change feed does not skip a write that follows a rolled-back transaction', async () => {
   const after = await duringRollback(() => store.changes.findEnd());
   await store.prisma.cluster.create(cluster('committed'));
   const changes = await store.changes.read({ after, until: await store.changes.findEnd(), limit: 10 });

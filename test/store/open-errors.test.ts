@@ -106,7 +106,7 @@ describe('SQLite open errors', () => {
 });
 
 describe('PostgreSQL open errors', () => {
-  it('reports a refused connection with the address and a remedy but no password', async () => {
+  it('reports a refused connection with the address and a suggested fix, but without the password', async () => {
     for (const host of ['127.0.0.1', 'localhost']) {
       const error = await fail(`postgresql://hub:hunter2@${host}:1/lab`);
       expect(error).toMatchObject({ code: 'DATABASE_UNREACHABLE' });

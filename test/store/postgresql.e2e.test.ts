@@ -178,7 +178,7 @@ describe('a store on PostgreSQL', () => {
     socket?.destroy();
   });
 
-  it('survives the loss of a checked-out connection without an error listener', async () => {
+  it('does not crash if a connection is lost while it is in use and has no error listener', async () => {
     const pool = new pg.Pool(createPoolConfig(await server.createDatabase('unheard')));
     const taken = await pool.connect();
     const broken = new Promise((resolve) => taken.once('end', resolve));

@@ -63,7 +63,7 @@ describe('openStore', () => {
     expect(revision.current()).toBe(before);
   });
 
-  it('stores writes that follow a failed commit', async () => {
+  it('persists writes that are made after a failed commit', async () => {
     const [store, other] = [await open(), await open()];
     const failing = store.transaction(async (database) => {
       await database.$executeRaw`PRAGMA defer_foreign_keys = ON`;
@@ -74,7 +74,7 @@ describe('openStore', () => {
     expect(await other.prisma.template.count()).toBe(1);
   });
 
-  it('rejects a duplicate address, node and VMID within a cluster', async () => {
+  it('rejects a second template with the same cluster, address, node and VMID', async () => {
     const { prisma } = await open();
     const row = { name: 'a', vmid: 100, clusterIp: '127.0.0.1', node: 'pve1' };
     await prisma.cluster.createMany({
@@ -97,7 +97,7 @@ describe('openStore', () => {
     expect(await store.prisma.template.count()).toBe(0);
   });
 
-  it('tracks writes per table from any connection, including after reopening', async () => {
+  it('tracks which tables any connection writes to, even after the database is reopened', async () => {
     const [store, other] = [await open(), await open()];
     const before = store.revision.current();
     await other.prisma.template.create({ data: { name: 'a', vmid: 100 } });

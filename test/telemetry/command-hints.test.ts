@@ -12,7 +12,7 @@ test.each([
   ['hub', 'See: hub doctor'],
   ['template-hub', 'See: template-hub doctor'],
   ['/checkout/bin/template-hub.js', 'See: npm run -s hub -- doctor'],
-])('rewrites the hint for a program started as %s to "%s"', (script, expected) => {
+])('if the program was started as %s, rewrites the suggested command to "%s"', (script, expected) => {
   const reader = { ownCommand: detectCommandName(script) };
   expect(rewriteCommandHints('See: hub doctor', reader)).toBe(expected);
   expect(rewriteCommandHints(expected, reader), 'rewriting is idempotent').toBe(expected);

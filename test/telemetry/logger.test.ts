@@ -64,7 +64,7 @@ it('does not throw if the output is closed', () => {
 });
 
 it.each(['json', 'pretty'] as const)(
-  'adds one error listener to an output that %s loggers share',
+  'adds only one error listener to an output stream that is shared by %s loggers',
   (format) => {
     const output = new PassThrough();
     createLogger({ level: 'info', format, output });

@@ -22,7 +22,7 @@ function listAncestry(span: ReceivedSpan): string[] {
 }
 
 it(
-  'nests Proxmox request spans under their task, step and run, with their IDs as attributes',
+  'nests Proxmox request spans under the task, step and run spans, and records the IDs as attributes',
   longTimeout,
   async () => {
     const environment = { OTEL_EXPORTER_OTLP_ENDPOINT: receiver.url, OTEL_SERVICE_NAME: 'my-hub' };
@@ -58,7 +58,7 @@ it(
   },
 );
 
-it("continues the client's trace and omits probes, inputs and tokens", longTimeout, async () => {
+it("continues the client's trace, and records no health probes, inputs or tokens", longTimeout, async () => {
   const apiToken = 'a-token-that-no-trace-may-ever-tell';
   await runHub(['import', findSample('lab_portal')], { folder: temp.folder });
   const environment = {
@@ -103,21 +103,25 @@ it("continues the client's trace and omits probes, inputs and tokens", longTimeo
   expect(receiver.text()).not.toMatch(new RegExp(`${apiToken}|a-name-that-is-asked-for|another-name`));
 });
 
-it('logs an unreachable collector once and still shuts down cleanly', longTimeout, async () => {
-  const environment = {
-    OTEL_EXPORTER_OTLP_ENDPOINT: 'http://127.0.0.1:9',
-    OTEL_BSP_SCHEDULE_DELAY: '100',
-    OFFLINE: 'true',
-    PORT: '0',
-    LOG_FORMAT: 'json',
-  };
-  const server = startHub(['serve'], { folder: temp.folder, environment });
-  const [, url = ''] = await server.waitFor(/"url":"([^"]+)"/);
-  await (await fetch(`${url}/api/templates`)).text();
-  await server.waitFor(/Trace export failed/);
-  await (await fetch(`${url}/api/templates`)).text();
-  server.kill();
-  const { code, stdout } = await server.ended;
-  expect(code).toBe(0);
-  expect(stdout.match(/Trace export failed/g)).toHaveLength(1);
-});
+it(
+  'logs once that the trace collector is unreachable and still shuts down cleanly',
+  longTimeout,
+  async () => {
+    const environment = {
+      OTEL_EXPORTER_OTLP_ENDPOINT: 'http://127.0.0.1:9',
+      OTEL_BSP_SCHEDULE_DELAY: '100',
+      OFFLINE: 'true',
+      PORT: '0',
+      LOG_FORMAT: 'json',
+    };
+    const server = startHub(['serve'], { folder: temp.folder, environment });
+    const [, url = ''] = await server.waitFor(/"url":"([^"]+)"/);
+    await (await fetch(`${url}/api/templates`)).text();
+    await server.waitFor(/Trace export failed/);
+    await (await fetch(`${url}/api/templates`)).text();
+    server.kill();
+    const { code, stdout } = await server.ended;
+    expect(code).toBe(0);
+    expect(stdout.match(/Trace export failed/g)).toHaveLength(1);
+  },
+);

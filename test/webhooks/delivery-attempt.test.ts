@@ -10,7 +10,7 @@ test.each([
   ' pässwörd with 🔑 ',
   'whsec_but not base64!',
   'whsec_AAAAAAAAAAB=',
-])('uses the UTF-8 bytes of the stored secret %j as the key', async (secret) => {
+])('uses the UTF-8 bytes of the stored secret %j as the signing key', async (secret) => {
   const headers = await captureHeaders({ id: '1', event: 'TEST', body: '{}' }, secret, Date.now());
   const verifier = new Webhook(`whsec_${Buffer.from(secret).toString('base64')}`);
   expect(() => verifier.verify('{}', headers)).not.toThrow();
@@ -20,7 +20,7 @@ test.each([
   [`whsec_${'A'.repeat(32)}`, true],
   [`whsec_${'A'.repeat(28)}`, false],
   [`whsec_${'-'.repeat(32)}`, false],
-])('validates the new secret %s: %s', (secret, isValid) => {
+])('validates the new webhook secret %s (valid: %s)', (secret, isValid) => {
   expect(createWebhookSchema.safeParse({ url: 'https://example.org/', secret }).success).toBe(isValid);
 });
 

@@ -84,7 +84,7 @@ test('delivers changes in order even if they are queued in several batches', asy
   expect(readChanges()).toEqual(Array.from({ length: 11 }, (_, index) => 100 * index + 8));
 });
 
-test('sends only changes that match the kinds and cluster of the webhook', async () => {
+test("sends only the changes that match the webhook's change kind and cluster filters", async () => {
   const { prisma } = outbox.store;
   await prisma.cluster.create({ data: { id: 'lab', name: 'Lab', host: '127.0.0.2', port: 8006 } });
   const input = { url: receiver.url, secret, kinds: ['MISSING' as const], clusterId: 'lab' };
@@ -149,7 +149,7 @@ test('marks a delivery as failed after the last attempt and sends the next one',
   expect(delivered?.deliveredAt).not.toBeNull();
 });
 
-test('fails a delivery instead of following a redirect', async () => {
+test('treats a redirect as a failed delivery instead of following it', async () => {
   const elsewhere = await startReceiver();
   receiver.react = () => ({ status: 307, location: elsewhere.url });
   await outbox.createWebhook(receiver.url);
@@ -228,7 +228,7 @@ test('never writes the secret to logs or stored errors', async () => {
   expect(outbox.log() + JSON.stringify(await outbox.deliveries())).not.toContain(secret);
 });
 
-test('does not disable a webhook for a 410 response from its previous URL', async () => {
+test('keeps a webhook enabled if an HTTP 410 response comes from its previous URL', async () => {
   const fresh = await startReceiver();
   const { id } = await outbox.createWebhook(receiver.url);
   const changes = await outbox.addChanges({}, {});

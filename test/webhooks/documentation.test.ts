@@ -18,7 +18,7 @@ const headers = Object.fromEntries(
 );
 const body = find(/^(\{"delivery".*\})$/m);
 
-test('the documented change example matches the actual request', async () => {
+test('the example of a change notification in the docs matches the actual request', async () => {
   const at = new Date('2026-01-01T00:00:00.000Z');
   const nowhere = { templateId: null, runId: null, detail: null };
   const location = { clusterId: 'lab', vmid: 900, name: 'debian-12', node: 'pve2', fromNode: 'pve1' };
@@ -30,7 +30,7 @@ test('the documented change example matches the actual request', async () => {
   expect(await captureHeaders(message, secret, at.getTime())).toMatchObject(headers);
 });
 
-test('the documented event example matches the actual body', () => {
+test('the example of an event notification in the docs matches the actual request body', () => {
   const at = new Date('2026-01-01T00:05:00.000Z');
   const kind = 'CLUSTER_UNREACHABLE' as const;
   const event = { id: 7, at, kind, clusterId: 'lab', runId: null, outcome: null };

@@ -75,7 +75,7 @@ test('sends all new changes and events to a webhook without filters', async () =
   expect(receiver.requests.map(({ event }) => event)).toEqual(['DISCOVERED', 'CLUSTER_UNREACHABLE']);
 });
 
-test('fails a delivery whose event was deleted', async () => {
+test('marks a delivery as failed if its event was deleted', async () => {
   await outbox.createWebhook(receiver.url);
   await addEvent('RUN_FAILED');
   receiver.react = () => 500;

@@ -25,7 +25,7 @@ test('matches changes by kind and cluster, and treats an empty filter as a wildc
   );
 });
 
-test('matches only the listed changes and events unless both lists are empty', () => {
+test('a webhook matches only the change kinds and events that it lists, or all of them if it lists none', () => {
   fc.assert(
     fc.property(fc.array(kind), fc.array(eventKind), kind, eventKind, (kinds, events, change, event) => {
       const webhook = { kinds: serializeKinds(kinds), events: serializeKinds(events), clusterId: null };
@@ -38,6 +38,6 @@ test('matches only the listed changes and events unless both lists are empty', (
   );
 });
 
-test('serializes kinds sorted and without duplicates', () => {
+test('serializes the change kinds of a webhook as a sorted list without duplicates', () => {
   expect(serializeKinds(['REMOVED', 'DISCOVERED', 'REMOVED'])).toBe('DISCOVERED,REMOVED');
 });

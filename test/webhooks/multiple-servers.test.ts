@@ -46,7 +46,7 @@ test('two servers send each change once and never call the same receiver concurr
   expect(deliveries).toHaveLength(15);
 });
 
-test('grants only one of several concurrent claims on a delivery', async () => {
+test('lets only one server claim a delivery if several try at once', async () => {
   const { store, clock } = outbox;
   const { id: webhookId } = await outbox.createWebhook(receiver.url);
   await outbox.addChanges({}, {});
@@ -57,7 +57,7 @@ test('grants only one of several concurrent claims on a delivery', async () => {
   expect(claimed.filter((delivery) => delivery !== undefined)).toHaveLength(1);
 });
 
-test('resends an in-flight delivery with the same ID and in order after a server crash', async () => {
+test('resends a delivery that a server crash interrupted, preserving its ID and order', async () => {
   await outbox.createWebhook(receiver.url);
   const [first, second] = await outbox.addChanges({}, {});
   let die = () => {};
@@ -84,7 +84,7 @@ test('resends an in-flight delivery with the same ID and in order after a server
   expect((await outbox.deliveries()).map(({ lastError }) => lastError)).toEqual([null, null]);
 });
 
-test('retries a delivery interrupted by shutdown without waiting for its claim to expire', async () => {
+test("retries a delivery that a shutdown interrupted, without waiting for the server's claim to expire", async () => {
   receiver.react = (_request, before) => (before === 0 ? 'hang' : 200);
   await outbox.createWebhook(receiver.url);
   await outbox.addChanges({});

@@ -75,7 +75,7 @@ async function readEncrypted(): Promise<string[]> {
   return rows.map((row) => row.secret);
 }
 
-it('encrypts a new secret with an owner-only key file created next to the database', async () => {
+it('encrypts a new secret and stores the key in an owner-only file next to the database', async () => {
   await createDatabase();
   const { code, stdout } = await hub(['webhook', 'create', receiver.url, '--json'], {
     WEBHOOK_SECRET: secret,
@@ -104,7 +104,7 @@ it('encrypts plaintext secrets at startup and leaves no trace in the database fi
   expect(receiver.requests.map((request) => isSigned(request, secret))).toEqual([true]);
 });
 
-it('hub secret rotate re-encrypts secrets with a new key in the key file', async () => {
+it('`hub secret rotate` writes a new key to the key file and re-encrypts the secrets', async () => {
   await createDatabase();
   await hub(['webhook', 'create', receiver.url], { WEBHOOK_SECRET: secret });
   const before = await readEncrypted();
@@ -117,7 +117,7 @@ it('hub secret rotate re-encrypts secrets with a new key in the key file', async
   expect((await hub(['webhook', 'test', '1'])).code).toBe(0);
 });
 
-it('hub secret rotate requires SECRET_KEY_PREVIOUS to switch to a new SECRET_KEY', async () => {
+it('`hub secret rotate` requires SECRET_KEY_PREVIOUS to switch to a new SECRET_KEY', async () => {
   await createDatabase();
   await hub(['webhook', 'create', receiver.url], { WEBHOOK_SECRET: secret, SECRET_KEY: key });
   expect(readdirSync(temp.folder)).not.toContain('hub.db.key');

@@ -56,7 +56,7 @@ export function readResult<Data, Input>(result: unknown, document: TadaDocumentN
   return data as Data;
 }
 
-/** Lists the selected fields that `data` lacks. Assumes unconditional selections: no `@skip`, no unions. */
+/** Lists the fields that the query selects but `data` lacks. Does not support `@skip` or unions. */
 function findMissingFields({ definitions }: DocumentNode, data: object): string[] {
   const fragments = definitions.filter((node) => node.kind === Kind.FRAGMENT_DEFINITION);
   const visit = (node: { selectionSet?: SelectionSetNode } | undefined, value: unknown): string[] => {

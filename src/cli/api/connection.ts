@@ -9,7 +9,7 @@ import type { ApiClient } from './client.ts';
 import { connectRemoteApi } from './remote.ts';
 
 export interface ApiOptions extends SettingOptions {
-  /** URL of a running server. If omitted, the command opens the database directly. */
+  /** URL of a running server. Without a URL, the command opens the database directly. */
   readonly server?: string;
   /** Allows sending the token over unencrypted HTTP. */
   readonly plainHttp?: boolean;
@@ -58,7 +58,7 @@ async function openApi(options: ApiOptions, context: CliContext & ApiRequirement
     : openStoreOnlyApi(options, context);
 }
 
-/** Opens a database-only API, which needs no cluster credentials. */
+/** Creates an API client that uses only the database and needs no cluster credentials. */
 async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promise<ApiClient> {
   const environment = overrideEnvironment(context.environment, options);
   const { databaseUrl, webhookAllow, secretKeys } = loadStoreConfig({
@@ -87,8 +87,8 @@ async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promi
 }
 
 /**
- * Opens a full in-process instance without an HTTP listener or scheduled work. It executes queued jobs if
- * `runsJobs` is set, and logs warnings and errors to stderr.
+ * Opens the application in this process, without an HTTP server or scheduled work. The application logs
+ * warnings and errors to stderr, and executes queued jobs only if `runsJobs` is set.
  */
 async function openApplicationApi(
   options: ApiOptions,
@@ -97,7 +97,7 @@ async function openApplicationApi(
   const settings = loadSettings(context, options);
   const config = {
     ...settings,
-    // Monitoring a standby is not worthwhile for a single command.
+    // Monitoring a standby database is not worthwhile for a single command.
     databaseReadUrl: undefined,
     replicateAtStart: false,
     scanInterval: 0,

@@ -12,7 +12,7 @@ import type { Store } from '../../store/store.ts';
 import { readResult, type ApiClient } from './client.ts';
 import { parseResponse } from './graphql.ts';
 
-/** Creates an in-process API client with no page size, cost or time limits. */
+/** Creates an in-process API client that does not limit page size, query cost or execution time. */
 export function createLocalApi(options: {
   store: Store;
   services: Services;

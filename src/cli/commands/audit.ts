@@ -11,7 +11,7 @@ import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 
 interface AuditOptions extends ApiOptions {
   readonly limit: number;
-  /** Maximum event age in milliseconds. */
+  /** Only events newer than this many milliseconds are shown. */
   readonly since?: number;
   readonly actor?: string;
   readonly action?: string;
@@ -23,7 +23,11 @@ export function registerAudit(program: Command, context: CliContext): void {
     .command('audit')
     .description('show the audit log, newest first')
     .option('--limit <number>', 'number of events to show, up to 100', parsePositiveInt, 20)
-    .option('--since <duration>', 'maximum event age, such as 12h or 30d', parseDurationArgument)
+    .option(
+      '--since <duration>',
+      'show only events newer than this, such as 12h or 30d',
+      parseDurationArgument,
+    )
     .option('--actor <name>', 'filter by token or user name')
     .option('--action <name>', 'filter by action, such as replicate')
     .option('--outcome <outcome>', 'filter by outcome: done, failed, denied or started', parseOutcome);

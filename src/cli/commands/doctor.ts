@@ -100,8 +100,8 @@ const databaseStateDocument = graphql(`
 `);
 
 /**
- * Returns the leftover guests and family warnings in the database as checks for each cluster. A missing database is not a
- * failure, because the first scan creates it.
+ * Reads leftover guests and family warnings from the database and returns them as check results for each
+ * cluster. A missing database is not a failure, because the first scan creates it.
  */
 async function checkDatabaseState(
   options: SettingOptions,
@@ -124,7 +124,9 @@ async function checkDatabaseState(
   }
 }
 
-/** Fetches the plans for all links. Returns no plans rather than creating a missing database. */
+/**
+ * Fetches the plans for all links. If the database does not exist, returns no plans and does not create it.
+ */
 async function tryFetchLinkPlans(options: SettingOptions, context: CliContext): Promise<LinkPlanView[]> {
   try {
     await withApi(options, context, (api) =>
@@ -145,8 +147,8 @@ async function tryFetchLinkPlans(options: SettingOptions, context: CliContext): 
 }
 
 /**
- * Reads the stored policies, which override the clusters file, by cluster ID. Returns an empty map if the
- * database is unavailable; `checkDatabaseState` reports that error.
+ * Returns the policies saved in the database, keyed by cluster ID. These override the clusters file. If the
+ * database is unavailable, returns an empty map and leaves `checkDatabaseState` to report the error.
  */
 async function readStoredPolicies(
   { databaseUrl: url }: Pick<Config, 'databaseUrl'>,

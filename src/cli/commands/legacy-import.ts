@@ -52,7 +52,10 @@ async function importFile(file: string, options: ImportCommandOptions, context: 
   }
 }
 
-/** Copies a SQLite database to a temporary directory, so that a dry run cannot create or migrate it. */
+/**
+ * Copies a SQLite database to a temporary directory, so that a dry run never creates or migrates the real
+ * database.
+ */
 function copyDatabase(url: string, folder: string): { url: string; folder?: string } {
   const location = parseDatabaseUrl(url, folder);
   if (location.provider !== 'sqlite') return { url };

@@ -120,7 +120,7 @@ export const linkPlanFields = graphql(`
 
 export type LinkPlanView = ResultOf<typeof linkPlanFields>;
 
-/** Formats links as a table, with warnings about leftovers that need manual cleanup. */
+/** Formats links as a table, with warnings about leftover guests that need manual cleanup. */
 function describeLinks(links: readonly ResultOf<typeof linkFields>[]): Block[] {
   if (links.length === 0) return ['No links are configured. See docs/guides/cross-cluster-replication.md.'];
   const rows = links.map(({ fromClusterId, toClusterId, endpoints, copies, transfers }) => [
@@ -137,7 +137,7 @@ function describeLinks(links: readonly ResultOf<typeof linkFields>[]): Block[] {
   ];
 }
 
-/** Formats planned and blocked transfers. `all` includes synced and excluded templates. */
+/** Formats planned and blocked transfers. If `all` is set, also lists synced and excluded templates. */
 function describeLinkPlan(plan: LinkPlanView, all: boolean): Block[] {
   const { lines, errorMessage } = plan;
   const isWork = ({ bytes, state }: LinkPlanView['lines'][number]) =>

@@ -19,7 +19,7 @@ export function registerServe(program: Command, context: CliContext): void {
     .description('start the API server and background replication')
     .option('--offline', 'serve stored data without contacting Proxmox')
     .option('--host <address>', 'listen address (default: HOST or 127.0.0.1)')
-    .option('--port <number>', 'listen port, 0 for any (default: PORT or 8080)')
+    .option('--port <number>', 'port to listen on, or 0 for any free port (default: PORT or 8080)')
     .option('--log-level <level>', 'log level (default: LOG_LEVEL or info)')
     .option('--json', 'log as JSON and print {"url": …} when listening');
   addStoreOptions(command).action((options: SettingOptions) => serve(options, context));
@@ -67,7 +67,7 @@ function watchFiles(files: readonly string[], changed: () => void): () => void {
   };
 }
 
-/** Reloads the clusters file and certificates. Keeps the current configuration if they are invalid. */
+/** Reloads the clusters file and certificates. If either is invalid, keeps the current configuration. */
 async function reload(
   hub: TemplateHub,
   { logger, load }: { logger: Logger; load: () => Config },
@@ -128,7 +128,7 @@ async function openWithRetry(options: OpenWithRetryOptions): Promise<TemplateHub
   }
 }
 
-/** Detects the only transient database error. Other errors are not worth retrying. */
+/** Returns whether the database is unreachable, which is the only database error worth retrying. */
 function isDatabaseUnreachable(error: unknown): error is HubError {
   return error instanceof HubError && error.code === 'DATABASE_UNREACHABLE';
 }

@@ -162,7 +162,10 @@ function registerResolve(group: Command, context: CliContext): void {
   const resolve = group
     .command('resolve')
     .description('print the VMID to clone from')
-    .argument('<family@channel>', 'family and channel or version (default channel: latest)')
+    .argument(
+      '<family@channel>',
+      'family name, optionally followed by @channel or @version (default: @latest)',
+    )
     .option('--node <name>', 'target node for the clone')
     .option('--cluster <id>', 'target cluster for the clone')
     .addHelpText(

@@ -45,7 +45,8 @@ export function formatPlacementState(state: string): Text {
 const secondsPerDay = 86_400;
 
 /**
- * Formats a time relative to `now` (epoch milliseconds), such as `5m ago`, or as a date from 30 days away.
+ * Formats a time relative to `now` (epoch milliseconds), such as `5m ago`. A time that is 30 or more days
+ * away is formatted as a date.
  */
 export function formatRelative(time: Date, now: number): string {
   const seconds = Math.round((now - time.getTime()) / 1000);
@@ -56,7 +57,7 @@ export function formatRelative(time: Date, now: number): string {
   return seconds < 0 ? `in ${text}` : `${text} ago`;
 }
 
-/** Formats a size in binary units, with one decimal below 100: `1.5 GiB`, `123 MiB`. */
+/** Formats a size in binary units: `1.5 GiB`, `123 MiB`. Values below 100 have one decimal place. */
 export function formatBytes(bytes: number | bigint): string {
   const { value, exponent } = filesize(bytes, { standard: 'iec', output: 'object' });
   return filesize(bytes, {
@@ -76,7 +77,7 @@ export function formatSeconds(seconds: number): string {
 export interface TransferProgress {
   readonly done: bigint;
   readonly total: bigint;
-  /** Null or 0 while no data is being transferred. */
+  /** The transfer rate, which is null or 0 while no data is being transferred. */
   readonly bytesPerSecond?: number | null;
 }
 

@@ -19,7 +19,7 @@ import { writeLine } from './writer.ts';
 
 /** Creates a view that draws progress bars on a terminal and prints plain lines otherwise. */
 export function createProgressView(output: TextOutput, clock: Clock): ProgressView {
-  // A pseudo-terminal may report a size of zero, in which log-update draws nothing.
+  // A pseudo-terminal may report a size of zero, in which case log-update draws nothing.
   const hasSize = output.columns !== 0 && output.rows !== 0;
   return output.isTTY && hasSize ? createBarView(output, clock) : createPlainView(output);
 }
@@ -34,7 +34,7 @@ export interface StepView {
   readonly percent: number;
   readonly bytesDone: bigint;
   readonly bytesTotal: bigint;
-  /** Null while no data is being copied. */
+  /** The transfer rate, or null while no data is being copied. */
   readonly bytesPerSecond: number | null;
   readonly errorMessage?: string | null;
 }
@@ -177,7 +177,10 @@ function describeFinishedStep({ phase, name, targetNode, errorMessage }: StepVie
   return [styled('red', '✗'), ` ${name} → ${targetNode}${reason}`];
 }
 
-/** Prints a line when a step changes phase, and at every 25% of step or total progress. */
+/**
+ * Creates a view that prints a line whenever a step changes phase, and whenever the progress of a step or the
+ * total reaches a multiple of 25%.
+ */
 function createPlainView(output: TextOutput): ProgressView {
   const steps = new Map<StepView['id'], StepView>();
   const shown = new Map<StepView['id'], string>();

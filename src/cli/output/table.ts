@@ -29,7 +29,7 @@ function isEmptyCell(cell: Cell): boolean {
   return cell === null || cell === undefined || cell === '';
 }
 
-/** Width requirements of a table column, in terminal columns. */
+/** The width that a table column needs, in characters. */
 export interface ColumnWidths {
   /** Width of the longest value. */
   readonly natural: number;
@@ -66,7 +66,7 @@ export interface RenderOptions {
   readonly output: TextOutput;
   /** Terminal width in columns, or undefined for no limit. */
   readonly width: number | undefined;
-  /** Epoch milliseconds. */
+  /** The current time in epoch milliseconds. */
   readonly now: number;
 }
 

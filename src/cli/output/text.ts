@@ -31,7 +31,7 @@ export function plainText(text: Text): string {
   return typeof text === 'string' ? text : text.text;
 }
 
-/** Strips control characters and applies the style on a terminal, unless NO_COLOR is set. */
+/** Strips control characters from text. Applies its style only on a terminal with NO_COLOR unset. */
 export function renderText(text: Text, output: TextOutput): string {
   const message = rewriteCommandHints(toPrintable(plainText(text)), output);
   if (typeof text === 'string') return message;

@@ -30,7 +30,7 @@ function renderBlock(block: Block, options: RenderOptions): string[] {
   return [renderLine(block, options.output)];
 }
 
-/** Used if the terminal does not report its width. */
+/** The width to assume if the terminal does not report one. */
 const defaultWidth = 80;
 
 /** Returns the terminal width or COLUMNS. Redirected output has no width limit by default. */
@@ -62,7 +62,7 @@ export function flush(output: TextOutput): Promise<void> {
 }
 
 export interface OutputGuard {
-  /** Returns whether output was lost to a write error other than a broken pipe. */
+  /** Returns whether a write error caused output to be lost. A broken pipe does not count. */
   isLost(): boolean;
 }
 

@@ -7,13 +7,13 @@ import { queryTexts as texts } from '../texts/common.ts';
 /** A server operation that resolves to its errors, or to an empty list on success. */
 export type Action = () => Promise<readonly FieldError[]>;
 
-/** Runs actions and tracks the busy state and the errors of the latest action. */
+/** Runs actions, and tracks whether one is in progress and which errors the last one returned. */
 export function useAction() {
   const [state, setState] = useState<{ isBusy: boolean; errors: readonly FieldError[] }>({
     isBusy: false,
     errors: [],
   });
-  /** Resolves to true on success. */
+  /** Runs an action and returns whether it succeeded. */
   const run = async (action: Action): Promise<boolean> => {
     setState({ isBusy: true, errors: [] });
     const errors = await action().catch(toFieldErrors);

@@ -15,9 +15,9 @@ export interface ActionResult<Plan> {
 }
 
 export interface ActionRequest {
-  /** Return the plan without executing it. */
+  /** Whether to return the plan without executing it. */
   readonly dryRun: boolean;
-  /** Generated once per dialog, so that a repeated submission runs only once. */
+  /** A key that is generated once per dialog, so that submitting twice runs the action only once. */
   readonly idempotencyKey: string;
   /** Confirmation text entered by the user. */
   readonly confirm?: string;

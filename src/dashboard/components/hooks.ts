@@ -2,7 +2,7 @@ import type { RefObject } from 'preact';
 import { useLocation } from 'preact-iso/router';
 import { useEffect, useRef, useState } from 'preact/hooks';
 
-/** Changing one of these query parameters adds a history entry. */
+/** Query parameters that add a browser history entry when they change. */
 const historyParameters = ['view', 'new'];
 
 /** Returns the URL's query parameters and a function that updates them. An empty value removes a parameter. */

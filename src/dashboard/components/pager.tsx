@@ -12,7 +12,10 @@ export interface Pagination {
   readonly isFirst: boolean;
 }
 
-/** Keeps a cursor stack, because connections only page forwards. Resets when `listKey` changes. */
+/**
+ * Tracks the current page of a list. Remembers earlier cursors, because the API can only page forwards.
+ * Returns to the first page when `listKey` changes.
+ */
 export function usePagination(listKey: string): Pagination {
   const [{ key, cursors }, setCursors] = useState<{ key: string; cursors: (string | null)[] }>({
     key: listKey,

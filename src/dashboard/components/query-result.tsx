@@ -8,8 +8,8 @@ interface QueryResultProps<Data> {
 }
 
 /**
- * Renders the data, error or loading state of a query. Existing data stays visible during and after a failed
- * refetch. The layout reports connection loss for the whole page.
+ * Renders the data, error or loading state of a query. Existing data stays visible during a refetch, even if
+ * the refetch fails. A lost connection is reported by the page layout.
  */
 export function QueryResult<Data>({ result, children }: QueryResultProps<Data>) {
   const { data, error, isLoading, refetch } = result;

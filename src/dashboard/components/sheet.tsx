@@ -5,11 +5,11 @@ import { sheetTexts as texts } from '../texts/common.ts';
 interface SheetProps {
   readonly title: string;
   readonly children: ComponentChildren;
-  /** Buttons shown next to Close. */
+  /** Additional buttons to show next to the Close button. */
   readonly actions?: ComponentChildren;
-  /** Show the dialog as a side panel. */
+  /** Whether to show the dialog as a side panel. */
   readonly isAside?: boolean;
-  /** Called after the dialog closes. If omitted, the user cannot dismiss the dialog. */
+  /** Called after the dialog closes. Without this callback, the user cannot dismiss the dialog. */
   onClose?(): void;
 }
 

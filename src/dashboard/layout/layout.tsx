@@ -132,7 +132,10 @@ function UserMenu() {
   );
 }
 
-/** Links to GraphiQL with the page's main query. The URL is built lazily, on focus or pointer down. */
+/**
+ * Renders a link that opens the page's main query in GraphiQL. The URL is built only when the user focuses or
+ * presses the link.
+ */
 function GraphiqlLink() {
   const updateHref = ({ currentTarget }: { readonly currentTarget: HTMLAnchorElement }) => {
     currentTarget.href = `/graphiql?${new URLSearchParams({ query: printMainQuery() })}`;

@@ -38,7 +38,7 @@ export const overlay = signal<'search' | 'keys' | undefined>();
 const storageKey = 'template-hub-no-keys';
 const shortcutsDisabled = signal(localStorage.getItem(storageKey) !== null);
 
-/** Maximum delay between `g` and the page letter. */
+/** Maximum time between pressing `g` and pressing the letter that selects a page. */
 const sequenceTimeoutMs = 1500;
 
 /** Installs the global keyboard shortcuts and renders the search and help dialogs. */
@@ -52,7 +52,7 @@ export function KeyboardShortcuts() {
 
 type Navigate = (path: string) => void;
 
-/** Handlers by key combination. */
+/** The handler for each key combination. */
 const shortcuts: Readonly<Record<string, (route: Navigate) => unknown>> = {
   'Ctrl k': () => (overlay.value = 'search'),
   '/': () => focusSearch() || (overlay.value = 'search'),

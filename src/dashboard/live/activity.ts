@@ -41,7 +41,7 @@ export type Activity = ResultOf<typeof activityDocument>['activity'];
 /** An entity type that a query can depend on. */
 export type ActivityKind = 'clusters' | 'templates' | 'runs' | 'changes' | 'classes' | 'families';
 
-/** Returns the entity types affected by an event. Run changes also affect classes. */
+/** Returns the entity types that an event affects. A change to a run also affects classes. */
 export function listActivityKinds({
   clusters,
   templates,

@@ -74,7 +74,7 @@ export interface ConnectionPage<Row> {
   readonly pageInfo: { readonly hasNextPage: boolean; readonly endCursor: string | null };
 }
 
-/** Fetches pages until the last page or until `maxRows` is reached, in which case `isComplete` is false. */
+/** Fetches the pages of a list. Stops early and sets `isComplete` to false if it reaches `maxRows`. */
 export async function collectPages<Row>(
   fetchPage: (after: string | null) => Promise<ConnectionPage<Row>>,
   maxRows: number,

@@ -3,14 +3,14 @@ import { computed, signal } from '@preact/signals';
 /** `live` means that the stream is connected. `polling` means that it is down but queries still succeed. */
 export type ConnectionStatus = 'live' | 'polling' | 'reconnecting' | 'offline' | 'signed-out';
 
-/** Grace periods before a lost stream is reported and before an unresponsive server counts as offline. */
+/** How long to wait before reporting that the stream is lost or that the server is offline. */
 const timeoutsMs = { stream: 2000, response: 15_000 };
 
 /** Current time in epoch milliseconds, updated every second for relative timestamps. */
 export const now = signal(Date.now());
 setInterval(() => (now.value = Date.now()), 1000);
 
-/** Time the stream disconnected, in epoch milliseconds. Undefined while connected. */
+/** When the stream disconnected, in epoch milliseconds. Undefined while the stream is connected. */
 export const disconnectedSince = signal<number | undefined>(Date.now());
 /** Time of the last server response, in epoch milliseconds. */
 export const lastResponseAt = signal(Date.now());
@@ -25,7 +25,7 @@ export const connectionStatus = computed<ConnectionStatus>(() => {
   return lastResponseAt.value > since + timeoutsMs.stream ? 'polling' : 'reconnecting';
 });
 
-/** Time the displayed data was last known to be current, in epoch milliseconds. */
+/** When the displayed data was last known to be current, in epoch milliseconds. */
 export const dataUpdatedAt = computed(() =>
   disconnectedSince.value === undefined ? now.value : lastResponseAt.value,
 );

@@ -90,7 +90,10 @@ export const clusterFields = graphql(`
   }
 `);
 
-/** A matrix row. Keep the placement fields minimal, because a page can load thousands of placements. */
+/**
+ * The fields of one row in the template matrix. Select as few placement fields as possible, because a page
+ * can load thousands of placements.
+ */
 export const templateFields = graphql(`
   fragment TemplateRow on Template {
     id

@@ -19,7 +19,7 @@ export interface LiveQueryOptions<Data> {
   fetch(onPartial: (part: Data) => void): Promise<Data>;
   /** Entity types whose changes invalidate the data. */
   readonly kinds: readonly ActivityKind[];
-  /** Applies a stream event to the data. Returns undefined to fall back to a refetch. */
+  /** Applies a stream event to the data. Returns undefined if the data must be refetched instead. */
   patch?(data: Data, activity: Activity): Data | undefined;
   /** Reuses unchanged objects from the previous result to avoid re-rendering them. */
   reuse?(cached: Data, result: Data): Data;
@@ -34,7 +34,7 @@ export interface LiveQuery<Data> {
   close(): void;
 }
 
-/** Delay that combines a burst of changes into one refetch. */
+/** How long to wait before refetching, so that a burst of changes causes only one request. */
 const refetchDelayMs = 1000;
 
 interface ActiveQuery {
@@ -134,7 +134,7 @@ export function scheduleRefetchAll(): void {
   for (const query of activeQueries) query.scheduleRefetch();
 }
 
-/** Returns the longest active query document, or an empty string if there is none. */
+/** Returns the text of the longest active query, or an empty string if no query is active. */
 export function printMainQuery(): string {
   const documents = [...activeQueries].map((query) => query.printDocument?.() ?? '');
   return documents.reduce((longest, other) => (other.length > longest.length ? other : longest), '');

@@ -31,7 +31,7 @@ const sessionData = computed(() => session.state.value.data);
 /** Whether the server is in offline mode, which disables all actions. */
 export const isReadOnly = computed(() => sessionData.value?.server.mode === 'OFFLINE');
 
-/** Returns whether the user can perform actions that require `role`. Other actions are hidden. */
+/** Returns whether the user can perform actions that require `role`. */
 export function canActAs(role: Role): boolean {
   const viewer = sessionData.value?.viewer;
   return viewer !== undefined && !isReadOnly.value && roles.indexOf(viewer.role) >= roles.indexOf(role);
@@ -55,8 +55,8 @@ export async function signIn(token: string): Promise<string | undefined> {
 }
 
 /**
- * Signs in with a new token if there is no valid session. This happens when the first token turns on
- * authentication or when users rotate their own token.
+ * Signs in with a new token if there is no valid session. This is needed after a user creates the first
+ * token, which turns on authentication, or rotates their own token.
  */
 export async function ensureSession(token: string): Promise<void> {
   const { ok } = await fetch('/auth/session');

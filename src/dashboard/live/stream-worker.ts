@@ -4,7 +4,7 @@
  */
 import { subscribeToActivity, type StreamEvent } from './stream.ts';
 
-/** A tab sends the subscription query to connect or reconnect, and `bye` when it closes. */
+/** A message from a tab: the subscription query when the tab connects, or `bye` when it closes. */
 export type TabMessage = { readonly query: string } | 'bye';
 
 interface Port {
@@ -20,7 +20,7 @@ self.addEventListener('connect', (event) => {
   port?.addEventListener('message', ({ data }: MessageEvent<TabMessage>) => handleMessage(data, port));
   port?.start();
 });
-/** The owning tab, when running as a dedicated worker. */
+/** Sends events to the tab that created this worker. Used only if the worker is not shared. */
 const ownerPort: Port = { postMessage: (event) => postMessage(event) };
 self.addEventListener('message', ({ data }: MessageEvent<TabMessage>) => handleMessage(data, ownerPort));
 

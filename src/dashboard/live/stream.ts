@@ -7,7 +7,7 @@ export type StreamEvent =
   | { readonly kind: 'disconnected'; readonly isSignedOut: boolean }
   | { readonly kind: 'activity'; readonly activity: Activity };
 
-/** Bounds of the exponential reconnect backoff. */
+/** The initial and maximum delay between reconnection attempts. The delay grows exponentially. */
 const reconnectDelaysMs = { first: 1000, longest: 30_000 };
 
 /**

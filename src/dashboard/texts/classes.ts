@@ -57,7 +57,7 @@ export const classFieldTexts: Readonly<Record<keyof ClassForm, readonly [string,
     'Allow full clones if the storage does not support linked clones',
     'Full clones take more time and disk space.',
   ],
-  nodes: ['Nodes for student VMs', 'Select none to use all nodes.'],
+  nodes: ['Nodes for student VMs', 'Leave empty to use all nodes.'],
   storage: [
     'Storage for base templates and the teacher VM',
     'Defaults to the storage of the source template.',

@@ -56,7 +56,7 @@ export const familyTexts = {
     reason: ['Reason'],
     force: [
       'Promote even if the version is not ready',
-      'Nodes cannot clone from this channel until they have the version.',
+      'A node cannot clone from this channel until the version has been copied to that node.',
     ],
   } satisfies Record<keyof FamilyForm, readonly [string, string?]>,
 };

@@ -5,7 +5,7 @@ import { pluralize } from './common.ts';
 const formatStateCount = (state: string) => (count: number) =>
   `${formatNumber(count)} ${count === 1 ? 'is' : 'are'} ${state}`;
 
-/** Longer lists of names are shown as a count. */
+/** Maximum number of names to list. A longer list is replaced by a count. */
 const maxNamed = 3;
 
 /** Formats a phrase such as "beta2 and beta3 are offline". Returns an empty string if there are no names. */

@@ -43,7 +43,7 @@ export const policyFieldTexts: Readonly<Record<keyof PolicyForm, readonly [strin
   fullCloneOnly: ['Nodes without linked clone support'],
   overcommit: [
     'Thin storage overcommit ratio',
-    'Maximum allocation as a multiple of free space. If empty, only the data actually written must fit.',
+    'Maximum allocation as a multiple of free space. Leave empty to require space only for the data that is actually written.',
   ],
   sameName: ['Originals with the same name on different nodes'],
   outdated: ['Outdated replicas'],
@@ -75,11 +75,14 @@ export const policyChoices = {
   >,
   orphans: { KEEP: 'Keep', REMOVE: 'Remove' } satisfies Choices<Policy['orphans']>,
   tags: {
-    AS_COPIED: 'Keep as cloned',
+    AS_COPIED: 'Keep the tags copied during cloning',
     FOLLOW: 'Sync with the original',
     OWN: 'Use only the added tags',
   } satisfies Record<TagRule, string>,
-  templates: { ALL: 'All', LISTED: 'Matching any list below' } satisfies Record<IncludeMode, string>,
+  templates: { ALL: 'All', LISTED: 'Templates that match any list below' } satisfies Record<
+    IncludeMode,
+    string
+  >,
   nodes: { ALL: 'All', LISTED: 'Listed nodes only' } satisfies Record<IncludeMode, string>,
 };
 

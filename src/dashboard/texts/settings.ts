@@ -101,7 +101,7 @@ export const deliveriesTexts = {
 };
 
 export const tokensTexts = {
-  none: 'No tokens yet. The first token turns on authentication.',
+  none: 'No tokens yet. Creating the first token turns on authentication.',
   create: 'New token',
   columns: {
     name: 'Name',
@@ -125,14 +125,14 @@ export const tokensTexts = {
   revokeHint: (name: string) =>
     `${name} will stop working and its subscriptions will be closed. This cannot be undone.`,
   first:
-    'The first token turns on authentication and signs you in. Choose the Administrator role to keep full access.',
+    'Creating the first token turns on authentication and signs you in. Choose the Administrator role to keep full access.',
   secretTitle: 'Your new token',
   secretHint: 'Copy the token now. It will not be shown again.',
   fields: {
     name: ['Name', 'The owner or purpose of the token.'],
     role: ['Role'],
     expiresAt: ['Expires'],
-    clusterIds: ['Clusters', 'Select none to allow all clusters.'],
+    clusterIds: ['Clusters', 'Leave empty to allow all clusters.'],
   } satisfies Record<keyof TokenForm, readonly [string, string?]>,
 };
 

@@ -30,7 +30,7 @@ export const phaseLabels: Readonly<Record<StepRow['phase'], string>> = {
   CANCELLED: 'Cancelled',
 };
 
-/** Methods without a label are displayed by their code. */
+/** The label of each copy method. If a method has no label, its code is displayed. */
 export const copyMethodLabels: Readonly<Record<string, string>> = {
   SHARED_TARGET: 'Clone via shared storage',
   LOCAL_MIGRATE: 'Clone and migrate',

@@ -19,7 +19,7 @@ export interface ClassContext extends ClassServiceOptions {
 export interface ClassServiceOptions {
   store: Store;
   replicator?: Pick<Replicator, 'scan' | 'submit'>;
-  /** Keyed by cluster ID. */
+  /** Proxmox clients, keyed by cluster ID. */
   clients: ReadonlyMap<string, ProxmoxClient>;
   clock: Clock;
   random: Random;

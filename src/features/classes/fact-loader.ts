@@ -52,7 +52,7 @@ export async function loadClassFacts(context: ClassContext, classRow: Deployable
   };
 }
 
-/** Reads the original, falling back to one of its bases if the original no longer exists. */
+/** Reads the original template or, if it no longer exists, one of the class's base templates. */
 async function readOriginal(
   { store: { prisma } }: ClassContext,
   client: ProxmoxClient,

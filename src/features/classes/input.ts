@@ -50,7 +50,7 @@ export const createClassSchema = z.strictObject({
   pool: nonEmpty.optional(),
   tags: z.array(tag).max(20).default([]),
   namePattern: pattern.default('<class>-<n>'),
-  /** VMID range for the class. Defaults to the first free blocks of 100, starting at 10000. */
+  /** VMID range for the class. By default, a free range at or above 10000 is chosen, in blocks of 100. */
   vmids: range.optional(),
   /** Expected number of students. Determines the size of the default VMID range. */
   students: students.default(30),
@@ -82,9 +82,9 @@ const confirm = z.string().optional();
 export const resetStudentSchema = z.strictObject({
   ...runFields,
   confirm,
-  /** Numbers of the students whose guests are recreated. */
+  /** Identifies the students whose guests are recreated, by student number. */
   numbers: z.array(z.int().positive()).min(1).max(maxStudents),
-  /** Clones from a base of the original's current generation, creating that base if necessary. */
+  /** Whether to clone from an up-to-date base template, which is created if necessary. */
   refreshBase: z.boolean().default(false),
 });
 
@@ -99,7 +99,10 @@ export const registerClassTemplateSchema = z.strictObject({
   node,
   /** Writes the lineage into the template's description, so that a lost database can be rebuilt. */
   writeMarker: z.boolean().default(false),
-  /** Name to record in offline mode. Defaults to the stored name, or to one derived from the class name. */
+  /**
+   * The template name to record in offline mode. Defaults to the stored name, or is derived from the class
+   * name.
+   */
   name: nonEmpty.optional(),
   /** Validates the request without recording anything. */
   dryRun: z.boolean().default(false),

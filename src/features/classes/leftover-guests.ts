@@ -54,7 +54,7 @@ export async function markForRemoval(
   });
 }
 
-/** Converts a class guest's row to a pending removal. Returns undefined if the guest was never created. */
+/** Builds the pending-removal record for a class guest, or undefined if the guest was never created. */
 export function toPendingRemoval(
   { clusterId, vmid, node, name, role, classId, number, baseVmid }: MachineRow,
   kind: LeftoverGuestRow['kind'],

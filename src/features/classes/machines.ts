@@ -96,7 +96,7 @@ export async function isSameGuest(
   }
 }
 
-/** Returns the student guests that exist according to the rows. */
+/** Returns the student guests that the database records as existing. */
 export function listStudents(machines: readonly MachineRow[]): StudentFacts[] {
   return machines.filter(machineExists).flatMap(({ role, number, vmid, node, name, baseVmid, managed }) => {
     if (role !== 'STUDENT' || number === null || vmid === null || node === null) return [];
@@ -108,7 +108,10 @@ export function hasTeacher(machines: readonly MachineRow[]): boolean {
   return machines.some((machine) => machine.role === 'TEACHER' && machineExists(machine));
 }
 
-/** Assumes that imported guests exist until a scan shows otherwise, so that they are not created twice. */
+/**
+ * Returns whether a class guest exists. An imported guest is assumed to exist until a scan shows otherwise,
+ * so that it is not created twice.
+ */
 function machineExists({ vmid, state }: MachineRow): boolean {
   return vmid !== null && state !== 'MISSING' && state !== 'PLANNED';
 }

@@ -47,7 +47,7 @@ export async function readSource(
   return { ...facts, replicas: await findReplicas(database, address, facts.generation) };
 }
 
-/** Reads a base as a substitute for an original that no longer exists. */
+/** Reads a base template to use in place of an original that no longer exists. */
 export async function readFallbackSource(client: ProxmoxClient, base: PlacedRow): Promise<SourceFacts> {
   const facts = await describeTemplate(client, base);
   return { ...facts, generation: undefined, gone: true };

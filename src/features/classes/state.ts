@@ -54,8 +54,8 @@ async function hasActiveRun(database: Database, classId: number): Promise<boolea
 }
 
 /**
- * Returns the guests of failed or cancelled steps that could not be rolled back, for example because of a
- * lock that only an administrator can clear. Such steps retain their VMID.
+ * Returns the guests that failed or cancelled steps could not roll back, for example because of a lock that
+ * only an administrator can clear. Such steps keep their VMID reserved.
  */
 export async function findIncompleteGuests(
   database: Pick<Database, 'replicationStep'>,

@@ -34,7 +34,10 @@ export async function reconcileUntrackedGuests(scan: RecordedScan, now: Date, ra
   }
 }
 
-/** Returns undefined if the guest has no marker or cannot be read. A later scan tries again. */
+/**
+ * Reads a guest and its lineage marker. Returns undefined if the guest has no marker or cannot be read; a
+ * later scan tries again.
+ */
 async function readMarkedGuest(
   { client, signal }: RecordedScan,
   vmid: number,
@@ -43,7 +46,7 @@ async function readMarkedGuest(
     const inspection = await inspectVmid(client, vmid, signal);
     if (inspection.state !== 'present' || inspection.marker === undefined) return undefined;
     const { marker } = inspection;
-    // Links track their own transfer guests.
+    // Guests created by cross-cluster transfers are tracked by the links feature.
     return marker.passage === undefined ? { ...inspection, marker } : undefined;
   } catch (error) {
     if (isProxmoxError(error)) return undefined;
@@ -130,7 +133,7 @@ interface UntrackedGuestRecord {
   clusterId: string;
 }
 
-/** Assigns the guest to its vacant class row. Returns false if another process filled the row first. */
+/** Restores the guest to its class. Returns false if another process filled the guest's row first. */
 async function adopt(
   database: Database,
   { guest, facts, clusterId }: UntrackedGuestRecord,

@@ -61,7 +61,7 @@ function findCluster({ clusters }: DoctorOptions, clusterId: string): ClusterCon
 /** A diagnosis shared between callers. */
 interface DiagnosisResult {
   readonly checks: readonly DoctorCheck[];
-  /** Must be filtered by each caller's access scope. */
+  /** Results for all outgoing links. They must be filtered by each caller's access scope. */
   readonly links: readonly LinkDiagnosis[];
   readonly leftovers: readonly DoctorCheck[];
 }

@@ -31,8 +31,8 @@ const placementFacts = z.tuple([
 const groups = z.array(z.object({ facts: z.string(), ids: z.string() }));
 
 /**
- * Computes the coverage of all originals with the same rule as the `placements` field. The database groups
- * placements with identical facts, so that the rule runs once per group.
+ * Determines which originals are not fully replicated, using the same rule as the `placements` field. The
+ * query groups placements that have identical inputs, so that the rule runs once per group.
  */
 export async function readCoverage(store: Pick<Store, 'prisma'> & SqlTarget): Promise<Coverage> {
   const lacking = new Set<number>();

@@ -60,7 +60,7 @@ export async function saveFamily(
   if (dryRun) return { name, members };
   await store.transaction(async (database) => {
     await lockFamilies(database);
-    // Saving over a dormant family transfers it from the clusters file to the API.
+    // A dormant family came from the clusters file. Once overwritten, it is managed through the API.
     const data = { spec: JSON.stringify(spec), place: apiFamilyPosition, fromFile: false, dormant: false };
     await database.family.upsert({ where: { name }, create: { name, ...data }, update: data });
   });
@@ -68,7 +68,7 @@ export async function saveFamily(
   return { name, members };
 }
 
-/** Sorts families created through the API after those from the clusters file. */
+/** The sort position of families created through the API, after all those from the clusters file. */
 const apiFamilyPosition = 1_000_000;
 
 /**
@@ -130,9 +130,9 @@ export interface ConfiguredFamilies {
 }
 
 /**
- * Saves the families from the clusters file, in order, taking over API-created families with the same names.
- * A family that is no longer in any server's file releases its originals and becomes dormant. It keeps its
- * channels and revocations in case it is configured again.
+ * Saves the families from the clusters file in order, replacing any family of the same name that was created
+ * through the API. A family that is no longer in any server's file releases its originals and becomes
+ * dormant. It keeps its channels and revocations in case it is configured again.
  */
 export async function recordConfiguredFamilies(
   context: { readonly store: Store; readonly clock: Clock },
@@ -164,7 +164,10 @@ export async function recordConfiguredFamilies(
   await reconcileFamilies(context);
 }
 
-/** Detects versions that an earlier release retired but this one cannot parse. The first run must not remove their replicas. */
+/**
+ * Returns whether any retired version cannot be parsed. An earlier Template Hub release may have retired such
+ * versions, and the first run after an upgrade must not remove their replicas.
+ */
 async function hasInvalidRetirements(database: Database): Promise<boolean> {
   return (await readFamilies(database)).some(({ spec, versions }) => {
     const { order, pattern } = spec.version;

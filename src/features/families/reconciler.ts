@@ -31,7 +31,10 @@ interface FamilyReconcilerOptions {
   readonly logger: { error(fields: object, message: string): void };
 }
 
-/** Creates an idle reconciler. Triggers received during a reconciliation are coalesced into one more. */
+/**
+ * Creates an idle reconciler. Any triggers that arrive during a reconciliation cause a single follow-up
+ * reconciliation.
+ */
 export function createFamilyReconciler({ store, clock, logger }: FamilyReconcilerOptions): FamilyReconciler {
   let isStale = createChangeDetector({ store, clock });
   let isPending = false;
@@ -57,7 +60,7 @@ export function createFamilyReconciler({ store, clock, logger }: FamilyReconcile
   };
 }
 
-/** Above this number of changes, the detector reports a change without inspecting them. */
+/** Maximum number of changes to inspect. If there are more, families are assumed to be affected. */
 const maxChanges = 1000;
 
 /**
@@ -70,8 +73,8 @@ const maxIdleMs = 10 * 60_000;
 export type ChangeDetector = () => Promise<boolean>;
 
 /**
- * Creates a detector whose first call returns true. It ignores Cluster changes, which every scan causes, and
- * Family changes, whose writers reconcile on their own.
+ * Creates a change detector, which always returns true on its first call. It ignores Cluster changes because
+ * every scan causes them, and Family changes because the code that makes them also reconciles.
  */
 export function createChangeDetector({ store, clock }: { store: Store; clock: Clock }): ChangeDetector {
   let cursor: string | undefined;
@@ -95,7 +98,7 @@ export function createChangeDetector({ store, clock }: { store: Store; clock: Cl
 /** The difference between the stored and the desired state of all families. */
 interface FamilyDiff {
   readonly changed: readonly DesiredFamily[];
-  /** Originals whose version assignment changed. `version` is undefined if they no longer have one. */
+  /** Originals whose version changed. `version` is undefined if the original no longer has a version. */
   readonly moved: readonly { original: StoredOriginal; family?: string; version?: string }[];
   readonly removals: RemovalNoticeChanges;
 }

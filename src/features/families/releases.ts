@@ -28,7 +28,7 @@ export interface RollbackRequest {
 /** A request to point a channel to a version. */
 export interface PromotionRequest extends RollbackRequest {
   readonly version: string;
-  /** Allows a version that is not READY. */
+  /** Whether the channel may point to a version that is not READY. */
   readonly force?: boolean;
 }
 
@@ -160,7 +160,7 @@ async function moveChannel(
 export interface RevocationRequest {
   readonly family: string;
   readonly version: string;
-  /** Shown to clients that request the version. */
+  /** The reason for the revocation, which is shown to clients that request the version. */
   readonly reason: string;
   /** When the revocation takes effect. Defaults to now. */
   readonly from?: Date;

@@ -62,7 +62,7 @@ const factSchemas = {
 };
 const factKind = z.enum(['INSTANCE', 'CLUSTER', 'POINTER']);
 
-/** Parses a row of the resolution query from a decoded JSON array, whose last element is the kind. */
+/** Parses one row of the resolution query. The row is an array whose last element names its kind. */
 export function parseResolutionFact(encoded: unknown): ResolutionFact {
   return factSchemas[factKind.parse(asList(encoded).at(-1))].parse(encoded);
 }
@@ -84,7 +84,7 @@ export function collectResolutionFacts(
 
 const factRows = z.array(z.object({ facts: z.string() }));
 
-/** Reads the facts for a request in a single statement, within the caller's access scope. */
+/** Reads the data needed to resolve a request in one statement, limited to the caller's access scope. */
 export async function readResolutionFacts(
   store: Store,
   request: ResolutionRequest,
@@ -156,7 +156,7 @@ function isBeingRemoved(template: RowRef): Sql {
   );
 }
 
-/** A channel takes precedence over a version with the same name. */
+/** Selects the version that a channel name or version name refers to. Channels take precedence. */
 function selectChannelTarget(
   target: SqlTarget,
   { family: name, channel: channelName }: ResolutionValues,
@@ -172,14 +172,14 @@ function selectChannelTarget(
     WHERE ${family.column('name')} = ${name}`;
 }
 
-/** A caller who is restricted to some clusters sees only the versions that have an original there. */
+/** Builds the SQL condition that hides versions without an original in the caller's clusters. */
 function isVersionVisible(version: RowRef): Sql {
   if (!version.target.scope?.clusters) return sql`TRUE`;
   const template = version.sibling('Template');
   return template.exists(sql`${template.column('versionId')} = ${version.column('id')}`);
 }
 
-/** A caller who is restricted to some clusters sees only the families that have an original there. */
+/** Builds the SQL condition that hides families without an original in the caller's clusters. */
 function isFamilyVisible(target: SqlTarget): Sql {
   if ((target.scope?.clusters ?? null) === null) return sql`TRUE`;
   const version = new RowRef(target, 'FamilyVersion', 's');

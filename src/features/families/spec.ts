@@ -2,7 +2,7 @@ import { RE2JS, RE2JSSyntaxException } from 're2js';
 import { z } from 'zod';
 import { vmidSchema } from '../../lib/vmid.ts';
 
-/** Longer names and tags are treated as having no version. */
+/** Maximum length of a name or tag from which a version is extracted. */
 const maxTextLength = 255;
 
 /** Returns the reason why a version pattern is invalid, or undefined if it is valid. */
@@ -55,7 +55,7 @@ export type VersionOrder = (typeof versionOrders)[number];
 const versionSchema = z
   .strictObject({
     from: z.enum(versionSources).default('NAME'),
-    /** An RE2 regular expression for the whole name or tag, with the group `version`. */
+    /** An RE2 regular expression that matches the whole name or tag and has a group named `version`. */
     pattern: nonEmpty.optional(),
     /** Sort order of versions. Always DATE if `from` is CREATED. */
     order: z.enum(versionOrders).default('SEMVER'),
@@ -69,7 +69,7 @@ const versionSchema = z
 /** A family definition, as used in the clusters file and the API. */
 export const familySchema = z.strictObject({
   name: familyName,
-  /** Selects originals that match any name, tag, pool or VMID. `clusters` restricts the selection. */
+  /** Selects originals by name, tag, pool or VMID. `clusters` limits the selection to those clusters. */
   originals: z
     .strictObject({
       names: z.array(glob).default([]),
@@ -88,11 +88,11 @@ export const familySchema = z.strictObject({
   }),
   /** How long a version must be READY before `latest` moves to it. */
   latestAfterMinutes: z.int().min(0).max(525_600).default(0),
-  /** With `tags`, originals and replicas get a Proxmox tag for each channel that points to them. */
+  /** If set to `tags`, each template gets a Proxmox tag for every channel that points to its version. */
   channels: z.enum(['none', 'tags']).default('none'),
   /**
-   * A version without a channel is retired once neither limit retains it. If neither is set, nothing is
-   * retired.
+   * Retention limits. A version is retired when no channel points to it and it falls outside every limit that
+   * is set. If no limit is set, all versions are kept.
    */
   keep: z
     .strictObject({

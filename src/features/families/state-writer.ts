@@ -163,8 +163,8 @@ async function moveLatest(
 }
 
 /**
- * Lists the events for a family's changes. The first reconciliation emits none, because every version would
- * be new.
+ * Lists the events to emit for a family's changes. The first reconciliation emits no events, because every
+ * version would be reported as new.
  */
 function listEvents({ family, versions, latest }: DesiredFamily): FamilyEvent[] {
   const { name, channels } = family;
@@ -217,7 +217,7 @@ export async function writeMembers(database: Database, members: readonly Members
 }
 
 export interface RemovalNoticeChanges {
-  /** New and changed notices. */
+  /** Removal notices that are new or have changed. */
   readonly added: readonly (RemovalNotice & { readonly templateId: number })[];
   /** Template IDs of the originals that are no longer pending removal. */
   readonly removed: readonly number[];

@@ -61,7 +61,7 @@ export async function listVisibleFamilies(
     name: familyName,
     fromFile,
     spec: parseStoredFamily(spec),
-    // Warnings can mention originals in any cluster, so restricted callers get none.
+    // Warnings can mention any cluster, so they are hidden from callers with restricted access.
     warnings: clusters === null ? [...parseStringList(warnings), ...(tagErrors.get(familyName) ?? [])] : [],
     channels: channels.map(({ name: channel, versionId, movedAt }) => ({
       name: channel,
@@ -71,7 +71,7 @@ export async function listVisibleFamilies(
   }));
 }
 
-/** Further errors usually repeat the same problem for other templates. */
+/** Maximum number of tag errors to report. Further errors usually repeat the same problem. */
 const maxTagErrors = 20;
 
 /** Reads tag sync errors, grouped by family name. */
@@ -115,8 +115,8 @@ export async function listVisibleVersions(
 const maxMoves = 100;
 
 /**
- * Lists the recent channel moves of a family, newest first. Returns none to callers restricted to some
- * clusters.
+ * Lists the recent channel moves of a family, newest first. The list is empty unless the caller can access
+ * all clusters.
  */
 export async function listVisibleChannelMoves(store: ScopedStore, familyId: number): Promise<ChannelMove[]> {
   if ((store.scope?.clusters ?? null) !== null) return [];

@@ -19,7 +19,7 @@ export interface ReplicaCandidate {
   readonly vmid: number;
   readonly node: string | null;
   readonly name: string;
-  /** Names from this template back to its presumed original, which may no longer exist. */
+  /** The chain of template names from this template to its presumed original, which may no longer exist. */
   readonly chain: readonly string[];
   /** VMID of the presumed original, if it is in the legacy database. */
   readonly originalVmid?: number;

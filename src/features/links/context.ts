@@ -43,7 +43,7 @@ export function getClient({ clients }: Pick<LinkContext, 'clients'>, clusterId: 
   throw new JobError('CLUSTER_NOT_FOUND', describeUnknownCluster(clusterId, [...clients.keys()]));
 }
 
-/** Observes the source or target cluster without updating its inventory. */
+/** Reads the state of a link's source or target cluster without updating the stored inventory. */
 export async function observeLinkedCluster(
   context: LinkContext,
   clusterId: string,
@@ -56,8 +56,8 @@ export async function observeLinkedCluster(
 }
 
 /**
- * Verifies an observation against each node, because the cluster-wide guest list lags behind recent
- * transfers.
+ * Verifies a cluster's observed state by querying each node, because the cluster-wide guest list may not show
+ * recent transfers yet.
  */
 export function confirmLinkedCluster(
   context: LinkContext,

@@ -28,8 +28,8 @@ interface CloneSearch {
 }
 
 /**
- * Finds abandoned transfer guests: clones that were not migrated, and copies that were not converted to
- * templates.
+ * Finds guests that unfinished transfers left behind: clones that were not migrated, and copies that were not
+ * converted to templates.
  */
 export async function findLeftoverClones(search: CloneSearch): Promise<LeftoverClone[]> {
   const { client, store, observation, names, signal } = search;
@@ -51,7 +51,10 @@ export async function findLeftoverClones(search: CloneSearch): Promise<LeftoverC
   );
 }
 
-/** Returns undefined if the guest is not a transfer clone or cannot be read. The next run tries again. */
+/**
+ * Reads a guest that a transfer may have created. Returns undefined if the guest is unrelated or cannot be
+ * read; the next run tries again.
+ */
 async function inspectClone(
   client: ProxmoxClient,
   vmid: number,

@@ -16,7 +16,7 @@ export interface LinkAccess {
   readonly endpoints: readonly NodeEndpoint[];
 }
 
-/** Replicates originals from one cluster to another. */
+/** A connection that replicates original templates from one cluster to another. */
 export interface Link extends LinkAccess, Readonly<LinkRules> {
   /** When the rules were set through the API. Undefined if the rules from the clusters file apply. */
   readonly storedAt?: Date;
@@ -29,7 +29,7 @@ export function mapName(map: Readonly<Record<string, string>>, name: string): st
 
 const name = z.string().trim().min(1, 'must not be empty');
 
-/** A single target name, or a map of names in which `*` is the fallback. */
+/** One target name for all source names, or a map from source to target names with `*` as the fallback. */
 const nameMap = z
   .union([name, z.record(name, name)], { error: 'must be a name, or a map such as {"local": "data"}' })
   .transform((input) => (typeof input === 'string' ? { '*': input } : input))
@@ -50,7 +50,7 @@ export const linkRulesSchema = z.strictObject({
   /** Maps source bridges to target bridges. Unmapped names are kept. */
   bridge: nameMap,
   bandwidthLimit,
-  /** Maximum concurrent transfers. With two, one template can be cloned while another is migrated. */
+  /** Maximum number of concurrent transfers. The default of 2 lets cloning and migration overlap. */
   concurrency: z.int().min(1).max(64).default(2),
   /** Cron expression. Transfers start in the source cluster's first run after each scheduled time. */
   schedule,

@@ -38,8 +38,8 @@ export interface LinkPlanResult {
 }
 
 /**
- * Observes the target and plans a link. A plan with transfers is recomputed after querying each target node,
- * because after a database loss nothing else reveals a copy that has just arrived.
+ * Reads the target cluster and plans a link's transfers. If the plan contains transfers, queries each target
+ * node and plans again. After a database loss, this is the only way to detect a copy that has just arrived.
  */
 export async function loadLinkPlan(
   context: LinkContext,
@@ -100,7 +100,10 @@ async function loadPlanInput(
   };
 }
 
-/** Lists the target's ACL paths for guests and for the storages and bridges that the source templates use. */
+/**
+ * Lists the ACL paths to check in the target cluster. They cover guests, and the storages and bridges that
+ * the transferred templates will use.
+ */
 function listAclPaths({ templates }: ClusterObservation, link: Link): string[] {
   const details = templates.flatMap((template) => template.details ?? []);
   const storages = details.flatMap(({ disks }) => disks.flatMap(({ storage }) => storage ?? []));
@@ -143,7 +146,10 @@ async function readRunning({ store }: LinkContext, { from, to }: Link): Promise<
   return new Set(steps.map(({ sourceVmid }) => sourceVmid));
 }
 
-/** Returns the latest transfer of each original, if Proxmox rejected it and a retry would not help. */
+/**
+ * Returns the transfers that Proxmox rejected permanently, considering only the latest transfer of each
+ * original.
+ */
 async function readRejectedTransfers(
   { store }: LinkContext,
   { from, to }: Link,
@@ -196,7 +202,10 @@ async function probeEndpoint(
   }
 }
 
-/** Queries each path separately, because the full listing includes only paths with explicit ACL entries. */
+/**
+ * Reads the token's privileges one path at a time, because the full listing includes only paths with explicit
+ * ACL entries.
+ */
 async function readPermissions(
   client: ProxmoxClient,
   paths: readonly string[],

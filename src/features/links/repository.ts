@@ -75,7 +75,7 @@ export interface LinkKey {
 }
 
 /**
- * Stores rules that replace those from the clusters file, starting with the next run. Connection settings are
+ * Stores link rules that override the clusters file from the next run onwards. Connection settings are
  * unaffected.
  *
  * @throws {InvalidPolicyError} If the rules are invalid.

@@ -23,7 +23,7 @@ const transientReasons: ReadonlySet<LinkReasonCode> = new Set([
   'NODE_IN_MAINTENANCE',
 ]);
 
-/** How long a slot waits for transient blockers, so that a stale lock cannot keep it open forever. */
+/** Maximum time that a schedule slot stays open for a transient blocker, such as a stale lock. */
 const maxSlotMs = 24 * 60 * 60 * 1000;
 
 /** Returns the link's current slot, or undefined if the next scheduled time has not been reached. */
@@ -40,8 +40,8 @@ export async function findDueSlot(
 }
 
 /**
- * Returns whether this plan completes the slot. A slot stays open while a transient blocker delays a
- * template.
+ * Returns whether the schedule slot can be closed after this plan. A slot stays open while any template is
+ * temporarily blocked.
  */
 export function isSlotComplete(
   { since }: ScheduleSlot,

@@ -23,7 +23,7 @@ export interface LinkService {
   plan(filter: LinkFilter): Promise<readonly LinkPlanResult[]>;
   /** Stores rules that replace those from the clusters file. */
   set(key: LinkKey, rules: unknown): Promise<Link>;
-  /** Returns the link and the plan that the rules would produce, without storing them. */
+  /** Previews the link and its plan under the given rules, without storing the rules. */
   preview(key: LinkKey, rules: unknown): Promise<{ readonly link: Link; readonly plan: LinkPlanResult }>;
   /** Restores the rules from the clusters file. */
   reset(key: LinkKey): Promise<Link>;

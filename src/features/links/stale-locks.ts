@@ -7,8 +7,8 @@ import type { RecordedScan } from '../replication/index.ts';
 import { hasRunningTask, toTransferClone } from './leftover-clones.ts';
 
 /**
- * Records guests that interrupted clones and transfers left locked. Runs after a scan. Only root can clear
- * such a lock, so each guest is reported with the necessary command until the lock is gone.
+ * Records guests that are still locked after an interrupted clone or transfer. Runs after a scan. Only root
+ * can clear such a lock, so each guest is reported with the necessary command until the lock is gone.
  */
 export async function recordStaleLocks(scan: RecordedScan, now: Date): Promise<void> {
   const { store, observation } = scan;
@@ -102,9 +102,9 @@ async function diagnoseLock(scan: RecordedScan, guest: ObservedGuest): Promise<L
 export const tunnelTaskTypes = ['qmtunnel', 'vzmtunnel', 'vztunnel'];
 
 /**
- * Diagnoses a guest with a `create` lock. An incoming guest has no name, description or marker yet. It
- * differs from a guest being created or restored only in that its latest task, ignoring failed removals, is a
- * tunnel.
+ * Diagnoses a guest with a `create` lock. A guest arriving from another cluster has no name, description or
+ * marker yet, so it looks like any guest that is being created or restored. The only difference is that its
+ * latest task, ignoring failed removals, is a migration tunnel.
  */
 async function diagnoseStub(scan: RecordedScan, guest: ObservedGuest): Promise<LockDiagnosis> {
   const { client, signal } = scan;
@@ -152,8 +152,8 @@ function isUnmarkedClone(inspection: GuestInspection): boolean {
 }
 
 /**
- * Returns whether any clone task is running. A new clone does not reveal its source, so any such task may own
- * it.
+ * Returns whether any clone task is running. A new clone does not reveal its source, so any running clone
+ * task could be the one that is creating it.
  */
 async function isCloning({ client, signal, observation }: RecordedScan): Promise<boolean> {
   const online = listOnlineNodes(observation);

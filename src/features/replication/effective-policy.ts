@@ -15,9 +15,9 @@ export async function readPolicy(engine: ReplicationRuntime, clusterId: string):
 }
 
 /**
- * Returns the effective policies of the configured clusters, by cluster ID. A stored policy completely
- * replaces the one in the clusters file, which overrides the defaults. An invalid stored policy is logged and
- * ignored.
+ * Returns the effective policy of each configured cluster, by cluster ID. A stored policy completely replaces
+ * the policy in the clusters file. If neither exists, the defaults apply. An invalid stored policy is logged
+ * and ignored.
  */
 export async function readPolicies(
   engine: ReplicationRuntime,

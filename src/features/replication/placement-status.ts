@@ -35,7 +35,7 @@ export interface PlacementFacts {
   readonly verdictCode: string | null;
 }
 
-/** Error code of a node on which the scan could see no guests. */
+/** The error code recorded for a node if the scan could not see any guests. */
 export const noGuestsVisibleCode = 'NO_GUESTS_VISIBLE';
 /** Error code of a node that has left the cluster. */
 export const formerMemberCode = 'NODE_NOT_A_MEMBER';
@@ -69,7 +69,10 @@ export function isPlacementNode(node: RowRef, original: RowRef): Sql {
   return sql`${node.column('clusterId')} = ${original.column('clusterId')}`;
 }
 
-/** Builds a scalar subquery over an original's replica on a node. Yields NULL if there is no replica. */
+/**
+ * Builds a scalar subquery that reads from an original's replica on a node, or yields NULL if there is no
+ * replica.
+ */
 export function selectReplica(
   { original, node }: { original: RowRef; node: RowRef },
   select: (replica: RowRef) => Sql,
@@ -78,8 +81,8 @@ export function selectReplica(
   const condition = all([
     sql`${replica.column('clusterId')} = ${original.column('clusterId')}`,
     sql`${replica.column('sourceVmid')} = ${original.column('vmid')}`,
-    // The concatenation disables the node index, with which SQLite would scan the node's templates for every
-    // original.
+    // The concatenation stops SQLite from using the node index, which would scan all of the node's templates
+    // for every original.
     sql`(${replica.column('node')} || '') = ${node.column('name')}`,
     sql`${replica.column('isReplica')}`,
     sql`NOT ${replica.column('isClassTemplate')} <> ${original.column('isClassTemplate')}`,

@@ -30,7 +30,7 @@ export async function previewPlan(
   );
 }
 
-/** Includes only the requested placements. */
+/** Converts a plan to a preview that includes only the requested placements. */
 async function toPreview(
   { id: clusterId, client }: EngineCluster,
   { plan, observation }: ClusterPlan,

@@ -47,7 +47,7 @@ function requestPlanRefresh(engine: ReplicationRuntime, cluster: EngineCluster):
   void wakeWorker(engine, cluster.id);
 }
 
-/** Returns warnings for names in the policy that the last scan did not find. */
+/** Warns about nodes, storages and templates that the policy names but the last scan did not find. */
 async function checkPolicyNames(
   { store: { prisma } }: ReplicationRuntime,
   clusterId: string,

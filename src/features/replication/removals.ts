@@ -27,8 +27,8 @@ import type { DeferredRemoval, KeepReason, RemovalRequest, RemovalResult, Replic
 type RequestedRemoval = RemovalTarget & ReplicaRemoval;
 
 /**
- * Queues the removal of replicas and reports which are currently blocked. Blocked replicas also get a step,
- * which checks again when it executes.
+ * Queues the removal of replicas and reports which removals are currently blocked. Blocked removals are
+ * queued too, and are checked again when their step executes.
  *
  * @throws {JobError} `TEMPLATE_NOT_FOUND`, `NOT_A_REPLICA`, `CLUSTER_NOT_FOUND`, `CONFIRMATION_NEEDED`, or
  * `CLUSTER_UNREACHABLE` (dry runs only).
@@ -60,8 +60,8 @@ export async function removeReplicas(engine: Engine, request: RemovalRequest): P
 }
 
 /**
- * Checks for blockers. An unreachable cluster fails only a dry run, because the steps of a real run check
- * again.
+ * Checks whether the removals are blocked. If the cluster is unreachable, a dry run fails, but a real run
+ * continues because its steps repeat the check.
  */
 async function checkRemovals(
   { id, client }: EngineCluster,
@@ -95,7 +95,7 @@ function toRequestedRemoval(
     const owner = row.classId === null ? 'a class' : `class ${row.classId}`;
     throw new JobError(
       'NOT_A_REPLICA',
-      `Template ${vmid} is a base template of ${owner}, whose VMs depend on it. To remove it with the class, use hub class delete.`,
+      `Template ${vmid} is a base template of ${owner}, whose VMs depend on it. To remove both the class and the template, run: hub class delete`,
     );
   }
   const { node, name, kind, sourceVmid } = row;
@@ -116,8 +116,8 @@ export interface PartitionedRemovals<Candidate> {
 }
 
 /**
- * Inspects the candidates and separates removable from blocked guests. Omits guests that no longer exist.
- * Read-only.
+ * Determines which guests can be removed and which are blocked, without changing anything. Omits guests that
+ * no longer exist.
  */
 export async function partitionRemovals<Candidate extends RemovalCandidate>(
   access: { client: ProxmoxClient; signal?: AbortSignal },
@@ -156,7 +156,7 @@ async function checkCandidate(
   }
 }
 
-/** Converts partitioned removals to their API representation. */
+/** Converts the ready and blocked removals to their API representation. */
 export function describeRemovals({ remove, keep }: PartitionedRemovals<ReplicaRemoval>): {
   remove: ReplicaRemoval[];
   keep: DeferredRemoval[];

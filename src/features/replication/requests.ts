@@ -157,7 +157,7 @@ interface ClusterNames {
   readonly clusterId: string;
   /** Originals and class bases. */
   readonly originals: ReadonlySet<number>;
-  /** Source VMID by replica VMID. */
+  /** Maps each replica's VMID to the VMID of its source. */
   readonly replicas: ReadonlyMap<number, number | null>;
   /** Guests that are not templates. Available only from a scan. */
   readonly guests: ReadonlySet<number>;
@@ -214,7 +214,7 @@ function listVmids(observation: ClusterObservation | undefined, template: boolea
   return new Set(found.map(({ vmid }) => vmid));
 }
 
-/** A VMID or node in a request. `field` is its input path, if the error code does not imply it. */
+/** A VMID or node name in a request. `field` identifies the input field if the error code does not. */
 interface RequestedName {
   readonly vmid?: number;
   readonly node?: string;
@@ -232,7 +232,7 @@ function listNames({ vmids = [], nodes = [], places = [] }: RequestScope): Reque
   ];
 }
 
-/** Returns an error for the first VMID or node that none of the clusters has. */
+/** Returns an error for the first requested VMID or node that does not exist in any of the clusters. */
 function findUnknownName(clusterNames: readonly ClusterNames[], scope: RequestScope): JobError | undefined {
   const originals = new Set(clusterNames.flatMap((cluster) => [...cluster.originals, ...cluster.unreadable]));
   const nodes = new Set(clusterNames.flatMap((cluster) => [...cluster.nodes]));

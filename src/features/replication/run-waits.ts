@@ -114,7 +114,7 @@ export interface RunWaitFacts {
   /** The run that is executing or queued ahead of this run on the same cluster. */
   before?: Pick<RunRow, 'id' | 'startedAt' | 'createdAt' | 'status'>;
   pause?: { since?: number };
-  /** Undefined if this process is read-only or not configured for the cluster. */
+  /** The cluster's policy. Undefined if this process is read-only or not configured for the cluster. */
   policy?: Pick<ReplicationPolicy, 'paused' | 'quietHours' | 'timezone'>;
   /** Whether this process is configured for the cluster. Undefined if it executes no runs. */
   configured?: boolean;
@@ -144,11 +144,11 @@ function isLater(notBefore: Date | null, now: number): boolean {
 /** Detects a run whose server stopped before finishing it. */
 function findDeadServer({ run, worker, now }: RunWaitFacts): RunWait | undefined {
   if (run.status !== 'RUNNING' || (worker !== undefined && worker.expiresAt > now)) return undefined;
-  const message = `No server is working on cluster ${run.clusterId}. To resume the run, start one with: hub serve`;
+  const message = `No server is working on cluster ${run.clusterId}. To resume the run, start a server with: hub serve`;
   return { reason: 'NO_SERVER', since: worker?.expiresAt || undefined, message };
 }
 
-/** Pausing and quiet hours apply only to replication runs. */
+/** Detects a replication run that is delayed by a pause or by quiet hours. Other runs are unaffected. */
 function findPause({ run, pause, policy, now }: RunWaitFacts): RunWait | undefined {
   const { clusterId } = run;
   if (run.kind !== 'REPLICATION') return undefined;

@@ -19,7 +19,7 @@ import type { PendingOriginalRemoval, DeferralReason, PlanRequest } from './plan
 export interface ReplicationIntervals extends JobIntervals {
   /** Interval between automatic runs if the policy has no schedule; 0 disables them. Default 15 minutes. */
   runMs?: number;
-  /** Interval between scans outside of runs. The default, 0, disables them. */
+  /** Interval between scans outside of runs. Defaults to 0, which disables these scans. */
   scanMs?: number;
 }
 
@@ -31,15 +31,18 @@ export interface ReplicatorOptions extends JobRuntimeOptions {
   runAtStart?: boolean;
 }
 
-/** The contributions of other features to scanning and planning. */
+/** Hooks through which other features take part in scanning and planning. */
 export interface ReplicationHooks {
-  /** Called in order after each recorded scan that reached its cluster. */
+  /** Listeners that are called in order after a scan of a reachable cluster has been recorded. */
   readonly scanListeners: readonly ((scan: RecordedScan) => Promise<void>)[];
   /** Each planner adds steps to every replication run. */
   readonly planners: readonly ((input: PlannerContext) => Promise<PlannerResult>)[];
-  /** Loads the families, which decide whether a template may replace the copies of another. */
+  /**
+   * Loads the family membership of templates, which determines whether one template may replace another
+   * template's copies.
+   */
   loadFamilyLookup(clusterId: string): Promise<FamilyLookup>;
-  /** Lists the originals that are pending removal, each with its blocker if it has one. */
+  /** Lists the originals that are pending removal, along with any blockers. */
   listOriginalRemovals(
     clusterId: string,
   ): Promise<readonly (PendingOriginalRemoval & { blocker?: DeferralReason })[]>;
@@ -58,7 +61,10 @@ export interface ReplicationRunContext extends Omit<RunContext, 'engine'> {
   engine: ReplicationRuntime;
 }
 
-/** A scan stays in memory until it is recorded, and scans are CPU-bound, so more concurrency does not help. */
+/**
+ * Maximum number of concurrent scans. Scans are CPU-bound and stay in memory until they are recorded, so a
+ * higher limit does not help.
+ */
 const maxConcurrentScans = 8;
 
 /** Applies the defaults to the options. */
@@ -79,7 +85,7 @@ export function createReplicationRuntime(
 
 /** The input of a planner hook, which is called when a replication run is planned. */
 export interface PlannerContext {
-  /** Write through `transaction`, which fails once the cluster's lease is lost. */
+  /** The database. Use `transaction` for writes, so that they fail if the cluster's lease is lost. */
   store: Store;
   client: ProxmoxClient;
   clusterId: string;
@@ -101,7 +107,7 @@ export interface PlannerResult {
 }
 
 export interface RecordedScan extends Pick<PlannerContext, 'client'> {
-  /** Write through `transaction`, which fails once a newer scan has been recorded. */
+  /** The database. Use `transaction` for writes, so that they fail if a newer scan has been recorded. */
   store: Store;
   observation: ClusterObservation;
   signal?: AbortSignal;

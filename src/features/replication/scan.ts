@@ -27,7 +27,7 @@ export interface ScanOptions {
   request?: PlanRequest;
   /** Defaults to the cluster's effective policy. */
   policy?: ReplicationPolicy;
-  /** If set, database writes are fenced by this lease. */
+  /** If a lease is given, database writes fail once that lease is lost. */
   lease?: Pick<Lease, 'guard'>;
   /** Limits concurrent scans. Defaults to the engine's limiter. */
   limiter?: Pick<Limiter, 'run'>;
@@ -41,9 +41,9 @@ export interface ClusterPlan {
 }
 
 /**
- * Scans a cluster, records the result and computes a plan. Cluster-wide lists lag behind, so a plan that
- * contains work or was requested manually is recomputed from per-node data. Planned copies are also checked
- * against privileges and host resources.
+ * Scans a cluster, records the result and computes a plan. Proxmox's cluster-wide lists can be stale, so the
+ * plan is recomputed from per-node data if it contains work or was requested manually. Planned copies are
+ * also checked against privileges and host resources.
  */
 export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
   const { engine, cluster, request, signal } = options;
@@ -72,8 +72,8 @@ function isIdle({ steps, removals }: Plan): boolean {
 }
 
 /**
- * Reads the privileges and host resources that the possible copies need. Returns undefined if there are no
- * copies.
+ * Reads the privileges and host resources needed to check the candidate copies. Returns undefined if there is
+ * nothing to copy.
  */
 async function readFacts(
   options: ScanOptions,
@@ -179,7 +179,10 @@ function readKey({ store }: ReplicationRuntime, id: string): Promise<ClusterKey 
   return store.prisma.cluster.findUniqueOrThrow({ where: { id }, select });
 }
 
-/** Returns the latest permanent rejection of each placement, unless a later copy succeeded. */
+/**
+ * Returns, for each placement, the latest copy that Proxmox rejected permanently, unless a later copy
+ * succeeded.
+ */
 async function readRejections(
   database: Pick<Database, 'replicationStep'>,
   clusterId: string,

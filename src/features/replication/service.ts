@@ -72,8 +72,8 @@ function findRunWaits(engine: ReplicationRuntime, runIds: readonly number[]): Pr
 }
 
 /**
- * Queues the startup runs. Only logs errors, so that a database outage does not prevent the workers from
- * starting.
+ * Queues the startup runs. Errors are logged rather than thrown, so that a database outage does not prevent
+ * the workers from starting.
  */
 async function requestAtStart(engine: ReplicationRuntime): Promise<void> {
   try {

@@ -75,7 +75,7 @@ interface TimedCluster {
 
 const timerColumns = { id: true, paused: true, lastScanAt: true, lastErrorAt: true } as const;
 
-/** Returns the intervals and the earliest upcoming scan and run among the given clusters. */
+/** Returns the scan and run intervals, and when the next scan and run are due on any of the clusters. */
 export async function readSchedule(
   engine: ReplicationRuntime,
   clusterIds: readonly string[],
@@ -122,7 +122,8 @@ async function findNextRuns(
 }
 
 /**
- * Returns the nominal due time, which may be in the past. Ignores quiet hours, other runs and reachability.
+ * Returns when the next run is due, which may be in the past. Ignores delays caused by quiet hours, other
+ * runs or an unreachable cluster.
  */
 async function readNextRunTime(
   { store, clock, intervals, startedAt }: ReplicationRuntime,

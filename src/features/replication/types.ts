@@ -17,11 +17,12 @@ import type { RunWait } from './run-waits.ts';
 
 /** A request for replication. Without filters, it covers every placement that the policies select. */
 export interface ReplicationRequest extends PlanRequest {
-  /** Default: every configured cluster. */
+  /** The cluster to replicate. Defaults to all configured clusters. */
   clusterId?: string;
   trigger: RunTrigger;
   /**
-   * Repeating a key returns the first result, or fails with `IDEMPOTENCY_CONFLICT` if the request differs.
+   * Makes the request safe to retry. Reusing the key returns the first result, or fails with
+   * `IDEMPOTENCY_CONFLICT` if the request differs.
    */
   idempotencyKey?: string;
 }
@@ -56,7 +57,7 @@ export interface ReplicaRemoval {
   vmid: number;
   name: string;
   node: string;
-  /** For an original, its own VMID. */
+  /** VMID of the replica's source or, if an original is being removed, of the original itself. */
   sourceVmid: number;
   /**
    * REPLACED: a newer replica exists or is planned. ORPHANED: the source is gone. RETIRED, RETIRED_ORIGINAL:
@@ -73,11 +74,14 @@ export interface DeferredRemoval extends ReplicaRemoval {
   reason: string;
 }
 
-/** The result of a dry run for one cluster. An unreachable cluster has an error and no lines. */
+/**
+ * The result of a dry run for one cluster. If the cluster is unreachable, the result contains an error and no
+ * placements.
+ */
 export interface PlanPreview {
   clusterId: string;
   lines: PlanLine[];
-  /** Includes outdated replicas that are removed only after their replacements exist. */
+  /** The planned removals, including outdated replicas that must wait for their replacements. */
   remove: ReplicaRemoval[];
   keep: DeferredRemoval[];
   /** Warnings about the policy as a whole. */
@@ -102,7 +106,7 @@ export interface RemovalRequest {
   /** The replicas to remove. Originals and guests without a lineage marker are rejected. */
   vmids: readonly number[];
   trigger: RunTrigger;
-  /** The cluster ID. Required to remove more than `maxUnconfirmedRemovals` replicas. */
+  /** The cluster ID, required as confirmation to remove more than `maxUnconfirmedRemovals` replicas. */
   confirm?: string;
   /** Reports the outcome without removing anything. Default false. */
   dryRun?: boolean;
@@ -110,7 +114,7 @@ export interface RemovalRequest {
 }
 
 export interface RemovalResult {
-  /** Undefined for a dry run. Blocked replicas also have a step, which records the blocker. */
+  /** The queued run, or undefined for a dry run. It also has a step for each blocked removal. */
   run?: RunRow;
   remove: ReplicaRemoval[];
   keep: DeferredRemoval[];
@@ -122,12 +126,15 @@ export interface PolicyChange {
   policy: unknown;
   /** Returns the resulting plan without storing the policy. Default false. */
   dryRun?: boolean;
-  /** Repeating a key returns the first result, or fails with `IDEMPOTENCY_CONFLICT` if the policy differs. */
+  /**
+   * Makes the request safe to retry. Reusing the key returns the first result, or fails with
+   * `IDEMPOTENCY_CONFLICT` if the policy differs.
+   */
   idempotencyKey?: string;
 }
 
 export interface PolicyChangeResult extends EffectivePolicy {
-  /** Set only for a dry run. */
+  /** The plan that the policy would produce. Set only for a dry run. */
   plan?: PlanPreview;
   /** Warnings about names in the policy that do not exist in the cluster. */
   warnings?: string[];
@@ -164,8 +171,8 @@ export interface Replicator {
   /** Queues a new run for the failed and cancelled steps of a finished run. */
   retry(runId: number, trigger: ManualTrigger): Promise<RunRow>;
   /**
-   * Lets active replication steps finish but starts no new ones, even after a restart. `by` records the
-   * actor.
+   * Pauses a cluster's replication. Active steps finish, but no new steps start, even after a server restart.
+   * `by` names the user who requested the pause.
    */
   pause(clusterId: string, by?: string): Promise<void>;
   resume(clusterId: string): Promise<void>;
@@ -178,7 +185,7 @@ export interface Replicator {
    * @throws {JobError} `CLUSTER_NOT_FOUND`
    */
   withLease(request: LeaseRequest, work: (resources: LeasedResources) => Promise<void>): Promise<boolean>;
-  /** Returns the earliest upcoming scan and run among the given clusters. */
+  /** Returns when the next scan and the next run are due on any of the given clusters. */
   readSchedule(clusterIds: readonly string[]): Promise<Schedule>;
   /** Stores a policy that overrides the clusters file. @throws {InvalidPolicyError | JobError} */
   setPolicy(change: PolicyChange): Promise<PolicyChangeResult>;
@@ -215,7 +222,7 @@ export interface Schedule {
   readonly scanMs: number;
   /** Run interval for policies without a schedule, or 0 if disabled. */
   readonly runMs: number;
-  /** The earliest due time among the clusters, if any. */
+  /** When the next scan is due on any of the clusters, or undefined if no scan is scheduled. */
   readonly nextScanAt: number | undefined;
   readonly nextRunAt: number | undefined;
 }

@@ -23,7 +23,7 @@ import { createLimitCheck, limits } from './limits.ts';
 /** A validated operation that is ready to execute. */
 export interface PreparedOperation {
   readonly kind: 'query' | 'mutation' | 'subscription';
-  /** The operation and all fragments, without other operations. */
+  /** A document that contains only this operation and the fragment definitions. */
   readonly document: DocumentNode;
   /** Prisma models that the operation reads. */
   readonly models: readonly string[];
@@ -45,12 +45,12 @@ export interface PrepareOptions {
 const maxCachedDocuments = 1000;
 /** Maximum total source length of cached documents. A parsed document uses about 100 times as much memory. */
 const maxCachedCharacters = 200_000;
-/** Documents with more characters are not cached. Handwritten documents are normally shorter. */
+/** Documents longer than this many characters are not cached. Handwritten ones are usually shorter. */
 const maxCachedDocumentLength = 10_000;
-/** Limits of the cache of invalid documents. */
+/** Maximum number of invalid documents to cache. */
 const maxRejectedDocuments = 200;
 const maxRejectedCharacters = 100_000;
-/** Maximum validation errors reported per document. */
+/** Maximum number of validation errors reported per document. */
 const maxErrors = 20;
 
 /** Creates a function that parses and validates documents and caches the results. */
@@ -117,7 +117,8 @@ function prepare(
     validate(schema, document, rules, { maxErrors, hideSuggestions: !introspection }).map((error) =>
       withCode(error, 'GRAPHQL_VALIDATION_FAILED', introspection),
     );
-  // The limits need well-formed fragments, and in turn bound the work of full validation.
+  // Order matters: the limit checks need well-formed fragments, and they keep full validation from becoming
+  // expensive.
   const fragmentErrors = check([UniqueFragmentNamesRule, NoFragmentCyclesRule, NoUnusedFragmentsRule]);
   if (fragmentErrors.length > 0) return { errors: fragmentErrors };
   const limitError = checkLimits(document);
@@ -161,8 +162,8 @@ function withCode(error: GraphQLError, code: string, names: boolean): GraphQLErr
 }
 
 /**
- * Counts distinct root response keys, including those in fragments. Fields with the same key execute only
- * once.
+ * Counts the root fields, including those in fragments. Fields with the same response key count once because
+ * they execute once.
  */
 function countRootFields(document: DocumentNode): number {
   const names = new Set<string>();

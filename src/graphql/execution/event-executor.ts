@@ -46,7 +46,10 @@ interface Operation {
   readonly inner: readonly string[];
 }
 
-/** Lists the variables used outside the root field's arguments, which only configure the source stream. */
+/**
+ * Lists the variables that affect the result of an event. The root field's arguments are ignored because they
+ * only configure the source stream.
+ */
 function listInnerVariables({ document, operation }: ValidatedSubscriptionArgs): string[] {
   const names = new Set<string>();
   const roots = operation.selectionSet.selections.map((root) =>

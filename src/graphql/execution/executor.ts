@@ -65,7 +65,7 @@ export interface ExecutorOptions {
   readonly introspection: boolean;
   readonly logger: Logger;
   readonly clock: Clock;
-  /** If omitted, all queries use the resolvers. */
+  /** The SQL planner. Without one, all queries are executed by the resolvers. */
   readonly planner?: Planner;
 }
 

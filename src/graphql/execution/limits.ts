@@ -25,15 +25,18 @@ export const limits = {
   /** Aliases and directives are counted after fragments are expanded. */
   aliases: 15,
   directives: 50,
-  /** Characters in one alias. */
+  /** Maximum length of an alias, in characters. */
   aliasLength: 100,
-  /** Lexer tokens in a document. */
+  /** Maximum number of lexer tokens in a document. */
   tokens: 1000,
-  /** Fields and fragments in a document after fragments are expanded. */
+  /** Maximum number of selections in a document after its fragments are expanded. */
   selections: 10_000,
-  /** Size of an introspection result, as a multiple of the standard introspection result. */
+  /** Maximum introspection result size, as a multiple of the standard query's result size. */
   introspectionFactor: 3,
-  /** Estimated number of fields in the response. A page size multiplies the cost of the nested selection. */
+  /**
+   * Maximum estimated number of fields in a response. Fields inside a connection are multiplied by its page
+   * size.
+   */
   cost: 5000,
 } as const;
 
@@ -44,7 +47,7 @@ export interface CostRequest {
 }
 
 export interface CostResult {
-  /** Undefined if the variables are invalid. */
+  /** The estimated cost, or undefined if the variables are invalid. */
   readonly cost?: number;
   /** Set if the cost exceeds the limit or the variables are invalid. */
   readonly error?: GraphQLError;
@@ -79,7 +82,7 @@ export function createCostEstimator(schema: GraphQLSchema, redaction: RedactionO
 
 interface CachedCosts {
   readonly pageVariables: readonly string[];
-  /** Keyed by the values of `pageVariables`. */
+  /** Cached costs, keyed by the values of `pageVariables`. */
   readonly results: Map<string, CostResult>;
 }
 
@@ -91,7 +94,7 @@ function toPageSizeKey(values: readonly unknown[]): string | undefined {
   return arePageSizes ? values.map(String).join() : undefined;
 }
 
-/** Maximum cached page size combinations per document. */
+/** Maximum number of cost estimates cached per document. */
 const maxCachedCosts = 200;
 
 function listPageVariables(document: DocumentNode): string[] {
@@ -152,7 +155,10 @@ export function createLimitCheck(
   };
 }
 
-/** An alias is repeated for every row, so a long alias would inflate the response at no cost. */
+/**
+ * Limits the length of aliases. An alias is repeated in every row, so a long one inflates the response
+ * without raising the estimated cost.
+ */
 const maxAliasLengthRule: ValidationRule = (context) => ({
   Field({ alias }) {
     if (alias && alias.value.length > limits.aliasLength)
@@ -160,7 +166,10 @@ const maxAliasLengthRule: ValidationRule = (context) => ({
   },
 });
 
-/** Fragments that spread each other repeatedly expand exponentially. This rule protects all code that expands them. */
+/**
+ * Limits the number of selections after fragment expansion, which nested fragment spreads can make grow
+ * exponentially.
+ */
 const maxSelectionsRule: ValidationRule = (context) => {
   let remaining = limits.selections;
   const fits = (selection: SelectionNode): boolean =>
@@ -174,7 +183,7 @@ const maxSelectionsRule: ValidationRule = (context) => {
   };
 };
 
-/** Approximate characters of punctuation and of a non-string value, per field of a JSON response. */
+/** Approximate number of characters that punctuation and a non-string value add to a JSON field. */
 const fieldOverhead = 8;
 
 /**

@@ -21,11 +21,11 @@ const listCost = 5;
 export const builder = new SchemaBuilder<{
   Context: GraphqlContext;
   AuthScopes: {
-    /** May scan, replicate and deploy classes. */
+    /** The caller may scan clusters, replicate templates and deploy classes. */
     operator: boolean;
     /** An operator with access to all clusters. May also move channels and revoke versions. */
     hubOperator: boolean;
-    /** May also set policies and remove guests. */
+    /** The caller has operator access and may also set policies and remove guests. */
     admin: boolean;
     /** An administrator with access to all clusters. May also manage tokens and webhooks. */
     hubAdmin: boolean;
@@ -41,7 +41,7 @@ export const builder = new SchemaBuilder<{
     ID: { Input: string; Output: string | number };
   };
 }>({
-  // The first plugin is the outermost: the audit log records denied mutations, and inputs as they were sent.
+  // The first plugin wraps the others, so the audit log sees denied mutations and unmodified inputs.
   plugins: [
     auditPlugin,
     ScopeAuthPlugin,

@@ -3,7 +3,7 @@ export function toDate(epochMs: number | undefined): Date | null {
   return epochMs === undefined ? null : new Date(epochMs);
 }
 
-/** Splits a stored list; Proxmox separates tags by semicolons, Template Hub by commas. */
+/** Splits a list on semicolons (used by Proxmox for tags) or commas (used by Template Hub). */
 export function splitList(text: string | null): string[] {
   return (text ?? '').split(/[,;]/).filter((item) => item !== '');
 }

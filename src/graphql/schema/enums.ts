@@ -14,7 +14,7 @@ export const TemplateState = builder.enumType(stored.TemplateState, {
   name: 'TemplateState',
   description: 'Last known state of a template.',
   values: {
-    PRESENT: { description: 'The last scan that covered the template found it.' },
+    PRESENT: { description: 'The template was found the last time its location was scanned.' },
     MISSING: { description: 'A complete scan no longer found the template.' },
     OUTDATED: { description: 'A replica of an older generation of its source.' },
     ORPHANED: { description: 'A replica whose source no longer exists.' },
@@ -160,7 +160,7 @@ export const HubEventKind = builder.enumType(stored.HubEventKind, {
     VERSION_DISCOVERED: { description: 'A family has a new version.' },
     VERSION_READY: { description: 'A version is available on all required nodes.' },
     VERSION_REVOKED: { description: 'A version was revoked.' },
-    CHANNEL_MOVED: { description: 'A channel points to another version.' },
+    CHANNEL_MOVED: { description: 'A channel was moved to a different version.' },
   },
 });
 
@@ -201,7 +201,7 @@ export const MachineState = builder.enumType(stored.MachineState, {
 
 export const LeftoverGuestRole = builder.enumType(stored.LeftoverGuestRole, {
   name: 'LeftoverGuestRole',
-  description: 'Original purpose of a leftover guest.',
+  description: 'What a leftover guest was created for.',
   values: {
     TEACHER: { description: 'The teacher VM of a class.' },
     BASE: { description: 'A base template of a class.' },
@@ -218,7 +218,7 @@ export const LeftoverGuestState = builder.enumType(stored.LeftoverGuestState, {
     PENDING_REMOVAL: { description: 'The guest will be removed as soon as nothing blocks its removal.' },
     UNKNOWN: {
       description:
-        'Only a marker attributes the guest to Template Hub, so it is reported but never modified.',
+        'The marker on the guest is the only evidence that Template Hub created it, so the guest is reported but never modified.',
     },
   },
 });

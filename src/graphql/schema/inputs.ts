@@ -26,7 +26,8 @@ export function dropNulls<Input extends Record<string, unknown>>(input: Input): 
 type WithoutNulls<Input> = { [Key in keyof Input]: Exclude<Input[Key], null> };
 
 /**
- * Narrows the type. Required GraphQL fields are never null, so only optional fields can have been dropped.
+ * Narrows the input type after nulls are removed. This is safe because required GraphQL fields are never
+ * null.
  */
 function hasNoNulls<Input>(input: Partial<Input>): input is Partial<Input> & WithoutNulls<Input> {
   return Object.values(input).every((value) => value !== null);

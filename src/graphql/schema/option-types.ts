@@ -8,18 +8,21 @@ type Values = Readonly<Record<string, unknown>>;
 
 /** The parts of a field that its zod schema does not provide. */
 interface OptionField {
-  /** Required unless the option is a scalar or a list of scalars. */
+  /** The GraphQL types of the field. Required unless the option is a scalar or a list of scalars. */
   readonly type?: { readonly output: OutputRef; readonly input: InputRef };
   readonly description: string;
   /** Replaces `description` in the input type. */
   readonly inputDescription?: string;
   /** Appended to the description of the output field. */
   readonly outputNote?: string;
-  /** Appended to the description of the input field. If omitted, a scalar or enum option states its default. */
+  /**
+   * Text appended to the description of the input field. For scalar and enum options, it defaults to a
+   * sentence that states the option's default value.
+   */
   readonly inputNote?: string;
 }
 
-/** One entry per option, so that an option without a GraphQL field fails to compile. */
+/** Requires an entry for every option, so that a missing GraphQL field is a compile error. */
 export type OptionFields<Shape> = Readonly<Record<keyof Shape, OptionField>>;
 
 /** Defines the object type `name` and the input type `<name>Input`. */

@@ -107,7 +107,7 @@ export interface MutationResult<Result> {
 }
 
 interface PayloadOptions<Result> {
-  /** Defaults to "Result of `saveFamily`." for `SaveFamilyPayload`. */
+  /** Description of the payload type. By default, it is derived from the type name. */
   readonly description?: string;
   readonly fields: ObjectFieldsShape<typeof builder.$inferSchemaTypes, MutationResult<Result>>;
   /** Replaces the default description of `userErrors`. */

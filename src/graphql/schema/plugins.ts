@@ -90,8 +90,8 @@ export const idempotencyPlugin = 'idempotency';
 SchemaBuilder.registerPlugin(idempotencyPlugin, IdempotencyPlugin);
 
 /**
- * Declares to the SQL planner that a Prisma field with the default resolver reads the column of the same name. A field with
- * another name declares its column with `exposesColumn`.
+ * Tells the SQL planner that each Prisma field with the default resolver reads the column of the same name.
+ * If the names differ, the field must use `exposesColumn`.
  */
 class ColumnsPlugin<Types extends SchemaTypes> extends BasePlugin<Types> {
   override onOutputFieldConfig(field: PothosOutputFieldConfig<Types>): PothosOutputFieldConfig<Types> {

@@ -11,13 +11,13 @@ interface AggregateOptions<Args, Values, Row, Source> {
   readonly columns: readonly (keyof Row & string)[];
   /** Additional boolean properties of each row, computed in SQL. */
   readonly conditions?: Readonly<Record<string, (row: RowRef, values: Values) => Sql>>;
-  /** @throws {RequestError} BAD_USER_INPUT */
+  /** Parses the field's arguments. @throws {RequestError} `BAD_USER_INPUT` if one is invalid. */
   read(args: Args): Values;
   needsResolver?(rows: readonly Row[], values: Values): boolean;
   aggregate(rows: readonly Row[], values: Values): Source | null;
 }
 
-/** Defines a root field whose value is computed from the rows of a list, sorted by ID. */
+/** Defines a root field whose value is computed from a list of rows sorted by ID. */
 export function defineAggregate<Args, Values, Row extends { readonly id: number }, Source>(
   list: RowList<Values>,
   { columns, conditions = {}, read, needsResolver, aggregate }: AggregateOptions<Args, Values, Row, Source>,

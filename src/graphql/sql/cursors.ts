@@ -97,8 +97,8 @@ function readValue(
 }
 
 /**
- * Parses a cursor timestamp. SQLite may contain other formats written by other tools, and compares them as
- * stored.
+ * Parses the timestamp in a cursor. A SQLite database may contain timestamps that other tools wrote in a
+ * different format, and SQLite compares them without conversion.
  */
 function readTime(value: string | number, provider: SqlTarget['provider']): string | number | undefined {
   const time = timeText.safeParse(value);

@@ -44,7 +44,7 @@ export interface LinkRead {
 export interface ComputedRead {
   readonly kind: 'computed';
   readonly columns: readonly string[];
-  /** `now` returns epoch milliseconds. */
+  /** Computes the field value. `now` returns the current time in epoch milliseconds. */
   compute(values: ColumnValues, now: () => number): unknown;
 }
 
@@ -112,7 +112,7 @@ export interface AggregateRead<Args = never, Values = unknown, Row = unknown, So
    * by the nested selection, invalidates the result.
    */
   readonly cacheModels?: readonly string[];
-  /** @throws {RequestError} BAD_USER_INPUT */
+  /** Parses the field's arguments. @throws {RequestError} `BAD_USER_INPUT` if one is invalid. */
   read(args: Args): Values;
   /**
    * Builds a SELECT with the columns `facts` (JSON input for `parse`) and `written` (the serialized
@@ -139,7 +139,7 @@ export function describeRoot(read: RootRead): { readonly rootRead: RootRead } {
 
 declare module 'graphql' {
   interface GraphQLFieldExtensions<_TSource, _TContext, _TArgs> {
-    /** Absent if only the resolver can read the field. */
+    /** How the SQL planner reads the field. Undefined if the field requires its resolver. */
     fieldRead?: FieldRead;
     rootRead?: RootRead;
   }

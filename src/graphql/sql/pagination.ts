@@ -50,7 +50,7 @@ export interface PageReader {
   readonly unlimited: boolean;
 }
 
-/** Default page size of unlimited requests, larger than any expected table. */
+/** Default page size for requests without limits. It exceeds the expected row count of any table. */
 const allRows = 1_000_000;
 
 /**

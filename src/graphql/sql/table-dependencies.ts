@@ -17,9 +17,9 @@ import { isProgressModel, nonProgressKey, includesProgressColumn } from '../../s
 const fieldExtensions = z.object({ reads: z.array(z.string()).optional() });
 
 /**
- * Returns the Prisma models that a document reads, for cache invalidation: the models of its field types and
- * those declared with `alsoReads`. Progress updates to runs and steps count only if the document selects a
- * progress field.
+ * Returns the Prisma models that a document reads: those behind its field types and those declared with
+ * `alsoReads`. A write to one of them invalidates the cached response. Progress updates to runs and steps do
+ * so only if the document selects a progress field.
  */
 export function findModels(schema: GraphQLSchema, document: DocumentNode): string[] {
   const models = new Set<string>();
@@ -67,8 +67,9 @@ declare module 'graphql' {
 }
 
 /**
- * Returns field extensions that declare the tables a field reads in addition to that of its return type.
- * Writes to them invalidate cached responses. A test compares these declarations with the actual queries.
+ * Returns field extensions that declare which tables a field reads besides the table of its return type.
+ * Writes to these tables invalidate cached responses. A test compares the declarations with the actual
+ * queries.
  */
 export function alsoReads(...models: readonly Model[]): { readonly reads: readonly Model[] } {
   return { reads: models };

@@ -21,12 +21,12 @@ export interface Activity {
 
 /** A request for the changes between two change feed cursors. */
 export interface ActivityQuery {
-  /** The unrestricted database. */
+  /** The database, without the caller's access restrictions. */
   readonly store: Store;
   readonly caller: Caller;
   readonly after: string | undefined;
   readonly until: string;
-  /** Epoch milliseconds. */
+  /** The current time, in epoch milliseconds. */
   readonly now: number;
   /** Returns false if only the step's progress changed. */
   affectsPlacements(step: StepSnapshot): boolean;
@@ -83,8 +83,9 @@ const noRows = {
 } as const;
 
 /**
- * Filters family IDs by visibility. Returns undefined if a family was deleted, which forces a full reload.
- * Callers restricted to some clusters learn of a deletion through the family's templates instead.
+ * Returns the IDs of the changed families that the caller can see, or undefined if a family was deleted,
+ * which forces a full reload. Callers restricted to some clusters learn of a deletion through the family's
+ * templates instead.
  */
 async function findFamilies(
   { prisma }: Store,
@@ -131,8 +132,8 @@ interface TemplateLocation {
 }
 
 /**
- * Returns the deleted templates and those to refresh: changed templates and originals whose placements may
- * have changed.
+ * Returns the templates that were deleted and the templates that clients must refresh. The latter include
+ * originals whose placements may have changed.
  */
 async function findAffectedTemplates(
   prisma: PrismaClient,
@@ -186,7 +187,7 @@ async function readOriginals(
   const originals = await prisma.template.findMany({
     where: { isReplica: false, OR: [...locations, ...wholeClusters] },
     select: { id: true },
-    // One extra row detects overflow.
+    // Fetch one extra row to detect whether the limit is exceeded.
     take: maxChanges + 1,
   });
   return originals.map(({ id }) => id);

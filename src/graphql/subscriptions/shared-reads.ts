@@ -13,10 +13,11 @@ export interface SharedRead<Value> {
 }
 
 /**
- * Shares one read per key until one of the tables changes. Failed reads are not cached.
+ * Lets callers with the same key share one database read until one of the tables changes. Failed reads are
+ * not cached.
  *
- * Calls in the same event loop tick always share a read, because a busy process learns of other processes'
- * writes late. The value may therefore be stale; compare against its `versions` to detect later writes.
+ * Calls in the same event loop tick always share a read, because a busy process is slow to notice writes by
+ * other processes. The value may therefore be stale; use its `versions` to detect later writes.
  */
 export function shareReads<Key extends string | number, Value>(
   { revision }: Pick<Store, 'revision'>,
@@ -88,7 +89,8 @@ function writeBigInt(_key: string, value: unknown): unknown {
 
 export interface CommittedChanges {
   /**
-   * Returns the highest change ID below which no further change can commit. All subscribers share the query.
+   * Returns the highest change ID that is safe to read up to, meaning that no change with a lower ID can
+   * still be committed. All subscribers share the query.
    */
   findLast(): SharedRead<number>;
 }

@@ -10,7 +10,7 @@ export interface StepSnapshot {
   readonly errorMessage: string | null;
 }
 
-/** Maximum tracked cursors and steps. Eviction only causes redundant updates. */
+/** Maximum number of cursors and steps to track. Evicting one at worst causes a redundant update. */
 const maxTrackedEntries = 10_000;
 
 /**

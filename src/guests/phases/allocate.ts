@@ -15,8 +15,8 @@ import { formatCloneState, readCloneState } from '../step-state.ts';
 import { findConflictingVolumes, addVolumeAdvice, type UnreferencedVolume } from '../volumes.ts';
 
 /**
- * PLANNED: resolves a source created by another step, claims a VMID and records the intent to clone. A
- * restarted step keeps its VMID.
+ * Handles the PLANNED phase: looks up the source guest if another step created it, claims a VMID and records
+ * the intent to clone. A restarted step keeps its VMID.
  */
 export async function allocatePhase(context: StepContext, step: StepRow): Promise<StepRow> {
   const error = await findPredecessorError(context, step);
@@ -135,7 +135,7 @@ export async function readClaimedVmids(database: Database, clusterId: string): P
       clusterId,
       vmid: { not: null },
       phase: { not: 'DONE' },
-      // A cancelled removal keeps its VMID only so that it can be retried.
+      // A cancelled removal step stores its VMID only so that the step can be retried.
       NOT: { kind: 'REMOVE', phase: 'CANCELLED' },
     },
     select: { vmid: true },
@@ -149,8 +149,8 @@ export async function readClaimedVmids(database: Database, clusterId: string): P
 }
 
 /**
- * Returns the VMIDs that a new guest must not take: the claimed ones, and those that an existing copy names as its source.
- * A rebuild or restore of that source needs its VMID.
+ * Returns the VMIDs that a new guest must not use: all claimed VMIDs and the source VMIDs of existing copies.
+ * A source's VMID must stay free so that the source can be rebuilt or restored.
  */
 export async function readReservedVmids(database: Database, clusterId: string): Promise<Set<number>> {
   const sources = await database.template.groupBy({

@@ -23,8 +23,8 @@ import {
 } from '../tasks.ts';
 
 /**
- * CLONING: waits for the clone task, if any, then inspects the claimed VMID. The observed guest determines
- * the next action, regardless of what the request or task reported.
+ * Handles the CLONING phase: waits for the clone task, if any, then inspects the claimed VMID. The state of
+ * the guest determines the next action, regardless of what the request or task reported.
  */
 export async function clonePhase(context: StepContext, step: StepRow): Promise<StepRow> {
   const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid);
@@ -90,8 +90,8 @@ export function describeClone(step: StepRow, source: CopySource): CloneParameter
 const ambiguousCodes: ReadonlySet<string> = new Set(['VMID_TAKEN', 'OUTCOME_UNKNOWN', 'LOCK_TIMEOUT']);
 
 /**
- * A rejected request had no effect, so the step frees its slot. After a lost connection, a clone may be
- * running.
+ * Converts the error of a clone request to a step failure. If Proxmox rejected the request, the step frees
+ * its concurrency slot. If the connection was lost, the step keeps the slot because the clone may be running.
  */
 function toCallFailure(error: unknown): unknown {
   if (!(error instanceof ProxmoxError)) return error;
@@ -157,9 +157,9 @@ async function checkComplete(context: StepContext, step: StepRow, inspection: Pr
 }
 
 /**
- * Returns whether an unmarked stub could belong to this step. It cannot if the step's task failed (Proxmox
- * cleans up) or the source has not been cloned since the step started. A false positive is safe: stubs are
- * only waited for, never modified.
+ * Returns whether an unmarked clone placeholder could belong to this step. That is ruled out if the step's
+ * task failed, because Proxmox then cleans up, or if the source has not been cloned since the step started. A
+ * false positive is harmless, because the step only waits for a placeholder and never modifies it.
  */
 function mayOwnStub(context: StepContext, step: StepRow, result: TaskResult | undefined): Promise<boolean> {
   if (result !== undefined) return Promise.resolve(result.outcome !== 'failed');

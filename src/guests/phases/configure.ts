@@ -6,7 +6,7 @@ import { formatCloneState, nextPhase, readCloneState, type CloneOptions } from '
 
 const emptyDrive = 'none,media=cdrom';
 
-/** PREPARING: applies any outstanding configuration changes to the copy. Never modifies the source. */
+/** Handles the PREPARING phase: updates the configuration of the copy, never of the source. */
 export async function configurePhase(context: StepContext, step: StepRow): Promise<StepRow> {
   const guest = await findOwnGuest(context, step, ['qmconfig', 'qmclone', 'vzclone']);
   if (guest === undefined) return step;
@@ -37,7 +37,7 @@ export function computeChange(
   const emptied = Object.fromEntries(attached.map((drive): [string, string] => [drive, emptyDrive]));
   const desired = Object.entries({ ...emptied, ...options.set });
   const set = Object.fromEntries(desired.filter(([key, value]) => !isSet(config, key, value)));
-  // Inherited protection would block a rollback.
+  // A protection flag inherited from the source would block a rollback.
   const unprotect = config.protection ? ['protection'] : [];
   const remove = [...options.remove, ...unprotect].filter((key) => key in config.options && !(key in set));
   if (Object.keys(set).length === 0 && remove.length === 0) return undefined;

@@ -11,7 +11,10 @@ import { awaitTask, failWithoutEffect, findRunningTasks, isSuccess } from '../ta
 
 const convertTypes = ['qmtemplate', 'vztemplate'];
 
-/** CONVERTING: converts the guest to a template. Completes an interrupted conversion one disk at a time. */
+/**
+ * Handles the CONVERTING phase: converts the guest to a template. An interrupted conversion is completed one
+ * disk at a time.
+ */
 export async function convertPhase(context: StepContext, step: StepRow): Promise<StepRow> {
   const { recipe } = readCloneState(step);
   const done = { phase: nextPhase('CONVERTING', recipe), upid: null, attempts: 0 };
@@ -40,8 +43,8 @@ async function isConverting(context: StepContext, { address }: PresentGuest): Pr
 }
 
 /**
- * Finds a template disk that still needs conversion to a base volume. After a successful task, any such disk
- * is on a storage without base volume support, which Proxmox skips silently.
+ * Finds a template disk that must still be converted to a base volume. If the conversion task succeeded, any
+ * remaining disk is on a storage that does not support base volumes. Proxmox skips such disks silently.
  */
 async function findPlainDrive(
   context: StepContext,

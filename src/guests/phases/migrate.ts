@@ -8,8 +8,8 @@ import { awaitTask, describeTaskFailure, failWithoutEffect, findRunningTasks, is
 import { findUnreferencedVolumes, addVolumeAdvice } from '../volumes.ts';
 
 /**
- * MIGRATING: moves the guest to its target node. The guest's location determines success, not the task's exit
- * status.
+ * Handles the MIGRATING phase: moves the guest to its target node. Success is determined by the guest's
+ * location, not by the task's exit status.
  */
 export async function migratePhase(context: StepContext, step: StepRow): Promise<StepRow> {
   const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid);
@@ -21,7 +21,7 @@ export async function migratePhase(context: StepContext, step: StepRow): Promise
     failWithoutEffect(result, { missing: `guest ${guest.address.vmid} is still on ${guest.address.node}` });
   const { client, journal, signal } = context;
   const { kind, node, vmid } = guest.address;
-  // Adopt a migration that an earlier process started and that has not locked the guest yet.
+  // An earlier process may have started a migration that has not locked the guest yet. Wait for that task.
   const type = kind === 'qemu' ? 'qmigrate' : 'vzmigrate';
   const [running] = await findRunningTasks(client, { node, type, vmid, signal });
   if (running) return journal.writeStep(step, { upid: running.upid });

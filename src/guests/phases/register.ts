@@ -32,7 +32,7 @@ export function completeStep(
 
 export interface CreatedTemplate {
   readonly now: Date;
-  /** Whether the template is the base of the step's class. */
+  /** Whether the template is the base template of the class that the step belongs to. */
   readonly isClassTemplate?: true;
   /** Recorded in the template's change history. */
   readonly detail?: string;

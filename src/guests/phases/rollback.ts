@@ -15,8 +15,8 @@ import { addAdvice, findUnreferencedVolumes, addVolumeAdvice } from '../volumes.
 const lockingTaskTypes = ['qmigrate', 'vzmigrate', 'qmtemplate', 'vztemplate', 'qmdestroy', 'vzdestroy'];
 
 /**
- * ROLLING_BACK: removes the step's guest, provided that the step owns it and no user has started it.
- * The stored rollback outcome then determines whether the step restarts, fails or is cancelled.
+ * Handles the ROLLING_BACK phase: removes the step's guest, provided that the step owns it and no user has
+ * started it. The stored rollback outcome then determines whether the step restarts, fails or is cancelled.
  */
 export async function rollbackPhase(context: StepContext, step: StepRow): Promise<StepRow> {
   if (step.upid !== null) await endTask(context, step, step.upid);
@@ -41,8 +41,8 @@ export async function rollbackPhase(context: StepContext, step: StepRow): Promis
 }
 
 /**
- * Stops the step's task and waits for its cleanup. Lets destroy tasks, stop tasks and nearly complete
- * migrations finish.
+ * Stops the step's task and waits for Proxmox to clean up. The task is allowed to finish if it deletes or
+ * stops the guest, or if it is a nearly complete migration.
  */
 async function endTask(context: StepContext, step: StepRow, upid: string): Promise<void> {
   const { type } = parseUpid(upid);
@@ -53,8 +53,8 @@ async function endTask(context: StepContext, step: StepRow, upid: string): Promi
 }
 
 /**
- * Checks whether the guest is on its target node. Stopping the migration then would leave a lock that only
- * root can clear.
+ * Returns whether the guest has reached its target node. Stopping the migration at that point would leave a
+ * lock that only root can clear.
  */
 async function hasArrived({ client, signal }: StepContext, step: StepRow): Promise<boolean> {
   const { guestKind, vmid, targetNode: node } = step;

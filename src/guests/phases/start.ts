@@ -11,7 +11,7 @@ import { awaitTask, failWithoutEffect, isSuccess } from '../tasks.ts';
 
 const startTypes = ['qmsnapshot', 'vzsnapshot', 'qmstart', 'vzstart'];
 
-/** STARTING: takes a snapshot and starts the guest, if the step's options request it. */
+/** Handles the STARTING phase: takes a snapshot and starts the guest, each only if requested. */
 export async function startPhase(context: StepContext, step: StepRow): Promise<StepRow> {
   const { recipe } = readCloneState(step);
   const { journal, signal, client } = context;
@@ -35,7 +35,10 @@ export async function startPhase(context: StepContext, step: StepRow): Promise<S
   return journal.writeStep(step, { phase: 'REGISTERING', upid: null, attempts: 0 });
 }
 
-/** A guest that stops after a successful start has a problem that starting it again would not fix. */
+/**
+ * Returns whether the task started the guest successfully. If the guest has stopped since then, starting it
+ * again would not help.
+ */
 function wasStarted(result: TaskResult | undefined): boolean {
   return result !== undefined && isSuccess(result) && parseUpid(result.upid).type.endsWith('start');
 }

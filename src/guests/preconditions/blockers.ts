@@ -14,14 +14,14 @@ export interface HostBlockerInput {
   /** The guest's current node. */
   node: string;
   target: string;
-  /** Whether the copy must be migrated, which local devices prevent. */
+  /** Whether the copy must be migrated. A guest with local devices cannot be migrated. */
   migrates: boolean;
   facts: ClusterFacts;
 }
 
 /**
- * Returns the reason Proxmox would reject a clone or migration because of the guest's host resources, if any
- * is known.
+ * Checks whether the host resources that a guest uses would make Proxmox reject a clone or migration. Returns
+ * the reason, or undefined if no problem is known.
  */
 export function findHostBlocker(input: HostBlockerInput): Reason | undefined {
   return (
@@ -43,7 +43,7 @@ function findLocalDevice({ vmid, guest, node, migrates, facts }: HostBlockerInpu
   return { code: 'SOURCE_USES_HOST_DEVICES', message };
 }
 
-/** Reports only privileges that are known to be missing, not those that could not be read. */
+/** Finds a privilege that cloning requires and that the account is known to lack. */
 function findMissingPrivilege({ vmid, guest, facts }: HostBlockerInput): Reason | undefined {
   if (facts.isRoot) return undefined;
   const missing = listClonePrivileges(guest).find(
@@ -98,8 +98,8 @@ export function findNodeBlocker(node: ObservedNode, { facts }: { facts?: Cluster
 const allocatePrivilege = 'VM.Allocate';
 
 /**
- * Returns a reason if the account cannot create guests, which requires VM.Allocate on `/vms` or on the
- * policy's pool. Returns undefined if the privileges could not be read.
+ * Returns a blocker if the account is not allowed to create guests. Creating a guest requires VM.Allocate on
+ * `/vms` or on the policy's pool. Returns undefined if the privileges could not be read.
  */
 export function findPrivilegeBlocker(
   { permissions, isRoot }: Pick<ClusterFacts, 'permissions' | 'isRoot'>,
@@ -112,7 +112,8 @@ export function findPrivilegeBlocker(
   const isGrantedInRange = vmidRange !== undefined && canAllocateInRange(permissions, vmidRange);
   if (isGranted || isGrantedInRange) return undefined;
   const where = paths.toReversed().join(' and on ');
-  const otherwise = pool === undefined ? ", or set the policy's pool to one on which the account has it" : '';
+  const otherwise =
+    pool === undefined ? ', or change the policy to use a pool on which the account has this privilege' : '';
   const message = `The account cannot create guests: ${allocatePrivilege} is missing on ${where}. Grant the privilege (hub doctor shows the command)${otherwise}`;
   return { code: 'PRIVILEGE_MISSING', message };
 }
@@ -136,7 +137,7 @@ export interface StartBlockerInput {
 }
 
 /**
- * Lists the bridges, files and mapped devices that a guest needs to start and that a node is known to lack.
+ * Lists the bridges, files and mapped devices that are missing on a node but required to start the guest.
  * Callers treat these as warnings for templates and as blockers for guests that must run.
  */
 export function findStartBlockers({ guest, node, facts, storages }: StartBlockerInput): Warning[] {

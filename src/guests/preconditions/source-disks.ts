@@ -11,11 +11,11 @@ export interface CopiedDisk {
   drive: string;
   storage: ObservedStorage;
   format: VolumeFormat;
-  /** Bytes. */
+  /** Size in bytes. */
   size: number;
 }
 
-/** The drives of a guest to copy, with their storages as seen from its node. */
+/** The drives of a source guest and the storages that hold them on the guest's node. */
 export interface CopySource {
   kind: GuestKind;
   node: string;

@@ -40,9 +40,11 @@ interface StorageBalance {
 type SpaceCheckResult = { reason: Reason } | { warnings: Warning[]; balance: StorageBalance };
 
 /**
- * Creates a ledger from the reported free space. Storages that report none are treated as unlimited. Thin
- * storage may be reserved up to `overcommit` times its free space or, by default, as long as all data written
- * on the source storage would fit.
+ * Creates a ledger from the free space that each storage reports. A storage that reports no value is treated
+ * as unlimited.
+ *
+ * On thin-provisioned storage, reservations may total `overcommit` times the free space. If `overcommit` is
+ * not set, reservations are accepted as long as all data written on the source storage would fit.
  */
 export function createSpaceLedger(storages: readonly ObservedStorage[], overcommit?: number): SpaceLedger {
   const balances = createBalances(storages);
@@ -95,12 +97,12 @@ function checkSpace({ key, uses, code, balance, used, overcommit }: SpaceCheckIn
   if (bytes <= free) return { warnings: [], balance: next };
   const needs = `The copies planned for storage ${key} need ${formatBytes(bytes)}, but only ${formatBytes(free)} is free`;
   if (!thin) return blockedBy(code, needs);
-  const limit = `raise overcommit in the policy`;
+  const limit = `increase the policy's overcommit factor`;
   if (overcommit === undefined) {
     const written = estimateWrittenBytes(next, used);
     if (written > free)
       return blockedBy(code, `${needs}. Free some space or, if the disks are sparse, ${limit}`);
-    const message = `${needs}. They fit as long as they stay thin-provisioned (currently at most ${formatBytes(written)} of data)`;
+    const message = `${needs}. The copies fit as long as they stay thin-provisioned (they currently hold at most ${formatBytes(written)} of data)`;
     return { warnings: [{ code: 'OVERCOMMITTED', message }], balance: next };
   }
   if (bytes > overcommit * free)
@@ -121,12 +123,18 @@ function addReservations(
   return next;
 }
 
-/** Returns an upper bound: copies cannot contain more data than is written on their source storage. */
+/**
+ * Returns an upper bound for the data that the planned copies will write. Copies cannot contain more data
+ * than their source storage holds.
+ */
 function estimateWrittenBytes({ reserved }: StorageBalance, used: ReadonlyMap<string, number>): number {
   return sum([...reserved.values()].map(({ bytes, from }) => Math.min(bytes, used.get(from) ?? bytes)));
 }
 
-/** Uses the lowest value if nodes report different free space for a shared storage. */
+/**
+ * Creates one balance per storage. If nodes report different free space for a shared storage, the lowest
+ * value is used.
+ */
 function createBalances(storages: readonly ObservedStorage[]): Map<string, StorageBalance> {
   const balances = new Map<string, StorageBalance>();
   for (const storage of storages) {

@@ -62,8 +62,8 @@ export function isFileStorage(type: string): boolean {
 }
 
 /**
- * Returns whether a storage type is thin-provisioned. Excludes ZFS, for which this depends on the storage's
- * options.
+ * Returns whether a storage type is thin-provisioned. Returns false for ZFS, where thin provisioning depends
+ * on the storage's options.
  */
 export function isThinStorage(type: string): boolean {
   return thinTypes.has(type);
@@ -86,7 +86,8 @@ export interface VolumeMigration {
 
 /**
  * Returns whether an offline migration can move a local volume between two storage types. Migration never
- * converts: non-raw images move only between file storages, and ZFS volumes only between ZFS pools.
+ * changes a volume's format, so non-raw images can move only between file storages, and ZFS volumes only
+ * between ZFS pools.
  */
 export function canMigrateVolume({ from, format, to }: VolumeMigration): boolean {
   if (from === 'zfspool' || to === 'zfspool') return from === to;

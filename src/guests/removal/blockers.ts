@@ -15,9 +15,7 @@ export interface RemovalCheck {
   guest: PresentGuest;
   /** Whether a running guest may be stopped. */
   stop: boolean;
-  /**
-   * Whether the guest is incomplete. Its protection flag is then inherited from the source and is ignored.
-   */
+  /** Whether the guest is incomplete. If so, the protection flag that it inherited is ignored. */
   halfMade?: boolean;
   /** Skips the check for linked clones because the caller handles them. */
   ignoreClones?: boolean;
@@ -26,7 +24,7 @@ export interface RemovalCheck {
   signal?: AbortSignal;
 }
 
-/** Returns the first blocker to removing a guest, or undefined if it can be removed now. Read-only. */
+/** Returns the first reason why a guest cannot be removed now, if any. Modifies nothing. */
 export async function checkRemoval(search: RemovalCheck): Promise<DeletionBlocker | undefined> {
   return findDeletionBlocker(await readFacts(search));
 }
@@ -81,7 +79,7 @@ async function readLock({ client, guest, signal }: RemovalCheck): Promise<LockFa
   return { name: config.lock, held: tasks.some((task) => task.running && isHolder(task)) };
 }
 
-/** A backup job locks its guests in turn from a single task that has no VMID. */
+/** Returns whether a task backs up several guests. Such a task has no VMID and locks each guest in turn. */
 function isMultiGuestBackup({ type, id }: Pick<TaskRow, 'type' | 'id'>): boolean {
   return type === 'vzdump' && id === undefined;
 }
@@ -110,14 +108,14 @@ interface OriginalSearch {
   signal?: AbortSignal;
 }
 
-/** Returns the first blocker to removing an original, or undefined if it can be removed now. Read-only. */
+/** Returns the first reason why an original cannot be removed now, if any. Modifies nothing. */
 export async function checkOriginalRemoval(search: OriginalSearch): Promise<OriginalBlocker | undefined> {
   const { client, guest, original, signal } = search;
   const mismatch = checkOriginalIdentity(guest, original);
   if (mismatch) return mismatch;
   const clones = await findClonesOfOriginal({ client, signal }, guest);
   if (clones) return checkRemoval({ client, signal, guest, stop: false, clones });
-  const message = `Cannot determine whether linked clones depend on original ${guest.address.vmid}. Check this and remove it manually.`;
+  const message = `Cannot determine whether linked clones depend on original ${guest.address.vmid}. Check for linked clones, then remove the original manually.`;
   return { code: 'CLONES_UNKNOWN', message };
 }
 
@@ -176,8 +174,8 @@ export interface LockFacts {
 }
 
 /**
- * Returns the first blocker to a removal. Protection, HA and replication jobs take precedence and are never
- * overridden, because they show that an administrator wants to keep the guest.
+ * Returns the first reason why a guest cannot be removed. The protection flag, HA and replication jobs are
+ * checked first and never overridden, because they show that an administrator wants to keep the guest.
  */
 export function findDeletionBlocker(facts: RemovalFacts): DeletionBlocker | undefined {
   return findProtection(facts) ?? findUse(facts) ?? findPrivilegeBlocker(facts) ?? findLock(facts);
@@ -228,7 +226,7 @@ function findPrivilegeBlocker({
   return { code: 'FORBIDDEN', message };
 }
 
-/** A lock without a running task never expires, and only root can clear it. */
+/** Returns a blocker if the guest is locked. A stale lock remains until root clears it. */
 function findLock({ address, lock }: RemovalFacts): DeletionBlocker | undefined {
   if (lock === undefined) return undefined;
   const { vmid, node, kind } = address;

@@ -1,4 +1,4 @@
-/** Removing more guests than this in one request requires confirmation by name. */
+/** Maximum number of guests that one request may remove without confirmation. */
 export const maxUnconfirmedRemovals = 5;
 
 export interface RemovalConfirmation {

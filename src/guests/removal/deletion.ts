@@ -13,11 +13,12 @@ export interface Deletion {
   guest: PresentGuest;
   /** Whether to stop the guest if it is running. */
   stop: boolean;
-  /**
-   * Whether the guest is incomplete. Its protection flag is then inherited from the source and is cleared.
-   */
+  /** Whether the guest is incomplete. If so, the protection flag that it inherited is cleared. */
   halfMade: boolean;
-  /** Set for an original, which has no marker. `authorize` runs after all other checks and returns the current address. */
+  /**
+   * Present if the guest is an original and therefore has no lineage marker. `authorize` runs after all other
+   * checks and returns the guest's current address.
+   */
   original?: RetiredOriginal & { authorize(): Promise<GuestAddress> };
 }
 
@@ -59,7 +60,7 @@ async function checkQuorum({ client, signal }: Pick<StepContext, 'client' | 'sig
   throw new StepFailure('retry', { code: 'NO_QUORUM', message });
 }
 
-/** Backs off if the guest is still running after a stop task. */
+/** Fails the attempt if the guest is still running after a task that should have stopped it. */
 function checkStopped({ upid }: StepRow, { address }: PresentGuest): void {
   if (upid === null || !parseUpid(upid).type.endsWith('stop')) return;
   const message = `Cannot remove guest ${address.vmid}: it is still running after a stop request.`;

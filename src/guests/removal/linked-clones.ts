@@ -6,7 +6,8 @@ import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { findGuestConfig, type PresentGuest } from '../inspection.ts';
 
 /**
- * Returns the VMIDs of a managed template's possible linked clones, by reading every guest's configuration.
+ * Returns the VMIDs of guests that may be linked clones of a managed template. Reads the configuration of
+ * every guest.
  *
  * @throws {ProxmoxError} If any guest cannot be read, because that guest might be a linked clone.
  */
@@ -88,8 +89,8 @@ interface GuestFacts {
 }
 
 /**
- * Returns whether a guest may be a clone of the original. `opaqueStorages` are those whose volume IDs omit
- * the base.
+ * Returns whether a guest may be a clone of the original. `opaqueStorages` lists the storages on which a
+ * linked clone's volume ID does not include its base volume.
  */
 export function isClonedFrom(
   guest: GuestFacts,
@@ -109,7 +110,10 @@ function listStorages({ disks }: Pick<GuestConfig, 'disks'>): string[] {
   return [...new Set(disks.flatMap(({ storage, cdrom }) => (cdrom ? [] : (storage ?? []))))];
 }
 
-/** Returns false if the storage is hidden from the account or has an unknown type. */
+/**
+ * Returns whether volume IDs on this storage include the base volume. Returns false if the storage is hidden
+ * from the account or has an unknown type.
+ */
 function tracksBaseVolumes(name: string, storages: readonly StorageResource[]): boolean {
   const types = storages.flatMap(({ storage, type }) => (storage === name ? [type ?? ''] : []));
   return types.length > 0 && types.every((type) => baseTrackingStorageTypes.has(type));

@@ -25,7 +25,7 @@ import { awaitTask, failWithoutEffect, hasRunningTask, isSuccess } from '../task
 import { findLeftoverVolumes, addVolumeAdvice } from '../volumes.ts';
 import { beginDeletion } from './deletion.ts';
 
-/** How often to poll a guest that an unrelated task has locked. */
+/** Maximum number of times to poll a guest that an unrelated task has locked. */
 const maxLockPolls = 3;
 
 const lockingTaskTypes = [
@@ -39,12 +39,14 @@ const lockingTaskTypes = [
   'vzmigrate',
 ];
 
-/** The parts of a removal that belong to features. */
+/** Callbacks through which feature modules add their own checks to a removal. */
 export interface RemovalHooks {
   /** Whether a user has claimed the guest since the removal was queued. */
   isClaimed(database: Database, step: StepRow): Promise<boolean>;
   /**
-   * Authorizes the deletion of an original immediately before the call, and returns its current address.
+   * Authorizes the deletion of an original just before the delete request is sent, and returns the original's
+   * current address.
+   *
    * @throws {StepFailure} If the original must be kept.
    */
   authorizeOriginal(context: StepContext, step: StepRow, original: RetiredOriginal): Promise<GuestAddress>;
@@ -77,12 +79,15 @@ async function beginRemoval(context: StepContext, step: StepRow): Promise<StepRo
   throw new StepFailure('leave', { code: 'PREDECESSOR_FAILED', message });
 }
 
-/** A removal can be cancelled only before it starts, so there is nothing to undo. A retry needs the VMID. */
+/**
+ * Cancels a removal step, keeping its VMID for a retry. A removal can be cancelled only before it starts, so
+ * there is nothing to undo.
+ */
 function cancelRemoval({ clock, journal }: StepContext, step: StepRow): Promise<StepRow> {
   return journal.writeStep(step, { phase: 'CANCELLED', finishedAt: new Date(clock.now()) });
 }
 
-/** REMOVING: succeeds only once the guest no longer exists. */
+/** Handles the REMOVING phase, which succeeds only once the guest no longer exists. */
 async function removePhase(context: StepContext, step: StepRow, hooks: RemovalHooks): Promise<StepRow> {
   try {
     return await advanceRemoval(context, step, hooks);
@@ -133,8 +138,9 @@ async function recordLeftoverVolumes(
 }
 
 /**
- * Waits for a lock and returns true if the caller should inspect the guest again. Task types that Template
- * Hub starts are awaited indefinitely. Other locks are polled briefly and then left to the next run.
+ * Waits for a guest to be unlocked, and returns true if the caller should inspect the guest again. There is
+ * no time limit if the lock is held by a type of task that Template Hub starts. Any other lock is polled
+ * briefly, and the removal is then left to the next run.
  */
 async function awaitLock(context: StepContext, { address }: PresentGuest): Promise<boolean> {
   const { client, clock, signal, settings } = context;

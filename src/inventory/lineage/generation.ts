@@ -57,7 +57,8 @@ function matchGroup(text: string | undefined, pattern: RegExp): string | undefin
 }
 
 /**
- * Describes a disk without its storage, directory, file extension and prefix, which depend on its location.
+ * Describes a disk in a form that migration does not change. Omits the volume's storage, directory, prefix
+ * and file extension.
  */
 function describeDisk({ drive, volume = '', size }: Disk): string {
   const name = volume.replace(/^.*[:/]/, '');
@@ -73,8 +74,8 @@ export interface CopyTimes {
 }
 
 /**
- * Checks whether the original went missing or became a regular guest after the copy was created. Changes to
- * its disks during that time are undetectable, so the copy counts as outdated.
+ * Returns whether the original went missing or became a regular guest after the copy was created. The
+ * original's disks may have changed unnoticed during that time, so the copy counts as outdated.
  */
 export function isReopenedSince(
   source: { reopenedAt: Date | null } | undefined,

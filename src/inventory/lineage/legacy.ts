@@ -1,6 +1,6 @@
 /**
- * Normalizes a name as the legacy application did: lowercase, runs of other characters replaced by a hyphen,
- * at most 63 characters.
+ * Normalizes a name as the legacy application did: converts it to lowercase, replaces each sequence of
+ * non-alphanumeric characters with a hyphen, and truncates it to 63 characters.
  */
 export function sanitizeLegacyName(name: string): string {
   const cleaned = name

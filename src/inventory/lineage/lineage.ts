@@ -16,14 +16,17 @@ export interface LineageRow {
   copiedAt: Date | null;
   state?: string;
   generation?: string | null;
-  /** Separated by semicolons. */
+  /** The template's tags, separated by semicolons. */
   tags?: string;
   pool?: string | null;
 }
 
 /** A template's role and its relationship to its source. */
 export interface Lineage {
-  /** A class base starts a new lineage: its replicas are not replicas of its original. */
+  /**
+   * The template's role. Replicas of a class base belong to that base, not to the original from which the
+   * base was cloned.
+   */
   role: 'original' | 'replica' | 'class-base';
   /** For a replica, the original or class base at the root of the copy chain. */
   sourceVmid?: number;
@@ -34,13 +37,16 @@ export interface Lineage {
   marked: boolean;
   /** True if the marker was added to an existing guest that Template Hub did not create. */
   registered?: boolean;
-  /** Set if the template was transferred from another cluster. It acts as an original in this cluster. */
+  /**
+   * The template's source, if it was transferred from another cluster. A transferred template acts as an
+   * original in this cluster.
+   */
   origin?: RemoteOrigin;
   /**
    * True for a transferred copy that a newer transfer superseded. It counts as a replica of the newer copy.
    */
   renewed?: boolean;
-  /** `sourceVmid` now belongs to an unrelated template, so this copy is an orphan. */
+  /** True if `sourceVmid` now belongs to an unrelated template, which makes this copy an orphan. */
   sourceReused?: boolean;
 }
 
@@ -61,7 +67,7 @@ export interface LineageInput {
   rows: readonly LineageRow[];
   /** Names of the cluster's nodes. */
   nodes: readonly string[];
-  /** If omitted, only a template with the same name is a successor. */
+  /** Looks up a template's family. Without it, a successor must have its predecessor's name. */
   findFamily?: FamilyLookup;
 }
 
@@ -74,8 +80,9 @@ interface LineageIndex {
 }
 
 /**
- * Resolves the lineage of every template and row, keyed by VMID. The guest's marker takes precedence, then
- * its database row, then a legacy replica name. All other templates are originals.
+ * Resolves the lineage of every template and row, keyed by VMID. Uses the guest's marker if it has one,
+ * otherwise its database row, and otherwise the legacy naming convention for replicas. All remaining
+ * templates are originals.
  */
 export function resolveLineage({ templates, rows, nodes, findFamily }: LineageInput): Map<number, Lineage> {
   const lineages = new Map<number, Lineage>();
@@ -103,7 +110,10 @@ export function resolveLineage({ templates, rows, nodes, findFamily }: LineageIn
   return new Map([...chains].map(([vmid, lineage]) => [vmid, flattenChain(lineage, chains)]));
 }
 
-/** Checks whether the template at a copy's source VMID is neither the copy's source nor a successor of that source. */
+/**
+ * Returns whether a copy's source VMID now belongs to an unrelated template, that is, neither the source nor
+ * a successor of the source.
+ */
 function isSourceReused(vmid: number, lineage: Lineage, index: LineageIndex): boolean {
   const { templates, rows, lineages, findFamily } = index;
   const source = lineage.sourceVmid === undefined ? undefined : templates.get(lineage.sourceVmid);
@@ -213,9 +223,9 @@ function lineageFromRow({
 }
 
 /**
- * Makes the newest transferred copy of a remote original the local source. Older copies and their replicas
- * become its outdated replicas, so each is replaced before it is removed. Copies of unrelated templates that
- * shared a VMID do not replace each other.
+ * Selects the newest transferred copy of each remote original as the source within this cluster. Older copies
+ * and their replicas become outdated replicas of that source, so each is replaced before it is removed.
+ * Copies of unrelated templates that shared a VMID do not replace each other.
  */
 function supersedeTransferredCopies(index: LineageIndex): Map<number, Lineage> {
   const { lineages, findFamily } = index;
@@ -242,7 +252,7 @@ function supersedeTransferredCopies(index: LineageIndex): Map<number, Lineage> {
   return renewed;
 }
 
-/** Points a replica of a replica, which the legacy application created, at the root source. */
+/** Resolves a chain of replicas to its root source. The legacy application created such chains. */
 function flattenChain(lineage: Lineage, lineages: ReadonlyMap<number, Lineage>): Lineage {
   const visited = new Set<number>();
   let source = lineage.sourceVmid;
@@ -267,7 +277,7 @@ function flattenChain(lineage: Lineage, lineages: ReadonlyMap<number, Lineage>):
   return { ...lineage, sourceVmid: source, sourceGeneration: undefined, sourceReused };
 }
 
-/** The properties that decide whether one template succeeds another. */
+/** The properties that determine whether one template is the successor of another. */
 export interface TemplateIdentity {
   readonly vmid: number;
   readonly name: string;

@@ -27,18 +27,18 @@ export interface Marker {
    * The marked guest's VMID. Clones inherit descriptions, so a marker with a different VMID does not apply.
    */
   vmid: number;
-  /** The lineage source: an original or a class base, never a replica. */
+  /** VMID of the source, which is an original or a class base, never a replica. */
   source: number;
   /** The source's generation when copying started: 16 hexadecimal digits, or `unknownGeneration`. */
   generation: string;
   classId?: number;
-  /** Set for an `arrival`. If absent, `source` is in the guest's own cluster. */
+  /** The transfer that created an `arrival`. Without it, `source` is in the guest's own cluster. */
   passage?: MarkerTransfer;
   /** Token of the step that created the guest: up to 64 letters, digits, `-` and `_`. */
   token: string;
 }
 
-/** Marker placeholder for an unknown source generation. */
+/** The value stored in a marker if the source's generation is unknown. */
 export const unknownGeneration = '0'.repeat(16);
 
 /** Marker token for class bases that were registered instead of created by a run. */
@@ -99,8 +99,8 @@ export function stripMarkers(description = ''): string {
 }
 
 /**
- * Appends a marker to the source's description. The text is truncated to fit Proxmox's limit; the marker
- * never is.
+ * Appends a marker to the source's description. If the result would exceed Proxmox's limit, the description
+ * is truncated and the marker is kept intact.
  */
 export function markDescription(description: string | undefined, marker: Marker): string {
   const line = formatMarker(marker);

@@ -33,7 +33,10 @@ export function isReplicaOf(replica: RowRef, source: RowRef): Sql {
   ]);
 }
 
-/** Excludes an existing template at the source VMID of an orphan: that template only reuses the VMID. */
+/**
+ * Builds the condition that keeps an orphaned replica from matching an unrelated template that has reused its
+ * source's VMID.
+ */
 export function isNotReused(source: RowRef, replica: RowRef): Sql {
   return sql`(${replica.column('state')} <> 'ORPHANED' OR ${source.column('state')} = 'MISSING')`;
 }

@@ -11,7 +11,7 @@ export interface RecordedCluster {
   name: string;
   host: string;
   port?: number;
-  /** Epoch milliseconds. */
+  /** The current time in epoch milliseconds. */
   now: number;
 }
 
@@ -27,11 +27,11 @@ export type ClusterEvent = Prisma.HubEventUncheckedCreateInput | undefined;
 
 /**
  * Updates the cluster row from a scan. An unreachable cluster keeps its last known details. The first
- * statement updates the scan times, which locks the row and serializes concurrent servers.
+ * statement updates the scan times, which locks the row against other servers.
  *
- * @returns Undefined, with nothing written, if a newer scan is already recorded (this server may have
- * stalled). Otherwise the event, which the caller must insert last, because the webhook queue locks the
- * change table before the event table.
+ * @returns The cluster event, which the caller must insert last, because the webhook queue locks the change
+ * table before the event table. If a newer scan is already recorded, for example because this server stalled,
+ * writes nothing and returns undefined.
  */
 export async function recordCluster(
   database: Database,
@@ -66,8 +66,8 @@ export async function recordCluster(
 const maxClockSkewMs = 300_000;
 
 /**
- * Matches if the last scan is not newer than this one, or still has the invalid future timestamp that was
- * read earlier.
+ * Builds a filter that matches the cluster unless a newer scan is already recorded. If `lastScan` is
+ * implausibly far in the future, it does not count as newer.
  */
 function whereLastScanIsOlder({
   at,

@@ -42,14 +42,14 @@ export interface RowContext {
   host: string;
   /** Classes in the database. A marker may reference a class that no longer exists. */
   classIds: ReadonlySet<number>;
-  /** Excludes deleted classes, which release their registered templates. */
+  /** IDs of classes that are not deleted. Deleting a class releases its registered templates. */
   activeClassIds: ReadonlySet<number>;
   /** Clusters in the database. A marker may reference a cluster that was never configured. */
   clusterIds: ReadonlySet<string>;
   templatesByVmid: ReadonlyMap<number, ObservedTemplate>;
 }
 
-/** Maps an observed template to row columns. Unknown values are omitted so that the row keeps them. */
+/** Maps an observed template to columns. Omits unknown values so that the stored values are kept. */
 export function toTemplateColumns(
   template: ObservedTemplate,
   { row, lineage, state }: { row: TemplateRow | undefined; lineage: Lineage; state: TemplateRow['state'] },
@@ -130,7 +130,10 @@ function toDetailColumns(
   };
 }
 
-/** Returns undefined, which leaves the column unchanged, if any storage is not visible. */
+/**
+ * Returns whether all named storages are shared. If any storage is not visible, returns undefined so that the
+ * column stays unchanged.
+ */
 function isShared(
   names: readonly string[],
   node: string,

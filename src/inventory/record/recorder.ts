@@ -34,7 +34,7 @@ export interface RecordSummary {
   isRecorded: boolean;
   /** Number of templates whose `lastVerifiedAt` was updated. */
   verified: number;
-  /** In insertion order. */
+  /** The recorded changes, in insertion order. */
   changes: RecordedChange[];
 }
 
@@ -105,14 +105,14 @@ async function recordResources(
 }
 
 /**
- * Detaches rebuilt templates from their family version until they are matched again, because they may be a
- * newer version.
+ * Clears the family version of each rebuilt template, because the rebuild may be a newer version. The version
+ * is assigned again when templates are next matched to families.
  */
 async function unassignVersions(database: Database, { changes }: TemplateChanges): Promise<void> {
   const rebuilt = changes.flatMap(({ kind, rowId }) => (kind === 'REBUILT' ? (rowId ?? []) : []));
   if (rebuilt.length > 0)
     await database.template.updateMany({ where: { id: { in: rebuilt } }, data: { versionId: null } });
-  // A new name may mean a different version, to which the retirement does not apply.
+  // A renamed template may be a different version, which must not inherit the old version's retirement.
   const renamed = changes.flatMap(({ kind, rowId }) => (kind === 'RENAMED' ? (rowId ?? []) : []));
   for (const ids of chunk(renamed))
     await database.template.updateMany({
@@ -137,8 +137,8 @@ async function writeRows(database: Database, diff: TemplateChanges, at: Date): P
 }
 
 /**
- * Uses one raw statement so that verification does not count as a row modification. The IDs come from the
- * database and are safe to inline.
+ * Updates `lastVerifiedAt` with one raw SQL statement, so that the rows do not count as modified. The IDs
+ * come from the database and are safe to inline.
  */
 async function markVerified(database: Database, ids: readonly number[], at: Date): Promise<void> {
   await database.$executeRaw(

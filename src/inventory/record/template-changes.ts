@@ -89,7 +89,8 @@ function isNewer({ lastVerifiedAt, imported }: TemplateRow, at: number): boolean
 }
 
 /**
- * Chooses among duplicate legacy rows for a VMID: the row on the template's current node, or else the oldest.
+ * Chooses one of several legacy rows that have the same VMID. Prefers the row that names the template's
+ * current node, then the oldest row.
  */
 function choosePrimaryRow(
   rows: readonly TemplateRow[],
@@ -181,8 +182,8 @@ function updateRow(row: TemplateRow, columns: Partial<ScannedColumns>, result: T
 }
 
 /**
- * Updates a template that could not be read. The cluster still reports its node, and its source determines
- * whether it is outdated.
+ * Updates the row of a template whose configuration could not be read. The node comes from the cluster's
+ * resource list, and the template's source determines whether the template is outdated.
  */
 function updateUnobservedRow(
   row: TemplateRow,

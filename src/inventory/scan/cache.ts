@@ -24,7 +24,7 @@ export function createTemplateCache(): TemplateCache {
   return { guests: new GuestCache(), free: new Set(), taken: new Set(), versions: new Map() };
 }
 
-/** Returns a key that changes with any listed configuration field. The pool is not included. */
+/** Returns a key that changes whenever a guest's listed settings change, except for its pool. */
 export function fingerprintRow(row: ListedGuest): string {
   const { kind, node, name, tags, lock, cores, memory, diskSize } = row;
   return JSON.stringify([kind, node, name, [...tags].sort(), lock, cores, memory, diskSize]);
@@ -34,7 +34,7 @@ export function fingerprintRow(row: ListedGuest): string {
 export interface CachedGuest {
   /** Fingerprint of the resource list row at read time. */
   fingerprint: string;
-  /** Epoch milliseconds. */
+  /** When the configuration was read, in epoch milliseconds. */
   readAt: number;
   name: string;
   tags: string[];

@@ -23,8 +23,8 @@ export interface ClusterLists {
 const connectionErrorCodes = ['UNREACHABLE', 'TLS_UNTRUSTED', 'TIMEOUT'] as const;
 
 /**
- * Requests the cluster status. This must be the first request of a scan, because it triggers failover from a
- * node without quorum, whose lists are stale.
+ * Requests the cluster status. This must be the first request of a scan: if the responding node has no
+ * quorum, its lists are stale, and this request makes the client switch to another node.
  */
 export async function requestStatus(
   client: ProxmoxClient,
@@ -36,8 +36,8 @@ export async function requestStatus(
 }
 
 /**
- * Returns the connection failure that ends the scan, or undefined if the cluster responded, even with an
- * error.
+ * Returns the connection failure that ends the scan. Returns undefined if the cluster sent any response,
+ * including an error response.
  */
 export function findConnectionFailure(status: PromiseSettledResult<ClusterStatus>): ScanFailure | undefined {
   const isUnreachable =
@@ -109,7 +109,7 @@ async function readVisibility(
   }
 }
 
-/** Reports an empty list as hidden unless the account has the privilege to audit it. */
+/** Reports resources as hidden if their list is empty and the account may not audit them. */
 export function computeVisibility(
   { guests, storages }: Pick<ClusterResources, 'guests' | 'storages'>,
   permissions: Permissions,

@@ -118,7 +118,10 @@ function replaceNode(observation: ClusterObservation, live: LiveNode): ClusterOb
   };
 }
 
-/** Rereads sources on other nodes, because a rebuild may not be visible in any list. */
+/**
+ * Rereads the source templates that are not on the plan's target nodes, because guest lists may not show that
+ * a template was rebuilt.
+ */
 async function rereadSources(
   observation: ClusterObservation,
   options: ConfirmOptions,

@@ -10,7 +10,7 @@ import { parseMarker } from '../lineage/marker.ts';
 import { toScanFailure, type ScanFailure, type TemplateDetails } from '../observation.ts';
 import { fingerprintRow, type CachedGuest, type ListedGuest, type TemplateCache } from './cache.ts';
 
-/** The result of reading a possible template's configuration. */
+/** The result of reading the configuration of a guest that may be a template. */
 export interface GuestReadResult {
   row: GuestResource;
   /** Undefined if the read failed or the node is not online. */
@@ -58,8 +58,9 @@ async function readGuestCached(row: GuestResource, options: GuestReadOptions): P
 }
 
 /**
- * Checks whether a cache entry is usable. Entries expire because a rebuild may not be visible in any list.
- * They are also stale if the listed template flag, which lags by about 10 s, is missing or disagrees.
+ * Returns whether a cache entry is still usable. Entries expire because guest lists may not show that a
+ * template was rebuilt. An entry is also stale if the template flag in the list is missing or differs from
+ * the cached value. That flag lags by about 10 s.
  */
 function isFresh(cached: CachedGuest, row: ListedGuest, notBefore: number): boolean {
   const agrees = row.template === (cached.details !== undefined);
@@ -116,9 +117,12 @@ export function toTemplateDetails(
   };
 }
 
-/** VMIDs beyond this limit remain unconfirmed until the next scan. */
+/** Maximum number of VMIDs to probe per scan. The rest stay unconfirmed until the next scan. */
 const maxProbesPerScan = 50;
-/** This many used VMIDs prove that the guest list is filtered, so probing stops. */
+/**
+ * Probing stops once this many unlisted VMIDs turn out to be in use, because that proves that the guest list
+ * is filtered.
+ */
 const maxUsedVmids = 3;
 
 interface VmidProbeOptions {
@@ -153,12 +157,12 @@ export async function findFreeVmids(
   return free;
 }
 
-/** Checks Proxmox's VMID range. Legacy rows may contain values outside it. */
+/** Returns whether a VMID is in the range that Proxmox allows. Legacy rows may be out of range. */
 function isValidVmid(vmid: number): boolean {
   return vmid >= 100 && vmid <= 999_999_999;
 }
 
-/** Treats a failed request as "in use", because it does not prove that the VMID is free. */
+/** Returns whether Proxmox confirms that the VMID is free. Returns false if the request fails. */
 async function isVmidFree(client: ProxmoxClient, vmid: number, signal?: AbortSignal): Promise<boolean> {
   try {
     return (await getNextId(client, { vmid, signal })) === vmid;

@@ -26,7 +26,10 @@ export function observeNodes(resources: ClusterResources, status: ClusterStatus 
   });
 }
 
-/** Requires both membership (live) and statistics (up to 10 s old) to report a node as online. */
+/**
+ * Determines a node's state from the live cluster membership and from statistics that are up to 10 s old. The
+ * node is offline if either source says so.
+ */
 function decideState(row: NodeResource | undefined, member: ClusterMember | undefined): ObservedNodeState {
   if (member?.online === false || row?.status === 'offline') return 'OFFLINE';
   return row?.status === 'online' ? 'ONLINE' : 'UNKNOWN';
@@ -57,7 +60,7 @@ export function observeStorages(resources: ClusterResources): ObservedStorage[] 
     .sort((a, b) => compareStrings(a.node, b.node) || compareStrings(a.name, b.name));
 }
 
-/** Versions expire because a node can be upgraded without a restart. */
+/** How long a node's version is cached. A node can be upgraded without a restart. */
 const versionMaxAgeMs = 3_600_000;
 const versionTimeoutMs = 5_000;
 

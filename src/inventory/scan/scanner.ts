@@ -28,7 +28,7 @@ export interface ObserveOptions {
   clock: Clock;
   /** Maximum age of a cached template configuration. Default: 10 minutes. */
   maxAgeMs?: number;
-  /** Limits concurrent scans across clusters. Acquired only after the cluster has responded. */
+  /** Limits concurrent scans across clusters. A scan takes a slot only after its cluster responds. */
   limiter?: Pick<Limiter, 'run'>;
   signal?: AbortSignal;
 }
@@ -36,9 +36,9 @@ export interface ObserveOptions {
 const defaultMaxAgeMs = 10 * 60_000;
 
 /**
- * Scans a cluster. Sends three cluster-wide requests, one per new or changed template, one per tracked
- * template that is no longer listed, and occasionally one per node for its version. An unreachable cluster is
- * reported in the result; the promise rejects only on abort.
+ * Scans a cluster with three cluster-wide requests, plus one request for each template that is new, changed
+ * or no longer listed. Occasionally also requests each node's version. An unreachable cluster is reported in
+ * the result; the promise rejects only if the scan is aborted.
  */
 export async function observeCluster(options: ObserveOptions): Promise<ClusterObservation> {
   const { client, clusterId, cache, clock, limiter, signal } = options;
@@ -114,7 +114,7 @@ function listMarkerSources(read: readonly GuestReadResult[]): number[] {
   return markers.flatMap(({ source, passage }) => (passage === undefined ? source : []));
 }
 
-/** Evicts unlisted guests and removes listed VMIDs from the free set. */
+/** Evicts cached guests that are no longer listed, and stops treating listed VMIDs as free. */
 function pruneCache(cache: TemplateCache, guests: readonly GuestResource[]): void {
   const listed = new Set(guests.map(({ vmid }) => vmid));
   cache.guests.retainOnly(listed);
@@ -133,7 +133,7 @@ export interface ScanData {
   lists: ClusterLists;
   resources: ClusterResources;
   nodes: readonly ObservedNode[];
-  /** Possible templates on online nodes. */
+  /** Read results for the guests on online nodes that may be templates. */
   guestReads: readonly GuestReadResult[];
   /** Templates on nodes that are not online. */
   unseen: readonly GuestResource[];
@@ -177,7 +177,7 @@ export function assembleObservation(collected: ScanData): ClusterObservation {
   };
 }
 
-/** Finds guests that are not templates. The resource list and the configuration must agree. */
+/** Finds guests that are not templates according to both the resource list and their configuration. */
 function findFormerTemplates(guestReads: readonly GuestReadResult[]): number[] {
   return guestReads
     .filter(({ row, read }) => row.template === false && read && !read.details)
@@ -217,7 +217,7 @@ function toOfflineTemplate(row: GuestResource, cache: TemplateCache): ObservedTe
   return { vmid, kind, node, name, tags, pool, lock, seen: false, details: cached?.details };
 }
 
-/** Merges list rows with configurations. Configurations take precedence because the lists lag. */
+/** Merges resource list entries with guest configurations, preferring the more recent configurations. */
 function toObservedGuests(
   rows: readonly GuestResource[],
   guestReads: readonly GuestReadResult[],

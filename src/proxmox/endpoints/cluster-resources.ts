@@ -15,23 +15,26 @@ export interface GuestResource {
   /** `running`, `stopped`, `unknown` (no statistics) or a QEMU state. */
   status: string;
   name?: string;
-  /** Undefined means unknown, not false. */
+  /** Whether the guest is a template, or undefined if that is unknown. */
   template?: boolean;
   tags: string[];
   lock?: string;
   pool?: string;
   cores?: number;
-  /** Bytes. */
+  /** Memory in bytes. */
   memory?: number;
   /** Boot disk size, in bytes. */
   diskSize?: number;
-  /** Seconds. */
+  /** Uptime in seconds. */
   uptime?: number;
 }
 
 export interface NodeResource {
   node: string;
-  /** `offline`: left the cluster's membership; `unknown`: a member whose statistics are missing. */
+  /**
+   * The node's status. `offline` means that the node has dropped out of the cluster, and `unknown` that it is
+   * a member but reports no statistics.
+   */
   status: string;
   cores?: number;
   /** CPU utilization across all cores, from 0 to 1. */
@@ -39,7 +42,7 @@ export interface NodeResource {
   /** Used and total memory, in bytes. */
   memoryUsed?: number;
   memory?: number;
-  /** Seconds. */
+  /** Uptime in seconds. */
   uptime?: number;
 }
 
@@ -51,7 +54,7 @@ export interface StorageResource {
   shared: boolean;
   type?: string;
   content: string[];
-  /** Bytes. */
+  /** Used space in bytes. */
   used?: number;
   total?: number;
 }

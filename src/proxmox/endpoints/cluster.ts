@@ -6,9 +6,9 @@ import { integer, listOf, maybe, maybeFlag, text } from '../lenient-schemas.ts';
 
 export interface ClusterMember {
   name: string;
-  /** 0 on a stand-alone node. */
+  /** The node's ID in the cluster, or 0 on a standalone node. */
   nodeId: number;
-  /** Missing until the node has announced it. */
+  /** The node's IP address. Undefined until the node has announced it to the cluster. */
   ip?: string;
   online: boolean;
   /** True for the responding node. */
@@ -60,7 +60,10 @@ export function getNextId(
   return client.call(get('/cluster/nextid', integer, { parameters: { vmid }, ...options }));
 }
 
-/** Example status of an `lrm` row: `pve1 (maintenance mode, Fri Nov 27 22:31:42 2026)`. */
+/**
+ * The HA status response. An `lrm` row has a status such as `pve1 (maintenance mode, Fri Nov 27 22:31:42
+ * 2026)`.
+ */
 const haStatusResponse = listOf(
   z.object({ type: maybe(text), node: maybe(text), status: maybe(text) }),
 ).transform((rows) =>
@@ -97,7 +100,7 @@ export function listMappings(client: ProxmoxClient, type: string, options?: Call
 
 /** A Proxmox storage replication job. */
 export interface ReplicationJob {
-  /** `<vmid>-<number>`. */
+  /** The job ID, in the format `<vmid>-<number>`. */
   id: string;
 }
 

@@ -20,13 +20,13 @@ export interface GuestConfig {
   ostype?: string;
   cores?: number;
   sockets?: number;
-  /** MiB. */
+  /** Memory in MiB. */
   memory?: number;
   /** Parent snapshot of the current state. */
   parent?: string;
   /** Creation time, in epoch seconds (VMs only). */
   createdAt?: number;
-  /** Regenerated for every clone (VMs only). */
+  /** The VM's UUID, which Proxmox regenerates for every clone. Containers have none. */
   uuid?: string;
   disks: Disk[];
   /** All scalar options, as strings. */

@@ -3,24 +3,24 @@ import { guestPath, type GuestAddress } from '../guests/address.ts';
 import type { CallOptions, Parameters } from '../http/call.ts';
 import { upidSchema } from '../tasks/upid.ts';
 
-/** Undefined parameters are omitted, so Proxmox's defaults apply. */
+/** Parameters of a clone request. Proxmox uses its defaults for those that are undefined. */
 export interface CloneParameters {
   newid: number;
   /** A VM's name or a container's host name. */
   name?: string;
   /** Defaults to the source's description. Tags are always inherited. */
   description?: string;
-  /** By default, templates get a linked clone and other guests a full clone. */
+  /** Whether to create a full clone. Defaults to false for templates and true for other guests. */
   full?: boolean;
   /** Target node. Fails with `TARGET_NEEDS_SHARED` unless all source storages are shared. */
   target?: string;
-  /** Full clones only. */
+  /** Target storage. Applies only to full clones. */
   storage?: string;
-  /** VMs only. */
+  /** Target disk format. Applies only to VMs. */
   format?: 'raw' | 'qcow2' | 'vmdk';
   pool?: string;
   snapname?: string;
-  /** KiB/s. */
+  /** Bandwidth limit in KiB/s. */
   bwlimit?: number;
 }
 
@@ -28,7 +28,7 @@ export interface MigrateParameters {
   target: string;
   /** Target storage for local volumes, or a mapping such as `a:b,c:d`. */
   targetStorage?: string;
-  /** KiB/s. */
+  /** Bandwidth limit in KiB/s. */
   bwlimit?: number;
   online?: boolean;
   withLocalDisks?: boolean;
@@ -47,7 +47,7 @@ export function cloneGuest(
   return startTask(client, guestPath(guest, 'clone'), parameters, { signal, timeoutMs });
 }
 
-/** Starts a migration, which includes a stopped guest's local disks. Returns the UPID. */
+/** Starts a migration and returns its UPID. A stopped guest's local disks are moved with it. */
 export function migrateGuest(
   client: ProxmoxClient,
   guest: GuestAddress,
@@ -103,7 +103,7 @@ export function deleteGuest(
 export interface DeleteParameters {
   /** Also removes the guest from backup jobs, replication jobs and HA. */
   purge?: boolean;
-  /** Searches every storage for volumes with this VMID, which is slow. */
+  /** Also deletes unreferenced volumes with this VMID. This is slow: every storage is searched. */
   destroyUnreferencedDisks?: boolean;
 }
 
@@ -145,7 +145,8 @@ export interface RemoteEndpoint {
   /** `user@realm!tokenid=secret`. Passwords are not supported. */
   token: string;
   /**
-   * Colon-separated SHA-256 certificate fingerprint. If omitted, the source node must trust the issuing CA.
+   * The target's SHA-256 certificate fingerprint, separated by colons. Without a fingerprint, the source node
+   * must trust the CA that issued the certificate.
    */
   fingerprint?: string;
 }
@@ -158,7 +159,7 @@ export interface RemoteMigration {
   storage: string;
   /** Bridge mapping. Required for VMs, even those without a network device. */
   bridge?: string;
-  /** KiB/s. */
+  /** Bandwidth limit in KiB/s. */
   bwlimit?: number;
 }
 

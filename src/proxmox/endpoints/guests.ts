@@ -13,11 +13,11 @@ export interface GuestRow {
   tags: string[];
   lock?: string;
   cores?: number;
-  /** Bytes. */
+  /** Memory in bytes. */
   memory?: number;
   /** Boot disk size, in bytes. */
   diskSize?: number;
-  /** Seconds. */
+  /** Uptime in seconds. */
   uptime?: number;
 }
 

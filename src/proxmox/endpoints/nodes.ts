@@ -4,16 +4,16 @@ import { buildPath, get, type CallOptions } from '../http/call.ts';
 import { listOf, maybe, text } from '../lenient-schemas.ts';
 
 export interface Version {
-  /** `9.2.11` */
+  /** The full version, such as `9.2.11`. */
   version: string;
-  /** `9.2` */
+  /** The major and minor version, such as `9.2`. */
   release: string;
   repoid: string;
 }
 
 const versionResponse = z.object({ version: text, release: text, repoid: text });
 
-/** Fetches the responding node's version. Nodes may differ during an upgrade. */
+/** Fetches the responding node's version. During an upgrade, other nodes may run another version. */
 export function getVersion(client: ProxmoxClient, options?: CallOptions): Promise<Version> {
   return client.call(get('/version', versionResponse, options));
 }

@@ -18,7 +18,7 @@ export interface StorageVolume {
   volume: string;
   content?: string;
   format?: string;
-  /** Bytes. */
+  /** Size in bytes. */
   size?: number;
   vmid?: number;
   /** Base volume of a linked clone. The format depends on the storage type. */
@@ -52,7 +52,8 @@ const volume = z
   .transform(({ volid, ...rest }): StorageVolume => ({ volume: volid, ...rest }));
 
 /**
- * Lists a storage's volumes on one node. Disk images require Datastore.Audit and privileges on their guests.
+ * Lists a storage's volumes on one node. Listing disk images requires Datastore.Audit and privileges on the
+ * guests that own them.
  */
 export function listStorageContent(
   client: ProxmoxClient,

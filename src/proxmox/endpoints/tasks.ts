@@ -11,7 +11,10 @@ interface TaskOrigin {
   type: string;
   /** Usually a VMID. For a clone, the source VMID. */
   id?: string;
-  /** The user who started the task, or the full token ID if the value comes from a token's UPID. */
+  /**
+   * The user who started the task. If the task was started with an API token and this field is parsed from
+   * the UPID, it holds the full token ID.
+   */
   user: string;
   startTime: number;
 }
@@ -31,13 +34,13 @@ export interface TaskLog {
 }
 
 export interface TaskFilter {
-  /** `archive` is the server's default: finished tasks only. */
+  /** Which tasks to list. Proxmox defaults to `archive`, which contains only finished tasks. */
   source?: 'all' | 'active' | 'archive';
   /** Matches the task's ID, which for a clone is the source VMID. */
   vmid?: number;
-  /** For instance `qmclone`. */
+  /** The task type to list, such as `qmclone`. */
   typefilter?: string;
-  /** Seconds since the epoch. */
+  /** The earliest start time to include, in epoch seconds. */
   since?: number;
   limit?: number;
 }

@@ -2,11 +2,11 @@ import { compareStrings } from '../../lib/compare.ts';
 
 /** A drive or mount point of a guest's configuration. */
 export interface Disk {
-  /** `scsi0`, `efidisk0`, `unused1`, `rootfs`, `mp0` … */
+  /** The configuration key, such as `scsi0`, `efidisk0`, `unused1`, `rootfs` or `mp0`. */
   drive: string;
   /** Storage ID; undefined for an empty CD drive, a host CD drive or a host path. */
   storage?: string;
-  /** Full volume ID, such as `local:100/base-100-disk-0.qcow2`; undefined if `storage` is. */
+  /** Full volume ID, such as `local:100/base-100-disk-0.qcow2`. Set only if `storage` is set. */
   volume?: string;
   /** Size in bytes, if the configuration specifies it. */
   size?: number;
@@ -73,8 +73,8 @@ export function parseSize(size: string | undefined): number | undefined {
 }
 
 /**
- * Separates the volume from the options. The volume has no key, or the key `file` (VM) or `volume`
- * (container).
+ * Splits a drive value into its volume and its options. The volume appears either without a key or under the
+ * key `file` (VMs) or `volume` (containers).
  */
 function splitValue(value: string): [source: string, options: Record<string, string>] {
   const options: Record<string, string> = {};

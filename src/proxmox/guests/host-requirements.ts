@@ -3,7 +3,7 @@ import type { GuestKind } from './address.ts';
 
 /** A host device passed through to a guest. */
 export interface HostDevice {
-  /** `usb0`, `hostpci1`, `serial0`… */
+  /** The configuration key, such as `usb0`, `hostpci1` or `serial0`. */
   key: string;
   /** True if cloning the guest requires a root@pam password login. */
   rootOnly: boolean;
@@ -21,9 +21,9 @@ export interface NetworkCard {
 
 /** A file on a storage that the guest needs in order to start. */
 export interface RequiredFile {
-  /** `hookscript` or `cicustom`. */
+  /** The option that references the file: `hookscript` or `cicustom`. */
   key: string;
-  /** `local:snippets/user.yaml`. */
+  /** The file's volume ID, such as `local:snippets/user.yaml`. */
   volume: string;
   storage: string;
 }

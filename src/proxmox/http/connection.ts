@@ -12,10 +12,10 @@ export type TlsTrust =
 
 /** An API token, or a user and password. The token takes precedence. */
 export interface ProxmoxCredentials {
-  /** `name@realm`, for instance `root@pam`. */
+  /** The user in the format `name@realm`, such as `root@pam`. */
   user?: string;
   password?: string;
-  /** `user@realm!tokenid=secret`. */
+  /** The API token in the format `user@realm!tokenid=secret`. */
   token?: string;
 }
 

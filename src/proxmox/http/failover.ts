@@ -8,7 +8,7 @@ import {
   type TransportResponse,
 } from './transport.ts';
 
-/** Lifetime of a fallback node's quorum check. It is short because the node can lose quorum at any time. */
+/** How long a fallback node's quorum status is cached. The node can lose quorum at any time. */
 const quorumTtlMs = 10_000;
 
 /**
@@ -58,8 +58,9 @@ export function createFailover(listNodes: () => readonly [FailoverNode, ...Failo
 }
 
 /**
- * Picks the nodes to try if all are unreachable: the first and the least recently checked. Trying all could
- * exceed the request timeout, and the rotation eventually finds any recovered node.
+ * Picks two nodes to try when all nodes are unreachable: the first node and the least recently checked node.
+ * Trying every node could exceed the request timeout. The second choice rotates, so a recovered node is
+ * eventually found.
  */
 function pickUnreachable([first, ...others]: readonly [
   FailoverNode,
@@ -69,8 +70,8 @@ function pickUnreachable([first, ...others]: readonly [
 }
 
 /**
- * Checks whether a node's quorum check is current. Every scan checks the first node, so its result does not
- * expire while it is healthy.
+ * Returns whether a node's cached quorum status is still valid. The first node's status does not expire while
+ * that node is healthy, because every scan checks it.
  */
 function hasFreshQuorum(node: FailoverNode, first: FailoverNode): boolean {
   return node.wasQuorumCheckedWithin(node === first && node.rank === 0 ? Infinity : quorumTtlMs);
@@ -104,11 +105,14 @@ export interface NodeTransport {
   readonly transport: Transport;
 }
 
-/** Ordered best first. A DEGRADED node responds but has not confirmed quorum since its last failure. */
+/**
+ * Node health states, from best to worst. A DEGRADED node responds but has not confirmed quorum since its
+ * last failure.
+ */
 const healthStates = ['HEALTHY', 'DEGRADED', 'UNREACHABLE'] as const;
 type NodeHealth = (typeof healthStates)[number];
 
-/** A running node times out requests after 30 s, so waiting much longer is pointless. */
+/** How long to wait for one node. Proxmox itself aborts requests after 30 s. */
 const nodeTimeoutMs = 35_000;
 /** Minimum interval between background quorum checks of a node. */
 const recheckIntervalMs = 60_000;
@@ -129,7 +133,7 @@ export class FailoverNode {
     this.#clock = clock;
   }
 
-  /** Lower is healthier. */
+  /** The node's health as a number. A lower number means a healthier node. */
   get rank(): number {
     return healthStates.indexOf(this.#health);
   }
@@ -165,7 +169,8 @@ export class FailoverNode {
   }
 
   /**
-   * Returns the response or the transport error. The per-node timeout applies only to idempotent requests.
+   * Sends a request to this node and returns the response or the transport error. The per-node timeout
+   * applies only to idempotent requests.
    */
   async send(request: TransportRequest): Promise<TransportResponse | TransportError> {
     const { endpoint, transport } = this.#connection;

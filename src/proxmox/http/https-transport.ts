@@ -88,7 +88,10 @@ function createHostTransport(options: TrustedAgentOptions): HttpsTransport {
   return { transport, close: () => agent.destroy() };
 }
 
-/** Copies only the code and message, because got's errors contain the request and its credentials. */
+/**
+ * Converts an error from the `got` library to a `TransportError`. Copies only the code and message, because
+ * the original error contains the request and its credentials.
+ */
 function toTransportError(error: unknown): TransportError {
   if (error instanceof TransportError) return error;
   if (!(error instanceof RequestError)) {

@@ -18,7 +18,7 @@ export interface MemberDiscoveryOptions {
   readonly open: (ip: string, tls: TlsTrust) => NodeConnection;
 }
 
-/** Membership and certificates rarely change. */
+/** How often to refresh the member list. Members and their certificates rarely change. */
 const refreshIntervalMs = 3_600_000;
 
 /** Discovers additional failover nodes from the cluster's member list. */
@@ -102,7 +102,7 @@ export interface Member {
   readonly ip: string;
 }
 
-/** Real Proxmox clusters rarely exceed this size. */
+/** Maximum number of members to discover. Proxmox clusters are rarely larger. */
 const maxMembers = 64;
 
 const statusRow = z.object({ name: maybeNonEmpty, ip: maybeNonEmpty, local: maybeFlag });

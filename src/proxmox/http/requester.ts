@@ -162,8 +162,8 @@ export class Requester {
 }
 
 /**
- * Puts parameters in the query string for GET and DELETE, and otherwise in a form body with an explicit
- * length.
+ * Builds the HTTP request. GET and DELETE send their parameters in the query string. Other methods send a
+ * form body with a Content-Length header.
  */
 function buildRequest(call: Call<unknown>, authorization: Authorization['headers']): TransportRequest {
   const { method, path, parameters } = call;
@@ -193,7 +193,7 @@ function throughLimiters<Result>(
 export interface ObservedCall {
   readonly clusterId: string;
   readonly method: string;
-  /** Excludes the query string. */
+  /** The request path, without the query string. */
   readonly path: string;
   readonly code: 'OK' | ProxmoxErrorCode;
   readonly seconds: number;

@@ -84,12 +84,12 @@ function decodingError(message: string): TransportError {
 
 /** Limits that stop a malicious or broken server from exhausting memory. Real responses are far smaller. */
 export const responseLimits = {
-  /** Applies before and after decompression. Enough for 100,000 rows. */
+  /** Maximum body size, both before and after decompression. Large enough for 100,000 rows. */
   bytes: 48 * 1024 ** 2,
   rows: 100_000,
-  /** Total number of JSON objects, arrays and members. */
+  /** Maximum total number of JSON objects, arrays and members. */
   values: 4_000_000,
-  /** Only this much of an error response is parsed. */
+  /** Maximum number of characters to parse from an error response. */
   failureCharacters: 65_536,
   /** Maximum length of a server message in an error. */
   messageCharacters: 2000,

@@ -25,8 +25,8 @@ type ConnectionCallback = (error: Error | null, socket: Duplex) => void;
 const idleMs = 4_000;
 
 /**
- * A keep-alive agent that releases a socket only after verifying the server certificate, so credentials never
- * reach an untrusted server.
+ * A keep-alive agent that verifies the server certificate before any request can use the socket, so
+ * credentials never reach an untrusted server.
  */
 export class TrustedAgent extends Agent {
   readonly #trust: TrustedAgentOptions;
@@ -95,7 +95,7 @@ export interface ServerCertificate {
   pem: string;
   subject: string;
   issuer: string;
-  /** In the format `Nov 23 00:00:00 2026 GMT`. */
+  /** Start of the validity period, in the format `Nov 23 00:00:00 2026 GMT`. */
   validFrom: string;
   validTo: string;
 }

@@ -9,7 +9,7 @@ export interface TransportRequest {
   /** Percent-encoded path and query string, starting with `/api2/json`. */
   path: string;
   headers: Readonly<Record<string, string>>;
-  /** Form-encoded; POST and PUT only. */
+  /** The form-encoded body of a POST or PUT request. */
   body?: string;
   signal?: AbortSignal;
   /** Called before the request is sent to each node. Throw to cancel the request. */
@@ -31,7 +31,10 @@ export interface TransportResponse {
  */
 export type Transport = (request: TransportRequest) => Promise<TransportResponse>;
 
-/** `connect`: the server cannot have seen the request. `exchange`: it may have. */
+/**
+ * The stage at which a request failed. The server cannot have received the request during `connect`, but may
+ * have received it during `exchange`.
+ */
 export type TransportPhase = 'connect' | 'exchange';
 
 /**

@@ -1,7 +1,4 @@
-/**
- * Messages that report a failure without its cause, including those of commands that failed because of a
- * broken pipe.
- */
+/** Patterns for messages that report a failure but not its cause, such as a broken pipe. */
 const vaguePatterns: readonly RegExp[] = [
   /^(?:(?:clone|copy|migration|rsync|restore) failed\.?)?$/i,
   /^migration (?:aborted|problems)$/,
@@ -76,7 +73,7 @@ function isSpecific({ text }: LogLine): boolean {
   return !isVague(text);
 }
 
-/** Picks the longest message as a fallback if none gives a reason. */
+/** Picks the longest message. Used if no message states the cause of the failure. */
 function pickLongest(lines: readonly LogLine[], end: string): string {
   return lines.reduce((best, { text }) => (text.length > best.length ? text : best), end);
 }
@@ -105,7 +102,7 @@ function parseLogLine(line: string): LogLine {
 const progress = /\d+ bytes \([^)]*\) (?:copied|transferred), [\d.]+ s, [\d.]+ [kMGT]?B\/s/g;
 const date = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d /;
 const sourceLocation = / at \/usr\/\S+ line \d+(?:, <\w+> line \d+)?\.?/g;
-/** Tunnel commands are stripped because they contain an entire guest configuration. */
+/** Matches tunnel commands, which are stripped because they contain a whole guest configuration. */
 const tunnelled = /tunnel command '\{.*\}' failed - (?:failed to handle '[^']*' command - )?/;
 const maxCommandLength = 60;
 

@@ -34,14 +34,14 @@ export interface WaitForTaskOptions {
 }
 
 const pollBackoff: Backoff = { firstMs: 250, maxMs: 5_000, factor: 1.5, jitter: [0.9, 1.1] };
-/** A task just started may not be found yet. */
+/** How long to tolerate "not found" errors, which Proxmox may return for a newly started task. */
 const startupGraceMs = 10_000;
 const tailLength = 40;
 const pageLength = 500;
 
 /**
- * Polls a task until it stops, backing off to every 5 s. Tolerates server restarts and temporary node outages.
- * A failed task is returned as a result; an abort rejects with the signal's reason.
+ * Polls a task until it stops, at intervals that grow to 5 s. Tolerates server restarts and temporary node
+ * outages. Resolves even if the task fails, and rejects with the signal's reason if aborted.
  *
  * @throws {ProxmoxError} On permanent errors such as `FORBIDDEN`, `UNAUTHENTICATED` or `MALFORMED_RESPONSE`.
  */
@@ -76,8 +76,8 @@ class StatusPoller {
   }
 
   /**
-   * Returns the status, undefined if it is temporarily unavailable, or a string with the reason for giving
-   * up.
+   * Fetches the task's status. Returns undefined if the status is temporarily unavailable. If polling should
+   * stop, returns the reason as a string.
    */
   async next(): Promise<TaskStatus | string | undefined> {
     const { upid, signal } = this.#options;
@@ -131,7 +131,7 @@ class LogReader {
     if (this.#options.onProgress) await this.#readPage();
   }
 
-  /** Reads to the end; returns the last lines. */
+  /** Reads the rest of the log and returns its last lines. */
   async readRest(): Promise<string[]> {
     let more = pageLength;
     while (more >= pageLength) more = await this.#readPage();

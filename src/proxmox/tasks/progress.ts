@@ -1,6 +1,6 @@
 /** Copy progress parsed from a task log. */
 export interface TaskProgress {
-  /** Bytes copied of the current disk. */
+  /** Number of bytes copied so far from the current disk. */
   transferred: number;
   /** Size of the current disk in bytes, if logged. */
   total?: number;
@@ -21,12 +21,15 @@ const size = String.raw`(\d+(?:\.\d+)?) ?([BKMGTP])(?:i?B)?`;
  */
 const transferredLine = new RegExp(String.raw`transferred ${size} of ${size} \((\d+(?:\.\d+)?)%\)`);
 
-/** Migration output: an optional size, dd's running byte count, `… records out`, and finally the total. */
+/**
+ * Matches the byte counts that `dd` prints during a migration. The log contains the disk size (optional), a
+ * running byte count, `… records out`, and finally the total.
+ */
 const copiedLine = /(\d+) bytes(?: \([^)]*\))? (?:copied|transferred)/;
 const recordsLine = /\d+\+\d+ records out$/;
 const formattingLine = /Formatting '.* size=(\d+)/;
 
-/** ZFS migration output: a size estimate, then one line per second. */
+/** Matches the size estimate of a ZFS migration, which then logs its progress once per second. */
 const estimateLine = new RegExp(String.raw`estimated size is ${size}`);
 const sentLine = new RegExp(String.raw`\d\d:\d\d:\d\d +${size} +\S+@\S+$`);
 
@@ -46,7 +49,10 @@ export function createProgressReader(): ProgressReader {
     return done === undefined ? undefined : measure(bytes(done, unit), announced);
   }
 
-  /** Reports 100% at the end, because format overhead makes the byte count differ from the announced size. */
+  /**
+   * Converts a byte count to progress. A finished disk always reports 100%, even though format overhead makes
+   * its byte count differ from the announced size.
+   */
   function measure(copied: number, total: number | undefined): TaskProgress | undefined {
     if (total === undefined) return { transferred: copied };
     if (total === 0) return undefined;

@@ -7,13 +7,13 @@ export interface Upid {
   pid: number;
   /** Start of the process in ticks since the node booted. */
   processStart: number;
-  /** Seconds since the epoch. */
+  /** The task's start time, in epoch seconds. */
   startTime: number;
-  /** For instance `qmclone`, `qmigrate`, `qmtemplate`, `qmdestroy`. */
+  /** The task type, such as `qmclone`, `qmigrate`, `qmtemplate` or `qmdestroy`. */
   type: string;
   /** Usually a VMID; for a clone, the source VMID. May be empty. */
   id: string;
-  /** User or token id, for instance `root@pam!hub`. */
+  /** The user or token ID, such as `root@pam!hub`. */
   user: string;
 }
 

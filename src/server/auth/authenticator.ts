@@ -21,7 +21,8 @@ export interface AuthenticatorOptions {
   /** Value of `API_TOKEN`, which grants the administrator role. */
   readonly apiToken: string | undefined;
   /**
-   * Whether the server listens on loopback only, which allows unauthenticated access until a token exists.
+   * Whether the server listens only on a loopback address. Such a server allows unauthenticated access until
+   * the first token is created.
    */
   readonly isLocal: boolean;
   /** Whether `TRUST_PROXY` is set, which disables access without a token. */
@@ -139,7 +140,7 @@ async function authenticateJwt(
   }
 }
 
-/** Maps a verified OIDC identity to a caller, or to a 403 response if it has no access. */
+/** Maps a verified OIDC identity to a caller, or to a 403 response if the user has no access. */
 function authenticateIdentity(identity: OidcIdentity, { config }: Oidc): AuthResult {
   const access = authorizeIdentity(identity, config);
   if ('caller' in access) return access;

@@ -103,7 +103,7 @@ function addAuthenticationHooks(
   });
 }
 
-/** Audit codes by HTTP status. */
+/** Maps an HTTP status to the error code that is recorded in the audit log. */
 const denialCodes: Readonly<Record<number, string>> = {
   401: 'UNAUTHENTICATED',
   403: 'FORBIDDEN',
@@ -115,8 +115,8 @@ const maxAuditPathLength = 200;
 const tokenLikeSegment = /[^/]{32,}/g;
 
 /**
- * Describes a denied request for the audit log. Rate-limited requests omit the path so that they share one
- * row.
+ * Describes a denied request for the audit log. The path is omitted for rate-limited requests, so that they
+ * are all counted in one row.
  */
 function describeRequest({ caller, ip: clientAddress, method, url }: FastifyRequest, code: string) {
   if (code === 'TOO_MANY_REQUESTS') return { caller, clientAddress, action: 'requests' };

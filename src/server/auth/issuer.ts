@@ -45,7 +45,7 @@ const requestTimeoutMs = 5000;
 
 export interface IssuerOptions {
   readonly config: OidcConfig;
-  /** Logs each outage once, and again on recovery. */
+  /** Receives one message when an issuer outage begins and another when it ends. */
   readonly logger: Pick<Logger, 'info' | 'warn'>;
 }
 

@@ -111,7 +111,7 @@ export type OidcClaims = Readonly<Record<string, unknown>>;
 /** The authorized caller, or the reason for denying access. */
 export type IdentityAuthorization = { readonly caller: Caller } | { readonly reason: string };
 
-/** User-chosen names are truncated so that the subject after them stays visible. */
+/** Display names are truncated to this length, so that the appended OIDC subject stays visible. */
 const maxNameLength = 100;
 
 /** Extracts the user's name, groups and clusters from OIDC claims. */
@@ -153,8 +153,8 @@ function formatSubject({ sub, preferred_username: username, email }: OidcClaims)
 }
 
 /**
- * Reads a string or list claim. An exact name (`https://example.org/roles`) takes precedence over a dotted
- * path.
+ * Reads a claim whose value is a string or a list. `path` is tried first as a literal claim name, such as
+ * `https://example.org/roles`, and then as a dot-separated path.
  */
 function readClaimValues(claims: OidcClaims, path: string): string[] {
   const value = claims[path] ?? path.split('.').reduce<unknown>(readKey, claims);

@@ -45,7 +45,7 @@ export interface SessionService {
 const sessionLifetimeMs = 12 * 3_600_000;
 /** Decrypted cookies are cached for `ttl` milliseconds. */
 const sessionCacheOptions = { max: 1000, ttl: 5000 };
-/** How long a revocation outlives its session, in milliseconds, in case another server's clock is behind. */
+/** How long to keep a revocation after its session expires, in case another server's clock is behind. */
 const clockSkewMarginMs = 3_600_000;
 
 export function createSessionService({
@@ -117,7 +117,7 @@ function cookieName({ protocol }: CookieRequest, kind: CookieKind): string {
 /** Encrypts cookie values so that clients can neither read nor modify them. */
 export interface CookieCipher<Value> {
   encrypt(value: Value): string;
-  /** Returns undefined unless the value was encrypted with the current key. */
+  /** Decrypts a cookie value. Returns undefined if it was not encrypted with the current key. */
   decrypt(text: string): Value | undefined;
 }
 

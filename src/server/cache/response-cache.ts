@@ -32,7 +32,7 @@ export function responseCacheKey({ scopeKey, method, url, headers, body }: Cache
   return `${scopeKey}\n${method}\n${url}\n${accept}\n${headers['content-type']}\n${body.toString('latin1')}`;
 }
 
-/** Caches complete responses. A write to any table that a response was read from invalidates it. */
+/** Caches complete responses. An entry is invalidated when any of its source tables changes. */
 export interface ResponseCache {
   /** Returns the cached response, or undefined if it is missing or stale. */
   find(key: string): CachedResponse | undefined;
@@ -52,7 +52,7 @@ export interface CacheableReply extends Reply {
 }
 
 export interface ResponseCacheOptions {
-  /** Read on every request, so it must be cheap. */
+  /** Provides the table versions. `current` is called on every request, so it must be fast. */
   readonly revision: { current(): TableVersions };
   readonly tables: Tables;
   /** Total size limit for responses and keys. 0 disables the cache. */
@@ -78,7 +78,7 @@ export function createResponseCache({ revision, tables, maxBytes }: ResponseCach
    * space.
    */
   const seen = new RecentKeys(recentKeyCapacity);
-  /** Number of `clear` calls. A response computed across a clear may be stale. */
+  /** Counts `clear` calls. A response may be stale if the cache was cleared while computing it. */
   let clears = 0;
   async function compute<Other>(
     key: string,
@@ -186,7 +186,7 @@ function variantBytes({ serialized }: ResponseVariant): number {
   return serialized.body?.length ?? 0;
 }
 
-/** A set of the last `size` to `2 * size` keys. Old keys are evicted in bulk. */
+/** Remembers between `size` and `2 * size` of the most recent keys. Evicts old keys in bulk. */
 export class RecentKeys {
   readonly #size: number;
   #recent = new Set<string>();

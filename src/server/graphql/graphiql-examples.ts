@@ -3,7 +3,7 @@ import type { Store } from '../../store/store.ts';
 /** The values from the documentation, used if no template exists. */
 const defaultExample: GraphiqlExample = { vmid: 9000, node: 'pve1' };
 
-/** Picks the oldest existing original and, if possible, a different node in its cluster. */
+/** Picks the oldest existing original template and, if possible, another node in its cluster. */
 export async function findGraphiqlExample({ prisma }: Store): Promise<GraphiqlExample> {
   const original = await prisma.template.findFirst({
     where: { isReplica: false, isClassTemplate: false, state: 'PRESENT', clusterId: { not: null } },

@@ -9,8 +9,9 @@ import { HubError } from '../../lib/hub-error.ts';
 import { badRequestError } from './request-validation.ts';
 
 /**
- * Lets clients send the ID of a persisted operation, as `documentId` or Apollo's `extensions.persistedQuery`. With
- * `only`, other operations are rejected, but the full text of a persisted operation is still accepted.
+ * Lets clients send the ID of a persisted operation in `documentId` or in Apollo's
+ * `extensions.persistedQuery`. If the `only` option is set, all other operations are rejected, but clients
+ * may still send the full text of a persisted operation.
  */
 export function createPersistedOperationPlugins(persisted: PersistedOperations | undefined): Plugin[] {
   const idsByText = new Map([...(persisted?.documents ?? [])].map(([id, text]) => [text, id]));

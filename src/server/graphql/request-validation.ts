@@ -55,7 +55,7 @@ export function useWellFormedParams(): Plugin {
   };
 }
 
-/** Converts the `JSON.parse` errors that escape Yoga's URL parser to status 400. */
+/** Responds with status 400 to the `JSON.parse` errors that Yoga's URL parser does not catch. */
 async function rejectInvalidJson<Params>(parse: () => Params | Promise<Params>): Promise<Params> {
   try {
     return await parse();

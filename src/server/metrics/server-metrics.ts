@@ -21,7 +21,7 @@ export function createServerMetrics(registry: Registry, refresh: () => Promise<v
   const processMetrics = getProcessRegistry();
   const build = new Gauge({
     name: 'template_hub_build_info',
-    help: 'Always 1, labeled with the Template Hub and Node.js versions.',
+    help: 'Template Hub and Node.js versions, as labels. The value is always 1.',
     labelNames: ['version', 'node'],
     registers: [registry],
   });
@@ -37,7 +37,7 @@ export function createServerMetrics(registry: Registry, refresh: () => Promise<v
   const outcomes = { hit: 0, miss: 0 };
   const lookups = new Counter({
     name: 'template_hub_response_cache_lookups_total',
-    help: 'Response cache lookups, by hit or miss.',
+    help: 'Number of response cache lookups, by outcome (hit or miss).',
     labelNames: ['outcome'],
     registers: [],
     collect() {

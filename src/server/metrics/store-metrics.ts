@@ -96,7 +96,7 @@ const storeGauges: readonly StoreGauge[] = [
   },
   {
     name: 'cluster_status',
-    help: 'Always 1, labeled with the cluster status after the last scan.',
+    help: 'Cluster status after the last scan, as a label. The value is always 1.',
     labels: ['cluster', 'status'],
     read: ({ clusters }) => clusters.map(({ id, status }) => ({ labels: { cluster: id, status }, value: 1 })),
   },
@@ -122,13 +122,13 @@ const storeGauges: readonly StoreGauge[] = [
   },
   {
     name: 'templates',
-    help: 'Templates by state.',
+    help: 'Number of templates in each state.',
     labels: ['cluster', 'state', 'replica'],
     read: ({ templates }) => templates,
   },
   {
     name: 'placements',
-    help: 'Template placements by state.',
+    help: 'Number of template placements in each state.',
     labels: ['cluster', 'state'],
     read: ({ placements }) => placements,
   },
@@ -140,13 +140,13 @@ const storeGauges: readonly StoreGauge[] = [
   },
   {
     name: 'runs',
-    help: 'Runs by kind and state (the outcome if finished, otherwise the status).',
+    help: 'Number of runs, by kind and state. The state is the outcome of a finished run or the status of an unfinished run.',
     labels: ['cluster', 'kind', 'state'],
     read: ({ runs }) => runs,
   },
   {
     name: 'steps',
-    help: 'Run steps by phase.',
+    help: 'Number of run steps in each phase.',
     labels: ['cluster', 'phase'],
     read: ({ steps }) => steps,
   },
@@ -164,7 +164,7 @@ const storeGauges: readonly StoreGauge[] = [
   },
   {
     name: 'webhook_deliveries',
-    help: 'Pending and failed webhook deliveries.',
+    help: 'Number of pending and failed webhook deliveries.',
     labels: ['state'],
     read: ({ webhooks }) => webhooks,
   },

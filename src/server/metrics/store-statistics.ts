@@ -87,7 +87,7 @@ export async function readStoreStatistics(
 
 export interface OutdatedReplica {
   readonly clusterId: string | null;
-  /** When a scan found the replica outdated. Falls back to the last update if it has no history. */
+  /** When a scan marked the replica as outdated or, if that is not recorded, when it was last updated. */
   readonly since: Date;
 }
 

@@ -6,10 +6,13 @@ import type { Reply } from './reply.ts';
 const encodings = ['br', 'gzip'] as const;
 export type ContentEncoding = (typeof encodings)[number];
 
-/** Shorter bodies fit into one packet without compression. */
+/** Bodies below this length are not compressed, because they already fit into one packet. */
 const minCompressibleLength = 1400;
 
-/** The fastest settings that shrink a page of templates tenfold: 0.3 to 0.6 ms for 165 kB. */
+/**
+ * Uses the fastest settings that still compress a page of templates to a tenth of its size. Compressing 165
+ * kB takes 0.3 to 0.6 ms.
+ */
 const compressors: Readonly<Record<ContentEncoding, (body: Buffer) => Buffer>> = {
   br: (body) =>
     brotliCompressSync(body, {

@@ -23,7 +23,7 @@ export function sendReply(reply: FastifyReply, response: Reply): FastifyReply {
 /** A response prepared for `node:http`, so that it can be written repeatedly at low cost. */
 export interface SerializedReply {
   readonly status: number;
-  /** Alternating names and values. */
+  /** A flat list of alternating header names and values. */
   readonly headers: readonly string[];
   /** The body bytes as a latin1 string. Undefined if the status forbids a body. */
   readonly body: string | undefined;

@@ -49,7 +49,7 @@ export async function graphiqlRoute(
 
 const compress = promisify(gzip);
 
-/** Each page takes 9 MB. Pages differ because the examples depend on the caller's clusters. */
+/** Each cached page uses 9 MB. Callers with different clusters get pages with different examples. */
 const maxCachedPages = 3;
 
 interface Page {

@@ -23,7 +23,7 @@ export interface GraphqlRouteOptions {
   readonly graphiql: boolean;
 }
 
-/** A response of server-sent events. */
+/** A response that streams server-sent events. */
 interface EventStream extends StreamedReply {
   /** Ends the subscription, so that the client receives `complete`. */
   end(): void;

@@ -55,8 +55,8 @@ const standbyUnavailableMessage =
   'The standby at DATABASE_READ_URL is not serving queries. See the server log for details.';
 
 /**
- * Registers /livez and /readyz. Readiness requires a reachable, migrated database; failed or overdue scans
- * only degrade it.
+ * Registers /livez and /readyz. The server is ready if the database is reachable and migrated. If scans have
+ * failed or are overdue, the server stays ready but is reported as degraded.
  */
 export async function probeRoutes(app: FastifyInstance, options: HealthOptions): Promise<void> {
   addReadOnlyRoute(app, livePath, () => replyJson(200, { status: 'ok' }, noStore));

@@ -100,7 +100,7 @@ export interface CallbackOptions {
   readonly logger: Pick<Logger, 'warn'>;
 }
 
-/** Browsers discard larger cookies. */
+/** Browsers discard cookies that exceed this length. */
 const maxCookieLength = 4000;
 
 /** Registers /auth/callback, which completes an OIDC login and creates a session if the user has a role. */
@@ -144,7 +144,8 @@ const invalidLoginReply = replyError(
 );
 
 /**
- * Returns this browser's pending login if it is unexpired and its `state` matches, which prevents login CSRF.
+ * Returns this browser's pending login if it has not expired and its `state` matches the request. The `state`
+ * check prevents login CSRF.
  */
 function readPendingLogin(
   request: FastifyRequest,
@@ -193,7 +194,7 @@ async function exchangeCode(
 }
 
 const defaultReturnPath = '/';
-/** The path must fit into the login cookie. */
+/** The return path is limited to this length so that it fits into the login cookie. */
 const maxReturnPathLength = 2000;
 
 /**

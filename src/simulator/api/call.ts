@@ -44,7 +44,7 @@ export function createRequestContext({ cluster, node }: ApiCall): StorageCall {
   return { cluster, node, worker: createSilentWorker(cluster.clock) };
 }
 
-/** Returns the guest named by the `vmid` parameter. Throws if it is not on the call's node. */
+/** Returns the guest identified by `vmid`. Throws if it is not on the node that executes the call. */
 export function requireCallGuest({ cluster, node, parameters }: ApiCall, type: Guest['type']): Guest {
   return requireGuest(cluster, type, { node, vmid: parameters.requireInteger('vmid') });
 }

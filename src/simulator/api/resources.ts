@@ -171,7 +171,10 @@ function joinGuestRows(call: ApiCall): string {
   return found;
 }
 
-/** Returns the cache key part for the contacted node, which matters only during a network partition. */
+/**
+ * Returns the part of the cache key that identifies the contacted node. Responses differ between nodes only
+ * during a network partition.
+ */
 function getPartitionKey({ cluster, contacted }: ApiCall): string {
   return cluster.faults.find('partition') ? contacted : '';
 }

@@ -89,7 +89,10 @@ function updateUser(call: ApiCall): null {
   return null;
 }
 
-/** Deletes a user. Root may delete unknown users. Root itself is recreated without its tokens. */
+/**
+ * Deletes a user. For root, deleting an unknown user is not an error. If the root user is deleted, it is
+ * recreated without its tokens.
+ */
 function deleteUser({ cluster, parameters }: ApiCall): null {
   const id = parameters.require('userid');
   const user = cluster.access.users.get(id);

@@ -63,7 +63,7 @@ const unknownProperty =
   'property is not defined in schema and the schema does not allow additional properties';
 const missingProperty = 'property is missing and it is not optional';
 
-/** Returns the version-specific message for a property whose required companion is missing. */
+/** Returns this version's error message for a missing property that another property requires. */
 function describeRequirement(name: string, clarified: boolean): string {
   return clarified
     ? `missing property required by '${name}'`

@@ -62,8 +62,8 @@ export const controlStepSchema = z.discriminatedUnion('do', [
   }),
   z.object({ do: z.literal('add-guest'), cluster, guest: guestSchema }),
   /**
-   * Removes a guest with its ACL entries, pool membership and, by default, volumes. `task` also records a
-   * destroy task.
+   * Removes a guest, its ACL entries, its pool membership and, by default, its volumes. If `task` is set,
+   * also records a destroy task.
    */
   z.object({
     do: z.literal('remove-guest'),

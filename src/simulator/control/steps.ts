@@ -23,7 +23,7 @@ export interface ControlContext {
 /**
  * Executes a validated control step.
  *
- * @ src/simulator/throws {ControlError} If the step refers to an object that does not exist..ts
+ * @throws {ControlError} If the step refers to an object that does not exist.
  */
 export async function runStep(context: ControlContext, step: ControlStep): Promise<ControlReport> {
   switch (step.do) {

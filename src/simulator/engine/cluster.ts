@@ -41,7 +41,7 @@ export interface Counts {
   migrations: number;
   conversions: number;
   deletions: number;
-  /** Guests received from other clusters. `receivedBytes` also counts failed transfers. */
+  /** Number of guests received from other clusters. `receivedBytes` also includes failed transfers. */
   arrivals: number;
   receivedBytes: number;
 }
@@ -150,7 +150,10 @@ export class Cluster {
     if (!this.isQuorate(node)) throw serverError('cluster not ready - no quorum?');
   }
 
-  /** Throws the error of a write to /etc/pve without quorum, for operations with no earlier quorum check. */
+  /**
+   * Throws the error that Proxmox reports when it writes to /etc/pve without quorum. Used by operations that
+   * do not check quorum beforehand.
+   */
   requireWritable(node: string, path: string): void {
     if (this.isQuorate(node)) return;
     throw serverError(`unable to open file '/etc/pve/${path}.tmp.${this.nextPid('')}' - Permission denied`);

@@ -21,7 +21,10 @@ export interface Guest {
   ha: HaState | undefined;
 }
 
-/** The guests of a cluster. Mutate them only through `change`, which broadcasts due statistics first. */
+/**
+ * The guests of a cluster. Modify guests only through `change`, which first broadcasts any statistics that
+ * are due.
+ */
 export class GuestRegistry {
   readonly #guests = new Map<number, Guest>();
   readonly #beforeChange: () => void;

@@ -18,7 +18,7 @@ interface Entry {
 /** Options for acquiring a lock. The callbacks run only if the caller has to wait. */
 export interface LockWait {
   readonly mode?: LockMode;
-  /** Milliseconds. */
+  /** Maximum time to wait for the lock, in milliseconds. */
   readonly timeout: number;
   readonly signal?: AbortSignal | undefined;
   readonly onWait?: () => void;

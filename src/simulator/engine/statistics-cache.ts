@@ -15,7 +15,7 @@ export class Statistics {
   readonly nodes = new Map<string, number>();
   /** The time of each node's last broadcast that reached all nodes. Frozen during a network partition. */
   readonly received = new Map<string, number>();
-  /** Nodes that have already reported a guest. Only these include `memhost`. */
+  /** Nodes that have reported at least one guest. Only these nodes report `memhost`. */
   readonly guestNodes = new Set<string>();
   /** Incremented on every broadcast. */
   generation = 0;

@@ -10,8 +10,8 @@ export const broadcastInterval = 10_000;
 const statisticsTtlMs = 300_000;
 
 /**
- * Performs the latest due broadcast. Calling this before every read and change captures the state at the
- * scheduled time without a background timer.
+ * Performs the most recent scheduled broadcast if it has not happened yet. This runs before every read and
+ * write, so it captures the state at the scheduled time without a background timer.
  */
 export function refreshStatistics(cluster: Cluster): void {
   const { statistics, clock } = cluster;

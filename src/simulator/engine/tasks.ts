@@ -22,7 +22,7 @@ export class TaskRegistry {
   readonly #tasks = new Map<string, Task>();
   /** Finished tasks in order of completion. */
   readonly #archive: Task[] = [];
-  /** The task that just finished on each node, or undefined if the latest event was a task start. */
+  /** The task that finished last on each node, or undefined if another task has started since. */
   readonly #lastEvents = new Map<string, Task | undefined>();
 
   add(task: Task): void {

@@ -22,7 +22,7 @@ export interface CloneRequest {
   readonly format?: string | undefined;
   /** The target node, or undefined for the source node. */
   readonly target?: string | undefined;
-  /** KiB/s. */
+  /** Bandwidth limit in KiB/s. */
   readonly bwlimit?: number | undefined;
 }
 
@@ -43,7 +43,8 @@ export interface ClonePlan {
 }
 
 /**
- * Validates and plans a VM clone in the same order as Proxmox. Runs in the request and again in the worker.
+ * Validates and plans a VM clone, running the checks in the same order as Proxmox. Called by the request
+ * handler and again by the worker.
  */
 export function planClone(cluster: Cluster, request: CloneRequest, wasRunning: boolean): ClonePlan {
   if (request.pool !== undefined && !cluster.pools.has(request.pool)) {

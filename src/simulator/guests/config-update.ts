@@ -26,7 +26,7 @@ import {
   type GuestAccess,
 } from './privileges.ts';
 
-/** Checks the privileges that can be determined from the option names. */
+/** Checks the privileges that depend only on which options change, not on their values. */
 export function checkChangePrivileges(cluster: Cluster, guest: Guest, change: ConfigChange): void {
   const { identity } = change;
   if (isRootUser(identity)) return;

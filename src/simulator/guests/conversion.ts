@@ -7,7 +7,7 @@ import { convertToBase } from '../storage/volumes.ts';
 import { supportsFeature } from './features.ts';
 import { requireUnlocked, withGuestLock } from './guest-lock.ts';
 
-/** Checks that a VM can be converted to a template. Runs in the request and again in the worker. */
+/** Checks that a VM can become a template. Called by the request handler and again by the worker. */
 export function checkConversion(guest: Guest, disk: string | undefined): void {
   requireUnlocked(guest);
   if (guest.snapshots.size > 0) throw serverError('unable to create template, because VM contains snapshots');

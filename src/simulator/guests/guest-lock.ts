@@ -12,11 +12,11 @@ export interface GuestLock {
   readonly timeout?: number;
 }
 
-/** Milliseconds most operations wait for a guest's lock; clones wait one second. */
+/** Default timeout for a guest's lock, in milliseconds. Clone operations wait only one second. */
 export const defaultLockWait = 10_000;
 export const cloneLockWait = 1_000;
 
-/** Runs `work` under the file lock of a guest on the call's node. */
+/** Runs `work` while holding a guest's file lock on the node that executes the call. */
 export async function withGuestLock<T>(
   call: StorageCall,
   lock: GuestLock,
@@ -33,7 +33,7 @@ export async function withGuestLock<T>(
   );
 }
 
-/** Runs `work` under the file lock at `lock.path` on the call's node. */
+/** Runs `work` while holding the file lock at `lock.path` on the node that executes the call. */
 export async function withFileLock<T>(
   { cluster, worker, node }: StorageCall,
   lock: { readonly path: string; readonly mode: LockMode; readonly timeout: number },
@@ -73,7 +73,10 @@ export function requireGuest(
   );
 }
 
-/** Returns the VM, or throws the not-found error of operations that first check whether it is running. */
+/**
+ * Returns the VM. If it does not exist, throws the error that Proxmox reports when checking whether a VM is
+ * running.
+ */
 export function requireVm(cluster: Cluster, { node, vmid }: { node: string; vmid: number }): Guest {
   const guest = cluster.guests.find(vmid, 'qemu', node);
   if (!guest) throw serverError(`unable to find configuration file for VM ${vmid} on node '${node}'`);

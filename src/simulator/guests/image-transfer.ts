@@ -5,7 +5,7 @@ import type { StorageCall } from '../storage/storage-lock.ts';
 import type { MigrationLog } from './migration-log.ts';
 import type { LocalVolume } from './migration-volumes.ts';
 
-/** Returns the milliseconds between progress lines, which increase as the transfer continues. */
+/** Returns the interval between progress lines in milliseconds. It grows during the transfer. */
 function getProgressInterval(elapsed: number): number {
   if (elapsed < 60_000) return 3_000;
   return elapsed < 600_000 ? 10_000 : 30_000;

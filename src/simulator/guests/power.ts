@@ -42,7 +42,10 @@ export async function stopGuest(call: StorageCall, guest: Guest): Promise<void> 
   });
 }
 
-/** Runs a shutdown task. A VM with empty disks has no OS to respond. `timeout` is in seconds. */
+/**
+ * Runs a shutdown task. A VM with empty disks has no operating system, so it ignores the request. `timeout`
+ * is in seconds.
+ */
 export async function shutDownGuest(
   call: StorageCall,
   guest: Guest,

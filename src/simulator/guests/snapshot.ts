@@ -6,7 +6,7 @@ import type { StorageCall } from '../storage/storage-lock.ts';
 import { guestSupports } from './features.ts';
 import { requireUnlocked, withGuestLock } from './guest-lock.ts';
 
-/** Milliseconds a snapshot takes. */
+/** Time needed to take a snapshot, in milliseconds. */
 const snapshotTime = 100;
 
 export interface SnapshotRequest {

@@ -50,7 +50,7 @@ export interface SimulatorBackend {
   /**
    * Handles a request in-process.
    *
-   * @ src/simulator/throws {ConnectionDropped} If a real connection would be refused or reset..ts
+   * @throws {ConnectionDropped} If a real connection would be refused or reset.
    */
   handle(request: SimulatorRequest): Promise<SimulatorResponse>;
   /** Executes a control step, which changes state without going through the Proxmox API. */

@@ -97,7 +97,7 @@ function rejectFileRequest({ behaviour }: Cluster, request: SimulatorRequest): n
   throw new HttpError(behaviour.brokenJson.status, text, `${text}\n`);
 }
 
-/** Merges in the path parameters. Rejects a query or body parameter that conflicts with them. */
+/** Adds the path parameters to the query and body parameters. Throws if their values conflict. */
 function mergePath(route: Route, sent: RawParameters): RawParameters {
   for (const [name, value] of route.path) {
     const other = sent.get(name);
@@ -202,7 +202,7 @@ async function simulateTimeout({ cluster }: Forwarding, work: () => unknown): Pr
   throw new HttpError(596, 'Connection timed out');
 }
 
-/** Fails a slow call with 596 without cancelling it. */
+/** Responds with status 596 if a call times out. The call itself keeps running. */
 async function withProxyTimeout({ cluster }: Forwarding, work: () => unknown): Promise<unknown> {
   const result = work();
   if (!(result instanceof Promise)) return result;

@@ -19,10 +19,10 @@ export type HeadResult =
   | { readonly kind: 'too large' }
   | { readonly kind: 'closed' };
 
-/** Includes the terminating empty line. */
+/** Maximum number of header lines, including the empty line that ends the headers. */
 const maxLines = 64;
 const maxBytes = 8192;
-/** The protocol of error responses sent before the request protocol is known. */
+/** The HTTP version used for an error response if the request's version is not known yet. */
 const fallbackProtocol = 'HTTP/1.0';
 
 /** Parses the request line and reads the headers that follow it. */

@@ -36,7 +36,7 @@ export interface RemoteMigration {
   readonly vmid: number;
   readonly storages: IdMap;
   readonly bridges: IdMap;
-  /** Whether to delete the source afterwards. Otherwise it remains locked. */
+  /** Whether to delete the source guest after the migration. If it is kept, it remains locked. */
   readonly deletes: boolean;
   /** Bytes per second, or undefined if unlimited. */
   readonly limit: number | undefined;

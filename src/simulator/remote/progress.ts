@@ -36,7 +36,7 @@ export function describeCopied(bytes: number, seconds: number): string {
 
 const prefixes = { 1000: ['', 'k', 'M', 'G', 'T'], 1024: ['', 'Ki', 'Mi', 'Gi', 'Ti'] } as const;
 
-/** Formats a value with a unit prefix, using one decimal place below `exact`. */
+/** Formats a value with a unit prefix. Scaled values less than `exact` get one decimal place. */
 function render(value: number, base: 1000 | 1024, exact: number): string {
   const step = Math.min(4, Math.max(0, Math.floor(Math.log(Math.max(value, 1)) / Math.log(base))));
   const scaled = value / base ** step;

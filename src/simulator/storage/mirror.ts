@@ -87,7 +87,10 @@ export class MirrorJobs {
     }
   }
 
-  /** Returns the fraction of the drive copied per second. Zeroes count only against a bandwidth limit. */
+  /**
+   * Returns the fraction of the drive that is copied per second. Empty regions take time to copy only if a
+   * bandwidth limit is set.
+   */
   #shareOfSecond({ source, limit }: Mirror, channels: readonly Channel[]): number {
     const data = measureData(this.#call.cluster, source);
     const free = data === 0 ? 1 : this.#call.cluster.transfers.rate(channels) / data;

@@ -5,7 +5,7 @@ import { serverError } from '../errors.ts';
 
 /** Lock timeout of a local storage, in milliseconds. */
 const fileLockWait = 10_000;
-/** A cluster lock is tried every 1.1 s, ten times. */
+/** Proxmox tries to acquire a cluster lock up to ten times, 1.1 s apart. */
 const clusterLockPause = 1_100;
 const clusterLockTries = 10;
 

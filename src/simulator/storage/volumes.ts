@@ -55,9 +55,9 @@ export function isBaseInUse(call: Pick<StorageCall, 'cluster'>, volume: Volume):
 
 export interface VolumeResize {
   readonly volume: Volume;
-  /** Bytes. */
+  /** The new size in bytes. */
   readonly size: number;
-  /** Whether the guest is running, in which case QEMU resizes image files instead of qemu-img. */
+  /** Whether the guest is running. If so, image files are resized by QEMU rather than by qemu-img. */
   readonly running: boolean;
 }
 

@@ -75,7 +75,8 @@ function createClient(adapter: SqlDriverAdapterFactory, revision: Pick<Revision,
 const readOperations = /^(find|count|aggregate|groupBy|\$queryRaw)/;
 
 /**
- * Narrows to the SQLite client's type, which serves for both providers because they share the same models.
+ * Narrows a client to the SQLite client type. That type also describes the PostgreSQL client, because both
+ * have the same models.
  */
 function isHubClient(client: unknown): client is PrismaClient {
   return typeof client === 'object' && client !== null && '$transaction' in client && 'template' in client;

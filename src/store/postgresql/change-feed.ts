@@ -72,7 +72,7 @@ const clearRestoredFeedSql = `DELETE FROM changed_rows WHERE EXISTS (
     AND position <> pg_current_xact_id()
   )`;
 
-/** No response depends on these tables. */
+/** Tables whose writes are not tracked, because no API response depends on them. */
 const untrackedTables: ReadonlySet<string> = new Set(['_prisma_migrations', 'changed_rows']);
 
 /**
@@ -123,7 +123,7 @@ export async function dropChangeTracking(client: pg.Client): Promise<void> {
   await client.query('DROP TABLE IF EXISTS changed_rows');
 }
 
-/** Builds triggers that notify all servers of each modified table on commit. */
+/** Builds triggers that notify all servers, on commit, which tables were modified. */
 function buildNotifyTriggers(tables: readonly string[]): string[] {
   const notifyFunction = `CREATE OR REPLACE FUNCTION noted_tables() RETURNS trigger LANGUAGE plpgsql AS $$
     BEGIN PERFORM pg_notify('${notifyChannel}', '${writePrefix}' || coalesce(TG_ARGV[0], TG_TABLE_NAME)); RETURN NULL; END $$;`;

@@ -5,7 +5,7 @@ import { parseUnambiguousUrl } from '../../lib/url-redaction.ts';
 /** Limits, in milliseconds, how long a hung server can hold locks, including locks on leases. */
 const sessionTimeouts = { statement_timeout: 60_000, idle_in_transaction_session_timeout: 10_000 };
 
-/** A connection that stays silent this long beyond PostgreSQL's own timeouts is considered dead. */
+/** Extra time to wait after PostgreSQL's own timeouts before a silent connection is considered dead. */
 const graceMs = 15_000;
 
 /** Checks for `?pgbouncer=true`, which declares a PgBouncer in transaction pooling mode. */
@@ -101,7 +101,10 @@ export async function listPostgresqlSessions(url: string): Promise<string[]> {
   }
 }
 
-/** Checks whether two URLs lead to one database. An advisory lock conflicts only within its own database. */
+/**
+ * Checks whether two URLs refer to the same database by taking the same advisory lock through both. Advisory
+ * locks conflict only within one database.
+ */
 export function isSamePostgresql(firstUrl: string, secondUrl: string): Promise<boolean> {
   const tryLock = "SELECT pg_try_advisory_lock(hashtext('template-hub database identity')) AS acquired";
   return withPgClient(firstUrl, async (first) => {

@@ -7,7 +7,10 @@ import type { Revision, TableVersions } from '../revision.ts';
 import { createClientConfig, createPgClient, usesPgBouncer, withPgClient } from './connection.ts';
 import { createInterruptibleSleep } from './interruptible-sleep.ts';
 
-/** Prefix of write notifications, followed by the table name. Without a name, any table may have changed. */
+/**
+ * Prefix of write notifications. The table name follows the prefix; if the name is missing, any table may
+ * have changed.
+ */
 export const writePrefix = 'write/';
 
 export const notifyChannel = 'template_hub';
@@ -15,7 +18,7 @@ export const notifyChannel = 'template_hub';
 const [heartbeatIntervalMs, reconnectDelayMs] = [250, 1_000];
 /** The listener is out of date if its last heartbeat is older than this. */
 const staleMs = 700;
-/** Heartbeats keep the connection busy, so this much silence means that it is dead. */
+/** The connection is considered dead after this long without traffic, including heartbeats. */
 const socketTimeoutMs = 2_000;
 /**
  * Time to wait for the test notification. Must be below the socket timeout, because the connection is idle
@@ -156,7 +159,10 @@ async function assertListening(client: pg.Client): Promise<void> {
   if (rows.length === 0) throw new Error('The PostgreSQL session is no longer listening');
 }
 
-/** Creates the fallback for NOTIFY. A changed snapshot reveals a write, but not the affected table. */
+/**
+ * Creates a poller for use when NOTIFY does not work. It detects writes by comparing transaction snapshots,
+ * but cannot identify which table changed.
+ */
 function createSnapshotPoller(emit: (payload: string) => void): (client: pg.Client) => Promise<void> {
   let seen: string | undefined;
   return async (client) => {
@@ -205,7 +211,7 @@ export function createPostgresqlRevision(source: NotifyListener): Pick<Revision,
     return { get: (table) => every + (seen.get(table) ?? 0) };
   }
 
-  /** Returns versions that match no others. */
+  /** Returns table versions that differ from all others, which forces a cache miss. */
   function createUnknown(): TableVersions {
     unknown -= 1;
     const number = unknown;

@@ -4,7 +4,7 @@ import type { SqlDriverAdapter, SqlDriverAdapterFactory } from '@prisma/driver-a
 import { createPoolConfig } from './connection.ts';
 import { startStandbyMonitor, type StandbyMonitor, type StandbyMonitorOptions } from './standby-monitor.ts';
 
-/** Short enough to leave time for falling back to the primary. */
+/** The standby timeouts are short, to leave time for retrying the query on the primary. */
 const [connectTimeoutMs, queryTimeoutMs] = [2_000, 4_000];
 
 export interface StandbyConnection {

@@ -20,7 +20,7 @@ export interface StandbyMonitor {
   getUpToDateInstance(): string | undefined;
   /** Returns false while the standby is unusable. Brief lag counts as healthy. */
   isHealthy(): boolean;
-  /** Rejects connections to any server other than the monitored instance, because their lag is unknown. */
+  /** Rejects a connection unless it goes to the monitored standby. The lag of other servers is unknown. */
   verifyConnection(client: pg.ClientBase): Promise<void>;
   close(): Promise<void>;
 }
@@ -30,10 +30,7 @@ export interface StandbyMonitorOptions {
   readonly url: string;
   readonly standbyUrl: string;
   readonly listener: Pick<NotifyListener, 'listen' | 'isUpToDate'>;
-  /**
-   * Called with an error message when the standby becomes unusable, and with undefined when it becomes
-   * usable.
-   */
+  /** Called with an error message when the standby fails, and with undefined once it is usable. */
   onStatusChange(problem: string | undefined): void;
 }
 
@@ -71,7 +68,7 @@ export function startStandbyMonitor({
     isHealthy: () => isHealthy !== false,
     verifyConnection: async (client) => {
       if (!watched || (await readStandbyInstance(client, watched.database)) !== watched.instance)
-        throw new Error('The connection does not lead to the monitored standby');
+        throw new Error('Connected to a PostgreSQL server other than the monitored standby');
     },
     close: () => {
       stopListening();
@@ -132,7 +129,7 @@ const standbyStatusSchema = z.tuple([
   z.object({ database: z.string(), follows: z.boolean(), started: z.string() }),
 ]);
 
-/** Selects an ID that only a database and its standbys share. */
+/** Selects an ID that is unique to a database and is the same on all of its standbys. */
 const databaseIdSql = `(SELECT system_identifier FROM pg_control_system())::text || '/' ||
   (SELECT oid FROM pg_database WHERE datname = current_database())::text AS database`;
 /** The start time identifies a server instance. It changes after a crash, which may rewind a standby. */
@@ -168,7 +165,7 @@ async function readStandbyInstance(client: pg.ClientBase, databaseId: string): P
   if (found.database !== databaseId)
     throw new InvalidStandbyError(
       'a different database than DATABASE_URL',
-      'Use the same database on a standby of that server.',
+      'Point it to the same database on a standby of the DATABASE_URL server.',
     );
   return found.started;
 }

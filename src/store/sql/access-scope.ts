@@ -15,8 +15,8 @@ export type TableScope = 'all' | 'none' | { readonly column: string; readonly va
 const hubOwnedModel = 'Webhook';
 
 /**
- * Families span clusters. Code that reads these models must omit entries with no template visible to the
- * caller.
+ * Models for families, which span clusters. Code that reads these models must omit an entry if the caller
+ * cannot see any of its templates.
  */
 const crossClusterModels: ReadonlySet<string> = new Set([
   'Family',
@@ -36,7 +36,10 @@ export function getTableScope(
   return scope.clusters === null ? 'all' : { column, values: scope.clusters };
 }
 
-/** Columns that describe the cluster named in `clusterColumn`. They are hidden from callers without access to it. */
+/**
+ * Columns with data about the cluster whose ID is in `clusterColumn`. They are hidden from callers who cannot
+ * access that cluster.
+ */
 export const crossClusterColumns = {
   Template: {
     clusterColumn: 'sourceClusterId',
@@ -48,7 +51,10 @@ export const crossClusterColumns = {
   },
 } as const;
 
-/** Returns the column that names the cluster described by `column`, or undefined for an ordinary column. */
+/**
+ * If `column` holds data about another cluster, returns the column with that cluster's ID. Otherwise returns
+ * undefined.
+ */
 export function findClusterColumn(model: string, column: string): string | undefined {
   const models: Partial<Record<string, { clusterColumn: string; columns: readonly string[] }>> =
     crossClusterColumns;

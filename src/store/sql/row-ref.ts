@@ -7,7 +7,7 @@ import type { Column, Relation, Table, Tables } from './tables.ts';
 export interface SqlTarget {
   readonly provider: DatabaseLocation['provider'];
   readonly tables: Tables;
-  /** The caller's access scope. Unrestricted if omitted. */
+  /** The caller's access scope. Without a scope, all rows are accessible. */
   readonly scope?: AccessScope;
 }
 
@@ -49,7 +49,10 @@ export class RowRef {
     return raw(`${this.alias}.${this.describe(name).name}`);
   }
 
-  /** Returns a column for output and client filters: NULL if it describes a cluster that the caller cannot access. */
+  /**
+   * Returns a column expression for use in results and client-supplied filters. The expression is NULL if the
+   * value describes a cluster that the caller cannot access.
+   */
   visibleColumn(name: string): Sql {
     const clusters = this.target.scope?.clusters;
     const clusterColumn = findClusterColumn(this.table.model, name);

@@ -14,15 +14,15 @@ export class Parameter {
   }
 }
 
-/** A bindable value. Write NULL directly in the SQL text. */
+/** A value that can be bound to a parameter. NULL must be written directly in the SQL text. */
 export type SqlValue = string | number | bigint | boolean | Date | Parameter;
 
-/** Joins conditions with AND. An empty list is true. */
+/** Joins conditions with AND. The result is TRUE if the list is empty. */
 export function all(conditions: readonly Sql[]): Sql {
   return conditions.length === 0 ? sql`TRUE` : sql`(${join([...conditions], ' AND ')})`;
 }
 
-/** Joins conditions with OR. An empty list is false. */
+/** Joins conditions with OR. The result is FALSE if the list is empty. */
 export function any(conditions: readonly Sql[]): Sql {
   return conditions.length === 0 ? sql`FALSE` : sql`(${join([...conditions], ' OR ')})`;
 }

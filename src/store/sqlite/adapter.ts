@@ -24,10 +24,13 @@ export interface SqliteAdapterOptions {
   readonly onUnwritable: () => void;
 }
 
-/** SQLite's limit per statement. Prisma assumes 999, and rejects longer lists that it cannot split. */
+/**
+ * SQLite's maximum number of parameters per statement. By default, Prisma assumes 999 and rejects larger
+ * queries that it cannot split.
+ */
 const maxBindValues = 32_766;
 
-/** Kept small because the operating system caches the same pages. */
+/** Keeps SQLite's page cache small, because the operating system caches the same pages. */
 const limitPageCache = 'PRAGMA cache_size = -4000';
 
 const lockTimeoutMs = 20_000;
@@ -139,7 +142,7 @@ class SerializedAdapter implements SqlDriverAdapter {
     };
   }
 
-  /** Waits for the connection, in order of arrival. Returns the function that releases it. */
+  /** Acquires the connection in FIFO order. Returns a function that releases it. */
   async #acquire(): Promise<() => void> {
     const previous = this.#lastInQueue;
     const { promise, resolve } = Promise.withResolvers<void>();
@@ -201,7 +204,7 @@ interface CachedStatement {
 
 /** Each prepared statement takes tens of kilobytes outside the heap. */
 const maxCachedStatements = 100;
-/** Longer statements list thousands of values and rarely repeat. */
+/** Statements above this length are not cached: they list thousands of values and rarely repeat. */
 const maxCachedLength = 50_000;
 
 /** Opens the connection and executes the SQL in `setup` on it. */

@@ -17,7 +17,7 @@ export async function openSqlite(
   warn?: (message: string) => void,
 ): Promise<StoreBackend> {
   mkdirSync(dirname(file), { recursive: true, mode: privateDirectoryMode });
-  // SQLite gives a new WAL the mode of the database.
+  // SQLite creates the WAL file with the same permissions as the database file.
   closeSync(openSync(file, 'a', privateFileMode));
   const appliedMigrations = migrateSqlite(file, migrations);
   // Earlier versions created world-readable files. The migration has already rejected other programs' databases.

@@ -111,7 +111,7 @@ function resetChangeFeed(staged: string): void {
   }
 }
 
-/** Renames the database, along with any journal files left by a damaged one. Returns the new path. */
+/** Renames the database file and any leftover journal files. Returns the new path. */
 function archiveDatabase(database: string, now: number): string | undefined {
   if (!existsSync(database)) return undefined;
   const kept = `${database}.before-${new Date(now).toISOString().replaceAll(/[:.]/g, '-')}`;

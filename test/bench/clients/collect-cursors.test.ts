@@ -27,7 +27,7 @@ test.each([
     `{ ...A } fragment A on Query { ... on Query { ...B } } fragment B on Query { ${list} }`,
   ],
   ['several fields', `{ __typename total ...A } fragment A on Query { page: ${list} }`],
-])('collects cursors if the root selection is %s', async (name, selection) => {
+])('collects pagination cursors if the root selection of the query is %s', async (name, selection) => {
   vi.stubGlobal('fetch', async (_url: string, { body }: { body: string }) => {
     const { query, variables } = requestSchema.parse(JSON.parse(body));
     return Response.json(await graphql({ schema, rootValue, source: query, variableValues: variables }));

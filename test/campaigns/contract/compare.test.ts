@@ -71,7 +71,7 @@ describe('compareBodies', () => {
     expect(difference).toMatchObject({ kind: 'type', where: 'data[vmid=101].name' });
   });
 
-  it('pairs tasks of unrecorded steps by type, ID and user', () => {
+  it('pairs the tasks that unrecorded steps started by their type, ID and user', () => {
     const task = (upid: string, type: string) => ({ upid, type, id: '9000', user: 'root@pam', status: 'OK' });
     const recorded = [task('UPID:a', 'qmclone'), task('UPID:b', 'qmdestroy')];
     const replayed = [task('UPID:c', 'qmdestroy'), task('UPID:d', 'qmclone')];
@@ -79,7 +79,7 @@ describe('compareBodies', () => {
     expect(compareBodies(recorded, [task('UPID:c', 'qmdestroy')])).toHaveLength(1);
   });
 
-  it('compares elements without identifiers by shape, regardless of order', () => {
+  it('compares array elements by shape, in any order, if they have no identifiers', () => {
     expect(compareBodies([1, 'a', { x: 1 }], [{ x: 2 }, 5, 'b'])).toEqual([]);
     expect(compareBodies([1, 'a'], ['b', 'c']).map((difference) => difference.kind)).toEqual([
       'missing',
@@ -96,7 +96,7 @@ describe('compareBodies', () => {
     expect(compareBodies(log('TASK OK'), log('TASK ERROR: no'))).toHaveLength(1);
   });
 
-  it('compares values only if enabled, and skips nondeterministic values', () => {
+  it('compares values only if value comparison is enabled, and skips nondeterministic values', () => {
     const [item, other] = [
       { name: 'a', uptime: 1 },
       { name: 'b', uptime: 2 },

@@ -50,7 +50,7 @@ describe('markConsequences', () => {
     ).toEqual([undefined, undefined, undefined]);
   });
 
-  it('attributes differences in a task and its new guest to the differing request', () => {
+  it('attributes differences in a task and its new guest to the mismatched request that started the task', () => {
     expect(
       follow(
         { ...clone, where: ['reason'] },
@@ -61,7 +61,7 @@ describe('markConsequences', () => {
     ).toEqual([undefined, 0, 0, 0]);
   });
 
-  it('attributes differences in a clone, but not in its source, to the differing task', () => {
+  it('treats differences in a clone, but not in its source, as consequences of a mismatched clone task', () => {
     expect(
       follow(
         clone,
@@ -72,7 +72,7 @@ describe('markConsequences', () => {
     ).toEqual([undefined, undefined, 1, undefined]);
   });
 
-  it('marks a list only if all its differences concern affected guests', () => {
+  it('marks a list response as a consequence only if all its differences concern affected guests', () => {
     const list = { request: 'GET /cluster/resources?type=vm' };
     const cause = { ...clone, where: ['reason'] };
     expect(follow(cause, { ...list, where: ['data[id=qemu/101].name'] })).toEqual([undefined, 0]);
@@ -82,7 +82,7 @@ describe('markConsequences', () => {
     ]);
   });
 
-  it('marks a repeated request that has the same differences', () => {
+  it('marks a repeated request as a consequence if it has the same differences as before', () => {
     const query = { ...config(101), where: ['data.name'] };
     expect(follow(query, query, { ...query, where: ['data.cores'] })).toEqual([undefined, 0, undefined]);
   });

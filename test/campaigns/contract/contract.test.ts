@@ -29,12 +29,12 @@ describe.each(Object.keys(ALLOWED_DIFFERENCES))('simulator contract with Proxmox
     ({ results } = await runContract({ file: RECORDING, pve, warn }));
   });
 
-  it('matches the required fraction of exchanges', () => {
+  it('the simulator reproduces the required fraction of the recorded responses', () => {
     const score = countScore(results);
     expect(score.ratio, formatScore(score)).toBeGreaterThanOrEqual(REQUIRED_RATIO);
   });
 
-  it('differs only in the allowed exchanges', () => {
+  it('the simulator differs from the recording only where a difference is explicitly allowed', () => {
     const different = results.filter((result) => result.outcome === 'different');
     const broken = different.map(({ exchange }) => `${exchange.series}:${exchange.index}`);
     expect(broken, different.map(formatResult).join('\n')).toEqual(

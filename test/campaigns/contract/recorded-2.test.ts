@@ -12,7 +12,7 @@ describe('simulator contract with recorded-2.jsonl', () => {
     run = await runContract({ file, warn: (message) => warnings.push(message) });
   });
 
-  it('matches every exchange of both versions', () => {
+  it('the simulator reproduces every recorded response of both Proxmox versions', () => {
     const different = run.results.filter((result) => result.outcome !== 'matched');
     expect(different.map(formatResult)).toEqual([]);
     expect(formatSummary(run)).toEqual([

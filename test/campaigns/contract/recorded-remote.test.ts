@@ -15,7 +15,7 @@ describe('simulator contract for remote migration', () => {
     run = await runContract({ file, warn: (message) => warnings.push(message) });
   });
 
-  it('matches every exchange except one nondeterministic error', () => {
+  it('the simulator reproduces every recorded response except one nondeterministic error', () => {
     const different = run.results.filter((result) => result.outcome !== 'matched');
     // Two privileges were missing. Perl's hash order determines which one Proxmox reports.
     expect(different.map(({ exchange }) => exchange.note)).toEqual([
@@ -32,7 +32,7 @@ describe('simulator contract for remote migration', () => {
     expect([warnings, run.unread]).toEqual([[], []]);
   });
 
-  it('matches an excerpt that no setup lists', async () => {
+  it('the simulator reproduces an excerpt of the recording that has no setup of its own', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'contract-'));
     try {
       const lines = (await readFile(file, 'utf8')).split('\n').slice(83, 98);

@@ -23,7 +23,7 @@ const line = (series: string, changed: object = {}) =>
   });
 
 describe('parseRecording', () => {
-  it('groups series and counts positions within each', () => {
+  it('groups the recorded requests into series and numbers them within each series', () => {
     const recording = parseRecording([line('a'), line('b'), '', line('a')].join('\n'));
     expect(
       recording.series.map((series) => [series.name, series.exchanges.map((exchange) => exchange.index)]),
@@ -67,7 +67,7 @@ describe('parseRecording', () => {
   });
 });
 
-describe('a line that names its caller', () => {
+describe('parsing a recorded line that names its caller', () => {
   const named = (auth: string | null, changed: object = {}) =>
     JSON.stringify({
       series: 'new',
@@ -128,7 +128,7 @@ describe('isSupported', () => {
     ['PUT', '/api2/json/nodes/pve1/qemu/102/resize', false],
     ['POST', '/api2/json/nodes/pve1/qemu/102/snapshot', false],
     ['POST', '/api2/json/cluster/resources', false],
-  ])('%s %s: %s', (method, path, supported) => {
+  ])('checks whether %s %s is supported (expected: %s)', (method, path, supported) => {
     expect(isSupported({ method, path })).toBe(supported);
   });
 });
@@ -167,7 +167,7 @@ describe('Timeline', () => {
     expect(series && readStart(series)).toBe(0x6b035940 * 1000);
   });
 
-  it('preserves the intervals between workers and never returns a negative pause', () => {
+  it('preserves the intervals between task start times and never returns a negative pause', () => {
     const timeline = new Timeline();
     const pauses = series?.exchanges.map((exchange, index) =>
       timeline.pauseBefore(exchange, 5000 + index * 100),

@@ -130,7 +130,7 @@ describe('replaySeries', () => {
     expect(fake.sent[1]?.headers['cookie']).toBe(`PVEAuthCookie=${encodeURIComponent(ownTicket)}`);
   });
 
-  it('logs in for an accepted ticket from an unrecorded login, and sends a rejected ticket unchanged', async () => {
+  it('logs in to replace a valid ticket whose login was not recorded, but sends an invalid ticket unchanged', async () => {
     const rejected = { Cookie: `PVEAuthCookie=PVE:root@pam:${HEX}::AAAA` };
     const plan = createPlan([
       { request: { headers: { Cookie: `PVEAuthCookie=${recordedTicket}` } }, data: {} },
@@ -151,7 +151,7 @@ describe('replaySeries', () => {
     ]);
   });
 
-  it('registers an accepted token with its recorded secret', async () => {
+  it('creates a token with the recorded secret if Proxmox accepted that token in the recording', async () => {
     const secret = '489c1856-7db6-431e-bf20-86f883136f04';
     const rejected = '00000000-0000-0000-0000-000000000000';
     const present = (value: string) => ({ headers: { Authorization: `PVEAPIToken=root@pam!t=${value}` } });
@@ -271,7 +271,7 @@ describe('replaySeries', () => {
     expect(warnings).toHaveLength(1);
   });
 
-  it('maps the recorded winner of a race to the replayed winner', async () => {
+  it('maps the request that won a race in the recording to the request that wins it in the replay', async () => {
     const plan = createPlan(
       [
         { request: clone(101), data: recordedUpid(1) },

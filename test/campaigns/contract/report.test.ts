@@ -23,7 +23,7 @@ describe('contract summary', () => {
   const pve8 = results('8.4.21', 96, 4);
   const pve9 = results('9.2.11', 400, 1);
 
-  it('prints a total, plus one line per version if there are several', () => {
+  it('prints a total, plus one line per Proxmox version if there are several versions', () => {
     expect(formatSummary({ results: pve9, unread: [] })).toEqual([
       'CONTRACT matched=400 total=401 outside=0 ratio=0.9975',
     ]);

@@ -52,7 +52,7 @@ const guestsOf = (series: Series, setups: readonly Setup[]) =>
   );
 
 describe('parseSetups', () => {
-  it('reads steps and bursts, with defaults', () => {
+  it('parses setup steps and request bursts and fills in defaults', () => {
     const setup = parseOne(withSeries('{ start: [machine], after: { 3: [{ pause: 1.5 }, { kill: try }] } }'));
     expect(setup.series['known']?.after[3]).toEqual([{ pause: 1.5 }, { kill: 'try' }]);
     expect(setup.series['known']?.together).toEqual([]);
@@ -104,7 +104,7 @@ describe('buildWorld', () => {
 });
 
 describe('positionSteps', () => {
-  it('resolves exchanges by position or note, and rejects unknown references', () => {
+  it('finds recorded requests by their position or note, and rejects unknown references', () => {
     const series = createSeries('known', {});
     const steps = (existing: string) => {
       const setup = parseOne(withSeries(existing)).series['known'];
@@ -149,7 +149,7 @@ describe('SetupCatalog', () => {
 describe('planSeries', () => {
   const setup = parseOne(text);
 
-  it('chooses the setup that has the users and guests that an unlisted series needs', () => {
+  it('chooses a setup with the required users and guests if no setup names the series', () => {
     const hub = { user: 'hub@pve', id: 't', secret: '489c1856-7db6-431e-bf20-86f883136f04' };
     const authorization = `PVEAPIToken=${hub.user}!${hub.id}=${hub.secret}`;
     const series = createSeries('other', { headers: { Authorization: authorization } });
@@ -165,7 +165,7 @@ describe('planSeries', () => {
     expect(guestsOf(createSeries('known', {}), [setup])).toEqual([101]);
   });
 
-  it('selects enough layers to provide the guests of an unlisted series', () => {
+  it('selects enough layers to provide the required guests if no setup names the series', () => {
     expect(guestsOf(createSeries('other', {}), [setup])).toEqual([101]);
     const later = { path: '/api2/json/nodes/pve1/qemu/103/config' };
     expect(guestsOf(createSeries('other', later), [setup])).toEqual([101, 103]);
@@ -173,7 +173,7 @@ describe('planSeries', () => {
     expect(guestsOf(createSeries('other', creates), [setup])).toEqual([]);
   });
 
-  it('removes resources that an unlisted series creates from its initial state', () => {
+  it('omits resources from the initial state if the series creates them itself', () => {
     const clones = { method: 'POST', path: '/api2/json/nodes/pve1/qemu/9000/clone', body: '{"newid": 101}' };
     expect(guestsOf(createSeries('other', clones), [setup])).toEqual([]);
     const users = { method: 'POST', path: '/api2/json/access/users', body: 'userid=a%40pve&password=p' };
@@ -181,7 +181,7 @@ describe('planSeries', () => {
     expect(cluster?.users.map((user) => user.id)).toEqual(['b@pve']);
   });
 
-  it('reuses the steps of a series with matching notes', () => {
+  it('reuses the setup steps of another series whose requests have the same notes', () => {
     const similar = parseOne(withSeries('{ start: [machine], after: { try: [{ pause: 7 }] } }'));
     expect(planSeries(createSeries('other', {}), new SetupCatalog([similar])).steps.after.get(0)).toEqual([
       { pause: 7 },

@@ -9,7 +9,7 @@ import { runTwoServers } from './support/run-two-servers.ts';
 
 const nothing = { duplicates: 0, orphans: 0, lost: 0, foreignDeleted: 0 };
 
-test('replication converges without leftovers after a crash while 20% of responses fail', async () => {
+test('replication completes and leaves no stray guests despite a crash and a 20% response failure rate', async () => {
   const plan = await planRuns({ scenario: 'replication', runs: 330, seed: 11, share: 0.2 });
   const inProcess = plan.runs.filter(({ kind }) => kind === 'in-process');
   // Test every tenth kill point. `npm run fault` tests all of them.
@@ -21,7 +21,7 @@ test('replication converges without leftovers after a crash while 20% of respons
   expect(sumReports(reports)).toMatchObject({ converged: chosen.length, ...nothing });
 }, 300_000);
 
-test('a new server process finishes the work of one killed by SIGKILL', async () => {
+test('a new server process finishes the work of a process that was killed by SIGKILL', async () => {
   const common = { kind: 'process', scenario: 'replication', share: 0.1 } as const;
   const reports = await Promise.all([
     executePlannedRun({ ...common, seed: 1, killAfterMs: 900 }),

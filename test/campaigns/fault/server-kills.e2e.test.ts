@@ -9,7 +9,7 @@ test('acknowledged writes survive SIGKILL', async () => {
   expect(report.acknowledged).toBeGreaterThan(10);
 }, 300_000);
 
-test('AckTracker requires acknowledged writes and tolerates unacknowledged ones', () => {
+test('AckTracker reports a lost write only if the write was acknowledged', () => {
   const tracker = new AckTracker();
   tracker.acknowledge('token a', 'GOOD');
   tracker.acknowledge('token b', 'GOOD');

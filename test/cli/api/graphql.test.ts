@@ -12,7 +12,7 @@ it('converts every BigInt field of the schema, and no other field', () => {
   }
 });
 
-it('preserves null and integers above 2^53', () => {
+it('BigInt conversion preserves null and integers above 2^53', () => {
   expect(parseResponse('[{"bytes":null},{"bytes":"9007199254740993"}]')).toEqual([
     { bytes: null },
     { bytes: 9007199254740993n },

@@ -96,7 +96,7 @@ describe('hub class', { timeout: 60_000 }, () => {
     expect(await readStudents()).toHaveLength(3);
   });
 
-  it('prompts for the class or student VM name in a terminal', async () => {
+  it('asks the user to confirm by typing the name of the class or student VM in a terminal', async () => {
     const wrong = await onTerminal('class', 'reset', '1', '2', '--server', url)('Rust-3');
     expect(wrong).toContain('Type "Rust" to confirm: ');
     expect(wrong).toContain('The name does not match. Nothing was changed.');
@@ -122,7 +122,7 @@ describe('hub class', { timeout: 60_000 }, () => {
 });
 
 describe('hub replicate cancel and retry', { timeout: 60_000 }, () => {
-  it('retry completes a cancelled run', async () => {
+  it('retrying a cancelled run completes the replication', async () => {
     const runs = z.array(z.looseObject({ databaseId: z.int() }));
     const [run] = runs.parse(await runJson('replicate', 'run', '--vmid', '9001', '--no-wait'));
     const runId = String(run?.databaseId);

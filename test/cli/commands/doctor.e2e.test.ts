@@ -56,7 +56,7 @@ afterAll(async () => {
 });
 
 describe('hub doctor', () => {
-  it('reports a missing privilege with its fix, and a storage without linked clone support', async () => {
+  it('explains how to grant a missing privilege and reports a storage that does not support linked clones', async () => {
     const { code, stdout, stderr } = await hub('doctor');
     expect(code).toBe(1);
     expect(stderr).toBe('1 of the checks failed\n');
@@ -171,7 +171,7 @@ describe('hub cluster probe', () => {
     );
     expect(code).toBe(0);
     expect(stdout).toContain(`to pin       "fingerprint": "${readEntries()[0]?.fingerprint}"`);
-    expect(stdout).not.toContain('version');
+    expect(stdout).not.toMatch(/^version /m);
   });
 
   it('reports a connection failure', async () => {

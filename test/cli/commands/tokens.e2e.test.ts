@@ -81,7 +81,7 @@ it(
   },
 );
 
-it('hub audit lists actions from both local commands and HTTP requests', async () => {
+it('`hub audit` lists actions from both local commands and HTTP requests', async () => {
   const audit = (await hub('audit', '--action', 'createToken')).stdout;
   expect(audit).toMatch(/me +127\.0\.0\.1 +createToken +done/);
   expect(audit).toMatch(/command line +– +createToken +done/);
@@ -89,7 +89,7 @@ it('hub audit lists actions from both local commands and HTTP requests', async (
   expect((await hub('audit', '--outcome', 'denied')).stdout).toMatch(/unknown .*POST \/graphql/);
 });
 
-it('token create output fits in 80 columns', async () => {
+it('the output of `hub token create` fits in 80 columns', async () => {
   const { stdout } = await hub('token', 'create', 'grafana');
   expect(stdout).toMatch(/grafana +viewer +all +active/);
   expect(stdout).toMatch(/^Token \(shown only once\):\nthub_\d+_[\da-f]{64}\n/m);
@@ -100,7 +100,7 @@ it.each([
   [['token', 'create', 'x', '--role', 'king'], 2, /Expected viewer, operator or admin/],
   [['token', 'create', 'x', '--cluster', 'lba'], 1, /Unknown cluster "lba"; did you mean "lab"\?/],
   [['token', 'revoke', '4711'], 1, /Token 4711 does not exist/],
-])('hub %j reports the invalid argument', async (args, code, message) => {
+])('the command %j reports which argument is invalid', async (args, code, message) => {
   const outcome = await hub(...args);
   expect(outcome.code).toBe(code);
   expect(outcome.stderr).toMatch(message);

@@ -23,7 +23,7 @@ it.each([
   expect(formatSeconds(seconds)).toBe(text);
 });
 
-it('includes progress, rate and remaining time when available', () => {
+it('includes the progress, transfer rate and remaining time if they are known', () => {
   const mebibyte = 1024n ** 2n;
   const half = { done: 50n * mebibyte, total: 100n * mebibyte };
   expect(formatTransfer({ ...half, bytesPerSecond: 5 * 1024 ** 2 })).toBe(

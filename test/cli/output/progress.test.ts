@@ -45,7 +45,7 @@ function screen(written: string): { shown: string[]; drawn: string[] } {
 }
 
 describe('without a terminal', () => {
-  it('prints one line per phase change and per 25% of progress', () => {
+  it('prints a line whenever a step changes phase or advances by 25%', () => {
     const { view, read } = capture(false);
     view.show(step({ phase: 'PLANNED' }));
     for (const percent of [0, 1, 24, 25, 49, 60]) {
@@ -70,7 +70,7 @@ describe('without a terminal', () => {
     expect(read()).toBe('failed       10%  debian-replica → pve2  (no space left)\n');
   });
 
-  it('prints overall progress and remaining time at every 25%', () => {
+  it('prints the overall progress and remaining time at 25% intervals', () => {
     const { view, read } = capture(false);
     const half = { percent: 50, bytesDone: 4n * gibibyte, bytesPerSecond: 1024 ** 3 };
     for (const id of [1, 2, 3]) view.show(step({ id, phase: 'PLANNED' }));

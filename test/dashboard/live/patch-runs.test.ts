@@ -22,7 +22,7 @@ test('updates, adds and removes active runs without refetching', () => {
   ]);
 });
 
-test('refetches a waiting run when a cluster or the status of another run changes', () => {
+test('refetches a waiting run when a cluster is updated or another run changes status', () => {
   const cached = [createRun(), waiting];
   const resumes = createActivity({ runs: [createRun({ percent: 50 })] });
   expect(patchActiveRuns(cached, resumes)).toHaveLength(2);

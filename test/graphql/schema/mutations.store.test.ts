@@ -27,7 +27,7 @@ const replicate = `mutation ($input: ReplicateInput!) {
   }
 }`;
 
-test('replicate returns the same run for a repeated idempotency key', async () => {
+test('the `replicate` mutation returns the same run for a repeated idempotency key', async () => {
   const input = { clusterId: 'cluster1', vmids: [111], idempotencyKey: 'once' };
   const first = await hub.query(replicate, { input });
   expect(first.data).toMatchObject({
@@ -134,7 +134,7 @@ test.each([
   });
 });
 
-test('replicate returns the OFFLINE user error in offline mode', async () => {
+test('the `replicate` mutation returns the OFFLINE user error in offline mode', async () => {
   const offline = await startHub();
   try {
     const { data } = await offline.query(replicate, { input: {} });

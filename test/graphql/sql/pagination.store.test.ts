@@ -71,7 +71,7 @@ test('skips no rows if the cursor row no longer matches the filter', async () =>
   await deleteTemplates();
 });
 
-test('pages backwards from the old position of a renamed cursor row', async () => {
+test('pages backwards from the original position if the row at the cursor was renamed', async () => {
   const ids = await addTemplates(['e', 'd', 'c', 'b', 'a']);
   const orderBy = [{ field: 'NAME', direction: 'ASC' }];
   const all = await readTemplates({ orderBy });
@@ -130,7 +130,7 @@ async function collect(
   }
 }
 
-test('continues from a deleted cursor row for runs, changes and deliveries', async () => {
+test('continues paging through runs, changes and deliveries if the row at the cursor was deleted', async () => {
   const { prisma } = hub.store;
   await prisma.cluster.create({ data: { id: 'lab', name: 'Lab', host: '10.0.0.1' } });
   const webhook = await prisma.webhook.create({ data: { url: 'http://127.0.0.1/', secret: 's' } });

@@ -106,12 +106,12 @@ const roots = Object.values(schema.getQueryType()?.getFields() ?? {}).filter(
 );
 
 describe('table dependencies', () => {
-  test('covers every root field', () => {
+  test('are checked for every root field', () => {
     expect(roots).toHaveLength(Object.keys(schema.getQueryType()?.getFields() ?? {}).length);
   });
 
   test.each(roots.map((root) => [root.name, root] as const))(
-    'lists every table that %s reads',
+    'include every table that %s reads',
     async (_name, root) => {
       const tables = hub.store.tables;
       const all = new Set([...tables.values()].map(({ name }) => name));
@@ -138,7 +138,7 @@ describe('dependencies on copy progress', () => {
   const moving = roots.filter((root) => [...documentsOf(root)].some((document) => /replic/i.test(document)));
 
   test.each(moving.map((root) => [root.name, root] as const))(
-    'declares the dependency if a %s response changes with progress',
+    'are declared for %s if its response changes as a copy progresses',
     async (_name, root) => {
       const { prisma } = hub.store;
       const copying = { bytesTotal: 1000n, bytesPerSecond: 10, progressAt: new Date() };
@@ -159,7 +159,7 @@ describe('dependencies on copy progress', () => {
     },
   );
 
-  test('declares the dependency for progress fields but not for status fields', () => {
+  test('are declared for progress fields but not for status fields', () => {
     const find = (fields: string) =>
       findModels(schema, parse(`{ replicationRuns(first: 5) { nodes { ${fields} } } }`));
     expect(find('percent')).toContain('ReplicationRun');

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { shareReads } from '../../../src/graphql/subscriptions/shared-reads.ts';
 import { isUnchanged } from '../../../src/store/revision.ts';
 
-test('shares a read only within one event loop tick if table versions are unknown', async () => {
+test('shares a database read only within one event loop tick if the table versions are unknown', async () => {
   let version = 0;
   const revision = { current: () => ({ get: () => (version += 1) }) } as const;
   let reads = 0;

@@ -31,7 +31,7 @@ describe('an account can create guests', () => {
 
 describe('an account cannot create guests', () => {
   it.each([
-    ['without privileges', {}, nothing, /missing on \/vms\. .* set the policy's pool/],
+    ['without privileges', {}, nothing, /missing on \/vms\. .* change the policy to use a pool/],
     ['with unrelated privileges', { '/vms': { 'VM.Audit': true } }, nothing, /missing on \/vms/],
     [
       'with VM.Allocate on another pool',

@@ -165,11 +165,14 @@ describe('the storages of a template', () => {
     [[elsewhere, a, local], false],
     [[a, elsewhere], undefined],
     [[], undefined],
-  ])("count as shared only if each of them is shared on the template's node (case %#)", (storages, onSharedStorage) => {
-    const seen = { storages: storages.filter((entry) => entry !== undefined) };
-    const written = write(template({ vmid: 100, node: 'pve1', config }), undefined, seen);
-    expect(written).toMatchObject({ storageNames: 'a,b', onSharedStorage });
-  });
+  ])(
+    "count as shared only if each of them is shared on the template's node (case %#)",
+    (storages, onSharedStorage) => {
+      const seen = { storages: storages.filter((entry) => entry !== undefined) };
+      const written = write(template({ vmid: 100, node: 'pve1', config }), undefined, seen);
+      expect(written).toMatchObject({ storageNames: 'a,b', onSharedStorage });
+    },
+  );
 
   it('are an empty list if the template has no disks', () => {
     const bare = template({ vmid: 100, node: 'pve1', config: { ide2: 'none,media=cdrom' } });

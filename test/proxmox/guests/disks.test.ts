@@ -61,7 +61,7 @@ describe('drive parsing', () => {
       'volume=local-zfs:subvol-200-disk-1,mp=/srv,size=8G',
       { storage: 'local-zfs', options: { mp: '/srv', size: '8G' } },
     ],
-  ] as const)('parses %s: %s', (drive, value, expected) => {
+  ] as const)('parses the drive option %s: %s', (drive, value, expected) => {
     expect(parseDisk(drive, value)).toMatchObject({ drive, ...expected });
   });
 

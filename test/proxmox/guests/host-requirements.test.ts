@@ -22,7 +22,7 @@ describe('host devices', () => {
     ['parallel0', '/dev/parport0', local],
     ['ivshmem', 'size=32', local],
     ['memory', '2048', undefined],
-  ])('classifies %s: %s', (key, value, expected) => {
+  ])('classifies the device option %s: %s', (key, value, expected) => {
     const devices = expected ? [{ key, ...expected }] : [];
     expect(parseHostRequirements('qemu', { [key]: value })).toEqual({ devices, cards: [], files: [] });
     expect(parseHostRequirements('lxc', { [key]: value }).devices).toEqual([]);

@@ -69,7 +69,7 @@ test('uses the first node while it is healthy', async () => {
   expect(requests).toEqual(['pve1 status', 'pve1', 'pve1']);
 });
 
-test('fails over from an unreachable node and stays on the fallback', async () => {
+test('fails over from an unreachable node and keeps using the fallback node', async () => {
   const { requests, send, failure } = createNodes({ pve1: 'refuses' });
   expect((await send(get)).body).toBe('pve2');
   await send(get);
@@ -120,7 +120,7 @@ test('fails over if the status response reports no quorum', async () => {
   expect((await send(status)).body).toMatch(/"quorate":0/);
 });
 
-test('resends a write that was rejected for lack of quorum to the next node', async () => {
+test('resends a write to the next node if the first node rejects it for lack of quorum', async () => {
   const { send, failure } = createNodes({ pve1: 'partitioned', pve2: 'refuses' });
   expect((await send(post)).body).toBe('pve3');
   failure.set('pve3', 'partitioned');
@@ -142,7 +142,7 @@ test('retries a read, but not a write, on one other node after a proxy failure',
   ]);
 });
 
-test('tries two nodes per request, in rotation, while all are unreachable', async () => {
+test('rotates through the nodes, trying two per request, while all nodes are unreachable', async () => {
   const { takeRequests, send, failure, clock } = createNodes({
     pve1: 'refuses',
     pve2: 'refuses',
@@ -168,21 +168,24 @@ test('does not fail over if beforeSending throws', async () => {
   expect(takeRequests()).toEqual(['pve1']);
 });
 
-test.each(['breaks', 'hangs'] as const)('delays only one read or login if a node %s', async (failure) => {
-  for (const request of [get, login]) {
-    const { takeRequests, send, clock } = createNodes({ pve1: failure });
-    const started = clock.now();
-    expect((await send(request)).body).toBe('pve2');
-    expect(clock.now() - started).toBe(failure === 'hangs' ? 35_000 : 0);
-    // The recovery check runs in the background.
-    await clock.advance(60_000);
-    const later = clock.now();
-    expect((await send(get)).body).toBe('pve2');
-    expect(clock.now()).toBe(later);
-    const first = request === get ? ['pve1 status', 'pve2 status', 'pve2'] : ['pve1', 'pve2'];
-    expect(takeRequests()).toEqual([...first, 'pve1 status', 'pve2 status', 'pve2']);
-  }
-});
+test.each(['breaks', 'hangs'] as const)(
+  'if a node %s, only the first read or login request has to wait for the failover',
+  async (failure) => {
+    for (const request of [get, login]) {
+      const { takeRequests, send, clock } = createNodes({ pve1: failure });
+      const started = clock.now();
+      expect((await send(request)).body).toBe('pve2');
+      expect(clock.now() - started).toBe(failure === 'hangs' ? 35_000 : 0);
+      // The recovery check runs in the background.
+      await clock.advance(60_000);
+      const later = clock.now();
+      expect((await send(get)).body).toBe('pve2');
+      expect(clock.now()).toBe(later);
+      const first = request === get ? ['pve1 status', 'pve2 status', 'pve2'] : ['pve1', 'pve2'];
+      expect(takeRequests()).toEqual([...first, 'pve1 status', 'pve2 status', 'pve2']);
+    }
+  },
+);
 
 test('does not resend a write that may have reached a node', async () => {
   const { takeRequests, send } = createNodes({ pve1: 'breaks' });

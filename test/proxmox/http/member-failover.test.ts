@@ -45,7 +45,7 @@ async function loseFirst({ fingerprints = false } = {}): Promise<string | undefi
   return members.find(({ local }) => local)?.name;
 }
 
-test('fails over to a discovered node verified by the cluster CA', async () => {
+test('fails over to a discovered node whose certificate is signed by the cluster CA', async () => {
   await open([], ({ ca }) => ({ mode: 'ca', ca }));
   expect(await loseFirst()).toBe('pve2');
 });

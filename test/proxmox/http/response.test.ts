@@ -14,7 +14,7 @@ it.each([',', '{', '['])('limits a response to four million values (counting "%s
   expect(checkValueLimit(`${most}${begin}`)).toContain('4,000,000 values');
 });
 
-it('limits arrays to 100,000 rows and ignores other data', () => {
+it('applies the limit of 100,000 rows to arrays only', () => {
   const rows = Array.from({ length: responseLimits.rows }, () => 0);
   expect(checkRowLimit(rows)).toBeUndefined();
   expect(checkRowLimit([...rows, 0])).toContain('100,001 rows, which exceeds the limit of 100,000');

@@ -44,12 +44,12 @@ describe('waitForTask', () => {
     expect(result.failure).toEqual({ code: 'STORAGE_FULL', retryable: 'never' });
   });
 
-  test('keeps MIGRATION_PROBLEMS even if the log has a more specific reason', async () => {
+  test('keeps the MIGRATION_PROBLEMS error code even if the log has a more specific reason', async () => {
     const { result } = await run([ended('migration problems')], ['ERROR: No space left on device']);
     expect(result.failure).toEqual({ code: 'MIGRATION_PROBLEMS', retryable: 'unknown-outcome' });
   });
 
-  test('polls quickly at first and backs off to every 5 s', async () => {
+  test('polls quickly at first, then slows to once every 5 seconds', async () => {
     const { pauses } = await run([...Array<TransportResponse>(20).fill(running), ended('OK')]);
     expect(pauses.slice(0, 3)).toEqual([250, 375, 563]);
     expect(Math.max(...pauses)).toBe(5_000);
@@ -84,7 +84,7 @@ describe('waitForTask with transient errors', () => {
     expect(result.outcome).toBe('ok');
   });
 
-  test('survives temporary node outages and reports each once', async () => {
+  test('keeps polling through temporary node outages and reports each outage once', async () => {
     const silent = Array<TransportResponse>(30).fill(nodeDown);
     const reasons: string[] = [];
     const onUnreachable = (reason: string) => void reasons.push(reason);

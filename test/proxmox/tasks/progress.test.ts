@@ -25,7 +25,7 @@ test('computes the progress of a recorded migration from its announced size', ()
   ]);
 });
 
-test('reports the total only at the end if a migration announces no size', () => {
+test('reports the total size only on completion if the migration log does not state it in advance', () => {
   const log = [
     '567283712 bytes (567 MB) copied, 3 s',
     '1+0 records in',

@@ -148,7 +148,7 @@ it('does not run a mutation if its audit event cannot be written', async () => {
   expect(await hub.store.prisma.replicationRun.count()).toBe(0);
 });
 
-it('scopes an idempotency key to its caller and audits the key as sent', async () => {
+it('keeps idempotency keys separate per caller and records the original key in the audit log', async () => {
   const hub = await start();
   const [first, second] = [await createToken(hub, 'OPERATOR'), await createToken(hub, 'OPERATOR')];
   const replicate =

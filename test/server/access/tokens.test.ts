@@ -201,7 +201,7 @@ it('sends a Basic challenge to browsers and a Bearer challenge to other clients'
   expect(await challenge('application/json')).toBe('Bearer realm="Template Hub"');
 });
 
-it('forbids an operator to retry a removal run', async () => {
+it('does not let an operator retry a run that removes replicas', async () => {
   const hub = await start({ createServices: createStubServices });
   const data = { clusterId: 'cluster1', trigger: 'TIMER', kind: 'REMOVAL', status: 'FINISHED' } as const;
   const { id } = await hub.store.prisma.replicationRun.create({ data });

@@ -79,7 +79,7 @@ describe('OIDC bearer tokens', () => {
     [{ typ: 'Offline' }, 401],
     [{ typ: 'Logout' }, 401],
     [{ token_use: 'id' }, 401],
-  ])('responds to the type claim %j with status %i', async (claims, status) => {
+  ])('responds to a token whose type claim is %j with HTTP %i', async (claims, status) => {
     expect((await readSession(await issuer.sign({ ...admin, ...claims }))).status).toBe(status);
   });
 

@@ -38,7 +38,7 @@ it('rejects forwarded requests without a token, even if the response is cached',
       expect(await readStatuses(hub, { [name]: value }), name).toEqual([403, 403, 403]);
 });
 
-it('serves only probes with TRUST_PROXY until a token exists', async () => {
+it('serves only health probes if TRUST_PROXY is set and no token exists yet', async () => {
   const hub = await startHub({ settings: { trustProxy: ['127.0.0.1'] }, empty: true });
   onTestFinished(() => hub.close());
   expect(await readStatuses(hub)).toEqual([403, 403, 403]);

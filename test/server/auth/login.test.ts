@@ -56,7 +56,7 @@ describe('browser sign-in', () => {
     expect(await readSession(browser)).toEqual({ name: 'ada.l (ada)', role: 'ADMIN', clusterIds: null });
   });
 
-  it('sets an HttpOnly session cookie, without Secure on plain HTTP', async () => {
+  it('sets an HttpOnly session cookie and omits the Secure attribute over plain HTTP', async () => {
     const { browser } = await signIn();
     const line = browser.set.find((cookie) => cookie.startsWith('template-hub-session='));
     expect(line).toMatch(/; Max-Age=43200; Path=\/; HttpOnly; SameSite=Lax$/);
@@ -316,7 +316,7 @@ async function watch(browser: Browser): Promise<{ readonly ended: Promise<string
   return { ended: response.text() };
 }
 
-it('completes the subscriptions of a session on logout', async () => {
+it('ends the subscriptions of a session when the user logs out', async () => {
   const { browser } = await signIn();
   const { ended } = await watch(browser);
   await browser.send(`${hub.url}/auth/logout`, { method: 'POST', headers: { origin: hub.url } });

@@ -41,7 +41,7 @@ it('revokes a session on running servers and on servers started later', async ()
     expect([await readStatus(hub, revoked), await readStatus(hub, valid)]).toEqual([401, 200]);
 });
 
-it('stores one revocation for concurrent logouts and copies it with the database', async () => {
+it('stores a single revocation for concurrent logouts and includes it in a copy of the database', async () => {
   const [source, target] = [await start(), await start()];
   const cookie = await login(source);
   await Promise.all([logout(source, cookie), logout(source, cookie)]);
@@ -61,7 +61,7 @@ it('deletes a revocation only after its session has expired', async () => {
   expect(counts).toEqual([1, 2, 2]);
 });
 
-it('denies a session if the revocations cannot be read', async () => {
+it('rejects a session if the list of revoked sessions cannot be read', async () => {
   const hub = await start();
   const cookie = await login(hub);
   await hub.store.prisma.$executeRaw`ALTER TABLE revoked_sessions RENAME COLUMN id TO broken`;

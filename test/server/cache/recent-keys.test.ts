@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { RecentKeys } from '../../../src/server/cache/response-cache.ts';
 
-test('retains the most recent keys and never exceeds twice its size', () => {
+test('retains the most recent keys and never holds more than twice the configured number', () => {
   const keys = fc.array(fc.integer({ min: 0, max: 30 }).map(String), { maxLength: 200 });
   fc.assert(
     fc.property(keys, fc.integer({ min: 1, max: 10 }), (added, size) => {

@@ -18,7 +18,7 @@ test('reads the value once for all requests in an event loop tick', async () => 
   expect(current()).toBe(2);
 });
 
-test('does not give a request a value that was cached between ticks', async () => {
+test('reads a fresh value for a new request if the cached value was read between event loop ticks', async () => {
   const { current, onRequest } = count();
   onRequest();
   // Continue in the check phase, after the requests of this tick.

@@ -46,7 +46,7 @@ describe.each([
     });
   });
 
-  test('executes unlisted documents only if the allow-list is off', async () => {
+  test('executes operations that are not persisted only if the allowlist is disabled', async () => {
     expect(await post({ query: documents.get('count') })).toEqual(expected);
     const other = await post({ query: '{ stats { totalTemplates } }' });
     if (only) expect(other).toMatchObject({ errors: [{ extensions: { code: 'PERSISTED_QUERY_ONLY' } }] });

@@ -100,21 +100,24 @@ function findLabels(metric: string): Set<string> {
 describe.each([
   ['dashboard', readDashboard()],
   ['alert rules', readAlerts()],
-])('example %s', (_name, expressions) => {
-  it.each(expressions)('%s uses only exported metrics and labels: %s', (_title, expression) => {
-    const metrics = [...expression.matchAll(/\b(?:template_hub|nodejs|process)_[a-z0-9_]+/g)].map(
-      ([name]) => name,
-    );
-    expect(metrics).not.toEqual([]);
-    const labels = new Set(metrics.flatMap((metric) => [...findLabels(metric)]));
-    const selected = [...expression.matchAll(/([a-z_]+)(?:=|!=|=~)"/g)].map(([, label]) => label);
-    const grouped = [...expression.matchAll(/\bby \(([^)]*)\)/g)].flatMap(([, list = '']) =>
-      list.split(/, */),
-    );
-    for (const label of [...selected, ...grouped]) expect(labels).toContain(label);
-    for (const [, label, value] of expression.matchAll(/([a-z_]+)="([^"]*)"/g))
-      expect(exported).toContain(`${label}="${value}"`);
-  });
+])('the example %s', (_name, expressions) => {
+  it.each(expressions)(
+    '"%s" uses only metrics and labels that the server exports (expression: %s)',
+    (_title, expression) => {
+      const metrics = [...expression.matchAll(/\b(?:template_hub|nodejs|process)_[a-z0-9_]+/g)].map(
+        ([name]) => name,
+      );
+      expect(metrics).not.toEqual([]);
+      const labels = new Set(metrics.flatMap((metric) => [...findLabels(metric)]));
+      const selected = [...expression.matchAll(/([a-z_]+)(?:=|!=|=~)"/g)].map(([, label]) => label);
+      const grouped = [...expression.matchAll(/\bby \(([^)]*)\)/g)].flatMap(([, list = '']) =>
+        list.split(/, */),
+      );
+      for (const label of [...selected, ...grouped]) expect(labels).toContain(label);
+      for (const [, label, value] of expression.matchAll(/([a-z_]+)="([^"]*)"/g))
+        expect(exported).toContain(`${label}="${value}"`);
+    },
+  );
 });
 
 it.each([

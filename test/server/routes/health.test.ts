@@ -13,7 +13,7 @@ async function get(hub: StartedHub, path: string) {
   return { status: response.status, body: await response.json() };
 }
 
-it('serves /livez and /readyz without a token or details, but protects /health and /metrics', async () => {
+it('serves a minimal /livez and /readyz to anyone, but requires a token for /health and /metrics', async () => {
   const apiToken = 'a-token-of-thirty-two-characters';
   const hub = await startHub({ settings: { apiToken } });
   hubs.push(hub);
@@ -23,7 +23,7 @@ it('serves /livez and /readyz without a token or details, but protects /health a
   expect((await get(hub, '/metrics')).status).toBe(401);
 });
 
-it('reports degraded if a cluster is unreachable and identifies the cluster in /health', async () => {
+it('reports a degraded status if a cluster is unreachable, and names the cluster in /health', async () => {
   const hub = await startHub({ services: { replicator: new FakeReplicator() } });
   hubs.push(hub);
   const statusSince = new Date('2026-01-01T00:00:00.000Z');
@@ -53,7 +53,7 @@ it('reports degraded if a cluster is unreachable and identifies the cluster in /
   });
 });
 
-it('reports degraded for a newer database schema and unavailable for missing migrations', async () => {
+it('reports "degraded" if the database schema is newer, and "unavailable" if migrations are missing', async () => {
   const hub = await startHub({ empty: true });
   hubs.push(hub);
   const execute = (sql: string) => hub.store.prisma.$executeRawUnsafe(sql);

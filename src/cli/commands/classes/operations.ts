@@ -120,7 +120,7 @@ interface ClassOperation {
     api: ApiClient,
     flags: { confirm?: string; dryRun: boolean },
   ) => Promise<{ payload: OperationPayload }>;
-  /** For destructive operations, the student numbers affected. An empty list means the whole class. */
+  /** The numbers of the students whose VMs the operation deletes. An empty list means the whole class. */
   readonly removes?: readonly number[];
 }
 
@@ -194,7 +194,7 @@ interface Invocation {
   readonly context: CliContext;
 }
 
-/** Confirms a destructive operation and returns the class name, which the API requires as confirmation. */
+/** Asks the user to confirm a destructive operation. Returns the class name, which the API requires. */
 async function confirmOperation(
   api: ApiClient,
   operation: ClassOperation,

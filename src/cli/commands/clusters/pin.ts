@@ -110,7 +110,10 @@ export function writeFingerprint(file: string, clusterId: string, fingerprints: 
   return true;
 }
 
-/** Replaces a file atomically. An existing temporary file is deleted first, in case it is a symbolic link. */
+/**
+ * Replaces a file atomically. Any leftover temporary file is deleted first, because it could be a symbolic
+ * link.
+ */
 function replaceFile(file: string, text: string): void {
   const temporaryFile = `${file}.new`;
   rmSync(temporaryFile, { force: true });

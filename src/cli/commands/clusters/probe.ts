@@ -19,7 +19,7 @@ interface ProbeOptions extends SettingOptions {
   readonly pvePort?: number;
 }
 
-/** Cluster information that requires authentication. */
+/** Cluster information that Proxmox returns only to authenticated clients. */
 interface ClusterDetails extends Pick<ClusterResources, 'nodes' | 'storages'> {
   readonly version: string;
 }
@@ -27,7 +27,7 @@ interface ClusterDetails extends Pick<ClusterResources, 'nodes' | 'storages'> {
 export function registerProbe(group: Command, context: CliContext): void {
   const command = group
     .command('probe')
-    .description("show a host's certificate and, if configured, its version, nodes and storages")
+    .description("show a host's certificate and, for a configured cluster, its version, nodes and storages")
     .argument('<host>', 'host[:port], or the ID of a configured cluster')
     .option('--pve-port <number>', 'Proxmox API port (default: 8006)', parsePortArgument)
     .option('--json', 'print JSON');

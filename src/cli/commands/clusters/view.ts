@@ -66,7 +66,7 @@ export function describeClusters(clusters: readonly ClusterView[]): Block[] {
   ];
 }
 
-/** Formats each cluster's last scan error and pause details. */
+/** Formats each cluster's last scan error and, for a paused cluster, who paused it and when. */
 export function describeClusterNotes(clusters: readonly ClusterView[]): Block[] {
   return clusters.flatMap(({ clusterId, lastErrorMessage, pausedAt, pausedBy }) => {
     const by = pausedBy === null ? '' : ` by ${pausedBy}`;
@@ -127,8 +127,8 @@ export async function selectCluster(api: ApiClient, requestedId: string | undefi
 }
 
 /**
- * Checks that a filter's cluster and node exist. Call this only after an empty result, because the database
- * may still have rows for clusters that are no longer configured.
+ * Checks that the cluster and node named in a filter exist. Call this only if the query returned no rows,
+ * because the database may still have rows for clusters that are no longer configured.
  *
  * @throws {CommandFailed} `CLUSTER_NOT_FOUND` or `NODE_NOT_FOUND`.
  */

@@ -15,7 +15,7 @@ interface BackupCommandOptions extends SettingOptions {
 export function registerBackup(program: Command, context: CliContext): void {
   const command = program
     .command('backup')
-    .description('back up the database (safe while serving)')
+    .description('back up the database, even while a server is running')
     .argument('<file>', 'backup file to write')
     .option('--force', 'overwrite an existing file')
     .option('--json', 'print JSON');

@@ -76,7 +76,7 @@ function toDatabaseUrl(location: DatabaseLocation): string {
   return location.provider === 'sqlite' ? `file:${location.file}` : location.url;
 }
 
-/** Detects one database under two names, such as a symbolic link or a second host name. */
+/** Returns whether two locations refer to the same database, even through a symlink or host alias. */
 async function isSameDatabase(source: DatabaseLocation, target: DatabaseLocation): Promise<boolean> {
   if (source.provider === 'postgresql' && target.provider === 'postgresql') {
     const { isSamePostgresql } = await import('../../../store/postgresql/connection.ts');
@@ -109,7 +109,10 @@ async function assertNotInUse(location: DatabaseLocation, { clock }: CliContext)
 /** Session checks are retried because PostgreSQL takes a moment to notice a disconnect. */
 const [maxSessionChecks, pauseMs] = [10, 100];
 
-/** Rejects a database with open sessions. Servers of other versions may not register themselves. */
+/**
+ * Throws if the database has open sessions. This also detects servers of other versions, which may not
+ * register themselves in the database.
+ */
 async function assertNoSessions(url: string, clock: Clock): Promise<void> {
   const { listPostgresqlSessions, usesPgBouncer } = await import('../../../store/postgresql/connection.ts');
   if (usesPgBouncer(url)) throw new UsageError(poolerMessage);

@@ -10,8 +10,8 @@ export function registerDemo(program: Command, context: CliContext): void {
     .description('run a demo with two simulated clusters')
     .option('--port <number>', 'server port, or 0 for any free port', parsePortArgument, 8080)
     .option('--data-dir <path>', 'directory for demo state (default: data/demo)')
-    .option('--exit-when-settled', 'replicate, restart to verify the result, then exit')
-    .option('--forget-database', 'delete the database before the restart')
+    .option('--exit-when-settled', 'replicate, restart the server, verify the replicas and exit')
+    .option('--forget-database', 'delete the database before restarting the server')
     .option('--json', 'print the result as one line of JSON')
     .addHelpText(
       'after',

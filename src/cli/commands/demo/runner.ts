@@ -40,7 +40,10 @@ interface Demo {
   boot(): Promise<DemoServer>;
 }
 
-/** Runs the simulator and a server until interrupted or, with `exitWhenSettled`, until replication ends. */
+/**
+ * Runs the simulator and a server until the user interrupts them. If `exitWhenSettled` is set, stops when
+ * replication finishes.
+ */
 export async function runDemo(options: DemoOptions, context: CliContext): Promise<void> {
   const isUnattended = options.exitWhenSettled ?? false;
   const directory = openDemoDirectory({
@@ -164,7 +167,10 @@ async function settle({ hub }: DemoServer, view: ProgressView, signal: AbortSign
   }
 }
 
-/** Adds planned steps to the progress total. They are queried because planning emits no step events. */
+/**
+ * Adds planned steps to the progress total. Reads the steps from the database, because planning emits no step
+ * events.
+ */
 async function showPlanned({ prisma }: Store, runId: number, show: (step: StepRow) => void): Promise<void> {
   for (const step of await prisma.replicationStep.findMany({ where: { runId, phase: 'PLANNED' } }))
     show(step);
@@ -206,7 +212,7 @@ async function readOutcome({ hub }: DemoServer): Promise<Omit<Outcome, 'clones'>
 function describeOutcome({ counts, blocked, transfers, clones }: Outcome): string[] {
   const { originals, replicas, clusters, nodes, missing } = counts;
   const isComplete = missing === 0 && blocked.size === 0;
-  const status = isComplete ? 'templates are synced' : 'unblocked placements are synced';
+  const status = isComplete ? 'templates are synced' : 'possible copies are complete';
   const first = missing === 0 ? `All ${status}` : `${pluralize(missing, 'replica')} still missing`;
   const totals = `${pluralize(originals, 'original')} and ${pluralize(replicas, 'replica')}`;
   const reasons = [...blocked].map(

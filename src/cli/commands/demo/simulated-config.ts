@@ -23,7 +23,10 @@ export function simulatedClusterConfigs(
   });
 }
 
-/** Prefers the address of an online node, because clusters must not share a host. */
+/**
+ * Chooses the address of a simulated cluster. Prefers the address of an online node, because two clusters
+ * must not share a host.
+ */
 function chooseAddress(
   cluster: WorldCluster,
   addresses: readonly SimulatedAddress[],
@@ -52,8 +55,8 @@ function chooseCredentials(cluster: WorldCluster): Pick<ClusterConfig, 'token' |
 }
 
 /**
- * Builds links between simulated clusters. A token named after another cluster defines a link from that
- * cluster. `rules` applies to every link.
+ * Builds the links between simulated clusters. If cluster B has a token named after cluster A, a link from A
+ * to B is created. Every link uses `rules`.
  */
 export function simulatedLinkConfigs(
   world: World,

@@ -27,15 +27,18 @@ export function registerSimulator(program: Command, context: CliContext): void {
   program
     .command('simulator')
     .description('run a local Proxmox VE API simulator')
-    .requiredOption('--world <world>', 'a YAML or JSON file, or demo, small, classroom, two-sites, 32-nodes')
+    .requiredOption(
+      '--world <world>',
+      'a YAML or JSON file, or a built-in world: demo, small, classroom, two-sites, 32-nodes',
+    )
     .option(
       '--port <number>',
-      'first of consecutive ports, one per cluster; 0 for any free ports',
+      'first port to listen on (each cluster takes the next port), or 0 for any free ports',
       parsePortArgument,
       0,
     )
-    .option('--speed <factor>', 'simulated time multiplier', parseSpeed, 1)
-    .option('--write-clusters <file>', 'write a matching clusters file with credentials')
+    .option('--speed <factor>', 'simulation speed as a multiple of real time', parseSpeed, 1)
+    .option('--write-clusters <file>', 'write a clusters file with credentials for the simulator')
     .option('--json', 'print the addresses as one line of JSON')
     .addHelpText('after', examples)
     .action((options: SimulatorOptions) => serveSimulator(options, context));

@@ -13,7 +13,7 @@ export interface DemoCounts {
 /** Number of blocked placements by reason. */
 export type BlockedCounts = ReadonlyMap<string, number>;
 
-/** The replica fields that are compared across a restart. */
+/** The replica fields that the demo compares before and after it restarts the server. */
 export interface ReplicaSummary {
   readonly clusterId: string | null;
   readonly vmid: number;

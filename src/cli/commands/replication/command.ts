@@ -44,7 +44,7 @@ export function registerReplicate(program: Command, context: CliContext): void {
   registerPlan(group, context);
   const run = addRequestOptions(group.command('run').description('create missing replicas and show progress'))
     .option('--retry', 'retry copies that Proxmox previously rejected')
-    .option('--no-wait', 'queue the run for a server and exit')
+    .option('--no-wait', 'queue the run and exit, leaving a server to execute it')
     .addHelpText('after', runExamples);
   addApiOptions(addWatchOptions(run)).action((options: RunOptions) => startRun(options, context));
   const status = group

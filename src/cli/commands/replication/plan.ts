@@ -93,7 +93,10 @@ export const planFields = graphql(
 export type PlanView = ResultOf<typeof planFields>;
 type PlanLine = PlanView['lines'][number];
 
-/** Formats a plan's copies, removals and blockers. `all` includes synced and excluded placements. */
+/**
+ * Formats the copies, removals and blocked placements in a plan. If `all` is set, also lists synced and
+ * excluded placements.
+ */
 export function describePlan(plan: PlanView, all: boolean): Block[] {
   if (plan.errorCode !== null && plan.lines.length === 0) return [];
   const requested = plan.lines.filter((line) => line.reasonCode !== 'NOT_REQUESTED');
@@ -149,7 +152,7 @@ function planRow(line: PlanLine): Cell[] {
   ];
 }
 
-/** Formats one note per state, node and reason, listing the affected templates. */
+/** Groups templates by state, node and reason, and formats one note for each group. */
 function describeReasons(lines: readonly PlanLine[]): Block[] {
   const groups = Map.groupBy(
     lines.filter(({ reason }) => reason !== null),

@@ -13,11 +13,15 @@ import { formatEnum, formatRelative } from '../../output/format.ts';
 import { styled } from '../../output/text.ts';
 import type { Block } from '../../output/writer.ts';
 
-// The options are hidden from gql.tada, which needs a literal type. `toPolicyView` validates them with zod.
+// gql.tada needs a literal type, so the cast hides these fields from it. `toPolicyView` validates them with
+// zod instead.
 // oxlint-disable-next-line typescript/no-unsafe-type-assertion
 const optionSelection = selectFields(replicationPolicySchema.omit({ storage: true })) as '';
 
-/** Selects every option of the policy schema. `storage` is a map in that schema but a list in the API. */
+/**
+ * Selects every policy option. `storage` is selected separately, because it is a map in the zod schema but a
+ * list in the API.
+ */
 export const policyFields = graphql(
   `fragment PolicyFields on ReplicationPolicy { source storedAt storage { node storage } ${optionSelection} }` as const,
 );
@@ -56,7 +60,7 @@ const policiesDocument = graphql(
   [policyFields],
 );
 
-/** Lists each cluster's effective policy, omitting those that are unavailable in offline mode. */
+/** Lists the effective policy of each cluster. Skips policies that are unavailable in offline mode. */
 export async function listPolicies(api: ApiClient): Promise<PolicyView[]> {
   const { clusters } = await api.request(policiesDocument, {});
   return clusters.flatMap(({ clusterId, replicationPolicy }) =>

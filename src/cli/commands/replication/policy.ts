@@ -65,7 +65,7 @@ export function registerPolicy(group: Command, context: CliContext): void {
   );
   const reset = policy
     .command('reset')
-    .description('revert to the clusters file or default policy')
+    .description('revert to the policy in the clusters file, or to the default policy')
     .argument('<cluster>', 'cluster ID');
   addApiOptions(reset).action((requestedId: string, options: PolicyOptions) =>
     resetPolicy(requestedId, options, context),

@@ -124,7 +124,7 @@ function describeUnsuccessfulRun(run: RunView): string {
   return `Run ${id} on ${clusterId}: ${result}${failed}${reason}\nSee: hub replicate status ${id}; try again: hub replicate retry ${id}`;
 }
 
-/** Polling starts quickly for short runs and slows down for long ones. */
+/** The polling interval starts short, so that quick runs return promptly, and then increases. */
 const pollIntervalMs = { first: 100, last: 500 };
 
 export interface PollResult {
@@ -134,7 +134,7 @@ export interface PollResult {
   readonly end: 'FINISHED' | 'INTERRUPTED' | 'TIMEOUT';
 }
 
-/** Polls runs and displays their progress. Polling works whichever process executes the runs. */
+/** Polls runs and displays their progress. This works even if another process executes the runs. */
 async function pollRuns(
   api: ApiClient,
   runIds: readonly number[],

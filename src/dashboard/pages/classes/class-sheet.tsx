@@ -26,7 +26,7 @@ interface ClassSheetProps {
   onClose(): void;
 }
 
-/** The server requires the class name as confirmation to remove more guests than this. */
+/** To remove more than this number of guests, the user must confirm by typing the class name. */
 const confirmationThreshold = 5;
 
 const titles = {

@@ -175,11 +175,11 @@ function OtherGuests({ classView }: { classView: ClassView }) {
 
 interface StudentsProps {
   readonly students: ClassView['students'];
-  /** Starts an action. If omitted, selection is disabled. */
+  /** Starts an action on the class. Without this callback, the user cannot select VMs. */
   start?(action: ClassAction): void;
 }
 
-/** Lists the student VMs and lets the user reset a selection. */
+/** Lists the student VMs and lets the user select VMs to reset. */
 function Students({ students, start }: StudentsProps) {
   const [selected, setSelected] = useState<ReadonlySet<number>>(new Set());
   const [refreshBase, setRefresh] = useState(false);

@@ -121,7 +121,7 @@ const planLinksDocument = graphql(
 
 type LinkClusters = Pick<Link, 'fromClusterId' | 'toClusterId'>;
 
-/** Previews the next transfers over a link and their blockers. Planning queries both clusters. */
+/** Previews the planned and blocked transfers of a link. Computing the plan contacts both clusters. */
 function LinkSheet({ link, onClose }: { link: LinkClusters; onClose: () => void }) {
   const { fromClusterId, toClusterId } = link;
   const { plan, errors, isLoading } = usePreview(

@@ -126,7 +126,7 @@ interface PlanPreviewProps {
   readonly isChanged: boolean;
 }
 
-/** Shows the difference between the saved and edited plans, followed by the full plan. */
+/** Shows how the policy edits would change the plan, followed by the full plan. */
 function PlanPreview({ before, after, isChanged }: PlanPreviewProps) {
   const shown = isChanged ? after : before;
   return (

@@ -88,7 +88,7 @@ interface StorageFieldProps extends FieldBinding<PolicyForm['storage']> {
   readonly cluster: Pick<ClusterView, 'nodes' | 'storages'>;
 }
 
-/** Renders a target storage input for each node, plus a default for all other nodes. */
+/** Renders an input for each node's target storage, and one more for the default storage. */
 function StorageField({ cluster, value, change, ...groupProps }: StorageFieldProps) {
   const nodes = new Set(['*', ...cluster.nodes.map(({ name }) => name), ...value.map(({ node }) => node)]);
   const choose = (node: string, storage: string) => {
@@ -121,7 +121,7 @@ function StorageField({ cluster, value, change, ...groupProps }: StorageFieldPro
 
 type Hours = PolicyForm['quietHours'];
 
-/** Renders the editable quiet hour ranges and a weekly chart. */
+/** Renders the editor for quiet hours and a chart of the week. */
 function QuietHoursField({ value, change, ...groupProps }: FieldBinding<Hours>) {
   const set = (index: number, changed: Partial<Hours[number]>) =>
     change(value.map((hours, other) => (other === index ? { ...hours, ...changed } : hours)));
@@ -217,8 +217,8 @@ const weekDays = [1, 2, 3, 4, 5, 6, 0] as const;
 const midnight = 24 * 60;
 
 /**
- * Returns the quiet ranges for each day in `weekDays`. A range whose end is not after its start continues
- * into the next day.
+ * Returns the quiet hours of each day in `weekDays`. If a range ends at or before its start time, it
+ * continues into the next day.
  */
 export function layOutWeek(hours: readonly QuietHours[]): TimeRange[][] {
   return weekDays.map((day) =>

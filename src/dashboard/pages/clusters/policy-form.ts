@@ -3,7 +3,7 @@ import { parseList, parseVmidRange, parseInteger } from '../../actions/input-par
 import { planFields } from '../../components/plan-lines.tsx';
 import { graphql, type FragmentOf, type VariablesOf } from '../../live/graphql.ts';
 
-/** Must select every policy field, because omitted fields would be lost on save. */
+/** This fragment must select every policy field. Saving the form would discard any other field. */
 export const policyFields = graphql(`
   fragment Policy on ReplicationPolicy {
     source
@@ -110,7 +110,7 @@ type Selector = Policy['templates']['exclude'];
  */
 export type IncludeMode = 'ALL' | 'LISTED';
 
-/** Whether replica tags stay as cloned, follow the original, or consist only of the added tags. */
+/** How replicas are tagged: keep the cloned tags, sync with the original, or use only the added tags. */
 export type TagRule = 'AS_COPIED' | 'FOLLOW' | 'OWN';
 
 /** Form values, keyed by their path in the mutation input. Lists and numbers are raw strings. */

@@ -185,7 +185,7 @@ function Channels({ channels }: Pick<Family, 'channels'>) {
   );
 }
 
-/** Formats the covered and required placement counts. Returns null if no placements are required. */
+/** Formats how many of a version's required placements are covered. Returns null if none are required. */
 function describeCoverage({ originals }: Version): string | null {
   const required = originals.flatMap(({ placements }) => placements.filter(isRequired));
   return required.length === 0 ? null : texts.covered(required.filter(isCovered).length, required.length);

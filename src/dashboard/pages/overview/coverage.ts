@@ -1,14 +1,14 @@
 import type { ClusterRow, Placement, PlacementStatus, TemplateRow } from '../../live/fragments.ts';
 import { coverageTexts as texts } from '../../texts/overview.ts';
 
-/** The number of placements with one status in one cluster. */
+/** The number of placements in a cluster that have a given status. */
 export interface PlacementCount {
   readonly clusterId: string;
   readonly status: PlacementStatus;
   readonly count: number;
 }
 
-/** The numbers of covered and required placements, and the count per status. */
+/** How many placements are required, how many are covered, and how many have each status. */
 export interface Coverage {
   readonly covered: number;
   readonly required: number;
@@ -109,7 +109,7 @@ function describeClusterProblem({
   return nodes.some(({ state }) => state === 'OFFLINE') ? [] : [texts.partlyScanned(name)];
 }
 
-/** Placements that share a problem status and reason. */
+/** A group of placements that need attention and have the same status and reason. */
 export interface PlacementProblem {
   readonly clusterId: string;
   readonly status: PlacementStatus;

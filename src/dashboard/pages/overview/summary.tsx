@@ -70,7 +70,7 @@ const tileOrder = [
   'EXCLUDED',
 ] as const satisfies readonly PlacementStatus[];
 
-/** Shows the placement count per status, each linked to the matching templates. */
+/** Shows a tile for each status, with the number of placements and a link to the matching templates. */
 function StatusTiles({ counts }: { counts: ReadonlyMap<PlacementStatus, number> }) {
   const states = tileOrder.filter((status) => counts.has(status));
   if (states.length === 0) return null;
@@ -91,7 +91,7 @@ function StatusTiles({ counts }: { counts: ReadonlyMap<PlacementStatus, number> 
   );
 }
 
-/** Maximum number of placements listed by name per problem. */
+/** Maximum number of placements to name in the description of a problem. */
 const maxNamed = 4;
 
 function ProblemList({ originals: { rows, total } }: { originals: Originals }) {

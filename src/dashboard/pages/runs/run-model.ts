@@ -24,8 +24,8 @@ type RunData = ResultOf<typeof runDocument>;
 export type RunView = NonNullable<RunData['replicationRun']>;
 
 /**
- * Applies a stream event to a run and its steps. Returns undefined to request a refetch if there is a new
- * step or the run's wait reason may have changed.
+ * Applies a stream event to a run and its steps. Returns undefined if the run must be refetched, because it
+ * has a new step or its reason for waiting may have changed.
  */
 export function patchRun(
   { replicationRun: run }: RunData,
@@ -47,7 +47,7 @@ export function patchRun(
   return updates.size > 0 ? undefined : { replicationRun: { ...run, ...newest, steps } };
 }
 
-/** Run kinds that remove guests. Retrying them requires the `ADMIN` role. */
+/** The kinds of run that remove guests. Retrying such a run requires the `ADMIN` role. */
 const removalKinds: readonly RunRow['kind'][] = ['REMOVAL', 'CLASS_DELETE'];
 
 /** Counts the failed and cancelled steps. */

@@ -173,7 +173,7 @@ interface RunSheetProps {
   onClose(): void;
 }
 
-/** Cancel and retry have no dry run. Their previews are computed from the loaded steps. */
+/** The cancel and retry mutations have no dry run, so their previews are computed from the loaded steps. */
 const emptyResult = { userErrors: [], plan: undefined };
 
 function CancelSheet({ run, onClose }: RunSheetProps) {

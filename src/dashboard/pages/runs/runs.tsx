@@ -137,7 +137,7 @@ export function RunTable({ runs }: { runs: readonly RunRow[] }) {
   );
 }
 
-/** Omitted fields match all runs. */
+/** Criteria for filtering runs. A field that is not set matches every run. */
 export interface RunFilter {
   readonly cluster?: string;
   readonly kind?: RunRow['kind'];

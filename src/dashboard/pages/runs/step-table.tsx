@@ -93,7 +93,7 @@ export function StepTable({ steps }: { steps: readonly StepRow[] }) {
   );
 }
 
-/** Memoized because a class run can have hundreds of steps. */
+/** Renders the state of a step. Memoized because deploying a class can take hundreds of steps. */
 const StepState = memo(function StepState({ step }: { step: StepRow }) {
   const { id, phase, attempts, notBefore, finishedAt, upid, bytesTotal } = step;
   // Progress resets with each attempt.

@@ -74,7 +74,7 @@ export interface Segment<Step> {
   readonly line: number;
 }
 
-/** The steps that target one node. */
+/** A row of the timeline, which contains the steps that have the same target node. */
 export interface Lane<Step> {
   readonly node: string;
   readonly lines: number;
@@ -83,7 +83,7 @@ export interface Lane<Step> {
 
 type TimedStep = Pick<StepRow, 'targetNode' | 'startedAt' | 'finishedAt'>;
 
-/** Arranges started steps in one lane per node. `from` and `to` are epoch milliseconds. */
+/** Arranges the steps that have started into one lane per node. `from` and `to` are epoch milliseconds. */
 export function arrangeLanes<Step extends TimedStep>(
   steps: readonly Step[],
   { from, to }: { from: number; to: number },

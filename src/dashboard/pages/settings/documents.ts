@@ -209,7 +209,7 @@ export type AuditEvent = ResultOf<typeof auditDocument>['auditEvents']['nodes'][
 export interface WebhookForm {
   readonly url: string;
   readonly secret: string;
-  /** Empty for all clusters. */
+  /** The cluster ID, or an empty string to include all clusters. */
   readonly clusterId: string;
   readonly events: Webhook['events'];
   readonly kinds: Webhook['kinds'];

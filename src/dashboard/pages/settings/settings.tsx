@@ -14,7 +14,10 @@ import { Audit } from './audit.tsx';
 import { Tokens } from './tokens.tsx';
 import { Webhooks } from './webhooks.tsx';
 
-/** Shows user and server details. Unrestricted administrators also see webhooks, tokens and the audit log. */
+/**
+ * Shows details of the user and the server. Administrators with access to all clusters also see webhooks,
+ * tokens and the audit log.
+ */
 export function SettingsPage() {
   usePageTitle(texts.title);
   const [query, change] = useSearchParams();

@@ -17,7 +17,7 @@ const nearestDocument = graphql(`
   }
 `);
 
-/** Shows commands that clone the copy of a template nearest to the selected node. */
+/** Shows commands for cloning a template, using the copy that is nearest to the selected node. */
 export function CloneSnippets({ template }: { template: TemplateRow }) {
   const nodes = template.placements.map(({ node }) => node);
   const [node, setNode] = useState(template.node ?? nodes[0] ?? '');

@@ -5,7 +5,7 @@ import type { Placement, TemplateRow } from '../../live/fragments.ts';
 export const filterNames = ['cluster', 'state', 'node', 'tag', 'pool', 'os', 'storage'] as const;
 export type FilterName = (typeof filterNames)[number];
 
-/** Omitted fields match all templates. */
+/** Criteria for filtering templates. A field that is not set matches every template. */
 export type Filter = Partial<Record<FilterName | 'text', string>>;
 
 /** Returns the placement status, or `ORIGINAL` for the node that has the original. */

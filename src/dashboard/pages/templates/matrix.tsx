@@ -12,7 +12,7 @@ import { templatesTexts as texts } from '../../texts/templates.ts';
 import { isCovered, isRequired, getDisplayState } from './filter.ts';
 import { MatrixCell, PlacementList, PlacementSheet } from './placements.tsx';
 
-/** Node counts above which cells become compact and rows collapse into a summary. */
+/** The numbers of nodes above which the matrix switches to compact cells or to one summary per row. */
 const nodeThresholds = { compact: 24, summary: 60, narrowSummary: 6 };
 
 /** Number of rows rendered in the first frame. */
@@ -21,7 +21,7 @@ const initialRows = 5;
 interface MatrixProps {
   readonly rows: readonly TemplateRow[];
   readonly selected: ReadonlySet<string>;
-  /** Toggles the selection of a row. If omitted, selection is disabled. */
+  /** Selects or deselects a row. Without this callback, the user cannot select rows. */
   toggle?(row: TemplateRow): void;
 }
 
@@ -168,9 +168,9 @@ interface MatrixRowProps {
   readonly row: TemplateRow;
   /** Zero-based row index. */
   readonly index: number;
-  /** Show counts per state because there are too many nodes for individual cells. */
+  /** Whether to show a count for each state instead of a cell for each node. */
   readonly summarized: boolean;
-  /** Column of the tab stop. Undefined unless this is the active row. */
+  /** The column of the cell that the Tab key focuses. Undefined unless this is the active row. */
   readonly activeColumn: number | undefined;
   /** Whether the row is rendered in the first frame. */
   readonly isFirst: boolean;
@@ -180,7 +180,10 @@ interface MatrixRowProps {
   open(row: TemplateRow, at: GridPosition, placement?: Placement): void;
 }
 
-/** Renders one original. Its cells are rendered only once the row nears the viewport or becomes active. */
+/**
+ * Renders the row of one original. The cells are rendered only when the row is near the viewport or becomes
+ * active.
+ */
 const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
   const { row, index, summarized, activeColumn, isFirst, isSelected, toggle, open } = props;
   const { name, vmid, clusterId, placements } = row;
@@ -272,7 +275,7 @@ export interface GridPosition {
 
 interface KeyPress {
   readonly key: string;
-  /** With Ctrl, Home and End move to the first and last cell of the grid. */
+  /** Whether Ctrl is pressed. Ctrl+Home and Ctrl+End move to the first and last cell of the grid. */
   readonly isControl: boolean;
   readonly size: { readonly rows: number; readonly columns: number };
 }

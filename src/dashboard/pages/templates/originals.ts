@@ -32,7 +32,7 @@ export function patchOriginals(cached: Originals, activity: Activity): Originals
   return isSame ? cached : { rows, total: cached.total - (cached.rows.length - rows.length) };
 }
 
-/** Updates the step progress of a row's placements. */
+/** Updates the placements in a row with the latest progress of their steps. */
 function patchSteps(row: TemplateRow, steps: ReadonlyMap<string, Activity['steps'][number]>): TemplateRow {
   const hasUpdates = row.placements.some(({ step }) => step && steps.has(step.id));
   if (!hasUpdates) return row;
@@ -65,7 +65,7 @@ function isEqual(before: object, updated: object): boolean {
   return JSON.stringify(before) === JSON.stringify(updated);
 }
 
-/** Sorts pve2 before pve10. */
+/** Compares names in natural order, so that pve2 sorts before pve10. */
 const collator = new Intl.Collator(undefined, { numeric: true });
 
 function sortPlacements(row: TemplateRow): TemplateRow {
@@ -95,7 +95,7 @@ const originalsDocument = graphql(
   [templateFields],
 );
 
-/** Loading stops at this many originals. The list view can page through all templates. */
+/** Maximum number of originals to load. The list view has no such limit. */
 const maxOriginals = 1000;
 
 /** The first page is about one screenful, so that it appears quickly. */

@@ -93,7 +93,7 @@ const removeDocument = graphql(
   [userErrorFields],
 );
 
-/** Removing more replicas than this requires typing the cluster ID. */
+/** To remove more than this number of replicas, the user must confirm by typing the cluster ID. */
 const confirmationThreshold = 5;
 
 interface RemoveSheetProps {

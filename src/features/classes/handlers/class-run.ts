@@ -19,8 +19,8 @@ import { computeClassState } from '../state.ts';
 import { toClassStepSpecs } from './step-specs.ts';
 
 /**
- * Plans the pending removals of class guests that are no longer blocked, and records the blockers of the
- * others. Skips classes with an active run.
+ * Plans a removal step for each class guest that is pending removal and no longer blocked. If a guest is
+ * still blocked, records the reason. Skips classes that have an active run.
  */
 export async function planPendingRemovals(context: PlannerContext, now: Date): Promise<RemoveStepSpec[]> {
   const { store, clusterId } = context;
@@ -85,8 +85,8 @@ async function listClasses(database: Database, { classId, clusterId, kind }: Run
 }
 
 /**
- * Marks the class guests that a run failed to remove as pending removal, with the reason. If a reset could
- * not create a replacement, the student keeps the old guest.
+ * Finds the class guests that a run failed to remove, marks them as pending removal and records the reason.
+ * If a reset could not create a replacement, the student keeps the old guest.
  */
 export async function recordFailedRemovals(database: Database, run: RunRow, now: Date): Promise<void> {
   const steps = await database.replicationStep.findMany({
@@ -109,7 +109,7 @@ interface FailedRemoval extends StepRow {
   classId: number;
 }
 
-/** Marks a guest that has no leftover record as pending removal, unless the class still needs it. */
+/** Marks a guest as pending removal for the first time, unless the class still needs the guest. */
 async function markForRemovalUnlessNeeded(
   database: Database,
   step: FailedRemoval,
@@ -120,7 +120,7 @@ async function markForRemovalUnlessNeeded(
     where: { classId, clusterId, vmid, managed: true },
   });
   if (machine !== null) {
-    // A reset must keep the old guest until its replacement exists. Only a deletion gives it up.
+    // A reset must keep the old guest until its replacement exists, so only a class deletion marks it.
     const removal = run.kind === 'CLASS_DELETE' ? toPendingRemoval(machine, kind) : undefined;
     if (removal === undefined) return;
     await markForRemoval(database, { ...removal, reason }, now);

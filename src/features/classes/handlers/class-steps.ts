@@ -12,7 +12,7 @@ import {
 import type { StepHandler } from '../../../jobs/index.ts';
 import { recordClassBase, recordClassMachine } from './guest-records.ts';
 
-/** CLASS_BASE: creates the template that a class's student guests are cloned from. */
+/** Handles CLASS_BASE steps, which create the template that student guests are cloned from. */
 export const classBaseStepHandler: StepHandler = {
   ...cloneStepTraits,
   phases: {
@@ -26,7 +26,9 @@ export const classBaseStepHandler: StepHandler = {
   },
 };
 
-/** CLASS_TEACHER and CLASS_STUDENT: creates a guest, and optionally snapshots and starts it. */
+/**
+ * Handles CLASS_TEACHER and CLASS_STUDENT steps, which create a guest and optionally snapshot and start it.
+ */
 export const classMachineStepHandler: StepHandler = {
   ...cloneStepTraits,
   phases: {

@@ -4,8 +4,9 @@ import type { Database } from '../../../store/database.ts';
 import { markForRemoval, deleteLeftoverRecord, toPendingRemoval, type GuestKey } from '../leftover-guests.ts';
 
 /**
- * Records a newly created guest in the planned row with the same name. After a reset, that row still refers
- * to the old guest, which is marked as pending removal in the same transaction so that it stays tracked.
+ * Records a newly created guest in the row that the plan reserved under its name. After a reset, that row
+ * still refers to the old guest. The same transaction marks the old guest as pending removal, so that it
+ * stays tracked.
  */
 export async function recordClassMachine(database: Database, step: StepRow, now: Date): Promise<void> {
   const { clusterId, classId, vmid, name, targetNode: node } = step;
@@ -38,8 +39,8 @@ export async function recordClassMachine(database: Database, step: StepRow, now:
 }
 
 /**
- * Deletes the records of a removed guest. The row of a replaced guest is unaffected because it already has
- * the new VMID.
+ * Deletes the records of a removed guest. If a reset replaced the guest, the student's row is kept because it
+ * already has the replacement's VMID.
  */
 export async function deleteGuestRecords(database: Database, step: StepRow): Promise<void> {
   const { clusterId, classId, vmid } = step;

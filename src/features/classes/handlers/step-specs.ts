@@ -21,10 +21,10 @@ const fullCopyMethods = {
   MIGRATE: 'LOCAL_MIGRATE',
 } as const;
 
-/** Options removed from clones, so that a whole class does not start when its node boots. */
+/** Options that are removed from clones, so that a class's VMs do not all start when a node boots. */
 const notInherited = ['onboot', 'startup'];
 
-/** Converts a plan to step specs, assigning a token to each plan key. */
+/** Converts a class plan to step specs, giving each step a unique token. */
 export function toClassStepSpecs(classRow: ClassRow, plan: GuestPlan, createToken: () => string): StepSpec[] {
   const removals = [...plan.remove, ...plan.attempt];
   const keys = [...plan.create, ...removals].map(({ key }) => key);

@@ -81,7 +81,7 @@ async function findRange(
   const others = await readRanges(database, clusterId);
   const other = vmids && others.find((range) => overlaps(range, vmids));
   if (vmids && other) {
-    const message = `VMID range ${vmids.first}–${vmids.last} overlaps that of class "${other.name}" (${other.first}–${other.last}). Choose another range.`;
+    const message = `VMID range ${vmids.first}–${vmids.last} overlaps the range of class "${other.name}" (${other.first}–${other.last}). Choose another range.`;
     throw new ClassError('VMID_RANGE_TAKEN', message, { field: ['vmids'] });
   }
   const nodeCount = nodes.length || (await database.node.count({ where: { clusterId } }));

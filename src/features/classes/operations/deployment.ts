@@ -86,8 +86,8 @@ export async function planMachines(
 }
 
 /**
- * Recomputes the state when there is nothing to deploy, because a degraded class may have been repaired
- * manually.
+ * Recomputes the state of a class that has nothing to deploy, because a user may have repaired a degraded
+ * class manually.
  */
 async function markDeployed(database: Database, { id }: DeployableClass): Promise<void> {
   await database.class.update({ where: { id }, data: { state: await computeDeploymentState(database, id) } });

@@ -27,7 +27,7 @@ interface RegistrationFacts {
   original: TemplateRow;
   existingRow: TemplateRow | null;
   host: string;
-  /** Undefined in offline mode. */
+  /** The template as read from Proxmox. Undefined in offline mode. */
   confirmed?: ConfirmedTemplate;
 }
 
@@ -87,8 +87,8 @@ async function validateRegistration(
 }
 
 /**
- * Rejects the originals of a family and their replicas. A class base leaves its family, which would change what the
- * family's channels resolve to for every caller.
+ * Rejects a template that belongs to a family, as an original or as a replica. Registering it as a class base
+ * would remove it from the family and change what the family's channels resolve to.
  *
  * @throws {ClassError} `INVALID_INPUT`
  */
@@ -104,7 +104,7 @@ async function rejectFamilyMember(database: Database, { clusterId, vmid }: Regis
     where: { ...existing, vmid: { in: originals }, versionId: { not: null } },
   });
   if (members === 0) return;
-  const message = `Cannot register template ${vmid} as a class base: it belongs to a family. Register a clone that no family selects.`;
+  const message = `Cannot register template ${vmid} as a class base: it belongs to a family. Clone the template, make sure that the clone matches no family, and register the clone instead.`;
   throw new ClassError('INVALID_INPUT', message, { field: ['vmid'] });
 }
 

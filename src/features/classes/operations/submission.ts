@@ -32,7 +32,7 @@ export interface ClassRequest {
   settings?: Partial<ClassSettings>;
   /** Computes the plan without applying it. May throw a `ClassError`. */
   createPlan(): Promise<GuestPlan>;
-  /** Called instead of a run when there is nothing to do. */
+  /** Called instead of queuing a run when there is nothing to do. */
   onNoChanges?(database: Database): Promise<void>;
 }
 
@@ -49,8 +49,8 @@ const emptyPlan: ClassPlan = {
 };
 
 /**
- * Plans a class operation and submits it as a run. Returns the earlier run if the idempotency key has been
- * used before, and only the plan for a dry run or if there is nothing to do.
+ * Plans a class operation and submits it as a run. If the idempotency key has been used before, returns the
+ * earlier run. For a dry run or an empty plan, returns the plan without a run.
  */
 export async function submitClassRequest(context: ClassContext, request: ClassRequest): Promise<ClassResult> {
   const { classRow, kind, dryRun } = request;

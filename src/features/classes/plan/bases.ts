@@ -13,7 +13,7 @@ export interface BaseChoice {
 
 export interface BasePlan {
   create: PlannedGuest[];
-  /** Keyed by the node of the student guest. */
+  /** The base template to use on each node, keyed by node name. */
   choices: Map<string, BaseChoice>;
 }
 
@@ -21,12 +21,13 @@ export interface BaseRequest {
   /** Nodes that host student guests. */
   nodes: readonly string[];
   capabilities: StorageCapabilities;
-  /** Accepts only bases of the original's current generation. */
+  /** Whether to ignore base templates that were cloned from an older generation of the original. */
   refresh: boolean;
 }
 
 /**
- * Chooses a base for each node and plans the missing ones: one per node, or a single base on shared storage.
+ * Chooses a base template for each node and plans the creation of any that are missing. Each node needs its
+ * own base unless the storage is shared.
  */
 export function planBases(facts: ClassFacts, { nodes, capabilities, refresh }: BaseRequest): BasePlan {
   const online = new Set(facts.nodes.filter((node) => node.online).map(({ name }) => name));
@@ -36,7 +37,7 @@ export function planBases(facts: ClassFacts, { nodes, capabilities, refresh }: B
   const choices = new Map<string, BaseChoice>();
   const planned = new Map<string, PlannedGuest>();
   for (const node of nodes) {
-    // Prefer the current generation first and the same node second.
+    // Prefer a base of the current generation, then a base on the same node.
     const rank = (base: BaseFacts) => (isCurrentBase(facts, base) ? 2 : 0) + (base.node === node ? 1 : 0);
     const reachable = eligible.filter((base) => base.node === node || capabilities.linkToTarget);
     const [existing] = reachable.toSorted((left, right) => rank(right) - rank(left));
@@ -103,7 +104,7 @@ export interface CopyRoute {
  */
 export function planCopy(source: SourceFacts, capabilities: StorageCapabilities, node: string): CopyRoute {
   if (source.gone) {
-    const message = `Cannot clone the original of the class to node ${node} because it no longer exists. Student VMs can still be cloned from the existing bases.`;
+    const message = `Cannot clone the class's original template to node ${node} because the template no longer exists. Student VMs can still be cloned from the existing bases.`;
     throw new ClassError('SOURCE_NOT_FOUND', message);
   }
   if (source.node === node) return { transfer: 'SAME_NODE' };

@@ -73,7 +73,7 @@ export function planRemovals(guests: readonly ClassGuest[]): Removals {
   };
 }
 
-/** Plans one removal. A base waits for the removal of those `machines` that may depend on it. */
+/** Plans the removal of one guest. A base template is removed after any guests that may depend on it. */
 function planRemoval(guest: ClassGuest, machines: readonly ClassGuest[]): PlannedGuestRemoval {
   const { role, number, vmid, node, name, halfMade = false, after = [] } = guest;
   const children = role === 'BASE' ? listChildKeys(guest, machines) : [];
@@ -124,8 +124,8 @@ function toRetainedGuest({ guest, reason }: RemovalDecision): RetainedGuest[] {
 }
 
 /**
- * Adds removals left pending by earlier runs to a plan. Blocked removals are reported but not attempted,
- * because they are not part of this request and every later run checks them again.
+ * Extends a plan with the removals that earlier runs left pending. Blocked removals are reported but not
+ * attempted, because they are not part of this request and every later run checks them again.
  */
 export function addPendingRemovals(plan: GuestPlan, pendingRemovals: readonly ClassGuest[]): GuestPlan {
   const plannedVmids = new Set([...plan.remove, ...plan.attempt].map(({ vmid }) => vmid));

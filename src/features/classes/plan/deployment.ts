@@ -120,7 +120,10 @@ function planTeacher(
   };
 }
 
-/** Prefers the original's node, then a node with a replica, then the node with the most free memory. */
+/**
+ * Chooses the node for the teacher's guest. Prefers the original's node, then a node with a replica, then the
+ * node with the most free memory.
+ */
 function chooseTeacherNode({ source }: ClassFacts, usable: readonly NodeFacts[]): string {
   const localTemplate = [source, ...source.replicas].find(({ node }) =>
     usable.some(({ name }) => name === node),
@@ -206,7 +209,8 @@ function listSpaceWarnings({ nodes, source, spec }: ClassFacts, create: readonly
 }
 
 /**
- * Warns about storages without linked clones, which also lack snapshots except in some LVM configurations.
+ * Warns that snapshots may fail on a storage that does not support linked clones. Such storages support
+ * snapshots only in some LVM configurations.
  */
 function listSnapshotWarnings({ spec }: ClassFacts, { unlinkable }: StorageCapabilities): string[] {
   if (spec.snapshot === undefined || unlinkable === undefined) return [];

@@ -26,7 +26,7 @@ export interface ClassSpec {
 export type DriveUse = 'DISK' | 'CLOUDINIT' | 'CD';
 
 export interface SourceDrive {
-  /** Key in the configuration, for example `scsi0`. */
+  /** The drive's key in the guest configuration, for example `scsi0`. */
   drive: string;
   use: DriveUse;
   storage: string;
@@ -71,7 +71,7 @@ export interface StorageFacts {
 export interface NodeFacts {
   name: string;
   online: boolean;
-  /** In bytes. */
+  /** Free memory, in bytes. */
   freeMemory?: number;
   storages: readonly StorageFacts[];
   /** Reasons why a clone could not start on this node, as sentences without a final period. */

@@ -5,9 +5,9 @@ import { findNodeBlocker, type StorageCapabilities } from './storage.ts';
 
 export interface NodeCapacity {
   node: string;
-  /** In bytes. Undefined is treated as unlimited. */
+  /** Free memory, in bytes. If undefined, the node's memory is treated as unlimited. */
   freeMemory?: number;
-  /** Number of the class's students already on the node. Their memory is not subtracted again. */
+  /** Number of student guests already on the node. Their memory is not subtracted from `freeMemory`. */
   students: number;
 }
 
@@ -20,7 +20,7 @@ export interface StudentPlacementInput {
 }
 
 export interface StudentPlacement {
-  /** The node of each student, in order. Empty when there is no node. */
+  /** The node chosen for each student, in order. Empty if no node is available. */
   nodes: string[];
   /** Number of students placed although no node had enough free memory. */
   overcommitted: number;
@@ -80,7 +80,7 @@ export function findUsableNodes(facts: ClassFacts, capabilities: StorageCapabili
   for (const name of spec.nodes) assertNodeUsable(name, { nodes, findBlocker });
   const candidates = spec.nodes.length === 0 ? nodes : nodes.filter(({ name }) => spec.nodes.includes(name));
   const usable = candidates.filter((node) => findBlocker(node) === undefined);
-  // Without the original, no base can be created, so each node must reach an existing one.
+  // Without the original, no new base can be created, so each node needs access to an existing base.
   const needsLocalBase = source.gone && !capabilities.linkToTarget;
   const hasBase = ({ name }: NodeFacts) => bases.some(({ node }) => node === name);
   if (usable.length > 0) return needsLocalBase ? usable.filter(hasBase) : usable;
@@ -88,7 +88,7 @@ export function findUsableNodes(facts: ClassFacts, capabilities: StorageCapabili
   throw new ClassError('NO_NODE', `No node can host the class: ${blockers}.`, { field: ['nodes'] });
 }
 
-/** Returns the node's migration blocker, but only if reaching the node requires a migration. */
+/** Returns the reason why a clone cannot be migrated to the node, if a migration is needed. */
 function findMigrationBlocker(
   node: NodeFacts,
   { source, bases }: ClassFacts,

@@ -16,9 +16,9 @@ import { computeStorageCapabilities } from './storage.ts';
 import type { GuestPlan, PlannedGuest } from './types.ts';
 
 export interface ResetRequest {
-  /** Numbers of the students whose guests are recreated. */
+  /** Identifies the students whose guests are recreated, by student number. */
   numbers: readonly number[];
-  /** Clones from a base of the original's current generation, creating that base if necessary. */
+  /** Whether to clone from an up-to-date base template, which is created if necessary. */
   refreshBase: boolean;
   /**
    * Inspections of the old guests and outdated bases, by VMID. A guest without an entry is assumed to be

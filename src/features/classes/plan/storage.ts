@@ -2,7 +2,7 @@ import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type { ClassSpec, NodeFacts, SourceFacts } from './facts.ts';
 import type { PlannedStorage } from './types.ts';
 
-/** The clone methods supported by the storages of a class's bases. */
+/** The clone methods that are available on the storages that hold a class's base templates. */
 export interface StorageCapabilities {
   /** Storages that contain the drives of a base. */
   storages: PlannedStorage[];
@@ -17,7 +17,7 @@ export interface StorageCapabilities {
 }
 
 /**
- * Storage types known to support linked clones. For types in neither list, Proxmox's feature check decides.
+ * Storage types that are known to support linked clones. Proxmox's feature check is used for unknown types.
  */
 const linkable: Readonly<Record<GuestKind, ReadonlySet<string>>> = {
   qemu: new Set(['dir', 'nfs', 'cifs', 'glusterfs', 'btrfs', 'lvmthin', 'zfspool', 'zfs', 'rbd']),

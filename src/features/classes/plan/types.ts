@@ -30,7 +30,7 @@ export interface PlannedGuest {
   /** True for a full clone, false for a linked clone. */
   full: boolean;
   transfer: NodeTransfer;
-  /** The lineage source, if it already exists. */
+  /** The template to record as the guest's source, if that template already exists. */
   source?: SourceTemplate;
   /** Plan key of the base to clone, if the same plan creates that base. */
   baseKey?: string;
@@ -101,13 +101,13 @@ export interface GuestPlan {
   detach: string[];
   /** Storages used by the class's guests. */
   storages: PlannedStorage[];
-  /** In start order, with prerequisites first. */
+  /** The guests to create, ordered so that each guest follows its prerequisites. */
   create: PlannedGuest[];
-  /** Linked clones precede their bases. */
+  /** The guests to remove, ordered so that linked clones come before their base templates. */
   remove: PlannedGuestRemoval[];
   /**
-   * Removals that are currently blocked; `keep` gives the reasons. Each step succeeds if its blocker has
-   * cleared by then. Otherwise it fails and the guest is marked as pending removal.
+   * Removals that are attempted although they are currently blocked; `keep` gives the reasons. If a removal
+   * is still blocked when its step runs, the step fails and the guest is marked as pending removal.
    */
   attempt: PlannedGuestRemoval[];
   keep: RetainedGuest[];

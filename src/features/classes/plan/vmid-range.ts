@@ -4,7 +4,7 @@ export interface VmidRange {
   last: number;
 }
 
-/** Start of automatic ranges, well above the VMIDs that users and `nextid` typically choose. */
+/** The lowest VMID of an automatically chosen range, well above the VMIDs in typical use. */
 const minVmid = 10_000;
 const maxVmid = 999_999_999;
 const blockSize = 100;

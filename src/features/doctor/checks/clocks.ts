@@ -4,9 +4,9 @@ import { buildPath } from '../../../proxmox/http/call.ts';
 import { orUndefined } from '../client.ts';
 import type { DoctorCheck } from '../types.ts';
 
-/** A larger clock skew causes logins to fail on other nodes of the cluster. */
+/** The maximum clock skew. Beyond it, logins fail on the other nodes of the cluster. */
 const maxSkewSeconds = 60;
-/** Real clocks do not drift this fast, so such a rate indicates a simulator. */
+/** The clock speed that indicates a simulator. Real clocks never drift this fast. */
 const simulatedClockSpeed = 1.9;
 
 /**
@@ -37,11 +37,11 @@ function checkClock(node: string, time: NodeTime | undefined): DoctorCheck[] {
 /** The offset of a node's clock from the local clock, in seconds. */
 export interface NodeTime {
   readonly ahead: number;
-  /** Node seconds per local second. Measured only if the offset exceeds the tolerance. */
+  /** Speed of the node's clock relative to the local clock. Measured only if the offset is too large. */
   readonly speed?: number;
 }
 
-/** Allows for request latency and the one-second resolution of the API. */
+/** The clock skew that is ignored, to allow for request latency and the API's one-second resolution. */
 const toleratedSkewSeconds = 5;
 /** Delay between the two samples that measure the clock rate. */
 const sampleIntervalMs = 2_000;
@@ -68,7 +68,9 @@ async function readNodeTime(client: ProxmoxClient, node: string): Promise<NodeTi
   return { ahead, speed: (second.remote - first.remote) / (second.local - first.local) };
 }
 
-/** Samples both clocks, in seconds. The local time is the midpoint of the round trip. */
+/**
+ * Reads the node's clock and the local clock, in seconds. The local time is the midpoint of the round trip.
+ */
 async function sampleClocks(
   client: ProxmoxClient,
   node: string,

@@ -11,8 +11,8 @@ export interface LinkDiagnosis {
 }
 
 /**
- * Reports problems that block transfers to other clusters, such as endpoints, privileges, storages, bridges
- * and VMIDs.
+ * Reports problems with endpoints, privileges, storages, bridges or VMIDs that block transfers to other
+ * clusters.
  */
 export function checkLinks(links: readonly LinkDiagnosis[]): DoctorCheck[] {
   return links.flatMap(checkLink);

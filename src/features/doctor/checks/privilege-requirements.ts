@@ -66,8 +66,8 @@ function toRolePrivileges({ privileges, path, optional }: PrivilegeRequirement):
 }
 
 /**
- * Lists the guest privileges. With a pool, creation privileges are needed only on the pool, and read and
- * clone privileges only on the originals.
+ * Lists the privileges that the account needs on guests. If the policy sets a pool, the account only needs to
+ * create guests in that pool, and to read and clone the originals.
  */
 function requireGuests({ pool, templates }: RequirementInput): PrivilegeRequirement[] {
   if (pool === undefined)

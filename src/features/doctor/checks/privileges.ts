@@ -45,17 +45,18 @@ export function checkPrivileges(input: PrivilegeCheckInput): DoctorCheck[] {
 }
 
 /**
- * Warns if the privileges of the token's user cannot be read. A privilege-separated token gets the
- * intersection of its own and its user's privileges, and Proxmox does not report which side lacks one.
+ * Warns if the privileges of the token's user cannot be read. A privilege-separated token can use only the
+ * privileges that both it and its user have, and Proxmox does not report which of the two lacks a privilege.
  */
 function describeUnknownUser({ held, account }: PrivilegeCheckInput): DoctorCheck[] {
   if (account.token === undefined || held.users !== undefined) return [];
-  const message = `cannot read the privileges of user ${account.user} (requires Sys.Audit on /access). A token is limited to its user's privileges, so the suggested commands grant the missing privileges to both`;
+  const message = `cannot read the privileges of user ${account.user} (requires Sys.Audit on /access). A token is limited to its user's privileges, so the suggested commands grant the missing privileges to both the token and the user`;
   return [{ level: 'warn', subject: 'privileges', message }];
 }
 
 /**
- * Reads the account's effective privileges on the paths and, for a token, its user's privileges if permitted.
+ * Reads the account's effective privileges on the given paths. For an API token, also tries to read the
+ * privileges of the user who owns the token.
  */
 export async function readAccountPrivileges(
   client: ProxmoxClient,
@@ -106,7 +107,10 @@ export function findMissingPrivileges(
   });
 }
 
-/** Checks propagation on a child path, because a token's propagate flag does not reflect that of its user. */
+/**
+ * Returns whether a privilege propagates below a path. Tests a child path, because a token's propagate flag
+ * does not show whether the privilege also propagates for the token's user.
+ */
 function isPropagated(path: string, privilege: string, held: PrivilegesByPath): boolean {
   const aclPath = probePaths[path];
   const granted = aclPath === undefined ? undefined : held.get(aclPath)?.[aclPath];
@@ -139,9 +143,9 @@ function listGrantedPrivileges(held: PrivilegesByPath, path: string): string[] {
 }
 
 export interface ProxmoxAccount {
-  /** `name@realm`. */
+  /** The user ID, in the form `name@realm`. */
   readonly user: string;
-  /** `name@realm!id`, if a token is used. */
+  /** The token ID, in the form `name@realm!id`, if a token is used. */
   readonly token?: string;
 }
 
@@ -192,10 +196,12 @@ function grantUser(
 }
 
 /**
- * Grants a role to a token. Proxmox reports only the intersection of token and user privileges, so adding a
- * role is safe only on the root path or on a path where the token already has one. The token must have one on
- * the highest path where it lacks a privilege that its user has. If the user lacks the privilege only on that
- * path, the user is granted it first.
+ * Builds the commands that grant a role to a token, on the highest path where a privilege is missing.
+ *
+ * A new ACL entry overrides inherited roles, and Proxmox reports only the privileges that the token and its
+ * user share. Adding a role is therefore safe only on the root path, or on a path where the token already has
+ * a role. That is the case if the user has the missing privileges on the path. Otherwise the user must be
+ * granted them first.
  */
 function grantToken(
   requirement: PrivilegeRequirement,
@@ -218,7 +224,7 @@ function grantToken(
   return grantRole(`-token '${token}'`, path, wanted, rolePrivileges);
 }
 
-/** Returns whether the first set grants or propagates a privilege on a path and the second set does not. */
+/** Returns whether `granted` gives or propagates a privilege on a path while `baseline` does not. */
 function hasExtraPrivilege(
   granted: PrivilegesByPath,
   baseline: PrivilegesByPath,

@@ -65,7 +65,7 @@ export function checkPlacements(placements: readonly PlannedPlacement[]): Doctor
     return [{ level: 'ok', subject: 'templates', message: 'no replicas are blocked' }];
   }
   const more = unique.length - maxMessages;
-  const rest = more > 0 ? [`${more} more not shown; run hub replicate plan for the full list`] : [];
+  const rest = more > 0 ? [`${more} more not shown; run "hub replicate plan" for the full list`] : [];
   return [...unique.slice(0, maxMessages), ...rest].map((message) => ({
     level: 'warn',
     subject: 'templates',

@@ -19,8 +19,8 @@ import { lockFamilies } from '../repository.ts';
 import { parseStoredFamily } from '../spec.ts';
 
 /**
- * Authorizes and audits the deletion of a retired original, the only guest without a lineage marker that is ever removed.
- * Evaluates the family again and rereads the guest.
+ * Authorizes and audits the removal of a retired original, after evaluating its family and reading the guest
+ * again. This is the only case in which Template Hub removes a guest that has no lineage marker.
  *
  * @throws {StepFailure} If the original must be kept.
  */
@@ -115,7 +115,7 @@ async function writeAuditEntry(
     await database.auditEvent.create({ data: { ...key, ...data, at } });
 }
 
-/** Lists a cluster's originals that are pending removal, each with any blocker known to the database. */
+/** Lists a cluster's originals that are pending removal, along with any recorded blockers. */
 export async function listOriginalRemovals(
   { store, clock }: { store: Store; clock: Clock },
   clusterId: string,

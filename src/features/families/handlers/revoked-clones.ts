@@ -93,7 +93,7 @@ async function readRevokedTemplates(
     const stamp = builtAt === null || isShared ? undefined : builtAt.getTime() / 1000;
     return versionId === null ? [] : [{ vmid, versionId, stamp }];
   });
-  // An existing template at the source VMID of an orphan only reuses that VMID.
+  // An orphan's source is gone, so any template that now has the source's VMID is unrelated.
   const existing = new Set<number | null>(
     all.flatMap(({ vmid, state }) => (state === 'MISSING' ? [] : vmid)),
   );

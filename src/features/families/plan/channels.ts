@@ -47,7 +47,7 @@ export interface MoveRejection {
 interface Move {
   readonly channel: string;
   readonly version: VersionFacts;
-  /** Allows a version that is not READY. */
+  /** Whether the channel may point to a version that is not READY. */
   readonly force: boolean;
   /** Epoch milliseconds. */
   readonly now: number;

@@ -28,7 +28,7 @@ interface DesiredFamilyInput {
   readonly now: number;
 }
 
-/** Limit per family. Further warnings usually repeat the same problem for other originals. */
+/** Maximum number of warnings per family. Further warnings usually repeat the same problem. */
 const maxWarnings = 20;
 
 /** Computes the versions, `latest` channel and warnings of a family from its members. */
@@ -95,7 +95,7 @@ function listVersions(
   });
 }
 
-/** Returns when a version became ready. Unknown coverage keeps the previous value. */
+/** Returns when a version became ready, or the stored time if its replication status is unknown. */
 function computeReadySince(
   ids: readonly number[],
   { lacking, unknown }: Coverage,
@@ -125,6 +125,6 @@ function listMemberWarnings(
   if (isValidVersion(order, version)) return claimed;
   return [
     ...claimed,
-    `${name} has no version in ${order} format: "${version}" is never retired and latest does not move to it. Correct the version, version.pattern or version.order`,
+    `${name} has version "${version}", which is not in ${order} format. This version will never be retired or become "latest". Correct the version, version.pattern or version.order`,
   ];
 }

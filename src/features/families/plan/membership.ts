@@ -97,7 +97,7 @@ function formatTimestamp(at: Date): string {
   return at.toISOString().replaceAll(/[-:]|\.\d+/g, '');
 }
 
-/** Returns the values of all glob patterns that match a string. */
+/** Finds the glob patterns that match a string and returns their associated values. */
 export type GlobIndex<Value> = (text: string) => readonly Value[];
 
 /**

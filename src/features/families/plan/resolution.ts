@@ -1,4 +1,4 @@
-/** A request for the template to clone for a family, channel and location. */
+/** Asks which template to clone for a given family, channel and location. */
 export interface ResolutionRequest {
   readonly family: string;
   /** A channel name or a version name. Channels take precedence. */
@@ -42,7 +42,7 @@ export interface ResolutionFacts {
     | undefined;
   /** IDs of the clusters that match the requested node and cluster. */
   readonly clusterIds: readonly string[];
-  /** Sorted by VMID. Excludes outdated replicas. */
+  /** The version's templates, sorted by VMID. Outdated replicas are excluded. */
   readonly instances: readonly VersionInstance[];
 }
 

@@ -53,16 +53,16 @@ interface RemovalSearch {
   readonly family: Pick<FamilySpec, 'removeOriginals'>;
   readonly members: readonly Member[];
   readonly retired: ReadonlySet<string>;
-  /** Existing notices, by template ID. */
+  /** Existing removal notices, by template ID. */
   readonly notices: ReadonlyMap<number, RemovalNotice>;
   /** Epoch milliseconds. */
   readonly now: number;
 }
 
 /**
- * Returns removal notices, by template ID, for the originals of retired versions if `removeOriginals` is set.
- * The grace period starts when an original first qualifies, even if its version was retired earlier. It
- * restarts if the original is rebuilt or renamed.
+ * Schedules the originals of retired versions for removal if `removeOriginals` is set, and returns the
+ * removal notices by template ID. The grace period starts when an original is first scheduled, even if its
+ * version was retired earlier, and restarts if the original is rebuilt or renamed.
  */
 export function findOriginalsToRemove({
   family,

@@ -19,7 +19,7 @@ export interface TaggedGuest {
   readonly tags: readonly string[];
   /** The desired tags at the last sync, if recorded. */
   readonly last: DesiredTags | undefined;
-  /** For a replica with an existing original, the original's tags excluding channel tags. */
+  /** The tags of the replica's original, without channel tags. Undefined if there is no original. */
   readonly originalTags: readonly string[] | undefined;
   readonly channels: {
     /** Tags of all channels of the guest's family. */
@@ -73,8 +73,8 @@ export interface TagFacts {
 }
 
 /**
- * Merges tags by applying only the changes to the desired set, which preserves manual additions and removals.
- * Tags in `own` always follow the desired set.
+ * Applies the difference between the old and new desired tags to a guest's current tags, so that manual edits
+ * are preserved. Manual edits to the tags in `own` are overridden.
  */
 export function mergeTags({ current, wanted, before, own }: TagFacts): readonly string[] {
   const has = toSet(current);

@@ -5,7 +5,7 @@ import type { VersionOrder } from '../spec.ts';
 export interface VersionFacts {
   readonly name: string;
   readonly firstSeenAt: Date;
-  /** When the version reached all target nodes. Null while any of them lacks it. */
+  /** When the version reached all target nodes. Null while it is missing from any target node. */
   readonly readySince: Date | null;
   readonly retiredAt: Date | null;
   /** When the revocation takes effect. May be in the future. */
@@ -41,14 +41,14 @@ const parsers: Readonly<Record<VersionOrder, (text: string) => Parts | undefined
   NUMBER: splitNumber,
 };
 
-/** Checks whether a version can be parsed in the given order. The age of any other version is unknown. */
+/** Returns whether a version is valid for the given sort order. Invalid versions cannot be ranked by age. */
 export function isValidVersion(order: VersionOrder, version: string): boolean {
   return parsers[order](version) !== undefined;
 }
 
 /**
- * Compares two versions in a total order in which only identical strings are equal. Unparsable versions sort
- * first.
+ * Compares two versions for sorting. Only identical strings compare as equal, and versions that cannot be
+ * parsed sort first.
  */
 export function compareVersions(order: VersionOrder, a: string, b: string): number {
   const [left, right] = [parsers[order](a), parsers[order](b)];
@@ -57,7 +57,7 @@ export function compareVersions(order: VersionOrder, a: string, b: string): numb
   return compareParts(left, right) || compareStrings(a, b);
 }
 
-/** A missing part sorts first. */
+/** Compares two sort keys element by element. A missing element sorts first. */
 function compareParts(left: Parts, right: Parts): number {
   for (let index = 0; index < Math.max(left.length, right.length); index += 1) {
     const difference = compareStrings(left[index] ?? '', right[index] ?? '');
@@ -84,7 +84,7 @@ function splitSemver(text: string): Parts | undefined {
 const prereleaseMarker = '!1';
 const releaseMarker = '!2';
 
-/** Numeric identifiers sort before alphanumeric identifiers. */
+/** Builds a sort key that places numeric identifiers before alphanumeric identifiers. */
 function toIdentifierSortKey(text: string): string {
   return /^\d+$/.test(text) ? `a${toNumberSortKey(text)}` : `b${text}`;
 }
@@ -102,7 +102,7 @@ function splitNumber(text: string): Parts | undefined {
   return whole === undefined ? undefined : [toNumberSortKey(whole), fraction.replace(/0+$/, '')];
 }
 
-/** Prefixes digits with their length, so that string order equals numeric order. */
+/** Prefixes a number with its digit count, so that string order equals numeric order. */
 function toNumberSortKey(digits: string): string {
   const short = digits.replace(/^0+(?=\d)/, '');
   return `${String(short.length).padStart(3, '0')}:${short}`;

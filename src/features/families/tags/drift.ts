@@ -17,7 +17,7 @@ import {
 export interface TaggedCluster {
   readonly clusterId: string;
   readonly policy: ReplicaTags | undefined;
-  /** Returns the channel tags of a version's family, if the family enables them. */
+  /** Returns the channel tags of a version's family, if the family has channel tags enabled. */
   readonly findFamily: (versionId: number) => FamilyTags | undefined;
 }
 
@@ -41,7 +41,7 @@ export interface TagDrift {
   readonly gone: readonly number[];
   /** Templates whose tags are correct but whose tag record is out of date. */
   readonly unrecorded: readonly GuestTagPlan[];
-  /** Sorted so that templates that gain tags come first. */
+  /** Templates whose tags need an update. Those that gain tags come first. */
   readonly drifted: readonly DriftedGuest[];
 }
 
@@ -72,7 +72,7 @@ function planGuestTags(guest: GuestTagState, policy: ReplicaTags | undefined): G
   return { guest, facts, wanted, tagCountChange };
 }
 
-/** Excludes templates that are busy or waiting for a retry. */
+/** Selects the templates to update now, skipping those that are busy or waiting for a retry. */
 async function selectActionable(
   database: TagTables,
   clusterId: string,
@@ -219,7 +219,7 @@ function findOriginal(row: Row, byVmid: ReadonlyMap<number, Row>): Row | undefin
   for (let depth = 0; found && depth <= maxLineageDepth; depth += 1) {
     if (!found.isReplica && !found.isClassTemplate) return found;
     const source: Row | undefined = found.sourceVmid === null ? undefined : byVmid.get(found.sourceVmid);
-    // An existing template at the source VMID of an orphan only reuses that VMID.
+    // An orphan's source is gone, so any template that now has the source's VMID is unrelated.
     if (found.state === 'ORPHANED' && source && exists(source)) return undefined;
     found = source;
   }

@@ -21,7 +21,7 @@ export interface TagReconciler {
 
 export interface TagReconcilerOptions extends Pick<TagSyncContext, 'clock' | 'random'> {
   readonly store: Store;
-  /** Keyed by cluster ID. */
+  /** Proxmox clients, keyed by cluster ID. */
   readonly clients: ReadonlyMap<string, unknown>;
   readonly replicator: Pick<Replicator, 'readPolicies' | 'withLease'>;
   readonly logger: TagSyncContext['logger'] & { error(fields: object, message: string): void };
@@ -37,7 +37,10 @@ const leaseRetryMs = 5000;
 
 const failureMessage = 'Failed to reconcile template tags; retrying after the next scan';
 
-/** Creates an idle reconciler. Triggers received during a reconciliation are coalesced into one more. */
+/**
+ * Creates an idle reconciler. Any triggers that arrive during a reconciliation cause a single follow-up
+ * reconciliation.
+ */
 export function createTagReconciler(options: TagReconcilerOptions): TagReconciler {
   const stopping = new AbortController();
   const { signal } = stopping;
@@ -83,7 +86,7 @@ interface ReconcileContext extends TagReconcilerOptions {
   readonly signal: AbortSignal;
 }
 
-/** Returns false if another server holds the tag lease of any cluster. */
+/** Reconciles the tags of all clusters. Returns false if another server holds any cluster's tag lease. */
 async function reconcileClusters(options: ReconcileContext): Promise<boolean> {
   const { clients, logger, signal } = options;
   const reconcile = (cluster: TaggedCluster) =>
@@ -132,7 +135,7 @@ async function readClusters(
   });
 }
 
-/** Returns a lookup of channel tags by version ID, or undefined if no family enables them. */
+/** Returns a function that finds channel tags by version ID, or undefined if no family uses channel tags. */
 async function readChannelTags({
   store,
   clock,

@@ -33,7 +33,7 @@ export interface ConversionOptions {
 
 /** Legacy tables that are not imported, with the reason shown in the report. */
 const skippedTables: Readonly<Record<string, string>> = {
-  users: 'accounts and passwords are not imported; user names are kept on the records they own',
+  users: 'accounts and passwords are not imported; imported records keep the user name of their owner',
   class_enrollments: 'Template Hub does not manage enrollments',
   class_co_owners: 'Template Hub supports one teacher per class',
   system_settings: 'Template Hub is configured through environment variables and the clusters file',
@@ -152,7 +152,7 @@ export interface ConversionContext {
   readonly clusters: ClusterIndex;
   /** User names by legacy ID. */
   readonly users: ReadonlyMap<number, string>;
-  /** Default for rows without a creation time. */
+  /** The time to use for rows that have no creation time. */
   readonly now: Date;
   readonly notes: ImportNotes;
 }
@@ -320,7 +320,7 @@ function convertClass(
   };
 }
 
-/** The legacy application reserved the 100 VMIDs that start with a class's prefix. */
+/** Converts a legacy class's VMID prefix to the range of 100 VMIDs that start with that prefix. */
 function convertRange(prefix: number | undefined): Pick<ClassData, 'vmidFirst' | 'vmidLast'> {
   return prefix === undefined ? {} : { vmidFirst: prefix * 100, vmidLast: prefix * 100 + 99 };
 }

@@ -11,7 +11,9 @@ export interface ImportPlan {
   readonly templates: readonly Prisma.TemplateCreateManyInput[];
   readonly updates: readonly { id: number; data: TemplateUpdate }[];
   readonly machines: readonly Prisma.ClassMachineCreateManyInput[];
-  /** New rows must get higher IDs than these, so that dangling references never resolve to them. */
+  /**
+   * The highest IDs in use. New rows must get higher IDs, so that no dangling reference points to a new row.
+   */
   readonly highestIds: { readonly templates: number; readonly classes: number };
   readonly created: ImportCounts;
   readonly updated: ImportCounts;
@@ -167,7 +169,7 @@ export interface TemplateMerge {
   readonly highestId: number;
 }
 
-/** Classifies each draft as new, unchanged or an update. References are translated later. */
+/** Classifies each imported template as new, unchanged or updated. Its references are translated later. */
 function mergeTemplates(
   drafts: readonly TemplateDraft[],
   stored: readonly StoredTemplate[],
@@ -255,7 +257,8 @@ function isVmidReused(
 }
 
 /**
- * Returns the lineage, class or cluster that the draft adds to a stored row, or undefined if it adds nothing.
+ * Returns the lineage, class and cluster fields that the import adds to a stored template, or undefined if
+ * there is nothing to add.
  */
 function computeUpdate(row: StoredTemplate, draft: TemplateDraft): TemplateUpdate | undefined {
   const addsLineage = !row.imported && !row.isReplica && row.sourceVmid === null && draft.isReplica;
@@ -302,7 +305,10 @@ function createTemplateMatcher(stored: readonly StoredTemplate[]) {
     return row;
   };
 
-  /** Prefers the cluster ID to the address, because several clusters can share a host. */
+  /**
+   * Finds a stored template by location. Prefers the cluster ID to the address, because several clusters can
+   * share a host.
+   */
   function findByLocation(draft: TemplateDraft, key: string): StoredTemplate | undefined {
     const [sameKey, location] = [byKey.get(key), getLocationKey(draft)];
     if (location === undefined || sameKey?.clusterId === draft.clusterId) return sameKey;

@@ -19,8 +19,8 @@ export function formatLegacyReplicaName(name: string, node: string): string {
 }
 
 /**
- * Finds replicas that the legacy application lost track of: rows that have a replica name but no link to an
- * original, and replicas of replicas. Class templates are ignored.
+ * Finds replicas that the legacy application lost track of. These are templates that are named like a replica
+ * but reference no original, or that were copied from another replica. Class templates are ignored.
  */
 export function findReplicaCandidates(templates: readonly LegacyTemplate[]): ReplicaCandidate[] {
   const clusters = Map.groupBy(templates, (template) => template.clusterIp);

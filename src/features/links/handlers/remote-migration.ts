@@ -35,7 +35,10 @@ import { allocateTargetVmid, inspectTransferTarget, type TransferTarget } from '
 
 const migrationTaskTypes = ['qmigrate', 'vzmigrate'];
 
-/** Limit per step. Each failed migration can leave a locked guest on the target that only root can remove. */
+/**
+ * Maximum number of failed migrations per step. Each failure can leave a locked guest in the target cluster,
+ * which only root can remove.
+ */
 const maxFailedMigrations = 2;
 
 export interface TransferRoute {
@@ -45,8 +48,8 @@ export interface TransferRoute {
 }
 
 /**
- * MIGRATING: migrates the clone to the target cluster. The state of the target takes precedence over the task
- * result, so a guest that has arrived is never transferred again.
+ * Runs the MIGRATING phase, which migrates the clone to the target cluster. A guest that has arrived there is
+ * never transferred again, even if the migration task reported a failure.
  */
 export async function migrateToTarget(
   context: StepContext,
@@ -106,8 +109,8 @@ async function completeMigration(context: StepContext, step: StepRow): Promise<S
 }
 
 /**
- * Assigns a new target VMID and updates the clone's lineage marker. Needed if the planned VMID is taken by
- * another guest or by the locked remains of a failed transfer.
+ * Assigns a new target VMID and updates the clone's lineage marker. This is needed if another guest has taken
+ * the planned VMID, or if a failed transfer left a locked guest there.
  */
 async function reassignTargetVmid(
   context: StepContext,

@@ -45,7 +45,7 @@ export async function planTransferSteps(
   };
 }
 
-/** Returns the names that a transfer clone can have: those of current and missing templates. */
+/** Returns the names of current and missing templates. A transfer's clone has one of these names. */
 async function readTemplateNames(
   { prisma }: Store,
   { clusterId, templates }: ClusterObservation,
@@ -55,8 +55,8 @@ async function readTemplateNames(
 }
 
 /**
- * Clears the VMIDs of failed and cancelled transfers. Their leftover clones are found by lineage marker
- * instead.
+ * Releases the VMIDs reserved by failed and cancelled transfers. Any clones that they left behind can still
+ * be found by their lineage markers.
  */
 async function releaseClones(store: Store, clusterId: string): Promise<void> {
   await store.transaction(({ replicationStep }) =>

@@ -17,8 +17,8 @@ import { findQuietEnd } from '../../replication/index.ts';
 import type { Link } from '../link.ts';
 
 /**
- * A view of a transfer step from the target cluster. The holder of the source cluster's lease does the work
- * in both clusters, and runs of the target cluster leave the copy alone.
+ * A transfer step as seen from the target cluster. The server that holds the source cluster's lease does the
+ * work in both clusters, and the target cluster's own runs ignore the copy.
  */
 export interface TransferTarget {
   context: StepContext;
@@ -45,7 +45,7 @@ export function openTransferTarget(
   return { context: { ...context, client: guarded }, step: { ...step, ...nodes, vmid }, vmid, node };
 }
 
-/** Inspects the target VMID and determines whether its guest belongs to the step. */
+/** Inspects the guest at the target VMID and determines whether the step created it. */
 export async function inspectTransferTarget({
   context,
   step,
@@ -55,13 +55,13 @@ export async function inspectTransferTarget({
   return { inspection, ownership: classifyOwnership(inspection, step) };
 }
 
-/** If quiet hours never end, the step is checked again after a day in case the rules have changed. */
+/** How long to defer a step if quiet hours never end. The rules may have changed by then. */
 const maxDeferralMs = 24 * 60 * 60_000;
 
 /**
- * PLANNED: defers the step during the link's quiet hours, and otherwise ensures that the target VMID is free.
- * The clone gets a different VMID, so that its lineage marker, which names the target VMID, does not apply in
- * the source cluster.
+ * Runs the PLANNED phase: defers the step during the link's quiet hours, and otherwise ensures that the
+ * target VMID is free. The clone's lineage marker names the target VMID. The clone itself gets a different
+ * VMID, so that the marker has no effect in the source cluster.
  */
 export async function startTransfer(
   context: StepContext,

@@ -42,8 +42,8 @@ const remotePhases: readonly StepPhase[] = ['MIGRATING', 'CONVERTING', 'REGISTER
 const remoteGroup: ConcurrencyGroup = ({ ready }) => ready;
 
 /**
- * Creates the TRANSFER handler, which clones and configures the original, migrates the clone to the target
- * cluster and converts it to a template.
+ * Creates the handler for TRANSFER steps. A step clones the original, configures the clone, migrates it to
+ * the target cluster and converts it to a template.
  */
 export function createTransferStepHandler(linkContext: LinkContext): StepHandler {
   const withTarget = (work: TransferPhase) => async (context: StepContext, step: StepRow) =>
@@ -68,7 +68,7 @@ export function createTransferStepHandler(linkContext: LinkContext): StepHandler
       REGISTERING: createRegisterPhase(recordTransferredTemplate),
       ROLLING_BACK: withTarget(rollBackTransfer),
     },
-    // A copy that has arrived is always finished, because the target cluster does not look for incomplete ones.
+    // Always finish a copy that has arrived, because the target cluster does not look for incomplete copies.
     uninterruptible: ['CONVERTING', 'REGISTERING'],
     concurrencyGroup: (step) => (remotePhases.includes(step.phase) ? remoteGroup : fullCloneGroup),
     canStart: (step, active) =>
@@ -79,8 +79,8 @@ export function createTransferStepHandler(linkContext: LinkContext): StepHandler
 }
 
 /**
- * CONVERTING: converts the copy using the target cluster's own account. Returns the source's view of the step
- * if nothing changed.
+ * Runs the CONVERTING phase, which converts the copy to a template using the target cluster's own account.
+ * Returns `step` itself if nothing changed.
  */
 async function convertAtTarget(
   _context: StepContext,
@@ -120,8 +120,8 @@ function createTransferRoute(linkContext: LinkContext, link: Link, signal: Abort
 }
 
 /**
- * CLONING: clones the original. Skips to MIGRATING if the migration has already started, which happens when a
- * step is recovered after a database loss.
+ * Runs the CLONING phase, which clones the original. Skips to MIGRATING if the migration has already started,
+ * which happens when a step is recovered after a database loss.
  */
 async function cloneForTransfer(
   context: StepContext,
@@ -148,8 +148,9 @@ async function isMigrationStarted(
 }
 
 /**
- * ROLLING_BACK: waits for a running migration, because stopping it would leave a locked guest that only root
- * can remove. If the copy has arrived, the transfer is completed. Otherwise the clone is removed.
+ * Runs the ROLLING_BACK phase. Waits for any running migration, because stopping it would leave a locked
+ * guest that only root can remove. Then completes the transfer if the copy has arrived, or removes the clone
+ * if it has not.
  */
 async function rollBackTransfer(
   context: StepContext,

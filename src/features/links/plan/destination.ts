@@ -45,7 +45,10 @@ export function chooseDestination(
   return results[0] ?? { reason: { code: 'NO_ENDPOINT', message } };
 }
 
-/** Returns the free bytes left after earlier transfers in the plan, which spreads transfers across nodes. */
+/**
+ * Returns the bytes that remain free after the transfers planned so far. Counting those transfers spreads the
+ * copies across nodes.
+ */
 function measureFreeSpace({ disks }: TransferDestination, ledger: SpaceLedger): number {
   const freeBytes = disks.map(({ storage }) => ledger.getUnreservedBytes(getStorageKey(storage)) ?? 0);
   return Math.min(...freeBytes, Number.MAX_SAFE_INTEGER);
@@ -58,7 +61,7 @@ function evaluateEndpoint(
   const { input, target, disks, original } = query;
   const node = target.nodes.find(({ name }) => name === facts.node);
   if (!node) {
-    const message = `${facts.entry.host} is node ${facts.node ?? 'unknown'}, which is not a member of cluster ${input.link.to}`;
+    const message = `${facts.entry.host} identifies itself as node ${facts.node ?? 'unknown'}, which is not a member of cluster ${input.link.to}`;
     return { reason: { code: 'NODE_UNKNOWN', message } };
   }
   const blocker = findNodeBlocker(node, target) ?? findMissingBridge(node.name, query);

@@ -80,7 +80,10 @@ function planOriginal(original: PlanTemplate, context: TransferContext, blocker?
   return { line: { ...base, status, replacesVmid: copy?.vmid, vmid, node, bytes, warnings }, step };
 }
 
-/** Finds the target's copy of an original. Ignores copies of unrelated templates that had the same VMID. */
+/**
+ * Finds the copy of an original in the target cluster. Ignores copies of unrelated templates that once had
+ * the original's VMID.
+ */
 function findCopy(original: PlanTemplate, { input, target }: TransferContext): PlanTemplate | undefined {
   const { vmid } = original;
   const identify = ({ name, seen }: PlanTemplate) => ({
@@ -142,14 +145,14 @@ function isObserved(item: PlanTemplate): item is ObservedPlanTemplate {
 }
 
 /**
- * One failed transfer may be an accident. At this number of leftovers, another attempt would probably add one
- * more.
+ * The number of leftover guests at which a link is blocked. After repeated failures, another transfer would
+ * probably leave one more guest behind.
  */
 const maxLeftovers = 2;
 
 /**
- * Returns the reason why the whole link is blocked, if any. An incomplete view of the target blocks the link,
- * because an unseen copy may exist.
+ * Returns the reason why the whole link is blocked, if any. The link is blocked if part of the target cluster
+ * cannot be read, because a copy may already exist there.
  */
 function findLinkBlocker(input: LinkPlanInput, existing: ClusterModel): LinkReason | undefined {
   const { source, target, link, leftovers = [] } = input;
@@ -171,7 +174,7 @@ function findLinkBlocker(input: LinkPlanInput, existing: ClusterModel): LinkReas
     return { code: 'TARGET_NOT_LISTED', message };
   }
   if (leftovers.length >= maxLeftovers) {
-    const message = `Transfers to cluster ${link.to} are blocked until root removes the guests left by repeated failures. ${leftovers.join(' ')}`;
+    const message = `Transfers to cluster ${link.to} are blocked because several failed transfers left guests behind, which must be removed as root. ${leftovers.join(' ')}`;
     return { code: 'LEFTOVERS', message };
   }
   const reachable = target.endpoints.filter(({ node }) => node !== undefined);

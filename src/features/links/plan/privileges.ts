@@ -4,7 +4,7 @@ import type { LinkPlanInput } from './types.ts';
 
 /** The resources of a transferred guest that require privileges. */
 export interface IncomingGuest {
-  /** Storage and bridge names are those of the target cluster. */
+  /** The guest's storages. Storage and bridge names refer to the target cluster. */
   readonly storages: readonly string[];
   readonly bridges: readonly string[];
   readonly cloudinit: boolean;

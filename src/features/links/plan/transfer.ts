@@ -26,9 +26,7 @@ export interface TransferContext {
 
 type TransferResult = { step: PlannedTransfer; warnings: Warning[] } | { reason: LinkReason };
 
-/**
- * Plans the transfer of one original, or returns a blocker that can be detected before any data is copied.
- */
+/** Plans the transfer of one original, or returns the reason why the transfer would fail. */
 export function planTransfer(original: ObservedPlanTemplate, context: TransferContext): TransferResult {
   const { input, source } = context;
   const { vmid, seen } = original;

@@ -46,7 +46,7 @@ export interface RejectedTransfer {
   sourceVmid: number;
   runId: number;
   message: string;
-  /** Digest of the planning input. The transfer is retried if it changes. */
+  /** A digest of the planning inputs. The transfer is retried if the digest changes. */
   basis: string;
 }
 
@@ -114,7 +114,7 @@ export interface LinkPlan {
   to: string;
   /** Set if the whole link is blocked. */
   blocker?: LinkReason;
-  /** Sorted by source VMID. */
+  /** The status of each original, sorted by source VMID. */
   lines: LinkPlacement[];
   steps: PlannedTransfer[];
 }

@@ -21,7 +21,7 @@ import type { ReplicationRunContext } from '../runtime.ts';
 /** A failed or cancelled step that may have left a guest at its VMID. */
 export interface LeftoverStep {
   step: StepRow;
-  /** The current state of the VMID, or undefined if it could not be read. */
+  /** The result of inspecting the step's VMID, or undefined if the inspection failed. */
   inspection: GuestInspection | undefined;
 }
 
@@ -55,8 +55,8 @@ export async function findLeftoverSteps({
 }
 
 /**
- * Finds incomplete replicas without a step. They appear if the database was lost or Proxmox executed a
- * timed-out request late. Inspects only guests that are unnamed or named like a replica.
+ * Finds incomplete replicas that no step tracks. They appear if the database was lost, or if Proxmox executed
+ * a request after it had timed out. Inspects only guests that are unnamed or named like a replica.
  */
 export async function findUntrackedClones(
   { engine, cluster, signal }: ReplicationRunContext,
@@ -90,7 +90,7 @@ export async function findUntrackedClones(
   return unknown.filter((_clone, index) => finished[index] === false);
 }
 
-/** The next run inspects unreadable guests again. */
+/** Ignores a Proxmox error. The next run inspects the unreadable guest again. */
 async function ignoreProxmoxError<Result>(request: Promise<Result>): Promise<Result | undefined> {
   try {
     return await request;
@@ -119,10 +119,10 @@ interface InspectionContext {
 }
 
 /**
- * Distinguishes a finished replica that a user turned into a regular guest from an incomplete copy. The
- * evidence is a snapshot, protection that was not inherited, a start or conversion task, or base volumes
- * (Proxmox sets a VM's template flag before creating them). A container's base volumes may come from an
- * interrupted conversion, but it is kept to be safe.
+ * Returns whether a guest is a finished replica that a user turned into a regular guest, rather than an
+ * incomplete copy. The evidence is a snapshot, protection that was not inherited, a start or conversion task,
+ * or base volumes (Proxmox sets a VM's template flag before creating them). A container's base volumes may
+ * come from an interrupted conversion, but the container is kept as a precaution.
  *
  * @throws {ProxmoxError} If the node is unreachable.
  */
@@ -229,7 +229,7 @@ export function reopenStep(
   return { step, change, active: shouldRetry || demand !== 'PLANNED' };
 }
 
-/** Updates the step's basis and size from the current plan, unless the copy method has changed. */
+/** Copies the input fingerprints and size from the plan to the step, unless the copy method has changed. */
 function renew(step: StepRow, plan: Plan): StepChange {
   const planned = plan.steps.find((candidate) => isSamePlacement(candidate, step));
   if (planned === undefined || hasMethodChanged(step, plan)) return {};

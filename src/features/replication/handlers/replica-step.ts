@@ -39,9 +39,9 @@ import type { ReplicationPolicy } from '../policy/policy.ts';
 const maxReadAttempts = 5;
 
 /**
- * Records a rejection together with its planning inputs. Records nothing if Proxmox is unreachable, or if the
- * inputs have changed since planning, because that change may have caused the failure. Inputs that the
- * account cannot read count as unchanged.
+ * Describes a copy that Proxmox rejected, including the inputs it was planned from. The rejection is not
+ * recorded if Proxmox is unreachable, or if the inputs have changed since planning, because that change may
+ * have caused the failure. Inputs that the account cannot read count as unchanged.
  */
 async function describeRejection(context: StepContext, step: StepRow): Promise<RejectionRecord> {
   const refusedAt = new Date(context.clock.now());
@@ -75,7 +75,7 @@ async function readCurrentBasis(
   return undefined;
 }
 
-/** Converts a permanent Proxmox error to undefined. */
+/** Awaits a request and returns undefined if it fails with a permanent Proxmox error. */
 async function unlessForbidden<Result>(request: Promise<Result>): Promise<Result | undefined> {
   try {
     return await request;
@@ -108,7 +108,7 @@ async function readPrivileges({ client, signal }: StepContext, step: StepRow): P
   ]);
 }
 
-/** REPLICA: copies a template to another node of its cluster. */
+/** Handles REPLICA steps, which copy a template to another node of the same cluster. */
 export const replicaStepHandler: StepHandler = {
   ...cloneStepTraits,
   phases: {

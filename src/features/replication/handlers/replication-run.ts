@@ -48,8 +48,8 @@ export function createReplicationRunHandler(engine: ReplicationRuntime): RunHand
 }
 
 /**
- * Scans the cluster, then stores the new copies, recovered leftovers, removals and placement decisions in one
- * transaction. A crash before the commit leaves the run without steps, so planning is safe to repeat.
+ * Scans the cluster and plans the run. All steps and placement decisions are stored in one transaction, so
+ * planning is safe to repeat after a crash.
  */
 async function planRun(context: ReplicationRunContext, run: RunRow): Promise<PlanFailure | undefined> {
   const scan = await loadRunPlan(context, run);
@@ -98,7 +98,7 @@ function logPlan(
   );
 }
 
-/** Adds steps that remove the replicas this run has replaced, and returns their number. */
+/** Adds steps to remove the replicas that this run has replaced. Returns the number of steps added. */
 async function planReplacedRemovals(context: ReplicationRunContext, run: RunRow): Promise<number> {
   const scan = await loadRunPlan(context, run);
   const specs = await buildRemoveSpecs(
@@ -200,7 +200,7 @@ async function writePlannedRun(
   await journal.transaction(async (database) => {
     for (const { step, change } of reopened)
       await database.replicationStep.update({ where: { id: step.id }, data: change });
-    // Tokens are unique, so a step that adopts a guest replaces the finished step that created it.
+    // Step tokens are unique, so a step that adopts a guest must replace the step that created the guest.
     const tokens = rows.map(({ token }) => token);
     await database.replicationStep.deleteMany({ where: { token: { in: tokens } } });
     for (const data of chunk(rows)) await database.replicationStep.createMany({ data });

@@ -13,7 +13,10 @@ export interface ClusterModel {
   /** Originals and class bases, sorted by VMID. */
   sources: PlanTemplate[];
   sameNames: SameNameIndex;
-  /** Replicas by `source/node`, sorted by vmid. The source is undefined if its VMID was reused. */
+  /**
+   * Replicas keyed by `source/node` and sorted by VMID. The source is undefined if another guest now has the
+   * source's VMID.
+   */
   replicas: Map<string, PlanTemplate[]>;
   /** Unfinished steps by `source/node`. */
   running: Map<string, RunningStep>;
@@ -143,7 +146,10 @@ export interface PlanTemplate {
   kind?: GuestKind;
   lineage: Lineage;
   row?: PlanRow;
-  /** Undefined if this scan could not read the template. It is then neither copied nor considered missing. */
+  /**
+   * The template as scanned. If undefined, the template was unreadable and is neither copied nor considered
+   * missing.
+   */
   seen?: ObservedTemplate & { details: TemplateDetails };
 }
 

@@ -16,8 +16,8 @@ export interface DecisionChanges {
 const nodeStateCodes: ReadonlySet<ReasonCode> = new Set(['NODE_OFFLINE', 'NODE_UNKNOWN']);
 
 /**
- * Compares the stored decisions with a plan. A plan that could not read the cluster changes nothing. A stored
- * blocker is kept if the plan did not reach the storage checks for its placement.
+ * Compares the stored placement decisions with a new plan. Nothing changes if the cluster could not be read.
+ * A stored blocker is kept if the planner stopped before checking that placement's storage.
  */
 export function diffPlacementDecisions(stored: readonly PlacementDecision[], plan: Plan): DecisionChanges {
   if (plan.blocker !== undefined && plan.blocker.code !== 'PAUSED') return { toInsert: [], toDelete: [] };

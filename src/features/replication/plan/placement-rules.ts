@@ -18,7 +18,7 @@ export interface CopyCandidate {
   outdated?: PlanTemplate;
 }
 
-/** The status of a placement, with a candidate if it needs a copy. */
+/** The status of a placement and, if a copy is needed, the details for planning that copy. */
 export interface PlacementEvaluation {
   placement: PlannedPlacement;
   candidate?: CopyCandidate;
@@ -85,8 +85,8 @@ function findPlacementReasons(
 }
 
 /**
- * Returns false if the generations are known to differ, or the source has been a regular guest since the
- * replica was copied.
+ * Returns whether a replica is up to date. It is outdated if its generation is known to differ from the
+ * source's, or if the source was turned into a regular guest at any time after the copy was made.
  */
 export function isCurrentReplica({ lineage, row }: PlanTemplate, source: PlanTemplate): boolean {
   if (isReopenedSince(source.row, row)) return false;
@@ -160,7 +160,8 @@ function findSharedStorageExclusion(pair: CopyCandidate, context: PlanContext): 
 }
 
 /**
- * Avoids creating a replica just because shared storage is temporarily inactive, for example after a reboot.
+ * Blocks a copy while shared storage is inactive, for example after a reboot, so that a temporary outage does
+ * not create an unnecessary replica.
  */
 function findSharedStorageBlocker(pair: CopyCandidate, context: PlanContext): Reason | undefined {
   const inactive = findSharedStorages(pair, context)?.find(({ active }) => !active);
@@ -169,7 +170,10 @@ function findSharedStorageBlocker(pair: CopyCandidate, context: PlanContext): Re
   return { code: 'STORAGE_UNAVAILABLE', message };
 }
 
-/** Returns the template's storages if the policy skips shared storage and the node shares all of them. */
+/**
+ * Returns the template's storages if all of them are shared with the node and the policy sets `sharedStorage:
+ * skip`.
+ */
 function findSharedStorages(
   { source, node }: CopyCandidate,
   { input: { policy }, model }: PlanContext,
@@ -188,7 +192,10 @@ interface SameNameInput {
   policy: Pick<ReplicationPolicy, 'sameName'>;
 }
 
-/** With `sameName: merge`, excludes a placement that another original with the same name covers. */
+/**
+ * Excludes a placement if the policy sets `sameName: merge` and another original with the same name is on the
+ * node or is replicated instead.
+ */
 function findSameNameExclusion({ source, node, others, policy }: SameNameInput): Reason | undefined {
   if (policy.sameName !== 'merge') return undefined;
   const onNode = others.find((other) => other.node === node);

@@ -77,7 +77,7 @@ interface PlanningContext extends PlanContext {
   ledger: SpaceLedger;
 }
 
-/** Creates a step for a copy candidate if the storages and their free space allow it. */
+/** Plans the step for a needed copy, provided that a suitable storage has enough free space. */
 function planPlacement(
   { placement, candidate }: PlacementEvaluation,
   { input, model, ledger }: PlanningContext,
@@ -103,8 +103,8 @@ function planPlacement(
 }
 
 /**
- * Accepts a draft and reserves its space, unless Proxmox rejected the same copy earlier or space is
- * insufficient.
+ * Accepts a drafted step and reserves space for it, unless Proxmox rejected the same copy earlier or there is
+ * not enough space.
  */
 function admitDraft(
   draft: StepDraft,
@@ -137,7 +137,7 @@ function findCloneSources({ source }: CopyCandidate, model: ClusterModel): Obser
       .flatMap(({ name }) => model.replicas.get(formatPlacementKey(source.vmid, name)) ?? [])
       .filter(isObserved)
       .filter((copy) => copy.lineage.marked && !copy.seen.lock && isCurrentReplica(copy, source))
-      // A replica that has been a regular guest may have been modified.
+      // A replica that was temporarily a regular guest may have been modified.
       .filter((copy) => !isReopenedSince(copy.row, copy.row))
       .sort((a, b) => a.vmid - b.vmid)
   );

@@ -26,7 +26,7 @@ export function parseBasis(text: string): PlanBasis {
   return basisSchema.parse(JSON.parse(text));
 }
 
-/** Smaller gains in free space are normal fluctuation and do not justify a retry. */
+/** The minimum gain in free space that justifies a retry. Smaller gains are normal fluctuation. */
 const significantFreedBytes = 2 ** 30;
 
 /** Returns a blocker if Proxmox rejected this copy earlier and its planning inputs have not changed. */
@@ -47,7 +47,10 @@ export function findRejectionBlocker(
 
 const basisParts = ['template', 'policy', 'storages', 'rights', 'method'] as const;
 
-/** Compares two sets of planning inputs. A part that is unknown on either side counts as unchanged. */
+/**
+ * Returns whether the planning inputs have changed. An input whose old or new value is unknown counts as
+ * unchanged.
+ */
 export function hasBasisChanged(before: PlanBasis, now: Partial<PlanBasis>): boolean {
   return basisParts.some((part) => {
     const [previous, current] = [before[part], now[part]];
@@ -72,7 +75,7 @@ export interface BasisInput {
   facts?: ClusterFacts;
 }
 
-/** Fingerprints the inputs that a step was planned from. */
+/** Computes fingerprints of the inputs that a step was planned from. */
 export function computeBasis({ step, source, copy, policy, storages, facts }: BasisInput): PlanBasis {
   const { cloneSourceNode, targetNode } = step;
   const { storage, namePattern, vmidRange, bandwidthLimit, fullCloneOnly, overcommit } = policy;

@@ -53,7 +53,7 @@ function decideRemoval(
   if (!isRequested(input.request, { source: { vmid: sourceVmid }, node })) return undefined;
   if (!model.nodes.some((candidate) => candidate.name === node && candidate.state === 'ONLINE'))
     return undefined;
-  // Use the source in the marker, which a newer source may have superseded in the resolved lineage.
+  // Use the source that the marker names, because the resolved lineage may point to a newer source.
   const { source: marked, token: made } = marker;
   const removal = { kind: 'REMOVE', guestKind, vmid, node, name, sourceVmid: marked, made } as const;
   if (lineage.sourceReused) {
@@ -80,8 +80,9 @@ function decideRemoval(
 }
 
 /**
- * Returns whether the regular guest at a source's VMID may be that source being edited or rebuilt. A guest of
- * another kind, or with both a different creation time and a different name, has only reused the VMID.
+ * Returns whether the regular guest that now has a source template's VMID may be that template, being edited
+ * or rebuilt. The guest is unrelated if it is of another kind, or if both its creation time and its name
+ * differ.
  */
 function maySourceReappear(sourceVmid: number, kind: GuestKind, { observation, rows }: PlanInput): boolean {
   const guest = observation.guests.find(({ vmid }) => vmid === sourceVmid);
@@ -100,8 +101,8 @@ function isReferencedByMarker(vmid: number, { replicas }: ClusterModel): boolean
 }
 
 /**
- * Allows the removal of an outdated replica only once its node has a current copy and no step is in progress
- * there.
+ * Decides whether an outdated replica can be removed. Its node must have a current replica, and no step may
+ * be in progress for the placement.
  */
 function decideOutdatedRemoval(
   replica: ObservedPlanTemplate,
@@ -121,8 +122,8 @@ export interface PlannedOriginalRemovals {
 }
 
 /**
- * Splits the originals pending removal into ready and deferred. An original is deferred while it has copies.
- * Skips guests that were not scanned, are not on an online node or are no longer originals.
+ * Decides which of the originals that are pending removal can be removed now. An original must wait while it
+ * has copies. Skips guests that were not scanned, are not on an online node or are no longer originals.
  */
 export function planOriginalRemovals({ input, model }: PlanContext): PlannedOriginalRemovals {
   const planned: PlannedOriginalRemovals = { ready: [], deferred: [] };

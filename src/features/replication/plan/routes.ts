@@ -15,7 +15,7 @@ import {
 import type { ObservedStorage } from '../../../inventory/observation.ts';
 import type { CloneParameters, MigrateParameters, CopyMethod } from './types.ts';
 
-/** The clone and migration that copy a guest to a node, and the space they need. */
+/** The clone and migration operations that copy a guest to a node, and the space that they need. */
 export interface CopyRoute extends SpaceDemand {
   method: CopyMethod;
   clone: CloneParameters;
@@ -51,8 +51,8 @@ export function findRoute(request: RouteRequest): RouteResult {
 }
 
 /**
- * Prefers target storages with the same names as the source storages. Used if the policy specifies no
- * storage.
+ * Finds a route when the policy specifies no storage. Prefers target storages that have the same names as the
+ * source storages.
  */
 function findRouteByNames(request: RouteRequest): RouteResult {
   const { source, target } = request;
@@ -111,14 +111,17 @@ function routeToStorage(request: RouteRequest, storage: ObservedStorage): RouteR
   return findConvertingRoute(request, storage);
 }
 
-/** Proxmox accepts a clone without a `storage` parameter only if the source storages allow guest disks. */
+/**
+ * Returns whether a clone can omit the `storage` parameter. Proxmox allows this only if the source storages
+ * accept guest disks.
+ */
 function canCloneInPlace({ source }: RouteRequest): boolean {
   return source.disks.every(({ storage }) => acceptsDisks(storage, source.kind));
 }
 
 /**
- * A VM can be cloned to another node only if all its storages are shared. For containers, only the target
- * storage matters.
+ * Returns whether a guest can be cloned directly to another node. For a VM, all of its storages must be
+ * shared. For a container, only the target storage matters.
  */
 function canCloneToTarget(request: RouteRequest): boolean {
   return request.source.kind === 'lxc' || isFullyShared(request);
@@ -147,7 +150,10 @@ function routeToSameStorages(
   return { route: { method, clone: {}, migrate: { target }, permanent, temporary } };
 }
 
-/** Shared disks stay in place during a migration. Local disks are transferred without conversion. */
+/**
+ * Returns whether a disk can be migrated to a storage. Shared disks stay in place, and local disks are
+ * transferred without conversion.
+ */
 function canMove({ storage, format }: CopiedDisk, to: ObservedStorage | undefined): boolean {
   if (!to) return false;
   if (storage.shared && to.shared && storage.name === to.name) return true;
@@ -210,8 +216,8 @@ function canMigrateVia(via: ObservedStorage, storage: ObservedStorage): boolean 
 }
 
 /**
- * A clone to file storage keeps the source format by default, but only raw images can migrate to block
- * storage.
+ * Returns whether the clone must convert its disks to raw format. A clone to file storage keeps the source
+ * format by default, but only raw images can be migrated to block storage.
  */
 function needsRaw(source: CopySource, via: ObservedStorage, storage: ObservedStorage): boolean {
   const hasNonRawDisk = source.disks.some(({ format }) => format !== 'raw');

@@ -36,7 +36,7 @@ export interface StepDraft {
   warnings: Warning[];
 }
 
-/** Cheapest first. */
+/** The copy methods, ordered from cheapest to most expensive. */
 const methodsByCost: readonly CopyMethod[] = [
   'SHARED_TARGET',
   'LOCAL_MIGRATE',

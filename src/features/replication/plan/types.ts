@@ -24,17 +24,20 @@ export type PlannedPlacementStatus =
   | 'BLOCKED'
   | 'EXCLUDED';
 
-/** The planned status of one original or class base on one node. A plan contains every combination. */
+/**
+ * The planned status of one original or class base on one node. A plan has an entry for every pair of
+ * template and node.
+ */
 export interface PlannedPlacement {
   sourceVmid: number;
   sourceName: string;
   node: string;
   status: PlannedPlacementStatus;
-  /** The original itself is on this node. */
+  /** True if the original itself is on this node. */
   original: boolean;
   /** VMID of the original or replica on the node. */
   vmid?: number;
-  /** Set if the plan has a step for this placement. */
+  /** The copy method, if the plan has a step for this placement. */
   method?: CopyMethod;
   /** The reason no copy is planned. */
   reason?: Reason;
@@ -44,7 +47,7 @@ export interface PlannedPlacement {
   classId?: number;
 }
 
-/** Parameters of the clone request in addition to `newid`, `name`, `description` and `full`. */
+/** The parameters of the clone request other than `newid`, `name`, `description` and `full`. */
 export interface CloneParameters {
   /** The target node. Set only for SHARED_TARGET. */
   target?: string;
@@ -93,7 +96,7 @@ export interface PlannedStep {
   kind: 'REPLICA';
   guestKind: GuestKind;
   method: CopyMethod;
-  /** The lineage source: an original or a class base. */
+  /** VMID of the original or class base that is recorded as the replica's source. */
   sourceVmid: number;
   sourceNode: string;
   sourceGeneration: string;
@@ -110,7 +113,7 @@ export interface PlannedStep {
   prepare: CopyPreparation;
   name: string;
   bytes: number;
-  /** KiB/s. */
+  /** Bandwidth limit, in KiB/s. */
   bandwidthLimit?: number;
   /** Keys of the storages that the copy reads and writes (see `getStorageKey`). */
   storages: string[];
@@ -127,7 +130,7 @@ export interface PlannedRemoval {
   vmid: number;
   node: string;
   name: string;
-  /** For an original, its own VMID. */
+  /** VMID of the replica's source or, if an original is being removed, of the original itself. */
   sourceVmid: number;
   /** The token in a replica's lineage marker. Guards against VMID reuse. */
   made?: string | undefined;
@@ -141,7 +144,7 @@ export interface DeferredOriginalRemoval extends PlannedRemoval {
   reason: DeferralReason;
 }
 
-/** A dependent or grace period that delays the removal of an original. */
+/** The reason why an original cannot be removed yet, such as a dependent guest or the grace period. */
 export interface DeferralReason {
   code: DependentCode | 'IN_GRACE_PERIOD';
   message: string;
@@ -149,11 +152,13 @@ export interface DeferralReason {
 
 export interface Plan {
   clusterId: string;
-  /** Set if no work can start: the cluster is unreachable, paused, without quorum or shows no guests. */
+  /**
+   * Set if no work can start because the cluster is unreachable or paused, has no quorum or lists no guests.
+   */
   blocker?: Reason;
-  /** Sorted by source and node. */
+  /** All placements, sorted by source and node. */
   placements: PlannedPlacement[];
-  /** Largest copy first. */
+  /** The copies to make, ordered from largest to smallest. */
   steps: PlannedStep[];
   removals: PlannedRemoval[];
   /** Retired originals that cannot be removed yet. */
@@ -165,12 +170,12 @@ export interface Plan {
 }
 
 /**
- * The `Template` columns that supplement a scan with unmarked lineage and with templates that it could not
- * read.
+ * The `Template` columns that the planner reads. They supply the lineage of replicas that have no marker, and
+ * describe templates that the scan could not read.
  */
 export interface PlanRow extends LineageRow, CopyTimes {
   node: string | null;
-  /** When the template was last found to be missing or a regular guest. */
+  /** When a scan last found that the template was missing or had become a regular guest. */
   reopenedAt: Date | null;
   /** The guest's creation time. Proxmox does not record it for containers. */
   builtAt: Date | null;
@@ -213,13 +218,13 @@ export interface PlanInput {
   classes?: readonly ClassDemand[];
   /** VMIDs of originals that are no longer replicated because their version is retired. */
   retired?: ReadonlySet<number>;
-  /** Originals pending removal, each with its blocker if it has one. */
+  /** Originals that are pending removal, along with any blockers. */
   pendingRemovals?: readonly (PendingOriginalRemoval & { readonly blocker?: DeferralReason })[];
-  /** Privileges and host resources. If omitted, the checks that need them are skipped. */
+  /** Privileges and host resources. Without this data, the planner skips the checks that need it. */
   facts?: ClusterFacts;
-  /** The latest permanent rejection of each placement. */
+  /** For each placement, the latest copy that Proxmox rejected with a permanent error. */
   rejections?: readonly PastRejection[];
-  /** Restricts the steps to the requested placements, and enables them in ON_DEMAND mode. */
+  /** Limits the plan's steps to the requested placements. In ON_DEMAND mode, copies require a request. */
   request?: PlanRequest;
 }
 

@@ -38,14 +38,15 @@ export const replicationPolicySchema = z.strictObject({
   /** Prevents new copies from starting. */
   paused: z.boolean().default(false),
   /**
-   * ALL_NODES replicates every template, SELECTED only the included templates, and ON_DEMAND only on request.
+   * Which templates to replicate: all of them (ALL_NODES), those in `templates.include` (SELECTED), or only
+   * those that a user requests (ON_DEMAND).
    */
   mode: z.enum(['ALL_NODES', 'SELECTED', 'ON_DEMAND']).default('ALL_NODES'),
   templates: z
     .strictObject({
-      /** Defaults to all templates, or to none in SELECTED mode. */
+      /** The templates to replicate. Defaults to all templates, or to none in SELECTED mode. */
       include: templateSelectorSchema.optional(),
-      /** Takes precedence over `include`. */
+      /** The templates to skip. Takes precedence over `include`. */
       exclude: templateSelectorSchema.default(emptySelector),
     })
     .default({ exclude: emptySelector }),
@@ -53,8 +54,8 @@ export const replicationPolicySchema = z.strictObject({
     .strictObject({ include: z.array(glob).optional(), exclude: z.array(glob).default([]) })
     .default({ exclude: [] }),
   /**
-   * Target storage by node name or `*`. By default, a storage with the same name as the source storage is
-   * preferred.
+   * The target storage for each node; the key `*` matches any node. By default, a storage with the same name
+   * as the source storage is preferred.
    */
   storage: z.record(nonEmpty, nonEmpty).default({}),
   /** Pool for new replicas. Required if the account may create guests only in a pool. */
@@ -68,9 +69,9 @@ export const replicationPolicySchema = z.strictObject({
     .strictObject({ first: vmidSchema, last: vmidSchema })
     .refine(({ first, last }) => first <= last, 'first must not be greater than last')
     .optional(),
-  /** Limit per copy, in KiB/s. */
+  /** Bandwidth limit per copy, in KiB/s. */
   bandwidthLimit: z.int('must be a whole number of KiB/s, such as 51200').positive().optional(),
-  /** Maximum numbers of concurrent copies. */
+  /** Limits on the number of concurrent copies. */
   limits: z
     .strictObject({
       perSource: concurrency.default(1),
@@ -82,11 +83,11 @@ export const replicationPolicySchema = z.strictObject({
   /** Cron expression for automatic runs. Defaults to the server's run interval. */
   schedule: cron.optional(),
   quietHours: z.array(quietHoursSchema).default([]),
-  /** Applies to `schedule` and `quietHours`. */
+  /** The time zone for `schedule` and `quietHours`. */
   timezone: timezone.default('UTC'),
-  /** `skip` creates no replica on nodes that can reach all of a template's disks on shared storage. */
+  /** If set to `skip`, a node gets no replica of a template that it can use from shared storage. */
   sharedStorage: z.enum(['replicate', 'skip']).default('replicate'),
-  /** `replicate` also allows storage that does not support linked clones, such as thick LVM. */
+  /** If set to `replicate`, replicas may use storage without linked clone support, such as thick LVM. */
   fullCloneOnly: z.enum(['skip', 'replicate']).default('skip'),
   /**
    * Factor by which copies may exceed the free space of thin storage. By default, all data written on the
@@ -98,9 +99,9 @@ export const replicationPolicySchema = z.strictObject({
    * treats them as one template and copies it only to nodes that have none of them.
    */
   sameName: z.enum(['separate', 'merge']).default('separate'),
-  /** `replace` creates a new replica and then removes the outdated one. */
+  /** If set to `replace`, an outdated replica is removed after a new replica has been created. */
   outdated: z.enum(['replace', 'keep']).default('replace'),
-  /** Handling of replicas whose source no longer exists. */
+  /** Whether to keep or remove replicas whose source no longer exists. */
   orphans: z.enum(['keep', 'remove']).default('keep'),
 });
 

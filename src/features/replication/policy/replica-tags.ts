@@ -24,7 +24,7 @@ export const replicaTagsSchema = z
       )
       .max(50)
       .default([]),
-    /** Tags of the original that are not copied. */
+    /** Tags that replicas must not inherit from their original. */
     remove: z.array(tag).max(50).default([]),
   })
   .superRefine(({ add, remove }, context) => {

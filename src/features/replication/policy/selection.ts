@@ -23,8 +23,8 @@ export function matchesSelector(
 }
 
 /**
- * Returns the reason the policy excludes a template from all nodes, if any. `isRequested` satisfies ON_DEMAND
- * mode.
+ * Returns the reason why the policy excludes a template from all nodes, if any. In ON_DEMAND mode, a template
+ * is excluded unless `isRequested` is true.
  */
 export function findTemplateExclusion(
   policy: ReplicationPolicy,

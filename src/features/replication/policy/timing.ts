@@ -14,7 +14,7 @@ export function findNextCronTime(
 }
 
 export interface RunDueInput {
-  /** Epoch milliseconds, or undefined before the first run. */
+  /** When the last run started, in epoch milliseconds. Undefined before the first run. */
   lastStartedAt: number | undefined;
   now: number;
   intervalMs: number;
@@ -23,7 +23,7 @@ export interface RunDueInput {
 /** How far another server's clock may be ahead. */
 const maxClockSkewMs = 60_000;
 
-/** Detects a past event with a future timestamp, which means that the clock was set back. */
+/** Returns whether a recorded time is in the future, which means that the clock was set back. */
 function isInFuture(moment: number, now: number): boolean {
   return moment > now + maxClockSkewMs;
 }
@@ -63,7 +63,10 @@ export function inQuietHours(policy: QuietHoursPolicy, now: number): boolean {
   return createQuietHoursPredicate(policy)(now);
 }
 
-/** Returns the end of the current quiet hours, `now` outside quiet hours, or undefined if they never end. */
+/**
+ * Returns when the current quiet hours end. Returns `now` if quiet hours are not in effect, and undefined if
+ * they never end.
+ */
 export function findQuietEnd(policy: QuietHoursPolicy, now: number): number | undefined {
   const isQuiet = createQuietHoursPredicate(policy);
   if (!isQuiet(now)) return now;

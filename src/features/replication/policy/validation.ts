@@ -34,13 +34,13 @@ export function validatePolicy(input: unknown): ReplicationPolicy {
 export interface ClusterResourceNames {
   readonly nodes: readonly string[];
   readonly storages: readonly string[];
-  /** Originals only. */
+  /** The cluster's original templates. */
   readonly templates: readonly Pick<SelectableTemplate, 'vmid' | 'name'>[];
 }
 
 /**
- * Returns a warning for each node, storage or template in the policy that the cluster lacks, usually because
- * of a typo. An empty resource list counts as unknown and is not checked.
+ * Warns about each node, storage or template that the policy names but the cluster does not have, usually
+ * because of a typo. If the cluster's list for a resource type is empty, that type is not checked.
  */
 export function findUnknownPolicyNames(
   policy: ReplicationPolicy,
@@ -64,7 +64,10 @@ export function findUnknownPolicyNames(
   ];
 }
 
-/** Checks only `templates.include`, because exclusions may be meant for another cluster. */
+/**
+ * Finds unknown templates in `templates.include`. Exclusions are not checked, because they may be meant for
+ * another cluster.
+ */
 function findUnknownTemplates(
   { templates: { include } }: ReplicationPolicy,
   templates: ClusterResourceNames['templates'],

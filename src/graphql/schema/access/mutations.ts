@@ -106,7 +106,7 @@ builder.mutationFields((t) => ({
   }),
 }));
 
-/** @throws {RequestError} `NOT_AVAILABLE` if the server has no token service. */
+/** Returns the token service. @throws {RequestError} `NOT_AVAILABLE` if the server has none. */
 function requireTokens({ services }: GraphqlContext): TokenService {
   if (services.tokens) return services.tokens;
   throw new RequestError('NOT_AVAILABLE', 'Token management is not available on this server.');

@@ -15,7 +15,7 @@ export const AccessRole = builder.enumType(stored.AccessRole, {
   description: 'A permission level. ADMIN includes OPERATOR, which includes VIEWER.',
   values: {
     VIEWER: { description: 'Has read-only access.' },
-    OPERATOR: { description: 'Can read, scan, replicate and deploy classes.' },
+    OPERATOR: { description: 'Can read data, scan clusters, replicate templates and deploy classes.' },
     ADMIN: {
       description: 'Has operator access, and can remove guests and manage policies, tokens and webhooks.',
     },
@@ -134,7 +134,7 @@ const AuditOutcome = builder.enumType(stored.AuditOutcome, {
 const AuditEventRef = builder.prismaNode('AuditEvent', {
   ...nodeOptions('AuditEvent'),
   authScopes: { hubAdmin: true },
-  description: 'An audit log entry for a performed or denied action.',
+  description: 'An audit log entry for an action that was performed or denied.',
   fields: (t) => ({
     databaseId: t.exposeInt('id', { description: 'Database ID.' }),
     at: t.expose('at', { type: 'DateTime', description: 'When the action was requested.' }),
@@ -151,7 +151,7 @@ const AuditEventRef = builder.prismaNode('AuditEvent', {
     }),
     action: t.exposeString('action', {
       description:
-        'A mutation name, a denied query field, an HTTP method and path, or `removeOriginal` for removal by a retention rule.',
+        'The action: the name of a mutation or of a denied query field, an HTTP method and path, or `removeOriginal` if a retention rule removed an original.',
     }),
     input: t.exposeString('input', {
       nullable: true,
@@ -167,7 +167,7 @@ const AuditEventRef = builder.prismaNode('AuditEvent', {
       description: 'Database ID of the run that performs the action.',
     }),
     count: t.exposeInt('count', {
-      description: 'Number of identical denials for the same address within one minute.',
+      description: 'Number of occurrences. Identical denials for one address within a minute share an entry.',
     }),
   }),
 });

@@ -99,7 +99,8 @@ const CreateClassInput = builder.inputType('CreateClassInput', {
     }),
     vmids: t.field({
       type: VmidRangeInput,
-      description: 'VMID range for the class. Defaults to the first free blocks of 100, starting at 10000.',
+      description:
+        'VMID range for the class. By default, the first free range from 10000 upward is reserved, in blocks of 100 VMIDs.',
     }),
     students: t.int({ description: 'Number of students. Default 30.' }),
     teacherMachine: t.boolean({ description: 'Whether to create a teacher VM. Default true.' }),
@@ -124,7 +125,7 @@ type CreateClassResult =
   | { readonly plan: ClassPlan; readonly class?: never };
 
 const CreateClassPayload = definePayload<CreateClassResult>('CreateClassPayload', {
-  description: 'The new class, or its plan.',
+  description: 'The new class or, in a dry run, its deployment plan.',
   fields: (t) => ({
     class: t.field({
       type: ClassRef,
@@ -162,10 +163,10 @@ const DeployClassInput = builder.inputType('DeployClassInput', {
   fields: (t) => ({
     ...classKeyFields(t),
     students: t.int({
-      description: 'Total number of students. Unchanged if omitted.',
+      description: 'Total number of students. Omit this field to keep the current number.',
     }),
     allowFullClones: t.boolean({
-      description: 'Whether to allow full clones. Unchanged if omitted.',
+      description: 'Whether to allow full clones. Omit this field to keep the current setting.',
     }),
     ...classRunFields(t),
   }),
@@ -205,7 +206,10 @@ const ResetStudentInput = builder.inputType('ResetStudentInput', {
   description: 'Input for `resetStudent`.',
   fields: (t) => ({
     ...classKeyFields(t),
-    numbers: t.intList({ required: true, description: 'Student numbers whose VMs to reset.' }),
+    numbers: t.intList({
+      required: true,
+      description: 'The students whose VMs will be reset, identified by student number.',
+    }),
     refreshBase: t.boolean({
       defaultValue: false,
       description:
@@ -242,7 +246,7 @@ builder.mutationFields((t) => ({
     type: DeleteClassPayload,
     args: inputArgument(DeleteClassInput, 'The class to delete.'),
     description:
-      'Removes the guests created for a class, clones before base templates. The original and attached VMs are kept.',
+      'Removes the guests that were created for a class. Clones are removed before their base templates. The original template and any attached VMs are kept.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => requireService(context, 'classes').deleteClass(readRunInput(input, context))),
   }),
@@ -276,7 +280,7 @@ builder.mutationField('attachClassMachine', (t) =>
   t.field({
     type: AttachClassMachinePayload,
     args: inputArgument(AttachClassMachineInput, 'The VM to attach.'),
-    description: 'Adds an externally created VM to a class. `deleteClass` does not remove it.',
+    description: 'Adds an externally created VM to a class. `deleteClass` does not remove such VMs.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => requireService(context, 'classes').attachMachine(readClassInput(input))),
   }),
@@ -288,7 +292,10 @@ const RegisterClassTemplateInput = builder.inputType('RegisterClassTemplateInput
     ...classKeyFields(t),
     clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
     vmid: t.int({ required: true, description: 'VMID of the base template.' }),
-    sourceVmid: t.int({ required: true, description: 'VMID of the original that it was cloned from.' }),
+    sourceVmid: t.int({
+      required: true,
+      description: 'VMID of the original that the base template was cloned from.',
+    }),
     node: t.string({ required: true, description: 'Node that hosts the template.' }),
     name: t.string({
       description: 'Name in Proxmox. Defaults to the recorded name, or to a name derived from the class.',

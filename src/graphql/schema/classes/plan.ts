@@ -32,7 +32,7 @@ const ClassKeepReason = builder.enumType('ClassKeepReason', {
     NO_LONGER_MANAGED: {
       description: 'The guest has lost its class marker, or was converted to or from a template.',
     },
-    STILL_IN_USE: { description: 'Retained guests depend on this guest.' },
+    STILL_IN_USE: { description: 'Other guests that are being kept depend on this guest.' },
     ALREADY_GONE: { description: 'The guest no longer exists.' },
     NODE_OFFLINE: { description: "The guest's node is offline." },
     PROTECTED: { description: 'The guest has protection enabled.' },
@@ -89,7 +89,7 @@ const RetainedClassGuest = builder.objectRef<RetainedGuest>('KeptClassGuest').im
 });
 
 export const IncompleteGuestRef = builder.objectRef<IncompleteGuest>('IncompleteGuest').implement({
-  description: 'A partially created guest from an earlier class run that must be rolled back.',
+  description: 'A guest that an earlier class run left incomplete. It must be rolled back.',
   fields: (t) => ({
     vmid: t.exposeInt('vmid', { description: 'Proxmox VMID.' }),
     name: t.exposeString('name', { description: 'Intended name of the guest.' }),
@@ -105,15 +105,15 @@ export const ClassPlanRef = builder.objectRef<ClassPlan>('ClassPlan').implement(
   fields: (t) => ({
     create: t.expose('create', {
       type: [PlannedClassGuest],
-      description: 'Guests to create, in start order.',
+      description: 'The guests to create, in the order in which their creation starts.',
     }),
     remove: t.expose('remove', {
       type: [PlannedClassRemoval],
-      description: 'Guests to remove, clones before base templates.',
+      description: 'The guests to remove. Clones are listed before base templates.',
     }),
     keep: t.expose('keep', {
       type: [RetainedClassGuest],
-      description: 'Guests that are kept, with reasons.',
+      description: 'The guests that will not be removed, each with the reason.',
     }),
     rollBack: t.expose('rollBack', {
       type: [IncompleteGuestRef],

@@ -35,7 +35,7 @@ export const ClassMachineRef = builder.prismaNode('ClassMachine', {
       nullable: true,
       description: 'Proxmox VMID. Null while the VM is only planned.',
     }),
-    node: t.exposeString('node', { nullable: true, description: 'Node that hosts the guest.' }),
+    node: t.exposeString('node', { nullable: true, description: 'Node that hosts the VM.' }),
     name: t.exposeString('name', { nullable: true, description: 'Name in Proxmox.' }),
     assignedTo: t.exposeString('assignedTo', {
       nullable: true,

@@ -29,7 +29,7 @@ const ScanInput = defineClusterInput('ScanClusterInput', 'Input for `scanCluster
 builder.mutationFields((t) => ({
   pauseReplication: t.field({
     type: PausePayload,
-    args: inputArgument(PauseInput, 'The target cluster.'),
+    args: inputArgument(PauseInput, 'The cluster on which to pause replication.'),
     description:
       'Pauses replication on a cluster. Running steps finish, but no new steps start. The pause persists across restarts.',
     resolve: (_parent, { input }, context) =>
@@ -40,7 +40,7 @@ builder.mutationFields((t) => ({
   }),
   resumeReplication: t.field({
     type: ResumePayload,
-    args: inputArgument(ResumeInput, 'The target cluster.'),
+    args: inputArgument(ResumeInput, 'The cluster on which to resume replication.'),
     description: 'Resumes replication on a paused cluster.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => {
@@ -50,7 +50,7 @@ builder.mutationFields((t) => ({
   }),
   scanCluster: t.field({
     type: ScanPayload,
-    args: inputArgument(ScanInput, 'The target cluster.'),
+    args: inputArgument(ScanInput, 'The cluster to scan.'),
     description:
       "Scans a cluster and updates the inventory without replicating. Scan failures are reported in the cluster's error fields.",
     resolve: (_parent, { input }, context) =>
@@ -107,7 +107,7 @@ const DiagnoseInput = defineClusterInput('DiagnoseClusterInput', 'Input for `dia
 builder.mutationField('diagnoseCluster', (t) =>
   t.field({
     type: DiagnosePayload,
-    args: inputArgument(DiagnoseInput, 'The target cluster.'),
+    args: inputArgument(DiagnoseInput, 'The cluster to diagnose.'),
     description:
       'Runs the read-only checks of `hub doctor` and returns problems that affect replication, with commands to fix them. An unreachable cluster is reported as a finding.',
     resolve: (_parent, { input }, context) =>

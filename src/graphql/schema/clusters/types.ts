@@ -20,7 +20,10 @@ interface MeasuredRow {
 
 const selectMeasurements = { cluster: { select: { measures: true } } } as const;
 
-/** Returns the options of a node or storage field that is read from the `measures` JSON of its cluster. */
+/**
+ * Returns the options for a node or storage field whose value is stored in the cluster's `measures` JSON
+ * column.
+ */
 function measurementField<Value>(getValue: (measure: Measurement) => Value) {
   return {
     resolve: ({ cluster, ...row }: MeasuredRow) => getValue(findMeasurement(cluster.measures, row)),
@@ -323,7 +326,7 @@ builder.prismaObject('LeftoverGuest', {
     name: t.exposeString('name', { description: 'Name in Proxmox.' }),
     node: t.exposeString('node', { description: 'Node that hosts the guest.' }),
     kind: t.expose('kind', { type: GuestKind, description: 'Virtual machine or container.' }),
-    role: t.expose('role', { type: LeftoverGuestRole, description: 'Original purpose of the guest.' }),
+    role: t.expose('role', { type: LeftoverGuestRole, description: 'What the guest was created for.' }),
     state: t.expose('state', { type: LeftoverGuestState, description: 'Cleanup state of the guest.' }),
     number: t.exposeInt('number', {
       nullable: true,
@@ -335,7 +338,7 @@ builder.prismaObject('LeftoverGuest', {
     }),
     reasonCode: t.exposeString('reasonCode', {
       nullable: true,
-      description: 'Code for why the guest has not been removed, such as PROTECTED.',
+      description: 'Code of the condition that prevents removal, such as PROTECTED.',
     }),
     reason: t.exposeString('reason', {
       nullable: true,

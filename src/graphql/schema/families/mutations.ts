@@ -10,7 +10,7 @@ import { builder } from '../builder.ts';
 import { inputArgument } from '../inputs.ts';
 import { definePayload, MutationError, runMutation } from '../payloads.ts';
 
-/** @throws {MutationError} OFFLINE */
+/** Returns the family service. @throws {MutationError} `OFFLINE` if the server has none. */
 function requireFamilies({ services }: GraphqlContext): FamilyService {
   if (services.families) return services.families;
   throw new MutationError('OFFLINE', 'Family management is not available on this server.');
@@ -22,7 +22,7 @@ const descriptions = {
 } as const;
 
 const ChannelMovedRef = builder.objectRef<ChannelMoveResult>('ChannelTarget').implement({
-  description: 'An applied or previewed channel move.',
+  description: 'The move of a channel from one version to another, or a preview of that move.',
   fields: (t) => ({
     family: t.exposeString('family', { description: descriptions.family }),
     channel: t.exposeString('channel', { description: 'Name of the channel.' }),
@@ -141,7 +141,7 @@ builder.mutationFields((t) => ({
     type: RevokePayload,
     args: inputArgument(RevokeInput, 'The version to revoke.'),
     description:
-      'Revokes a version so that it no longer resolves. The `latest` channel moves to another version.',
+      'Revokes a version so that `resolveTemplate` no longer returns it. The `latest` channel moves to another version.',
     resolve: (_parent, { input }, context) =>
       runMutation(() =>
         requireFamilies(context).revoke({

@@ -118,7 +118,8 @@ builder.queryField('resolveTemplate', (t) =>
       }),
       node: t.arg.string({ description: 'Node on which the clone will be created.' }),
       clusterId: t.arg.string({
-        description: 'Cluster ID. Required if the node is omitted or its name exists in several clusters.',
+        description:
+          'Cluster ID. Required if `node` is omitted or several clusters have a node of that name.',
       }),
     },
     extensions: {
@@ -126,7 +127,7 @@ builder.queryField('resolveTemplate', (t) =>
       ...describeRoot(templateResolution),
     },
     description:
-      'Returns the template to clone on a node for a family and channel. If the node has none, returns a reason instead of falling back to another node.',
+      'Resolves a family and channel to the template to clone on a node. If that node does not have the template, the result gives the reason instead of falling back to another node.',
     resolve: async (_parent, args, context) => {
       const facts = await readResolutionFacts(context.store, templateResolution.read(args));
       return resolveTemplate(

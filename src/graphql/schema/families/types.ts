@@ -18,7 +18,7 @@ const FamilyVersionState = builder.enumType('FamilyVersionState', {
     REPLICATING: { description: 'The version is not yet on all required nodes.' },
     READY: { description: 'The version is on all required nodes.' },
     RETIRED: { description: 'A retention rule retired the version. It is no longer replicated.' },
-    REVOKED: { description: 'The version was revoked and no longer resolves.' },
+    REVOKED: { description: 'The version was revoked, so `resolveTemplate` no longer returns it.' },
     GONE: { description: 'No original of the version exists anymore.' },
   } as const,
 });
@@ -51,7 +51,9 @@ const VersionCloneRef = builder.objectRef<VersionClone>('VersionClone').implemen
 const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').implement({
   description: 'A version of a family, with its originals across all clusters.',
   fields: (t) => ({
-    name: t.exposeString('name', { description: 'Version name, derived from its originals.' }),
+    name: t.exposeString('name', {
+      description: 'Name of the version, derived from the originals that belong to it.',
+    }),
     state: t.field({
       type: FamilyVersionState,
       description: 'Lifecycle state of the version.',
@@ -85,7 +87,7 @@ const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').impleme
     clones: t.field({
       type: [VersionCloneRef],
       description:
-        'For a revoked version, the guests whose configuration shows that they were cloned from it. Updated after the next scan, then hourly.',
+        'Guests that were cloned from this version, according to their configuration. Listed only for revoked versions, and updated after the next scan and then hourly.',
       resolve: ({ clones }) => [...clones],
     }),
     originals: t.prismaField({

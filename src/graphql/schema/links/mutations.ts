@@ -33,11 +33,13 @@ const LinkRulesInput = builder.inputType('LinkRulesInput', {
     }),
     storage: t.field({
       type: [NameMappingInput],
-      description: 'Storage mappings. Defaults to the target storage with the same name.',
+      description:
+        'Storage mappings. An unmapped storage uses the storage of the same name in the target cluster.',
     }),
     bridge: t.field({
       type: [NameMappingInput],
-      description: 'Network bridge mappings. Defaults to the target bridge with the same name.',
+      description:
+        'Network bridge mappings. An unmapped bridge uses the bridge of the same name in the target cluster.',
     }),
     bandwidthLimit: t.int({
       description: 'Bandwidth limit per copy, in KiB/s. Defaults to the Proxmox limits.',
@@ -45,7 +47,7 @@ const LinkRulesInput = builder.inputType('LinkRulesInput', {
     concurrency: t.int({ description: 'Maximum concurrent transfers, 1 to 64. Default 2.' }),
     schedule: t.string({
       description:
-        "Cron expression. Transfers start in the source cluster's first run after each scheduled time. Defaults to every run.",
+        "Cron schedule for transfers. They start in the source cluster's first run after each scheduled time. Without a schedule, they start in every run.",
     }),
     quietHours: t.field({ type: [QuietHours.input], description: policyFields.quietHours.description }),
     timezone: t.string({ description: `${policyFields.timezone.description} Default UTC.` }),

@@ -115,7 +115,7 @@ builder.mutationField('planLinks', (t) =>
     type: PlanLinksPayload,
     args: inputArgument(PlanLinksInput, 'The links to plan.'),
     description:
-      "Previews the next run's transfers and their blockers. Checks privileges, storages, bridges and free space in both clusters without copying anything.",
+      'Previews the transfers of the next run and reports anything that blocks them. Checks privileges, storages, bridges and free space in both clusters without copying anything.',
     resolve: (_parent, { input }, context) =>
       runMutation(() =>
         requireService(context, 'links').plan({

@@ -45,13 +45,13 @@ export const LinkRef = builder.objectRef<Link>('ClusterLink').implement({
     }),
     bandwidthLimit: t.exposeInt('bandwidthLimit', {
       nullable: true,
-      description: 'Bandwidth limit per copy, in KiB/s. Null uses the Proxmox limits.',
+      description: 'Bandwidth limit per copy, in KiB/s. If null, the Proxmox limits apply.',
     }),
     concurrency: t.exposeInt('concurrency', { description: 'Maximum concurrent transfers.' }),
     schedule: t.exposeString('schedule', {
       nullable: true,
       description:
-        "Cron expression. Transfers start in the source cluster's first run after each scheduled time. Null means every run.",
+        "Cron schedule for transfers. They start in the source cluster's first run after each scheduled time. If null, they start in every run.",
     }),
     quietHours: t.expose('quietHours', {
       type: [QuietHours.output],
@@ -108,7 +108,7 @@ function listMappings(map: Link['storage']): { source: string; target: string }[
 builder.queryField('links', (t) =>
   t.field({
     type: [LinkRef],
-    description: 'Lists links in the order of the clusters file. Empty if the server is offline.',
+    description: 'Lists links in the order in which the clusters file defines them. Empty in offline mode.',
     extensions: alsoReads('LinkState'),
     resolve: async (_parent, _args, { services }) => [...((await services.links?.list()) ?? [])],
   }),

@@ -53,7 +53,7 @@ const ReplicateInput = builder.inputType('ReplicateInput', {
     placements: t.field({
       type: [PlacementInput],
       description:
-        'Specific pairs of original and node. Requires `clusterId` and cannot be combined with `vmids` or `nodes`.',
+        'The placements to replicate, each given as an original and a node. Requires `clusterId` and cannot be combined with `vmids` or `nodes`.',
     }),
     retry: t.boolean({
       defaultValue: false,
@@ -94,7 +94,9 @@ async function replicate(
 }
 
 /**
- * @throws {MutationError} `INVALID_INPUT` if `placements` lacks a cluster or is combined with other filters.
+ * Validates the `placements` input field.
+ *
+ * @throws {MutationError} `INVALID_INPUT` if it is used without `clusterId` or with other filters.
  */
 function validatePlacements({
   placements,
@@ -141,7 +143,8 @@ const RemoveReplicasPayload = definePayload<RemovalResult>('RemoveReplicasPayloa
     }),
     keep: t.field({
       type: [DeferredRemovalRef],
-      description: 'Replicas that are kept unless their blocker is resolved before the run reaches them.',
+      description:
+        'Replicas that cannot currently be removed. They are kept unless the cause is resolved before the run processes them.',
       resolve: ({ result }) => result?.keep ?? [],
     }),
   }),

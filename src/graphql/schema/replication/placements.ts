@@ -19,7 +19,7 @@ const PlacementStatus = builder.enumType('PlacementStatus', {
     },
     IN_PROGRESS: { description: 'Copying: the replica is being created.' },
     MISSING: {
-      description: 'A required replica is missing and has no known blocker.',
+      description: 'A required replica is missing, and nothing is known to prevent its creation.',
     },
     OUTDATED: { description: 'The node has a replica of an older generation.' },
     FAILED: { description: 'The last attempt to create the replica failed.' },
@@ -48,7 +48,7 @@ const PlacementRef = builder.objectRef<Placement>('Placement').implement({
     original: t.exposeBoolean('original', { description: 'Whether the node holds the original itself.' }),
     vmid: t.exposeInt('vmid', {
       nullable: true,
-      description: 'VMID of the existing template, or else of the replica being created.',
+      description: 'VMID of the template on the node or, if there is none, of the replica being created.',
     }),
     reasonCode: t.exposeString('reasonCode', {
       nullable: true,
@@ -87,7 +87,7 @@ builder.prismaObjectField('Template', 'placements', (t) =>
       ...describeField(placements),
     },
     description:
-      'For an original, its status on each node of the cluster, sorted by node name. For an orphaned replica, its own location. Otherwise empty.',
+      'The status of an original on each node of its cluster, sorted by node name. An orphaned replica has one entry, for its own node. Empty for other templates.',
     resolve: ({ id }, _args, { loaders }) => loaders.placements.load(id),
   }),
 );

@@ -124,7 +124,7 @@ export const ReplicationPlan = builder.objectRef<PlanPreview>('ReplicationPlan')
     clusterId: t.exposeString('clusterId', { description: 'Cluster ID, as defined in the clusters file.' }),
     lines: t.expose('lines', {
       type: [ReplicationPlanLine],
-      description: 'One entry per selected original and node.',
+      description: 'One entry for each combination of a selected original and a node.',
     }),
     remove: t.expose('remove', {
       type: [ReplicaRemovalRef],

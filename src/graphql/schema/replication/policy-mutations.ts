@@ -125,8 +125,9 @@ builder.mutationFields((t) => ({
   resetReplicationPolicy: t.field({
     authScopes: { admin: true },
     type: ResetReplicationPolicyPayload,
-    args: inputArgument(ResetInput, 'The target cluster.'),
-    description: 'Removes the stored policy and restores the policy from the clusters file, or the default.',
+    args: inputArgument(ResetInput, 'The cluster whose policy will be reset.'),
+    description:
+      'Removes the stored policy. The cluster reverts to the policy in the clusters file or, if there is none, to the default policy.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => requireService(context, 'replicator').resetPolicy(input.clusterId)),
   }),

@@ -19,7 +19,8 @@ const ReplicationMode = defineOptionEnum<ReplicationPolicy['mode']>('Replication
   description: 'Controls which templates are replicated automatically.',
   values: {
     ALL_NODES: 'Replicate all templates, or those matching `templates.include`, to every node.',
-    SELECTED: 'Replicate only templates matching `templates.include`, or none if it is not set.',
+    SELECTED:
+      'Replicate only templates that match `templates.include`. If that field is not set, nothing is replicated automatically.',
     ON_DEMAND: 'Replicate only on explicit request.',
   },
 });
@@ -43,8 +44,9 @@ const FullCloneOnlyRule = defineOptionEnum<ReplicationPolicy['fullCloneOnly']>('
 const SameNameRule = defineOptionEnum<ReplicationPolicy['sameName']>('SameNameRule', {
   description: 'How to handle originals with the same name on different nodes.',
   values: {
-    separate: 'Treat them as distinct templates and replicate each to every node.',
-    merge: 'Treat them as manual copies of one template and replicate only to nodes that have none.',
+    separate: 'Treat originals with the same name as distinct templates, and replicate each to every node.',
+    merge:
+      'Treat originals with the same name as manual copies of one template, and replicate only to nodes that have no copy.',
   },
 });
 
@@ -83,8 +85,10 @@ export const TemplateSelection = defineOptionTypes('TemplateSelection', shape.te
   fields: {
     include: {
       type: TemplateSelector,
-      description: 'Templates to include. Null means all, or none in SELECTED mode.',
-      inputDescription: 'Templates to include. Defaults to all, or none in SELECTED mode.',
+      description:
+        'Templates to include. Null selects all templates, except in SELECTED mode, where it selects none.',
+      inputDescription:
+        'Templates to include. By default all templates are included, except in SELECTED mode, where none are.',
     },
     exclude: {
       type: TemplateSelector,
@@ -125,10 +129,10 @@ const CopyLimits = defineOptionTypes('CopyLimits', shape.limits.unwrap(), {
   description: 'Limits on concurrent copies.',
   inputDescription: 'Limits on concurrent copies, each from 1 to 64.',
   fields: {
-    perSource: { description: 'Maximum per source node.' },
-    perTarget: { description: 'Maximum per target node.' },
-    perStorage: { description: 'Maximum per storage.' },
-    perCluster: { description: 'Maximum per cluster.' },
+    perSource: { description: 'Maximum number of concurrent copies per source node.' },
+    perTarget: { description: 'Maximum number of concurrent copies per target node.' },
+    perStorage: { description: 'Maximum number of concurrent copies per storage.' },
+    perCluster: { description: 'Maximum number of concurrent copies per cluster.' },
   },
 });
 
@@ -144,7 +148,10 @@ export const QuietHours = defineOptionTypes('QuietHours', shape.quietHours.unwra
   },
 });
 
-/** The fields of the policy's input and output types, except `storage`: GraphQL has no map type. */
+/**
+ * The fields shared by the policy's input and output types. `storage` is defined separately because GraphQL
+ * has no map type.
+ */
 export const policyFields = {
   paused: {
     description: 'If true, no new steps start. Scans continue.',
@@ -167,20 +174,20 @@ export const policyFields = {
     type: ReplicaTags,
     description: tagsDescription,
     outputNote: 'If null, replicas keep the tags they were cloned with.',
-    inputNote: 'If omitted, replicas keep the tags they were cloned with.',
+    inputNote: 'By default, replicas keep the tags they were cloned with.',
   },
   vmidRange: {
     type: ReplicaVmidRange,
-    description: "VMID range for replicas. Null uses the cluster's range.",
+    description: "VMID range for replicas. If null, the cluster's range is used.",
     inputDescription: "VMID range for replicas. Defaults to the cluster's range.",
   },
   bandwidthLimit: {
-    description: 'Bandwidth limit per copy, in KiB/s. Null uses the Proxmox limits.',
+    description: 'Bandwidth limit per copy, in KiB/s. If null, the Proxmox limits apply.',
     inputDescription: 'Bandwidth limit per copy, in KiB/s. Defaults to the Proxmox limits.',
   },
   limits: { type: CopyLimits, description: 'Limits on concurrent copies.' },
   schedule: {
-    description: "Cron schedule for runs. Null uses the server's replication interval.",
+    description: "Cron schedule for runs. If null, the server's replication interval is used.",
     inputDescription:
       "Cron schedule for runs, such as `0 2 * * *`. Defaults to the server's replication interval.",
   },
@@ -196,8 +203,10 @@ export const policyFields = {
   },
   overcommit: {
     description: 'Maximum size of planned copies on thin storage, as a multiple of its free space.',
-    outputNote: 'If null, copies are allowed as long as the used space of the source storage would fit.',
-    inputNote: 'If omitted, copies are allowed as long as the used space of the source storage would fit.',
+    outputNote:
+      'If null, copies are allowed as long as all data on the source storage would fit on the target storage.',
+    inputNote:
+      'By default, copies are allowed as long as all data on the source storage would fit on the target storage.',
   },
   sameName: {
     type: SameNameRule,

@@ -42,7 +42,8 @@ builder.prismaObjectFields('ReplicationRun', (t) => ({
     description: 'Bytes copied so far, including running steps.',
   }),
   percent: t.float({
-    description: 'Progress from 0 to 100, based on bytes if known and otherwise on steps.',
+    description:
+      'Progress from 0 to 100. It is based on the bytes copied or, if sizes are unknown, on the number of steps.',
     ...computed<CompletionRow, number>(completionColumns, measureRun),
   }),
   bytesPerSecond: t.float({
@@ -130,7 +131,7 @@ const RunWaitRef = builder.objectRef<RunWait>('RunWait').implement({
       resolve: ({ until }) => toDate(until),
     }),
     message: t.exposeString('message', {
-      description: 'Explanation, including the command that ends the wait, if any.',
+      description: 'Explanation of the wait. If a command can end the wait, the message includes it.',
     }),
   }),
 });
@@ -150,7 +151,7 @@ builder.prismaObjectField('ReplicationRun', 'waitingFor', (t) =>
   }),
 );
 
-/** Polling detects changes made by other servers. */
+/** How often to poll for changes made by other servers. */
 const pollIntervalMs = 1000;
 
 /**

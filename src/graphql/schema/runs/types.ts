@@ -144,7 +144,7 @@ builder.prismaNode('ReplicationStep', {
     sourceVmid: t.int({
       nullable: true,
       description:
-        'VMID of the source original or class base template. Null until the source exists, and for VM removals.',
+        'VMID of the original or class base template that the guest is created from. Null if that template does not exist yet or if the step removes a VM.',
       select: { sourceVmid: true },
       extensions: describeField({ kind: 'column', column: 'sourceVmid', none: 0 }),
       resolve: ({ sourceVmid }) => (sourceVmid === 0 ? null : sourceVmid),

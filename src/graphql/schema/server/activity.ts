@@ -21,7 +21,8 @@ const ActivityRef = builder.objectRef<Activity>('Activity').implement({
   description: 'The objects that changed since the previous message, each in its latest state.',
   fields: (t) => ({
     cursor: t.exposeString('cursor', {
-      description: 'Pass as `after` to resume the stream. Remains valid across server restarts.',
+      description:
+        'Pass this cursor as `after` to resume the stream. It remains valid across server restarts.',
     }),
     complete: t.exposeBoolean('complete', {
       description:
@@ -77,7 +78,8 @@ builder.subscriptionField('activity', (t) =>
     type: ActivityRef,
     args: {
       after: t.arg.string({
-        description: 'The `cursor` of the last message received, to resume without missing changes.',
+        description:
+          'The `cursor` of the last message received. The stream resumes from there without missing changes.',
       }),
     },
     description:

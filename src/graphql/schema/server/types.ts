@@ -22,7 +22,7 @@ const DatabaseKind = builder.enumType('DatabaseKind', {
   description: 'Database engine.',
   values: {
     SQLITE: { description: 'A SQLite file.' },
-    POSTGRESQL: { description: 'A PostgreSQL server, which several servers may share.' },
+    POSTGRESQL: { description: 'A PostgreSQL database, which several Template Hub servers may share.' },
   } as const,
 });
 
@@ -38,7 +38,7 @@ const ServerSetting = builder.objectRef<SettingView>('ServerSetting').implement(
 
 /** The server's time and schedule. The schedule is undefined in offline mode. */
 interface ServerSnapshot {
-  /** Epoch milliseconds. */
+  /** The current time, in epoch milliseconds. */
   readonly now: number;
   readonly schedule: Schedule | undefined;
 }
@@ -130,7 +130,7 @@ function toSeconds(milliseconds = 0): number | null {
   return milliseconds === 0 ? null : Math.round(milliseconds / 1000);
 }
 
-/** @throws {RequestError} NOT_AVAILABLE */
+/** Returns the server settings. @throws {RequestError} `NOT_AVAILABLE` if none were provided. */
 function requireSettings(settings: readonly SettingView[] | undefined): SettingView[] {
   if (settings) return [...settings];
   throw new RequestError('NOT_AVAILABLE', 'Settings are available only from a running server.');

@@ -20,8 +20,8 @@ export const TemplateChangeRef = builder.prismaNode('TemplateChange', {
       extensions: exposesColumn('id'),
       description: 'Database ID. IDs increase in chronological order.',
     }),
-    at: t.expose('at', { type: 'DateTime', description: 'When the event occurred or was detected.' }),
-    kind: t.expose('kind', { type: ChangeKind, description: 'Type of event.' }),
+    at: t.expose('at', { type: 'DateTime', description: 'When the change occurred or was detected.' }),
+    kind: t.expose('kind', { type: ChangeKind, description: 'Type of change.' }),
     clusterId: t.exposeString('clusterId', {
       nullable: true,
       description: 'Cluster ID, as defined in the clusters file.',
@@ -77,7 +77,7 @@ builder.queryField('templateChanges', (t) =>
         clusterId: t.arg.string({ description: 'Filter by cluster ID.' }),
         vmid: t.arg.int({ description: 'Filter by VMID.' }),
         kinds: t.arg({ type: [ChangeKind], description: 'Filter by kind of change.' }),
-        since: t.arg({ type: 'DateTime', description: 'Return only entries at or after this time.' }),
+        since: t.arg({ type: 'DateTime', description: 'Return only changes at or after this time.' }),
       },
       extensions: describeRoot({ kind: 'page', list: changeList }),
       description: 'Lists template changes, newest first.',
@@ -95,7 +95,7 @@ builder.queryField('templateChanges', (t) =>
   ),
 );
 
-/** Polling detects changes made by other servers. */
+/** How often to poll for changes made by other servers. */
 const pollIntervalMs = 1000;
 const batchSize = 100;
 
@@ -113,7 +113,7 @@ builder.subscriptionField('templateChanged', (t) =>
       vmid: t.arg.int({ description: 'Filter by VMID.' }),
       after: t.arg.int({
         description:
-          'Database ID of the last change received. All later changes are replayed first. If omitted, the stream starts with the latest change.',
+          'Database ID of the last change received. All later changes are replayed first. Without this argument, the stream starts with the latest change.',
       }),
     },
     description: 'Streams template changes in database ID order.',

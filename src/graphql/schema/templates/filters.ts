@@ -28,7 +28,7 @@ import {
 const clusterFilter = {
   clusterId: columnFilter('id', StringFilter, 'Cluster ID, as defined in the clusters file.'),
   name: columnFilter('name', StringFilter, 'Display name, as defined in the clusters file.'),
-  host: columnFilter('host', StringFilter, 'Configured address.'),
+  host: columnFilter('host', StringFilter, 'Configured address of the cluster.'),
   configured: columnFilter(
     'configured',
     BooleanFilter,
@@ -62,7 +62,7 @@ export const templateFilter: FilterFields = {
   vmid: columnFilter('vmid', IntFilter, 'VMID of the template.'),
   clusterIp: columnFilter('clusterIp', StringFilter, 'Recorded cluster address.'),
   clusterId: columnFilter('clusterId', StringFilter, 'Cluster ID, as defined in the clusters file.'),
-  node: columnFilter('node', StringFilter, 'Node that hosts the guest.'),
+  node: columnFilter('node', StringFilter, 'Node that hosts the template.'),
   kind: columnFilter('kind', GuestKindFilter, 'Virtual machine or container.'),
   state: columnFilter('state', TemplateStateFilter, 'Last known state of the template.'),
   isReplica: columnFilter('isReplica', BooleanFilter, 'Whether the template is a replica.'),
@@ -143,7 +143,7 @@ const TemplateOrderField = builder.enumType('TemplateOrderField', {
   description: 'Fields by which templates can be sorted.',
   values: {
     DATABASE_ID: { description: 'Database ID.' },
-    NAME: { description: 'Name, by code point.' },
+    NAME: { description: 'Name of the template, compared by Unicode code point.' },
     VMID: { description: 'VMID of the template.' },
     NODE: { description: 'Name of the node.' },
     CLUSTER_ID: { description: 'ID of the cluster.' },

@@ -59,7 +59,7 @@ builder.queryFields((t) => ({
         where: t.arg({ type: TemplateWhere, description: 'Filter conditions. Defaults to all templates.' }),
         orderBy: t.arg({
           type: [TemplateOrder],
-          description: 'Sort order. The database ID is the default and the tie-breaker.',
+          description: 'Sort order. Templates are sorted by database ID by default and to break ties.',
         }),
       },
       extensions: {
@@ -118,8 +118,8 @@ const NodeInstance = builder.objectRef<Instance>('NodeInstance').implement({
       nullable: true,
       description: 'Node name. Null only for records imported from the legacy database.',
     }),
-    vmid: t.exposeInt('vmid', { description: 'VMID of the guest on that node.' }),
-    name: t.exposeString('name', { description: 'Name of the guest on that node.' }),
+    vmid: t.exposeInt('vmid', { description: 'VMID of the original or replica.' }),
+    name: t.exposeString('name', { description: 'Name of the original or replica.' }),
     isOriginal: t.boolean({
       description: 'True for the original, false for a replica.',
       resolve: ({ isReplica }) => !isReplica,

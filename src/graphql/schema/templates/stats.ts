@@ -95,7 +95,7 @@ const Stats = builder.objectRef<TemplateCounts>('Stats').implement({
       resolve: ({ present }) => sumCounts(present.filter((group) => group.isClassTemplate)).count,
     }),
     missingTemplates: t.int({
-      description: 'Number of templates that complete scans no longer find.',
+      description: 'Number of templates that a complete scan marked as missing.',
       resolve: ({ missing }) => sumCounts(missing).count,
     }),
     totalBytes: t.field({

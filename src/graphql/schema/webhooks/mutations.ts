@@ -21,7 +21,7 @@ const webhookFields = {
   clusterId: 'Restricts deliveries to this cluster. New webhooks default to all clusters.',
 } as const;
 
-/** @throws {RequestError} `NOT_AVAILABLE` if the server has no webhook service. */
+/** Returns the webhook service. @throws {RequestError} `NOT_AVAILABLE` if the server has none. */
 function requireWebhooks({ services }: GraphqlContext): WebhookService {
   if (services.webhooks) return services.webhooks;
   throw new RequestError('NOT_AVAILABLE', 'Webhooks are not available on this server.');

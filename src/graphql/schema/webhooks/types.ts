@@ -67,7 +67,8 @@ const WebhookDeliveryRef = builder.prismaNode('WebhookDelivery', {
       type: HubEventRef,
       nullable: true,
       select: { eventId: true },
-      description: 'The event. Null for a template change delivery or if the event was deleted.',
+      description:
+        'The delivered event. Null if this delivery is for a template change or the event was deleted.',
       resolve: ({ eventId }, _args, { loaders }) => (eventId === 0 ? null : loaders.event.load(eventId)),
     }),
     state: t.field({

@@ -46,8 +46,8 @@ export function planAggregate(
 }
 
 /**
- * Memoizes by object identity. The result cache returns the same object on each hit, so it is parsed only
- * once.
+ * Memoizes a function by the identity of its argument. The result cache returns the same object on each hit,
+ * so a cached result is parsed only once.
  */
 function memoizeByIdentity<Key extends object, Value extends object>(
   compute: (key: Key) => Value,
@@ -66,7 +66,10 @@ interface EmbeddedField {
   readonly field: SelectedField;
 }
 
-/** Tracks the selections on database rows inside an aggregate, and each row's JSON for those selections. */
+/**
+ * Tracks which fields are selected from the database rows inside an aggregate, and holds the resulting JSON
+ * of each row.
+ */
 class EmbeddedRows {
   readonly #scope: PlanScope;
   readonly #selections: EmbeddedField[] = [];

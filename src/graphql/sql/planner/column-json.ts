@@ -79,8 +79,8 @@ function writeText(row: RowRef, column: Sql, nullable: boolean): Sql {
 }
 
 /**
- * Serializes like the BigInt scalar: as a number within JavaScript's safe integer range, otherwise as a
- * string.
+ * Serializes a column as the BigInt scalar does: as a number if the value is a safe JavaScript integer, and
+ * as a string otherwise.
  */
 function writeBigInt(column: Sql): Sql {
   return sql`CASE WHEN ${column} IS NULL THEN 'null'

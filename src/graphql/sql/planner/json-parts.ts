@@ -84,6 +84,7 @@ export class Placeholders {
 }
 
 /**
- * Aborts planned execution so that the resolvers run the query, usually to produce the proper GraphQL error.
+ * Thrown to make the SQL planner hand the query to the resolvers, usually so that they report the proper
+ * GraphQL error.
  */
 export class ResolverFallback extends Error {}

@@ -20,7 +20,7 @@ import { planRoot } from './root-fields.ts';
 import { collectFields, type SelectedField, type SelectionContext } from './selections.ts';
 import type { RootRequest, ResultRow } from './types.ts';
 
-/** A compiled operation, reusable for all variables of the same shape. */
+/** A compiled operation. Requests whose variables have the same shape can reuse it. */
 export interface Plan {
   readonly fields: readonly PlannedField[];
   readonly placeholders: Placeholders;
@@ -29,9 +29,9 @@ export interface Plan {
 /** A compiled root field. `key` is its response key (alias or name). */
 export interface PlannedField {
   readonly key: string;
-  /** Absent for `__typename`, which needs no query. */
+  /** The SQL statement of the field. Undefined for `__typename`, which needs no query. */
   readonly statement?: PreparedStatement;
-  /** Absent if the result is not cached. */
+  /** The key in the result cache, or undefined if the result is not cached. */
   readonly cacheKey?: ResultCacheKey | undefined;
   write(found: readonly ResultRow[], values: unknown): string;
 }
@@ -39,7 +39,7 @@ export interface PlannedField {
 export interface ResultCacheKey {
   /** Hash of the SQL text. */
   readonly statement: string;
-  /** Prisma models whose writes invalidate the cached result. */
+  /** The cached result is invalidated by a write to any of these Prisma models. */
   readonly models: readonly string[];
 }
 
@@ -105,7 +105,7 @@ function listDirectiveVariables(document: DocumentNode): string[] {
 /** A selected root field and its read descriptor. */
 export interface SelectedRoot {
   readonly selected: SelectedField;
-  /** Absent for `__typename`. */
+  /** The field definition and its read descriptor. Undefined for `__typename`. */
   readonly descriptor?: { readonly field: GraphQLField<unknown, unknown>; readonly read: RootRead };
 }
 

@@ -44,7 +44,8 @@ class PageColumns {
 }
 
 /**
- * Plans a connection as one statement that reads rows, cursors and the total count only if they are selected.
+ * Plans a connection as one SQL statement. Rows, cursors and the total count are each read only if the query
+ * selects them.
  */
 export function planPage(
   { list }: PageRead,

@@ -46,7 +46,7 @@ export interface PlannedRequest {
   readonly store: Store;
   /** Removes the page size limit. */
   readonly unlimited: boolean;
-  /** Returns epoch milliseconds. Called only if the response depends on the time. */
+  /** Returns the current time in epoch milliseconds. Called only if the response depends on it. */
   readonly now: () => number;
 }
 
@@ -105,7 +105,7 @@ async function queryField(
     : query();
 }
 
-/** Maximum cached combinations of `@skip` and `@include` values per operation. */
+/** Maximum number of combinations of `@skip` and `@include` values to cache per operation. */
 const maxDirectiveVariants = 20;
 
 /** A plan together with the values of one request. */

@@ -58,7 +58,8 @@ function isNode(type: GraphQLObjectType): boolean {
 }
 
 function writeGlobalId({ name }: GraphQLObjectType, row: RowRef, { placeholders }: PlanScope): JsonParts {
-  // `btoa` is several times faster and safe for integer IDs. Some dashboard pages request 200 IDs.
+  // `btoa` is several times faster than the general encoder and is safe for integer IDs. Speed matters
+  // because some dashboard pages request 200 IDs.
   const encode =
     row.describe('id').type === 'Int'
       ? (content: string) => btoa(`${name}:${content}`)

@@ -16,7 +16,7 @@ import {
 export interface SelectionContext {
   readonly schema: GraphQLSchema;
   readonly fragments: ReadonlyMap<string, FragmentDefinitionNode>;
-  /** Used only to evaluate `@skip` and `@include`. */
+  /** The request's variables, used only to evaluate `@skip` and `@include`. */
   readonly variables: VariableValues;
 }
 

@@ -9,7 +9,8 @@ export interface RootRequest<Form = unknown, Values = unknown> {
   /** Options that determine the SQL text. Their JSON is part of the plan cache key. */
   readonly form: Form;
   /**
-   * Strings, numbers and dates become bind parameters. The remaining structure is part of the plan cache key.
+   * The argument values. Strings, numbers and dates become bind parameters; everything else is part of the
+   * plan cache key.
    */
   readonly values: Values;
 }
@@ -27,7 +28,7 @@ export type ResultRow = Readonly<Record<string, unknown>>;
 /** The SQL statement and result serializer of a root field. */
 export interface RootPlan {
   readonly statement: Sql;
-  /** Prisma models whose writes invalidate the cached result. Absent if the result is not cached. */
+  /** A write to any of these Prisma models invalidates the cached result. Omit to disable caching. */
   readonly cacheModels?: readonly string[] | undefined;
   /** Converts result rows into JSON, which may still contain placeholders. */
   write(found: readonly ResultRow[], values: unknown): string;

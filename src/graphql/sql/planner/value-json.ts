@@ -23,8 +23,8 @@ export interface ValueScope {
 }
 
 /**
- * Creates a JSON serializer for scalars, lists and plain types that matches the output of their resolvers.
- * Returns undefined if the selection contains an unsupported field.
+ * Creates a JSON serializer for a scalar, list or plain type. Its output is identical to that of the
+ * resolvers. Returns undefined if the selection contains an unsupported field.
  */
 export function createValueWriter(
   type: GraphQLOutputType,

@@ -38,13 +38,16 @@ export interface Distribution<Row extends LineageRow = Instance> {
   readonly original: Row;
   /** The original, then its replicas sorted by ID. Excludes class templates. */
   readonly instances: readonly Row[];
-  /** Other clusters that have an original with the same VMID, by cluster ID or, failing that, by address. */
+  /**
+   * Other clusters that have an original with the same VMID. Each is identified by its ID, or by its address
+   * if it has no ID.
+   */
   readonly otherClusters: readonly string[];
 }
 
 export type DistributionArguments = ClusterScope & { readonly vmid: SqlValue };
 
-/** Selects the originals with a VMID and their replicas, excluding missing templates. */
+/** Selects the originals with a given VMID and their replicas, excluding missing templates. */
 const distributionRows: RowList<DistributionArguments> = {
   model: 'Template',
   orders: [{ column: 'id', direction: 'asc' }],
@@ -52,7 +55,7 @@ const distributionRows: RowList<DistributionArguments> = {
     all([
       ...isPresentInCluster(cluster, row),
       sql`${row.column('isClassTemplate')} = FALSE`,
-      // An original at the source VMID of an orphan only reuses that VMID.
+      // An orphaned replica has lost its original, so an original that now has the same VMID is unrelated.
       sql`${row.column('state')} <> 'ORPHANED'`,
       any([
         all([sql`${row.column('vmid')} = ${vmid}`, sql`${row.column('isReplica')} = FALSE`]),
@@ -63,7 +66,7 @@ const distributionRows: RowList<DistributionArguments> = {
 
 /** A distribution that includes the copies transferred to other clusters. */
 export interface CrossClusterDistribution extends Distribution {
-  /** Sorted by ID. */
+  /** The copies in other clusters, sorted by ID. */
   readonly remoteCopies: readonly Instance[];
 }
 
@@ -168,7 +171,7 @@ function pickNearest(candidates: readonly Candidate[], node: SqlValue): Candidat
   return candidates.toSorted((a, b) => rankCandidate(a, node) - rankCandidate(b, node))[0] ?? null;
 }
 
-/** Lower is better. */
+/** Ranks a candidate as a clone source for the node. A lower rank is better. */
 function rankCandidate(candidate: Candidate, node: SqlValue): number {
   const outOfDate = candidate.state === 'PRESENT' ? 0 : 8;
   if (candidate.node === node) return outOfDate;

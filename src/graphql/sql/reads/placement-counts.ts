@@ -32,7 +32,7 @@ interface CountScope {
 }
 
 const text = z.string().nullable();
-/** The status inputs shared by a group of placements, followed by the group size. */
+/** A group of placements: the values that determine their status, followed by their count. */
 const groupSchema = z.tuple([
   z.tuple([
     z.string(),
@@ -47,8 +47,9 @@ const groupSchema = z.tuple([
 ]);
 
 /**
- * Counts placements by cluster and status, including orphaned replicas and excluding class templates. SQL
- * groups placements by their status inputs, and `computePlacementStatus` runs once per group.
+ * Counts placements by cluster and status, including orphaned replicas and excluding class templates. The
+ * query groups placements by the values that determine their status, so `computePlacementStatus` runs only
+ * once per group.
  */
 export const placementCounts: AggregateRead<
   CountScope,
@@ -108,7 +109,7 @@ function selectOrphans(replica: RowRef, conditions: readonly Sql[]): Sql {
     WHERE ${all([...conditions, ...isOrphan])}`;
 }
 
-/** Sums the groups by cluster and status, sorted in that order. */
+/** Sums the counts for each cluster and status. The result is sorted by cluster, then by status. */
 function sumByStatus(groups: readonly PlacementCount[]): PlacementCount[] {
   const counts = new Map<string, PlacementCount>();
   for (const { clusterId, status, count } of groups) {

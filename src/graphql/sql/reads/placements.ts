@@ -33,7 +33,7 @@ export interface Placement {
   readonly status: PlacementStatus;
   /** True if this node holds the original itself. */
   readonly original: boolean;
-  /** VMID of the existing template, or else of the replica being created. */
+  /** VMID of the template on the node or, if there is none, of the replica being created. */
   readonly vmid: number | null;
   /** Database ID of the original or replica on the node, if any. */
   readonly templateId: number | null;
@@ -51,7 +51,7 @@ export interface PlacementRecords {
   readonly guest: Pick<Template, 'id' | 'vmid' | 'state' | 'isReplica'> | null;
   /** The latest step that copies the original to the node, if any. */
   readonly step: Pick<ReplicationStep, 'id' | 'phase' | 'vmid' | 'errorCode' | 'errorMessage'> | null;
-  /** The latest plan's reason for not having a current replica on the node, if any. */
+  /** Why the node has no up-to-date replica, if the latest plan recorded a reason. */
   readonly verdict: Pick<PlacementDecision, 'status' | 'reasonCode' | 'reason'> | null;
 }
 
@@ -80,7 +80,7 @@ export function computePlacement(
   };
 }
 
-/** Statuses that match the desired state, which makes earlier failures irrelevant. */
+/** Statuses in which a placement is in its desired state, so earlier failures no longer matter. */
 const settledStatuses: ReadonlySet<PlacementStatus> = new Set(['PRESENT', 'SHARED', 'EXCLUDED']);
 
 type Reason = Pick<Placement, 'reasonCode' | 'reason'>;

@@ -17,7 +17,7 @@ export function readScope({ clusterIp, clusterId }: ClusterScope): ClusterScope 
   return clusterId === null || clusterId === undefined ? { clusterIp } : { clusterId };
 }
 
-/** Builds the conditions that match templates in the scope that are not missing. */
+/** Builds the conditions that select the templates in a cluster scope, excluding missing ones. */
 export function isPresentInCluster(cluster: ClusterScope, row: RowRef): Sql[] {
   return [sql`${row.column('state')} <> 'MISSING'`, ...equalColumns({ ...readScope(cluster) }, row)];
 }

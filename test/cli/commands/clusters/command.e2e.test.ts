@@ -30,7 +30,7 @@ async function runJson(...args: string[]): Promise<unknown> {
   return JSON.parse(stdout);
 }
 
-describe('scan', () => {
+describe('hub scan', () => {
   it('records the inventory without replicating', async () => {
     expect(await runJson('scan')).toMatchObject([
       {
@@ -60,7 +60,7 @@ describe('scan', () => {
   });
 });
 
-describe('replicate plan', () => {
+describe('hub replicate plan', () => {
   it('lists planned and blocked placements', async () => {
     const { code, stdout } = await hub('replicate', 'plan');
     expect(code).toBe(0);
@@ -73,7 +73,7 @@ describe('replicate plan', () => {
 });
 
 describe('a cluster whose replication is paused', () => {
-  it('is reported as paused by replicate plan', async () => {
+  it('is reported as paused by `hub replicate plan`', async () => {
     const configured = z
       .array(z.looseObject({ id: z.string() }))
       .parse(JSON.parse(readFileSync(join(temp.folder, 'clusters.json'), 'utf8')));
@@ -88,7 +88,7 @@ describe('a cluster whose replication is paused', () => {
   });
 });
 
-describe('replicate run', () => {
+describe('hub replicate run', () => {
   it('creates the requested replica and shows progress', async () => {
     const { code, stdout } = await hub(
       'replicate',
@@ -105,7 +105,7 @@ describe('replicate run', () => {
     expect(stdout).toMatch(/^ +1 +alpha +replication +\w+ +succeeded +1\/1 +\d+\.0 GiB/m);
   });
 
-  it('records a run whose steps appear in replicate status', async () => {
+  it('records a run whose steps appear in `hub replicate status`', async () => {
     expect(await runJson('replicate', 'status')).toMatchObject([
       { databaseId: 1, trigger: 'COMMAND', status: 'FINISHED', outcome: 'SUCCEEDED' },
     ]);
@@ -119,7 +119,7 @@ describe('replicate run', () => {
     expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'RUN_NOT_FOUND' } });
   });
 
-  it('rejects cancelling or retrying a successful run', async () => {
+  it('does not allow a successful run to be cancelled or retried', async () => {
     for (const [verb, reason] of [
       ['cancel', 'RUN_FINISHED'],
       ['retry', 'NOTHING_TO_RETRY'],
@@ -152,7 +152,7 @@ describe('with a server running', () => {
     expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'UNAUTHENTICATED' } });
   });
 
-  it('replicate run streams progress from the server', { timeout: 60_000 }, async () => {
+  it('`hub replicate run` streams progress from the server', { timeout: 60_000 }, async () => {
     const environment = { API_TOKEN: 'a-long-random-token-of-32-characters' };
     const args = ['replicate', 'run', '--vmid', '9002', '--server', url];
     const { code, stdout, stderr } = await runHubInProcess(args, { folder: temp.folder, environment });
@@ -161,14 +161,14 @@ describe('with a server running', () => {
     expect(stdout.match(/^done +100% {2}alpine-3\.20-replica/gm)).toHaveLength(2);
   });
 
-  it('a local replicate run waits for the server to execute the run', { timeout: 60_000 }, async () => {
+  it('a local `hub replicate run` waits for the server to execute the run', { timeout: 60_000 }, async () => {
     const { code, stdout } = await hub('replicate', 'run', '--vmid', '9001');
     expect(code).toBe(0);
     expect(stdout).toMatch(/succeeded +2\/2/);
   });
 });
 
-describe('migrate', () => {
+describe('hub migrate', () => {
   it('skips replication with --scan-only', async () => {
     const before = await runJson('stats');
     expect(await runJson('migrate', '--scan-only')).toMatchObject({ runs: [], stats: before });
@@ -184,14 +184,14 @@ describe('migrate', () => {
   });
 });
 
-describe('class create', () => {
+describe('hub class create', () => {
   it('creates a class without a running server', async () => {
     const args = 'class create Rust --cluster alpha --source 9001'.split(' ');
     expect(await runJson(...args)).toMatchObject({ name: 'Rust', state: 'DRAFT', sourceVmid: 9001 });
   });
 });
 
-describe('cluster list', () => {
+describe('hub cluster list', () => {
   it('shows each cluster as of its last scan', async () => {
     const { stdout } = await hub('cluster', 'list');
     expect(stdout).toMatch(/^alpha +127\.0\.0\.1:\d+ +8\.4\.21 +3\/3 online +9 /m);

@@ -64,12 +64,15 @@ describe('cluster endpoints', () => {
     ['::1 and a port', () => ({ host: '::1', port })],
     ['[::1] and a port', () => ({ host: '[::1]', port })],
     ['a list whose first node is offline', () => ({ host: ['127.0.0.9:9', `[::1]:${port}`] })],
-  ])('scans a host written as %s with a user name that contains an @', async (_name, entry) => {
-    configure(entry());
-    const { code, stdout, stderr } = await runHubInProcess(['scan', '--json'], temp);
-    expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
-    expect(JSON.parse(stdout)).toMatchObject([{ cluster: { templateCount: 1, lastErrorCode: null } }]);
-  });
+  ])(
+    'scans a cluster whose host is written as %s and whose user name contains an @',
+    async (_name, entry) => {
+      configure(entry());
+      const { code, stdout, stderr } = await runHubInProcess(['scan', '--json'], temp);
+      expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
+      expect(JSON.parse(stdout)).toMatchObject([{ cluster: { templateCount: 1, lastErrorCode: null } }]);
+    },
+  );
 
   it('prints an IPv6 endpoint as [::1]:port', async () => {
     configure({ host: `[::1]:${port}` });
@@ -78,7 +81,7 @@ describe('cluster endpoints', () => {
     expect((await hub('config', 'print')).stdout).toContain(`[::1]:${port}`);
   });
 
-  it('probes and pins an IPv6 endpoint', async () => {
+  it('probes an IPv6 endpoint and pins its certificate', async () => {
     configure({ host: `[::1]:${port}`, fingerprint: undefined });
     expect((await hub('cluster', 'probe', `[::1]:${port}`)).stdout).toContain(`fingerprint  ${fingerprint}`);
     expect((await hub('cluster', 'pin', 'lab')).stdout).toContain(fingerprint);
@@ -93,8 +96,8 @@ describe('cluster endpoints', () => {
   });
 });
 
-describe('connection errors', () => {
-  it('suggests cluster pin for an untrusted certificate', async () => {
+describe('the connection error message', () => {
+  it('suggests `hub cluster pin` if the certificate is untrusted', async () => {
     configure({ host: `[::1]:${port}`, fingerprint: undefined });
     expect((await hub('scan')).stderr).toContain('hub cluster pin lab');
   });
@@ -107,12 +110,12 @@ describe('connection errors', () => {
     expect(stderr).toContain(`pinned fingerprint is ${Array(32).fill('AB').join(':')}`);
   });
 
-  it('suggests cluster probe for an unreachable host', async () => {
+  it('suggests `hub cluster probe` if the host is unreachable', async () => {
     configure({ host: '127.0.0.9:9' });
     expect((await hub('scan')).stderr).toContain('hub cluster probe lab');
   });
 
-  it('suggests doctor for a rejected token', async () => {
+  it('suggests `hub doctor` if the token is rejected', async () => {
     configure({ host: `[::1]:${port}`, token: `${user}!hub=wrong` });
     expect((await hub('scan')).stderr).toContain('hub doctor --cluster lab');
   });

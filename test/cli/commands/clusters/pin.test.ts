@@ -44,7 +44,7 @@ it('returns false if the file or cluster does not exist', () => {
   expect(writeFingerprint(file, 'lab', ['AB:CD'])).toBe(false);
 });
 
-it('follows a symlinked clusters file but not a symlink at the temporary path', () => {
+it('follows a symlink to the clusters file, but not a symlink in place of the temporary file', () => {
   const [link, other] = [join(temp.folder, 'link'), join(temp.folder, 'other')];
   writeFileSync(file, '- id: lab\n');
   writeFileSync(other, 'untouched');

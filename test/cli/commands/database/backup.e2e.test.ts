@@ -268,7 +268,7 @@ describe('with PostgreSQL', () => {
   it.each([
     ['backup', 'pg_dump --format=custom --file='],
     ['restore', 'pg_restore --clean --if-exists'],
-  ])('hub %s prints the equivalent PostgreSQL command without the password', async (command, message) => {
+  ])('`hub %s` prints the equivalent PostgreSQL command without the password', async (command, message) => {
     const { code, stderr } = await runHubInProcess([command, 'hub.dump'], { ...temp, environment });
     expect(code).toBe(1);
     expect(stderr).toContain(message);

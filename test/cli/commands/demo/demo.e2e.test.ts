@@ -17,7 +17,7 @@ function demo(...args: string[]) {
 
 describe('hub demo --exit-when-settled', { timeout: 120_000 }, () => {
   it.each([[[]], [['--forget-database']]])(
-    'with %j reports no missing replicas and no clones after the restart',
+    'reports that no replicas are missing and that the restart cloned nothing (options: %j)',
     async (args) => {
       const { code, stdout } = await demo('--exit-when-settled', '--json', ...args);
       expect(code).toBe(0);
@@ -38,13 +38,13 @@ describe('hub demo --exit-when-settled', { timeout: 120_000 }, () => {
     },
   );
 
-  it('prints plain progress lines and a summary without a terminal', async () => {
+  it('prints plain progress lines and a summary if the output is not a terminal', async () => {
     const { code, stdout } = await demo('--exit-when-settled');
     expect(code).toBe(0);
     expect(stdout).toMatch(/^cloning +\d+% {2}\S+ → \w+/m);
     expect(stdout.match(/^done +100% /gm)).toHaveLength(10);
     expect(stdout).toMatch(
-      /^All unblocked placements are synced \(10 clones created\):\n {2}6 originals and 9 replicas on 6 nodes in 2 clusters\n {2}alpine-3\.20 transferred from alpha to beta\n {2}3 placements blocked: .*beta3.*offline$/m,
+      /^All possible copies are complete \(10 clones created\):\n {2}6 originals and 9 replicas on 6 nodes in 2 clusters\n {2}alpine-3\.20 transferred from alpha to beta\n {2}3 placements blocked: .*beta3.*offline$/m,
     );
     expect(stdout).toMatch(/Clones created after the restart: 0\.\n$/);
   });

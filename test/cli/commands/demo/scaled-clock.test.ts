@@ -14,7 +14,7 @@ it('scales elapsed time and sleep durations', async () => {
   expect(fast.now()).toBe(61_000);
 });
 
-it('applies a speed change to sleeps in progress', async () => {
+it('applies a change of clock speed to pending sleep() calls', async () => {
   const clock = new ManualClock(0);
   const fast = createScaledClock(clock, 10);
   const sleeping = fast.sleep(60_000);
@@ -27,7 +27,7 @@ it('applies a speed change to sleeps in progress', async () => {
   expect(fast.now()).toBe(60_000);
 });
 
-it('rejects a sleep when its signal aborts', async () => {
+it('sleep() rejects when its signal is aborted', async () => {
   const controller = new AbortController();
   const sleeping = createScaledClock(new ManualClock(0), 10).sleep(1000, controller.signal);
   controller.abort(new Error('enough'));

@@ -26,8 +26,8 @@ function hub(...args: string[]) {
   return runHubInProcess(args, temp);
 }
 
-describe('replicate pause and resume', { timeout: 60_000 }, () => {
-  it('pauses a cluster, suggests the resume command and resumes it', async () => {
+describe('hub replicate pause and resume', { timeout: 60_000 }, () => {
+  it('pauses replication, prints the command to resume it, and resumes it', async () => {
     const paused = await hub('replicate', 'pause', 'lab');
     expect(paused).toMatchObject({ code: 0, stderr: '' });
     expect(paused.stdout).toMatch(/^Paused replication on lab.*\n.*hub replicate resume lab\n$/);
@@ -48,7 +48,7 @@ describe('replicate pause and resume', { timeout: 60_000 }, () => {
   });
 });
 
-describe('cluster probe', () => {
+describe('hub cluster probe', () => {
   it('lists the configured clusters and suggests a match for a mistyped ID', async () => {
     const { code, stderr } = await hub('cluster', 'probe', 'labb');
     expect(code).toBe(1);
@@ -59,19 +59,19 @@ describe('cluster probe', () => {
   });
 });
 
-describe('replicate policy', { timeout: 90_000 }, () => {
+describe('hub replicate policy', { timeout: 90_000 }, () => {
   it('requests every policy field from the API', () => {
     for (const key of Object.keys(replicationPolicySchema.shape))
       expect(print(policyFields)).toMatch(new RegExp(`\\b${key}\\b`));
   });
 
-  it('shows the source and non-default settings of each policy', async () => {
+  it('shows where each policy is defined and which settings differ from the defaults', async () => {
     const { code, stdout } = await hub('replicate', 'policy');
     expect(code).toBe(0);
     expect(stdout).toBe('lab: default policy\nwest: from the clusters file\n  mode: ON_DEMAND\n');
   });
 
-  it('applies key=value changes to the current policy and resets it', async () => {
+  it('applies key=value changes to the current policy, and can reset the policy', async () => {
     const nameless = await hub('replicate', 'policy', 'set', 'outdated=keep');
     expect(nameless.stderr).toContain('policy set <cluster> outdated=keep');
     const rules = ['outdated=keep', 'limits.perCluster=2', 'storage.pve2=nvme', 'overcommit=3'];
@@ -122,13 +122,13 @@ describe('replicate policy', { timeout: 90_000 }, () => {
     expect(stderr).toMatch(/^ {2}tags\.add\.0: must not start with "channel-"/m);
   });
 
-  it('rejects a missing or malformed change', async () => {
+  it('rejects a missing or malformed key=value argument', async () => {
     expect(await hub('replicate', 'policy', 'set', 'lab')).toMatchObject({ code: 2 });
     expect(await hub('replicate', 'policy', 'set', 'lab', 'outdated')).toMatchObject({ code: 2 });
   });
 });
 
-describe('webhook', { timeout: 90_000 }, () => {
+describe('hub webhook', { timeout: 90_000 }, () => {
   it('creates, tests, disables and deletes a webhook, showing its secret only once', async () => {
     const events: string[] = [];
     const receiver = createServer((request, response) => {

@@ -29,17 +29,20 @@ describe('interrupting a command that watches a run', { timeout: 120_000 }, () =
   it.each([
     ['SIGINT', 130],
     ['SIGTERM', 143],
-  ] as const)('reports on %s that the run continues and exits with %i', async (signal, expected) => {
-    expect(await runHub(['replicate', 'pause', 'lab', '--server', url], temp)).toMatchObject({ code: 0 });
-    const watching = startHub(['replicate', 'run', '--server', url], temp);
-    await watching.waitFor(/^run \d+ is waiting: /);
-    watching.kill(signal);
-    const { code, stderr } = await watching.ended;
-    expect(stderr).toMatch(
-      /^Stopped watching run (\d+)\.\nThe server will continue the remaining steps\. See: hub replicate status \1\n$/,
-    );
-    expect(code).toBe(expected);
-  });
+  ] as const)(
+    'with %s prints that the run will continue, then exits with code %i',
+    async (signal, expected) => {
+      expect(await runHub(['replicate', 'pause', 'lab', '--server', url], temp)).toMatchObject({ code: 0 });
+      const watching = startHub(['replicate', 'run', '--server', url], temp);
+      await watching.waitFor(/^run \d+ is waiting: /);
+      watching.kill(signal);
+      const { code, stderr } = await watching.ended;
+      expect(stderr).toMatch(
+        /^Stopped watching run (\d+)\.\nThe server will continue the remaining steps\. See: hub replicate status \1\n$/,
+      );
+      expect(code).toBe(expected);
+    },
+  );
 
   it('does not prevent the server from finishing the run', async () => {
     expect(await runHub(['replicate', 'resume', 'lab', '--server', url], temp)).toMatchObject({ code: 0 });

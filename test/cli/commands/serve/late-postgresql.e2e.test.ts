@@ -85,7 +85,7 @@ async function listen(server: Server): Promise<string> {
 }
 
 it.each(['stats', 'token list', 'migrate'])(
-  'hub %s prints an actionable error if PostgreSQL is unreachable',
+  '`hub %s` prints an actionable error if PostgreSQL is unreachable',
   longTimeout,
   async (command) => {
     const { code, stdout, stderr } = await runHubInProcess(command.split(' '), {

@@ -37,7 +37,7 @@ afterAll(async () => {
   temp.remove();
 });
 
-describe('after an import, serve --offline', () => {
+describe('`hub serve --offline` with imported data', () => {
   it.each(cases)('returns the expected response for $path', async ({ path, status, body }) => {
     const response = await fetch(`${url}${path}`);
     const text = await response.text();
@@ -61,7 +61,7 @@ describe('after an import, serve --offline', () => {
   });
 });
 
-describe('--server', () => {
+describe('a command with --server', () => {
   it('fails with SERVER_UNREACHABLE if the port is closed', async () => {
     const { code, stderr } = await runHub(['stats', '--server', 'http://127.0.0.1:1', '--json'], temp);
     expect(code).toBe(1);

@@ -140,21 +140,24 @@ const launchers: readonly (readonly [string, string, readonly string[]])[] = [
 const shutdownTimedOut = /Shutdown timed out/;
 
 describe('SIGTERM', { timeout: 120_000 }, () => {
-  it.each(launchers)('to %s stops the server and completes its streams', async (_name, command, args) => {
-    const started = start(command, args);
-    const url = await started.waitFor(listening);
-    const server = findServer(started);
-    expect(server.args).toEqual(expect.arrayContaining(flags));
-    const { whole } = await subscribe(url);
-    started.child.kill('SIGTERM');
-    while (await isListening(url)) await delay(5);
-    expect(await whole).toMatch(/event: complete\n(?:data:.*\n)?\n$/);
-    await started.ended;
-    await waitUntilGone(server.pid);
-    expect(started.written()).not.toMatch(shutdownTimedOut);
-  });
+  it.each(launchers)(
+    'stops the server and completes its streams when sent to %s',
+    async (_name, command, args) => {
+      const started = start(command, args);
+      const url = await started.waitFor(listening);
+      const server = findServer(started);
+      expect(server.args).toEqual(expect.arrayContaining(flags));
+      const { whole } = await subscribe(url);
+      started.child.kill('SIGTERM');
+      while (await isListening(url)) await delay(5);
+      expect(await whole).toMatch(/event: complete\n(?:data:.*\n)?\n$/);
+      await started.ended;
+      await waitUntilGone(server.pid);
+      expect(started.written()).not.toMatch(shutdownTimedOut);
+    },
+  );
 
-  it('to a demo in the middle of a copy shuts it down gracefully', async () => {
+  it('shuts down the demo gracefully while a copy is in progress', async () => {
     const args = ['demo', '--port', '0', '--data-dir', join(temp.folder, 'demo')];
     const started = start(process.execPath, [join(root, 'bin', 'template-hub.js'), ...args]);
     await started.waitFor(/^(?:cloning|migrating) /m);
@@ -232,7 +235,7 @@ describe('signal handling', { timeout: 120_000 }, () => {
     expect(await started.ended).toEqual([0, null]);
   });
 
-  it('SIGHUP invalidates cached responses based on the old configuration', async () => {
+  it('SIGHUP invalidates responses that were cached under the old configuration', async () => {
     const entry = { user: 'root@pam', password: 'secret' };
     const clusters = ['lab', 'other'].map((id, at) => ({ ...entry, id, host: `127.0.0.1:${at + 1}` }));
     const links = [{ from: 'lab', to: 'other', token: 'root@pam!links=secret' }];

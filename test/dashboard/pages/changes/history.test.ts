@@ -8,7 +8,7 @@ test('reports no previous visit if the stored value is missing or invalid', () =
   expect(parseVisit('nonsense')).toBeUndefined();
 });
 
-test('continues a visit on reload and starts a new visit after a long pause', () => {
+test('treats a page reload as the same visit, and a return after a long pause as a new visit', () => {
   const monday = advanceVisit(undefined, 0);
   const tuesday = advanceVisit(parseVisit(serializeVisit(monday)), 1000 * minute);
   expect(tuesday.before).toBe(0);

@@ -21,7 +21,7 @@ describe('weekly quiet hours chart', () => {
     ]);
   });
 
-  it('treats equal start and end times as 24 hours', () => {
+  it('treats a range with equal start and end times as lasting 24 hours', () => {
     const week = layOutWeek([{ from: '00:00', to: '00:00', days: [3] }]);
     expect(week[2]).toEqual([{ from: 0, to: 1440 }]);
     expect(week[3]).toEqual([]);

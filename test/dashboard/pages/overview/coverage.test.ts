@@ -55,7 +55,7 @@ describe('incomplete coverage summary', () => {
   });
 
   test.each([[undefined], [new Set(['NODE_OFFLINE', 'STORAGE_FULL'])]])(
-    'lists an offline node separately if the causes are mixed or unknown',
+    'lists an offline node separately if placements are blocked for mixed or unknown reasons',
     (blockerCodes) => {
       const { sentence } = describeCoverage({ ...input, blockerCodes });
       expect(sentence).toBe('13 of 15 placements are covered; 2 are blocked; beta3 is offline.');
@@ -78,7 +78,7 @@ test('does not claim full coverage if there are no templates', () => {
   expect(describeCoverage({ counts: [], clusters: [lab] }).sentence).toBe('No templates found yet.');
 });
 
-test('shows a count instead of names for more than three offline nodes', () => {
+test('shows the number of offline nodes instead of their names if there are more than three', () => {
   const nodes = { a1: 'OFFLINE', a2: 'OFFLINE', a3: 'OFFLINE', a4: 'OFFLINE' } as const;
   const cluster = createCluster({ status: 'DEGRADED' }, nodes);
   const counts = countIn('lab', ['PRESENT', 1]);

@@ -5,7 +5,7 @@ import { createRun, createStep } from '../../support/rows.ts';
 
 const isOperator = (role: string) => role === 'OPERATOR';
 
-test('allows a retry only for a finished run with failed steps and a sufficient role', () => {
+test('allows a retry only if the run finished with failed steps and the user has the required role', () => {
   const finished = { status: 'FINISHED', steps: [createStep({ phase: 'FAILED' })] } as const;
   expect(canRetry({ ...finished, kind: 'REPLICATION' }, isOperator)).toBe(true);
   expect(canRetry({ ...finished, kind: 'REMOVAL' }, isOperator)).toBe(false);

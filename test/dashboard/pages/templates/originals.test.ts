@@ -10,7 +10,7 @@ const moving = createOriginal({ vmid: 9000 }, [
 const still = createOriginal({ vmid: 9001 }, [{ node: 'lab1' }, { node: 'lab2' }]);
 const cached = { rows: [moving, still], total: 2 };
 
-test('replaces only the placement whose step progressed', () => {
+test('updates only the affected placement when a step makes progress', () => {
   const patched = patchOriginals(cached, createActivity({ steps: [createStep({ percent: 40 })] }));
   expect(patched?.rows[0]?.placements[1]?.step?.percent).toBe(40);
   expect(patched?.rows[0]?.placements[0]).toBe(moving.placements[0]);
@@ -25,7 +25,7 @@ test('reuses the unchanged placements of an updated row', () => {
   expect(patched?.rows[1]).toBe(still);
 });
 
-test('ignores unrelated activity, refetches for new originals and drops removed originals', () => {
+test('refetches when an original is added, drops removed originals and ignores unrelated activity', () => {
   const other = createStep({ databaseId: 7, percent: 40 });
   expect(patchOriginals(cached, createActivity({ steps: [other] }))).toBe(cached);
   const replica = { ...createOriginal({ vmid: 9100 }), isReplica: true };

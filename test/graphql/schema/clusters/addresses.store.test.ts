@@ -57,7 +57,7 @@ async function list(path: string): Promise<string[]> {
 
 const both = [`100 ${host}`, `101 ${host}`];
 
-describe('two clusters on one host', () => {
+describe('when two clusters share a host', () => {
   beforeEach(async () => {
     await scan([lab, createTestCluster('lab')], [edge, createTestCluster('edge')]);
     await scan([lab, createTestCluster('lab')], [edge, createTestCluster('edge')]);
@@ -94,7 +94,7 @@ describe('two clusters on one host', () => {
   });
 });
 
-describe('a cluster whose host changes', () => {
+describe('when the host of a cluster changes', () => {
   it('updates the address of all templates, even on offline nodes, and keeps replicas linked', async () => {
     const cluster = createTestCluster('lab');
     await scan([lab, cluster]);
@@ -131,8 +131,8 @@ describe('a cluster whose host changes', () => {
   });
 });
 
-describe('a cluster whose ID changes', () => {
-  it('resolves the address to the current cluster ID before any previous IDs', async () => {
+describe('when the ID of a cluster changes', () => {
+  it('resolves its address to the current cluster ID in preference to previous IDs', async () => {
     for (const id of ['lab', 'second', 'third']) await scan([{ ...lab, id }, createTestCluster(id)]);
     expect(await list('?cluster_id=third')).toEqual(both);
     expect(await list(`?cluster_ip=${host}`)).toEqual([...both, ...both, ...both]);
@@ -148,7 +148,7 @@ describe('a cluster whose ID changes', () => {
 });
 
 describe('imported templates', () => {
-  it('matches templates by address if they have no cluster ID', async () => {
+  it('are matched by address if they have no cluster ID', async () => {
     const imported = { clusterIp: host, imported: true };
     await hub.store.prisma.template.createMany({
       data: [

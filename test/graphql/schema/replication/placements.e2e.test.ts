@@ -45,7 +45,7 @@ const responseSchema = z.object({
 });
 type Original = z.output<typeof responseSchema>['templates']['nodes'][number];
 
-describe.each(['sqlite', 'postgresql'] as const)('on %s', (provider) => {
+describe.each(['sqlite', 'postgresql'] as const)('placement queries on %s', (provider) => {
   let server: PostgresServer | undefined;
   let hub: StartedHub;
   beforeAll(async () => {
@@ -96,7 +96,7 @@ describe.each(['sqlite', 'postgresql'] as const)('on %s', (provider) => {
     });
   });
 
-  test('returns no placements for a missing original and one for each orphaned replica', async () => {
+  test('returns no placements for a missing original, and one placement for each orphaned replica', async () => {
     const gone = { clusterId: 'lab1', vmid: 9001 };
     const { prisma } = hub.store;
     await prisma.template.updateMany({ where: gone, data: { state: 'MISSING' } });

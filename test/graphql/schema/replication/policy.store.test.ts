@@ -135,7 +135,7 @@ test('replaces the whole policy and treats null fields as omitted', async () => 
   });
 });
 
-test('a dry run returns the plan for the new policy without storing it', async () => {
+test('a dry run returns the replication plan without storing the new policy', async () => {
   const { data } = await change({ dryRun: true }, { nodes: { exclude: ['pve3'] } });
   const lines = [
     { sourceVmid: 9000, targetNode: 'pve1', state: 'PRESENT' },

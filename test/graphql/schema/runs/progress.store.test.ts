@@ -65,7 +65,7 @@ async function addCopying(): Promise<number> {
   return run.id;
 }
 
-test('reports the bytes, transfer rate and estimated end of a run, and omits a stale rate', async () => {
+test('reports the bytes copied, transfer rate and estimated end time of a run, but omits a stale rate', async () => {
   const id = await addCopying();
   const figures = {
     percent: 25,

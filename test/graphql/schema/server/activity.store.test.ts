@@ -74,7 +74,7 @@ async function addOriginal(vmid: number) {
   return hub.store.prisma.template.create({ data: { name: `original ${vmid}`, vmid, ...location } });
 }
 
-test('emits the current cursor immediately, then each direct database write once', async () => {
+test('emits the current cursor immediately, then reports each direct database write once', async () => {
   const { prisma } = hub.store;
   const stream = watchActivity();
   const first = await readNext(stream);
@@ -160,7 +160,7 @@ test('marks an event as incomplete if the cursor is unknown or too many rows cha
   await after.return();
 });
 
-test('sends a cluster-restricted token only the activity of its cluster', async () => {
+test('sends a caller who is restricted to one cluster only the activity of that cluster', async () => {
   const { prisma } = hub.store;
   const tokens = createTokenService({ store: hub.store, clock: systemClock });
   const expiresAt = new Date(Date.now() + 60_000);
@@ -177,7 +177,7 @@ test('sends a cluster-restricted token only the activity of its cluster', async 
   await stream.return();
 });
 
-test('emits family changes only to callers with access to one of its originals', async () => {
+test('reports a change to a family only to callers who can access an original in that family', async () => {
   const { prisma } = hub.store;
   const tokens = createTokenService({ store: hub.store, clock: systemClock });
   const expiresAt = new Date(Date.now() + 60_000);

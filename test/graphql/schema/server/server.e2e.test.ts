@@ -138,7 +138,7 @@ test('diagnoseCluster runs the doctor checks and reports an unreachable cluster 
   });
 });
 
-test('reports the certificate expiry and node versions of a cluster, and who paused it', async () => {
+test('reports the certificate expiry and node versions of a cluster, and who paused its replication', async () => {
   const clusterId = simulator.addresses[0]?.cluster ?? '';
   const read = `{ cluster(clusterId: "${clusterId}") { pausedAt pausedBy certificateExpiresAt nodes { version } } }`;
   const change = (name: string) =>
@@ -174,7 +174,7 @@ test('rejects diagnoseCluster and reports no schedule in offline mode', async ()
   expect(await send(query)).toMatchObject({ data: { server: { mode: 'OFFLINE', ...nothing } } });
 });
 
-test("limits settings to hub administrators and returns each caller's own identity", async () => {
+test('shows the settings only to hub administrators, and shows all callers their own identity', async () => {
   const send = await boot({ OFFLINE: 'true' });
   const expiresAt = new Date(Date.now() + 60_000);
   const createToken = async (name: string, role: 'ADMIN' | 'OPERATOR', clusterIds?: string[]) => {

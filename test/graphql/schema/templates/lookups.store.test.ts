@@ -29,7 +29,7 @@ test.each([
   expect(data).toEqual({ template: { databaseId: 1, vmid: 111, clusterId: 'cluster1' } });
 });
 
-test('prefers the present template if a missing one has the same VMID', async () => {
+test('prefers a template that still exists to a missing template with the same VMID', async () => {
   const { data } = await hub.query('{ template(clusterId: "cluster2", vmid: 7000) { name } }');
   expect(data).toEqual({ template: { name: 'present' } });
 });

@@ -42,7 +42,7 @@ test('lists templates with their relations', async () => {
   });
 });
 
-test('finds a template by global ID through the template and node queries', async () => {
+test('finds a template by its global ID through the `template` and `node` queries', async () => {
   const { data } = await hub.query('{ templates(first: 1) { nodes { id } } clusters { id } }');
   const found = JSON.stringify(data).match(/"id":"([^"]+)"/)?.[1];
   const response = await hub.query(
@@ -86,7 +86,7 @@ test.each([
   expect(errors).toMatchObject([{ message: expect.stringMatching(message), extensions: { code } }]);
 });
 
-test('returns the node distribution of an original and its nearest copy', async () => {
+test('returns which nodes have a copy of an original and which copy is nearest', async () => {
   const { data } = await hub.query(`{
     nodeDistribution(vmid: 111) { templateName clusterId otherClusters nodes { node vmid isOriginal } }
     none: nodeDistribution(vmid: 201) { templateName }

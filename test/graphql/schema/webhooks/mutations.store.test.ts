@@ -237,7 +237,7 @@ test('rejects a 90 kB idempotency key without creating a webhook', async () => {
   expect(await list()).toEqual([]);
 });
 
-test('lists the subscribed events of a webhook and the event of each delivery', async () => {
+test('lists the events that a webhook subscribes to and the event that caused each delivery', async () => {
   const id = await createId({ kinds: ['MOVED'], events: ['RUN_FAILED'] });
   const { prisma } = hub.store;
   const at = new Date('2026-01-01T00:00:00.000Z');

@@ -18,7 +18,7 @@ const clientDocuments = readDocuments(
 );
 const encode = (text: string) => Buffer.from(text).toString('base64');
 
-describe.each(['sqlite', 'postgresql'] as const)('on %s', (provider) => {
+describe.each(['sqlite', 'postgresql'] as const)('the SQL planner on %s', (provider) => {
   let server: PostgresServer | undefined;
   let hub: StartedHub;
   let comparison: Comparison;

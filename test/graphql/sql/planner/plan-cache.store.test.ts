@@ -19,7 +19,7 @@ const filterBy = (...counts: number[]) => ({
   },
 });
 
-test('reuses a plan for variables of the same shape, but not across operations', () => {
+test('reuses a query plan only for the same operation with variables of the same shape', () => {
   const plans = createPlanCache();
   const reader = { target: hub.store, unlimited: true };
   const operations = [1, 2].map(() => new CachedOperation(parse(query), { schema, plans }));

@@ -49,11 +49,11 @@ test.each([
   ['rejected', node('nonsense', 'Template')],
   ['rejected', '{ templates(first: 101) { totalCount } }'],
   ['rejected', '{ templates(first: -1) { totalCount } }'],
-])('the query is %s: %s', async (method, query) => {
+])('chooses the execution method "%s" for the query %s', async (method, query) => {
   expect(await comparison.compare(query)).toBe(method);
 });
 
-describe('a repeated document', () => {
+describe('a query that is executed repeatedly', () => {
   const document = parse(`query Q($a: Boolean = true, $b: Boolean = false, $first: Int, $vmid: Int) {
     templates(first: $first, where: { vmid: { eq: $vmid } }) {
       totalCount @include(if: $a)
