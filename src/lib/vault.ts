@@ -20,7 +20,7 @@ export interface Vault {
 }
 
 /** An encryption key is missing or a ciphertext is corrupt. */
-export class SecretKeyError extends HubError {}
+class SecretKeyError extends HubError {}
 
 export interface KeySource {
   /** Returns key material, current key first. If `create` is set and no key exists, generates one. */

@@ -66,7 +66,8 @@ test('migrates the names that version 0.1.0 stored in PostgreSQL', async () => {
   await migratePostgresql(url, readEarlierMigrations('postgresql'));
   const client = new pg.Client({ connectionString: url });
   await client.connect();
-  await client.query(oldRows).finally(() => client.end());
+  await client.query(oldRows);
+  await client.end();
   await expectMigrated(url);
 });
 

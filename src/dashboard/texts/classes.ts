@@ -42,7 +42,7 @@ export const classesTexts = {
     created: 'Created',
   },
   existing: (present: number, all: number) => `${present} of ${all}`,
-  deleted: (count: number) => `${pluralize(count, 'deleted class', 'deleted classes')}`,
+  deleted: (count: number) => pluralize(count, 'deleted class', 'deleted classes'),
 };
 
 export const classFieldTexts: Readonly<Record<keyof ClassForm, readonly [string, string?]>> = {

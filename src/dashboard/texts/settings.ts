@@ -11,8 +11,8 @@ import { changeLabels } from './states.ts';
 
 export const roleLabels: Readonly<Record<ApiToken['role'], string>> = {
   VIEWER: 'Viewer: read-only access',
-  OPERATOR: 'Operator: can also scan, replicate and deploy',
-  ADMIN: 'Administrator: can also change policies and remove guests',
+  OPERATOR: 'Operator: can read, scan, replicate and deploy',
+  ADMIN: 'Administrator: full access, including policies and removals',
 };
 
 export const settingsTexts = {

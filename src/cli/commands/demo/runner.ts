@@ -182,7 +182,8 @@ function countClones({ simulator }: RunningSimulator): number {
 
 function printIntroduction(demo: Demo, url: string): void {
   const lines = [
-    `Template Hub demo: open ${url} in a browser. All clusters are simulated.`,
+    `Template Hub demo: open ${url} in a browser.`,
+    'All clusters are simulated.',
     `  GraphiQL   ${url}/graphql`,
     `  REST       curl '${url}/api/templates'`,
     `             curl '${url}/api/templates/stats'`,

@@ -62,8 +62,8 @@ export function planPage(
   return {
     statement,
     write: (found, values) =>
-      // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- parseRootRequest returns these values for a page
       write(
+        // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- parseRootRequest returns these values for a page
         readPage(pageResultSchema.parse(found)[0], { ...request, values: values as typeof request.values }),
       ),
   };
