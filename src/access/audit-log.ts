@@ -21,7 +21,7 @@ export interface AuditResult {
 
 /** An action that was denied before it started. */
 export interface AuditDenial {
-  /** Undefined for unauthenticated requests. */
+  /** The denied caller, or undefined for unauthenticated requests. */
   readonly caller?: Caller;
   readonly clientAddress: string | null;
   readonly action: string;
@@ -77,7 +77,7 @@ export function createAuditLog(options: AuditLogOptions): AuditLog {
   };
 }
 
-/** Identical denials within this window share one row. */
+/** Period during which identical denials are counted in one row. */
 const denialWindowMs = 60_000;
 /**
  * Maximum number of detailed rows per caller in each window. Further denials are counted in one row per error

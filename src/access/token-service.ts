@@ -33,7 +33,7 @@ export interface TokenService {
 export interface TokenServiceOptions {
   readonly store: Store;
   readonly clock: Clock;
-  /** Defaults to a cryptographically secure generator. */
+  /** Generates token secrets. Defaults to a cryptographically secure generator. */
   readonly generateSecret?: SecretGenerator;
 }
 

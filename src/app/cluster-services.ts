@@ -41,9 +41,9 @@ export interface ClusterServicesOptions {
   onTemplate(): void;
 }
 
-/** Services for the configured clusters. Recreated when the configuration changes. */
+/** The services for the configured clusters, which are recreated when the configuration changes. */
 export interface ClusterServices {
-  /** Undefined in offline mode. The same applies to `doctor` and `links`. */
+  /** The replication service, or undefined in offline mode. */
   readonly replicator: Replicator | undefined;
   readonly classes: ClassService;
   readonly doctor: Doctor | undefined;
@@ -51,7 +51,7 @@ export interface ClusterServices {
   reconcileFamilies(): void;
   readonly links: LinkService | undefined;
   start(): Promise<void>;
-  /** Shuts down gracefully. The next instance resumes unfinished Proxmox operations. */
+  /** Stops the services gracefully. Unfinished Proxmox operations resume on the next start. */
   stop(): Promise<void>;
 }
 
@@ -134,7 +134,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
   };
 }
 
-/** Parses a link's rules again, because library callers can bypass configuration validation. */
+/** Validates a link's rules, because library callers can bypass configuration validation. */
 function toLink({ rules, ...access }: LinkConfig): Link {
   return { ...access, ...linkRulesSchema.parse(rules) };
 }

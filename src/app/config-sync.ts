@@ -12,7 +12,7 @@ interface Dependencies {
 
 type Configured = Pick<Config, 'clusters' | 'families'>;
 
-/** Saves the configured clusters and families, preserving those configured by other running servers. */
+/** Saves this server's clusters and families to the database without removing other servers' entries. */
 export async function recordConfigured(
   { store, clock }: Dependencies,
   { clusters, families = [] }: Configured,
@@ -27,9 +27,9 @@ export function listFamilyNames({ families = [] }: Pick<Config, 'families'>): st
 }
 
 /**
- * How long the database keeps the clusters and families of a stopped server marked as configured, in case the
- * server restarts. The period ends early if another server loads a configuration. It is shorter than the time
- * after which a cluster is reported as `degraded`.
+ * How long a stopped server's clusters and families stay marked as configured, in case the server restarts.
+ * This period is shorter than the delay before a cluster is reported as `degraded`, and ends early if another
+ * server loads a configuration.
  */
 const serverRetentionMs = 600_000;
 
@@ -37,7 +37,7 @@ const syncIntervalMs = 60_000;
 
 interface SyncOptions {
   readonly signal: AbortSignal;
-  /** Called after the configuration has been saved again. */
+  /** Called after a sync has updated the database. */
   onChange(): void;
 }
 
@@ -61,9 +61,8 @@ export async function runConfigSync(
 }
 
 /**
- * Saves the configuration again if the saved copy is stale. This happens when the retention period of a
- * stopped server expires, or when another server, unaware of this one, drops this server's clusters or
- * families.
+ * Saves the configuration to the database if the saved copy is stale. The copy becomes stale when a stopped
+ * server's retention period expires, or when another server drops this server's clusters or families.
  *
  * @returns Whether the configuration was saved.
  */

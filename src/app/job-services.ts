@@ -47,7 +47,7 @@ export interface JobServicesOptions
   readonly scanListeners?: ReplicationHooks['scanListeners'];
 }
 
-/** Connects the features to the job engine. No work begins until the replicator is started. */
+/** Creates the replicator and the link service. No job runs until the replicator starts. */
 export function createJobServices(options: JobServicesOptions): {
   replicator: Replicator;
   links: LinkService;

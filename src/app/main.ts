@@ -35,11 +35,11 @@ export interface TemplateHubOptions {
   readonly leaseMs?: number;
   /** Optional tracer for HTTP requests, runs and Proxmox calls. The caller must close the tracer. */
   readonly tracing?: Tracing;
-  /** Cancels the wait for an unresponsive database. */
+  /** Aborts startup while the server is waiting for an unresponsive database. */
   readonly signal?: AbortSignal;
 }
 
-/** A Template Hub instance. The database is open, but nothing runs until `start` is called. */
+/** A Template Hub instance with an open database. The instance is idle until `start` is called. */
 export interface TemplateHub {
   readonly store: Store;
   /** The replicator, or undefined in offline mode. */
@@ -49,7 +49,7 @@ export interface TemplateHub {
   readonly server: HubServer;
   /** Starts the HTTP server and background replication. */
   start(): Promise<{ readonly url: string }>;
-  /** Applies new clusters, credentials, certificates and policies without downtime. Returns the changes. */
+  /** Applies a new configuration without downtime and returns a description of each change. */
   reload(config: Config): Promise<readonly string[]>;
   /** Shuts down gracefully. Unfinished Proxmox operations resume on the next start. */
   stop(): Promise<void>;
@@ -172,8 +172,9 @@ interface ReloadableServices {
   current(): ClusterServices;
   start(): Promise<void>;
   /**
-   * Restarts the services if the configuration has changed. Always calls `record`, because another server may
-   * have overwritten the saved configuration. Concurrent calls run one at a time.
+   * Restarts the services if the configuration has changed. The `record` callback saves the configuration and
+   * is always called, because another server may have overwritten the saved copy. Concurrent calls run one at
+   * a time.
    */
   replace(config: Config, record: () => Promise<void>): Promise<readonly string[]>;
   stop(): Promise<void>;

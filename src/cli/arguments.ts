@@ -1,7 +1,7 @@
 import { InvalidArgumentError, type Command } from 'commander';
 import { parseDuration } from '../config/fields.ts';
 
-/** Adds `--cluster`, `--vmid` and `--node`. */
+/** Adds the `--cluster`, `--vmid` and `--node` filter options to a command. */
 export function addRequestOptions(command: Command): Command {
   return command
     .option('--cluster <id>', 'limit to this cluster')

@@ -5,7 +5,7 @@ import { writeLine } from './output/writer.ts';
 
 export interface Confirmation {
   readonly options: { readonly yes?: boolean; readonly json?: boolean };
-  /** The action as a verb phrase, such as `remove 4 replicas from cluster lab`. */
+  /** The action to confirm, as a verb phrase such as `remove 4 replicas from cluster lab`. */
   readonly action: string;
   /** Names that the user can type to confirm. The prompt shows the first name. */
   readonly names: readonly string[];

@@ -17,7 +17,7 @@ export interface TextInput extends NodeJS.ReadableStream {
   readonly isTTY?: boolean;
 }
 
-/** The process resources that commands use. Tests can supply their own. */
+/** The environment, streams and clock available to a command. Tests inject replacements. */
 export interface CliContext {
   readonly environment: Environment;
   /** Base directory for relative paths. */
@@ -28,7 +28,7 @@ export interface CliContext {
   readonly stderr: TextOutput;
   readonly clock: Clock;
   readonly random: Random;
-  /** Aborts with an `InterruptedError` when the process receives a shutdown signal. */
+  /** An abort signal that fires with an `InterruptedError` when the process is asked to shut down. */
   readonly signal: AbortSignal;
   /** Sets the SIGHUP handler. Without a handler, SIGHUP shuts the process down. */
   onHangUp?(listener: () => void): void;
@@ -66,8 +66,9 @@ const shutdownSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 const shutdownTimeoutMs = 9_500;
 
 /**
- * Starts a graceful shutdown on the first signal and exits immediately on the second. SIGUSR1 is ignored
- * because it would open Node's inspector, exposing secrets to every local user.
+ * Installs signal handlers. The first shutdown signal starts a graceful shutdown, and a second one exits
+ * immediately. SIGUSR1 is ignored because it would open Node's inspector, exposing secrets to every local
+ * user.
  */
 function listenToSignals(): Pick<CliContext, 'signal' | 'onHangUp'> {
   const controller = new AbortController();

@@ -42,7 +42,7 @@ export function addDatabaseOption(command: Command): Command {
   return command.option('--database <url>', 'database URL (overrides DATABASE_URL)');
 }
 
-/** Adds `--database` and `--clusters`. */
+/** Adds the `--database` and `--clusters` options to a command. */
 export function addStoreOptions(command: Command): Command {
   return addDatabaseOption(command).option('--clusters <file>', 'clusters file (overrides CLUSTERS_FILE)');
 }
@@ -68,7 +68,7 @@ export function overrideEnvironment(environment: Environment, options: SettingOp
   };
 }
 
-/** Disables the standby when `--database` is used, because the standby is a replica of DATABASE_URL. */
+/** Overrides that disable the standby for `--database`, because the standby mirrors DATABASE_URL. */
 const withoutStandby = { DATABASE_READ_URL: undefined, DATABASE_READ_URL_FILE: undefined };
 
 /**

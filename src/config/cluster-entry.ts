@@ -5,7 +5,7 @@ import { parseFingerprint } from '../lib/fingerprint.ts';
 
 const nonEmptyString = z.string().trim().min(1, 'must not be empty');
 
-/** A boolean that can also be written as a string, 0 or 1, as is common in hand-written files. */
+/** Schema for a boolean that also accepts 0, 1 and strings such as "true". */
 const lenientBoolean = z.union(
   [z.boolean(), z.stringbool(), z.literal([0, 1]).transform((number) => number === 1)],
   {
@@ -64,14 +64,14 @@ export const clusterEntrySchema = z.object({
   verify_ssl: lenientBoolean.default(true),
   fingerprint: fingerprintSchema.optional(),
   ca_file: nonEmptyString.optional(),
-  /** Disables duplicate detection, for a cloned cluster that is indistinguishable from its source. */
+  /** Whether to skip duplicate detection. Needed for a cloned cluster that looks like its source. */
   skip_duplicate_check: lenientBoolean.default(false),
   replication: z.unknown().optional(),
 });
 
 export type ClusterEntry = z.output<typeof clusterEntrySchema>;
 
-/** Valid keys, used to detect typos. */
+/** The keys allowed in a cluster entry, used to detect typos. */
 export const clusterEntryKeys: readonly string[] = Object.keys(clusterEntrySchema.shape);
 
 const defaultPort = 8006;

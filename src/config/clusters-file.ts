@@ -22,8 +22,8 @@ export function readClustersFile(
 }
 
 /**
- * Reads an optional list section of the clusters file. If the section is not a list, the error message shows
- * `example`.
+ * Reads the optional `families` or `links` section of the clusters file. If the section is not a list,
+ * reports an issue that shows `example` as the expected format.
  */
 export function readSection(
   { file, issues }: { file: string; issues: ConfigIssue[] },
@@ -106,7 +106,7 @@ const yamlErrorMessages: Partial<Record<ErrorCode, string>> = {
   UNEXPECTED_TOKEN: 'unexpected character; quote values that contain special characters',
 };
 
-/** Parses YAML, allowing duplicate keys. `findDuplicateKeys` reports them separately. */
+/** Parses YAML. Duplicate keys are accepted here and reported by `findDuplicateKeys`. */
 function parseYamlText(text: string): ParseResult {
   const { document, errors, lineOf } = readYaml(text, { uniqueKeys: false });
   const [error] = errors;
@@ -136,7 +136,7 @@ function parseJsonText(text: string): ParseResult {
   }
 }
 
-/** Finds duplicate keys in YAML or JSON. Both parsers would otherwise silently keep the last value. */
+/** Reports duplicate keys in YAML or JSON text, where the last value would otherwise silently win. */
 function findDuplicateKeys(text: string, file: string): ConfigIssue[] {
   const { errors, lineOf } = readYaml(text);
   return errors
@@ -149,7 +149,7 @@ function findDuplicateKeys(text: string, file: string): ConfigIssue[] {
     });
 }
 
-/** Converts a document to plain values. Unresolved or excessive aliases are detected only at this stage. */
+/** Converts a YAML document to plain values. Returns an error if an alias is undefined or overused. */
 function readContent(document: Document): ParseResult {
   try {
     return { content: document.toJS() };
@@ -167,7 +167,7 @@ function describeCode(code: ErrorCode): string {
   return yamlErrorMessages[code] ?? `syntax error (${code}); quote values that contain special characters`;
 }
 
-/** Locates a JSON syntax error with the YAML parser, if the input is also invalid YAML. */
+/** Uses the YAML parser to find the line of a JSON syntax error. Returns undefined if none is found. */
 function findLine(text: string): string | undefined {
   const { errors, lineOf } = readYaml(text);
   const offset = errors[0]?.pos[0];

@@ -20,7 +20,7 @@ import { readTextFile } from './text-file.ts';
 
 const maxCertificateBytes = 1_000_000;
 
-/** An unknown key within this edit distance of a valid key is treated as a typo and is safe to print. */
+/** Maximum edit distance at which an unknown key counts as a typo and is safe to print. */
 const maxTypoDistance = 2;
 
 export interface ClusterEntryContext {
@@ -105,7 +105,8 @@ function checkCredentials(input: RawEntry, { offline, issues, where }: ClusterEn
 }
 
 /**
- * Warns about unknown keys. Only likely typos are printed, because other keys could be misplaced passwords.
+ * Warns about unknown keys. A key is printed only if it resembles a valid key, because it could otherwise be
+ * a misplaced password.
  */
 function reportUnknownKeys(input: RawEntry, { where, warnings, issues }: ClusterEntryContext): void {
   for (const [index, key] of Object.keys(input).entries()) {
@@ -179,8 +180,8 @@ function toSecret(value: string | undefined): Secret | undefined {
 const { id: idSchema, host: hostSchema, port: portSchema } = clusterEntrySchema.shape;
 
 /**
- * Finds entries that share an ID or an endpoint, even if they are otherwise invalid. One host may serve
- * several clusters on different ports.
+ * Reports cluster entries that share an ID or a host and port. Entries that failed validation are checked
+ * too. Two clusters may share a host if their ports differ.
  */
 export function findDuplicateClusters(
   entries: readonly unknown[],
@@ -197,7 +198,7 @@ export function findDuplicateClusters(
   );
 }
 
-/** Lists the values that must be unique to an entry: its ID and endpoints. */
+/** Lists the ID and endpoints of a cluster entry, for duplicate detection. */
 function listIdentifiers(entry: unknown): string[] {
   if (typeof entry !== 'object' || entry === null) return [];
   const id = idSchema.safeParse('id' in entry ? entry.id : undefined);
@@ -237,7 +238,7 @@ export function readSingleCluster(environment: Environment): Record<string, stri
   return entry;
 }
 
-/** Returns the environment variable for an entry key, for use in error messages. */
+/** Returns the name of the `PVE_*` variable that corresponds to a clusters file key. */
 export function variableForEntryKey(key: string): string {
   return Object.entries(entryKeysByVariable).find(([, name]) => name === key)?.[0] ?? key;
 }

@@ -5,7 +5,7 @@ import type { Secret } from './secret.ts';
 export const logLevels = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'] as const;
 export type LogLevel = (typeof logLevels)[number];
 
-/** `auto` selects `pretty` on a terminal and `json` otherwise. */
+/** Supported log formats. `auto` selects `pretty` on a terminal and `json` otherwise. */
 export const logFormats = ['auto', 'json', 'pretty'] as const;
 export type LogFormat = (typeof logFormats)[number];
 
@@ -17,26 +17,28 @@ export type TlsTrust =
   | { readonly mode: 'fingerprint'; readonly sha256: string | readonly string[] }
   /** The certificate must be signed by a CA that Node trusts and match the host name. */
   | { readonly mode: 'system' }
-  /** No verification. Credentials can be intercepted. */
+  /** The certificate is not verified, so credentials can be intercepted. */
   | { readonly mode: 'insecure' };
 
-/** The settings of one cluster. `replication` is validated only if `loadConfig` is given a schema for it. */
+/**
+ * The configuration of one Proxmox cluster. The `replication` policy is validated only if the caller passes a
+ * policy schema to `loadConfig`.
+ */
 export interface ClusterConfig {
   /** Stable identifier consisting of letters, digits, `.`, `_` and `-`. */
   readonly id: string;
-  /** Display name. */
   readonly name: string;
   /** Address of any cluster node. Exposed as `cluster_ip` in the REST API. */
   readonly host: string;
   readonly port: number;
   /** Fallback nodes, tried in order if `host` is unreachable. */
   readonly alternatives?: readonly NodeEndpoint[];
-  /** Excludes this entry from duplicate cluster detection. */
+  /** Whether to skip the check that detects a cluster being configured twice. */
   readonly skipDuplicateCheck?: boolean;
-  /** `name@realm`, for instance `root@pam`. */
+  /** Proxmox user in the form `name@realm`, such as `root@pam`. */
   readonly user?: string;
   readonly password?: Secret;
-  /** `user@realm!tokenid=secret`. Takes precedence over `user` and `password`. */
+  /** Proxmox API token (`user@realm!tokenid=secret`). Takes precedence over `user` and `password`. */
   readonly token?: Secret;
   readonly tls: TlsTrust;
   readonly replication?: unknown;
@@ -44,7 +46,7 @@ export interface ClusterConfig {
 
 /** GraphQL documents that clients can execute by ID. */
 export interface PersistedOperations {
-  /** Documents by ID. An ID can be any string and is usually the document's SHA-256 hash. */
+  /** GraphQL documents keyed by ID. The ID is usually the document's SHA-256 hash. */
   readonly documents: ReadonlyMap<string, string>;
   /** Whether to reject operations that are not in `documents`. */
   readonly only: boolean;
@@ -54,7 +56,7 @@ export interface PersistedOperations {
 export const defaultLimits = {
   streams: { each: 1000, all: 2000 },
   connections: 10_000,
-  /** These rate limits are high enough for 20 dashboard tabs and a fleet of build agents. */
+  /** Rate limits, sized for 20 dashboard tabs and a fleet of build agents. */
   perMinute: { requests: 6000, mutations: 120 },
 } as const;
 
@@ -67,7 +69,7 @@ export interface ServerTlsConfig {
   readonly files: readonly string[];
 }
 
-/** The validated configuration. Intervals are in milliseconds. An interval of 0 disables its task. */
+/** The validated configuration. Intervals are in milliseconds, and 0 disables the periodic task. */
 export interface Config {
   readonly host: string;
   readonly port: number;
@@ -78,10 +80,10 @@ export interface Config {
   readonly databaseUrl: string;
   /** URL of a standby database for read queries. May contain a password. */
   readonly databaseReadUrl?: string;
-  /** Keys that encrypt stored secrets. The first key is the current one. */
+  /** Encryption keys for stored secrets, with the current key first. */
   readonly secretKeys?: readonly Secret[];
   readonly clusters: readonly ClusterConfig[];
-  /** Family definitions. An original belongs to the first family that matches it. */
+  /** Template family definitions. Each original template belongs to the first matching family. */
   readonly families?: readonly unknown[];
   /** Cross-cluster replication links. */
   readonly links?: readonly LinkConfig[];
@@ -90,7 +92,7 @@ export interface Config {
   readonly replicateAtStart: boolean;
   /** Audit log retention in milliseconds. 0 keeps events forever. */
   readonly auditKeep: number;
-  /** How long to keep finished runs, their steps and template changes, in milliseconds. 0 means forever. */
+  /** Retention period for finished runs and template changes, in milliseconds. 0 keeps them forever. */
   readonly historyRetention: number;
   readonly scanInterval: number;
   readonly replicationInterval: number;
@@ -100,10 +102,10 @@ export interface Config {
   /** Whether GraphiQL is served. */
   readonly graphiql: boolean;
   readonly introspection: boolean;
-  /** Whether eligible queries are compiled to SQL. If false, resolvers execute every query. Default true. */
+  /** Whether eligible GraphQL queries are compiled to SQL instead of using resolvers. Defaults to true. */
   readonly sqlPlanner?: boolean;
   readonly persistedOperations?: PersistedOperations;
-  /** The server's certificate and key. Setting them enables HTTPS. */
+  /** The server's TLS certificate and key. If set, the server uses HTTPS. */
   readonly certificate?: ServerTlsConfig;
   /** Maximum concurrent streams, per client and in total. */
   readonly streams: { readonly each: number; readonly all: number };
@@ -135,7 +137,7 @@ export interface LinkConfig {
   readonly fingerprint?: string;
   /** Target node addresses that are reachable from the source nodes. */
   readonly endpoints: readonly NodeEndpoint[];
-  /** The link's template selection, schedule and limits. `loadConfig` parses them with `linkRules`. */
+  /** The link's replication rules: template selection, schedule and limits. */
   readonly rules: unknown;
 }
 

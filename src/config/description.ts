@@ -21,7 +21,7 @@ export function describeSettings(config: Config): DescribedSetting[] {
     .toSorted((a, b) => a.name.localeCompare(b.name));
 }
 
-/** Getters for each setting's effective value. The API exposes clusters separately. */
+/** Maps each environment variable to a function that reads its effective value from the config. */
 const settingReaders: { readonly [Name in keyof Settings]: (config: Config) => SettingValue } = {
   HOST: ({ host }) => host,
   PORT: ({ port }) => port,
@@ -92,7 +92,7 @@ function formatDuration(milliseconds: number): string {
   return parts.join('') || '0';
 }
 
-/** Describes the changes that a reload can apply, without revealing secrets. */
+/** Describes the cluster, family and link changes between two configurations, omitting secrets. */
 export function describeConfigChanges(before: Config, after: Config): string[] {
   const previous = new Map(before.clusters.map((cluster) => [cluster.id, cluster]));
   const ids = new Set(after.clusters.map(({ id }) => id));
@@ -106,7 +106,7 @@ export function describeConfigChanges(before: Config, after: Config): string[] {
   ];
 }
 
-/** Describes the changes that require a restart, without revealing secrets. */
+/** Returns a message for each changed setting that takes effect only after a restart. */
 export function describeRestartRequired(before: Config, after: Config): string[] {
   return startupSettings
     .filter(([, read]) => !isDeepStrictEqual(read(before), read(after)))
@@ -144,7 +144,7 @@ const clusterSettings: readonly (readonly [string, (cluster: ClusterConfig) => u
   ['replication policy', ({ replication }) => replication],
 ];
 
-/** Unwraps link tokens, because deep equality cannot compare `Secret` values. */
+/** Returns the links with plaintext tokens, because deep equality cannot compare `Secret` values. */
 function revealLinks({ links = [] }: Config): unknown[] {
   return links.map((link) => ({ ...link, token: link.token.reveal() }));
 }

@@ -84,10 +84,10 @@ export function listSecretKeys({ SECRET_KEY: current, SECRET_KEY_PREVIOUS: previ
   return [current, previous].filter((key) => key !== undefined);
 }
 
-/** Recognized variables, excluding single-cluster variables and the `_FILE` variants of secrets. */
+/** Names of the general environment variables. `PVE_*` variables and secret files are not included. */
 export const settingNames: readonly string[] = [...Object.keys(environmentSchema.shape), 'CLUSTERS_FILE'];
 
-/** OpenSSL variables that would otherwise be mistaken for typos. */
+/** Environment variables that resemble Template Hub settings but must not be reported as typos. */
 const unrelatedVariables: ReadonlySet<string> = new Set(['SSL_CERT_FILE']);
 
 /** Returns a warning for each variable that looks like a mistyped setting. */

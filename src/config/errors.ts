@@ -3,9 +3,8 @@ import { HubError } from '../lib/hub-error.ts';
 import { didYouMean } from '../lib/suggestions.ts';
 import { describeRenamedKey } from './renamed.ts';
 
-/** A configuration validation issue. */
 export interface ConfigIssue {
-  /** A variable name or a file location such as `clusters.json: [1].host`. */
+  /** The location of the issue: a variable name or a path such as `clusters.json: [1].host`. */
   readonly where: string;
   /** The problem and how to fix it. */
   readonly message: string;

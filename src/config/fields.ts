@@ -2,7 +2,7 @@ import { z } from 'zod';
 
 const units: Record<string, number> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
-/** Trims a string and treats a blank value as undefined. */
+/** Creates a schema that trims a string and treats a blank value as undefined. */
 export function optionalString(): z.ZodType<string | undefined> {
   return z
     .string()
@@ -11,7 +11,7 @@ export function optionalString(): z.ZodType<string | undefined> {
     .transform((text) => text || undefined);
 }
 
-/** Parses `true`, `yes`, `on`, `1` and their opposites, ignoring case. */
+/** Creates a case-insensitive boolean schema that accepts true/false, yes/no, on/off and 1/0. */
 export function booleanField(fallback: boolean): z.ZodType<boolean> {
   return optionalString().transform((text, context) => {
     if (text === undefined) return fallback;
@@ -22,7 +22,7 @@ export function booleanField(fallback: boolean): z.ZodType<boolean> {
   });
 }
 
-/** Parses a list separated by commas or whitespace and validates each entry. */
+/** Creates a schema for a comma- or space-separated list whose entries must satisfy `isValid`. */
 export function listField(
   isValid: (entry: string) => boolean,
   description: string,
@@ -36,7 +36,7 @@ export function listField(
   });
 }
 
-/** Parses a TCP port. Port 0 (any free port) is accepted only if `allowZero` is set. */
+/** Creates a schema for a TCP port. Port 0 (any free port) is accepted only if `allowZero` is set. */
 export function portField(fallback: number, allowZero = false): z.ZodType<number> {
   const min = allowZero ? 0 : 1;
   return optionalString().transform((text, context) => {
@@ -48,7 +48,7 @@ export function portField(fallback: number, allowZero = false): z.ZodType<number
   });
 }
 
-/** Parses an integer from `min` to 1,000,000. */
+/** Creates a schema for an integer between `min` and 1,000,000. */
 export function countField(fallback: number, min = 1): z.ZodType<number> {
   return optionalString().transform((text, context) => {
     if (text === undefined) return fallback;
@@ -62,7 +62,10 @@ export function countField(fallback: number, min = 1): z.ZodType<number> {
   });
 }
 
-/** Parses a duration such as `90s` or `1h30m` into milliseconds. A bare number is seconds; `off` is 0. */
+/**
+ * Creates a schema that converts a duration such as `90s` or `1h30m` to milliseconds. A number without a unit
+ * means seconds, and `off` means 0.
+ */
 export function durationField(fallback: number): z.ZodType<number> {
   return optionalString().transform((text, context) => {
     if (text === undefined) return fallback;

@@ -41,7 +41,7 @@ interface LinksContext {
   readonly file: string;
   readonly environment: Environment;
   readonly clusters: readonly ClusterConfig[];
-  /** If true, `clusters` may be incomplete because invalid entries were dropped. */
+  /** Whether validation has already found issues, in which case `clusters` may be incomplete. */
   readonly hasEarlierIssues: boolean;
   /** Schema for each link's template selection, schedule and limits. */
   readonly rules: z.ZodObject | undefined;
@@ -66,7 +66,7 @@ export function readLinks(context: LinksContext): readonly LinkConfig[] {
   });
 }
 
-/** Adds the token from the environment if the link has none. */
+/** Fills in a link's missing API token from the environment. */
 function addToken(raw: unknown, environment: Environment): unknown {
   const { data } = withClusterIds.safeParse(raw);
   if (!data || 'token' in data) return raw;
@@ -125,8 +125,8 @@ function findCluster(
 }
 
 /**
- * Selects the fingerprint that the source nodes use to verify the target. The nodes connect to the target
- * directly, so this server's TLS settings do not apply.
+ * Selects the fingerprint that a link's source nodes use to verify the target cluster's certificate. The
+ * source nodes connect directly, so Template Hub's own TLS settings do not apply.
  */
 function chooseFingerprint(
   { fingerprint }: LinkEntry,

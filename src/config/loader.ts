@@ -173,7 +173,7 @@ export interface NamedCluster {
   readonly name: string;
   readonly host: string;
   readonly port: number;
-  /** Fallback nodes. */
+  /** Nodes to try if `host` is unreachable. */
   readonly alternatives: readonly NodeEndpoint[];
 }
 

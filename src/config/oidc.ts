@@ -96,7 +96,7 @@ function commaListField(): z.ZodType<readonly string[]> {
   );
 }
 
-/** Requires HTTPS for remote issuers. Over HTTP, an attacker on the network could forge identities. */
+/** Returns whether an issuer URL uses HTTPS or loopback. Remote HTTP would allow forged identities. */
 function isSafeIssuer(text: string): boolean {
   const url = URL.parse(text);
   if (!url || url.search !== '' || url.hash !== '' || url.username !== '') return false;

@@ -30,13 +30,14 @@ export interface SecretsContext {
   /** Base directory for relative paths. */
   readonly folder: string;
   readonly issues: ConfigIssue[];
-  /** Collects the paths of world-readable secret files. */
+  /** Output list that receives the paths of world-readable secret files. */
   readonly openFiles: string[];
 }
 
 /**
- * Returns the environment with secrets loaded from files. The precedence is `NAME`, then `NAME_FILE`, then
- * the systemd credential `name` (lowercase). Trailing newlines are removed.
+ * Returns the environment with secrets loaded from files. A secret such as `API_TOKEN` is read from that
+ * variable, then from the file in `API_TOKEN_FILE`, then from the systemd credential `api_token`. Trailing
+ * newlines are removed.
  */
 export function withSecrets(context: SecretsContext): Environment {
   const credentials = listCredentials(context);

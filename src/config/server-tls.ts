@@ -13,7 +13,7 @@ const maxPemBytes = 1_000_000;
 interface TlsContext {
   readonly folder: string;
   readonly issues: ConfigIssue[];
-  /** Collects the paths of world-readable secret files. */
+  /** Output list that receives the paths of world-readable secret files. */
   readonly openFiles: string[];
 }
 

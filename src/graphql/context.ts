@@ -18,18 +18,15 @@ export interface ContextOptions {
   readonly caller: Caller;
   /** Client address, or null for a CLI command that opens the database directly. */
   readonly clientAddress: string | null;
-  /** Omit to disable audit logging. */
+  /** The audit log. If omitted, actions are not audited. */
   readonly audit?: AuditLog;
-  /**
-   * Disables the page size and cost limits. Set it only for trusted queries, such as those of the REST
-   * routes.
-   */
+  /** Whether to skip the page size and cost limits. Only for trusted queries. */
   readonly unlimited: boolean;
-  /** The trigger recorded on runs that this request starts. */
+  /** The origin (mutation or CLI command) to record on any run that this request starts. */
   readonly trigger: ManualTrigger;
   /** Identifies the request in logs and masked errors. */
   readonly requestId: string;
-  /** Aborted when the client disconnects. */
+  /** Signals that the client has disconnected. */
   readonly signal?: AbortSignal;
 }
 
@@ -37,7 +34,7 @@ export interface ContextOptions {
 export interface GraphqlContext extends ContextOptions {
   readonly prisma: PrismaClient;
   readonly loaders: Loaders;
-  /** Resolvers set `uncacheable` if the response depends on the time or on the identity of the caller. */
+  /** Response flags. Resolvers set `uncacheable` if a result depends on the time or the caller's identity. */
   readonly response: { uncacheable: boolean };
 }
 

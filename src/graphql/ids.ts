@@ -12,7 +12,7 @@ export function parseGlobalId(globalId: string): { typename: string; id: string 
   throw new RequestError('BAD_USER_INPUT', unstorableMessage);
 }
 
-/** Row IDs are signed 32-bit integers. */
+/** Largest valid row ID. Row IDs are signed 32-bit integers. */
 const maxRowId = 2_147_483_647;
 
 /** Parses a numeric row ID. Returns 0, which matches no row, if the input is invalid. */

@@ -30,18 +30,21 @@ interface StepQuery {
 
 /** Per-request loaders that batch lookups by ID to avoid N+1 queries. */
 export interface Loaders {
-  /** The original of a replica. Empty if the original is unknown. */
+  /** Loads the original of a replica as a one-item list, or an empty list if the original is unknown. */
   readonly sources: DataLoader<LoaderKey, Template[]>;
   readonly replicas: DataLoader<LoaderKey, Template[]>;
   readonly templates: DataLoader<LoaderKey, Template | null>;
   readonly steps: DataLoader<LoaderKey<StepQuery>, ReplicationStep | null>;
-  /** The placements of an original, by template ID. */
+  /** Loads the placements of an original by template ID. */
   readonly placements: DataLoader<number, Placement[]>;
   readonly change: DataLoader<number, TemplateChange | null>;
   readonly event: DataLoader<number, HubEvent | null>;
-  /** The replication policy of a cluster. Null if the cluster is not configured or the server is offline. */
+  /**
+   * Loads the replication policy of a cluster. Returns null if the cluster is not configured or the server is
+   * in offline mode.
+   */
   readonly policy: DataLoader<string, EffectivePolicy | null>;
-  /** The reason a run is waiting, by run ID. Null if it is not waiting. */
+  /** Loads the reason why a run is waiting, by run ID. Returns null if the run is not waiting. */
   readonly runWait: DataLoader<number, RunWait | null>;
 }
 
@@ -120,7 +123,7 @@ function createRowLoader<Query extends object, Row extends { id: number }>(
   );
 }
 
-/** Creates a loader that runs one query per distinct selection. Sibling rows usually share a selection. */
+/** Creates a loader that groups its keys by Prisma selection and runs one query per group. */
 function createQueryLoader<Query extends object, Value>(
   loadMany: (ids: readonly number[], query: Query) => Promise<ReadonlyMap<number, Value>>,
   missing: Value,
@@ -137,7 +140,7 @@ function createQueryLoader<Query extends object, Value>(
   }, missing);
 }
 
-/** Joins a replica to its original. If several rows match, the lowest ID wins, as in the REST API. */
+/** The join from a replica to its original. As in the REST API, the lowest matching ID is used. */
 export const sourceLink: LinkRead = {
   kind: 'link',
   model: 'Template',
@@ -145,7 +148,7 @@ export const sourceLink: LinkRead = {
   where: isSourceOf,
 };
 
-/** Joins a template to its copies, including class templates, sorted by ID. */
+/** The join from a template to its replicas and class templates. Results are sorted by ID. */
 export const replicaLink: LinkRead = {
   kind: 'link',
   model: 'Template',

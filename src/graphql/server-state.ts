@@ -17,7 +17,6 @@ export interface SettingView {
 /** State shared by all requests for the lifetime of the server. */
 export interface ServerState {
   readonly startedAt: Date;
-  /** The effective settings, or undefined if none were provided. */
   readonly settings: readonly SettingView[] | undefined;
   /** Whether GraphiQL is enabled. */
   readonly graphiql: boolean;

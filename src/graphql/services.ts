@@ -103,7 +103,7 @@ function guardReplicator(inner: ReplicationService, guard: AccessGuard): Replica
   };
 }
 
-/** Restricts links to callers that can access both clusters. */
+/** Wraps the link service so that a link is usable only with access to both of its clusters. */
 function guardLinks(inner: LinkService, { clusters }: Caller, guard: AccessGuard): LinkService {
   const isVisible = ({ from, to }: Pick<Link, 'from' | 'to'>) =>
     clusters === null || (clusters.includes(from) && clusters.includes(to));
@@ -156,13 +156,13 @@ export interface AccessGuard {
   /** Checks that the caller can access the cluster. @throws {JobError} `CLUSTER_NOT_FOUND` */
   readonly requireCluster: (clusterId: string) => string;
   /**
-   * Like `requireCluster`, but the ID is optional. Omitting it selects all clusters or, if the caller is
-   * restricted to one cluster, that cluster.
+   * Checks access to a cluster and returns its ID. If no ID is given, returns the caller's only permitted
+   * cluster, or undefined (all clusters) for an unrestricted caller.
    */
   readonly resolveCluster: (clusterId: string | undefined) => string | undefined;
   /** Checks that the caller can access the run. @throws {JobError} `RUN_NOT_FOUND` */
   readonly requireRun: (runId: number) => Promise<number>;
-  /** Like `requireRun`, but also requires the ADMIN role if the run removes guests. */
+  /** Checks that the caller may retry the run. Retrying a removal requires the ADMIN role. */
   readonly requireRetryableRun: (runId: number) => Promise<number>;
   /** Checks that the caller can access the class. @throws {ClassError} `CLASS_NOT_FOUND` */
   readonly requireClass: (classId: number) => Promise<number>;

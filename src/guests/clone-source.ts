@@ -27,7 +27,7 @@ export async function readSource(context: StepContext, step: StepRow): Promise<C
   return { address, config, generation: findGeneration(step, address, config) };
 }
 
-/** Like `readSource`, but returns undefined if the source was deleted or has changed. */
+/** Reads the guest to clone. Returns undefined if that guest was deleted or has changed. */
 export async function readSourceIfSame(context: StepContext, step: StepRow): Promise<CopySource | undefined> {
   try {
     return await readSource(context, step);

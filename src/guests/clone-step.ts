@@ -3,7 +3,7 @@ import { fullCloneGroup, linkedCloneGroup } from './concurrency.ts';
 import { readCloneState, formatCloneState } from './step-state.ts';
 import { addAdvice } from './volumes.ts';
 
-/** The handler properties shared by all steps that create a guest by cloning. Each kind adds its own phases. */
+/** The handler properties, other than `phases`, shared by all steps that clone a guest. */
 export const cloneStepTraits: Omit<StepHandler, 'phases'> = {
   uninterruptible: ['REGISTERING'],
   createsGuest: true,

@@ -8,12 +8,12 @@ import { readCloneState } from './step-state.ts';
 export interface Schedulable {
   guestKind: GuestKind;
   sourceVmid: number;
-  /** The guest and node that the data is read from. */
+  /** VMID of the guest that is cloned: either the original or one of its replicas. */
   cloneSourceVmid: number;
   cloneSourceNode: string;
   targetNode: string;
   bytes: number;
-  /** Keys of the storages that are read or written. */
+  /** Keys of the storages that the copy reads from or writes to. */
   storages: readonly string[];
   replacesVmid?: number;
 }
@@ -91,7 +91,10 @@ function comparePlacements(a: Schedulable, b: Schedulable): number {
   return a.sourceVmid - b.sourceVmid || compareStrings(a.targetNode, b.targetNode);
 }
 
-/** Linked clones wait at most 10 s for the storage lock, so higher concurrency would cause timeouts. */
+/**
+ * Maximum number of concurrent linked clones per storage. A higher limit would cause timeouts, because each
+ * clone waits at most 10 seconds for the storage lock.
+ */
 const maxLinkedClonesPerStorage = 4;
 
 /** Selects the linked clones to start now. They copy no data, so only locks limit their concurrency. */

@@ -85,7 +85,6 @@ export async function isVmidFree(
   }
 }
 
-/** Builds the failure reason for a guest that exists but cannot be read. */
 export function describeHidden(vmid: number): { code: 'FORBIDDEN'; message: string } {
   const message = `Guest ${vmid} exists but cannot be read: the account lacks VM.Audit on /vms/${vmid}.`;
   return { code: 'FORBIDDEN', message };

@@ -135,7 +135,7 @@ export async function detectManualStart(
   return { code: 'NOT_MANAGED', message };
 }
 
-/** Marker kinds of regular guests. All other managed guests become templates. */
+/** The lineage marker kinds of managed guests that are never converted to templates. */
 const regularGuestKinds: ReadonlySet<string> = new Set(['teacher', 'student']);
 
 export interface RepurposeCheck {
@@ -146,8 +146,8 @@ export interface RepurposeCheck {
 }
 
 /**
- * Returns a reason to keep a managed guest that may contain a user's work: it was converted to or from a
- * template, or it is a template that has been started since its creation.
+ * Checks whether a managed guest may contain a user's work and, if so, returns the reason to keep it. This
+ * applies to a guest that a user converted to or from a template, and to a template that has been started.
  *
  * @throws {ProxmoxError} If the node is unreachable.
  */

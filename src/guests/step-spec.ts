@@ -22,7 +22,7 @@ export interface CloneStepSpec {
   sourceVmid: number;
   sourceNode?: string;
   sourceGeneration?: string;
-  /** The guest to clone, if different from the source. */
+  /** VMID of the guest to clone, if different from `sourceVmid`. */
   cloneSourceVmid?: number;
   cloneSourceNode?: string;
   targetNode: string;
@@ -35,7 +35,7 @@ export interface CloneStepSpec {
   classId?: number;
   /** The destination of a TRANSFER. */
   remote?: { readonly clusterId: string; readonly node: string; readonly vmid: number };
-  /** The guest to remove once the new guest is ready. */
+  /** VMID of the guest to remove once the new guest is ready. */
   replacesVmid?: number;
   /** Bytes to copy, used for progress and scheduling. */
   bytes?: bigint;
@@ -53,7 +53,7 @@ export interface RemoveStepSpec {
   guestKind?: GuestKind;
   vmid: number;
   node: string;
-  /** The source that the lineage marker must refer to, or 0 for any source. */
+  /** The source VMID expected in the guest's lineage marker, or 0 to accept any source. */
   sourceVmid: number;
   name: string;
   classId?: number;
@@ -62,7 +62,6 @@ export interface RemoveStepSpec {
 
 export type StepSpec = CloneStepSpec | RemoveStepSpec;
 
-/** Identifies a guest to remove. */
 export interface RemovalTarget
   extends
     Pick<RemoveStepSpec, 'vmid' | 'node' | 'name' | 'sourceVmid'>,

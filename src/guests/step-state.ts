@@ -8,7 +8,7 @@ const vmidSchema = z.int().min(100).max(999_999_999);
  * under `recipe` in the step's `parameters` JSON, so that any server can resume the step.
  */
 export const cloneOptionsSchema = z.object({
-  /** True for a full clone, false for a linked clone. */
+  /** Whether to create a full clone instead of a linked clone. */
   full: z.boolean().default(true),
   /** Whether to clone directly to the target node (shared storage) instead of migrating. */
   cloneTarget: z.boolean().default(false),
@@ -22,10 +22,10 @@ export const cloneOptionsSchema = z.object({
   bandwidthLimit: z.int().positive().optional(),
   /** CD drives to eject before the migration. */
   detach: z.array(z.string()).default([]),
-  /** Configuration options to set and remove before the migration. Protection is always removed. */
+  /** Configuration options to set on the clone before it is migrated. */
   set: z.record(z.string(), z.string()).default({}),
   remove: z.array(z.string()).default([]),
-  /** Text above the marker in the description. */
+  /** Text to insert at the top of the new guest's description. */
   note: z.string().optional(),
   /** Whether to convert the guest to a template. */
   convert: z.boolean().default(true),
@@ -58,13 +58,13 @@ export const cloneOptionsSchema = z.object({
 export const removeOptionsSchema = z.object({
   /** Whether to stop a running guest instead of failing. */
   stop: z.boolean().default(false),
-  /** The class that the lineage marker must refer to. */
+  /** The class ID expected in the guest's lineage marker. */
   classId: z.int().optional(),
   /** The token that the lineage marker must contain. Guards against VMID reuse. */
   made: z.string().optional(),
   /** Whether the guest is incomplete. If so, the protection flag that it inherited is cleared. */
   halfMade: z.boolean().default(false),
-  /** The identity that an original must still have. `generation` comes from `fingerprintGeneration`. */
+  /** The expected identity of the original to remove. `generation` comes from `fingerprintGeneration`. */
   original: z
     .object({ name: z.string(), generation: z.string(), family: z.string(), version: z.string() })
     .optional(),
@@ -82,11 +82,11 @@ export type RetiredOriginal = Readonly<NonNullable<RemoveOptions['original']>>;
 const cloneStateSchema = z.object({
   ...rollbackStateSchema.shape,
   recipe: cloneOptionsSchema,
-  /** Whether PREPARING has removed the inherited options. */
+  /** Whether the PREPARING phase has removed unwanted options that the clone inherited from its source. */
   prepared: z.boolean().default(false),
   /** Fingerprint of the guest that this step created. Identifies the guest if its marker is lost. */
   made: z.string().optional(),
-  /** VMIDs that proved unusable. */
+  /** VMIDs that this step must not allocate again because they caused a conflict. */
   avoid: z.array(z.int()).default([]),
   /** Warnings to report when the step finishes. */
   advice: z.string().optional(),

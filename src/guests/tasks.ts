@@ -97,7 +97,6 @@ export function isRetryableTask({ failure }: TaskResult): boolean {
   return failure === undefined || isTransient(failure);
 }
 
-/** Returns a label such as `clone on pve1`. */
 function nameTask(upid: string): string {
   const { type, node } = parseUpid(upid);
   const name = taskNames.find(([end]) => type.endsWith(end))?.[1] ?? `task ${type}`;
@@ -126,7 +125,7 @@ export interface TaskSearch {
   node: string;
   /** The Proxmox task type, such as `qmclone`. */
   type: string;
-  /** The VMID in the task's UPID. For a clone, this is the source. */
+  /** The VMID in the task's UPID. Clone tasks carry the VMID of the source guest. */
   vmid: number;
   signal?: AbortSignal;
 }
@@ -145,7 +144,7 @@ export interface TaskFilter {
   vmid: number;
 }
 
-/** Returns whether a task of any of the types is running on any of the nodes. */
+/** Returns whether any task that matches the filter is running. */
 export async function hasRunningTask(
   { client, signal }: StepContext,
   { types, nodes, vmid }: TaskFilter,

@@ -9,8 +9,8 @@ import type { HostRequirements } from '../proxmox/guests/host-requirements.ts';
 import type { ObservedStorage } from './observation.ts';
 
 /**
- * Cluster data that the resource lists do not include. A missing entry was not requested or could not be
- * read, so it must be treated as unknown.
+ * Details about a cluster that `/cluster/resources` does not report. Treat a missing entry as unknown: it was
+ * either not requested or could not be read.
  */
 export interface ClusterFacts {
   /** Bridge and SDN network names by node. */
@@ -19,13 +19,13 @@ export interface ClusterFacts {
   files: ReadonlyMap<string, ReadonlySet<string>>;
   /** Storages that are confirmed not to exist. */
   missingStorages: ReadonlySet<string>;
-  /** Nodes that provide each resource mapping, such as `pci/gpu`. */
+  /** The nodes that provide each mapped device, keyed by mapping name (such as `pci/gpu`). */
   mappings: ReadonlyMap<string, ReadonlySet<string>>;
   /** The account's privileges by ACL path. */
   privileges: ReadonlyMap<string, ReadonlySet<string>>;
   /** All permissions of the account; undefined if they could not be read. */
   permissions?: Permissions;
-  /** True if the client logs in as root@pam with a password. */
+  /** Whether the client logs in as root@pam with a password. */
   isRoot: boolean;
   /** Nodes in HA maintenance mode. */
   maintenance: ReadonlySet<string>;
@@ -50,14 +50,15 @@ export const unknownFacts: ClusterFacts = {
 export interface FactsRequest {
   client: ProxmoxClient;
   guests: readonly GuestRequirements[];
-  /** Source and target nodes. */
+  /** Names of the nodes that the guests will be copied from or to. */
   nodes: readonly string[];
   storages: readonly ObservedStorage[];
   signal?: AbortSignal;
 }
 
 /**
- * Fetches only the facts needed to place the guests on the nodes. A failed request leaves its fact unknown.
+ * Fetches the cluster details needed to check whether the guests can be copied to the given nodes. Details
+ * that cannot be fetched are omitted.
  */
 export async function readClusterFacts(request: FactsRequest): Promise<ClusterFacts> {
   const { client, signal } = request;
@@ -85,7 +86,6 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
   };
 }
 
-/** Resolves to undefined on a Proxmox error. */
 async function tryRequest<Value>(request: Promise<Value>, signal?: AbortSignal): Promise<Value | undefined> {
   try {
     return await request;
@@ -116,7 +116,7 @@ async function readPrivileges(client: ProxmoxClient, path: string, signal?: Abor
   return Object.keys(permissions[path] ?? {});
 }
 
-/** Finds storages that are not listed even though the account is allowed to audit them. */
+/** Finds referenced storages that do not exist, as opposed to being hidden from the account. */
 async function findMissingStorages(
   request: FactsRequest,
   { storages }: FactQueries,
@@ -147,13 +147,13 @@ async function readMappings(
   return new Map(lists.flat());
 }
 
-/** The facts to fetch. Each list is sorted and free of duplicates. */
+/** The cluster details to fetch from Proxmox. Each list is sorted and free of duplicates. */
 export interface FactQueries {
-  /** Nodes whose bridges are needed. */
+  /** Names of the nodes whose network bridges must be listed. */
   bridges: string[];
-  /** `node/storage` keys whose files are needed. */
+  /** The storages whose snippet files must be listed, each as `node/storage`. */
   files: string[];
-  /** Referenced storages that the scan found on no node. */
+  /** Storages that a guest references but that the scan did not find on any node. */
   storages: string[];
   /** Resource mappings, such as `pci/gpu`. */
   mappings: string[];
@@ -161,7 +161,7 @@ export interface FactQueries {
   paths: string[];
 }
 
-/** Determines which facts are needed to place the guests on the nodes. */
+/** Determines which cluster details `readClusterFacts` must fetch for the given guests and nodes. */
 export function listFactQueries({ guests, nodes, storages }: Omit<FactsRequest, 'client'>): FactQueries {
   const needs = guests.map((guest) => guest.needs);
   const mappings = needs.flatMap(({ devices }) => devices.flatMap(({ mapping }) => mapping ?? []));
@@ -187,7 +187,7 @@ function unique(values: readonly string[]): string[] {
   return [...new Set(values)].sort();
 }
 
-/** A privilege required for cloning because of one configuration option. */
+/** An extra privilege needed to clone a guest that has the configuration option `key`. */
 export interface ClonePrivilege {
   key: string;
   path: string;
@@ -196,9 +196,7 @@ export interface ClonePrivilege {
   description: string;
 }
 
-/**
- * Lists the extra privileges required to clone this guest. They do not apply to a root@pam password login.
- */
+/** Lists the extra privileges needed to clone a guest that uses mapped devices or the host's CD drive. */
 export function listClonePrivileges({ needs, disks }: GuestRequirements): ClonePrivilege[] {
   const devices = needs.devices.flatMap(({ key, mapping }) => {
     if (mapping === undefined) return [];

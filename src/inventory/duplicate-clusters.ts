@@ -13,7 +13,6 @@ import type { Store } from '../store/store.ts';
 export interface GuardedCluster extends NodeEndpoint {
   readonly id: string;
   readonly alternatives?: readonly NodeEndpoint[];
-  /** Exempts the cluster from duplicate detection. */
   readonly skipDuplicateCheck?: boolean;
 }
 
@@ -26,14 +25,13 @@ export interface DuplicateClusterGuardOptions {
   readonly clock: Clock;
 }
 
-/** How long a cluster's identity is cached. Its address may later point to another cluster. */
+/** How long a cluster's identity is cached, in case its address is reassigned to another cluster. */
 const identityMaxAgeMs = 3_600_000;
 /**
  * How long the result of a duplicate check is cached. The result expires because another cluster may have
  * been unreachable during the check.
  */
 const comparisonMaxAgeMs = 60_000;
-/** Maximum wait for another cluster's identity. */
 const identifyTimeoutMs = 15_000;
 
 /** Error codes that mean that every other request to the cluster would fail too. */
@@ -45,7 +43,7 @@ export class DuplicateClusterGuard {
   readonly #closing = new AbortController();
   readonly #identities: ResultCache<string | undefined>;
   readonly #duplicates: ResultCache<GuardedCluster | undefined>;
-  /** One-time lookups of clusters that had no stored identity at startup. */
+  /** Identity lookups for clusters that had no stored identity at startup. Each lookup runs only once. */
   readonly #initialLookups: ResultCache<void>;
   readonly #unidentified: ResultCache<ReadonlySet<string>>;
 
@@ -92,7 +90,7 @@ export class DuplicateClusterGuard {
     this.#closing.abort(new Error('The cluster connections are closing'));
   }
 
-  /** Finds the first earlier entry that is known to point to the same cluster. */
+  /** Finds an earlier configuration entry that points to the same cluster as `client`. */
   async #findDuplicate(client: ProxmoxClient): Promise<GuardedCluster | undefined> {
     const { entries, identityStore } = this.#options;
     const unidentified = await this.#unidentified('', async () => new Set(await identityStore.listUnknown()));

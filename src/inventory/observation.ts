@@ -26,9 +26,9 @@ export interface ObservedNode {
   memoryUsed?: number;
   /** Number of guests visible to the account. */
   guests: number;
-  /** True if the scan cannot have missed any template on the node. */
+  /** Whether the scan is certain to have found every template on the node. */
   listed: boolean;
-  /** The reason why `listed` is false. */
+  /** The reason the node's templates could not all be listed. */
   failure?: ScanFailure;
 }
 
@@ -40,7 +40,7 @@ export interface ObservedStorage {
   type: string;
   shared: boolean;
   content: string[];
-  /** True if the node can reach the storage and reports current statistics for it. */
+  /** Whether the node can reach the storage and reports current statistics for it. */
   active: boolean;
   /** Capacity in bytes. */
   total?: number;
@@ -48,19 +48,19 @@ export interface ObservedStorage {
   available?: number;
 }
 
-/** A VM or container. Undefined fields are unknown. */
+/** A VM or container found by a scan. A field is undefined if its value is unknown. */
 export interface ObservedGuest {
   vmid: number;
   kind: GuestKind;
   node: string;
   name?: string;
-  /** Undefined if Proxmox has no statistics for the guest yet and its configuration was not read. */
+  /** Whether the guest is a template; undefined if the scan could not determine this. */
   template?: boolean;
   running: boolean;
   lock?: string;
   tags: string[];
   pool?: string;
-  /** Creation time in epoch milliseconds, if the configuration was read and records it. */
+  /** Creation time from the guest's configuration, in epoch milliseconds. */
   builtAt?: number;
 }
 
@@ -68,7 +68,7 @@ export interface ObservedGuest {
 export interface TemplateDetails {
   /** SHA-1 of the configuration file. */
   digest: string;
-  /** See `fingerprintGeneration`. */
+  /** A hash that changes when the template is rebuilt (see `fingerprintGeneration`). */
   generation: string;
   /** The full description, including markers. */
   description: string;
@@ -78,10 +78,7 @@ export interface TemplateDetails {
   disks: Disk[];
   /** Total size of the disks that a full clone copies. */
   diskBytes: number;
-  /**
-   * True if the volume names show that every disk to copy is a base volume. Linked clones require base
-   * volumes.
-   */
+  /** Whether the template supports linked clones, which requires all of its disks to be base volumes. */
   linkedClones: boolean;
   protection: boolean;
   onboot: boolean;
@@ -104,9 +101,9 @@ export interface ObservedTemplate {
   tags: string[];
   pool?: string;
   lock?: string;
-  /** True if this scan verified the template: its node is online and its configuration is current. */
+  /** Whether this scan verified the template: its node is online and its configuration is current. */
   seen: boolean;
-  /** Undefined if the configuration could not be read; see `failure`. */
+  /** Details from the template's configuration; undefined if the read failed (see `failure`). */
   details?: TemplateDetails;
   failure?: ScanFailure;
 }
@@ -120,10 +117,11 @@ export interface ClusterObservation {
   reachable: boolean;
   failure?: ScanFailure;
   /**
-   * Set if no guests are visible and missing privileges may be the cause. No work is started in that case.
+   * A failure indicating that the account sees no guests, possibly because it lacks privileges. While this is
+   * set, no work starts on the cluster.
    */
   guestsHidden?: ScanFailure;
-  /** Undefined if the cluster status could not be read. */
+  /** Whether the cluster has quorum; undefined if the cluster status could not be read. */
   quorate?: boolean;
   /** Proxmox VE version of the responding node. */
   version?: string;
@@ -136,11 +134,11 @@ export interface ClusterObservation {
   guests: ObservedGuest[];
   templates: ObservedTemplate[];
   /**
-   * VMIDs of tracked templates, and of sources named in lineage markers, that are confirmed to be free or to
-   * belong to a regular guest. A template is not considered gone just because Proxmox does not list it.
+   * VMIDs of known templates that are confirmed to no longer exist: each VMID is now free or belongs to a
+   * regular guest. Absence from the Proxmox resource list is not enough to confirm this.
    */
   gone: number[];
-  /** True if all nodes and tracked templates are accounted for. */
+  /** Whether all nodes and tracked templates are accounted for. */
   complete: boolean;
 }
 

@@ -3,7 +3,7 @@ import type { RunRow, StepRow } from './rows.ts';
 export interface TemplateChanged {
   clusterId: string;
   vmid: number;
-  /** Undefined if the template no longer exists. */
+  /** The template's node; undefined if the template no longer exists. */
   node?: string;
   /** The `kind` of the TemplateChange row. */
   change: string;
@@ -27,8 +27,8 @@ export interface JobEventMap {
   /** Emitted with a cluster's ID when another server changes that cluster's runs. */
   remoteChange: [string];
   /**
-   * Emitted with the IDs of clusters that were just assigned to this server. Their previous server may have
-   * left unfinished work.
+   * Emitted with the IDs of clusters that were just assigned to this server, so that it can resume any
+   * unfinished work on those clusters.
    */
   assigned: [readonly string[]];
 }

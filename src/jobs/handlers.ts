@@ -26,13 +26,13 @@ export type PhaseHandler = (context: StepContext, step: StepRow) => Promise<Step
 
 /** Defines how the engine executes one kind of step. */
 export interface StepHandler {
-  /** The phases in execution order. A step that is cancelled while it has a VMID enters ROLLING_BACK. */
+  /** The handler for each phase. A step that is cancelled after claiming a VMID enters ROLLING_BACK. */
   readonly phases: Readonly<
     Partial<Record<StepPhase, PhaseHandler>> & Record<'PLANNED' | 'ROLLING_BACK', PhaseHandler>
   >;
   /** Phases that cancellation does not interrupt, in addition to ROLLING_BACK. */
   readonly uninterruptible: readonly StepPhase[];
-  /** Whether the step creates the guest at its VMID. If so, a permanent failure also leads to ROLLING_BACK. */
+  /** Whether the step creates a guest and must therefore be rolled back after a permanent failure. */
   readonly createsGuest: boolean;
   /** Returns the group whose limits apply to the step in its current phase. */
   concurrencyGroup(step: StepRow): ConcurrencyGroup;
@@ -74,7 +74,7 @@ export interface RunHandler {
   followUp?(context: RunContext, run: RunRow): Promise<number>;
   /** Queues a retry. By default, the failed and cancelled steps move to a new run. */
   retry?(run: RunRow, trigger: ManualTrigger): Promise<RunRow>;
-  /** Runs in the transaction that finishes the run. Must be idempotent. */
+  /** Called inside the transaction that marks the run as finished. Must be idempotent. */
   onFinished?(database: Database, run: RunRow): Promise<void>;
 }
 
@@ -84,11 +84,11 @@ export interface ClusterScheduler {
   readLimits(clusterId: string): Promise<ConcurrencyLimits>;
   /** Starts periodic work that is due. Returns the next due time in epoch milliseconds, or Infinity. */
   runTimers(cluster: EngineCluster, signal: AbortSignal): Promise<number>;
-  /** Called while this server holds the cluster's lease, after `hasNewPolicy` has been set. */
+  /** Reacts to a change of the cluster's policy. Called while this server holds the cluster's lease. */
   onPolicyChanged(context: RunContext): Promise<void>;
 }
 
-/** Everything needed to execute runs. */
+/** The job runtime together with the handlers and scheduler needed to execute runs. */
 export interface Engine extends JobRuntime {
   readonly handlers: JobHandlers;
   readonly scheduler: ClusterScheduler;
@@ -109,7 +109,7 @@ export interface RunContext {
 export interface PlanFailure {
   code: string;
   message: string;
-  /** True if retrying cannot help until an administrator intervenes. */
+  /** Whether the failure will persist until an administrator intervenes. */
   final?: boolean;
 }
 

@@ -3,7 +3,7 @@ import type { Store } from '../store/store.ts';
 import { acquireLease, guardClient, guardStore, LeaseLostError, type Lease } from './lease.ts';
 import { getCluster, type JobRuntime } from './runtime.ts';
 
-/** Identifies background work that may execute concurrently with the cluster's runs. */
+/** A request for a dedicated lease, for background work that executes alongside a cluster's runs. */
 export interface LeaseRequest {
   clusterId: string;
   /** One word that names the work. Each purpose has its own lease per cluster. */
@@ -14,7 +14,7 @@ export interface LeaseRequest {
 /** A client and a store that reject writes once the lease is lost. */
 export interface LeasedResources {
   client: ProxmoxClient;
-  /** Use `transaction` for all writes, because other writes do not check the lease. */
+  /** The database. Only writes made through `transaction` verify that the lease is still held. */
   store: Store;
   /** Aborted when the caller's signal is aborted or the lease is lost. */
   signal: AbortSignal;

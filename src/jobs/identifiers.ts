@@ -31,7 +31,7 @@ export function isOwnerDead(owner: string): boolean {
   return !isProcessAlive(id);
 }
 
-/** Distinguishes hosts and containers that share a hostname but have separate PIDs. */
+/** Identifies this process's PID namespace, to tell apart containers that share a hostname. */
 const pidNamespace = readPidNamespace();
 
 function readPidNamespace(): string {

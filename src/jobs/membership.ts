@@ -14,8 +14,8 @@ const membershipChanged = 'servers';
 
 export interface JoinOptions {
   /**
-   * Whether this process takes part in cluster assignment. If false, it works on any cluster whose lease is
-   * free.
+   * Whether this process takes part in dividing the clusters among servers. If false, the process works on
+   * any cluster whose lease is free.
    */
   shares: boolean;
   signal: AbortSignal;
@@ -152,7 +152,7 @@ function createMembership(options: MembershipOptions): Membership {
 
 /** A live Template Hub server. */
 export interface ServerInstance {
-  /** The server's owner ID in leases. */
+  /** The ID that identifies the server as the owner of a lease. */
   readonly owner: string;
   readonly startedAt: Date;
   /** When the server will be considered dead unless it sends another heartbeat. */
@@ -164,8 +164,8 @@ export interface ServerInstance {
 const namesSchema = z.array(z.string());
 
 /**
- * An expiry time further in the future than this must come from an incorrect clock, so it does not prove that
- * the server is alive.
+ * How far in the future a heartbeat may expire. A later expiry must come from an incorrect clock and is
+ * ignored.
  */
 const maxExpiryAheadMs = 300_000;
 

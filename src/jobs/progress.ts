@@ -18,7 +18,7 @@ export interface Measured {
   progressAt: Date | null;
 }
 
-/** A transfer rate measured longer ago than this is ignored. */
+/** How long a measured transfer rate remains valid. */
 const rateMaxAgeMs = 30_000;
 
 /** Returns the percentage of bytes copied, rounded down to 0.1, or undefined if there is nothing to copy. */
@@ -54,7 +54,7 @@ export function measureRate({ bytesPerSecond, progressAt }: Measured, now: numbe
   return now - progressAt.getTime() > rateMaxAgeMs ? undefined : bytesPerSecond;
 }
 
-/** Estimates the completion time in epoch milliseconds from the current transfer rate, if there is one. */
+/** Estimates the completion time in epoch milliseconds. Returns undefined if no data is being copied. */
 export function estimateEnd(measured: Measured, now: number): number | undefined {
   const rate = measureRate(measured, now);
   if (rate === undefined || rate === 0) return undefined;

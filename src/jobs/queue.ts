@@ -45,7 +45,7 @@ async function findRunsWithActiveSteps({ store }: Engine, runs: readonly RunRow[
 }
 
 export interface RunConditions {
-  /** The cluster is paused or in quiet hours. */
+  /** Whether the cluster is paused or in quiet hours. */
   isPaused: boolean;
   hasActiveSteps: boolean;
   /** Whether the run is waiting for its next attempt, so that other runs may go first. */

@@ -1,7 +1,7 @@
 import type { ReplicationStep } from '../../prisma/generated/sqlite/client.ts';
 import type { RunTrigger, StepPhase } from '../../prisma/generated/sqlite/enums.ts';
 
-/** The SQLite client's generated types are used for both database providers. */
+/** The row types of runs and steps. They are generated for SQLite but also apply to PostgreSQL. */
 export type {
   ReplicationRun as RunRow,
   ReplicationStep as StepRow,

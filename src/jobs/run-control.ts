@@ -26,8 +26,8 @@ export async function cancelRun(engine: JobRuntime, runId: number): Promise<RunR
 
 /**
  * Queues a new run for the work that a finished run did not complete. Unless the run handler defines `retry`,
- * the FAILED and CANCELLED steps move to the new run. They keep their tokens, which lineage markers and
- * dependent steps refer to.
+ * the FAILED and CANCELLED steps move to the new run. Each step keeps its token, because lineage markers and
+ * dependent steps refer to that token.
  *
  * @throws {JobError} `RUN_NOT_FOUND`, `RUN_NOT_FINISHED`, `NOTHING_TO_RETRY`
  */

@@ -22,14 +22,14 @@ export interface EngineCluster {
   deferredRuns: Map<number, number>;
   /** Whether the policy has changed since the last plan. */
   hasNewPolicy: boolean;
-  /** Whether the cluster is assigned to this server. Always true unless the server shares clusters with others. */
+  /** Returns whether the cluster is assigned to this server. Always true for a single server. */
   isAssigned(): boolean;
 }
 
 export interface JobIntervals {
   /** How often an idle worker polls for runs queued by other servers. Default 5 s. */
   pollMs?: number;
-  /** Lifetime of a lease or server membership, which is renewed three times per lifetime. Default: 25 s. */
+  /** How long a lease or server heartbeat remains valid without renewal. Default: 25 s. */
   leaseMs?: number;
   /** Initial and maximum retry delay. Defaults: 2 s and 5 minutes. */
   backOffMs?: number;
@@ -42,7 +42,7 @@ export interface JobRuntimeOptions {
   store: Store;
   /** One client per configured cluster, by cluster ID. */
   clients: ReadonlyMap<string, ProxmoxClient>;
-  /** Family names in this server's configuration, published to the other servers. */
+  /** Names of the template families configured on this server. */
   families?: readonly string[];
   intervals?: JobIntervals;
   /** Attempts per phase before a step fails. Default 8. */

@@ -43,7 +43,7 @@ export interface FailureReason<Code = StepFailureCode> {
   detail?: string;
 }
 
-/** Thrown by a phase handler. `action` determines how the engine recovers. */
+/** The error that a phase handler throws when it fails. `action` determines how the engine recovers. */
 export class StepFailure extends HubError {
   declare readonly code: StepFailureCode;
   readonly action: FailureAction;
@@ -119,7 +119,7 @@ function isReadRequest({ method, path }: ProxmoxError): boolean {
   return method === 'GET' || path === '/access/ticket';
 }
 
-/** Errors that may disappear without any change that the planner can detect. */
+/** Codes of errors that can clear up on their own and therefore never count as permanent rejections. */
 const circumstantialCodes: ReadonlySet<StepFailureCode> = new Set<StepFailureCode>([
   'TLS_UNTRUSTED',
   'SAME_CLUSTER',
@@ -135,7 +135,7 @@ const circumstantialCodes: ReadonlySet<StepFailureCode> = new Set<StepFailureCod
   'MIGRATION_PROBLEMS',
 ]);
 
-/** Returns whether the step would fail the same way until its planning inputs (`basis`) change. */
+/** Returns whether a failure is permanent, meaning that the same request would fail again. */
 export function isRejection({ code }: Pick<StepFailure, 'code'>): boolean {
   return !circumstantialCodes.has(code);
 }

@@ -20,7 +20,7 @@ interface Execution {
   signal: AbortSignal;
   /** The steps executing in this process, by ID. */
   active: Map<number, StepRow>;
-  /** The first error thrown by a step. It interrupts the whole run. */
+  /** The first error thrown by any step. Such an error interrupts the whole run. */
   failure?: { error: unknown };
 }
 

@@ -13,7 +13,7 @@ export type RollbackOutcome = z.output<typeof rollbackOutcomeSchema>;
  */
 export const rollbackStateSchema = z.looseObject({
   verdict: rollbackOutcomeSchema.optional(),
-  /** The failure that caused the rollback. Errors during the rollback do not replace it. */
+  /** The original failure that triggered the rollback. */
   because: z
     .object({ errorCode: z.string(), errorMessage: z.string(), errorDetail: z.string().nullish() })
     .optional(),

@@ -25,7 +25,7 @@ export interface RunSpec<Step = NewStep> {
   /** The original request, which is stored with the run as JSON. */
   request?: Readonly<Record<string, unknown>>;
   steps: readonly Step[];
-  /** IDs of earlier steps that left a guest behind. They move to this run and are rolled back. */
+  /** IDs of steps from earlier runs whose leftover guests this run must remove. */
   rollBack?: readonly number[];
   /** Writes related rows in the transaction that creates the run. */
   onCreated?(database: Database): Promise<void>;
@@ -59,7 +59,7 @@ export async function submitRun(engine: Engine, spec: RunSpec): Promise<RunRow> 
   return run;
 }
 
-/** Moves earlier steps into this run so that it can remove the guests that they left behind. */
+/** Moves failed and cancelled steps into this run in order to remove their leftover guests. */
 async function adoptForRollback(
   { handlers }: Engine,
   database: Database,

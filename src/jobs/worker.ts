@@ -24,7 +24,7 @@ export async function startWorkers(engine: Engine, options: JoinOptions): Promis
   };
 }
 
-/** An idle worker checks its cluster at this interval even if nothing wakes it. */
+/** Maximum time that an idle worker sleeps before checking its cluster again. */
 const maxIdleMs = 60_000;
 
 /**

@@ -1,6 +1,6 @@
 /** The owner and name of a Proxmox API token. */
 export interface TokenId {
-  /** `name@realm`. The name may itself contain `@`. */
+  /** The token's owner, in the form `name@realm`. The name may itself contain `@`. */
   readonly user: string;
   readonly id: string;
 }

@@ -10,7 +10,7 @@ type Network = [Address, number];
 /** The globally routable IPv6 range. */
 const globalUnicast: Network = [ipaddr.parse('2000::'), 3];
 
-/** Public addresses that cloud providers use internally. Azure serves VM configuration at this address. */
+/** Public IP addresses that cloud providers reserve for internal services, such as Azure's VM agent. */
 const providers: readonly Network[] = [[ipaddr.parse('168.63.129.16'), 32]];
 
 /**

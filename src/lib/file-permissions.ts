@@ -8,8 +8,8 @@ const othersRead = 0o004;
 const othersExecute = 0o001;
 
 /**
- * Changes the owner of `file` to match `other`, so that the service user can still access the file. If
- * `other` does not exist, uses the owner of its directory. Does nothing unless the process runs as root.
+ * Gives `file` the same owner as `other` (or as the parent directory, if `other` does not exist), so that the
+ * service user keeps access. Does nothing unless the process runs as root.
  */
 export function copyOwnership(file: string, other: string): void {
   if (process.getuid?.() !== 0) return;

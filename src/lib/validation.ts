@@ -2,7 +2,7 @@ import type { z } from 'zod';
 
 /** The first validation issue of an input. Never includes input values. */
 export interface InputIssue {
-  /** For example `nodes.0: must not be empty`. */
+  /** The field's path followed by the problem, such as `nodes.0: must not be empty`. */
   readonly message: string;
   /** Path of the invalid field, such as `['nodes', '0']`. */
   readonly field: readonly string[];
@@ -23,7 +23,7 @@ export function parseInput<Schema extends z.ZodType>(
   throw createError({ message: `${name}: ${issue?.message ?? 'is not valid'}`, field, cause: result.error });
 }
 
-/** Checks whether a value can be stored in both SQLite and PostgreSQL, which is stricter. */
+/** Returns whether both SQLite and PostgreSQL can store the value. */
 export function isStorable(value: string | bigint | Date): boolean {
   if (typeof value === 'string') return !value.includes('\0');
   if (typeof value === 'bigint') return BigInt.asIntN(64, value) === value;

@@ -5,7 +5,7 @@ import { HubError } from './hub-error.ts';
 
 /** Encrypts stored secrets with AES-256-GCM and a random nonce per secret. */
 export interface Vault {
-  /** False if no key is configured and none can be generated. */
+  /** Whether an encryption key is configured or can be generated. */
   readonly canEncrypt: boolean;
   /** Encrypts with the current key. @throws {SecretKeyError} If no key is available. */
   encrypt(secret: string): string;
@@ -19,7 +19,7 @@ export interface Vault {
   readonly rotate?: () => void;
 }
 
-/** An encryption key is missing or a ciphertext is corrupt. */
+/** Thrown when an encryption key is missing or a ciphertext is corrupt. */
 class SecretKeyError extends HubError {}
 
 export interface KeySource {

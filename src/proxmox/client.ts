@@ -33,7 +33,7 @@ export interface ProxmoxClientOptions {
   timeouts?: Partial<ClientTimeouts>;
   /** Total attempts for a retryable request. Default: 3. */
   attempts?: number;
-  /** Replaces HTTPS, for example with an in-process simulator or recorded responses. */
+  /** A transport to use instead of HTTPS, such as an in-process simulator. */
   transport?: Transport;
 }
 
@@ -43,7 +43,7 @@ export interface ProxmoxClientOptions {
  */
 export interface ProxmoxClient {
   readonly clusterId: string;
-  /** True for a `root@pam` password login. Some operations are denied even to root's API tokens. */
+  /** Whether this is a `root@pam` password login. Some operations reject even root API tokens. */
   readonly isRoot: boolean;
   readonly clock: Clock;
   readonly random: Random;

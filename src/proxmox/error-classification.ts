@@ -55,7 +55,7 @@ export function classifyOversizedResponse(method: HttpMethod): FailureClass {
 
 export type TaskOutcome = 'ok' | 'warnings' | 'failed' | 'unknown';
 
-/** Maps a task's exit status to its outcome. The `warnings` outcome counts as success. */
+/** Maps a task's exit status to its outcome: `ok`, `warnings`, `failed` or `unknown`. */
 export function getTaskOutcome(exitStatus: string): TaskOutcome {
   if (exitStatus === 'OK') return 'ok';
   if (/^WARNINGS: \d+$/.test(exitStatus)) return 'warnings';

@@ -63,7 +63,7 @@ function formatMessage({
   return advice === undefined ? message : `${message}${/[.!]$/.test(message) ? '' : '.'} ${advice}`;
 }
 
-/** Decodes UPIDs and user names so that they can be searched for in Proxmox. */
+/** Decodes `:` and `@` in a path, so that UPIDs and user names appear as they do in Proxmox. */
 function decodePath(path: string): string {
   return path.replaceAll('%3A', ':').replaceAll('%40', '@');
 }

@@ -32,10 +32,10 @@ export function maybe<Value>(shape: ZodType<Value>) {
 /** Parses an optional string, treating "" as undefined. For example, an empty `lock` means no lock. */
 export const maybeNonEmpty = text.nullish().transform((value) => value || undefined);
 
-/** A flag that defaults to false. */
+/** Parses an optional Proxmox boolean, defaulting to false. */
 export const maybeFlag = flag.nullish().transform((value) => value ?? false);
 
-/** A delimited list of names that defaults to empty. */
+/** Parses an optional delimited string, such as a tag list, into an array of names. */
 export const names = text.nullish().transform((value) => splitNames(value ?? ''));
 
 /** Splits a Proxmox list, such as tags, at semicolons, commas and whitespace. */

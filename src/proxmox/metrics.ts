@@ -17,7 +17,7 @@ export function createProxmoxMetrics(registry: Registry): (call: ObservedCall) =
     seconds.observe({ cluster, class: classifyRequest(method, path), code }, took);
 }
 
-/** Maps a request to a low-cardinality metric label. Raw paths contain resource IDs. */
+/** Maps a request to a low-cardinality metric label, such as `login` or `task`. */
 export function classifyRequest(method: string, path: string): string {
   if (path.startsWith('/access/ticket')) return 'login';
   if (/\/tasks(?:\/|$)/.test(path)) return method === 'GET' ? 'task' : 'stop-task';

@@ -52,7 +52,7 @@ interface Ticket {
   value: string;
   csrf: string;
   at: number;
-  /** True for the unusable partial ticket issued to users with two-factor authentication. */
+  /** Whether Proxmox issued only a partial ticket because the user needs a second factor. */
   needsSecondFactor: boolean;
 }
 
@@ -61,11 +61,11 @@ export interface TicketSessionOptions {
   clock: Clock;
   user: string;
   password: string;
-  /** Posts to /access/ticket without authorization. */
+  /** Sends the unauthenticated login request to `/access/ticket`. */
   send: <Result>(call: Call<Result>, secrets: readonly string[]) => Promise<Result>;
 }
 
-/** Allows only characters that can be sent in a cookie unencoded. */
+/** Validates that a ticket contains only characters that need no encoding in a cookie. */
 const ticket = z.string().regex(/^[!-:<-~]+$/, 'is not a valid ticket');
 
 const ticketResponse = z

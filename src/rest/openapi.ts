@@ -18,7 +18,7 @@ const schemas = {
   NodeMap: nodesResponse.describe('The nodes that hold an original or its replicas.'),
   Channel: channelResponse.describe('The template to clone from.'),
   Stats: statsResponse.describe(
-    'Template counts. Each template counts once: as a class template, replica or original, in that order of precedence.',
+    'Template counts. Each template is counted in only one category, so a replica of a class template counts as a class template.',
   ),
   Error: errorResponse.describe('An error response.'),
 } as const;
@@ -160,7 +160,7 @@ function describeSchemas(): Record<string, JsonObject> {
   );
 }
 
-/** Omits the safe integer bounds that zod adds, which are not meaningful API limits. */
+/** JSON Schema options that remove the default safe-integer bounds that zod adds to integers. */
 const jsonSchemaOptions = {
   override: ({ jsonSchema }: { jsonSchema: z.core.JSONSchema.BaseSchema }) => {
     if (jsonSchema.minimum === Number.MIN_SAFE_INTEGER) delete jsonSchema.minimum;

@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import { isStorable } from '../lib/validation.ts';
 
-/** The largest GraphQL Int. It exceeds every VMID, so clamped values match nothing. */
+/** The largest GraphQL Int. Larger inputs are clamped to this value, which matches no VMID. */
 const maxInt = 2_147_483_647;
 
-/** Accepts ASCII digits with an optional sign and surrounding whitespace. */
+/** Schema of an integer parameter: ASCII digits with an optional sign and surrounding whitespace. */
 const integer = z
   .string()
   .regex(/^\s*[+-]?[0-9]+\s*$/, 'must be an integer')

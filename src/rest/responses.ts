@@ -109,8 +109,8 @@ export const emptyStats: z.output<typeof statsResponse> = {
 };
 
 /**
- * Builds the response that maps each node to its template. If a node has several, the original is preferred,
- * followed by the replica with the lowest ID.
+ * Builds the response that maps each node to one template. If a node has several templates, the original is
+ * preferred, followed by the replica with the lowest ID.
  */
 export function toNodesResponse({
   nodes,
@@ -140,8 +140,8 @@ function sumByNode(counts: readonly { node: string | null; count: number }[]): R
 }
 
 /**
- * Converts an ISO timestamp to the legacy format: UTC, no time zone, and six fractional digits unless they
- * are zero.
+ * Converts an ISO timestamp to the legacy format, which is UTC without a time zone suffix. Fractional seconds
+ * have six digits and are omitted if zero.
  */
 function formatLegacyTime(at: string): string {
   const [seconds, fraction] = at.slice(0, -1).split('.');
@@ -158,8 +158,8 @@ export interface SerializedRows {
 }
 
 /**
- * Extracts the rows from the JSON result of `documents.list`. Aliases already provide the legacy keys and
- * order, so the rows need not be parsed.
+ * Extracts the rows from the JSON result of `documents.list` without parsing them. The query's aliases
+ * already produce the legacy keys in the legacy order.
  */
 export function extractPage(json: string): SerializedRows {
   const [head, pageInfo = '{}'] =
@@ -180,8 +180,9 @@ export function extractList(json: string): string {
 }
 
 /**
- * Converts timestamps to the legacy format and drops a null `source_cluster_id`, which the legacy API did not
- * have. The patterns cannot match inside JSON strings, where quotes are escaped.
+ * Rewrites serialized rows for the legacy API by reformatting timestamps and removing `source_cluster_id` if
+ * it is null. Text replacement is safe here because the patterns contain unescaped quotes, which cannot occur
+ * inside a JSON string.
  */
 function rewriteRows(rows: string): string {
   return rows
@@ -241,7 +242,7 @@ export function readChannel(json: string): ChannelLookup {
   };
 }
 
-/** Returns whether the Accept header lists text/plain ahead of any application/json. */
+/** Returns whether the Accept header lists text/plain and does not list application/json earlier. */
 export function prefersText(accept: string | undefined): boolean {
   const types = (accept ?? '').split(',').map((type) => type.split(';')[0]?.trim().toLowerCase());
   const text = types.indexOf('text/plain');

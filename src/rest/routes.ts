@@ -171,7 +171,7 @@ async function showStats(run: RunDocument, request: RestRequest): Promise<RestRe
   }
 }
 
-/** Resolves a channel. Plain text responses contain only the VMID or the error message. */
+/** Handles a channel lookup. A plain-text response contains only the VMID or the error message. */
 async function showChannel(run: RunDocument, request: RestRequest): Promise<RestResponse> {
   const { node, cluster_id: clusterId } = readParameters(channelParameters, request.query);
   if (node === undefined && clusterId === undefined) throw new ParameterError('node or cluster_id required');

@@ -187,10 +187,7 @@ export function replaceCertificate({ server }: FastifyInstance, { cert, key }: S
 
 const maxScopedStores = 100;
 
-/**
- * Returns a function that maps a caller to a store restricted to that caller's access scope. The stores are
- * cached.
- */
+/** Creates a memoized function that returns a database handle restricted to a caller's scope. */
 function createScopedStoreCache(store: Store): (caller: Caller) => Store {
   const cache = new LRUCache<string, Store>({ max: maxScopedStores });
   return (caller) => {

@@ -46,7 +46,7 @@ function describeFrameworkError({ code, message }: FastifyError): string {
   return message;
 }
 
-/** Maps the error codes of Node's HTTP server to responses. */
+/** The HTTP status and message to send for each error code of Node's HTTP server. */
 const clientErrorResponses: Readonly<Record<string, readonly [status: number, message: string]>> = {
   HPE_HEADER_OVERFLOW: [431, 'The URL and headers are too long. Send long queries with POST.'],
   ERR_HTTP_REQUEST_TIMEOUT: [408, 'Timed out while receiving the request.'],

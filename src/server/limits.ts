@@ -5,15 +5,16 @@ import { replyError, type Reply } from './response/reply.ts';
 /** Per-minute rate limits for each caller. 0 means unlimited. */
 export interface RequestLimits {
   readonly requests: number;
-  /** Limit on mutation fields and browser logins, each of which adds a row to the audit log. */
+  /** Maximum number of mutations and browser logins per minute. Bounds the growth of the audit log. */
   readonly mutations: number;
 }
 
 export interface RateLimiter {
   /**
-   * Consumes `count` units of a caller's quota. The request is allowed in full if any quota remains.
+   * Consumes `count` units of a caller's quota. The request is allowed as long as some quota remains, even if
+   * `count` exceeds the remainder.
    *
-   * @returns Undefined if allowed, otherwise the seconds until the quota resets.
+   * @returns Undefined if the request is allowed, otherwise the seconds until the quota resets.
    */
   take(key: string, count: number): number | undefined;
 }
@@ -21,8 +22,8 @@ export interface RateLimiter {
 const windowMs = 60_000;
 
 /**
- * Creates a fixed-window limiter of `limit` units per minute. All callers share the window, so idle callers
- * leave no state behind.
+ * Creates a fixed-window rate limiter that allows each caller `limit` units per minute. All counters are
+ * reset together, so no state is kept for idle callers.
  */
 export function createRateLimiter(limit: number, clock: Pick<Clock, 'now'>): RateLimiter {
   if (limit === 0) return { take: () => undefined };
@@ -52,14 +53,14 @@ export function tooManyRequests(seconds: number): Reply {
 
 /** Maximum numbers of concurrent streams. */
 export interface StreamLimits {
-  /** Limit per caller. */
+  /** Maximum number of concurrent streams per caller. */
   readonly each: number;
   readonly all: number;
 }
 
-/** Limits concurrent streams, each of which holds memory and uses CPU time on every change. */
+/** Limits the number of concurrent subscription streams, to bound memory and CPU use. */
 export interface StreamLimiter {
-  /** Acquires a slot. Returns a function that releases it, or undefined if a limit is reached. */
+  /** Reserves a slot for a stream. Returns a release function, or undefined if a limit is reached. */
   take(caller: Pick<Caller, 'name' | 'tokenId'>, clientAddress: string): (() => void) | undefined;
 }
 
@@ -83,7 +84,7 @@ export function createStreamLimiter({ each, all }: StreamLimits): StreamLimiter 
   };
 }
 
-/** Identifies a caller for rate limiting: by token ID if it has one, otherwise by name and address. */
+/** Returns a caller's rate limit key: the token ID if there is one, or else the name and address. */
 export function rateLimitKey(
   { name, tokenId }: Pick<Caller, 'name' | 'tokenId'>,
   clientAddress: string | null,

@@ -11,13 +11,13 @@ import type { RequestLimits, StreamLimits } from './limits.ts';
 
 export interface ServerSettings {
   readonly host: string;
-  /** Use 0 to pick a free port. */
+  /** TCP port to listen on. Use 0 to pick a free port. */
   readonly port: number;
   /** A static token that grants the administrator role. */
   readonly apiToken?: string;
-  /** Enables single sign-on through OIDC. */
+  /** OIDC settings. If omitted, single sign-on is disabled. */
   readonly signOn?: OidcConfig;
-  /** Enables HTTPS. */
+  /** TLS certificate and key. If omitted, the server uses plain HTTP. */
   readonly certificate?: ServerTlsConfig;
   /** Maximum concurrent streams. Default 1000 per caller and 2000 in total. */
   readonly streams?: StreamLimits;

@@ -1,10 +1,10 @@
-/** Liveness probe; does not query the database. */
+/** Path of the liveness probe, which does not query the database. */
 export const livePath = '/livez';
 
-/** Readiness probe; checks the database. */
+/** Path of the readiness probe, which checks the database. */
 export const readyPath = '/readyz';
 
-/** Probes and login routes, which require no authentication. */
+/** Paths that require no authentication: the health probes and the login and logout routes. */
 const publicPaths: ReadonlySet<string> = new Set([
   livePath,
   readyPath,
@@ -35,8 +35,8 @@ export const dashboardPages = [
 const dashboardPagePattern = new RegExp(`^/(?:(?:${dashboardPages.join('|')})(?:/[^?]*)?)?(?:\\?.*)?$`, 's');
 
 /**
- * Checks whether a URL is a dashboard page or asset. These are public because they load all data through the
- * API.
+ * Returns whether a URL is a dashboard page or asset. These static files need no authentication, because the
+ * dashboard loads all data through the API.
  */
 function isDashboardUrl(url: string): boolean {
   return url.startsWith(assetsPath) || dashboardPagePattern.test(url);

@@ -18,10 +18,7 @@ export interface HubServer {
   readonly url: string;
   /** Replaces the TLS certificate. Does nothing on a plain HTTP server. */
   useCertificate(certificate: ServerTlsConfig): void;
-  /**
-   * Discards cached responses. Call this after a configuration change, because some responses depend on the
-   * configuration.
-   */
+  /** Discards all cached responses. Must be called after a configuration change. */
   clearResponseCache(): void;
   /** Ends streams, waits up to 5 seconds for active requests, and closes the server. */
   close(): Promise<void>;

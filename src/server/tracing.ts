@@ -3,13 +3,13 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { AnnotateSpan, Tracing } from '../telemetry/tracing.ts';
 import { classifyRoute } from './paths.ts';
 
-/** Probes and pages are not traced because they would only add noise. */
+/** The route classes to trace. Health probes and dashboard pages are excluded to reduce noise. */
 const tracedRouteClasses = new Set(['graphql', 'rest']);
 
 /** Creates a span for each API request. Installs no hooks if tracing is disabled. */
 export function traceRequests(app: FastifyInstance, tracing: Tracing): void {
   if (!tracing.isEnabled) return;
-  /** Restores a request's span context, which is lost while Node reads the body. */
+  /** Per-request functions that restore the span context, which is lost while Node reads the body. */
   const spanContexts = new WeakMap<FastifyRequest, (work: () => void) => void>();
   app.addHook('onRequest', (request, reply, next) => {
     const { method, headers } = request;

@@ -6,53 +6,51 @@ export interface Behaviour {
   readonly release: string;
   readonly major: number;
   readonly schema: SchemaVersion;
-  /** Error messages appear in the JSON body as well as in the reason phrase. */
+  /** Whether error messages appear in the JSON body as well as in the HTTP reason phrase. */
   readonly messageInBody: boolean;
   /** The HTTP status for a malformed JSON body, and the Perl source line cited in the error. */
   readonly brokenJson: { readonly status: 500 | 501; readonly line: number };
   readonly bodyLimit: number;
-  /** An invalid ticket or token yields a specific reason instead of `Authentication failed!`. */
+  /** Whether authentication errors give a specific reason instead of `Authentication failed!`. */
   readonly specificAuthErrors: boolean;
   readonly sdn: boolean;
   readonly memoryAsText: boolean;
   readonly lxcVmidAsText: boolean;
   readonly nestedPools: boolean;
-  /** Cloning to a storage without `images` content is rejected before the task starts. */
+  /** Whether the clone endpoint rejects a target storage that does not allow VM images. */
   readonly checksCloneContent: boolean;
-  /** Clone errors say `for '<volid>' (<drive>)` instead of `for drive '<drive>'`. */
+  /** Whether clone errors include the volume ID in addition to the drive name. */
   readonly namesVolume: boolean;
   readonly logsCloneIds: boolean;
-  /** The label for KiB in the drive mirror log. */
+  /** The unit label printed after the bandwidth limit in the drive mirror log. */
   readonly limitUnit: 'KB' | 'KiB';
-  /** Tags are sorted when a guest is created. */
+  /** Whether tags are sorted when a guest is created. */
   readonly sortsNewTags: boolean;
   readonly extendedLinkedClones: boolean;
   readonly hasMemhost: boolean;
-  /** A destroy task ends with warnings if it cannot remove a disk. */
+  /** Whether a destroy task ends with warnings if it cannot remove a disk. */
   readonly destroyWarns: boolean;
   /**
-   * Configuration updates check the digest and the configuration lock before waiting for the lock file. For a
-   * POST request, the wait happens in the worker task.
+   * Whether `POST …/config` acquires the VM's file lock in the worker task instead of the request handler. If
+   * true, the digest and configuration lock are also checked before waiting for the file lock.
    */
   readonly configLockInTask: boolean;
   readonly networkResources: boolean;
-  /**
-   * Errors say `missing property required by 'x'` instead of `missing property - 'x' requires this property`.
-   */
+  /** Whether validation errors use the newer wording `missing property required by 'x'`. */
   readonly clarifiesRequirements: boolean;
-  /** A virtio NIC inherits the bridge MTU, so the bridge is read while the QEMU command is built. */
+  /** Whether Proxmox reads the bridge MTU of each virtio NIC before starting QEMU. */
   readonly readsBridgeSize: boolean;
-  /** The log of an unknown task is an array with one line instead of a bare line. */
+  /** Whether the log response for an unknown task wraps its error line in an array. */
   readonly listsNoLog: boolean;
-  /** Image transfers log one progress line per second instead of a single line with carriage returns. */
+  /** Whether image transfers log each progress update on a new line instead of overwriting one line. */
   readonly logsProgressInLines: boolean;
-  /** The HA status includes the watchdog state. */
+  /** Whether the HA status includes the watchdog state. */
   readonly reportsWatchdogs: boolean;
 }
 
 export type SchemaVersion = '7.4' | '8.4' | '9.1' | '9.2';
 
-/** Derives the behaviour of a version such as `7.4-17`, `8.4.21`, `9.2`. */
+/** Returns the version-specific behaviour for a Proxmox version such as `7.4-17` or `8.4.21`. */
 export function describeVersion(version: string): Behaviour {
   const [major = 8, minor = 0, patch = 99] = version.split(/[.-]/).map(Number);
   const at = (...minimum: readonly [number, number, number?]): boolean =>

@@ -1,9 +1,9 @@
 import { HubError } from '../lib/hub-error.ts';
 
-/** An error thrown by a handler. Determines the status, reason phrase and, in newer versions, the body. */
+/** An error that the simulator returns to the client as a Proxmox API error response. */
 export class ApiError extends HubError {
   readonly status: number;
-  /** Validation errors by parameter name, for status 400. */
+  /** The validation errors of a 400 response, keyed by parameter name. */
   readonly errors: Readonly<Record<string, string>> | undefined;
 
   constructor(status: number, message: string, errors?: Readonly<Record<string, string>>) {
@@ -23,7 +23,6 @@ export function parameterError(errors: Readonly<Record<string, string>>): ApiErr
   return new ApiError(400, 'Parameter verification failed.', errors);
 }
 
-/** Creates a 403 error. */
 export function permissionError(detail?: string): ApiError {
   return new ApiError(
     403,
@@ -43,7 +42,7 @@ export class HttpError extends HubError {
   }
 }
 
-/** The connection was refused or reset before a response was sent. */
+/** Thrown when a connection is refused or reset before a response is sent. */
 export class ConnectionDropped extends HubError {
   constructor(code: 'ECONNREFUSED' | 'ECONNRESET') {
     super(
@@ -53,28 +52,28 @@ export class ConnectionDropped extends HubError {
   }
 }
 
-/** A worker received SIGKILL. Code that catches this error must not clean up. */
+/** Thrown in a worker to simulate SIGKILL. Code that catches this error must not clean up. */
 export class WorkerKilled extends HubError {
   constructor() {
     super('WORKER_KILLED', 'the worker was killed');
   }
 }
 
-/** A worker received SIGTERM. It cleans up and then fails. */
+/** Thrown in a worker to simulate SIGTERM. The worker cleans up and then fails. */
 export class WorkerStopped extends HubError {
   constructor() {
     super('WORKER_STOPPED', 'interrupted by signal');
   }
 }
 
-/** The tunnel worker of a remote migration has exited or is unreachable. */
+/** Thrown when the tunnel worker of a remote migration has exited or is unreachable. */
 export class TunnelClosed extends HubError {
   constructor() {
     super('TUNNEL_CLOSED', 'the migration tunnel is closed');
   }
 }
 
-/** A control step or world definition refers to an object that does not exist. */
+/** Thrown when a control step or world definition refers to an object that does not exist. */
 export class ControlError extends HubError {
   constructor(message: string) {
     super('SIMULATOR_CONTROL', message);

@@ -15,18 +15,18 @@ const tasks = { type: z.string(), vmid: z.int().optional(), times };
 /** The injectable faults. A fault stays active until it is disabled or has triggered `times` times. */
 export const faultSchema = z.discriminatedUnion('kind', [
   /**
-   * The node is powered off. It refuses connections, proxied requests return 595, and its guests become
-   * `unknown` after 300 s.
+   * Powers off a node. Direct connections are refused, proxied requests return HTTP 595, and the status of
+   * the node's guests becomes `unknown` after 300 s.
    */
   z.object({ kind: z.literal('node-off'), node: z.string() }),
-  /** The node keeps running, but requests proxied to it return 595 with `reason` after `afterMs`. */
+  /** Makes requests proxied to the node fail with HTTP 595 after `afterMs`. The node keeps running. */
   z.object({
     kind: z.literal('node-unreachable'),
     node: z.string(),
     reason: z.string().default('No route to host'),
     afterMs: z.int().default(0),
   }),
-  /** The node's daemon executes requests but never responds, so they return 596 after 30 s. */
+  /** Makes requests to the node time out with HTTP 596 after 30 s, although they are executed. */
   z.object({
     kind: z.literal('daemon-hung'),
     node: z.string(),
@@ -34,12 +34,9 @@ export const faultSchema = z.discriminatedUnion('kind', [
     path: z.string().optional(),
     times,
   }),
-  /**
-   * pvedaemon is down but pveproxy is up. Endpoints that run as root, including login, return status 595 with
-   * an empty body.
-   */
+  /** Stops pvedaemon, so that login and other privileged endpoints return an empty HTTP 595. */
   z.object({ kind: z.literal('daemon-down'), node: z.string().optional() }),
-  /** Isolates these nodes. Quorum is computed per side, and requests across the partition return 595. */
+  /** Isolates `nodes` from the rest of the cluster. Requests across the partition return HTTP 595. */
   z.object({
     kind: z.literal('partition'),
     nodes: z.array(z.string()).min(1),
@@ -47,41 +44,35 @@ export const faultSchema = z.discriminatedUnion('kind', [
     afterMs: z.int().default(0),
   }),
   z.object({ kind: z.literal('no-quorum') }),
-  /** The storage has no free space, so allocations and copies fail. */
+  /** Simulates a full storage, so that allocating or copying a volume fails. */
   z.object({ kind: z.literal('storage-full'), storage: z.string(), node: z.string().optional() }),
-  /** The storage reports `active: 0`, and operations that need it fail. */
+  /** Takes a storage offline, so that it reports `active: 0` and cannot be used. */
   z.object({ kind: z.literal('storage-offline'), storage: z.string(), node: z.string().optional() }),
-  /** Another process holds the storage lock, so operations time out after 10 s. */
+  /** Holds a storage's lock, so that operations on the storage time out after 10 s. */
   z.object({ kind: z.literal('storage-locked'), storage: z.string(), node: z.string().optional() }),
-  /** Image copies fail with ENOSPC, but allocating an empty volume still succeeds. */
+  /** Makes image copies fail with ENOSPC. Allocating an empty volume still succeeds. */
   z.object({
     kind: z.literal('copy-fails'),
     node: z.string().optional(),
     message: z.string().default('No space left on device'),
   }),
-  /** Each volume creation takes `ms` longer while the storage's lock is held. */
+  /** Delays each volume creation by `ms`. The storage stays locked during the delay. */
   z.object({
     kind: z.literal('slow-volumes'),
     ms: z.int(),
     node: z.string().optional(),
     storage: z.string().optional(),
   }),
-  /** Tasks fail with `message`, either before (`start`) or after (`end`) doing their work. */
+  /** Makes matching tasks fail with `message`, before (`start`) or after (`end`) doing their work. */
   z.object({
     kind: z.literal('task-fails'),
     ...tasks,
     message: z.string(),
     when: z.enum(['start', 'end']).default('start'),
   }),
-  /**
-   * The worker receives SIGKILL after `afterMs`. The task ends with `unexpected status` and leaves the guest
-   * locked.
-   */
+  /** Kills matching tasks after `afterMs`, leaving their guests locked. */
   z.object({ kind: z.literal('worker-killed'), ...tasks, afterMs: z.int().default(1000) }),
-  /**
-   * A migration fails, either `early` with the source intact (`migration aborted`) or `late`, after the
-   * configuration has moved (`migration problems`).
-   */
+  /** Makes a migration fail before (`early`) or after (`late`) the guest moves to the target node. */
   z.object({
     kind: z.literal('migration-breaks'),
     when: z.enum(['early', 'late']),
@@ -92,10 +83,8 @@ export const faultSchema = z.discriminatedUnion('kind', [
       .default("storage migration failed - Can't connect to destination address using public key"),
   }),
   /**
-   * Interrupts a cross-cluster migration at one stage: after the tunnel is `opened`, halfway through
-   * `sending` a disk, after a disk is `imported`, after the target is `configured` or `unlocked`, or before
-   * (`deleting`) or after (`deleted`) the source is removed. `vmid` is the source VMID. A network outage or
-   * full storage lasts for `ms`.
+   * Interrupts a cross-cluster migration. `at` selects the stage, `by` selects the cause, and `vmid` selects
+   * the source guest. A network outage or full storage lasts for `ms` milliseconds.
    */
   z.object({
     kind: z.literal('transfer-breaks'),
@@ -128,9 +117,9 @@ export const faultSchema = z.discriminatedUnion('kind', [
     message: z.string().optional(),
     ...requests,
   }),
-  /** One node, or every node by default, stops broadcasting statistics. */
+  /** Stops statistics updates from `node`, or from all nodes if `node` is omitted. */
   z.object({ kind: z.literal('stale-resources'), node: z.string().optional() }),
-  /** Another client takes the requested VMID just before a clone, on the same node or another node. */
+  /** Simulates another client taking the requested VMID just before a clone starts. */
   z.object({
     kind: z.literal('vmid-taken'),
     where: z.enum(['same-node', 'other-node']).default('other-node'),
@@ -199,7 +188,7 @@ export class FaultRegistry {
     return this.#findEntry(kind, matches)?.fault;
   }
 
-  /** Returns the first matching fault and disables it once it has triggered `times` times. */
+  /** Triggers and returns the first matching fault. A fault is disabled after `times` triggers. */
   trigger<K extends FaultKind>(
     kind: K,
     matches: (fault: FaultByKind<K>) => boolean = () => true,

@@ -5,11 +5,11 @@ import type { Revision } from './revision.ts';
 /** The parts of a store that differ between SQLite and PostgreSQL. */
 export interface StoreBackend {
   readonly prisma: PrismaClient;
-  /** Set if a standby is configured. */
+  /** The client for reading from a PostgreSQL standby, if a standby is configured. */
   readonly queries?: StandbyReader & { close(): Promise<void> };
   readonly revision: Revision;
   readonly changes: ChangeFeed;
-  /** PostgreSQL only. */
+  /** The channel for notifying other processes. Available only on PostgreSQL. */
   readonly notifications?: Notifications;
   /** Names of the migrations applied when the database was opened. */
   readonly appliedMigrations: readonly string[];
@@ -17,7 +17,10 @@ export interface StoreBackend {
   readonly writes?: { hasFailed: boolean };
 }
 
-/** Notifications between processes that share a database. They can be lost, so listeners must also poll. */
+/**
+ * A notification channel between processes that share a database. Delivery is not guaranteed, so listeners
+ * must also poll.
+ */
 export interface Notifications {
   /** Notifies all listeners, including those in this process. Never rejects. */
   send(payload: string): Promise<void>;
@@ -28,7 +31,7 @@ export interface Notifications {
   listen(listener: (payload: string) => void): () => void;
 }
 
-/** No-op implementation for SQLite. */
+/** A notification channel that does nothing, used with SQLite. */
 export const noNotifications: Notifications = {
   send: async () => undefined,
   listen: () => () => undefined,
@@ -36,19 +39,16 @@ export const noNotifications: Notifications = {
 
 /** Options for serving queries from a PostgreSQL standby. */
 export interface StandbyOptions {
-  /** Value of DATABASE_READ_URL. */
+  /** The standby's connection URL, from `DATABASE_READ_URL`. */
   readonly standbyUrl: string;
   /** Called with an error message when the standby fails, and with undefined once it is usable. */
   onStatusChange(error: string | undefined): void;
 }
 
 export interface StandbyReader {
-  /**
-   * Reads from the standby if it has replayed every write known to this process, and from the primary
-   * otherwise.
-   */
+  /** A client that reads from the standby, or from the primary while the standby is lagging. */
   readonly prisma: PrismaClient;
-  /** False while the standby cannot be used. */
+  /** Returns whether the standby is currently usable. */
   isHealthy(): boolean;
 }
 
@@ -58,8 +58,8 @@ interface ReadableStore {
 }
 
 /**
- * Returns a store that reads from the standby, if one is configured. Do not use this store to write, to read
- * data that a decision depends on, or to read data that was just written.
+ * Returns a store that reads from the standby, if one is configured. Use the returned store only for reads
+ * that can tolerate stale data.
  */
 export function preferStandby<Store extends ReadableStore>(store: Store): Store {
   return store.queries ? { ...store, prisma: store.queries.prisma } : store;

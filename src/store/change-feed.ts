@@ -20,7 +20,7 @@ export interface FeedEntry {
   readonly kind: FeedEntryKind;
   /** The row ID as a string, or the cluster ID for `Placements`. */
   readonly key: string;
-  /** Null if the entity belongs to no cluster. */
+  /** The ID of the entity's cluster, or null if the entity belongs to no cluster. */
   readonly clusterId: string | null;
 }
 
@@ -33,7 +33,6 @@ export const feedEntriesSchema = z.array(
 export interface FeedRange {
   readonly after: string;
   readonly until: string;
-  /** Maximum number of entries. */
   readonly limit: number;
 }
 
@@ -42,16 +41,16 @@ export interface FeedRange {
  * `feedTriggers`). Cursors are strings that remain valid across restarts.
  */
 export interface ChangeFeed {
-  /** Returns the cursor at the end of the feed. It equals `previous` if nothing has changed. */
+  /** Returns the latest cursor, which equals `previous` if nothing has been written since. */
   findEnd(previous?: string): Promise<string>;
   /**
-   * Returns each changed entity once, or undefined if the limit is exceeded or a cursor is not from this
-   * feed.
+   * Lists the entities that changed within the range, without duplicates. Returns undefined if the limit is
+   * exceeded or a cursor belongs to another feed.
    */
   read(range: FeedRange): Promise<readonly FeedEntry[] | undefined>;
 }
 
-/** Defines which writes to a table are recorded in the change feed. All names are SQL names. */
+/** Defines which writes to a table the change feed records. Uses SQL names, not Prisma names. */
 export interface FeedTrigger {
   readonly kind: FeedEntryKind;
   readonly table: string;
@@ -59,7 +58,7 @@ export interface FeedTrigger {
   readonly key: string;
   /** Column that holds the cluster ID, if any. */
   readonly cluster?: string;
-  /** An update is recorded if it changes a column in `only`, or any column not in `allBut`. */
+  /** The columns whose updates are recorded, as an allowlist (`only`) or a denylist (`allBut`). */
   readonly columns: { readonly only: readonly string[] } | { readonly allBut: readonly string[] };
 }
 

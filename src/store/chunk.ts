@@ -1,4 +1,7 @@
-/** Prisma caches a query plan for each batch size, and a batch of 1000 rows costs about 100 MB. */
+/**
+ * The maximum rows per batch. Prisma caches a query plan for each batch size, and a batch of 1000 rows uses
+ * about 100 MB of memory.
+ */
 const maxBatchRows = 100;
 
 /** Splits rows into batches for bulk statements. */

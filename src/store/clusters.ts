@@ -84,9 +84,8 @@ async function adoptTemplates(database: Database, clusters: readonly ConfiguredC
 }
 
 /**
- * Selects other rows for the same guest. The legacy application left such duplicates, and the next scan
- * resolves them. `coalesce` forces a lookup by VMID; without statistics, SQLite would scan all of the
- * cluster's rows.
+ * Builds a subquery that finds duplicate rows for a template, which the legacy application could create.
+ * `coalesce` makes SQLite look up rows by VMID instead of scanning the cluster's rows.
  */
 function selectDuplicate(clusterId: string): Sql {
   return sql`SELECT 1 FROM templates other WHERE coalesce(other.cluster_id, '') = ${clusterId}

@@ -11,7 +11,7 @@ export interface StoreCopyOptions {
   readonly to: Store;
   /** Whether to overwrite existing data in the target. */
   readonly force: boolean;
-  /** Called after verification and before the commit. If it rejects, the copy is rolled back. */
+  /** A final check that runs before the commit. If the promise rejects, the copy is rolled back. */
   confirm(): Promise<void>;
 }
 
@@ -111,7 +111,7 @@ export interface CopiedModel {
   readonly key: readonly string[];
 }
 
-/** These models describe running processes and are not copied. */
+/** The models that are not copied, because they describe running processes. */
 const transientModels: ReadonlySet<string> = new Set(['Lease', 'Server']);
 
 const modelKeysSchema = z.record(

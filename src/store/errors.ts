@@ -4,7 +4,7 @@ import { describeError, HubError } from '../lib/hub-error.ts';
 import { parseUnambiguousUrl } from '../lib/url-redaction.ts';
 import { parseDatabaseUrl } from './database-url.ts';
 
-/** Completes the message "The database cannot be …". */
+/** The operation that failed, as worded in the message "The database cannot be opened/used". */
 export type DatabaseAction = 'opened' | 'used';
 
 /** A database failure. The message names the database, the cause and the remedy. */
@@ -91,7 +91,7 @@ function isFolder(path: string): boolean {
 /** SQLite error codes for a database that stays unwritable until an operator repairs it. */
 export const unwritableSqliteCodes = /^SQLITE_(FULL|READONLY|IOERR|CANTOPEN|CORRUPT|NOTADB|PERM)/;
 
-/** The shape in which Prisma wraps driver errors. */
+/** The schema of a Prisma error that wraps a database driver error. */
 const driverErrorSchema = z.object({
   meta: z.object({
     driverAdapterError: z.object({
@@ -125,7 +125,7 @@ interface DatabaseAddress {
   readonly folder?: string;
 }
 
-/** Explains a connection or storage failure of an open database. Returns undefined for other errors. */
+/** Converts a connection or disk error to a user-facing error. Returns undefined for other errors. */
 export function explainStoreError({ url, folder }: DatabaseAddress, error: unknown): HubError | undefined {
   const parsed = driverErrorSchema.safeParse(error);
   if (!parsed.success) return undefined;

@@ -8,7 +8,7 @@ import type { Store } from './store.ts';
 
 /** Retention periods in milliseconds. 0 keeps the rows forever. */
 export interface HistoryRetention {
-  /** How long to keep finished runs, their steps, and template changes. */
+  /** The retention period for finished runs (including their steps) and for template changes. */
   readonly historyMs: number;
   readonly auditMs: number;
 }
@@ -28,7 +28,7 @@ export interface HistoryPruner {
 
 const intervalMs = 3_600_000;
 
-/** Creates a pruner. A failed pass is logged and repeated at the next interval. */
+/** Creates a history pruner. If pruning fails, the error is logged and pruning is retried hourly. */
 export function createHistoryPruner({
   store,
   clock,
@@ -140,7 +140,7 @@ async function readRecordedGuests(database: Database, clusterIds: string[]): Pro
   );
 }
 
-/** Selects the steps that later decisions depend on. `steps` must be ordered oldest first. */
+/** Selects the replication steps that must not be pruned. `steps` must be ordered oldest first. */
 function selectNeededSteps(steps: readonly Step[], guests: ReadonlySet<string>): Step[] {
   // The latest step that created a guest proves that Template Hub owns it. The latest removal step shows that
   // ownership has ended or, if the step failed, that the removal is still pending.

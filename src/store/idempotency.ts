@@ -6,7 +6,7 @@ const maxKeyLength = 200;
 
 const retentionMs = 30 * 24 * 60 * 60 * 1000;
 
-/** The idempotency key is empty or too long. */
+/** Thrown when an idempotency key is empty or too long. */
 export class IdempotencyKeyError extends HubError {
   constructor() {
     super('INVALID_INPUT', `An idempotency key must have 1 to ${maxKeyLength} characters.`);
@@ -17,19 +17,18 @@ export interface IdempotentRequest {
   readonly key: string;
   readonly mutation: string;
   readonly input: unknown;
-  /** Epoch milliseconds. */
+  /** The current time in epoch milliseconds. */
   readonly now: number;
 }
 
 /** The stored result, or a conflict if the key was used with different input. */
 export type IdempotencyLookup = { readonly result: string } | { readonly conflict: true };
 
-/** Returns whether a key has a permitted length. */
 export function isValidIdempotencyKey(key: string): boolean {
   return key.length > 0 && key.length <= maxKeyLength;
 }
 
-/** @throws {IdempotencyKeyError} `INVALID_INPUT` if the key is empty or too long. */
+/** Throws an `IdempotencyKeyError` (`INVALID_INPUT`) if the key is empty or too long. */
 export function validateIdempotencyKey(key: string): void {
   if (!isValidIdempotencyKey(key)) throw new IdempotencyKeyError();
 }

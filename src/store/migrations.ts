@@ -20,10 +20,10 @@ export interface AppliedMigration {
   readonly checksum: string;
 }
 
-/** The database schema is incompatible with this version of Template Hub. */
+/** Thrown when the database schema is incompatible with this version of Template Hub. */
 class MigrationError extends HubError {}
 
-/** Matches Prisma's table layout, so that `prisma migrate` works on databases created here. */
+/** SQL that creates the migration history table in the format that `prisma migrate` expects. */
 export const createMigrationsTableSql = `CREATE TABLE IF NOT EXISTS "_prisma_migrations" (
   "id" TEXT PRIMARY KEY NOT NULL,
   "checksum" TEXT NOT NULL,
@@ -84,7 +84,10 @@ export function selectPendingMigrations(
 
 /** A schema mismatch that arose after the database was opened. */
 export interface MigrationMismatch {
-  /** `newer` if a newer version migrated the database; `wrong` if an incompatible database replaced it. */
+  /**
+   * The cause of the mismatch: a newer version migrated the database (`newer`), or the database was replaced
+   * with an incompatible one (`wrong`).
+   */
   readonly kind: 'newer' | 'wrong';
   readonly reason: string;
 }

@@ -12,7 +12,7 @@ const conflictCauseSchema = z.object({
   kind: z.enum(['TransactionWriteConflict', 'UniqueConstraintViolation']),
 });
 
-/** Prisma wraps the driver error if a statement fails, but not if the commit fails. */
+/** Matches a conflict from a failed statement (wrapped by Prisma) or a failed commit (not wrapped). */
 const conflictErrorSchema = z.union([
   z.object({ meta: z.object({ driverAdapterError: z.object({ cause: conflictCauseSchema }) }) }),
   z.object({ cause: conflictCauseSchema }),
@@ -47,7 +47,7 @@ export async function retryTransaction<Result>(transact: TransactionAttempt<Resu
   }
 }
 
-/** Several attempts are needed because multiple pooled connections can break at once. */
+/** Retry limits for reads. Several pooled connections can break at once, so one retry is too few. */
 const [maxReadAttempts, readRetryDelayMs] = [4, 50];
 
 /** Retries a read after a lost connection. Do not use it for writes, which may already have been applied. */

@@ -5,25 +5,25 @@ import { buildUpdateCondition } from './change-feed.ts';
  * changed. The snapshot object is reused until a table changes.
  */
 export interface TableVersions {
-  /** Returns the counter for a SQL table name. */
+  /** Returns the write counter of the table with the given SQL name. */
   get(table: string): number | undefined;
 }
 
 /** Detects which tables have changed. */
 export interface Revision {
-  /** Returns versions that reflect the committed writes of all processes. */
+  /** Returns the current table versions, which reflect the committed writes of all processes. */
   current(): TableVersions;
   /** Signals a local write, for backends that detect writes asynchronously. */
   bump(): void;
   close(): Promise<void>;
 }
 
-/** Checks that none of the tables changed between two snapshots. */
+/** Returns whether all of the tables are unchanged between two snapshots. */
 export function isUnchanged(tables: readonly string[], before: TableVersions, now: TableVersions): boolean {
   return before === now || tables.every((table) => before.get(table) === now.get(table));
 }
 
-/** Columns that change constantly during a copy, mapped from Prisma names to SQL names. */
+/** Maps the Prisma names of the frequently updated copy progress columns to their SQL names. */
 const progressColumns: ReadonlyMap<string, string> = new Map([
   ['bytesDone', 'bytes_done'],
   ['bytesPerSecond', 'bytes_per_second'],
@@ -31,7 +31,7 @@ const progressColumns: ReadonlyMap<string, string> = new Map([
   ['updatedAt', 'updated_at'],
 ]);
 
-/** Tables with progress columns, mapped from Prisma names to SQL names. */
+/** Maps the Prisma models that have progress columns to their SQL table names. */
 const progressTables: ReadonlyMap<string, string> = new Map([
   ['ReplicationRun', 'replication_runs'],
   ['ReplicationStep', 'replication_steps'],

@@ -133,10 +133,10 @@ function matchesFilter(row: Readonly<Record<string, unknown>>, filter: RowFilter
 
 const whereSchema = z.looseObject({ AND: z.unknown().optional() });
 
-/** A restriction that Prisma can apply. An empty list of values matches no row. */
+/** A filter that limits a query to accessible rows. An empty `values` list matches no rows. */
 export type RowFilter = Exclude<TableScope, 'none'>;
 
-/** Adds a restriction to the `where` of a Prisma operation. */
+/** Adds a row filter to the `where` clause of a Prisma query. */
 function applyRowFilter<Args extends object>(args: Args, filter: RowFilter): Args {
   if (filter === 'all') return args;
   const requested = whereSchema.parse(Reflect.get(args, 'where') ?? {});

@@ -21,7 +21,7 @@ import { readTables, type Tables } from './sql/tables.ts';
 /** An open Template Hub database. */
 export interface Store {
   readonly prisma: PrismaClient;
-  /** Set if a standby is configured. See `preferStandby`. */
+  /** The client for reading from a PostgreSQL standby, if one is configured. See `preferStandby`. */
   readonly queries?: StandbyReader;
   readonly provider: DatabaseLocation['provider'];
   /** Table metadata for generating SQL. */
@@ -61,14 +61,14 @@ export interface OpenStoreOptions {
   readonly url: string;
   /** Base directory for a relative SQLite path. Defaults to the working directory. */
   readonly folder?: string;
-  /** If true, a missing SQLite file is an error. Otherwise an empty database is created. */
+  /** Whether to fail if the SQLite file is missing, instead of creating an empty database. */
   readonly mustExist?: boolean;
   /**
    * Encryption keys, with the current key first. Without keys, a SQLite store creates a key file next to the
    * database when needed, and a PostgreSQL store cannot save secrets.
    */
   readonly secretKeys?: readonly string[];
-  /** PostgreSQL only. The standby is connected in the background. */
+  /** Options for a PostgreSQL read standby. The connection is opened in the background. */
   readonly standby?: StandbyOptions;
   /** Cancels the initial connection to PostgreSQL. */
   readonly signal?: AbortSignal;
@@ -132,7 +132,10 @@ export async function openStore(options: OpenStoreOptions): Promise<Store> {
   };
 }
 
-/** Inserts and deletes a large row. A small row could fit into an existing page even if the disk is full. */
+/**
+ * Tests whether the database is writable. Uses a large row, because a small row could fit into an existing
+ * page even if the disk is full.
+ */
 async function probeWrite(prisma: PrismaClient): Promise<boolean> {
   const name = 'can it be written';
   const where = { name };

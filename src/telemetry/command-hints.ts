@@ -26,7 +26,7 @@ export const cliCommandNames = [
   'completion',
 ] as const;
 
-/** `ownCommand` is the command that the user types to run the CLI. Defaults to `hub`. */
+/** Options for command hints. `ownCommand` is the command that runs the CLI (default: `hub`). */
 export interface CommandHintOptions {
   readonly ownCommand?: string;
 }

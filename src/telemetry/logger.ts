@@ -16,15 +16,15 @@ export type { Logger } from 'pino';
 
 export interface LoggerOptions {
   readonly level: LevelWithSilent;
-  /** `auto` selects `pretty` on a terminal and `json` otherwise. */
+  /** The log format. `auto` selects `pretty` on a terminal and `json` otherwise. */
   readonly format: 'auto' | 'json' | 'pretty';
-  /** Defaults to stdout. */
+  /** The stream to write logs to. Defaults to stdout. */
   readonly output?: LogOutput;
   /** Maps an expected operational error to a `HubError`, which is logged without a stack trace. */
   readonly explain?: (error: unknown) => HubError | undefined;
 }
 
-/** A stream that may be a terminal. */
+/** A writable log destination, which may be a terminal. */
 export interface LogOutput extends NodeJS.WritableStream, CommandHintOptions {
   readonly isTTY?: boolean;
   /** Returns whether the terminal supports color, respecting NO_COLOR. */

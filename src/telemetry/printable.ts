@@ -12,7 +12,7 @@ export function toPrintable(text: string): string {
     .replaceAll(everyUnprintable, '');
 }
 
-/** Like `toPrintable`, but preserves newlines. */
+/** Makes untrusted text safe for a terminal while preserving its line breaks. */
 export function toPrintableLines(text: string): string {
   return text
     .split(/\r?\n/)

@@ -1,10 +1,7 @@
 /** The resources that a span concerns. Child spans inherit these values unless they override them. */
 export interface SpanSubject {
-  /** Run ID. */
   readonly run?: number;
-  /** Step ID. */
   readonly step?: number;
-  /** Cluster ID. */
   readonly cluster?: string;
   readonly vmid?: number | null;
   /** Proxmox task ID. */
@@ -17,13 +14,13 @@ export type SpanAttributes = Readonly<Record<string, string | number | undefined
 export interface SpanOptions {
   /** A low-cardinality operation name, without resource IDs. */
   readonly name: string;
-  /** SERVER for incoming requests, CLIENT for outgoing requests. Defaults to INTERNAL. */
+  /** The span kind: SERVER for incoming requests, CLIENT for outgoing ones, or INTERNAL (the default). */
   readonly kind?: 'SERVER' | 'CLIENT' | 'INTERNAL';
   readonly about?: SpanSubject;
   readonly details?: SpanAttributes;
   /** HTTP headers that carry the trace context of a remote parent span. */
   readonly headers?: Readonly<Record<string, unknown>>;
-  /** Starts a new trace instead of continuing the active one. */
+  /** Whether to start a new trace instead of continuing the active one. */
   readonly isRoot?: boolean;
 }
 
@@ -35,7 +32,7 @@ export type AnnotateSpan = (more: {
 
 /** A minimal tracing interface, implemented with OpenTelemetry. */
 export interface Tracing {
-  /** If false, callers can skip computing span attributes. */
+  /** Whether tracing is enabled. If not, callers can skip computing span attributes. */
   readonly isEnabled: boolean;
   /** Runs `work` in a span. Any span that `work` starts, even asynchronously, becomes a child span. */
   withSpan<Result>(span: SpanOptions, work: (annotate: AnnotateSpan) => Promise<Result>): Promise<Result>;

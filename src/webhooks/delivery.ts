@@ -25,11 +25,11 @@ export interface DeliveryContext {
   readonly logger: Log<'debug' | 'warn'>;
   /** Timeout per attempt. */
   readonly timeLimitMs: number;
-  /** How long a claim prevents other servers from sending a delivery. */
+  /** How long a server has the exclusive right to send a delivery after claiming it. */
   readonly claimMs: number;
 }
 
-/** Sends the deliveries that are due for a webhook, one at a time and oldest first. */
+/** Sends a webhook's due deliveries sequentially, oldest first. */
 export async function deliverInOrder(
   context: DeliveryContext,
   webhookId: number,
@@ -108,23 +108,23 @@ export interface DeliveryOutcome {
 }
 
 export interface DeliveryAttempt {
-  /** `secret` is the stored, encrypted value. */
+  /** The target webhook. `secret` is the stored, encrypted value. */
   readonly webhook: { readonly url: string; readonly secret: string };
   readonly vault: Pick<Vault, 'decrypt'>;
   readonly message: WebhookMessage;
   readonly send: WebhookTransport;
-  /** Epoch milliseconds. */
+  /** The current time in epoch milliseconds. */
   readonly now: number;
   readonly timeLimitMs: number;
   readonly signal: AbortSignal;
 }
 
-/** Receivers return 410 Gone to unsubscribe. */
+/** The HTTP status (410 Gone) that a receiver returns to unsubscribe. */
 const goneStatus = 410;
 
 /**
- * Signs and sends a message once. Rejects only with the signal's reason.
- * If the secret is not in `whsec_` format, its UTF-8 bytes are the signing key.
+ * Signs a message and makes one attempt to send it. Delivery failures are returned as an outcome; the promise
+ * rejects only if `signal` aborts. A secret without the `whsec_` format is used as a raw UTF-8 key.
  *
  * @see https://www.standardwebhooks.com
  */

@@ -6,7 +6,7 @@ export type WebhookErrorCode =
   | 'INVALID_INPUT'
   | 'WEBHOOK_NOT_FOUND';
 
-/** A rejected webhook operation. Nothing was changed, and the message contains no secret. */
+/** Thrown when a webhook operation is rejected. The message never contains a secret. */
 export class WebhookError extends HubError {
   declare readonly code: WebhookErrorCode;
   /** Path of the invalid input field, for example `['url']`. */

@@ -109,7 +109,7 @@ function isListed(list: string, kind: string): boolean {
   return list.split(',').includes(kind);
 }
 
-/** A change or event, and whether it matches the webhook's filter. */
+/** The ID of a template change or event, with a flag for whether the webhook subscribes to it. */
 interface SourceRow {
   readonly id: number;
   readonly matches: boolean;
@@ -121,7 +121,7 @@ export interface DeliverySource {
   readonly cursor: 'cursor' | 'eventCursor';
   /** Reads the next batch after the webhook's cursor. */
   readNext(database: Database, webhook: Webhook): Promise<readonly SourceRow[]>;
-  /** Returns the delivery columns that reference a row. */
+  /** Returns the foreign keys that link a delivery to the source row with the given ID. */
   toDeliveryKeys(id: number): { readonly changeId: number; readonly eventId: number };
 }
 
@@ -150,13 +150,13 @@ const eventSource: DeliverySource = {
   toDeliveryKeys: (eventId) => ({ changeId: 0, eventId }),
 };
 
-/** Changes are queued first, so that they arrive before the event that reports their run as finished. */
+/** Delivery sources in queueing order, so that a run's changes arrive before its "finished" event. */
 const deliverySources: readonly DeliverySource[] = [changeSource, eventSource];
 
 /**
- * Waits for concurrent writers of changes and events to commit. Call it first in a transaction. PostgreSQL
- * assigns IDs before the commit, so a cursor could otherwise skip a row. The lock also serializes its
- * callers. SQLite has a single writer and needs no lock.
+ * Locks the change and event tables, waiting for concurrent writers to commit. Must be the first call in a
+ * transaction. PostgreSQL assigns IDs before commit, so a cursor could otherwise skip a row. The lock also
+ * serializes callers. SQLite has a single writer and needs no lock.
  */
 export async function lockEventTables(database: Database, provider: Store['provider']): Promise<void> {
   if (provider === 'postgresql')

@@ -9,7 +9,7 @@ const standardPrefix = 'whsec_';
 /** Minimum key size required by the Standard Webhooks specification. */
 const minKeyBytes = 24;
 
-/** Returns the key of a Standard Webhooks secret (`whsec_<base64>`), or undefined for any other string. */
+/** Decodes the signing key from a `whsec_<base64>` secret. Returns undefined for other formats. */
 export function decodeStandardSecret(text: string): Buffer | undefined {
   const key = Buffer.from(text.slice(standardPrefix.length), 'base64');
   // Buffer ignores invalid characters, so compare with the re-encoded key.
@@ -48,7 +48,7 @@ export const createWebhookSchema = z.strictObject({
   clusterId: clusterId.nullable().default(null),
 });
 
-/** Omitted fields are left unchanged. */
+/** Schema for a webhook update. Omitted fields are left unchanged. */
 export const updateWebhookSchema = z
   .strictObject({ url, secret, kinds, events, clusterId: clusterId.nullable(), active: z.boolean() })
   .partial();
@@ -56,7 +56,7 @@ export const updateWebhookSchema = z
 export type CreateWebhookInput = z.input<typeof createWebhookSchema>;
 export type UpdateWebhookInput = z.input<typeof updateWebhookSchema>;
 
-/** @throws {WebhookError} `INVALID_INPUT` with the first validation issue. The message omits input values. */
+/** Validates webhook input. Throws `INVALID_INPUT` with a message that omits the rejected value. */
 export function parseWebhookInput<Schema extends z.ZodType>(
   schema: Schema,
   input: z.input<Schema>,

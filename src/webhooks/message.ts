@@ -20,7 +20,7 @@ export function createChangeMessage(delivery: DeliveryRef, change: TemplateChang
   });
 }
 
-/** Builds the message for a cluster, run or family event. */
+/** Builds the webhook message for an event, such as a finished run or an unreachable cluster. */
 export function createEventMessage(
   delivery: DeliveryRef,
   { id: databaseId, at, kind, clusterId, runId, outcome, code, message, family, version, channel }: HubEvent,

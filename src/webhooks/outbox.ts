@@ -25,16 +25,16 @@ export async function findDueWebhooks({ prisma }: Store, now: number): Promise<n
 
 export interface ClaimOptions {
   readonly webhookId: number;
-  /** Epoch milliseconds. */
+  /** The current time in epoch milliseconds. */
   readonly now: number;
-  /** Duration of the claim. Must exceed the timeout of an attempt. */
+  /** How long the delivery stays reserved for this server. Must exceed the request timeout. */
   readonly claimMs: number;
 }
 
 /**
- * Claims a webhook's oldest pending delivery for one attempt. Returns undefined if none exists, it is not
- * due, or another server holds it; later deliveries wait to preserve the order. A crashed server's claim
- * expires after `claimMs`.
+ * Claims a webhook's oldest pending delivery for one attempt. Returns undefined if nothing is pending, or if
+ * that delivery is not yet due or is claimed by another server. Later deliveries wait so that order is
+ * preserved. A crashed server's claim expires after `claimMs`.
  */
 export async function claimNextDelivery(
   { prisma }: Store,
@@ -57,8 +57,8 @@ export async function claimNextDelivery(
 }
 
 /**
- * Builds a filter that matches a delivery only if it has not been reclaimed and the webhook's URL and secret
- * are unchanged.
+ * Builds a Prisma filter that matches a delivery only while this server's claim is current and the webhook's
+ * URL and secret are unchanged.
  */
 export function whereClaimed({ id, attempts, webhook }: ClaimedDelivery): Prisma.WebhookDeliveryWhereInput {
   const { url, secret } = webhook;
@@ -81,7 +81,7 @@ export async function resetPendingDeliveries(database: Database, webhookId: numb
   });
 }
 
-/** Deactivates a webhook and marks its pending deliveries as failed. Call it in a transaction. */
+/** Deactivates a webhook and marks its pending deliveries as failed. Must run in a transaction. */
 export async function deactivateWebhook(database: Database, id: number, now: Date): Promise<void> {
   await database.webhook.updateMany({ where: { id }, data: { active: false } });
   await database.webhookDelivery.updateMany({
@@ -92,7 +92,7 @@ export async function deactivateWebhook(database: Database, id: number, now: Dat
 
 const deliveryRetentionMs = 30 * 24 * 60 * 60 * 1000;
 
-/** Deletes finished deliveries and events older than 30 days. Returns the number of deleted deliveries. */
+/** Deletes events and finished deliveries after 30 days. Returns the number of deliveries deleted. */
 export async function pruneDeliveries({ prisma }: Store, now: number): Promise<number> {
   const before = { lt: new Date(now - deliveryRetentionMs) };
   const { count } = await prisma.webhookDelivery.deleteMany({

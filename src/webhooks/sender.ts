@@ -10,9 +10,9 @@ import type { WebhookTransport } from './transport.ts';
 export interface WebhookIntervals {
   /** Interval between polls for changes and due deliveries. Default 2 s. */
   readonly pollMs?: number;
-  /** Timeout per attempt, including the response body. Default 10 s. */
+  /** Timeout for one delivery attempt, including reading the response. Defaults to 10 seconds. */
   readonly timeLimitMs?: number;
-  /** Duration of a delivery claim. Must exceed `timeLimitMs`. Default 30 s. */
+  /** How long a server reserves a delivery. Must exceed `timeLimitMs`. Defaults to 30 seconds. */
   readonly claimMs?: number;
 }
 
@@ -22,7 +22,7 @@ export interface WebhookSenderOptions {
   readonly random: Random;
   readonly logger: Log<'debug' | 'warn'>;
   readonly send: WebhookTransport;
-  /** Defaults to 12 attempts over about three hours, 5 s to 1 h apart. */
+  /** Retry policy for failed deliveries. Default: 12 attempts, 5 s to 1 h apart (about 3 h in all). */
   readonly retry?: WebhookRetryPolicy;
   readonly intervals?: WebhookIntervals;
 }

@@ -33,7 +33,7 @@ export interface WebhookServiceOptions {
 export interface WebhookService {
   /** Creates a webhook that receives future changes and events. */
   create(request: CreateWebhookRequest): Promise<Webhook>;
-  /** Updates the given fields. Events that occur while a webhook is inactive are never delivered. */
+  /** Updates a webhook. Reactivating a webhook does not deliver the events that it missed. */
   update(id: number, changes: UpdateWebhookInput): Promise<Webhook>;
   /** Deletes a webhook and its deliveries. @throws {WebhookError} `WEBHOOK_NOT_FOUND` */
   remove(id: number): Promise<void>;
@@ -55,7 +55,7 @@ export function createWebhookService(options: WebhookServiceOptions): WebhookSer
 }
 
 export interface CreateWebhookRequest extends CreateWebhookInput {
-  /** Repeating a request with the same key and input returns the existing webhook. */
+  /** Deduplication key. A request with the same key and input returns the existing webhook. */
   readonly idempotencyKey?: string;
 }
 
@@ -136,7 +136,7 @@ async function updateWebhook(
   });
 }
 
-/** Test messages time out sooner than regular deliveries, because a user is waiting. */
+/** Timeout for a test message. Shorter than the delivery timeout, because a user is waiting. */
 const testTimeoutMs = 5000;
 
 /** Sends one test message without retries, even if the webhook is inactive. */
@@ -165,7 +165,7 @@ async function requireWebhook(database: Database, id: number): Promise<Webhook> 
   return webhook;
 }
 
-/** @throws {WebhookError} `CLUSTER_NOT_FOUND` if the given cluster does not exist. */
+/** Throws `CLUSTER_NOT_FOUND` if the given cluster does not exist. */
 async function requireCluster(database: Database, clusterId: string | null | undefined): Promise<void> {
   if (clusterId === null || clusterId === undefined) return;
   const cluster = await database.cluster.findUnique({ where: { id: clusterId }, select: { id: true } });

@@ -22,7 +22,7 @@ export interface WebhookRequest {
  */
 export type WebhookTransport = (request: WebhookRequest) => Promise<{ readonly status: number }>;
 
-/** The response body is unused, so the connection is closed after this many bytes. */
+/** Maximum number of response bytes to read before closing the connection. */
 const maxResponseBytes = 64 * 1024;
 
 /** Resolves a host name to all of its addresses. */
@@ -41,8 +41,8 @@ class AddressNotAllowedError extends HubError {
 }
 
 /**
- * Creates a transport without redirects or retries. Each request opens a new connection to the address that
- * was just validated, which prevents DNS rebinding.
+ * Creates an HTTP transport that neither follows redirects nor retries. To prevent DNS rebinding, each
+ * request opens a new connection to an address that has been checked against `rule`.
  */
 export function createWebhookTransport(
   rule: AddressRule,

@@ -25,7 +25,7 @@ afterEach(async () => {
 
 const request = { caller: systemCaller, clientAddress: null, action: 'scanCluster', input: {} };
 
-it('aggregates repeated denials per minute and writes the pending counts when the log is flushed', async () => {
+it('the audit log merges identical denials within a minute into one entry with a count', async () => {
   const audit = createAuditLog({ store, clock, logger });
   const denial = { clientAddress: '10.0.0.9', action: 'GET /', code: 'UNAUTHENTICATED' };
   const deny = (times: number) => {
@@ -43,7 +43,7 @@ it('aggregates repeated denials per minute and writes the pending counts when th
   expect(rows.map((row) => row.count)).toEqual([4, 2]);
 });
 
-it('records a mutation that throws as FAILED and rethrows the error', async () => {
+it('the audit log records FAILED and rethrows the error when a mutation throws', async () => {
   const audit = createAuditLog({ store, clock, logger });
   const work = () => Promise.reject(new Error('a bug'));
   const toOutcome = (result: object) => ({
@@ -61,7 +61,7 @@ it.each([
   ['nobody', anonymousCaller],
   ['noisy', { ...anonymousCaller, name: 'noisy', tokenId: 1 }],
 ])(
-  'still records the denials of other callers individually while %s floods the audit log',
+  'a flood of denied requests from the caller "%s" does not hide the denials of other callers',
   async (actor, caller) => {
     const audit = createAuditLog({ store, clock, logger });
     for (let index = 0; index < 110; index += 1)

@@ -11,9 +11,9 @@ it.each([
   [{ name: 'root@pam', url: 'https://example.org/a' }, '{"name":"root@pam","url":"https://example.org/***"}'],
   [{ expiresAt: new Date(0) }, '{"expiresAt":"1970-01-01T00:00:00.000Z"}'],
   [undefined, 'null'],
-])('serializes %o as %s', (input, written) => expect(redactInput(input)).toBe(written));
+])('redactInput serializes the input %o as %s', (input, written) => expect(redactInput(input)).toBe(written));
 
-it('produces valid JSON of bounded length for input of any size', () => {
+it('redactInput produces valid JSON of bounded length for input of any size', () => {
   fc.assert(
     fc.property(fc.array(fc.dictionary(fc.string(), fc.string({ maxLength: 2000 }))), (input) => {
       const written = redactInput(input);
@@ -30,7 +30,7 @@ it('truncates the input only if it exceeds 4,000 characters', () => {
   expect(redactInput([...lines(7), 'y'.repeat(497)])).toMatch(/…"$/);
 });
 
-it('redacts secret keys at any depth', () => {
+it('redacts the values of secret fields at any nesting depth', () => {
   const key = fc.constantFrom('secret', 'newSecret', 'password', 'token', 'PASSPHRASE');
   fc.assert(
     fc.property(key, fc.array(fc.constantFrom('a', 'b'), { maxLength: 4 }), (name, path) => {

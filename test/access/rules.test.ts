@@ -20,7 +20,7 @@ import {
 } from '../../src/access/token.ts';
 import { getTableScope } from '../../src/store/sql/access-scope.ts';
 
-describe('token format', () => {
+describe('the token codec', () => {
   it('parses a formatted token back into its ID and secret', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 999_999_999 }), (id) => {
@@ -64,7 +64,7 @@ describe('validateToken', () => {
     ['rejects a revoked token', { revokedAt: new Date(5) }, [secret, 10], { denied: 'REVOKED' }],
     ['rejects a wrong secret', {}, ['c'.repeat(64), 10], { denied: 'UNKNOWN' }],
     [
-      'does not reveal revocation if the secret is wrong',
+      'reports a revoked token as unknown if the secret is wrong',
       { revokedAt: new Date(5) },
       ['c', 10],
       { denied: 'UNKNOWN' },
@@ -116,7 +116,7 @@ test.each([
   ['Webhook', ['clusterId'], 'none'],
   ['Lease', ['name'], 'none'],
 ])(
-  'determines which rows of the %s table a caller restricted to one cluster can read',
+  'getTableScope limits access to the %s table for a caller that is restricted to one cluster',
   (model, names, expected) => {
     const column = { name: '', type: 'String', isEnum: false, nullable: false };
     const table = { model, columns: new Map(names.map((name) => [name, column])) };

@@ -44,7 +44,7 @@ it('invalidates the cache when another process writes a token, but not on writes
   expect((await cache.read()).size).toBe(1);
 });
 
-it('detects that a token was revoked while an earlier read was in progress', async () => {
+it('the token cache detects a revocation that happens during an earlier read', async () => {
   const { row } = await createToken();
   const pending = cache.read();
   await createTokenService({ store: other, clock: systemClock }).revoke(row.id);

@@ -150,7 +150,7 @@ it('a reload writes the configuration to the database even if the file is unchan
   expect(await readState(hub)).toMatchObject({ clusters: before.clusters, families: [{}] });
 });
 
-it('restores configured clusters and families, and removes others ten minutes after their last server stops', async () => {
+it('config sync removes clusters and families that no server has listed for ten minutes, and restores listed clusters', async () => {
   const store = await openStore({ url: databaseUrl });
   const minute = 60_000;
   const now = Date.now();

@@ -90,7 +90,7 @@ const read = ({ store }: TemplateHub, id: string) =>
     },
   });
 
-it('uses only the first of two entries for the same cluster and reports the second as a duplicate', async () => {
+it('if two configuration entries point to the same cluster, the server uses the first and reports the second as a duplicate', async () => {
   const port = await startCluster();
   const proxy: TcpProxy = await startTcpProxy(port);
   const first = await boot(proxy.port, port);
@@ -125,7 +125,7 @@ it('uses only the first of two entries for the same cluster and reports the seco
   expect(countClones()).toEqual([2]);
 });
 
-it('replicates on two distinct clusters that have identical node names and addresses', async () => {
+it('two clusters with identical node names and addresses are not mistaken for duplicates', async () => {
   const both = await boot(await startCluster(), await startCluster());
   await settle(both);
   expect(countClones()).toEqual([2, 2]);

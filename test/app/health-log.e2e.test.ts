@@ -151,7 +151,7 @@ it('reports a cluster outage and its recovery once each', async () => {
   });
 });
 
-it('reports a changed certificate once', async () => {
+it('reports a changed cluster certificate only once across repeated scans', async () => {
   await boot({ tls: { mode: 'fingerprint', sha256: 'ab'.repeat(32) } });
   await expect.poll(events, longTimeout).toEqual(['CLUSTER_CERTIFICATE_CHANGED']);
   await scanMore();

@@ -53,7 +53,7 @@ describe('HealthLog', () => {
     ['UNREACHABLE', 'Cluster scan failed; keeping the last known state'],
     ['TLS_UNTRUSTED', 'Cluster certificate is not trusted; no requests will be sent'],
     ['UNAUTHENTICATED', 'Cluster authentication failed'],
-  ])('logs once when scans keep failing with %s, and once when they recover', async (code, message) => {
+  ])('logs one warning for repeated %s scan failures and one message on recovery', async (code, message) => {
     scan();
     for (let times = 0; times < 3; times += 1) {
       scan(code);
@@ -81,7 +81,7 @@ describe('HealthLog', () => {
     ]);
   });
 
-  it('logs once when runs keep failing, and once when they recover', () => {
+  it('logs one warning for repeated run failures and one message on recovery', () => {
     events.emit('run', { ...run, status: 'RUNNING', outcome: null });
     events.emit('run', { ...run, outcome: 'PARTIAL' });
     events.emit('run', { ...run, outcome: 'PARTIAL' });

@@ -49,7 +49,7 @@ test('every default Node option is allowed in NODE_OPTIONS', () => {
 });
 
 test.each(['--max-old-space-size=7168', '--max_old_space_size=7168'])(
-  '%s raises the heap limit',
+  'the Node option %s raises the heap limit of `hub serve`',
   (option) => {
     expect(JSON.parse(node(['hub', 'serve'], option).stdout)).toMatchObject({ heapGiB: 7 });
     expect(JSON.parse(node([option, 'hub', 'serve']).stdout)).toMatchObject({ heapGiB: 7 });

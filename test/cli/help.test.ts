@@ -14,13 +14,13 @@ function listCommandPaths(command: Command, before: readonly string[] = []): str
 
 const all = listCommandPaths(createProgram(createProcessContext()));
 
-describe('help', () => {
-  it('the help tests cover more than 40 commands', () => {
+describe('the CLI', () => {
+  it('has more than 40 commands', () => {
     expect(all.length).toBeGreaterThan(40);
   });
 
   it.each(all.map((args) => [args.join(' '), args] as const))(
-    'the help text of `hub %s` fits in 80 columns',
+    'fits the help text of `hub %s` in 80 columns',
     async (name, args) => {
       const { code, stdout, stderr } = await runHubInProcess([...args, '--help'], { folder: '/' });
       expect({ code, stderr }).toEqual({ code: 0, stderr: '' });

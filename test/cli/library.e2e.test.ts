@@ -48,7 +48,7 @@ it('the import example imports the legacy database', async () => {
   expect(await runExample(2)).toBe('{ clusters: 1, templates: 36, classes: 2, machines: 3 }');
 });
 
-it('every example is covered by a test', () => {
+it('every example in the library reference has a test', () => {
   expect(examples).toHaveLength(3);
 });
 

@@ -17,16 +17,16 @@ function hub(...args: string[]) {
 }
 
 describe('help', () => {
-  it('prints usage with --help', async () => {
+  it('`hub --help` prints the usage text', async () => {
     const { code, stdout } = await hub('--help');
     expect({ code, stdout }).toMatchObject({ code: 0, stdout: expect.stringMatching(/^Usage: hub/) });
   });
 
-  it('prints the package version with --version', async () => {
+  it('`hub --version` prints the package version', async () => {
     expect(await hub('--version')).toMatchObject({ code: 0, stdout: `${manifest.version}\n` });
   });
 
-  it('lists the top-level commands', async () => {
+  it('`hub --help` lists the top-level commands', async () => {
     const { stdout } = await hub('--help');
     const commands =
       'serve demo simulator migrate import scan template stats replicate class cluster webhook config completion';
@@ -34,7 +34,7 @@ describe('help', () => {
   });
 });
 
-describe('usage errors', () => {
+describe('the argument parser', () => {
   it.each([
     ['an unknown command', ['frob'], /unknown command 'frob'/],
     ['a subcommand without its parent', ['pause'], /unknown command 'pause'[^]*Try: hub replicate pause\n$/],
@@ -65,7 +65,7 @@ describe('config', () => {
     );
   });
 
-  it('names the invalid command-line option, not the environment variable that it overrides', async () => {
+  it('an error names the invalid command-line option, not the environment variable that it overrides', async () => {
     const { stderr } = await hub('serve', '--port', 'http', '--log-level', 'loud', '--clusters', 'none.json');
     expect(stderr).toMatch(/^ {2}--port: must be a port/m);
     expect(stderr).toMatch(/^ {2}--log-level: /m);
@@ -90,7 +90,7 @@ describe('config', () => {
     },
   );
 
-  it('prints errors as JSON with --json', async () => {
+  it('`hub config check --json` prints errors as JSON', async () => {
     const environment = { PORT: 'x' };
     const { stdout, stderr } = await runHub(['config', 'check', '--json'], {
       folder: temp.folder,
@@ -119,7 +119,7 @@ describe('config', () => {
   });
 });
 
-describe('completion', () => {
+describe('shell completion', () => {
   it('completes commands and options in bash', async () => {
     const { stdout } = await hub('completion', 'bash');
     expect(stdout).toContain('complete -o default -F _template_hub template-hub hub');

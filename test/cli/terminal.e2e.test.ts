@@ -87,8 +87,8 @@ const planLine = {
   warnings: [],
 };
 
-describe('with untrusted server responses, the CLI', () => {
-  it('prints no control characters in text or JSON output', async () => {
+describe('the CLI', () => {
+  it('prints no control characters from a server response in text or JSON output', async () => {
     const cluster = {
       clusterId: 'lab',
       errorCode: null,
@@ -130,7 +130,7 @@ describe('with untrusted server responses, the CLI', () => {
     }
   });
 
-  it('reports the fields that a response is missing', async () => {
+  it('reports which fields are missing from a server response', async () => {
     const server = await startStubServer({
       data: { replicate: { plans: [{ clusterId: 'lab' }], userErrors: [] } },
     });
@@ -143,7 +143,7 @@ describe('with untrusted server responses, the CLI', () => {
     }
   });
 
-  it('strips escape sequences from error messages', async () => {
+  it('strips escape sequences from server error messages', async () => {
     const server = await startStubServer({ errors: [{ message: `no ${evil}`, extensions: { code: 'X' } }] });
     try {
       const { stderr } = await runAgainst(server, 'replicate', 'plan');

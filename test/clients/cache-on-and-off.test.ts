@@ -88,7 +88,7 @@ async function compareAll(): Promise<number> {
   return cacheable;
 }
 
-describe('response cache transparency', () => {
+describe('the server', () => {
   test(
     'returns the same REST and GraphQL responses with and without the cache',
     { timeout: 120_000 },

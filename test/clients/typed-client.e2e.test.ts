@@ -30,7 +30,7 @@ test('the example client type-checks against the schema', async () => {
   expect(await checkTypes(example)).toBe('');
 });
 
-test('fails to compile code with unknown fields or wrong variable and result types', async () => {
+test('client code with unknown fields or wrong types fails to compile', async () => {
   const folder = mkdtempSync(join(example, 'generated', 'wrong-'));
   const program = `import { createHubClient, graphql } from '../../hub-client.ts';
 const client = createHubClient({ url: '' });
@@ -47,7 +47,7 @@ await client.request(stats, { clusterId: 5 });
   expect([...found.matchAll(/wrong\.ts\((\d+),/g)].map(([, line]) => line)).toEqual(['4', '5', '6']);
 });
 
-test('prints the templates, the replication plan and the run progress', async () => {
+test('the example client prints the templates, the replication plan and the run progress', async () => {
   const { databaseId, id } = await hub.startRun();
   await hub.replicator.advance(databaseId);
   await hub.replicator.finish(databaseId, 'SUCCEEDED');
@@ -58,7 +58,7 @@ test('prints the templates, the replication plan and the run progress', async ()
   expect(lines.at(-1)).toBe('FINISHED 1 of 2 SUCCEEDED');
 });
 
-test('prints the error if replication cannot be planned', async () => {
+test('the example client prints an error if replication cannot be planned', async () => {
   const offline = await startHubWithRuns({ services: {} });
   const { stdout } = await execute(process.execPath, [join(example, 'main.ts'), offline.url]);
   await offline.close();

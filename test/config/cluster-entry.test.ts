@@ -35,7 +35,7 @@ function findIssues(environment: Record<string, string> = {}): string {
   return '';
 }
 
-describe('host settings', () => {
+describe('the cluster entry parser', () => {
   it.each([
     [{ host: '[::1]' }, '::1', 8006],
     [{ host: '::1' }, '::1', 8006],
@@ -96,8 +96,8 @@ describe('host settings', () => {
   });
 });
 
-describe('clusters', () => {
-  it('two clusters can use the same host with different ports', () => {
+describe('loadConfig', () => {
+  it('accepts two clusters on the same host with different ports', () => {
     write([
       { id: 'one', token, host: 'pve1:8006' },
       { id: 'two', token, host: 'pve1:8007' },
@@ -105,7 +105,7 @@ describe('clusters', () => {
     expect(load().clusters.map(({ port }) => port)).toEqual([8006, 8007]);
   });
 
-  it('two clusters cannot use the same endpoint, even if it is written differently', () => {
+  it('rejects two clusters with the same endpoint, even if the endpoint is written differently', () => {
     write([
       { id: 'one', token, host: 'PVE1' },
       { id: 'two', token, host: ['pve2', 'pve1:8006'] },
@@ -127,7 +127,7 @@ it('normalizes a fingerprint or a list of fingerprints', () => {
   expect(load().clusters[0]?.tls).toEqual({ mode: 'fingerprint', sha256: one });
 });
 
-describe('validation', () => {
+describe('configuration validation', () => {
   it('reports unknown keys, invalid values and duplicates together', () => {
     write([
       { id: 'lab', hots: 'pve1', host: 'https://pve1', token, fingerprnt: 'ab' },

@@ -54,7 +54,7 @@ it.each([
   ['trailing text', 'lab.json', '[{"id": "a", "password": "x"}] hunter2', 'is not valid JSON'],
   ['the password as a key', 'lab.yaml', '- id: a\n  hunter2: x\n', 'key number 2 is not recognized'],
   ['the password as a key, twice', 'lab.yaml', '- id: a\n  hunter2: x\n  hunter2: y\n', 'is duplicated'],
-  ['a list', 'lab.json', '[{"id": "a", "password": ["hunter2"]}]', '[0].password'],
+  ['the password in a list', 'lab.json', '[{"id": "a", "password": ["hunter2"]}]', '[0].password'],
   ['the password as a path', 'lab.json', '[{"id": "a", "ca_file": "hunter2"}]', '[0].ca_file: ENOENT'],
   [
     'the password in the policy',

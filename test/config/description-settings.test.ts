@@ -15,7 +15,7 @@ function describeWith(environment: Record<string, string>): Record<string, strin
   return Object.fromEntries(settings.map(({ name, value }) => [name, value]));
 }
 
-test('lists every setting except CLUSTERS_FILE', () => {
+test('describeSettings lists every setting except CLUSTERS_FILE', () => {
   const shown = describeWith({});
   expect(Object.keys(shown)).toEqual(settingNames.filter((name) => name !== 'CLUSTERS_FILE').toSorted());
   expect(shown).toMatchObject({

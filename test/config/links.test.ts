@@ -46,7 +46,7 @@ test('a link inherits the endpoints and fingerprint of its target cluster', () =
   expect(load(undefined)).toEqual([]);
 });
 
-test('expands a single storage name to a wildcard mapping and reads the token from the environment', () => {
+test('a link can specify a single target storage and take its token from the environment', () => {
   const { token, ...bare } = link;
   const written = {
     ...bare,

@@ -83,7 +83,7 @@ describe('loadConfig with an empty environment', () => {
   });
 });
 
-describe('loading the clusters file', () => {
+describe('the clusters file loader', () => {
   it('accepts entries in the legacy format', () => {
     writeClusters([legacy]);
     const config = load({});
@@ -141,7 +141,7 @@ describe('loading the clusters file', () => {
   });
 });
 
-describe('loading a cluster from environment variables', () => {
+describe('loadConfig with PVE_* variables', () => {
   const environment = { PVE_HOST: '10.0.0.9', PVE_ADMIN_USER: 'root@pam', PVE_ADMIN_PASS: 'pw' };
 
   it.each([
@@ -149,11 +149,11 @@ describe('loading a cluster from environment variables', () => {
     ['1', 'system'],
     ['yes', 'system'],
     ['false', 'insecure'],
-  ])('reads PVE_VERIFY=%s as %s', (PVE_VERIFY, mode) => {
+  ])('maps PVE_VERIFY=%s to the TLS mode "%s"', (PVE_VERIFY, mode) => {
     expect(load({ ...environment, PVE_VERIFY }).clusters[0]?.tls.mode).toBe(mode);
   });
 
-  it('defaults to the ID cluster1 with certificate verification enabled', () => {
+  it('defaults the cluster ID to "cluster1" and enables certificate verification', () => {
     expect(load(environment).clusters).toMatchObject([
       {
         id: 'cluster1',
@@ -178,7 +178,7 @@ describe('loading a cluster from environment variables', () => {
   });
 });
 
-describe('validation', () => {
+describe('configuration validation', () => {
   it('reports issues in the environment and all cluster entries together', () => {
     writeClusters([
       { id: 'a b', host: '10.0.0.1:/x', user: 'root@pam', password: 'x' },

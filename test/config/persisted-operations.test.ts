@@ -17,7 +17,7 @@ function load(environment: Record<string, string>) {
 }
 
 describe('PERSISTED_OPERATIONS', () => {
-  it('loads a file that maps IDs to documents', () => {
+  it('names a file that maps operation IDs to GraphQL documents', () => {
     writeFileSync(join(folder, 'operations.json'), JSON.stringify({ Stats: '{ stats { totalTemplates } }' }));
     const config = load({ PERSISTED_OPERATIONS: 'operations.json', PERSISTED_ONLY: 'true' });
     expect(config.persistedOperations).toEqual({
@@ -30,7 +30,7 @@ describe('PERSISTED_OPERATIONS', () => {
     expect(load({}).persistedOperations).toBeUndefined();
   });
 
-  it('rejects a malformed or missing file', () => {
+  it('must point to an existing, well-formed file', () => {
     writeFileSync(join(folder, 'operations.json'), '["{ a }"]');
     expect(() => load({ PERSISTED_OPERATIONS: 'operations.json' })).toThrow(
       /JSON object that maps IDs to documents/,

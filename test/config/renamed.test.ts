@@ -43,7 +43,7 @@ test.each([
   );
 });
 
-test('rejects a systemd credential that has an old name', () => {
+test('rejects a systemd credential that uses the old name of a renamed setting', () => {
   writeFileSync(join(folder, 'secret_key_former'), 'key');
   expect(() => load({ environment: { CREDENTIALS_DIRECTORY: folder } })).toThrow('SECRET_KEY_PREVIOUS');
 });

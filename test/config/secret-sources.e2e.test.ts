@@ -26,7 +26,7 @@ function load(environment: Record<string, string>) {
   return loadConfig({ environment, folder });
 }
 
-describe('secret sources', () => {
+describe('the secret loader', () => {
   it.each([
     ['from its variable', () => ({ API_TOKEN: token })],
     ['from a file, without the trailing newline', () => ({ API_TOKEN_FILE: write('token', `${token}\r\n`) })],
@@ -59,7 +59,7 @@ it('commands that need only the database read DATABASE_URL_FILE unless --databas
   expect(stdout).toMatch(/^databaseUrl +file:\.\/given\.db$/m);
 });
 
-it('redacts the standby password and ignores the standby if --database is passed', async () => {
+it('`hub config print` redacts the password in the standby URL, and omits that URL with --database', async () => {
   const environment = {
     DATABASE_URL: 'postgresql://db/hub',
     DATABASE_READ_URL_FILE: write('standby', 'postgresql://hub:hunter2@standby/hub\n'),
@@ -127,7 +127,7 @@ it.each([
     () => ({ API_TOKEN_FILE: write('weak', 'weak-secret') }),
     /API_TOKEN: is too weak/,
   ],
-])('rejects %s without leaking the secret', (_name, createEnvironment, message) => {
+])('reports an error without leaking the secret when given %s', (_name, createEnvironment, message) => {
   const environment = createEnvironment();
   expect(() => load(environment)).toThrow(message);
   expect(() => load(environment)).not.toThrow(/weak-secret|a-token-of/);

@@ -33,8 +33,8 @@ function findIssues(environment: Record<string, string>): string[] {
   return [];
 }
 
-describe('server TLS', () => {
-  it('loads the certificate and private key', () => {
+describe('loadConfig', () => {
+  it("loads the server's TLS certificate and private key", () => {
     const { certificate } = load({ TLS_CERT_FILE: 'cert.pem', TLS_KEY_FILE: 'key.pem' });
     expect(certificate?.cert).toContain('BEGIN CERTIFICATE');
     expect(certificate?.key.reveal()).toContain('PRIVATE KEY');
@@ -51,7 +51,7 @@ describe('server TLS', () => {
     expect(config.warnings).toHaveLength(openFiles.length);
   });
 
-  it('is disabled by default', () => {
+  it('disables server TLS by default', () => {
     expect(load({}).certificate).toBeUndefined();
   });
 
@@ -78,7 +78,7 @@ describe('server TLS', () => {
       { TLS_CERT_FILE: 'none.pem', TLS_KEY_FILE: 'key.pem' },
       'TLS_CERT_FILE ENOENT',
     ],
-  ])('rejects a configuration without %s', (_name, environment, issue) => {
+  ])('rejects TLS settings without %s', (_name, environment, issue) => {
     const issues = findIssues(environment);
     expect(issues).toEqual([expect.stringContaining(issue)]);
     expect(issues.join()).not.toContain('secret-text');

@@ -40,7 +40,7 @@ const pathSettings: readonly (readonly [string, () => Record<string, string>])[]
   ],
 ];
 
-describe.each(pathSettings)('reading the file named by %s', (_name, name) => {
+describe.each(pathSettings)('the file loader for the %s setting', (_name, name) => {
   it('rejects a FIFO without blocking', () => {
     spawnSync('mkfifo', [join(folder, 'named')]);
     expect(loadErrors(name())).toContain('is a pipe, socket or device');

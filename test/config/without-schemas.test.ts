@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { loadConfig } from '../../src/config/loader.ts';
 
-test('preserves replication policies, families and link rules if no schemas are passed', () => {
+test('loadConfig returns policies, families and link rules unchanged if it is given no validation schemas', () => {
   const folder = mkdtempSync(join(tmpdir(), 'hub-config-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const token = 'hub@pve!hub=1';

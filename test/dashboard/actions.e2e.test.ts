@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
-describe('dashboard actions', { timeout: 120_000 }, () => {
+describe('the dashboard', { timeout: 120_000 }, () => {
   let dashboard: Dashboard;
   let page: Page;
   let receiver: Server;

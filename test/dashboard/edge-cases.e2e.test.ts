@@ -20,7 +20,7 @@ describe('the dashboard with large clusters and unusual names', { timeout: 120_0
   const go = (path: string) => page.goto(`${dashboard.url}${path}`);
   const title = () => page.locator('main h1').first().innerText();
 
-  test('shows compact cells for 40 nodes and an expandable summary for 70 nodes', async () => {
+  test('shows compact cells for a 40-node cluster and an expandable summary for a 70-node cluster', async () => {
     await expect.poll(() => page.locator('[aria-label=middle] tbody [data-cell]').count()).toBe(80);
     const wide = page.locator('[aria-label=wide] tbody tr').first();
     await expect.poll(() => wide.innerText()).toContain('69');
@@ -88,7 +88,7 @@ describe('the dashboard with large clusters and unusual names', { timeout: 120_0
     expect(dashboard.violations).toEqual([]));
 });
 
-describe('a matrix taller than the viewport', { timeout: 60_000 }, () => {
+describe('a template matrix that is taller than the viewport', { timeout: 60_000 }, () => {
   test('renders cells only for rows that are visible or have keyboard focus', async () => {
     const guests = Array.from({ length: 90 }, (_, index) =>
       buildTemplate(9000 + index, 'pve1', { storage: 'data', bytes: 2 ** 30 }),

@@ -29,7 +29,7 @@ describe('family page', { timeout: 120_000 }, () => {
     return { status: response.status, text: (await response.text()).trim() };
   };
 
-  test('promotes a version so that the channel resolves to it', async () => {
+  test('promotes a version to the stable channel and shows the reason in the channel history', async () => {
     await page.getByRole('link', { name: 'linux' }).click();
     await version('9000 in alpha').getByText('Ready', { exact: true }).waitFor({ timeout: 60_000 });
     expect(await resolveChannel('stable')).toMatchObject({ status: 404 });
@@ -55,7 +55,7 @@ describe('family page', { timeout: 120_000 }, () => {
     await version('9000 in alpha').getByText('candidate').waitFor({ timeout: 5000 });
   });
 
-  test('revokes a version so that the channel no longer serves it', async () => {
+  test('revokes a version, after which its channel returns HTTP 410', async () => {
     await version('9000 in alpha').getByRole('button', { name: 'Revoke' }).click();
     await sheet().getByLabel('Reason').fill('a key was left in it');
     await sheet().getByRole('button', { name: 'Revoke' }).click();

@@ -5,7 +5,7 @@ import { worldSchema } from '../../src/simulator/world/schema.ts';
 import { northToSouth, readSites } from '../features/links/support/two-sites.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
-describe('a link between clusters', { timeout: 60_000 }, () => {
+describe('the cluster page', { timeout: 60_000 }, () => {
   let dashboard: Dashboard;
   beforeAll(async () => {
     const link = northToSouth();
@@ -19,7 +19,7 @@ describe('a link between clusters', { timeout: 60_000 }, () => {
   });
   afterAll(() => dashboard.close());
 
-  test('appears on both cluster pages, and its preview reports an unusable target', async () => {
+  test('lists incoming and outgoing links, and shows a connection error in the transfer preview', async () => {
     const page = await dashboard.open('/clusters/south');
     const row = page.getByRole('table', { name: 'Links to other clusters' }).getByRole('row').last();
     await expect.poll(() => row.innerText()).toContain('All originals');

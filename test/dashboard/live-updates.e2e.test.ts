@@ -25,7 +25,7 @@ describe('the live dashboard', { timeout: 120_000 }, () => {
     await page.context().close();
   });
 
-  test('falls back to polling if the stream is blocked', async () => {
+  test('falls back to polling if the event stream is blocked', async () => {
     const page = await dashboard.open('/clusters');
     const context = page.context();
     // Playwright cannot intercept shared worker requests, so force a dedicated worker per tab.

@@ -110,7 +110,7 @@ describe('Dockerfile', () => {
     expect(find('VOLUME')).toEqual(['/data']);
   });
 
-  it('passes the health check only if /livez returns 200', async () => {
+  it('defines a health check that passes only if /livez returns 200', async () => {
     const args = z
       .array(z.string())
       .parse(JSON.parse(/CMD (\[.*\])/.exec(find('HEALTHCHECK')[0] ?? '')?.[1] ?? ''));
@@ -186,19 +186,22 @@ describe('template-hub.service', () => {
   });
 });
 
-describe('proxies', () => {
+describe('the example proxy configuration', () => {
   const { port } = loadConfig({ environment: { CLUSTERS_FILE: clustersFile }, folder });
 
   it.each([
     ['Caddyfile', `reverse_proxy 127.0.0.1:${port}`, 'flush_interval -1'],
     ['nginx.conf', `proxy_pass http://127.0.0.1:${port};`, 'proxy_buffering off;'],
-  ])('%s disables response buffering and documents a valid TRUST_PROXY value', (name, target, unbuffered) => {
-    const text = read(name);
-    const lines = text.split('\n').map((line) => line.trim());
-    expect(lines.some((line) => line.startsWith(target))).toBe(true);
-    expect(lines).toContain(unbuffered);
-    expect(text.match(/\{/g)).toHaveLength(text.match(/\}/g)?.length ?? 0);
-    const [, proxy = ''] = /TRUST_PROXY=(\S+)/.exec(text) ?? [];
-    expectSettings({ TRUST_PROXY: proxy });
-  });
+  ])(
+    'in %s disables response buffering and documents a valid TRUST_PROXY value',
+    (name, target, unbuffered) => {
+      const text = read(name);
+      const lines = text.split('\n').map((line) => line.trim());
+      expect(lines.some((line) => line.startsWith(target))).toBe(true);
+      expect(lines).toContain(unbuffered);
+      expect(text.match(/\{/g)).toHaveLength(text.match(/\}/g)?.length ?? 0);
+      const [, proxy = ''] = /TRUST_PROXY=(\S+)/.exec(text) ?? [];
+      expectSettings({ TRUST_PROXY: proxy });
+    },
+  );
 });

@@ -68,53 +68,57 @@ describe('deploying a class to nodes that lack a bridge or snippet', { timeout: 
   });
 });
 
-describe('deploying an original that Proxmox cannot clone or migrate', { timeout: 90_000 }, () => {
-  const usb = (cluster: WorldCluster): WorldCluster => ({
-    ...cluster,
-    guests: cluster.guests.map((guest) => ({
-      ...guest,
-      config: { ...guest.config, usb0: 'host=1234:5678' },
-    })),
-  });
-
-  it.each([
-    ['a mapped device without Mapping.Use', 'fg', undefined, /lacks Mapping\.Use on \/mapping\/pci\/gpu/],
-    ['a host device', 'prot', usb, /Template 9000 uses a local device of node pve1 \(usb0\)/],
-    ['an ISO image on a removed storage', 'h', undefined, /template 9000: CD drive \w+ contains/],
-  ] as const)('rejects %s before cloning', async (_title, world, change, reason) => {
-    field = await openField(world, { change });
-    await openClass(9000);
-    for (const more of [['--dry-run'], []]) {
-      const { code, stderr } = await field.hub('class', 'deploy', '1', ...more);
-      expect(stderr).toMatch(reason);
-      expect(code).toBe(1);
-    }
-    expect(field.state().tasks).toEqual([]);
-    expect(await field.hubJson('class', 'show', '1')).toMatchObject({ state: 'DRAFT' });
-  });
-
-  it("uses the original's own node and rejects other nodes if migration is impossible", async () => {
-    field = await openField('prot', {
-      change: (cluster) => ({
-        ...cluster,
-        guests: cluster.guests.map((guest) => ({
-          ...guest,
-          config: { ...guest.config, serial0: '/dev/ttyS0' },
-        })),
-      }),
+describe(
+  'class deployment from an original that Proxmox cannot clone or migrate',
+  { timeout: 90_000 },
+  () => {
+    const usb = (cluster: WorldCluster): WorldCluster => ({
+      ...cluster,
+      guests: cluster.guests.map((guest) => ({
+        ...guest,
+        config: { ...guest.config, usb0: 'host=1234:5678' },
+      })),
     });
-    await openClass(9000);
-    expect((await field.hub('class', 'deploy', '1')).code).toBe(0);
-    expect(students()).toMatchObject([{ node: 'pve1' }, { node: 'pve1' }]);
-    const far = ['--cluster', 'lab', '--source', '9000', '--students', '1', '--node', 'pve2'];
-    await field.hub('class', 'create', 'Far', ...far);
-    const { code, stderr } = await field.hub('class', 'deploy', '2');
-    expect(stderr).toMatch(
-      /cannot use node pve2: Template 9000 uses a local device of node pve1 \(serial0\)/,
-    );
-    expect(code).toBe(1);
-  });
-});
+
+    it.each([
+      ['a mapped device without Mapping.Use', 'fg', undefined, /lacks Mapping\.Use on \/mapping\/pci\/gpu/],
+      ['a host device', 'prot', usb, /Template 9000 uses a local device of node pve1 \(usb0\)/],
+      ['an ISO image on a removed storage', 'h', undefined, /template 9000: CD drive \w+ contains/],
+    ] as const)('fails before cloning if the original has %s', async (_title, world, change, reason) => {
+      field = await openField(world, { change });
+      await openClass(9000);
+      for (const more of [['--dry-run'], []]) {
+        const { code, stderr } = await field.hub('class', 'deploy', '1', ...more);
+        expect(stderr).toMatch(reason);
+        expect(code).toBe(1);
+      }
+      expect(field.state().tasks).toEqual([]);
+      expect(await field.hubJson('class', 'show', '1')).toMatchObject({ state: 'DRAFT' });
+    });
+
+    it("uses the original's own node and rejects other nodes if migration is impossible", async () => {
+      field = await openField('prot', {
+        change: (cluster) => ({
+          ...cluster,
+          guests: cluster.guests.map((guest) => ({
+            ...guest,
+            config: { ...guest.config, serial0: '/dev/ttyS0' },
+          })),
+        }),
+      });
+      await openClass(9000);
+      expect((await field.hub('class', 'deploy', '1')).code).toBe(0);
+      expect(students()).toMatchObject([{ node: 'pve1' }, { node: 'pve1' }]);
+      const far = ['--cluster', 'lab', '--source', '9000', '--students', '1', '--node', 'pve2'];
+      await field.hub('class', 'create', 'Far', ...far);
+      const { code, stderr } = await field.hub('class', 'deploy', '2');
+      expect(stderr).toMatch(
+        /cannot use node pve2: Template 9000 uses a local device of node pve1 \(serial0\)/,
+      );
+      expect(code).toBe(1);
+    });
+  },
+);
 
 describe('an original without a disk', { timeout: 60_000 }, () => {
   it('is deployed with a warning', async () => {

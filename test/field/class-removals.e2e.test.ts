@@ -141,7 +141,7 @@ describe('an HA-managed VM', { timeout: 120_000 }, () => {
 });
 
 describe('protected class guests', { timeout: 120_000 }, () => {
-  it('a student VM survives reset and deletion and is listed as kept in every plan', async () => {
+  it('a protected student VM survives a reset and class deletion, and every plan lists the VM as kept', async () => {
     const old = await openClass('prot');
     await run(old, { protection: '1' });
     const kept = new RegExp(`^  keep +${old} Rust-1 on pve\\d: PROTECTED: .*--protection 0`, 'm');

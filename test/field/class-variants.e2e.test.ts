@@ -65,7 +65,7 @@ function allow(vmid: number): Promise<void> {
 
 const show = () => field.hubJson('class', 'show', '1');
 
-describe.each(kinds)('blocked removal of a class $kind', { timeout: 120_000 }, (kind) => {
+describe.each(kinds)('class cleanup (guest type: $kind)', { timeout: 120_000 }, (kind) => {
   it('keeps a protected guest until protection is disabled', async () => {
     const old = await openClass('prot', kind);
     await change(old, { protection: '1' });
@@ -96,7 +96,7 @@ describe.each(kinds)('blocked removal of a class $kind', { timeout: 120_000 }, (
     expect(await show()).toMatchObject({ state: 'READY', pendingRemovals: [] });
   });
 
-  it('removes a locked guest in the first run after the backup', async () => {
+  it('removes a guest that a backup had locked in the first run after the lock is released', async () => {
     const old = await openClass('prot', kind);
     await change(old, { lock: 'backup' });
     expect((await field.hub('class', 'reset', '1', '1', '--yes')).code).toBe(1);

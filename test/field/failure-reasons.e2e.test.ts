@@ -50,13 +50,13 @@ describe('error reporting for a failed migration', { timeout: 120_000 }, () => {
       'STORAGE_FULL',
     ],
     ['an unrecognized error', 'the moon is in the wrong house', 'MIGRATION_ABORTED'],
-  ])('classifies %s: %s', async (_, message, code) => {
+  ])('assigns the matching error code to %s (Proxmox message: %s)', async (_, message, code) => {
     const { run } = await runWith({ kind: 'migration-breaks', when: 'early', message });
     expect(run).toMatchObject({ errorCode: code, errorMessage: `The migration on pve1 failed: ${message}` });
   });
 });
 
-describe('error reporting for other failed tasks', { timeout: 120_000 }, () => {
+describe('error reporting for failed clone and conversion tasks', { timeout: 120_000 }, () => {
   it('detects a full storage from the log of a failed clone', async () => {
     const { run } = await runWith({ kind: 'copy-fails' });
     expect(run.errorCode).toBe('STORAGE_FULL');

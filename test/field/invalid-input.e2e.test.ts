@@ -64,8 +64,8 @@ describe('the "replicate plan" and "replicate run" commands', () => {
   });
 });
 
-describe('a node that has never been online', () => {
-  it('does not cause its guests to be rejected as non-templates', async () => {
+describe('the "replicate plan" command', () => {
+  it('accepts the VMID of a template on a node that has never been online', async () => {
     const off = nodeSchema.parse({ name: 'pve3', ip: '10.0.0.13', online: false });
     const lab = await openField('prot', {
       change: (cluster) => ({ ...cluster, nodes: [...cluster.nodes, off] }),

@@ -59,7 +59,7 @@ describe('an account that cannot see any guests', { timeout: 60_000 }, () => {
     },
   );
 
-  it('causes every command to fail in the unmodified simulator world "n2"', async () => {
+  it('causes the scan, plan and run commands to exit with code 1 (fixture "n2")', async () => {
     const { codes } = await tryAll(await open('n2'));
     expect(codes).toEqual([1, 1, 1]);
   });
@@ -102,14 +102,14 @@ describe('an account that cannot see any guests', { timeout: 60_000 }, () => {
 describe('an account with all required privileges', () => {
   const full = grantToken({ path: '/', role: 'TemplateHub' });
 
-  it('works with an empty cluster', async () => {
+  it('can scan and replicate an empty cluster without errors', async () => {
     const lab = await open('n', { change: (cluster) => full({ ...cluster, guests: [] }) });
     const { scan, plan, run } = await tryAll(lab);
     expect([scan.code, plan.code, run.code]).toEqual([0, 0, 0]);
     expect(await lab.hubJson('cluster', 'list')).toMatchObject([{ lastErrorCode: null }]);
   });
 
-  it('works with a cluster that has only containers', async () => {
+  it('can scan and replicate a cluster that has only containers', async () => {
     const container = {
       vmid: 9100,
       type: 'lxc' as const,

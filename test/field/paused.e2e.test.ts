@@ -14,7 +14,7 @@ beforeAll(async () => {
 });
 afterAll(() => field.close());
 
-describe('on a paused cluster,', () => {
+describe('on a paused cluster', () => {
   it('the "replicate run" command reports the pause and leaves the run queued when --timeout expires', async () => {
     await field.hub('replicate', 'pause', 'lab');
     const { code, stdout, stderr } = await field.hub('replicate', 'run', '--timeout', '5s');

@@ -71,7 +71,7 @@ async function listSteps({ hubJson }: Field, run: number) {
   return stepsSchema.parse(await hubJson('replicate', 'status', String(run))).steps;
 }
 
-describe('disk format conversion', () => {
+describe('replication between different storage types', () => {
   it('converts a qcow2 disk to raw for an LVM-thin target exactly once', async () => {
     const lab = await open('r4b');
     expect(await runThrice(lab)).toEqual([0, 0, 0]);
@@ -92,7 +92,7 @@ describe('disk format conversion', () => {
   });
 });
 
-describe('replicating templates that depend on host resources', () => {
+describe('replication of templates that depend on host resources', () => {
   it('keeps a hook script in the replica and warns that the target node lacks the script', async () => {
     const lab = await open('c');
     const [line] = await plan(lab);
@@ -112,7 +112,7 @@ describe('replicating templates that depend on host resources', () => {
     ['g', 'PRIVILEGE_MISSING', 'Sys.Console on /'],
     ['h', 'SOURCE_ISO_LOST', 'sata0'],
   ])(
-    'blocks the template in simulator world %s with reason %s and never clones it',
+    'blocks a template that Proxmox would reject and never clones it (fixture: %s, reason: %s)',
     async (world, code, expected) => {
       const lab = await open(world);
       expect(await plan(lab)).toMatchObject([
@@ -127,7 +127,7 @@ describe('replicating templates that depend on host resources', () => {
     ['f2', /Template 9000 uses a local device of node pve1 \(serial0\)/],
     ['fg', /Mapping\.Use missing on \/mapping\/pci\/gpu.*template 9000 with its hostpci0/],
     ['g', /Sys\.Console missing on \/: .*template 9000 with its sata0/],
-  ])('shows the blocker in the "doctor" output for simulator world %s', async (world, expected) => {
+  ])('is reported as blocked by the "doctor" command (fixture: %s)', async (world, expected) => {
     const lab = await open(world);
     const { stdout } = await lab.hub('doctor');
     expect(stdout).toMatch(expected);
@@ -172,7 +172,7 @@ describe('replicating templates that depend on host resources', () => {
   });
 });
 
-describe('planning with storage and name conflicts', () => {
+describe('the replication planner', () => {
   it('skips a VMID that has a leftover volume and reports the volume once', async () => {
     const lab = await open('b', {
       change: (cluster) => ({

@@ -48,7 +48,7 @@ describe('an account restricted to a pool', () => {
     expect((await lab.hub('replicate', 'plan')).stdout).toContain('everything is synced');
   });
 
-  it('is blocked by a missing privilege if the policy has no pool', async () => {
+  it('cannot create replicas if the policy specifies no pool', async () => {
     const lab = await open('n', { change: limitToPool });
     const reason = expect.stringMatching(
       /VM\.Allocate is missing on \/vms\. .* change the policy to use a pool/,
@@ -59,7 +59,7 @@ describe('an account restricted to a pool', () => {
     expect(stdout).toMatch(/✗ +privileges .*VM\.Allocate.* missing on \/vms and below/);
   });
 
-  it('is blocked if the policy sets a different pool', async () => {
+  it('cannot create replicas if the policy specifies a different pool', async () => {
     const lab = await open('n', { change: limitToPool, policy: { pool: 'copied' } });
     expect((await lab.hub('replicate', 'plan')).stdout).toMatch(/missing on \/pool\/copied and on \/vms/);
   });

@@ -115,7 +115,7 @@ async function runPlanner(query: string, caller: Caller, store = storeFor(caller
   return json === undefined ? undefined : JSON.parse(json);
 }
 
-test('the tests define the expected access rules for every Node type', () => {
+test('every Node type has an entry in the table of expected access rules', () => {
   expect(nodeTypes.toSorted()).toEqual(Object.keys(requiredAccess).toSorted());
 });
 
@@ -127,7 +127,7 @@ test('`node` is the only query that returns arbitrary Node types', () => {
 });
 
 test.each(nodeTypes.filter((type) => requiredAccess[type] === 'hubAdmin'))(
-  'the %s type denies access even if the store returns the row',
+  'reading a %s requires an unrestricted administrator, even if the database query returns the row',
   async (type) => {
     const query = nodeQuery(type, 'id');
     for (const caller of callers.filter((candidate) => !isUnrestrictedAdmin(candidate))) {
@@ -163,16 +163,19 @@ describe.each([
   test.each([
     ['Template', source],
     ['ReplicationStep', remote],
-  ])('%s hides the details of an inaccessible cluster', async (type, details) => {
-    for (const [field, value] of Object.entries(details)) {
-      const query = nodeQuery(type, field);
-      expect(await run(query, restricted)).toEqual({ data: { node: { [field]: null } } });
-      for (const caller of permitted)
-        expect(await run(query, caller)).toEqual({ data: { node: { [field]: value } } });
-    }
-  });
+  ])(
+    '%s fields that describe another cluster are null if the caller cannot access that cluster',
+    async (type, details) => {
+      for (const [field, value] of Object.entries(details)) {
+        const query = nodeQuery(type, field);
+        expect(await run(query, restricted)).toEqual({ data: { node: { [field]: null } } });
+        for (const caller of permitted)
+          expect(await run(query, caller)).toEqual({ data: { node: { [field]: value } } });
+      }
+    },
+  );
 
-  test('the source of a replica stays visible if both are in the same cluster', async () => {
+  test('a cluster-restricted caller can see the source node of a replica within the permitted cluster', async () => {
     const query = '{ templates(where: { sourceVmid: { eq: 4711 } }) { nodes { sourceNode } } }';
     expect(await run(query, restricted)).toEqual({
       data: { templates: { nodes: [{ sourceNode: 'node-of-cluster1' }] } },
@@ -227,7 +230,7 @@ describe('a family that spans clusters', () => {
     ['stable', 'CHANNEL_EMPTY'],
     ['2', 'CHANNEL_NOT_FOUND'],
   ])(
-    'does not resolve the %s channel to a version in an inaccessible cluster',
+    'does not reveal a version in an inaccessible cluster when the caller resolves "%s"',
     async (channel, reasonCode) => {
       const query = `{ resolveTemplate(family: "${name}", channel: "${channel}", clusterId: "cluster1") { version reasonCode reason } }`;
       expect(await runPlanner(query, restricted)).toBeUndefined();

@@ -17,7 +17,7 @@ test('counts every repetition of a field toward the query cost', async () => {
   expect((await select(240)).errors?.[0]?.message).toMatch(/cost of 120\d\d exceeds the limit of 5000/);
 });
 
-test('caches prepared documents, including invalid ones', () => {
+test('caches the result of parsing and validating a GraphQL document, even if the document is invalid', () => {
   const prepare = createPreparer({ schema: createSchema(), introspection: true });
   for (const document of ['{ templatez { vmid } }', '{ templates', '{ templates { nodes { vmid } } }'])
     expect(prepare(document)).toBe(prepare(document));
@@ -52,7 +52,7 @@ test.each([
   'name [["x"],5]',
   'name ["x",4294967296]',
   'name ["a\u0000",5]',
-])('returns a page or a client error for the tampered cursor %s', async (text) => {
+])('the tampered pagination cursor %s does not cause an internal server error', async (text) => {
   for (const document of [byName, byId]) {
     const { errors } = await hub.query(document, { after: Buffer.from(text).toString('base64') });
     expect(errors?.[0]?.extensions['code'] ?? 'BAD_USER_INPUT').toMatch(/^BAD_(USER_INPUT|REQUEST)$/);
@@ -77,7 +77,7 @@ test.each([
       })),
     },
   ],
-])('returns a result or a client error for a filter with %s', async (_name, where) => {
+])('a filter with %s does not cause an internal server error', async (_name, where) => {
   const { errors } = await hub.query(filtered, { where });
   expect(errors?.[0]?.extensions['code'] ?? 'BAD_USER_INPUT').toMatch(/^BAD_(USER_INPUT|REQUEST)$/);
 });

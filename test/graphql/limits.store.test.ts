@@ -40,7 +40,7 @@ test.each([
   ['a malformed cursor', '{ templates(after: "nonsense") { nodes { vmid } } }', 'BAD_USER_INPUT'],
   ['a malformed ID', '{ template(id: "nonsense") { vmid } }', 'BAD_USER_INPUT'],
   ['an ID of the wrong type', '{ template(id: "Q2x1c3RlcjpjbHVzdGVyMQ==") { vmid } }', 'BAD_USER_INPUT'],
-])('applies the query limits to an operation with %s', async (_name, document, code) => {
+])('returns the expected error code, if any, for a query with %s', async (_name, document, code) => {
   const { errors } = await hub.query(document);
   expect(errors?.[0]?.extensions['code']).toBe(code);
 });
@@ -54,7 +54,7 @@ test('includes variable values in the query cost', async () => {
   );
 });
 
-test('sends X-Query-Cost with fresh, cached and rejected responses', async () => {
+test('includes the X-Query-Cost header for executed queries, cache hits and queries rejected as too complex', async () => {
   const readCost = async (query: string) => {
     const response = await fetch(`${hub.url}/graphql?query=${encodeURIComponent(query)}`);
     return response.headers.get('x-query-cost');
@@ -74,7 +74,7 @@ test('rejects a filter list of more than 1,000 values', async () => {
   expect(errors?.[0]?.extensions['code']).toBe('BAD_USER_INPUT');
 });
 
-test('rejects filters that are too wide or too deep', async () => {
+test('rejects a filter with too many conditions or too many nesting levels', async () => {
   const document = 'query ($where: TemplateWhere) { templates(where: $where) { totalCount } }';
   const wide = { OR: Array.from({ length: 51 }, (_, vmid) => ({ vmid: { eq: vmid } })) };
   const deep = Array.from({ length: 51 }).reduce<object>((inner) => ({ NOT: inner }), {});
@@ -110,7 +110,7 @@ test.each([
   expect(data).toEqual({ node: null });
 });
 
-test('resolves every returned ID through the `node` query', async () => {
+test('the `node` query resolves the global IDs of clusters, classes, class VMs and templates', async () => {
   const { data } = await hub.query(
     '{ clusters { id } classes { id machines { id } } templates(first: 1) { nodes { id } } }',
   );

@@ -51,7 +51,7 @@ describe('selectFullClones', () => {
     ).toBe('pve2');
   });
 
-  it('selects only one copy at a time if copies clone the same container or replace replicas of one source', () => {
+  it('serializes copies of the same container and replacements of replicas that share an original', () => {
     const two = { ...limits, perSource: 2 };
     const containers = ['pve2', 'pve3'].map((to) => copy('pve1', to, { guestKind: 'lxc' }));
     expect(selectFullClones({ ready: containers, running: [], limits: two })).toHaveLength(1);
@@ -86,23 +86,28 @@ describe('selectFullClones', () => {
   );
 
   it.each<[string, Partial<Schedulable>, Partial<Schedulable>, boolean]>([
-    ['waits for a copy of the same container', { guestKind: 'lxc' }, { guestKind: 'lxc' }, false],
     [
-      'runs alongside a copy of another container',
+      'defers a copy while the same container is being copied',
+      { guestKind: 'lxc' },
+      { guestKind: 'lxc' },
+      false,
+    ],
+    [
+      'allows concurrent copies of different containers',
       { guestKind: 'lxc' },
       { guestKind: 'lxc', cloneSourceVmid: 101 },
       true,
     ],
-    ['runs alongside a copy of the same VM', {}, {}, true],
+    ['allows concurrent copies of the same VM', {}, {}, true],
     [
-      'waits for another replacement for the same source',
+      'defers replacing a replica while another replica of the same original is being replaced',
       { replacesVmid: 900 },
       { replacesVmid: 901 },
       false,
     ],
-    ['runs a replacement alongside a new replica', { replacesVmid: 900 }, {}, true],
+    ['allows a replica to be replaced while a new replica is being created', { replacesVmid: 900 }, {}, true],
     [
-      'runs alongside a replacement for another source',
+      'allows replicas of different originals to be replaced concurrently',
       { replacesVmid: 900 },
       { replacesVmid: 901, sourceVmid: 101 },
       true,

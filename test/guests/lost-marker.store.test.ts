@@ -70,7 +70,7 @@ test('restores the lineage marker on containers and on clones that inherited the
   expect(lab.simulator.state().clusters[0]?.counts.clones).toBe(2);
 });
 
-test('fails and rolls back if Proxmox never stores the notes', async () => {
+test('a copy fails and is rolled back if Proxmox never stores the lineage marker in the guest notes', async () => {
   const lab = await replicate(dropNotes(/\/clone$|\/config$/), buildWorld({ nodes: 2, local: 1, shared: 0 }));
   const [step, ...others] = await lab.store.prisma.replicationStep.findMany();
   expect(others).toEqual([]);
@@ -83,7 +83,7 @@ test('fails and rolls back if Proxmox never stores the notes', async () => {
   expect(lab.simulator.state().clusters[0]?.counts.clones).toBe(1);
 });
 
-test('restores notes that are deleted during a copy and continues', async () => {
+test('a copy continues after restoring a lineage marker that was deleted before the migration', async () => {
   laboratory = await createLaboratory({ world: buildWorld({ nodes: 2, local: 1, shared: 0 }) });
   const lab = laboratory;
   const server = lab.boot();

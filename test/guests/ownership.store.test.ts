@@ -135,8 +135,8 @@ describe('after the database is lost, a replica that was converted to a VM', () 
   const shared = buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 });
 
   test.each([
-    ['with base volumes', shared, {}, undefined],
-    ['with protection enabled', shared, { protection: '1' }, undefined],
+    ['if it has base volumes', shared, {}, undefined],
+    ['if it is protected', shared, { protection: '1' }, undefined],
     ['on a storage without base volumes', withoutBases(), {}, { fullCloneOnly: 'replicate' }],
   ])('is left unchanged %s', async (_title, world, config, policy) => {
     const lab = await loseDatabase(world, config, policy);
@@ -213,7 +213,7 @@ describe('an untracked incomplete copy', () => {
   const marker = { kind: 'replica', vmid: 300, source: 9500, generation, token: 'lost' } as const;
 
   test.each([
-    ['is removed', {}, {}, false],
+    ['is removed if it is not protected', {}, {}, false],
     [
       'is removed if it inherited protection from its source',
       { protection: '1' },

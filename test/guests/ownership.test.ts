@@ -10,11 +10,11 @@ const stub = { description: ' qmclone temporary file', lock: 'clone', scsi0: '' 
 test.each([
   ['an unused VMID', { state: 'absent' } as const, 'ABSENT'],
   ['a guest hidden by missing privileges', { state: 'hidden' } as const, 'HIDDEN'],
-  ['the guest of this step', buildPresentGuest(), 'OURS'],
-  ['the guest of this step while locked by a task', buildPresentGuest({ lock: 'migrate' }), 'LOCKED'],
+  ['the guest that the step created', buildPresentGuest(), 'OURS'],
+  ['a guest that the step created and a task has locked', buildPresentGuest({ lock: 'migrate' }), 'LOCKED'],
   ['the guest of another step', buildPresentGuest({}, { token: 'token-2' }), 'FOREIGN'],
-  ['a guest that inherited our marker', buildPresentGuest({}, { vmid: 101 }), 'FOREIGN'],
-  ['a guest without marker', buildPresentGuest({ description: 'hello' }), 'FOREIGN'],
+  ['a guest that inherited its marker through cloning', buildPresentGuest({}, { vmid: 101 }), 'FOREIGN'],
+  ['a guest without a marker', buildPresentGuest({ description: 'hello' }), 'FOREIGN'],
   ['a clone that has just started', buildPresentGuest(stub), 'STUB'],
   [
     'an interrupted clone that still references the source disk',
@@ -27,8 +27,8 @@ test.each([
     'FOREIGN',
   ],
   ['a copy with a user snapshot', buildPresentGuest({ parent: 'before-work' }), 'FOREIGN'],
-  ['a stub that was unlocked', buildPresentGuest({ ...stub, lock: '' }), 'FOREIGN'],
-])('classifies %s', (_, inspection, expected) => {
+  ['a placeholder clone whose lock was removed', buildPresentGuest({ ...stub, lock: '' }), 'FOREIGN'],
+])('classifyOwnership determines whether a step owns %s', (_, inspection, expected) => {
   if (inspection.state === 'present' && inspection.config.lock === '') inspection.config.lock = undefined;
   expect(classifyOwnership(inspection, step)).toBe(expected);
 });
@@ -51,7 +51,7 @@ test.each([
   ],
   ['a guest with a different name', buildPresentGuest({ description: '', name: 'other' }), 'FOREIGN'],
   ['the same guest with the marker of another step', buildPresentGuest({}, { token: 'token-2' }), 'FOREIGN'],
-])('uses the stored fingerprint to classify %s', (_, inspection, expected) => {
+])('the stored fingerprint determines whether a step owns %s', (_, inspection, expected) => {
   expect(classifyOwnership(inspection, stepWithFingerprint)).toBe(expected);
 });
 

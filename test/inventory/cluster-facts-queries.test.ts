@@ -42,7 +42,7 @@ it.each([
   expect(listQueries(config)).toEqual({ ...empty, ...queries });
 });
 
-it('requests a cluster fact only once if several guests need it', () => {
+it('listFactQueries lists a lookup only once if several guests need it', () => {
   const config = { usb0: 'mapping=key', cicustom: 'user=gone:a,meta=gone:b', net0: 'virtio,bridge=vmbr0' };
   const queries = {
     bridges: ['pve1', 'pve2'],

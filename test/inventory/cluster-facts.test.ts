@@ -37,7 +37,7 @@ const responses = {
   '/cluster/ha/status/current': [{ type: 'lrm', node: 'pve2', status: 'pve2 (maintenance mode, Fri)' }],
 };
 
-it('reads cluster facts and reports a storage as missing only if the account may audit it', async () => {
+it('readClusterFacts reports an unlisted storage as missing only if the account has permission to see it', async () => {
   expect(await read(responses)).toEqual({
     bridges: new Map([['pve1', new Set(['vmbr0'])]]),
     files: new Map([['pve1/local', new Set(['local:snippets/a.pl'])]]),
@@ -61,15 +61,15 @@ const empty = {
   isRoot: false,
 };
 
-it('leaves all facts unknown if every request is denied', async () => {
+it('readClusterFacts returns empty results if Proxmox denies every request', async () => {
   expect(await read({})).toEqual(empty);
 });
 
-it('treats empty bridge and storage lists as unknown', async () => {
+it('readClusterFacts treats empty bridge and storage lists as unknown', async () => {
   const partial = { '/nodes/pve1/network?type=any_bridge': [], '/storage': [] };
   expect(await read(partial)).toEqual(empty);
 });
 
-it("rejects with the signal's reason if reading cluster facts is aborted", async () => {
+it('readClusterFacts rejects with the abort reason if its signal is aborted', async () => {
   await expect(read(responses, AbortSignal.abort(new Error('enough')))).rejects.toThrow('enough');
 });

@@ -109,7 +109,7 @@ it('allows only the first entry of a cluster that is configured twice, regardles
   ]);
 });
 
-it('explains how to merge duplicate cluster entries', async () => {
+it('the error for a duplicate cluster explains how to merge the configuration entries', async () => {
   const guard = open({ a: { authority: 'X' }, b: { authority: 'X' } });
   await expect(getVersion(guard.guard(connect('b')))).rejects.toThrow('host: [a.example, b.example]');
 });
@@ -119,7 +119,7 @@ it('treats clusters with the same CA but different addresses as distinct', async
   expect(await Promise.all(['a', 'b'].map((id) => request(id)))).toEqual(['ok', 'ok']);
 });
 
-it('allows an identical cluster that skips the duplicate check', async () => {
+it('allows requests to a duplicate cluster if skipDuplicateCheck is set', async () => {
   const request = start({
     a: { authority: 'X' },
     b: { authority: 'X', skipDuplicateCheck: true },
@@ -128,12 +128,12 @@ it('allows an identical cluster that skips the duplicate check', async () => {
   expect(await Promise.all(['a', 'b', 'c'].map((id) => request(id)))).toEqual(['ok', 'ok', 'SAME_CLUSTER']);
 });
 
-it('allows clusters whose identity cannot be read', async () => {
+it('allows requests to a cluster whose identity cannot be read', async () => {
   const request = start({ a: { code: 'FORBIDDEN' }, b: { code: 'NOT_IMPLEMENTED' }, c: { authority: 'X' } });
   expect(await Promise.all(['a', 'b', 'c'].map((id) => request(id)))).toEqual(['ok', 'ok', 'ok']);
 });
 
-it('propagates connection errors unchanged', async () => {
+it('the duplicate cluster check passes connection errors through unchanged', async () => {
   const request = start({ a: { authority: 'X' }, b: { code: 'TLS_UNTRUSTED' } });
   expect(await request('b')).toBe('TLS_UNTRUSTED');
 });
@@ -175,7 +175,7 @@ it('detects a duplicate cluster after a restart even if its first entry is unrea
 });
 
 it.each<IdentityResponse>([{ code: 'TIMEOUT' }, { authority: 'X', ip: null }])(
-  'falls back to the stored identity if the lookup fails after a restart (%o)',
+  'uses the stored cluster identity if the first lookup after a restart has the incomplete result %o',
   async (incomplete) => {
     const request = start({ a: { authority: 'X' }, b: { authority: 'X' } });
     expect(await Promise.all(['a', 'b'].map((id) => request(id)))).toEqual(['ok', 'SAME_CLUSTER']);

@@ -47,7 +47,7 @@ afterAll(async () => {
   await postgres.stop();
 });
 
-test('the server assigned to a cluster executes a run requested on another server, and both see the changes', async () => {
+test('a run can be requested and cancelled on one server while another server executes the run', async () => {
   const [store] = stores;
   if (store === undefined) throw new Error('no store');
   const servers = await readServers(store.prisma, clock.now());

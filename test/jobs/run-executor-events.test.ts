@@ -9,6 +9,9 @@ it.each([
   ['BOOT', 'SUCCEEDED', 0, undefined],
   ['BOOT', 'FAILED', 0, 'RUN_FAILED'],
   ['MUTATION', 'PARTIAL', 2, 'RUN_FAILED'],
-] as const)('a %s run with outcome %s and %i steps emits %s', (trigger, outcome, stepsTotal, expected) => {
-  expect(findRunEvent({ trigger, outcome, stepsTotal })).toBe(expected);
-});
+] as const)(
+  'a run with trigger %s, outcome %s and %i steps emits the event %s',
+  (trigger, outcome, stepsTotal, expected) => {
+    expect(findRunEvent({ trigger, outcome, stepsTotal })).toBe(expected);
+  },
+);

@@ -10,11 +10,14 @@ test.each<[StepPhase[], boolean, string]>([
   [['DONE', 'FAILED'], false, 'PARTIAL'],
   [['FAILED'], false, 'FAILED'],
   [['DONE', 'CANCELLED'], true, 'CANCELLED'],
-])('a run with steps %j and cancelled=%s has the outcome %s', (phases, cancelled, outcome) => {
-  expect(
-    computeOutcome(
-      phases.map((phase) => ({ phase })),
-      cancelled,
-    ),
-  ).toBe(outcome);
-});
+])(
+  'the outcome of a run follows from its step phases %j (cancelled: %s, expected outcome: %s)',
+  (phases, cancelled, outcome) => {
+    expect(
+      computeOutcome(
+        phases.map((phase) => ({ phase })),
+        cancelled,
+      ),
+    ).toBe(outcome);
+  },
+);

@@ -15,12 +15,12 @@ const word = fc.stringMatching(/^[A-Za-z][A-Za-z0-9.\-_]{1,10}$/);
 const user = fc.tuple(name, word).map(([name, realm]) => `${name}@${realm}`);
 
 describe('Proxmox user ID parsing', () => {
-  it.each(['root@pam', 'jane.doe@example.com@entra', 'a=b!c@pve'])('accepts %s', (text) => {
+  it.each(['root@pam', 'jane.doe@example.com@entra', 'a=b!c@pve'])('accepts the valid user ID %s', (text) => {
     expect(isProxmoxUser(text)).toBe(true);
   });
 
   it.each(['root', '@pam', 'root@', 'root@p', 'a b@pam', 'a/b@pam', 'a:b@pam', 'root@1pam'])(
-    'rejects %j',
+    'rejects the malformed user ID %j',
     (text) => {
       expect(isProxmoxUser(text)).toBe(false);
     },
@@ -49,7 +49,7 @@ describe('Proxmox API token parsing', () => {
   });
 
   it.each(['', 'root@pam', 'root@pam!hub', 'root@pam!hub=', 'root!hub=1', 'root@pam!h=1', 'root@pam=1'])(
-    'rejects %j',
+    'rejects the malformed token %j',
     (text) => {
       expect(parseToken(text)).toBeUndefined();
     },

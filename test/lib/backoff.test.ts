@@ -4,7 +4,7 @@ import { computeBackoff } from '../../src/lib/backoff.ts';
 
 const backOff = { firstMs: 2_000, maxMs: 300_000 };
 
-test('doubles the delay up to the maximum and subtracts at most half of the delay as jitter', () => {
+test('computeBackoff doubles the delay up to the maximum and subtracts at most 50% as jitter', () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 2_000 }),
@@ -19,11 +19,11 @@ test('doubles the delay up to the maximum and subtracts at most half of the dela
   );
 });
 
-test('applies no jitter without a random source', () => {
+test('computeBackoff applies no jitter if it is given no random number generator', () => {
   expect([1, 2, 50].map((failures) => computeBackoff(failures, backOff))).toEqual([2_000, 4_000, 300_000]);
 });
 
-test('uses a custom growth factor and jitter range', () => {
+test('computeBackoff accepts a custom growth factor and jitter range', () => {
   const custom = { ...backOff, factor: 1.5, jitter: [0.9, 1.1] } as const;
   expect([0, 0.5].map((chance) => computeBackoff(2, custom, () => chance))).toEqual([2_700, 3_000]);
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createWakeSignal } from '../../src/lib/concurrency.ts';
 import { ManualClock } from '../../src/lib/manual-clock.ts';
 
-test('notify() wakes the waiter, even if it is called before the wait starts', async () => {
+test('wait() resolves after notify(), even if notify() was called first', async () => {
   const clock = new ManualClock();
   const wakeSignal = createWakeSignal(clock);
   const { signal } = new AbortController();
@@ -14,7 +14,7 @@ test('notify() wakes the waiter, even if it is called before the wait starts', a
   expect(clock.sleeping).toBe(0);
 });
 
-test('stops waiting on timeout or abort if no notification arrives', async () => {
+test('wait() resolves on timeout and rejects on abort', async () => {
   const clock = new ManualClock();
   const wakeSignal = createWakeSignal(clock);
   const stop = new AbortController();

@@ -12,7 +12,7 @@ describe('parseEndpoint', () => {
     ['[::1]', { host: '::1' }],
     ['[::1]:8006', { host: '::1', port: 8006 }],
     ['fd00::11', { host: 'fd00::11' }],
-  ])('parses %j', (text, endpoint) => {
+  ])('parses the host and optional port of %j', (text, endpoint) => {
     expect(parseEndpoint(text)).toEqual(endpoint);
   });
 
@@ -34,7 +34,7 @@ describe('parseEndpoint', () => {
     '1:2:3',
     'pve%31',
     'fe80::1%eth0',
-  ])('rejects %j', (text) => {
+  ])('rejects the malformed endpoint %j', (text) => {
     expect(parseEndpoint(text)).toBeUndefined();
   });
 
@@ -70,7 +70,7 @@ describe('parseEndpoints', () => {
     ]);
   });
 
-  it.each(['', ' , ', 'pve1, https://pve2'])('rejects %j', (text) => {
+  it.each(['', ' , ', 'pve1, https://pve2'])('rejects the empty or malformed list %j', (text) => {
     expect(parseEndpoints(text)).toBeUndefined();
   });
 });

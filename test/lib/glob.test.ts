@@ -10,7 +10,7 @@ describe('matchesGlob', () => {
     ['pve?', 'pve10', false],
     ['a.c', 'abc', false],
     ['*', '', true],
-  ])('matching %j against %j returns %s', (pattern, text, expected) => {
+  ])('given the pattern %j and the text %j, returns %s', (pattern, text, expected) => {
     expect(matchesGlob(pattern, text)).toBe(expected);
   });
 

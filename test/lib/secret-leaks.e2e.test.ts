@@ -175,7 +175,7 @@ async function runCommands(): Promise<void> {
   }
 }
 
-it('leaks no secret to logs, errors, responses, the process list, the database or the WAL', async () => {
+it('the server leaks no secret to logs, errors, responses, the process list, the database or the WAL', async () => {
   await useTokens();
   await useWebhooks();
   await sendInvalidRequests();
@@ -215,9 +215,12 @@ it.each([
   ['--database', 'postgresql://hub:hunter2@db/hub', 'DATABASE_URL_FILE'],
   ['--database', 'postgresql://db/hub?password=hunter2', 'DATABASE_URL_FILE'],
   ['--server', 'https://hub:hunter2@hub.example.org', 'API_TOKEN_FILE'],
-])('rejects %s %s because the password would appear in the process list', async (option, value, instead) => {
-  const { code, stderr } = await runHub(['stats', option, value], temp);
-  expect(code).not.toBe(0);
-  expect(stderr).toContain(instead);
-  expect(stderr).not.toContain('hunter2');
-});
+])(
+  'the CLI rejects the option "%s %s" because the password would appear in the process list',
+  async (option, value, instead) => {
+    const { code, stderr } = await runHub(['stats', option, value], temp);
+    expect(code).not.toBe(0);
+    expect(stderr).toContain(instead);
+    expect(stderr).not.toContain('hunter2');
+  },
+);

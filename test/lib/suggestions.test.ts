@@ -9,17 +9,20 @@ it.each([
   ['HOST', 'host'],
   ['pasword', 'password'],
   ['replicaton', 'replication'],
-])('corrects %s to %s', (input, expected) => {
+])('the misspelling "%s" produces the suggestion "%s"', (input, expected) => {
   expect(findSimilar(input, candidates)).toBe(expected);
   expect(didYouMean(input, candidates)).toBe(`; did you mean "${expected}"?`);
 });
 
-it.each(['comment', 'x', ''])('suggests nothing for %j', (input) => {
-  expect(findSimilar(input, candidates)).toBeUndefined();
-  expect(didYouMean(input, candidates)).toBe('');
-});
+it.each(['comment', 'x', ''])(
+  'the input %j produces no suggestion because no candidate is similar',
+  (input) => {
+    expect(findSimilar(input, candidates)).toBeUndefined();
+    expect(didYouMean(input, candidates)).toBe('');
+  },
+);
 
-it('respects the maximum edit distance', () => {
+it('findSimilar ignores candidates beyond the maximum edit distance', () => {
   expect(findSimilar('fingrpnt', candidates, 2)).toBeUndefined();
   expect(findSimilar('fingrpnt', candidates, 3)).toBe('fingerprint');
 });

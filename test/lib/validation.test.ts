@@ -12,6 +12,9 @@ test.each([
   [new Date('0000-12-31T23:59:59Z'), false],
   [new Date('9999-12-31T23:59:59Z'), true],
   [new Date('+010000-01-01T00:00:00Z'), false],
-])('accepts only values that both databases can store (case %#)', (value, storable) => {
-  expect(isStorable(value)).toBe(storable);
-});
+])(
+  'isStorable accepts only values that both SQLite and PostgreSQL can store (case %#)',
+  (value, storable) => {
+    expect(isStorable(value)).toBe(storable);
+  },
+);

@@ -8,7 +8,7 @@ import { createVault, openKeyFile } from '../../src/lib/vault.ts';
 const first = { read: () => ['the first key'] };
 const second = { read: () => ['the second key', 'the first key'] };
 
-it('round-trips any secret and produces a different ciphertext each time', () => {
+it('encrypting a secret is reversible and produces a different ciphertext each time', () => {
   const vault = createVault(first);
   fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (secret) => {
@@ -30,7 +30,7 @@ it('rejects a ciphertext that was modified at any position', () => {
   );
 });
 
-it('decrypts with a previous key, encrypts with the current key and detects which key a ciphertext uses', () => {
+it('after a key rotation, the vault encrypts with the new key and still decrypts old ciphertexts', () => {
   const old = createVault(first).encrypt('a secret');
   const vault = createVault(second);
   expect(vault.decrypt(old)).toBe('a secret');
@@ -60,6 +60,6 @@ it('creates an owner-only key file on first use and keeps the previous key after
   rmSync(folder, { recursive: true });
 });
 
-it('throws instead of storing plain text if no key is configured', () => {
+it('encrypt() throws instead of returning plain text if no key is configured', () => {
   expect(() => createVault(undefined).encrypt('a secret')).toThrow(/Set SECRET_KEY/);
 });

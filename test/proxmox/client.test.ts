@@ -109,25 +109,30 @@ describe('ticket authentication', () => {
   });
 });
 
-describe('invalid credentials', () => {
-  test.each(['password', 'token'] as const)('backs off before retrying a rejected %s', async (kind) => {
-    const { client, clock, requests } =
-      kind === 'token' ? withToken(async () => unauthorized) : withPassword({ onLogin: () => unauthorized });
-    const errors = [await failure(getVersion(client)), await failure(getVersion(client))];
-    expect(errors.map(({ code }) => code)).toEqual(['UNAUTHENTICATED', 'UNAUTHENTICATED']);
-    expect(errors[1]?.message).toContain('will not be retried before');
-    expect(requests).toHaveLength(1);
-    await clock.advance(5 * minute);
-    await failure(getVersion(client));
-    await clock.advance(5 * minute);
-    await failure(getVersion(client));
-    expect(requests).toHaveLength(2);
-    await clock.advance(5 * minute);
-    await failure(getVersion(client));
-    expect(requests).toHaveLength(3);
-  });
+describe('the Proxmox client', () => {
+  test.each(['password', 'token'] as const)(
+    'backs off before authenticating again after Proxmox rejects its %s',
+    async (kind) => {
+      const { client, clock, requests } =
+        kind === 'token'
+          ? withToken(async () => unauthorized)
+          : withPassword({ onLogin: () => unauthorized });
+      const errors = [await failure(getVersion(client)), await failure(getVersion(client))];
+      expect(errors.map(({ code }) => code)).toEqual(['UNAUTHENTICATED', 'UNAUTHENTICATED']);
+      expect(errors[1]?.message).toContain('will not be retried before');
+      expect(requests).toHaveLength(1);
+      await clock.advance(5 * minute);
+      await failure(getVersion(client));
+      await clock.advance(5 * minute);
+      await failure(getVersion(client));
+      expect(requests).toHaveLength(2);
+      await clock.advance(5 * minute);
+      await failure(getVersion(client));
+      expect(requests).toHaveLength(3);
+    },
+  );
 
-  test('throws if a client is created without credentials', () => {
+  test('cannot be created without credentials', () => {
     const connection = { clusterId: 'lab', host: 'pve', user: 'root@pam', tls: { mode: 'system' } } as const;
     expect(() => createProxmoxClient({ connection, clock: new ManualClock(), random: () => 0 })).toThrow(
       /has no credentials/,
@@ -135,7 +140,7 @@ describe('invalid credentials', () => {
   });
 });
 
-describe('request concurrency', () => {
+describe('the request concurrency limiter', () => {
   test('allows five requests per cluster and queues the rest', async () => {
     const gate = new Gate();
     const { client, clock } = withToken(gate.pass);
@@ -179,8 +184,8 @@ describe('request concurrency', () => {
   });
 });
 
-describe('retries', () => {
-  test('backs off exponentially', async () => {
+describe('the retry policy of the Proxmox client', () => {
+  test('doubles the delay after each failed attempt', async () => {
     const { client, clock, requests } = withToken(async () => unreachable('connect'), { attempts: 4 });
     const failed = failure(getVersion(client));
     const times: number[] = [];
@@ -206,7 +211,7 @@ describe('retries', () => {
     expect(offline.requests).toHaveLength(3);
   });
 
-  test('does not immediately retry server errors or locked guests', async () => {
+  test('does not immediately retry a request that failed with a server error or a guest lock', async () => {
     for (const reason of ['something broke', 'VM 100 is locked (backup)']) {
       const { client, requests } = withToken(async () => errorResponse(500, reason), { attempts: 3 });
       expect(await failure(getVersion(client))).toMatchObject({ retryable: 'safe' });
@@ -239,7 +244,7 @@ test.each([
   [{ user: 'root@pam', password: 'x' }, true],
   [{ user: 'hub@pve', password: 'x' }, false],
   [{ user: 'root@pam', token: 'root@pam!hub=secret' }, false],
-])('derives isRoot from the credentials %j (expected: %s)', (credentials, isRoot) => {
+])('a client with the credentials %j has isRoot set to %s', (credentials, isRoot) => {
   expect(connect(credentials, undefined).client.isRoot).toBe(isRoot);
 });
 
@@ -257,7 +262,7 @@ test('reports finished requests to the observer, but not aborted requests', asyn
   expect(reported[0]).toEqual({ clusterId: 'lab', method: 'GET', path: '/version', code: 'OK', seconds: 0 });
 });
 
-test('adds the UPID to the span of a request that starts a task', async () => {
+test('adds the UPID to the tracing span if a request starts a task', async () => {
   const reported: unknown[] = [];
   const tracing: Tracing = {
     isEnabled: true,

@@ -21,8 +21,8 @@ function respondWith(data: unknown) {
   return createTestClient(async () => ok(data));
 }
 
-describe('empty strings', () => {
-  test('treats an empty lock as unlocked in every guest endpoint', async () => {
+describe('guest response parsing', () => {
+  test('treats an empty lock field as unlocked in every guest endpoint', async () => {
     const row = { vmid: 100, node: 'pve1', type: 'qemu', lock: '', name: '', pool: '', status: 'stopped' };
     const { guests } = await listClusterResources(respondWith([row]).client);
     expect(guests[0]).toMatchObject({ lock: undefined, name: undefined, pool: undefined });
@@ -39,13 +39,13 @@ describe('empty strings', () => {
   });
 });
 
-describe('task responses', () => {
-  test('derives fields that are missing from a task status from the UPID', async () => {
+describe('task response handling', () => {
+  test('uses the UPID to fill in missing fields of a task status', async () => {
     const status = await getTaskStatus(respondWith({ status: 'running' }).client, upid);
     expect(status).toEqual({ ...origin, user: 'hub@pve!t', running: true, exitStatus: undefined });
   });
 
-  test('derives fields that are missing from a task list entry from the UPID', async () => {
+  test('uses the UPID to fill in missing fields of a task list entry', async () => {
     const [row] = await listNodeTasks(respondWith([{ upid, endtime: 5, status: 'OK' }]).client, 'pve1');
     expect(row).toMatchObject({ ...origin, user: 'hub@pve!t', running: false, exitStatus: 'OK' });
   });
@@ -74,7 +74,7 @@ describe('task responses', () => {
   });
 });
 
-describe('a ticket', () => {
+describe('a Proxmox authentication ticket', () => {
   const ticket = 'PVE:root@pam:66DC5987::AbC+/d=%3D';
   const credentials = {
     connection: {

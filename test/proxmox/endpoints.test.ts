@@ -111,20 +111,20 @@ test('the schema check detects invalid requests', () => {
   expect(findSchemaViolations({ ...request, method: 'PUT' })).toHaveLength(1);
 });
 
-describe('containers', () => {
-  test('use the hostname and target-storage parameters', async () => {
+describe('the Proxmox client', () => {
+  test('uses the hostname and target-storage parameters to clone and migrate a container', async () => {
     const { client, requests } = createTestClient(async () => okResponse(upid));
     await guestTasks.cloneGuest(client, ct, { newid: 300, name: 'web' });
     await guestTasks.migrateGuest(client, ct, { target: 'b', targetStorage: 's' });
     expect(requests.map(({ body }) => body)).toEqual(['newid=300&hostname=web', 'target=b&target-storage=s']);
   });
 
-  test('return no UPID when converted to a template', async () => {
+  test('returns no UPID when it converts a container to a template', async () => {
     const { client } = createTestClient(async () => okResponse(null));
     expect(await guestTasks.convertToTemplate(client, ct)).toBeNull();
   });
 
-  test('have their mount points parsed as disks', async () => {
+  test("parses a container's mount points as disks", async () => {
     const config = {
       hostname: 'web',
       template: '1',
@@ -143,7 +143,7 @@ describe('containers', () => {
     ]);
   });
 
-  test('may have string VMIDs in older Proxmox versions', async () => {
+  test('accepts the string VMIDs that older Proxmox versions return for containers', async () => {
     const { client } = createTestClient(async () =>
       okResponse([{ vmid: '200', name: 'web', status: 'stopped', template: '' }]),
     );
@@ -151,7 +151,7 @@ describe('containers', () => {
   });
 });
 
-describe('response parsing', () => {
+describe('the response parser', () => {
   test('treats a standalone node as quorate', async () => {
     const row = { type: 'node', id: 'node/pve3', name: 'pve3', nodeid: 0, local: 1, online: '1', level: '' };
     const { client } = createTestClient(async () => okResponse([row]));
@@ -201,7 +201,7 @@ describe('response parsing', () => {
     ]);
   });
 
-  test('parses feature support and storage volumes', async () => {
+  test('parses the responses of the guest feature and storage content endpoints', async () => {
     const feature = createTestClient(async () => okResponse({ hasFeature: '1', nodes: ['a', 'b'] }));
     expect(await getFeature(feature.client, vm, { feature: 'clone' })).toEqual({
       has: true,
@@ -222,7 +222,7 @@ describe('response parsing', () => {
     ]);
   });
 
-  test('parses storage node restrictions', async () => {
+  test('parses the list of nodes that a storage is restricted to', async () => {
     const { client } = createTestClient(async () =>
       okResponse([
         { storage: 'l', type: 'lvmthin', content: 'images', nodes: 'a,b', disable: 1 },
@@ -235,7 +235,7 @@ describe('response parsing', () => {
     ]);
   });
 
-  test('recognizes running tasks in both list formats', async () => {
+  test('treats a listed task as running if its status is RUNNING or absent', async () => {
     const row = { upid, node: 'pve1', type: 'vzclone', id: '200', user: 'hub@pve', starttime: 1 };
     const { client } = createTestClient(async () =>
       okResponse([{ ...row, status: 'RUNNING' }, row, { ...row, id: '', endtime: 2, status: 'OK' }]),
@@ -248,7 +248,7 @@ describe('response parsing', () => {
     ]);
   });
 
-  test('handles empty and unreadable task logs', async () => {
+  test('returns no lines for an empty task log and the error text for an unreadable log', async () => {
     const empty = createTestClient(async () => okResponse([{ n: 1, t: 'no content' }]));
     expect(await tasks.getTaskLog(empty.client, upid)).toEqual({ lines: [] });
     const gone = createTestClient(async () => okResponse({ n: 1, t: 'unable to open file' }));

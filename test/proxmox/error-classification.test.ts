@@ -68,11 +68,14 @@ const errorCases: readonly (readonly [number, string, ProxmoxErrorCode, Retryabl
   [503, 'Service Unavailable', 'OUTCOME_UNKNOWN', 'unknown-outcome'],
 ];
 
-test.each(errorCases)('classifies HTTP %i "%s"', (status, message, code, retryable) => {
-  expect(classifyFailure({ method: 'POST', status, message })).toEqual({ code, retryable });
-  const withLocation = `${message} at /usr/share/perl5/PVE/Any.pm line 12.`;
-  expect(classifyFailure({ method: 'POST', status, message: withLocation })).toEqual({ code, retryable });
-});
+test.each(errorCases)(
+  'assigns the expected error code and retry policy to HTTP %i with the message "%s"',
+  (status, message, code, retryable) => {
+    expect(classifyFailure({ method: 'POST', status, message })).toEqual({ code, retryable });
+    const withLocation = `${message} at /usr/share/perl5/PVE/Any.pm line 12.`;
+    expect(classifyFailure({ method: 'POST', status, message: withLocation })).toEqual({ code, retryable });
+  },
+);
 
 /** Task failures that the recordings do not cover: exit status, log tail and code. */
 const exits: readonly (readonly [string, readonly string[], ProxmoxErrorCode])[] = [
@@ -110,10 +113,13 @@ const exits: readonly (readonly [string, readonly string[], ProxmoxErrorCode])[]
   ['something new', [], 'TASK_FAILED'],
 ];
 
-test.each(exits)('classifies the exit status "%s" with the log %j', (exitStatus, log, code) => {
-  expect(classifyExitStatus(exitStatus, log).code).toBe(code);
-  expect(getTaskOutcome(exitStatus)).toBe(code === 'TASK_UNEXPECTED' ? 'unknown' : 'failed');
-});
+test.each(exits)(
+  'assigns the expected error code to a task with the exit status "%s" and the log %j',
+  (exitStatus, log, code) => {
+    expect(classifyExitStatus(exitStatus, log).code).toBe(code);
+    expect(getTaskOutcome(exitStatus)).toBe(code === 'TASK_UNEXPECTED' ? 'unknown' : 'failed');
+  },
+);
 
 test('accepts a WARNINGS exit status only if it includes a count', () => {
   expect(['OK', 'WARNINGS: 1', 'WARNINGS: 12', 'WARNINGS: ', 'OK?'].map(getTaskOutcome)).toEqual([

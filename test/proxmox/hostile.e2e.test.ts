@@ -43,7 +43,7 @@ const floods: readonly (readonly [string, Responder])[] = [
 ];
 
 describe('a client connected to a malicious server', () => {
-  test.each(floods)('rejects %s with bounded memory use', async (_name, responder) => {
+  test.each(floods)('rejects %s without exhausting memory', async (_name, responder) => {
     const { server, client } = await open(responder);
     const memory = watchMemory();
     const error = await failure(getVersion(client));
@@ -81,7 +81,7 @@ describe('a client connected to a malicious server', () => {
     await expect(listClusterResources(client)).resolves.toBeDefined();
   });
 
-  test('rejects compact JSON with too many values', async () => {
+  test('rejects a JSON response that contains more than 4,000,000 values', async () => {
     const { client } = await open((_request, response) =>
       response.end(`{"data":[${'{},'.repeat(5_000_000)}{}]}`),
     );
@@ -109,7 +109,7 @@ describe('a client connected to a malicious server', () => {
     ],
     ['plain text', (text) => (_request, response) => void response.writeHead(500).end(text)],
     ['reason phrase', (text) => (_request, response) => sendError(response, 500, text.slice(0, 12_000))],
-  ])('truncates an overlong error (%s)', async (_where, responder) => {
+  ])('truncates an overlong error message (source: %s)', async (_where, responder) => {
     const { client } = await open(responder('word '.repeat(10_000)));
     const error = await failure(getVersion(client));
     expect(error.message).toContain('word word');

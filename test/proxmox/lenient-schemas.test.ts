@@ -12,7 +12,7 @@ import {
   text,
 } from '../../src/proxmox/lenient-schemas.ts';
 
-test('accepts numbers and numeric strings', () => {
+test('the number and integer schemas accept both numbers and numeric strings', () => {
   fc.assert(
     fc.property(fc.maxSafeInteger(), (value) => {
       expect(integer.parse(value)).toBe(value);
@@ -26,15 +26,15 @@ test('accepts numbers and numeric strings', () => {
   );
 });
 
-test.each(['', 'x', '1x', '0x1F', 'NaN', true, null, {}, []])('rejects %j as a number', (value) => {
+test.each(['', 'x', '1x', '0x1F', 'NaN', true, null, {}, []])('the number schema rejects %j', (value) => {
   expect(number.safeParse(value).success).toBe(false);
 });
 
-test('rejects a fraction as an integer', () => {
+test('the integer schema rejects a fractional value', () => {
   expect(integer.safeParse('100.5').success).toBe(false);
 });
 
-test('parses every Proxmox boolean notation', () => {
+test('the flag schema parses every Proxmox boolean notation', () => {
   expect([1, '1', true, 'on', 'yes', 'TRUE', 2].map((value) => flag.parse(value))).toEqual(
     Array(7).fill(true),
   );
@@ -42,17 +42,17 @@ test('parses every Proxmox boolean notation', () => {
   expect([undefined, null].map((value) => maybeFlag.parse(value))).toEqual([false, false]);
 });
 
-test('converts null to undefined and ignores unknown keys', () => {
+test('a response schema converts null fields to undefined and ignores unknown keys', () => {
   const row = z.object({ pool: maybe(text), count: maybe(integer) });
   expect(row.parse({ pool: null, other: 1 })).toEqual({ pool: undefined, count: undefined });
   expect(row.parse({ pool: 5, count: '7' })).toEqual({ pool: '5', count: 7 });
 });
 
-test('splits names at semicolons, commas and whitespace', () => {
+test('the names schema splits a string at semicolons, commas and whitespace', () => {
   expect(names.parse('gold;linux, x  y')).toEqual(['gold', 'linux', 'x', 'y']);
   expect(names.parse(undefined)).toEqual([]);
 });
 
-test('treats a null list as empty', () => {
+test('listOf() parses null as an empty list', () => {
   expect(listOf(integer).parse(null)).toEqual([]);
 });

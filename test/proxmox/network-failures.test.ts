@@ -27,7 +27,7 @@ afterEach(async () => {
   for (const close of closers.splice(0).reverse()) await close();
 });
 
-describe('connection failures', () => {
+describe('a client with a failing connection', () => {
   const cut: Responder = (_request, response) => response.socket?.destroy();
   const cutInside: Responder = (_request, response) => {
     response.setHeader('content-length', '1000');
@@ -107,7 +107,7 @@ describe('connection failures', () => {
   });
 });
 
-describe('invalid responses', () => {
+describe('a client that receives an invalid response', () => {
   const nonsense: readonly (readonly [string, Responder])[] = [
     ['invalid JSON', (_request, response) => response.end('{"data":')],
     ['an HTML page', (_request, response) => response.end('<html>Welcome</html>')],
@@ -137,18 +137,21 @@ describe('invalid responses', () => {
     expect(server.seen).toHaveLength(2);
   });
 
-  test.each([596, 597, 599, 504])('status %i leaves the outcome of a write unknown', async (status) => {
-    const { server, client } = await open((_request, response) =>
-      sendError(response, status, 'Connection timed out'),
-    );
-    expect(await failure(clone(client))).toMatchObject({
-      code: 'OUTCOME_UNKNOWN',
-      status,
-      serverMessage: 'Connection timed out',
-      node: 'pve1',
-    });
-    expect(server.seen).toHaveLength(1);
-  });
+  test.each([596, 597, 599, 504])(
+    'reports the outcome of a write as unknown after HTTP %i',
+    async (status) => {
+      const { server, client } = await open((_request, response) =>
+        sendError(response, status, 'Connection timed out'),
+      );
+      expect(await failure(clone(client))).toMatchObject({
+        code: 'OUTCOME_UNKNOWN',
+        status,
+        serverMessage: 'Connection timed out',
+        node: 'pve1',
+      });
+      expect(server.seen).toHaveLength(1);
+    },
+  );
 
   test('retries a write after HTTP 595, because it did not reach the node', async () => {
     const fault: Responder = (_request, response) => sendError(response, 595, 'No route to host');
@@ -158,7 +161,7 @@ describe('invalid responses', () => {
   });
 });
 
-describe('request encoding', () => {
+describe('the Proxmox client', () => {
   test('sends forms with a content length and DELETE parameters in the query string', async () => {
     const { server, client } = await open((_request, response) => sendData(response, upid));
     await cloneGuest(client, guest, {
@@ -203,13 +206,13 @@ describe('request encoding', () => {
   });
 });
 
-describe('TLS verification', () => {
+describe('the Proxmox client', () => {
   test.each([
     ['a mismatched fingerprint', { mode: 'fingerprint', sha256: 'AB'.repeat(32) }],
     ['an empty fingerprint', { mode: 'fingerprint', sha256: '' }],
     ['an unknown CA', { mode: 'system' }],
     ['a missing CA file', { mode: 'ca', caFile: '/nowhere/ca.pem' }],
-  ] as const)('sends no request given %s', async (_name, tls) => {
+  ] as const)('sends no request if TLS verification fails because of %s', async (_name, tls) => {
     const { server } = await open((_request, response) => sendData(response, version));
     for (const credentials of [{ token: secrets.token }, { user: 'root@pam', password: secrets.password }]) {
       const client = keep(connectTo(server, { ...credentials, tls }));
@@ -228,7 +231,7 @@ describe('TLS verification', () => {
     expect(server.seen).toEqual([]);
   });
 
-  test('connects with a matching CA, a fingerprint in any notation, or verification disabled', async () => {
+  test('connects if the CA matches, if the pinned fingerprint matches, or if TLS verification is disabled', async () => {
     const { server } = await open((_request, response) => sendData(response, version));
     const warnings: object[] = [];
     const logger = { debug: () => {}, warn: (fields: object) => warnings.push(fields) };
@@ -245,7 +248,7 @@ describe('TLS verification', () => {
   });
 });
 
-describe('secrets', () => {
+describe('secret redaction', () => {
   /** Echoes the request's credentials and body in an error response. */
   const echo: Responder = ({ headers, body }, response) => {
     const echoed = decodeURIComponent(

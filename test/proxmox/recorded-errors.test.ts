@@ -51,7 +51,7 @@ describe.each([
   ['in the format of older Proxmox versions', toOldResponse],
 ] as const)('Proxmox error responses %s', (_form, respond) => {
   test.each(failed.map((found) => [`${found.pve} ${found.note}: ${found.response.reason}`, found]))(
-    'classifies %s',
+    'the client assigns the expected error code to the response "%s"',
     async (_name, found) => {
       const error = await replayError(found, respond(found));
       const [, , code, retryable] = getExpectation(found);
@@ -94,7 +94,7 @@ const taskEnds = recorded.flatMap((found) => {
 const aborted = /^migration aborted$/;
 
 test.each(taskEnds.filter(([exitStatus]) => !aborted.test(exitStatus)))(
-  'classifies the recorded exit status %s',
+  'the recorded task exit status "%s" maps to the expected outcome and error code',
   (exitStatus, found) => {
     if (exitStatus === 'OK') return expect(getTaskOutcome(exitStatus)).toBe('ok');
     expect(getTaskOutcome(exitStatus)).toBe(exitStatus === 'unexpected status' ? 'unknown' : 'failed');

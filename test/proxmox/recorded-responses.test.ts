@@ -60,7 +60,7 @@ describe.each(['8.4.21', '9.2.11'])('recorded responses from Proxmox VE %s', (ve
 
   test.each(
     ofVersion.map((found) => [`${found.note}: ${found.request.method} ${found.request.path}`, found]),
-  )('the client parses %s', async (_name, found) => {
+  )('the client parses the response to "%s"', async (_name, found) => {
     const { result, sent } = await replay(found);
     expect(sent.method).toBe(found.request.method);
     expect(sent.parts).toEqual(readRequest(found.request).parts.filter((part) => part !== ''));
@@ -72,7 +72,7 @@ describe.each(['8.4.21', '9.2.11'])('recorded responses from Proxmox VE %s', (ve
   });
 });
 
-test('has a recorded response for every mapped endpoint', () => {
+test('the recording contains a response for every endpoint under test', () => {
   const seen = new Set(successful.map((found) => getKey(found).key));
   expect(Object.keys(endpointCalls).filter((key) => !seen.has(key))).toEqual([]);
 });

@@ -19,7 +19,7 @@ function measure(backoff: AuthBackoff, clock: { at: number }): number {
   return (clock.at - began) / minute;
 }
 
-it('doubles the delay after each authentication failure, from 5 minutes up to an hour, until it is reset', () => {
+it('AuthBackoff doubles its delay from 5 minutes up to an hour and starts over after a reset', () => {
   const clock = { at: 0 };
   const now = { now: () => clock.at, sleep: () => Promise.resolve() };
   const backoff = new AuthBackoff(now, 'lab');
@@ -30,7 +30,7 @@ it('doubles the delay after each authentication failure, from 5 minutes up to an
   expect(measure(backoff, clock)).toBe(5);
 });
 
-it('counts concurrent authentication failures as one and keeps the reason for the first', () => {
+it('AuthBackoff counts concurrent authentication failures once and reports the first reason', () => {
   const backoff = new AuthBackoff({ now: () => 0, sleep: () => Promise.resolve() }, 'lab');
   for (const reason of ['first', 'second']) backoff.recordFailure(reason);
   expect(() => backoff.check('GET', '/version')).toThrow(

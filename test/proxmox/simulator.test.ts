@@ -28,8 +28,8 @@ const copy = { kind: 'qemu', node: 'pve1', vmid: 101 } as const;
 
 const versions = ['7.4-17', '8.4.21', '9.2.11'] as const;
 
-describe.each(versions)('a simulated Proxmox VE %s', (version) => {
-  test('supports listing, cloning, migration and template conversion', async () => {
+describe.each(versions)('a client connected to simulated Proxmox VE %s', (version) => {
+  test('can list nodes, clone and migrate a guest, and convert the guest to a template', async () => {
     const { client, run, state } = open({ version });
     expect((await run(getVersion(client))).version).toContain(version.split('-')[0]);
     expect((await run(getClusterStatus(client))).members).toHaveLength(2);
@@ -49,7 +49,7 @@ describe.each(versions)('a simulated Proxmox VE %s', (version) => {
     expect(state().counts).toMatchObject({ fullClones: 1, migrations: 1, conversions: 1 });
   });
 
-  test('produces the same error codes as other versions', async () => {
+  test('reports version-independent error codes for invalid requests', async () => {
     const { client, fails } = open({ version });
     expect(await fails(cloneGuest(client, base, { newid: 9001 }))).toBe('VMID_TAKEN');
     expect(await fails(getNextId(client, { vmid: 9000 }))).toBe('VMID_TAKEN');
@@ -69,7 +69,7 @@ describe.each(versions)('a simulated Proxmox VE %s', (version) => {
   });
 });
 
-describe('fault injection', () => {
+describe('a client connected to a faulty cluster', () => {
   test.each([
     [{ kind: 'no-quorum' }, 'NO_QUORUM', 'safe'],
     [{ kind: 'guest-locked', vmid: 9000 }, 'LOCKED', 'safe'],
@@ -92,7 +92,7 @@ describe('fault injection', () => {
       'unknown-outcome',
     ],
   ] as readonly (readonly [FaultInput, string, string])[])(
-    'classifies a clone request that fails with %j',
+    'reports the expected error code if the fault %j makes a clone request fail',
     async (fault, code, retryable) => {
       const { client, run, injectFault } = open({ contact: 'pve2' });
       await injectFault(fault);
@@ -113,7 +113,7 @@ describe('fault injection', () => {
       { outcome: 'unknown', failure: { code: 'TASK_UNEXPECTED' } },
     ],
   ] as readonly (readonly [FaultInput, object])[])(
-    'classifies a clone task that fails with %j',
+    'reports the expected error code if the fault %j makes a clone task fail',
     async (fault, expected) => {
       const { client, run, injectFault } = open();
       await injectFault(fault);
@@ -125,14 +125,17 @@ describe('fault injection', () => {
   test.each([
     ['early', { outcome: 'failed', failure: { code: 'SSH_BROKEN', retryable: 'never' } }],
     ['late', { outcome: 'failed', failure: { code: 'MIGRATION_PROBLEMS', retryable: 'unknown-outcome' } }],
-  ] as const)('classifies a migration that fails %s', async (when, expected) => {
-    const { client, run, injectFault } = open();
-    await injectFault({ kind: 'migration-breaks', when });
-    const upid = await run(migrateGuest(client, { ...base, vmid: 9001 }, { target: 'pve2' }));
-    expect(await run(waitForTask(client, { upid }))).toMatchObject(expected);
-  });
+  ] as const)(
+    'reports the expected error code if a migration fails in its %s phase',
+    async (when, expected) => {
+      const { client, run, injectFault } = open();
+      await injectFault({ kind: 'migration-breaks', when });
+      const upid = await run(migrateGuest(client, { ...base, vmid: 9001 }, { target: 'pve2' }));
+      expect(await run(waitForTask(client, { upid }))).toMatchObject(expected);
+    },
+  );
 
-  test('a deletion takes effect even if its response is lost', async () => {
+  test('still deletes a guest if the response to the DELETE request is lost', async () => {
     const { client, run, injectFault } = open();
     await injectFault({ kind: 'cut-connection', when: 'after', method: 'DELETE', times: 1 });
     await run(failure(deleteGuest(client, { ...base, vmid: 9001 })));
@@ -141,7 +144,7 @@ describe('fault injection', () => {
     expect(guests.map(({ vmid }) => vmid)).toEqual([9000]);
   });
 
-  test('retries reads until they succeed', async () => {
+  test('retries a read after a dropped connection and a truncated response', async () => {
     const { client, run, injectFault } = open();
     await injectFault({ kind: 'cut-connection', when: 'before', method: 'GET', times: 1 });
     await injectFault({ kind: 'broken-json', method: 'GET', times: 1 });
@@ -159,7 +162,7 @@ describe('fault injection', () => {
   });
 });
 
-describe('authentication', () => {
+describe('the Proxmox client', () => {
   test('replaces a ticket that the server invalidated', async () => {
     const { client, run, forgetTickets } = open();
     await run(getVersion(client));

@@ -24,7 +24,7 @@ const cases = z
 describe.each([
   ['with the response cache', 64_000_000],
   ['without the response cache', 0],
-])('REST cases %s', (_name, cacheBytes) => {
+])('the REST API %s', (_name, cacheBytes) => {
   let hub: StartedHub;
   beforeAll(async () => {
     hub = await startHub({ settings: { cacheBytes } });
@@ -32,7 +32,7 @@ describe.each([
   afterAll(() => hub.close());
 
   test.each(cases)(
-    '$path returns the expected JSON with a trailing newline',
+    'responds to GET $path with the expected JSON and a trailing newline',
     async ({ path, status, body }) => {
       for (let repeat = 0; repeat < 2; repeat += 1) {
         const response = await fetch(hub.url + path);

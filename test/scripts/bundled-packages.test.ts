@@ -8,8 +8,8 @@ function makeLock(entries: Record<string, object>): Packages {
   return new Map(Object.entries(entries).map(([folder, entry]) => [folder, { ...none, ...entry }]));
 }
 
-describe('bundled packages', () => {
-  it('include transitive production dependencies, following the module resolution of Node', () => {
+describe('the release bundle', () => {
+  it('includes transitive production dependencies as Node would resolve them', () => {
     const lock = makeLock({
       '': { dependencies: { a: '1' }, devDependencies: { tool: '1' } },
       'node_modules/a': { dependencies: { b: '2' }, optionalDependencies: { absent: '1' } },
@@ -22,7 +22,7 @@ describe('bundled packages', () => {
     expect([...findBundledPackages(lock).keys()]).toEqual(expected);
   });
 
-  it('include required peer dependencies but not optional ones', () => {
+  it('includes required peer dependencies but not optional ones', () => {
     const lock = makeLock({
       '': { dependencies: { a: '1' } },
       'node_modules/a': {
@@ -35,7 +35,7 @@ describe('bundled packages', () => {
     expect([...findBundledPackages(lock).keys()]).toEqual(['node_modules/a', 'node_modules/b']);
   });
 
-  it('exclude build tools and have only permissive licenses', () => {
+  it('excludes build tools and contains only permissively licensed packages', () => {
     const shipped = readBundledPackages(join(import.meta.dirname, '..', '..'));
     expect(shipped.size).toBeGreaterThan(100);
     for (const tool of ['prisma', '@prisma/dev', 'typescript', 'vitest'])

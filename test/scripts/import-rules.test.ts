@@ -12,7 +12,7 @@ test.each([
   ['cli/commands/demo/a.ts', '../../../simulator/simulator.ts'],
   ['store/a.ts', '../../prisma/generated/sqlite/client.ts'],
   ['lib/a.ts', 'zod'],
-])('allows %s to import %s', (file, target) => {
+])('the file %s may import %s', (file, target) => {
   expect(check({ [file]: `import { a } from '${target}';` })).toEqual([]);
 });
 
@@ -31,7 +31,7 @@ test.each([
   ['features/links/plan/a.ts', '../handlers/transfer.ts', 'IMPURE_PLAN'],
   ['features/links/plan/a.ts', '../service.ts', 'IMPURE_PLAN'],
   ['features/unlisted/a.ts', 'zod', 'UNKNOWN_MODULE'],
-])('rejects %s importing %s with %s', (file, target, code) => {
+])('the file %s may not import %s (error code: %s)', (file, target, code) => {
   expect(check({ [file]: `import { a } from '${target}';` })).toEqual([code]);
 });
 
@@ -41,6 +41,6 @@ test.each([
   "export type { B } from './b.ts';",
   "export * from './b.ts';",
   "/* … */ await import('./b.ts');",
-])('detects a cycle through %s', (source) => {
+])('detects an import cycle caused by the statement `%s`', (source) => {
   expect(check({ 'lib/a.ts': source, 'lib/b.ts': "import type { A } from './a.ts';" })).toEqual(['CYCLE']);
 });

@@ -9,7 +9,7 @@ it('npm is configured to log only errors', () => {
   expect(stdout.trim()).toBe('error');
 });
 
-it('`npm pack` fails and names the script that bundles the dependencies', () => {
+it('`npm pack` fails and tells the user to run `npm run package` instead', () => {
   const cwd = join(import.meta.dirname, '..', '..');
   const { status, stderr } = spawnSync('npm', ['pack', '--dry-run', '--loglevel=error'], {
     cwd,

@@ -41,13 +41,13 @@ function provide(version = '20.20.2') {
   return { status, calls, linked: existsSync(join(folder, 'node_modules/.bin/node')) };
 }
 
-test('installs nothing if the current Node version is supported', () => {
+test('provide-node.js installs nothing if the current Node version is supported', () => {
   stub('npm');
   expect(provide('22.18.0')).toEqual({ status: 0, calls: [], linked: false });
 });
 
 test.each(['micromamba', 'npm'] as const)(
-  'installs Node once with %s and only restores the link after `npm ci`',
+  'provide-node.js installs Node with %s and reuses that installation after `npm ci`',
   (name) => {
     stub('npm');
     stub(name);
@@ -57,13 +57,13 @@ test.each(['micromamba', 'npm'] as const)(
   },
 );
 
-test('falls back to npm if micromamba fails', () => {
+test('provide-node.js falls back to npm if micromamba fails', () => {
   stub('micromamba', 1);
   stub('npm');
   expect(provide()).toEqual({ status: 0, calls: ['micromamba', 'npm'], linked: true });
 });
 
-test('fails if Node cannot be installed', () => {
+test('provide-node.js fails if Node cannot be installed', () => {
   stub('npm', 1);
   expect(provide()).toEqual({ status: 1, calls: ['npm'], linked: false });
 });

@@ -66,9 +66,6 @@ test.each([
   ['0.2.0', '0.1.0', false],
   ['1.0.0', '1.1.0', false],
   ['1.0.0', '0.3.0', false],
-])(
-  'decides whether going from version %s to %s permits breaking changes (expected: %s)',
-  (from, to, expected) => {
-    expect(isBreakingRelease(from, to)).toBe(expected);
-  },
-);
+])('isBreakingRelease("%s", "%s") returns %s', (from, to, expected) => {
+  expect(isBreakingRelease(from, to)).toBe(expected);
+});

@@ -2,7 +2,7 @@ import { request as sendRequest } from 'node:http';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { startHub, type StartedHub } from './start-hub.ts';
 
-describe('without a token', () => {
+describe('a server without authentication', () => {
   let hub: StartedHub;
   beforeAll(async () => {
     hub = await startHub();
@@ -19,7 +19,7 @@ describe('without a token', () => {
     ['DELETE', '/api/templates/stats', 405],
     ['PUT', '/graphql', 405],
     ['POST', '/health', 405],
-  ])('%s %s returns %i with a JSON error', async (method, path, status) => {
+  ])('responds to the request "%s %s" with HTTP %i and a JSON error', async (method, path, status) => {
     const response = await fetch(hub.url + path, { method });
     expect(response.status).toBe(status);
     expect(await response.json()).toEqual({ error: expect.any(String) });
@@ -27,7 +27,7 @@ describe('without a token', () => {
   });
 
   test.each(['/api/templates', '/api/templates/stats', '/graphql', '/health'])(
-    'OPTIONS %s lists the allowed methods',
+    'lists the allowed methods in response to OPTIONS %s',
     async (path) => {
       const response = await fetch(hub.url + path, { method: 'OPTIONS' });
       expect(response.status).toBe(204);
@@ -35,7 +35,7 @@ describe('without a token', () => {
     },
   );
 
-  test('HEAD returns the same headers as GET', async () => {
+  test('returns the same headers for HEAD as for GET', async () => {
     const headers = { 'accept-encoding': 'identity' };
     const head = await fetch(`${hub.url}/api/templates`, { method: 'HEAD', headers });
     const get = await fetch(`${hub.url}/api/templates`, { headers });
@@ -108,7 +108,7 @@ describe('without a token', () => {
   });
 
   test.each(['{"then":1}', '{"query":"{ __typename }","then":null}', '{"then":{}}'])(
-    'rejects the promise-like body %s with 400',
+    'returns HTTP 400 for the body %s, which has a "then" property',
     async (body) => {
       const response = await fetch(`${hub.url}/graphql`, {
         method: 'POST',
@@ -188,13 +188,13 @@ describe('without a token', () => {
     ['/api/templates?is_replica=yes', 400, { error: 'is_replica must be true or false' }],
     ['/api/templates?cluster_id=nowhere', 200, []],
     ['/api/templates/by-name/%FF', 400, { error: 'name must be percent-encoded UTF-8' }],
-  ])('%s returns status %i', async (path, status, body) => {
+  ])('responds to GET %s with HTTP %i', async (path, status, body) => {
     const response = await fetch(hub.url + path);
     expect({ status: response.status, body: await response.json() }).toEqual({ status, body });
   });
 });
 
-describe('with a token', () => {
+describe('a server with an API token', () => {
   let hub: StartedHub;
   beforeAll(async () => {
     hub = await startHub({ empty: true, settings: { apiToken: 'secret-token' } });
@@ -202,7 +202,7 @@ describe('with a token', () => {
   afterAll(() => hub.close());
 
   test.each(['/graphql', '/api/templates', '/health', '/health/live', '/metrics', '/nothing'])(
-    '%s requires a valid token',
+    'requires a valid token for the path %s',
     async (path) => {
       const rejected = await fetch(hub.url + path);
       expect(rejected.status).toBe(401);

@@ -42,7 +42,7 @@ function getStatus(url: string): Promise<number | undefined> {
   });
 }
 
-describe('with a certificate', () => {
+describe('a server with a TLS certificate', () => {
   it('serves HTTPS only and reports an https URL', async () => {
     const certificate = await createCertificate();
     hub = await startHub({ settings: { certificate }, empty: true });
@@ -74,7 +74,7 @@ describe('with a certificate', () => {
   });
 });
 
-describe('the client address', () => {
+describe('the client address in the audit log', () => {
   it.each([
     ['taken from X-Forwarded-For if the proxy is trusted', ['127.0.0.1'], '203.0.113.7'],
     ['the peer address if no proxy is trusted', [], '127.0.0.1'],

@@ -34,7 +34,7 @@ describe('createRateLimiter', () => {
   });
 });
 
-describe('server rate limits', () => {
+describe('a server with rate limits', () => {
   let hub: StartedHub;
   afterEach(() => hub.close());
 
@@ -103,7 +103,7 @@ describe('server rate limits', () => {
   });
 
   it.each(['application/json', 'application/graphql-response+json'])(
-    'counts each mutation field toward the limit and still serves queries (%s)',
+    'counts each mutation field separately and still serves queries after the mutation limit is reached (Accept: %s)',
     async (accept) => {
       const [busy, quiet] = await start({ requests: 0, mutations: 4 });
       const send = async (query: string, token: string | undefined) => {
@@ -134,7 +134,7 @@ describe('server rate limits', () => {
     },
   );
 
-  it('the CLI client reports the rate limit and the retry delay', async () => {
+  it('reports the rate limit and the retry delay to the CLI client', async () => {
     const [busy] = await start({ requests: 1, mutations: 0 });
     const api = connectRemoteApi({
       url: hub.url,

@@ -85,7 +85,7 @@ const executeOnStandby = async (sql: string) => {
 const readHealth = async () => (await fetch(`${hub.url}/health`)).json();
 
 describe('a server that reads from a standby database', () => {
-  it.each(documents)('sends %s to the standby', async (document) => {
+  it.each(documents)('runs the query %s on the standby', async (document) => {
     const reads = await watchReads(async () => {
       for (let round = 0; round < 10; round += 1) {
         await incrementVmid(other);

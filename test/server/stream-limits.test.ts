@@ -50,7 +50,7 @@ describe('createStreamLimiter', () => {
   });
 });
 
-describe('server stream limits', () => {
+describe('a server with stream limits', () => {
   let hub: StartedHub;
   afterEach(() => hub.close());
 

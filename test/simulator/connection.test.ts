@@ -7,7 +7,7 @@ import { createCluster } from './support.ts';
 
 const token = 'Authorization: PVEAPIToken=root@pam!full=full-secret';
 
-describe.each(['8.4.21', '9.2.11'])('HTTP connections to Proxmox VE %s', (version) => {
+describe.each(['8.4.21', '9.2.11'])('the HTTP server of simulated Proxmox VE %s', (version) => {
   let lab: ServedLab;
 
   beforeEach(async () => {
@@ -61,7 +61,7 @@ describe.each(['8.4.21', '9.2.11'])('HTTP connections to Proxmox VE %s', (versio
       'HTTP/1.1 506 unable to parse request header',
       'unable to parse request header',
     ],
-  ])('rejects %s', async (_label, text, status, body) => {
+  ])('rejects a request that uses %s', async (_label, text, status, body) => {
     const [response = ''] = await exchange(text);
     expect(response.split('\r\n')[0]).toBe(status);
     expect(response).toContain('\r\nConnection: close\r\n');
@@ -96,7 +96,7 @@ describe.each(['8.4.21', '9.2.11'])('HTTP connections to Proxmox VE %s', (versio
   });
 
   test.each(['HEAD', 'OPTIONS', 'PATCH'])(
-    'rejects %s with a 501 that has no body or Content-Length',
+    'rejects the %s method with a 501 response that has no body or Content-Length',
     async (method) => {
       const [response = ''] = await exchange(`${method} /api2/json/version HTTP/1.1\r\n${token}\r\n\r\n`);
       expect(response).toMatch(new RegExp(`^HTTP/1\\.1 501 method '${method}' not available\r\n`));

@@ -36,8 +36,8 @@ function createLab(type: 'dir' | 'lvmthin' = 'lvmthin', version = '8.4.21'): Lab
 
 const path = '/nodes/pve1/lxc/9100/clone';
 
-describe('containers', () => {
-  test('a linked clone inherits the hostname of its template', async () => {
+describe('the container API', () => {
+  test('gives a linked clone the hostname of its template', async () => {
     const lab = createLab();
     expect((await lab.run('POST', path, { body: { newid: '201' } })).exit).toBe('OK');
     expect(lab.guest(201)).toMatchObject({ name: 'base', config: { rootfs: 'local:vm-201-disk-0,size=2G' } });
@@ -61,7 +61,7 @@ describe('containers', () => {
     expect([lab.guest(9100)?.lock, lab.guest(201)?.lock]).toEqual([undefined, undefined]);
   });
 
-  test('clones to another node only if the target storage is shared', async () => {
+  test('clones a container to another node only if the target storage is shared', async () => {
     const lab = createLab();
     const local = await lab.call('POST', path, { body: { newid: '201', full: '1', target: 'pve2' } });
     expect(local.reason).toBe("can't clone CT to node 'pve2' (CT uses local storage)");
@@ -86,7 +86,7 @@ describe('containers', () => {
     });
   });
 
-  test('migrates a container and destroys it only when unlocked', async () => {
+  test('migrates a container, and refuses to destroy a container while it is locked', async () => {
     const lab = createLab();
     const moved = await lab.run('POST', '/nodes/pve1/lxc/200/migrate', { body: { target: 'pve2' } });
     expect([moved.exit, lab.guest(200)?.node]).toEqual(['OK', 'pve2']);

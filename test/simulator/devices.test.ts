@@ -40,7 +40,7 @@ function createLab(config: Record<string, string>, overrides: Cluster = {}): Lab
 const clone = (lab: Lab, headers: Record<string, string>) =>
   lab.call('POST', '/nodes/pve1/qemu/9000/clone', { headers, body: { newid: '850', full: '1' } });
 
-describe('root-only options', () => {
+describe('the permission check for root-only options', () => {
   test('lets any user clone a guest with a hook script, but only root@pam can set or delete the script', async () => {
     const lab = createLab({ hookscript: 'local:snippets/hook.pl' });
     const { data } = await clone(lab, hub);
@@ -60,7 +60,7 @@ describe('root-only options', () => {
   test.each([
     ['usb0', 'host=046d:c52b', "only root can set 'usb0' config for real devices"],
     ['hostpci0', '0000:01:00,pcie=1', "only root can set 'hostpci0' config for non-mapped devices"],
-  ])('lets only root@pam clone a template with %s: %s', async (key, value, reason) => {
+  ])('lets only root@pam clone a template whose %s option is "%s"', async (key, value, reason) => {
     const lab = createLab({ [key]: value });
     expect(await clone(lab, hub)).toMatchObject({ status: 500, reason });
     expect(await clone(lab, rootToken)).toMatchObject({ status: 500, reason });
@@ -73,7 +73,7 @@ describe('root-only options', () => {
     ['serial0', '/dev/ttyS0'],
     ['serial0', 'socket'],
     ['usb0', 'spice'],
-  ])('lets a token clone a template with %s: %s', async (key, value) => {
+  ])('lets an API token clone a template whose %s option is "%s"', async (key, value) => {
     const lab = createLab({ [key]: value });
     const { data } = await clone(lab, hub);
     expect((await lab.finish(String(data))).exit).toBe('OK');
@@ -113,7 +113,7 @@ describe('root-only options', () => {
   });
 });
 
-describe('mapped devices', () => {
+describe('the simulator', () => {
   const mappings = [{ type: 'pci' as const, id: 'gpu', nodes: ['pve1'] }];
 
   test('requires Mapping.Use to clone a template with a mapped device', async () => {
@@ -129,7 +129,7 @@ describe('mapped devices', () => {
     expect((await clone(lab, hub)).status).toBe(200);
   });
 
-  test('migrates only to nodes that provide the mapped device', async () => {
+  test('migrates a VM with a mapped device only to nodes that provide the device', async () => {
     const move = async (nodes: string[]) => {
       const lab = createLab({ hostpci0: 'mapping=gpu' }, { mappings: [{ type: 'pci', id: 'gpu', nodes }] });
       const checked = await lab.call('GET', '/nodes/pve1/qemu/9000/migrate');
@@ -152,12 +152,12 @@ describe('mapped devices', () => {
   });
 });
 
-describe('migration with local devices', () => {
+describe('the simulator', () => {
   test.each([
     [{ serial0: '/dev/ttyS0' }, 'serial0'],
     [{ usb0: 'host=1-2', hostpci0: '01:00' }, 'hostpci0, usb0'],
     [{ parallel0: '/dev/parport0' }, 'parallel0'],
-  ])('aborts the migration of a VM with %o', async (config, named) => {
+  ])('aborts the migration of a VM that has the local devices %o', async (config, named) => {
     const lab = createLab(config);
     const checked = await lab.call('GET', '/nodes/pve1/qemu/9000/migrate');
     expect(checked.data).toMatchObject({ local_resources: named.split(', ') });

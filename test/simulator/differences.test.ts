@@ -204,7 +204,7 @@ function comparable(response: Row['real']): object {
   };
 }
 
-describe('responses recorded from Proxmox VE 8.4.21', () => {
+describe('the simulator', () => {
   const responses = new Map<Row, Row['real']>();
 
   beforeAll(async () => {
@@ -218,8 +218,11 @@ describe('responses recorded from Proxmox VE 8.4.21', () => {
     }
   });
 
-  test.for(rows.map((row) => [row.note, row] as const))('matches the recording: %s', ([, row]) => {
-    expect(comparable(responses.get(row) ?? row.real)).toEqual(comparable(row.real));
-    expect(responses.get(row)).toBeDefined();
-  });
+  test.for(rows.map((row) => [row.note, row] as const))(
+    'responds like a real Proxmox VE 8.4.21 server to the recorded request "%s"',
+    ([, row]) => {
+      expect(comparable(responses.get(row) ?? row.real)).toEqual(comparable(row.real));
+      expect(responses.get(row)).toBeDefined();
+    },
+  );
 });

@@ -28,13 +28,13 @@ function createLab(type: Type = 'dir'): Lab {
 const create = (lab: Lab, drives: Record<string, string>) =>
   lab.run('POST', '/nodes/pve1/qemu', { body: { vmid: '150', ...drives } });
 
-describe('EFI and TPM state disks', () => {
+describe('the simulator', () => {
   const drives = {
     efidisk0: 'local:1,pre-enrolled-keys=0,format=qcow2,efitype=4m',
     tpmstate0: 'local:1,version=v2.0',
   };
 
-  test('creates and clones these disks at a fixed size, ignoring the requested size', async () => {
+  test('creates and clones EFI and TPM state disks at a fixed size, ignoring the requested size', async () => {
     const lab = createLab();
     const { log } = await create(lab, drives);
     expect(log.filter((line) => line.includes('successfully created'))).toEqual([
@@ -63,15 +63,18 @@ describe('EFI and TPM state disks', () => {
     ['lvmthin', '4M'],
     ['zfspool', '1M'],
     ['rbd', '1M'],
-  ] as const)('rounds the EFI disk up to the allocation unit of %s', async (type, size) => {
-    const lab = createLab(type);
-    await create(lab, { efidisk0: 'local:1,efitype=4m' });
-    expect(lab.guest(150)?.config['efidisk0']).toBe(`local:vm-150-disk-0,efitype=4m,size=${size}`);
-  });
+  ] as const)(
+    'rounds the size of an EFI disk up to the allocation unit of %s storage',
+    async (type, size) => {
+      const lab = createLab(type);
+      await create(lab, { efidisk0: 'local:1,efitype=4m' });
+      expect(lab.guest(150)?.config['efidisk0']).toBe(`local:vm-150-disk-0,efitype=4m,size=${size}`);
+    },
+  );
 });
 
-describe('disk creation', () => {
-  test('rounds the size up to whole KiB and sorts the options', async () => {
+describe('the simulator', () => {
+  test('rounds the size of a new disk up to whole KiB and sorts the disk options', async () => {
     const lab = createLab();
     await create(lab, { scsi0: 'local:0.0156,ssd=1,format=qcow2,discard=on' });
     expect(lab.guest(150)?.config['scsi0']).toBe(
@@ -79,7 +82,7 @@ describe('disk creation', () => {
     );
   });
 
-  test('generates the cloud-init ISO when the VM starts, not when it is created', async () => {
+  test('generates the cloud-init ISO at VM start rather than at VM creation', async () => {
     const lab = createLab();
     const created = await create(lab, { ide2: 'local:cloudinit', ciuser: 'x' });
     expect(created.log).toContain(
@@ -107,7 +110,7 @@ describe('disk creation', () => {
   });
 });
 
-describe('default boot order', () => {
+describe('the default boot order of a new VM', () => {
   test.each([
     ['the first disk by bus and number', { scsi10: 'local:1', scsi2: 'local:1', sata0: 'local:1' }, 'scsi2'],
     ['a cloud-init drive as the CD-ROM', { ide2: 'local:cloudinit', virtio0: 'local:1' }, 'virtio0;ide2'],
@@ -119,26 +122,29 @@ describe('default boot order', () => {
   });
 });
 
-describe('template disks', () => {
+describe('the simulator', () => {
   const resize = (lab: Lab) =>
     lab.run('PUT', '/nodes/pve1/qemu/9000/resize', { body: { disk: 'scsi0', size: '+1G' } });
 
   test.each([
     ['dir', 'Operation not permitted'],
     ['btrfs', 'Read-only file system'],
-  ] as const)('fails to resize a base volume on %s', async (type, reason) => {
+  ] as const)("fails to resize a template's base volume on %s storage", async (type, reason) => {
     const { exit, log } = await resize(createLab(type));
     expect(exit).toMatch(/^command '\/usr\/bin\/qemu-img resize -f \w+ \S+ 2147483648' failed: exit code 1$/);
     expect(log[0]).toMatch(new RegExp(`^qemu-img: Could not open .*: ${reason}$`));
   });
 
-  test.each(['nfs', 'zfspool', 'rbd'] as const)('resizes a base volume on %s', async (type) => {
-    const lab = createLab(type);
-    expect((await resize(lab)).exit).toBe('OK');
-    expect(lab.guest(9000)?.config['scsi0']).toContain('size=2G');
-  });
+  test.each(['nfs', 'zfspool', 'rbd'] as const)(
+    "resizes a template's base volume on %s storage",
+    async (type) => {
+      const lab = createLab(type);
+      expect((await resize(lab)).exit).toBe('OK');
+      expect(lab.guest(9000)?.config['scsi0']).toContain('size=2G');
+    },
+  );
 
-  test('converts a newly added disk to a base volume', async () => {
+  test('creates a base volume when a disk is added to a template', async () => {
     const lab = createLab();
     const { log } = await lab.run('POST', '/nodes/pve1/qemu/9000/config', { body: { scsi1: 'local:1' } });
     expect(log).toContain("scsi1: successfully created disk 'local:9000/base-9000-disk-1.raw,size=1G'");
@@ -147,7 +153,7 @@ describe('template disks', () => {
   });
 });
 
-describe('disk resize', () => {
+describe('the disk resize task', () => {
   test('logs the LVM output and rejects CD-ROM drives', async () => {
     const lab = createLab('lvmthin');
     await create(lab, { scsi0: 'local:1', ide2: 'none,media=cdrom' });

@@ -21,7 +21,7 @@ async function sendRequest(call: string, headers?: Record<string, string>) {
   return status === 400 ? errors : reason;
 }
 
-describe('Proxmox error messages', () => {
+describe('the simulated Proxmox API', () => {
   test.each([
     ['GET /access/users/nobody@pve', "no such user ('nobody@pve')"],
     ['PUT /access/users/nobody@pve enable=0', "no such user ('nobody@pve')"],
@@ -65,7 +65,7 @@ describe('Proxmox error messages', () => {
       { storage: "storage 'isos' does not support vm images" },
     ],
     ['POST /nodes/pve1/qemu/100/migrate target=localhost', "no such cluster node 'localhost'"],
-  ])('rejects %s', async (call, expected) => {
+  ])('rejects the invalid request "%s" with the same error as Proxmox', async (call, expected) => {
     expect(await sendRequest(call)).toEqual(expected);
   });
 
@@ -74,7 +74,7 @@ describe('Proxmox error messages', () => {
     ['PUT /access/users/low@pve comment=x', '/access/groups, User.Modify'],
     ['POST /nodes/pve1/qemu vmid=300&pool=none', "pool 'none' does not exist"],
     ['POST /nodes/pve1/qemu vmid=100&scsi0=none:1', '/storage/none, Datastore.AllocateSpace'],
-  ])('denies %s to an unprivileged user', async (call, detail) => {
+  ])('denies the request "%s" from an unprivileged user', async (call, detail) => {
     const headers = await lab.login('low@pve', 'low-secret');
     expect(await sendRequest(call, headers)).toBe(`Permission check failed (${detail})`);
   });

@@ -89,8 +89,8 @@ describe('node faults', () => {
   });
 });
 
-describe('storage faults', () => {
-  test('cloning fails and the new guest is removed if the target storage is full', async () => {
+describe('the simulator', () => {
+  test('fails a clone and removes the new guest if the target storage is full', async () => {
     await lab.fault({ kind: 'storage-full', storage: 'local' });
     const { exit } = await lab.finish(await cloneOverHttps());
     expect(exit).toMatch(/^clone failed: .*No space left on device$/);
@@ -116,7 +116,7 @@ describe('storage faults', () => {
     expect(shared.exit).toBe("clone failed: cfs-lock 'storage-tank' error: got lock request timeout");
   });
 
-  test('slow volume creation causes lock timeouts in two of seven concurrent clones', async () => {
+  test('times out two of seven concurrent clones on the storage lock if volume creation is slow', async () => {
     await lab.fault({ kind: 'slow-volumes', ms: 2000 });
     const clones = Array.from({ length: 7 }, (_, index) =>
       lab.call('POST', '/nodes/pve1/qemu/9000/clone', { body: { newid: String(200 + index) } }),
@@ -136,8 +136,8 @@ describe('storage faults', () => {
   });
 });
 
-describe('task faults', () => {
-  test('if a worker is killed during a copy, the guest stays locked and the task reports "unexpected status"', async () => {
+describe('the simulator', () => {
+  test('leaves the guest locked and reports "unexpected status" if a clone worker is killed', async () => {
     await lab.fault({ kind: 'worker-killed', type: 'qmclone', afterMs: 1500 });
     const { exit, log } = await lab.finish(await cloneOverHttps());
     expect(exit).toBe('unexpected status');
@@ -148,7 +148,7 @@ describe('task faults', () => {
     expect(response.exit).toBe('VM is locked (clone)');
   });
 
-  test('makes a task fail with the configured message, either before or after it takes effect', async () => {
+  test('can fail a task with a configured message either before or after the task takes effect', async () => {
     await lab.fault({ kind: 'task-fails', type: 'qmclone', message: 'the sky fell', times: 1 });
     expect((await lab.finish(await cloneOverHttps())).exit).toBe('the sky fell');
     expect(lab.guest(101)).toBeUndefined();
@@ -157,7 +157,7 @@ describe('task faults', () => {
     expect(lab.guest(101)).toBeDefined();
   });
 
-  test('a migration leaves the guest on the source if it fails early, or locked on the target if it fails late', async () => {
+  test('leaves the guest on the source after an early migration failure, and locked on the target after a late failure', async () => {
     const migrate = () => lab.run('POST', '/nodes/pve1/qemu/100/migrate', { body: { target: 'pve2' } });
     await lab.fault({ kind: 'migration-breaks', when: 'early', times: 1 });
     expect((await migrate()).exit).toBe('migration aborted');
@@ -187,16 +187,15 @@ describe('task faults', () => {
   });
 });
 
-describe('connection faults', () => {
-  test('returns truncated JSON with status 200', async () => {
+describe('fault injection', () => {
+  test('the broken-json fault returns truncated JSON with status 200', async () => {
     await lab.fault({ kind: 'broken-json', path: '/version$', times: 1 });
     const { status, body } = await lab.send('GET', '/api2/json/version');
     expect(status).toBe(200);
     expect(() => JSON.parse(body)).toThrow(SyntaxError);
-    expect(() => JSON.parse('{}')).not.toThrow();
   });
 
-  test('resets the connection before or after executing the request', async () => {
+  test('the cut-connection fault resets the connection before or after the request is executed', async () => {
     await lab.fault({ kind: 'cut-connection', when: 'before', method: 'POST', times: 1 });
     expect((await lab.send('POST', clonePath, { body: full })).failure).toBe('ECONNRESET');
     await lab.control({ do: 'wait-all-tasks' });
@@ -207,14 +206,14 @@ describe('connection faults', () => {
     expect(lab.guest(101)).toBeDefined();
   });
 
-  test('delays the response by the configured time', async () => {
+  test('a latency fault delays the response by the configured time', async () => {
     await lab.fault({ kind: 'slow-answers', ms: 45_000, path: '/version' });
     const before = lab.clock.now();
     expect((await lab.send('GET', '/api2/json/version')).status).toBe(200);
     expect(lab.clock.now() - before).toBe(45_000);
   });
 
-  test('rejects a request with the configured status and reason', async () => {
+  test('a rejection fault responds with the configured status and reason', async () => {
     await lab.fault({
       kind: 'refuse',
       status: 500,
@@ -227,7 +226,7 @@ describe('connection faults', () => {
     expect((await lab.finish(await cloneOverHttps())).exit).toBe('OK');
   });
 
-  test('serves stale cluster resources while broadcasts are suspended', async () => {
+  test('the stale-resources fault stops the cluster resource list from updating', async () => {
     await lab.fault({ kind: 'stale-resources' });
     await lab.control({ do: 'set-guest', vmid: 100, config: { name: 'renamed' } });
     await lab.clock.advance(60_000);

@@ -4,7 +4,7 @@ import { Lab, createCluster } from './support.ts';
 
 const clonePath = '/nodes/pve1/qemu/9000/clone';
 
-describe('clone', () => {
+describe('the clone API', () => {
   test('creates a linked clone of a template with inherited options and a new MAC address', async () => {
     const lab = new Lab();
     const { exit } = await lab.run('POST', clonePath, { body: { newid: '101' } });
@@ -21,7 +21,7 @@ describe('clone', () => {
     expect(config['net0']).not.toBe(lab.guest(9000)?.config['net0']);
   });
 
-  test('two concurrent full clones share bandwidth and take twice as long', async () => {
+  test('shares bandwidth between two concurrent full clones, so each takes twice as long', async () => {
     const lab = new Lab();
     const body = (newid: string) => ({ body: { newid, full: '1' } });
     const start = lab.clock.now();
@@ -56,7 +56,7 @@ describe('clone', () => {
     expect((await lab.finish(z.string().parse(data))).exit).toBe('OK');
   });
 
-  test('clones to another node only if the source is on shared storage', async () => {
+  test('clones a VM to another node only if the source is on shared storage', async () => {
     const lab = new Lab();
     const rejected = await lab.call('POST', clonePath, {
       body: { newid: '101', target: 'pve2', full: '1', storage: 'tank' },
@@ -68,7 +68,7 @@ describe('clone', () => {
     expect([shared.exit, lab.guest(101)?.node]).toEqual(['OK', 'pve2']);
   });
 
-  test('only one of three concurrent clones to the same VMID succeeds', async () => {
+  test('lets only one of three concurrent clones to the same VMID succeed', async () => {
     const lab = new Lab();
     const replies = await Promise.all(
       [1, 2, 3].map(() => lab.call('POST', clonePath, { body: { newid: '101' } })),
@@ -94,7 +94,7 @@ describe('clone', () => {
   });
 });
 
-describe('conversion, migration and deletion', () => {
+describe('the guest lifecycle API', () => {
   test('preserves the description through clone, migration and conversion', async () => {
     const lab = new Lab();
     await lab.run('POST', clonePath, { body: { newid: '101', full: '1', description: 'marker 101' } });
@@ -116,7 +116,7 @@ describe('conversion, migration and deletion', () => {
     });
   });
 
-  test('linked clones block the migration and deletion of a local template', async () => {
+  test('refuses to migrate or delete a template on local storage while linked clones exist', async () => {
     const lab = new Lab();
     await lab.run('POST', clonePath, { body: { newid: '101' } });
     const moved = await lab.run('POST', '/nodes/pve1/qemu/9000/migrate', { body: { target: 'pve2' } });
@@ -134,7 +134,7 @@ describe('conversion, migration and deletion', () => {
     expect(lab.volumes()).not.toContain('pve1 local:9000/base-9000-disk-0.qcow2');
   });
 
-  test('deleting a guest removes its ACL entries and pool membership', async () => {
+  test('removes the ACL entries and pool membership of a deleted guest', async () => {
     const pools = [{ id: 'p1', guests: [100] }];
     const acl = [{ path: '/vms/100', id: 'low@pve', role: 'PVEVMUser' }];
     const lab = new Lab(createCluster({ pools, acl }));
@@ -145,7 +145,7 @@ describe('conversion, migration and deletion', () => {
     expect((await lab.call('GET', '/pools/p1')).data).toMatchObject({ members: [] });
   });
 
-  test('only root@pam can delete a locked guest with skiplock', async () => {
+  test('lets only root@pam delete a locked guest with skiplock', async () => {
     const lab = new Lab();
     await lab.control({ do: 'set-guest', vmid: 100, config: { lock: 'create' } });
     expect((await lab.run('DELETE', '/nodes/pve1/qemu/100')).exit).toBe('VM is locked (create)');
@@ -155,7 +155,7 @@ describe('conversion, migration and deletion', () => {
     expect((await lab.run('DELETE', path, { headers })).exit).toBe('OK');
   });
 
-  test('rejects operations blocked by protection, a local ISO or a running VM', async () => {
+  test('rejects deleting a protected VM, migrating a VM with a local ISO, and converting or deleting a running VM', async () => {
     const lab = new Lab();
     await lab.call('PUT', '/nodes/pve1/qemu/100/config', { body: { protection: '1' } });
     expect((await lab.call('DELETE', '/nodes/pve1/qemu/100')).reason).toBe(
@@ -176,7 +176,7 @@ describe('conversion, migration and deletion', () => {
   });
 });
 
-describe('migration blockers', () => {
+describe('the migration precondition check', () => {
   const move = (lab: Lab, body: Record<string, string> = {}) =>
     lab.run('POST', '/nodes/pve1/qemu/100/migrate', { body: { target: 'pve2', ...body } });
   const stripTimestamps = (log: readonly string[]) =>
@@ -219,12 +219,12 @@ describe('migration blockers', () => {
   });
 });
 
-describe('boot order', () => {
+describe('the VM configuration API', () => {
   const put = (lab: Lab, body: Record<string, string>) =>
     lab.call('PUT', '/nodes/pve1/qemu/100/config', { body });
   const read = (lab: Lab) => lab.guest(100)?.config['boot'];
 
-  test('appends new CD-ROM drives and removes deleted devices', async () => {
+  test('adds new CD-ROM drives to the boot order and removes deleted devices from it', async () => {
     const lab = new Lab();
     await put(lab, { ide2: 'none,media=cdrom', net0: 'virtio,bridge=vmbr0', ide0: 'local:cloudinit' });
     expect(read(lab)).toBe('order=scsi0;ide2');
@@ -244,7 +244,7 @@ describe('boot order', () => {
   });
 });
 
-describe('config', () => {
+describe('the VM configuration API', () => {
   test('normalises tags and rejects a stale digest or unknown storage', async () => {
     const lab = new Lab();
     const read = async () =>
@@ -270,7 +270,7 @@ describe('config', () => {
   });
 });
 
-test('defers changes that cannot be hotplugged until the VM stops', async () => {
+test('a configuration change that cannot be hotplugged stays pending until the VM stops', async () => {
   const lab = new Lab();
   const path = '/nodes/pve1/qemu/100';
   const put = (body: Record<string, string>) => lab.call('PUT', `${path}/config`, { body });
@@ -293,12 +293,12 @@ test('defers changes that cannot be hotplugged until the VM stops', async () => 
   expect(await config('?current=1')).toMatchObject({ memory: '128', cores: 2 });
 });
 
-describe('asynchronous configuration updates', () => {
+describe('the asynchronous configuration API', () => {
   const post = (lab: Lab, body: Record<string, string>) =>
     lab.call('POST', '/nodes/pve1/qemu/100/config', { body });
 
   test.each(['8.4.21', '9.2.11'])(
-    '%s rejects a stale digest or locked guest without starting a task',
+    'rejects a stale digest or locked guest without starting a task on Proxmox VE %s',
     async (version) => {
       const lab = new Lab(createCluster({ version }));
       expect((await post(lab, { cores: '2', digest: '0'.repeat(40) })).reason).toBe(
@@ -351,7 +351,7 @@ describe('asynchronous configuration updates', () => {
   });
 });
 
-describe('snapshots', () => {
+describe('the snapshot API', () => {
   test('creates, lists and clones snapshots, and refuses to convert a VM with snapshots to a template', async () => {
     const lab = new Lab();
     const taken = await lab.run('POST', '/nodes/pve1/qemu/100/snapshot', {
@@ -388,7 +388,7 @@ describe('snapshots', () => {
   });
 });
 
-describe('disks', () => {
+describe('the disk API', () => {
   test('grows a disk but rejects shrinking it', async () => {
     const lab = new Lab();
     const resize = async (disk: string, size: string) =>
@@ -409,7 +409,7 @@ describe('disks', () => {
   });
 });
 
-describe('creating a VM', () => {
+describe('the VM creation API', () => {
   test('creates the disks, MAC address and boot order, and starts the VM on request', async () => {
     const lab = new Lab();
     const body = {

@@ -19,7 +19,7 @@ async function getRow(lab: Lab, id: string): Promise<unknown> {
     .find((row) => row.id === id);
 }
 
-describe('HA resources', () => {
+describe('the HA resource API', () => {
   test('reports the HA state in the guest status and cluster resources', async () => {
     const lab = createLab();
     expect((await lab.call('GET', '/nodes/pve1/qemu/100/status/current')).data).toMatchObject({
@@ -80,7 +80,7 @@ describe('HA resources', () => {
     expect(lab.guest(100)?.node).toBe('pve2');
   });
 
-  test('creates, updates and deletes HA resources through the API', async () => {
+  test('creates, updates and deletes HA resources', async () => {
     const lab = new Lab();
     const post = (body: Record<string, string>) => lab.call('POST', '/cluster/ha/resources', { body });
     expect((await post({ sid: 'vm:100', state: 'stopped' })).status).toBe(200);
@@ -103,7 +103,7 @@ describe('HA resources', () => {
     expect((await lab.call('GET', '/cluster/ha/resources/vm:100')).reason).toBe("no such resource 'vm:100'");
   });
 
-  test('includes HA and maintenance state in a world snapshot', async () => {
+  test('saves HA and maintenance state in a simulator snapshot', async () => {
     const lab = createLab();
     await lab.control({ do: 'set-guest', vmid: 9000, ha: 'disabled' });
     await lab.control({ do: 'set-guest', vmid: 100, ha: null });
@@ -118,7 +118,7 @@ describe('HA resources', () => {
   });
 });
 
-describe('HA manager status', () => {
+describe('the HA status API', () => {
   const status = async (lab: Lab) =>
     z
       .array(z.looseObject({ id: z.string(), status: z.string() }))

@@ -7,7 +7,7 @@ import { ServedLab } from './https-client.ts';
 const fieldFolder = new URL('../field/worlds/', import.meta.url);
 const fieldWorlds = readdirSync(fieldFolder);
 
-describe('HTTPS listener', () => {
+describe("the simulator's HTTPS server", () => {
   let lab: ServedLab;
 
   beforeEach(async () => {
@@ -32,7 +32,7 @@ describe('HTTPS listener', () => {
   });
 });
 
-describe('bundled worlds', () => {
+describe('the simulator', () => {
   let started: StartedSimulator | undefined;
 
   afterEach(() => started?.close());
@@ -43,7 +43,7 @@ describe('bundled worlds', () => {
     ['classroom', ['classroom']],
     ['two-sites', ['north', 'south']],
     ['32-nodes', ['large']],
-  ])('loads and serves %s', async (name, clusters) => {
+  ])('loads the built-in world "%s" and serves its clusters', async (name, clusters) => {
     started = await startSimulator({ world: await readWorld(findWorld(name)) });
     expect(started.addresses.map((address) => address.cluster)).toEqual(clusters);
     expect(started.simulator.state().clusters.every((cluster) => cluster.guests.length > 0)).toBe(true);
@@ -56,7 +56,7 @@ describe('bundled worlds', () => {
     expect(started.simulator.state().clusters[0]?.guests.some((guest) => guest.template)).toBe(true);
   });
 
-  test('reports the location of errors in an invalid world', () => {
+  test('reports the location of errors in an invalid world file', () => {
     const text = 'clusters: [{ id: a, name: a, nodes: [{ name: pve1, memory: much }] }]';
     expect(() => parseWorld(text, 'my.yaml')).toThrow(
       /^my\.yaml is not a valid simulator world:[\s\S]*'much' is not a valid size[\s\S]*clusters\[0\]\.nodes\[0\]\.memory/,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { Lab, createCluster } from './support.ts';
 
-describe('login', () => {
+describe('the authentication API', () => {
   test('accepts a ticket on every node for two hours and requires its CSRF token for writes', async () => {
     const lab = new Lab();
     const headers = await lab.login('root@pam', 'secret');
@@ -43,7 +43,7 @@ describe('login', () => {
     ['wrong password', { username: 'root@pam', password: 'wrong' }],
     ['unknown user', { username: 'nobody@pve', password: 'x' }],
     ['no realm', { username: 'root', password: 'secret' }],
-  ])('returns a generic 401 after three seconds: %s', async (_label, body) => {
+  ])('rejects a failed login (%s) with a generic 401 after three seconds', async (_label, body) => {
     const lab = new Lab();
     const before = lab.clock.now();
     const rejected = await lab.call('POST', '/access/ticket', { body, headers: {} });

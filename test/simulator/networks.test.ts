@@ -16,7 +16,7 @@ async function listNames(lab: Lab, path: string, options = {}): Promise<string[]
     .map(({ iface }) => iface);
 }
 
-describe('node networks', () => {
+describe('the node network API', () => {
   test('lists the bridges and VNets available on each node', async () => {
     const lab = new Lab(createCluster({ nodes, vnets }));
     expect(await listNames(lab, '/nodes/pve1/network?type=any_bridge')).toEqual(['vmbr0', 'vmbr1']);
@@ -54,7 +54,7 @@ describe('node networks', () => {
   });
 });
 
-describe('users with an @ in their name', () => {
+describe('the simulator, given a user name that contains an @', () => {
   const user = 'jane.doe@example.com@entra';
   const createLab = () =>
     new Lab(
@@ -85,12 +85,12 @@ describe('users with an @ in their name', () => {
   });
 
   test.each([
-    ['including the realm', { username: user, password: 'long-secret' }],
+    ['in the user name', { username: user, password: 'long-secret' }],
     [
-      'and realm as separate parameters',
+      'as a separate parameter',
       { username: 'jane.doe@example.com', realm: 'entra', password: 'long-secret' },
     ],
-  ])('logs in with the user name %s', async (_label, body) => {
+  ])('accepts a login that passes the realm %s', async (_label, body) => {
     const lab = createLab();
     const { data } = await lab.call('POST', '/access/ticket', { headers: {}, body });
     const { ticket } = z.object({ ticket: z.string(), username: z.literal(user) }).parse(data);
@@ -98,7 +98,7 @@ describe('users with an @ in their name', () => {
     expect((await lab.call('GET', '/cluster/status', { headers })).status).toBe(200);
   });
 
-  test('accepts such user names in the user, token, realm and ACL endpoints', async () => {
+  test('accepts the name in the user, token, realm and ACL endpoints', async () => {
     const lab = createLab();
     expect((await lab.call('GET', `/access/users/${user}/token/hub`)).data).toMatchObject({ privsep: 1 });
     expect((await lab.call('GET', '/access/domains')).data).toContainEqual({

@@ -11,7 +11,7 @@ async function getRejection(method: string, path: string, body?: Record<string, 
   return errors;
 }
 
-describe('parameter validation', () => {
+describe('the simulated Proxmox API', () => {
   test('reports missing, unknown and mistyped parameters together', async () => {
     const errors = await getRejection('POST', '/nodes/pve1/qemu/9000/clone', { bogus: '1', full: 'yes' });
     expect(errors).toEqual({
@@ -38,7 +38,7 @@ describe('parameter validation', () => {
     ],
     ['GET', '/nodes/pve1/tasks?limit=1&limit=2', { limit: "type check ('integer') failed - got ARRAY" }],
     ['GET', '/nodes/pve1/tasks/garbage/status', { upid: 'unable to parse worker upid' }],
-  ])('rejects %s %s', async (method, path, errors) => {
+  ])('rejects the request %s %s with a parameter error', async (method, path, errors) => {
     expect(await getRejection(method, path)).toEqual(errors);
   });
 
@@ -79,7 +79,7 @@ describe('parameter validation', () => {
       },
     ],
     [{ force: '1' }, { delete: "missing property - 'force' requires this property" }],
-  ])('rejects the configuration update %o', async (body, errors) => {
+  ])('rejects the invalid configuration update %o', async (body, errors) => {
     expect(await getRejection('PUT', '/nodes/pve1/qemu/100/config', body)).toEqual(errors);
   });
 

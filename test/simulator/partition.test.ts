@@ -10,8 +10,8 @@ async function onlineFrom(lab: Lab, node: string): Promise<string[]> {
   return open.parse(data).flatMap(({ name, online }) => (online === 1 && name !== undefined ? [name] : []));
 }
 
-describe('network partition', () => {
-  test('each side sees only its own nodes, and only the majority accepts writes', async () => {
+describe('a partitioned cluster', () => {
+  test('shows only same-side nodes as online and accepts writes only on the majority side', async () => {
     const lab = new Lab(createCluster({ nodes }));
     await lab.fault({ kind: 'partition', nodes: ['pve1'] });
     expect(await onlineFrom(lab, 'pve1')).toEqual(['pve1']);
@@ -78,13 +78,13 @@ describe('network partition', () => {
     expect(moved.log.join('\n')).toContain("Can't connect to destination address using public key");
   });
 
-  test('rejects a partition that names an unknown node', async () => {
+  test('cannot be simulated if the partition fault names an unknown node', async () => {
     const lab = new Lab(createCluster({ nodes }));
     await expect(lab.fault({ kind: 'partition', nodes: ['pve9'] })).rejects.toThrow("has no node 'pve9'");
   });
 });
 
-describe('pvedaemon outage', () => {
+describe('a node whose pvedaemon is down', () => {
   test('returns an empty HTTP 595 response for logins and privileged endpoints but serves other requests', async () => {
     const lab = new Lab();
     await lab.fault({ kind: 'daemon-down', node: 'pve1' });

@@ -13,7 +13,7 @@ async function getDenial(acl: Acl, overrides: Record<string, string> = {}): Prom
   return reply.reason;
 }
 
-describe('clone privileges', () => {
+describe('the permission check for cloning', () => {
   const grant = (path: string, role: string) => ({ path, id: 'low@pve', role });
   const source = grant('/vms/9000', 'PVETemplateUser');
   const copy = grant('/vms/160', 'PVEVMAdmin');
@@ -34,9 +34,12 @@ describe('clone privileges', () => {
       'Permission check failed (/sdn/zones/localnetwork/vmbr0, SDN.Use)',
     ],
     ['the source, new VMID, storage and bridge', [source, copy, storage, bridge], 'OK'],
-  ])('checks the clone privileges of a user who has access to %s', async (_label, acl, reason) => {
-    expect(await getDenial(acl)).toBe(reason);
-  });
+  ])(
+    'allows a clone only with all required privileges (user has access to %s)',
+    async (_label, acl, reason) => {
+      expect(await getDenial(acl)).toBe(reason);
+    },
+  );
 
   test('accepts privileges on the target pool instead of privileges on the new VMID', async () => {
     const acl = [source, storage, bridge, grant('/pool/p1', 'PVEVMAdmin')];
@@ -45,7 +48,7 @@ describe('clone privileges', () => {
     expect(await getDenial(acl, { pool: 'p2' })).toBe('Permission check failed');
   });
 
-  test('a role on a deeper path, including NoAccess, overrides the inherited role', async () => {
+  test('lets a role on a deeper ACL path, including NoAccess, override the inherited role', async () => {
     const wide = [grant('/', 'PVEAdmin'), bridge];
     expect(await getDenial(wide)).toBe('OK');
     expect(await getDenial([...wide, grant('/vms/9000', 'PVEAuditor')])).toBe(
@@ -56,20 +59,20 @@ describe('clone privileges', () => {
     );
   });
 
-  test('a non-propagating ACL entry does not apply to child paths', async () => {
+  test('does not apply a non-propagating ACL entry to child paths', async () => {
     const acl = [{ ...grant('/vms', 'PVEVMAdmin'), propagate: false }, storage, bridge];
     expect(await getDenial(acl)).toBe('Permission check failed (/vms/9000, VM.Clone)');
   });
 });
 
-describe('tokens', () => {
+describe('API token authorization', () => {
   const tokens = [
     { user: 'root@pam', id: 'full', secret: 'full-secret', privsep: false },
     { user: 'root@pam', id: 'sep', secret: 'sep-secret' },
   ];
   const headers = { authorization: 'PVEAPIToken=root@pam!sep=sep-secret' };
 
-  test('a privilege-separated token has only the privileges granted to it', async () => {
+  test('limits a privilege-separated token to its own ACL entries', async () => {
     const lab = new Lab(
       createCluster({
         tokens,
@@ -105,8 +108,8 @@ describe('tokens', () => {
   });
 });
 
-describe('administration', () => {
-  test('creates, lists and removes users and ACL entries with a custom role', async () => {
+describe('the access control API', () => {
+  test('creates a user, grants and revokes a custom role, and deletes the user', async () => {
     const lab = new Lab();
     const post = (path: string, body: Record<string, string>) => lab.call('POST', path, { body });
     expect((await post('/access/users', { userid: 'new@pve', password: 'long-enough' })).data).toBeNull();

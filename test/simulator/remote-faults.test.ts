@@ -36,7 +36,7 @@ async function breakAt(at: Break['at'], by: Break['by'], ms = 25_000) {
 
 const ended = 'mtunnel exited unexpectedly';
 
-describe('interrupted remote migration', () => {
+describe('a remote migration', () => {
   test.each<[Break['at'], Break['by'], object]>([
     [
       'opened',
@@ -89,11 +89,14 @@ describe('interrupted remote migration', () => {
     ['sending', 'storage-full', { exit: 'migration aborted', north: 'free', south: 'gone', tunnel: 'OK' }],
     ['configured', 'source-stopped', { exit: 'migration problems', north: 'migrate', south: 'migrate' }],
     ['deleting', 'source-stopped', { exit: 'OK', north: 'gone', south: 'free', tunnel: 'OK' }],
-  ])('leaves the expected state if interrupted at %s by %s', async (at, by, expected) => {
-    expect(await breakAt(at, by)).toMatchObject(expected);
-  });
+  ])(
+    'leaves the expected guests and locks if interrupted in the "%s" phase by the "%s" fault',
+    async (at, by, expected) => {
+      expect(await breakAt(at, by)).toMatchObject(expected);
+    },
+  );
 
-  test('leaves a partial volume unless the target was able to clean up', async () => {
+  test('leaves a partial volume on the target if the source task is stopped, but not if the storage fills up', async () => {
     await breakAt('sending', 'source-stopped');
     expect(sites.volumes('south', 700)).toHaveLength(1);
     await sites.control({ do: 'remove-guest', cluster: 'south', vmid: 700 });
@@ -121,13 +124,13 @@ describe('interrupted remote migration', () => {
   });
 });
 
-describe('leftover guest of an interrupted remote migration', () => {
+describe('a guest left behind by an interrupted remote migration', () => {
   beforeEach(async () => {
     await breakAt('sending', 'source-stopped');
   });
 
   test.each<[Caller]>([['link'], ['root'], ['login']])(
-    'cannot be deleted by the %s caller without `skiplock`',
+    'cannot be deleted without `skiplock` (credentials: %s)',
     async (as) => {
       const { exit } = await sites.run('DELETE', rest, { site: 'south', as });
       expect([exit, describeGuest('south')]).toEqual(['VM is locked (create)', 'create']);

@@ -97,7 +97,7 @@ describe('remote migration', () => {
     ]);
   });
 
-  test('migrates from Proxmox VE 9.2 and logs one progress line per second', async () => {
+  test('logs one progress line per second if the source runs Proxmox VE 9.2', async () => {
     const token = 'link@pve!south=00000000-0000-4000-8000-0000000000b1';
     const endpoint = ['host=10.40.0.12', `apitoken=PVEAPIToken=${token}`];
     const body = sites.parameters({ 'target-storage': 'files', 'target-bridge': 'vmbr0' }, endpoint);
@@ -109,7 +109,7 @@ describe('remote migration', () => {
     );
   });
 
-  test('reaches the target cluster at its listener address', async () => {
+  test("accepts the host, port and fingerprint of the target cluster's HTTPS listener", async () => {
     const addresses = await sites.simulator.listen();
     try {
       const south = addresses.find(({ cluster }) => cluster === 'south');
@@ -124,7 +124,7 @@ describe('remote migration', () => {
     }
   });
 
-  test('migrates a container', async () => {
+  test('transfers a container and deletes the source', async () => {
     await sites.clone(9100, 703, 'north1', 'lxc');
     const { exit, log } = await sites.run('POST', '/nodes/north1/lxc/703/remote_migrate', {
       body: sites.parameters(),
@@ -140,7 +140,7 @@ describe('remote migration', () => {
   });
 });
 
-describe('remote migration errors', () => {
+describe('the remote migration API', () => {
   test.each([
     ['a fingerprint mismatch', ['fingerprint=AA:BB'], /^fingerprint 'AB:.*' not verified, abort!$/],
     ['a missing fingerprint', ['fingerprint='], /^fingerprint 'AB:.*' not verified, abort!$/],
@@ -151,7 +151,7 @@ describe('remote migration errors', () => {
       ['host=10.50.0.99'],
       /^500 Can't connect to 10\.50\.0\.99:8006 \(No route to host\)$/,
     ],
-  ])('reports %s in the response', async (_, endpoint, reason) => {
+  ])('responds with HTTP 500 if the target endpoint has %s', async (_, endpoint, reason) => {
     await sites.clone(9000, 700);
     const response = await sites.call('POST', send, { body: sites.parameters({}, endpoint) });
     expect([response.status, response.reason]).toEqual([500, expect.stringMatching(reason)]);
@@ -171,7 +171,7 @@ describe('remote migration errors', () => {
       { 'target-storage': 'ceph' },
       `unsupported format 'qcow2' for storage type rbd`,
     ],
-  ])('reports %s in the task log', async (_, changes, reason) => {
+  ])('aborts the migration and logs the reason if it encounters %s', async (_, changes, reason) => {
     await sites.clone(9000, 700);
     const { exit, log } = await sites.run('POST', send, { body: sites.parameters(changes) });
     expect([exit, log.at(-2)]).toEqual(['migration aborted', expect.stringContaining(reason)]);
@@ -210,7 +210,7 @@ describe('remote migration errors', () => {
   });
 });
 
-describe('target token privileges', () => {
+describe('remote migration with a restricted target token', () => {
   const needed = [
     'Sys.Audit',
     'Sys.Incoming',

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { Lab, createCluster } from './support.ts';
 
-describe('resources', () => {
+describe('the simulated Proxmox API', () => {
   test('lists a converted guest as a template only after the next status broadcast', async () => {
     const lab = new Lab();
     await lab.run('POST', '/nodes/pve1/qemu/100/template');
@@ -76,7 +76,7 @@ describe('resources', () => {
     });
   });
 
-  test('omits the cluster row for a standalone node', async () => {
+  test('omits the cluster entry from /cluster/status on a standalone node', async () => {
     const lab = new Lab(createCluster({ name: null, nodes: [{ name: 'pve1', ip: '10.0.0.1' }] }));
     expect((await lab.call('GET', '/cluster/status')).data).toEqual([
       {
@@ -116,13 +116,16 @@ describe('resources', () => {
   test.each([
     ['8.4.21', undefined],
     ['9.2.11', 0],
-  ])('Proxmox VE %s reports the `memhost` field of a stopped guest as %s', async (version, memhost) => {
-    const lab = new Lab(createCluster({ version }));
-    const { data } = await lab.call('GET', '/cluster/resources?type=vm');
-    const row = Array.isArray(data) ? data.find((entry) => entry.vmid === 100) : {};
-    expect(row).toMatchObject({ status: 'stopped', mem: 0 });
-    expect(row.memhost).toBe(memhost);
-  });
+  ])(
+    'imitates Proxmox VE %s by reporting the `memhost` field of a stopped guest as %s',
+    async (version, memhost) => {
+      const lab = new Lab(createCluster({ version }));
+      const { data } = await lab.call('GET', '/cluster/resources?type=vm');
+      const row = Array.isArray(data) ? data.find((entry) => entry.vmid === 100) : {};
+      expect(row).toMatchObject({ status: 'stopped', mem: 0 });
+      expect(row.memhost).toBe(memhost);
+    },
+  );
 
   test('omits the `memhost` field until the node first broadcasts guest statistics', async () => {
     const lab = new Lab(createCluster({ version: '9.2.11', guests: [] }));

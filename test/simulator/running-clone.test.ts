@@ -113,8 +113,8 @@ describe('a full clone of a running VM', () => {
   });
 });
 
-describe('a clone', () => {
-  test('activates all source storages before copying the first drive', async () => {
+describe('a clone task', () => {
+  test('fails before copying any drive if one of the source storages is offline', async () => {
     const disks = [disk('scsi0', 0), { ...disk('scsi1', 0), storage: 'tank' }];
     const lab = new Lab(createCluster({ guests: [{ vmid: 100, node: 'pve1', disks }] }));
     await lab.fault({ kind: 'storage-offline', storage: 'tank' });

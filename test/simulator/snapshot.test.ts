@@ -58,8 +58,8 @@ const world = fc
     ],
   }));
 
-describe('snapshot', () => {
-  test('round-trips a world through JSON unchanged', () => {
+describe('a simulator snapshot', () => {
+  test('is unchanged after it is saved as JSON and loaded into a new simulator', () => {
     fc.assert(
       fc.property(world, (input) => {
         const written = JSON.parse(JSON.stringify(start(input).snapshot()));

@@ -25,7 +25,7 @@ const snippet = {
   size: 1,
 };
 
-describe('VM start checks', () => {
+describe('the VM start task', () => {
   test('names a missing bridge only in the task log on Proxmox VE 8.4', async () => {
     const { exit, log } = await start({ net0: 'virtio=BC:24:11:00:00:09,bridge=vmbr1' });
     expect(exit).toBe('start failed: QEMU exited with code 1');
@@ -53,7 +53,7 @@ describe('VM start checks', () => {
     expect((await start({ net0 }, { vnets: vnets(['pve2']) })).exit).not.toBe('OK');
   });
 
-  test('requires custom snippets only if the VM has a cloud-init drive', async () => {
+  test('fails on a missing cloud-init snippet only if the VM has a cloud-init drive', async () => {
     const cicustom = 'user=local:snippets/user.yaml';
     expect((await start({ cicustom, ide2: cloudinit })).exit).toBe(
       "volume 'local:snippets/user.yaml' does not exist",
@@ -78,9 +78,12 @@ describe('VM start checks', () => {
     ['oldnfs:iso/debian.iso', "storage 'oldnfs' does not exist"],
     ['none', 'OK'],
     ['cdrom', 'OK'],
-  ])('checks the CD-ROM medium %s', async (volume, exit) => {
-    expect((await start({ sata0: `${volume},media=cdrom` })).exit).toBe(exit);
-  });
+  ])(
+    'succeeds only if the CD-ROM drive does not refer to a missing image (medium: %s)',
+    async (volume, exit) => {
+      expect((await start({ sata0: `${volume},media=cdrom` })).exit).toBe(exit);
+    },
+  );
 
   test('requires mapped and passed-through devices to exist on the node', async () => {
     expect((await start({ hostpci0: 'mapping=gpu' })).exit).toBe("PCI device mapping not found for 'gpu'");
@@ -99,7 +102,7 @@ describe('VM start checks', () => {
   });
 });
 
-describe('volume name collisions', () => {
+describe('the simulator', () => {
   const template = (storage: string) => ({
     vmid: 9000,
     node: 'pve1',
@@ -135,7 +138,7 @@ describe('volume name collisions', () => {
     ],
     ['rbd', 'vm-101-cloudinit', "rbd create 'vm-101-cloudinit' error: rbd: create error: (17) File exists"],
   ] as const)(
-    'fails a clone if its cloud-init volume already exists on %s',
+    'fails a clone if the new cloud-init volume already exists on %s storage',
     async (type, name, rejection) => {
       const lab = new Lab(
         createCluster({
@@ -167,7 +170,7 @@ describe('volume name collisions', () => {
     },
   );
 
-  test('gives a new disk the next free index', async () => {
+  test('gives a cloned disk the next free number if its default volume name is taken', async () => {
     const lab = new Lab(
       createCluster({
         volumes: [
@@ -189,11 +192,11 @@ describe('volume name collisions', () => {
   });
 });
 
-describe('protection', () => {
+describe('the protection flag', () => {
   test.each([
     ['scsi0', "can't remove drive 'scsi0' - protection mode enabled"],
     ['unused0', "can't remove unused disk 'local:100/vm-100-disk-9.qcow2' - protection mode enabled"],
-  ])('prevents removing %s from a protected VM', async (key, reason) => {
+  ])('prevents removing the disk %s from a VM', async (key, reason) => {
     const lab = new Lab();
     const config = { protection: '1', unused0: 'local:100/vm-100-disk-9.qcow2' };
     await lab.control({ do: 'set-guest', vmid: 100, config });

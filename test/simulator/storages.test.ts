@@ -34,7 +34,7 @@ describe.each([
   ['zfspool', 'first:base-100-disk-0', 'first:base-100-disk-0/vm-101-disk-0'],
   ['rbd', 'first:base-100-disk-0', 'first:base-100-disk-0/vm-101-disk-0'],
   ['btrfs', 'first:100/base-100-disk-0.raw', 'first:101/vm-101-disk-0.raw'],
-] as const)('%s storage', (type, base, linked) => {
+] as const)('the simulator with %s storage', (type, base, linked) => {
   test('names base volumes and linked clones according to the storage type', async () => {
     const lab = createLab(type);
     expect((await lab.run('POST', '/nodes/pve1/qemu/100/template')).exit).toBe('OK');
@@ -46,7 +46,7 @@ describe.each([
     });
   });
 
-  test('refuses to delete a template if the storage can detect that it has linked clones', async () => {
+  test('blocks deleting a template with linked clones only if the storage type tracks linked clones', async () => {
     const lab = createLab(type);
     await lab.run('POST', '/nodes/pve1/qemu/100/template');
     await lab.run('POST', '/nodes/pve1/qemu/100/clone', clone('101'));
@@ -56,8 +56,8 @@ describe.each([
   });
 });
 
-describe('thick LVM', () => {
-  test('keeps regular volumes for a template and supports only full clones', async () => {
+describe('thick-provisioned LVM storage', () => {
+  test("does not convert a template's disks to base volumes and supports only full clones", async () => {
     const lab = createLab('lvm');
     expect((await lab.run('POST', '/nodes/pve1/qemu/100/template')).exit).toBe('OK');
     expect(lab.guest(100)).toMatchObject({
@@ -80,7 +80,7 @@ describe('thick LVM', () => {
   });
 });
 
-describe('offline migration between storage types', () => {
+describe('offline migration', () => {
   test.each([
     ['dir', 'lvmthin', false],
     ['dir', 'btrfs', true],
@@ -91,7 +91,7 @@ describe('offline migration between storage types', () => {
     ['zfspool', 'dir', false],
     ['lvm', 'rbd', true],
   ] as const)(
-    'checks whether a disk can migrate from %s to %s (expected: %s)',
+    'succeeds only between compatible storage types (%s to %s, compatible: %s)',
     async (from, to, isPossible) => {
       const lab = createLab(from, to);
       const body = { target: 'pve2', targetstorage: 'second' };
@@ -105,8 +105,8 @@ describe('offline migration between storage types', () => {
   );
 });
 
-describe('storage definitions', () => {
-  test('enforces node restrictions, the disabled flag and content types', async () => {
+describe('the simulator', () => {
+  test('rejects a target storage that is disabled, unavailable on the node or unable to hold VM images', async () => {
     const lab = new Lab(
       createCluster({
         storages: [
@@ -133,7 +133,7 @@ describe('storage definitions', () => {
     expect(move.reason).toBe("storage 'tank' is not available on node 'pve2'");
   });
 
-  test('filters the storage list and storage contents', async () => {
+  test('filters storages by content type and target node, and volumes by VMID', async () => {
     const lab = new Lab();
     const { data } = await lab.call('GET', '/nodes/pve1/storage?content=images&target=pve2');
     expect(data).toEqual([expect.objectContaining({ storage: 'tank', shared: 1, active: 1 })]);
@@ -162,7 +162,7 @@ describe('storage definitions', () => {
   });
 });
 
-test('logs that an unsupported disk format was replaced on Proxmox VE 9.2', async () => {
+test('on Proxmox VE 9.2, a clone task logs that it replaced an unsupported disk format', async () => {
   const lab = createLab('dir', 'lvmthin', '9.2.11');
   const options = clone('101', { full: '1', storage: 'second', format: 'qcow2' });
   const { log } = await lab.run('POST', '/nodes/pve1/qemu/100/clone', options);
@@ -171,7 +171,7 @@ test('logs that an unsupported disk format was replaced on Proxmox VE 9.2', asyn
   );
 });
 
-describe('storage status', () => {
+describe('the storage status API', () => {
   const lab = new Lab(
     createCluster({
       storages: [

@@ -13,7 +13,7 @@ async function fork(lab: Lab, body: Record<string, string>): Promise<string> {
   return upid;
 }
 
-describe('task log download', () => {
+describe('the task log download endpoint', () => {
   test('returns plain text with a file name that identifies the task', async () => {
     const lab = new Lab();
     const upid = await fork(lab, { newid: '101', full: '1' });
@@ -54,13 +54,13 @@ describe('task log download', () => {
   });
 });
 
-describe('log of an unknown task', () => {
+describe('a request for the log of an unknown task', () => {
   const line = { n: 1, t: 'unable to open file - No such file or directory' };
 
   test.each([
     ['8.4.21', line],
     ['9.2.11', [line]],
-  ])('returns a single error line in the format of %s', async (version, expected) => {
+  ])('returns a single error line in the format of Proxmox VE %s', async (version, expected) => {
     const unknownUpid = 'UPID:pve1:00000001:00000001:6B03594A:qmclone:9000:root@pam:';
     const lab = new Lab(createCluster({ version }));
     const { raw } = await lab.call('GET', `/nodes/pve1/tasks/${unknownUpid}/log`);
@@ -68,7 +68,7 @@ describe('log of an unknown task', () => {
   });
 });
 
-describe('task lists', () => {
+describe('the task list API', () => {
   const rows = z.array(z.object({ type: z.string(), user: z.string(), tokenid: z.string().optional() }));
 
   test('filters by status and user and applies the limit', async () => {

@@ -3,14 +3,14 @@ import { Lab, createCluster } from './support.ts';
 
 const missing = '/nodes/pve1/qemu/999/config';
 
-describe('differences between Proxmox VE versions', () => {
+describe('the simulator', () => {
   test.each([
     ['7.4-17', undefined],
     ['8.2.4', undefined],
     ['8.4.21', "Configuration file 'nodes/pve1/qemu-server/999.conf' does not exist\n"],
     ['9.2.11', "Configuration file 'nodes/pve1/qemu-server/999.conf' does not exist\n"],
   ])(
-    'includes the error message in the response body only in 8.4 and later (%s)',
+    'includes the error message in the response body only for Proxmox VE 8.4 and later (version %s)',
     async (version, message) => {
       const lab = new Lab(createCluster({ version }));
       const { status, reason, raw } = await lab.call('GET', missing);
@@ -26,13 +26,13 @@ describe('differences between Proxmox VE versions', () => {
     ['8.4.17', 'Authentication failed!'],
     ['9.1.4', 'invalid token value!'],
     ['9.1.5', 'Authentication failed!'],
-  ])('%s rejects an invalid token with "%s"', async (version, reason) => {
+  ])('imitates Proxmox VE %s by rejecting an invalid token with "%s"', async (version, reason) => {
     const lab = new Lab(createCluster({ version }));
     const headers = { authorization: 'PVEAPIToken=root@pam!full=wrong' };
     expect((await lab.call('GET', '/version', { headers })).reason).toBe(reason);
   });
 
-  test('returns the `memory` option as a number in 7.4 and as a string in 9.2', async () => {
+  test('returns the `memory` option as a number for Proxmox VE 7.4 and as a string for 9.2', async () => {
     const config = async (version: string) => {
       const guests = [{ vmid: 100, node: 'pve1', config: { memory: '64', cores: '2' } }];
       return (await new Lab(createCluster({ version, guests })).call('GET', '/nodes/pve1/qemu/100/config'))
@@ -42,7 +42,7 @@ describe('differences between Proxmox VE versions', () => {
     expect(await config('9.2.11')).toMatchObject({ memory: '64', cores: 2 });
   });
 
-  test('rejects endpoints and parameters that were added in later versions', async () => {
+  test('rejects endpoints and parameters that are newer than the simulated Proxmox version', async () => {
     const old = new Lab(createCluster({ version: '7.4-17' }));
     expect((await old.call('PUT', '/pools', { body: { poolid: 'p' } })).reason).toBe(
       "Method 'PUT /pools' not implemented",
@@ -79,19 +79,25 @@ describe('differences between Proxmox VE versions', () => {
   test.each([
     ['8.4.21', "can't lock file '/var/lock/qemu-server/lock-101.conf' - got timeout", 10],
     ['9.2.11', 'VM is locked (clone)', 0],
-  ])('%s rejects a configuration update during a clone with: %s', async (version, reason, seconds) => {
-    const lab = new Lab(createCluster({ version }));
-    await lab.call('POST', '/nodes/pve1/qemu/9000/clone', {
-      body: { newid: '101', full: '1', bwlimit: '1024' },
-    });
-    for (const method of ['PUT', 'POST']) {
-      const startedAt = lab.clock.now();
-      const rejected = await lab.call(method, '/nodes/pve1/qemu/101/config', { body: { cores: '2' } });
-      expect([rejected.reason, Math.floor((lab.clock.now() - startedAt) / 1000)]).toEqual([reason, seconds]);
-    }
-  });
+  ])(
+    'imitates Proxmox VE %s by rejecting a configuration update during a clone with "%s"',
+    async (version, reason, seconds) => {
+      const lab = new Lab(createCluster({ version }));
+      await lab.call('POST', '/nodes/pve1/qemu/9000/clone', {
+        body: { newid: '101', full: '1', bwlimit: '1024' },
+      });
+      for (const method of ['PUT', 'POST']) {
+        const startedAt = lab.clock.now();
+        const rejected = await lab.call(method, '/nodes/pve1/qemu/101/config', { body: { cores: '2' } });
+        expect([rejected.reason, Math.floor((lab.clock.now() - startedAt) / 1000)]).toEqual([
+          reason,
+          seconds,
+        ]);
+      }
+    },
+  );
 
-  test('requires the SDN.Use privilege on bridges in 8.0 and later', async () => {
+  test('requires the SDN.Use privilege on bridges for Proxmox VE 8.0 and later', async () => {
     const clone = async (version: string) => {
       const lab = new Lab(
         createCluster({

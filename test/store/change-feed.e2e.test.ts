@@ -71,7 +71,7 @@ describe.each(Object.entries(providers))('the change feed on %s', (_name, create
     expect(await readEntries()).toEqual(['Cluster lab lab']);
   });
 
-  test('includes a transaction that started before another one but committed after it', async () => {
+  test('does not miss changes if transactions commit out of order', async () => {
     const { prisma } = store;
     const started = Promise.withResolvers<void>();
     const proceed = Promise.withResolvers<void>();
@@ -115,7 +115,7 @@ describe.each(Object.entries(providers))('the change feed on %s', (_name, create
   });
 });
 
-test('starts a new change feed after a migration', async () => {
+test('a schema migration gives the change feed a new ID', async () => {
   const file = join(folder, 'migrated.db');
   const migrations = readBundledMigrations('sqlite');
   migrateSqlite(file, migrations.slice(0, -1));

@@ -12,7 +12,7 @@ afterEach(() => remove());
 
 const lab = { id: 'lab', name: 'Lab', host: '127.0.0.1', port: 8006 };
 
-it('marks a removed cluster as unconfigured and retains its templates', async () => {
+it('a cluster that is removed from the configuration is marked as unconfigured and keeps its templates', async () => {
   await recordConfiguredClusters(store, [lab]);
   await store.prisma.template.create({
     data: { name: 'a', vmid: 100, clusterId: 'lab', clusterIp: lab.host },
@@ -39,7 +39,7 @@ it('matches imported templates to a cluster by an alternative host, or by host a
   expect(rows.map(({ name }) => name).toSorted()).toEqual(['127.0.0.1:8006', '127.0.0.2', '127.0.0.2:443']);
 });
 
-it('handles concurrent writes from several servers', async () => {
+it('several servers can record their configured clusters concurrently', async () => {
   const many = Array.from({ length: 50 }, (_, index) => ({ ...lab, id: `lab${index}` }));
   await Promise.all(
     [many, many.slice(20), [...many, lab]].map((some) => recordConfiguredClusters(store, some)),
@@ -48,7 +48,7 @@ it('handles concurrent writes from several servers', async () => {
   expect(await store.prisma.cluster.count({ where: { configured: true } })).toBe(51);
 });
 
-it('records a cluster list that exceeds the legacy SQLite limit of 999 parameters', async () => {
+it("recordConfiguredClusters stores 1,500 clusters without hitting SQLite's parameter limit", async () => {
   const many = Array.from({ length: 1_500 }, (_, index) => ({ ...lab, id: `lab${index}` }));
   await recordConfiguredClusters(store, many);
   await recordConfiguredClusters(store, many.slice(1));

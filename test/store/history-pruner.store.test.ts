@@ -72,7 +72,7 @@ function addAuditEvent(ageMs: number) {
   });
 }
 
-it('prunes expired runs with their steps, except the latest replication run', async () => {
+it('pruning deletes expired runs and their steps but keeps the latest replication run', async () => {
   await addStep({ vmid: 200 });
   await addRun({ kind: 'REPLICATION' });
   const kept = [
@@ -85,7 +85,7 @@ it('prunes expired runs with their steps, except the latest replication run', as
   expect(await store.prisma.replicationStep.count()).toBe(0);
 });
 
-it('keeps steps whose cleanup or removal is still pending', async () => {
+it('pruning keeps a run if one of its steps still has a guest to clean up or remove', async () => {
   await addTemplate(203);
   await addStep({ phase: 'FAILED' });
   await addStep({ kind: 'REMOVE', phase: 'FAILED', vmid: 204 });
@@ -99,7 +99,7 @@ it('keeps steps whose cleanup or removal is still pending', async () => {
   expect(await readRuns()).toEqual(kept);
 });
 
-it('keeps the latest steps that show whether the hub created or removed a guest in the inventory', async () => {
+it('pruning keeps the latest creation and removal steps of each tracked template', async () => {
   await addTemplate(200);
   await addTemplate(201, { state: 'MISSING' });
   await addTemplate(300, { clusterId: 'remote' });
@@ -115,7 +115,7 @@ it('keeps the latest steps that show whether the hub created or removed a guest 
   expect(await readRuns()).toEqual(kept);
 });
 
-it('keeps a step that was permanently rejected until a later copy succeeds', async () => {
+it('pruning keeps a permanently rejected copy step until a later copy succeeds', async () => {
   await addTemplate(100);
   const rejected = await addStep({ phase: 'FAILED', refusedAt: old });
   await prune();
@@ -125,7 +125,7 @@ it('keeps a step that was permanently rejected until a later copy succeeds', asy
   expect(await readRuns()).not.toContain(rejected);
 });
 
-it('keeps the runs of a class until the class is deleted', async () => {
+it('pruning keeps the runs of a class until the class is deleted', async () => {
   const { id: classId } = await store.prisma.class.create({ data: { name: 'Linux', clusterId } });
   const run = await addRun({ kind: 'CLASS_DEPLOY', classId });
   await prune();
@@ -135,7 +135,7 @@ it('keeps the runs of a class until the class is deleted', async () => {
   expect(await readRuns()).toEqual([]);
 });
 
-it('prunes expired changes, except the newest one and those that show when a replica became outdated', async () => {
+it('pruning keeps the newest template change and the changes that record when a replica became outdated', async () => {
   const outdated = await addTemplate(200, { state: 'OUTDATED' });
   await addChange();
   await addChange({ templateId: (await addTemplate(201)).id });
@@ -148,7 +148,7 @@ it('prunes expired changes, except the newest one and those that show when a rep
   expect(await readChanges()).toEqual(kept);
 });
 
-it('keeps changes until webhooks have received them', async () => {
+it('pruning keeps expired template changes until they are delivered to webhooks', async () => {
   await addChange();
   const [pending, unqueued, newest] = [await addChange(), await addChange(), await addChange()];
   const deliveries = { create: { changeId: pending } };
@@ -162,7 +162,7 @@ it('keeps changes until webhooks have received them', async () => {
   expect(await readChanges()).toEqual([unqueued, newest]);
 });
 
-it('keeps expired hub events until webhooks have received them', async () => {
+it('pruning keeps expired events until they are delivered to webhooks', async () => {
   const { hubEvent, webhook, webhookDelivery } = store.prisma;
   const add = () => hubEvent.create({ data: { at: new Date(0), kind: 'CLUSTER_RECOVERED' } });
   await add();
@@ -192,7 +192,7 @@ it('removes pruned rows from the change feed without hiding later writes', async
   }
 });
 
-it('keeps everything if the retention periods are 0', async () => {
+it('pruning deletes nothing if the retention periods are 0', async () => {
   const run = await addRun();
   await addAuditEvent(1000 * hour);
   await pruneHistory(store.prisma, { historyMs: 0, auditMs: 0, now });
@@ -200,7 +200,7 @@ it('keeps everything if the retention periods are 0', async () => {
   expect(await store.prisma.auditEvent.count()).toBe(1);
 });
 
-it('prunes hourly, and continues after a failure', async () => {
+it('the history pruner runs hourly and continues after a failure', async () => {
   const clock = new ManualClock(now);
   const logger = { warn: vi.fn<() => void>() };
   const pruner = createHistoryPruner({ store, clock, logger, ...retention });

@@ -17,7 +17,7 @@ beforeAll(async () => {
 });
 afterAll(() => remove());
 
-it('returns the stored result for a repeated key, or a conflict if the input differs', async () => {
+it('reusing an idempotency key returns the stored result, or a conflict if the input differs', async () => {
   expect(await findIdempotentResult(store.prisma, request)).toBeUndefined();
   await saveIdempotentResult(store.prisma, request, '[1]');
   expect(await findIdempotentResult(store.prisma, request)).toEqual({ result: '[1]' });
@@ -41,7 +41,7 @@ it.each([
   ['a'.repeat(200), true],
   ['a'.repeat(201), false],
   ['a'.repeat(90_000), false],
-])('validates the length of an idempotency key (case %#)', (key, isValid) => {
+])('an idempotency key must have 1 to 200 characters (case %#)', (key, isValid) => {
   const check = () => validateIdempotencyKey(key);
   if (isValid) expect(check).not.toThrow();
   else expect(check).toThrow('must have 1 to 200 characters');

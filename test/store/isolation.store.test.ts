@@ -48,7 +48,7 @@ it('hides uncommitted rows from Prisma queries', async () => {
   expect(await duringRollback(() => store.prisma.cluster.findMany())).toEqual([]);
 });
 
-it('hides uncommitted rows from SQL planner queries', async () => {
+it('hides uncommitted rows from raw SQL queries', async () => {
   const statement = prepareStatement(sql`SELECT id FROM clusters LIMIT ${5}`, store.provider);
   const read = () => store.prisma.$queryRawUnsafe(statement.text, ...statement.bind([]));
   expect(await duringRollback(read)).toEqual([]);

@@ -70,7 +70,7 @@ const expected = {
   never: ['UNREACHABLE', 'UNKNOWN'],
 };
 
-test('derives the cluster status and preserves webhooks when migrating SQLite', async () => {
+test('the SQLite migration backfills the status of each cluster and preserves webhooks', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'template-hub-status-'));
   const file = join(folder, 'hub.db');
   migrateSqlite(file, before('sqlite'));
@@ -81,7 +81,7 @@ test('derives the cluster status and preserves webhooks when migrating SQLite', 
   rmSync(folder, { recursive: true });
 });
 
-test('derives the cluster status and preserves webhooks when migrating PostgreSQL', async () => {
+test('the PostgreSQL migration backfills the status of each cluster and preserves webhooks', async () => {
   const postgres = await startPostgres();
   try {
     const url = await postgres.createDatabase('status');

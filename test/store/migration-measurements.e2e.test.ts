@@ -38,7 +38,7 @@ const expected = [
   {},
 ];
 
-test('preserves node and storage measurements when migrating SQLite', async () => {
+test('the SQLite migration preserves the usage statistics of nodes and storages', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'hub-measures-'));
   const file = join(folder, 'hub.db');
   migrateSqlite(file, before('sqlite'));
@@ -49,7 +49,7 @@ test('preserves node and storage measurements when migrating SQLite', async () =
   rmSync(folder, { recursive: true });
 });
 
-test('preserves node and storage measurements when migrating PostgreSQL', async () => {
+test('the PostgreSQL migration preserves the usage statistics of nodes and storages', async () => {
   const server = await startPostgres();
   try {
     const url = await server.createDatabase('measures');

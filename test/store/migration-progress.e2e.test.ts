@@ -59,7 +59,7 @@ const figures = {
   ],
 };
 
-test('corrects double-counted bytes when migrating SQLite', async () => {
+test('the SQLite migration corrects double-counted bytes in replication progress', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'hub-progress-'));
   const file = join(folder, 'hub.db');
   migrateSqlite(file, before('sqlite'));
@@ -70,7 +70,7 @@ test('corrects double-counted bytes when migrating SQLite', async () => {
   rmSync(folder, { recursive: true });
 });
 
-test('corrects double-counted bytes when migrating PostgreSQL', async () => {
+test('the PostgreSQL migration corrects double-counted bytes in replication progress', async () => {
   const server = await startPostgres();
   try {
     const url = await server.createDatabase('progress');

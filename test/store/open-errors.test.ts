@@ -50,20 +50,23 @@ async function fail(url: string, mustExist = false): Promise<unknown> {
   throw new Error(`${url} was opened`);
 }
 
-describe('SQLite open errors', () => {
+describe('openStore on SQLite', () => {
   it.each([
     ['a directory', 'file:./a-folder', 'DATABASE_PATH', 'is a directory'],
     ['a text file', 'file:./text.txt', 'DATABASE_PATH', 'not a SQLite database'],
     ['a path through a file', 'file:./text.txt/hub.db', 'DATABASE_PATH', 'not a directory'],
     ['another program’s database', 'file:./lab_portal.db', 'DATABASE_UNRECOGNIZED', 'hub import <file>'],
-  ])('reports the path, reason and remedy for %s', async (_name, url, code, reason) => {
-    const path = join(folder, url.slice('file:./'.length));
-    expect(await fail(url)).toMatchObject({
-      code,
-      message: expect.stringMatching(new RegExp(`^The database ${path} cannot be opened: .*\n`)),
-    });
-    expect(await fail(url)).toMatchObject({ message: expect.stringContaining(reason) });
-  });
+  ])(
+    'reports the path, the reason and a suggested fix if the URL points to %s',
+    async (_name, url, code, reason) => {
+      const path = join(folder, url.slice('file:./'.length));
+      expect(await fail(url)).toMatchObject({
+        code,
+        message: expect.stringMatching(new RegExp(`^The database ${path} cannot be opened: .*\n`)),
+      });
+      expect(await fail(url)).toMatchObject({ message: expect.stringContaining(reason) });
+    },
+  );
 
   it.each([
     ['with similar tables', 'lab_portal.db'],
@@ -92,7 +95,7 @@ describe('SQLite open errors', () => {
     ['SQLITE_FULL', 'Free some disk space'],
     ['SQLITE_BUSY', 'locked by another process'],
     ['SQLITE_CORRUPT', 'Restore a backup'],
-  ])('explains the error code %s', (code, reason) => {
+  ])('turns the error code %s into an explanatory message', (code, reason) => {
     const error = explainSqliteError('/data/hub.db', Object.assign(new Error('refused'), { code }));
     expect(error.message).toContain(reason);
     expect(error.message).toMatch(/^The database \/data\/hub\.db cannot be opened: /);
@@ -105,7 +108,7 @@ describe('SQLite open errors', () => {
   });
 });
 
-describe('PostgreSQL open errors', () => {
+describe('openStore on PostgreSQL', () => {
   it('reports a refused connection with the address and a suggested fix, but without the password', async () => {
     for (const host of ['127.0.0.1', 'localhost']) {
       const error = await fail(`postgresql://hub:hunter2@${host}:1/lab`);
@@ -123,7 +126,7 @@ describe('PostgreSQL open errors', () => {
     ['42501', 'Make the user the owner'],
     ['ENOTFOUND', 'cannot be resolved'],
     ['57P03', 'PostgreSQL is unreachable'],
-  ])('explains the error code %s', (code, reason) => {
+  ])('turns the error code %s into an explanatory message', (code, reason) => {
     const error = explainPostgresqlError(
       'postgresql://u:hunter2@db/x',
       Object.assign(new Error('no'), { code }),
@@ -138,7 +141,7 @@ describe('PostgreSQL open errors', () => {
     'postgresql://u:a/hunter2@127.0.0.1:1/x?password=hunter2',
     'postgresql://u:5?hunter2@127.0.0.1:1/x',
     'postgresql://u:5#hunter2@127.0.0.1:1/x',
-  ])('omits the password of %s from the error and its cause', async (url) => {
+  ])('does not leak the password in the URL %s through the error or its cause', async (url) => {
     const error = await fail(url);
     expect(error).toMatchObject({ message: expect.stringContaining('cannot be opened') });
     expect(inspect(error, { depth: 10 })).not.toContain('hunter2');

@@ -40,15 +40,15 @@ async function expectFresh(store: Store, other: Store): Promise<void> {
   }
 }
 
-describe('behind PgBouncer', () => {
-  it('suggests pgbouncer=true if startup parameters are rejected', async () => {
+describe('a store connected through PgBouncer', () => {
+  it('suggests pgbouncer=true if PgBouncer rejects the startup parameters', async () => {
     const url = strict.place(await server.createDatabase('refused'));
     const opening = openStore({ url });
     await expect(opening).rejects.toMatchObject({ code: 'DATABASE_POOLER' });
     await expect(opening).rejects.toThrow(/unsupported startup parameter: \w+_timeout.*\n.*pgbouncer=true/);
   });
 
-  it('detects writes in transaction mode with pgbouncer=true', async () => {
+  it('detects table changes under transaction pooling if pgbouncer=true is set', async () => {
     const url = await server.createDatabase('flagged');
     const warn = vi.fn();
     const store = await openStore({ url: `${strict.place(url)}?pgbouncer=true`, warn });
@@ -58,7 +58,7 @@ describe('behind PgBouncer', () => {
     await Promise.all([store.close(), other.close()]);
   });
 
-  it('detects writes and logs a warning in transaction mode without pgbouncer=true', async () => {
+  it('detects table changes under transaction pooling but warns if pgbouncer=true is missing', async () => {
     const url = await server.createDatabase('ignored');
     const warn = vi.fn();
     const store = await openStore({ url: lenient.place(url), warn });
@@ -68,7 +68,7 @@ describe('behind PgBouncer', () => {
     await Promise.all([store.close(), other.close()]);
   });
 
-  it('detects writes without a warning in session mode', async () => {
+  it('detects table changes under session pooling and logs no warning', async () => {
     const url = await server.createDatabase('session');
     const session = await startPgbouncer(url, [ignoring, 'pool_mode = session']);
     const warn = vi.fn();

@@ -178,7 +178,7 @@ describe('a store on PostgreSQL', () => {
     socket?.destroy();
   });
 
-  it('does not crash if a connection is lost while it is in use and has no error listener', async () => {
+  it('does not crash if PostgreSQL terminates a checked-out connection that has no error listener', async () => {
     const pool = new pg.Pool(createPoolConfig(await server.createDatabase('unheard')));
     const taken = await pool.connect();
     const broken = new Promise((resolve) => taken.once('end', resolve));
@@ -190,7 +190,7 @@ describe('a store on PostgreSQL', () => {
     await pool.end();
   });
 
-  it('distinguishes progress updates from other step changes', async () => {
+  it('tracks progress updates separately from other changes to replication steps', async () => {
     const { prisma, revision, close } = await openStore({ url: await server.createDatabase('progress') });
     await prisma.cluster.create({ data: { id: 'lab', name: 'Lab', host: 'lab' } });
     await createStep({ prisma }, 'lab');

@@ -25,7 +25,7 @@ beforeAll(async () => {
 });
 afterAll(() => opened.remove());
 
-test('hides rows of other clusters in to-one relations', async () => {
+test('a cluster-scoped store hides the rows of other clusters in to-one relations', async () => {
   const orderBy = { vmid: 'asc' } as const;
   const selected = await prisma.template.findMany({ orderBy, select: { class: { select: { name: true } } } });
   expect(selected.map((template) => template.class?.name)).toEqual(['our class', undefined]);
@@ -35,7 +35,7 @@ test('hides rows of other clusters in to-one relations', async () => {
   expect(template).toMatchObject({ name: 'b', class: null });
 });
 
-test('hides rows of other clusters in to-many relations and their counts', async () => {
+test('a cluster-scoped store hides the rows of other clusters in to-many relations and relation counts', async () => {
   const found = await prisma.class.findUniqueOrThrow({
     where: { id: classIds.ours },
     include: {
@@ -49,12 +49,12 @@ test('hides rows of other clusters in to-many relations and their counts', async
   expect(found._count).toEqual({ templates: 1 });
 });
 
-test('hides rows of other clusters in top-level queries', async () => {
+test('a cluster-scoped store hides the rows of other clusters in top-level queries', async () => {
   expect(await prisma.class.findUnique({ where: { id: classIds.theirs } })).toBeNull();
   expect(await prisma.template.count()).toBe(2);
 });
 
-test('no read operation returns rows of a table that is reserved for administrators', async () => {
+test('a cluster-scoped store returns no rows from administrator-only tables', async () => {
   const data = { at: new Date(0), actor: 'ada', action: 'replicate' };
   const { id } = await opened.store.prisma.auditEvent.create({ data });
   expect(await prisma.auditEvent.findUnique({ where: { id } })).toBeNull();

@@ -24,7 +24,7 @@ async function open(): Promise<Store> {
   return store;
 }
 
-describe('openStore', () => {
+describe('a store on SQLite', () => {
   it('creates the directory and applies migrations only on the first open', async () => {
     const first = await open();
     expect(first.appliedMigrations.length).toBeGreaterThan(0);
@@ -38,7 +38,7 @@ describe('openStore', () => {
     expect(await prisma.$queryRawUnsafe('PRAGMA busy_timeout')).toMatchObject([{ timeout: 0n }]);
   });
 
-  it('distinguishes progress updates from other step changes', async () => {
+  it('tracks progress updates separately from other changes to replication steps', async () => {
     const { prisma, revision } = await open();
     await prisma.cluster.create({ data: { id: 'lab', name: 'Lab', host: 'lab' } });
     await createStep({ prisma }, 'lab');

@@ -12,7 +12,7 @@ function createFakeApi(rejected: readonly string[] = []) {
   return { sent, send };
 }
 
-it('translates pveum commands into API requests', async () => {
+it('runShell translates pveum commands into API requests', async () => {
   const { sent, send } = createFakeApi();
   await runShell('pveum role add Hub -privs "VM.Audit VM.Clone"', send);
   await runShell("pveum acl modify / -token 'a@pve!b' -role Hub   # all", send);
@@ -24,7 +24,7 @@ it('translates pveum commands into API requests', async () => {
   ]);
 });
 
-it('runs the command after || only if the first command fails', async () => {
+it('runShell runs the command after || only if the first command fails', async () => {
   const line = 'pveum role add Hub -privs "A.B" || pveum role modify Hub -append 1 -privs "A.B"';
   const accepted = createFakeApi();
   expect((await runShell(line, accepted.send)).code).toBe(0);
@@ -34,7 +34,7 @@ it('runs the command after || only if the first command fails', async () => {
   expect(rejected.sent[1]).toEqual(['PUT', '/access/roles/Hub', { append: '1', privs: 'A.B' }]);
 });
 
-it('substitutes the output of $(...)', async () => {
+it('runShell supports command substitution with $(...)', async () => {
   const { sent, send } = createFakeApi();
   const output =
     "pveum user permissions 'a@pve' --path / | grep -oE '[A-Z]+([.][A-Z][a-z]+)+' | tr '\\n' ' '";
@@ -45,7 +45,7 @@ it('substitutes the output of $(...)', async () => {
   ]);
 });
 
-it('filters output through grep', async () => {
+it('runShell supports piping output through grep', async () => {
   const { sent, send } = createFakeApi();
   const line = (pattern: string) =>
     `pveum user permissions 'a@pve' | grep -E '${pattern}' || pveum user add b@pve`;
@@ -56,7 +56,7 @@ it('filters output through grep', async () => {
 });
 
 it.each(['rm -rf /', 'pveum frob', 'pveum role add X --force', 'pveum role add X | sort'])(
-  'rejects the unsupported command %s',
+  'runShell rejects the unsupported command "%s"',
   async (line) => {
     await expect(runShell(line, createFakeApi().send)).rejects.toThrow(/no such/);
   },

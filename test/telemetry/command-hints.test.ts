@@ -3,7 +3,7 @@ import { detectCommandName, createProcessContext } from '../../src/cli/context.t
 import { createProgram } from '../../src/cli/program.ts';
 import { rewriteCommandHints, cliCommandNames } from '../../src/telemetry/command-hints.ts';
 
-test('recognizes every CLI command in hints', () => {
+test('cliCommandNames lists exactly the commands that the CLI defines', () => {
   const names = createProgram(createProcessContext()).commands.map((command) => command.name());
   expect(cliCommandNames.toSorted()).toEqual(names.toSorted());
 });
@@ -12,13 +12,13 @@ test.each([
   ['hub', 'See: hub doctor'],
   ['template-hub', 'See: template-hub doctor'],
   ['/checkout/bin/template-hub.js', 'See: npm run -s hub -- doctor'],
-])('if the program was started as %s, rewrites the suggested command to "%s"', (script, expected) => {
+])('if the CLI was started as %s, a command hint reads "%s"', (script, expected) => {
   const reader = { ownCommand: detectCommandName(script) };
   expect(rewriteCommandHints('See: hub doctor', reader)).toBe(expected);
   expect(rewriteCommandHints(expected, reader), 'rewriting is idempotent').toBe(expected);
 });
 
 test.each(['Template Hub scans', 'the hub is closed', 'template-hub scan', './hub scan', 'github class'])(
-  'leaves "%s" unchanged',
+  'rewriteCommandHints leaves "%s" unchanged because it is not a command hint',
   (text) => expect(rewriteCommandHints(text, { ownCommand: 'other' })).toBe(text),
 );

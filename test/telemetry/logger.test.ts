@@ -10,7 +10,7 @@ function capture(isTTY = false) {
   return { output, read: () => chunks.join('') };
 }
 
-it('writes one JSON line per event', () => {
+it('the logger writes one JSON line per event', () => {
   const { output, read } = capture();
   const logger = createLogger({ level: 'info', format: 'auto', output });
   logger.info({ clusterId: 'lab' }, 'Template replication startup');
@@ -25,7 +25,7 @@ it('writes one JSON line per event', () => {
   });
 });
 
-it('replaces secrets with ***', () => {
+it('the logger replaces secrets with ***', () => {
   const { output, read } = capture();
   const logger = createLogger({ level: 'info', format: 'json', output });
   logger.info(
@@ -36,7 +36,7 @@ it('replaces secrets with ***', () => {
   expect(JSON.parse(read())).toMatchObject({ password: '***', key: '***' });
 });
 
-it('pretty-prints on a terminal', async () => {
+it('the logger pretty-prints if its output is a terminal', async () => {
   const { output, read } = capture(true);
   createLogger({ level: 'info', format: 'auto', output }).info('Template replication startup');
   await new Promise((resolve) => setImmediate(resolve));
@@ -44,19 +44,22 @@ it('pretty-prints on a terminal', async () => {
   expect(() => JSON.parse(read())).toThrow(SyntaxError);
 });
 
-it.each(['json', 'pretty'] as const)('strips control characters in the %s format', async (format) => {
-  const { output, read } = capture();
-  const logger = createLogger({ level: 'info', format, output });
-  logger.info(
-    { name: '\u001B[31mevil\u001B[0m', err: new Error('no\u0007\nsecond line') },
-    'a\u001B[2J of\nb',
-  );
-  await new Promise((resolve) => setImmediate(resolve));
-  expect(read()).toContain('evil');
-  expect(read().replaceAll('\n', '')).not.toMatch(/\p{Cc}|\\u00[01]/u);
-});
+it.each(['json', 'pretty'] as const)(
+  'the logger strips control characters from %s output',
+  async (format) => {
+    const { output, read } = capture();
+    const logger = createLogger({ level: 'info', format, output });
+    logger.info(
+      { name: '\u001B[31mevil\u001B[0m', err: new Error('no\u0007\nsecond line') },
+      'a\u001B[2J of\nb',
+    );
+    await new Promise((resolve) => setImmediate(resolve));
+    expect(read()).toContain('evil');
+    expect(read().replaceAll('\n', '')).not.toMatch(/\p{Cc}|\\u00[01]/u);
+  },
+);
 
-it('does not throw if the output is closed', () => {
+it('the logger does not throw if its output stream is closed', () => {
   const { output } = capture();
   const logger = createLogger({ level: 'info', format: 'json', output });
   output.destroy(new Error('the reader is gone'));
@@ -64,7 +67,7 @@ it('does not throw if the output is closed', () => {
 });
 
 it.each(['json', 'pretty'] as const)(
-  'adds only one error listener to an output stream that is shared by %s loggers',
+  'loggers in %s format add only one error listener to a shared output stream',
   (format) => {
     const output = new PassThrough();
     createLogger({ level: 'info', format, output });

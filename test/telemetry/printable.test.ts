@@ -11,11 +11,11 @@ it.each([
   ['first\r\nsecond\tthird', 'first second third'],
   ['bell\u0007 back\b', 'bell back'],
   ['abc\u202Efdp.exe', 'abcfdp.exe'],
-])('sanitizes %j to %j', (text, shown) => {
+])('toPrintable(%j) returns %j', (text, shown) => {
   expect(toPrintable(text)).toBe(shown);
 });
 
-it('removes all control characters and is idempotent', () => {
+it('toPrintable removes all control characters and is idempotent', () => {
   const unit = fc.constantFrom(
     '\u001B',
     '[',

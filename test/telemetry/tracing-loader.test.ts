@@ -11,7 +11,7 @@ it.each([
   [{ ...endpoint, OTEL_SDK_DISABLED: 'TRUE' }, false],
   [{ ...endpoint, OTEL_SDK_DISABLED: 'false' }, true],
   [{ ...endpoint, OTEL_TRACES_EXPORTER: 'none' }, false],
-])('the environment %j sets isEnabled to %s', async (environment, isOn) => {
+])('with the environment variables %j, tracing.isEnabled is %s', async (environment, isOn) => {
   const silent = { info: () => undefined, warn: () => undefined };
   const tracing = await loadTracing(environment, silent);
   expect(tracing.isEnabled).toBe(isOn);

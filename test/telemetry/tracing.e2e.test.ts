@@ -22,7 +22,7 @@ function listAncestry(span: ReceivedSpan): string[] {
 }
 
 it(
-  'nests Proxmox request spans under the task, step and run spans, and records the IDs as attributes',
+  'tracing nests Proxmox request spans under their run, step and task, and records those IDs as attributes',
   longTimeout,
   async () => {
     const environment = { OTEL_EXPORTER_OTLP_ENDPOINT: receiver.url, OTEL_SERVICE_NAME: 'my-hub' };
@@ -58,53 +58,57 @@ it(
   },
 );
 
-it("continues the client's trace, and records no health probes, inputs or tokens", longTimeout, async () => {
-  const apiToken = 'a-token-that-no-trace-may-ever-tell';
-  await runHub(['import', findSample('lab_portal')], { folder: temp.folder });
-  const environment = {
-    OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: `${receiver.url}/v1/traces`,
-    OFFLINE: 'true',
-    PORT: '0',
-    LOG_FORMAT: 'json',
-    API_TOKEN: apiToken,
-  };
-  const server = startHub(['serve'], { folder: temp.folder, environment });
-  const [, url = ''] = await server.waitFor(/"url":"([^"]+)"/);
-  const traceId = 'abcdef0123456789abcdef0123456789';
-  const headers = {
-    traceparent: `00-${traceId}-0123456789abcdef-01`,
-    authorization: `Bearer ${apiToken}`,
-    'content-type': 'application/json',
-  };
-  const query = '{ templates(filter: { name: { contains: "a-name-that-is-asked-for" } }) { totalCount } }';
-  const body = JSON.stringify({ query });
-  await (await fetch(`${url}/graphql`, { method: 'POST', headers, body })).text();
-  for (let count = 0; count < 3; count += 1)
-    await (await fetch(`${url}/api/templates/by-name/another-name?x=1`, { headers })).text();
-  await (await fetch(`${url}/livez`, { headers })).text();
-  await (await fetch(`${url}/api/templates`, { headers: { traceparent: headers.traceparent } })).text();
-  server.kill();
-  expect(await server.ended).toMatchObject({ code: 0 });
-  const found = receiver.spans.filter((span) => span.traceId === traceId);
-  const summaries = found.map(({ name, parentSpanId, attributes }) => [
-    name,
-    parentSpanId,
-    attributes['template_hub.route_class'],
-    attributes['http.response.status_code'],
-  ]);
-  const byName = ['GET /api/templates/by-name/:name', '0123456789abcdef', 'rest', 200];
-  expect(summaries).toEqual([
-    ['POST /graphql', '0123456789abcdef', 'graphql', 200],
-    byName,
-    byName,
-    byName,
-    ['GET /api/templates', '0123456789abcdef', 'rest', 401],
-  ]);
-  expect(receiver.text()).not.toMatch(new RegExp(`${apiToken}|a-name-that-is-asked-for|another-name`));
-});
+it(
+  "the server continues a client's trace and exports no health probes, request inputs or tokens",
+  longTimeout,
+  async () => {
+    const apiToken = 'a-token-that-no-trace-may-ever-tell';
+    await runHub(['import', findSample('lab_portal')], { folder: temp.folder });
+    const environment = {
+      OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: `${receiver.url}/v1/traces`,
+      OFFLINE: 'true',
+      PORT: '0',
+      LOG_FORMAT: 'json',
+      API_TOKEN: apiToken,
+    };
+    const server = startHub(['serve'], { folder: temp.folder, environment });
+    const [, url = ''] = await server.waitFor(/"url":"([^"]+)"/);
+    const traceId = 'abcdef0123456789abcdef0123456789';
+    const headers = {
+      traceparent: `00-${traceId}-0123456789abcdef-01`,
+      authorization: `Bearer ${apiToken}`,
+      'content-type': 'application/json',
+    };
+    const query = '{ templates(filter: { name: { contains: "a-name-that-is-asked-for" } }) { totalCount } }';
+    const body = JSON.stringify({ query });
+    await (await fetch(`${url}/graphql`, { method: 'POST', headers, body })).text();
+    for (let count = 0; count < 3; count += 1)
+      await (await fetch(`${url}/api/templates/by-name/another-name?x=1`, { headers })).text();
+    await (await fetch(`${url}/livez`, { headers })).text();
+    await (await fetch(`${url}/api/templates`, { headers: { traceparent: headers.traceparent } })).text();
+    server.kill();
+    expect(await server.ended).toMatchObject({ code: 0 });
+    const found = receiver.spans.filter((span) => span.traceId === traceId);
+    const summaries = found.map(({ name, parentSpanId, attributes }) => [
+      name,
+      parentSpanId,
+      attributes['template_hub.route_class'],
+      attributes['http.response.status_code'],
+    ]);
+    const byName = ['GET /api/templates/by-name/:name', '0123456789abcdef', 'rest', 200];
+    expect(summaries).toEqual([
+      ['POST /graphql', '0123456789abcdef', 'graphql', 200],
+      byName,
+      byName,
+      byName,
+      ['GET /api/templates', '0123456789abcdef', 'rest', 401],
+    ]);
+    expect(receiver.text()).not.toMatch(new RegExp(`${apiToken}|a-name-that-is-asked-for|another-name`));
+  },
+);
 
 it(
-  'logs once that the trace collector is unreachable and still shuts down cleanly',
+  'the server logs an unreachable trace collector only once and still shuts down cleanly',
   longTimeout,
   async () => {
     const environment = {

@@ -22,9 +22,9 @@ afterEach(() => receiver.close());
 
 const port = () => new URL(receiver.url).port;
 
-describe('without WEBHOOK_ALLOWED_HOSTS', () => {
+describe('the webhook sender without WEBHOOK_ALLOWED_HOSTS', () => {
   it.each(['127.0.0.1', 'localhost', '[::ffff:127.0.0.1]', '2130706433', '0x7f.1', '127.1', '0.0.0.0'])(
-    'rejects %s without sending a request',
+    'refuses to send a request to the local address %s',
     async (host) => {
       const send = createWebhookTransport(createAddressRule([]));
       await expect(send({ ...request, url: `http://${host}:${port()}/` })).rejects.toThrow(
@@ -35,7 +35,7 @@ describe('without WEBHOOK_ALLOWED_HOSTS', () => {
   );
 });
 
-describe('webhook host names', () => {
+describe('the webhook sender', () => {
   /** Creates a fake DNS resolver that returns each result in turn and then repeats the last one. */
   function createResolver(...results: string[][]) {
     const lookups: string[] = [];
@@ -87,24 +87,24 @@ describe('webhook host names', () => {
   });
 });
 
-it('does not follow redirects', async () => {
+it('the webhook sender does not follow redirects', async () => {
   receiver.react = () => ({ status: 307, location: `${receiver.url}/elsewhere` });
   expect(await sendToLoopback({ ...request, url: receiver.url })).toEqual({ status: 307 });
   expect(receiver.requests).toHaveLength(1);
 });
 
-describe('webhook test results', () => {
+describe('a failed webhook test', () => {
   const content = 'confidential swordfish';
 
   it.each([
     [
-      'a body',
+      'an HTTP error with a body',
       `HTTP/1.1 500 ${content}\r\nx-more: ${content}\r\ncontent-length: ${content.length}\r\n\r\n${content}`,
     ],
-    ['another protocol', `220 ${content}\r\n`],
+    ['data that is not HTTP', `220 ${content}\r\n`],
     ['a truncated header', `HTTP/1.1 200 OK\r\n${content}`],
     ['a malformed header', `HTTP/1.1 200 OK\r\n${content}\r\n\r\n`],
-  ])('does not reveal response content from %s', async (_name, response) => {
+  ])('does not reveal the response content if the receiver sends %s', async (_name, response) => {
     const server = createSocketServer((socket) => {
       socket.on('error', () => undefined);
       socket.once('data', () => socket.end(response));

@@ -20,11 +20,14 @@ test.each([
   [`whsec_${'A'.repeat(32)}`, true],
   [`whsec_${'A'.repeat(28)}`, false],
   [`whsec_${'-'.repeat(32)}`, false],
-])('validates the new webhook secret %s (valid: %s)', (secret, isValid) => {
-  expect(createWebhookSchema.safeParse({ url: 'https://example.org/', secret }).success).toBe(isValid);
-});
+])(
+  'accepts a whsec_ secret only if it is valid base64 and long enough (secret: %s, accepted: %s)',
+  (secret, isValid) => {
+    expect(createWebhookSchema.safeParse({ url: 'https://example.org/', secret }).success).toBe(isValid);
+  },
+);
 
-test('the signature depends on the secret, the body and the delivery ID', async () => {
+test('a webhook signature becomes invalid if the secret, the body or the delivery ID changes', async () => {
   const text = fc.string({ unit: 'grapheme', minLength: 1 });
   await fc.assert(
     fc.asyncProperty(text, text, fc.integer({ min: 0, max: 4e12 }), async (body, secret, now) => {

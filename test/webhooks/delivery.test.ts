@@ -43,7 +43,7 @@ async function allFinished(): Promise<boolean> {
   return deliveries.length > 0 && deliveries.every((delivery) => delivery.deliveredAt ?? delivery.failedAt);
 }
 
-test('sends a change once, signed and in the documented format', async () => {
+test('delivers a template change once, as a signed request in the documented format', async () => {
   await outbox.addChanges({ name: 'before the webhook' });
   const webhook = await outbox.createWebhook(receiver.url);
   const [id] = await outbox.addChanges({ kind: 'MOVED', vmid: 900, node: 'pve2', fromNode: 'pve1' });
@@ -136,7 +136,7 @@ test('retries a delivery that times out', async () => {
   expect(new Set(readChanges()).size).toBe(1);
 });
 
-test('marks a delivery as failed after the last attempt and sends the next one', async () => {
+test('marks a delivery as failed when its retries are exhausted, then sends the next delivery', async () => {
   receiver.react = ({ body }) => (body.includes('"poison"') ? 422 : 200);
   await outbox.createWebhook(receiver.url);
   const [bad, good] = await outbox.addChanges({ name: 'poison' }, {});
@@ -193,7 +193,7 @@ test('a slow receiver does not delay other webhooks', async () => {
   await other.close();
 });
 
-test('wake() triggers delivery before the next poll', async () => {
+test('wake() sends pending webhooks without waiting for the next poll', async () => {
   await outbox.createWebhook(receiver.url);
   const sender = outbox.startSender({ intervals: { pollMs: 1e12 } });
   await outbox.clock.advance(1);
@@ -218,7 +218,7 @@ test('deletes finished deliveries after 30 days and retains pending ones', async
   expect((await outbox.deliveries())[0]?.deliveredAt).toBeNull();
 });
 
-test('never writes the secret to logs or stored errors', async () => {
+test('never writes the webhook secret to logs or stored errors', async () => {
   receiver.react = (_request, before) => (before % 2 === 0 ? 500 : 200);
   await outbox.createWebhook(receiver.url);
   await outbox.addChanges({}, {});
@@ -247,7 +247,7 @@ test('keeps a webhook enabled if an HTTP 410 response comes from its previous UR
 });
 
 test.each(['url', 'secret'] as const)(
-  'retries immediately and resets the attempt count when the %s is updated',
+  "retries a delivery immediately and resets its attempt count when the webhook's %s is updated",
   async (key) => {
     const right = { url: `${receiver.url}/right`, secret: `${secret}, a better one` };
     const isRight = (request: ReceivedRequest) =>

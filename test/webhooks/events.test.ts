@@ -26,7 +26,7 @@ const addEvent = (kind: 'RUN_FAILED' | 'CLUSTER_UNREACHABLE', clusterId = 'lab')
     data: { at: new Date(outbox.clock.now()), kind, clusterId, code: 'X' },
   });
 
-test('sends RUN_FINISHED after the template changes of the run', async () => {
+test("delivers a run's template changes before its RUN_FINISHED event", async () => {
   const laboratory = await createLaboratory({ world: buildWorld({ nodes: 2, local: 1, shared: 0 }) });
   const { store, clock, random } = laboratory;
   await createWebhookService({ store, clock, send: sendToLoopback }).create({ url: receiver.url, secret });
@@ -48,7 +48,7 @@ test('sends RUN_FINISHED after the template changes of the run', async () => {
   }
 });
 
-test('sends each event that matches the webhook filters exactly once', async () => {
+test('delivers each matching event exactly once, even with two senders running', async () => {
   const { service, store, until } = outbox;
   await store.prisma.cluster.create({ data: { id: 'lab', name: 'lab', host: 'lab.test' } });
   await service.create({ url: receiver.url, secret, events: ['RUN_FAILED'], clusterId: 'lab' });
@@ -65,7 +65,7 @@ test('sends each event that matches the webhook filters exactly once', async () 
   expect(new Set(receiver.requests.map(({ delivery }) => delivery)).size).toBe(2);
 });
 
-test('sends all new changes and events to a webhook without filters', async () => {
+test('a webhook without filters receives all new template changes and events', async () => {
   await addEvent('RUN_FAILED');
   await outbox.createWebhook(receiver.url);
   await outbox.addChanges({});

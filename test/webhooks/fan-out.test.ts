@@ -6,7 +6,7 @@ import { serializeKinds, matchesChange, matchesEvent } from '../../src/webhooks/
 const kind = fc.constantFrom(...Object.values(ChangeKind));
 const eventKind = fc.constantFrom(...Object.values(HubEventKind));
 
-test('matches changes by kind and cluster, and treats an empty filter as a wildcard', () => {
+test('a webhook filter matches template changes by kind and cluster, and an empty filter matches everything', () => {
   fc.assert(
     fc.property(
       fc.array(kind),
@@ -25,7 +25,7 @@ test('matches changes by kind and cluster, and treats an empty filter as a wildc
   );
 });
 
-test('a webhook matches only the change kinds and events that it lists, or all of them if it lists none', () => {
+test('a webhook matches only the change kinds and events it subscribes to, or everything if both lists are empty', () => {
   fc.assert(
     fc.property(fc.array(kind), fc.array(eventKind), kind, eventKind, (kinds, events, change, event) => {
       const webhook = { kinds: serializeKinds(kinds), events: serializeKinds(events), clusterId: null };

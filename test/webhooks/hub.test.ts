@@ -16,7 +16,7 @@ beforeEach(async () => {
 
 afterEach(() => receiver.close());
 
-test('delivers the changes from a scan and a replication run in order', async () => {
+test('a webhook receives template changes in the order in which the scan and the replication run recorded them', async () => {
   const laboratory = await createLaboratory({ world: buildWorld({ nodes: 2, local: 1, shared: 1 }) });
   const { store, clock, random } = laboratory;
   await createWebhookService({ store, clock, send: sendToLoopback }).create({ url: receiver.url, secret });

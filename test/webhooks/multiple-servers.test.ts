@@ -57,7 +57,7 @@ test('lets only one server claim a delivery if several try at once', async () =>
   expect(claimed.filter((delivery) => delivery !== undefined)).toHaveLength(1);
 });
 
-test('resends a delivery that a server crash interrupted, preserving its ID and order', async () => {
+test('after a server crashes during a delivery, another server resends it with the same ID before any later delivery', async () => {
   await outbox.createWebhook(receiver.url);
   const [first, second] = await outbox.addChanges({}, {});
   let die = () => {};
@@ -84,7 +84,7 @@ test('resends a delivery that a server crash interrupted, preserving its ID and 
   expect((await outbox.deliveries()).map(({ lastError }) => lastError)).toEqual([null, null]);
 });
 
-test("retries a delivery that a shutdown interrupted, without waiting for the server's claim to expire", async () => {
+test('a server that shuts down during a delivery releases the delivery so that another server can retry it', async () => {
   receiver.react = (_request, before) => (before === 0 ? 'hang' : 200);
   await outbox.createWebhook(receiver.url);
   await outbox.addChanges({});

@@ -14,7 +14,7 @@ const document = `mutation ($input: CreateWebhookInput!) {
   createWebhook(input: $input) { webhook { databaseId } userErrors { message } }
 }`;
 
-test('an offline server delivers changes from other processes, including those written while it was down', async () => {
+test('a server in offline mode sends webhooks for changes that other processes write, even changes written during its downtime', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'template-hub-offline-'));
   const databaseUrl = `file:${join(folder, 'hub.db')}`;
   const receiver = await startReceiver();

@@ -36,7 +36,7 @@ test('two servers on PostgreSQL send each change once, in order', async () => {
   await receiver.close();
 });
 
-test('does not skip a change that commits after a change with a higher ID', async () => {
+test('queues a webhook delivery for every template change, even if the changes commit out of ID order', async () => {
   const url = await server.createDatabase('late');
   const outbox = await openOutbox(url);
   await outbox.createWebhook('http://127.0.0.1:9/');

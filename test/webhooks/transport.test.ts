@@ -31,7 +31,7 @@ async function sendTo(
 }
 
 test.each([200, 204, 302, 404, 500, 503])(
-  'returns status %i without retrying or redirecting',
+  'the webhook transport returns HTTP status %i without retrying or following redirects',
   async (status) => {
     let requests = 0;
     const response = await sendTo((_request, response) => {
@@ -43,7 +43,7 @@ test.each([200, 204, 302, 404, 500, 503])(
   },
 );
 
-test('stops reading an endless response body', async () => {
+test('the webhook transport stops reading an endless response body', async () => {
   const response = await sendTo((_request, response) => {
     const pour = () => {
       while (response.write('x'.repeat(16_384)));
@@ -54,7 +54,7 @@ test('stops reading an endless response body', async () => {
   expect(response).toEqual({ status: 200 });
 });
 
-test('times out on a slow response body', async () => {
+test('a webhook request times out if the response body arrives too slowly', async () => {
   const sending = sendTo(
     (_request, response) => {
       const timer = setInterval(() => response.write('x'), 20);
@@ -65,7 +65,7 @@ test('times out on a slow response body', async () => {
   await expect(sending).rejects.toThrow('within 0.2 s');
 });
 
-test('reports a connection that closes before or during the response', async () => {
+test('a webhook request fails if the connection closes before the response is complete', async () => {
   await expect(sendTo((request) => request.socket.destroy())).rejects.toThrow('request failed');
   server?.close();
   const half = sendTo((request, response) => {
@@ -75,14 +75,14 @@ test('reports a connection that closes before or during the response', async () 
   await expect(half).rejects.toThrow(/request failed|closed the connection/);
 });
 
-test('rejects with the abort reason when aborted', async () => {
+test('an aborted webhook request rejects with the abort reason', async () => {
   const end = new AbortController();
   const reason = new Error('the server stops');
   const sending = sendTo(() => end.abort(reason), { signal: end.signal });
   await expect(sending).rejects.toBe(reason);
 });
 
-test('reports a refused connection', async () => {
+test('a webhook request fails if the connection is refused', async () => {
   const { signal } = new AbortController();
   const request = { url: 'http://[::1]:1/', headers: {}, body: '', timeLimitMs: 10_000, signal };
   await expect(sendToLoopback(request)).rejects.toThrow('request failed');

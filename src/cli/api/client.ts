@@ -76,7 +76,7 @@ function findMissingFields({ definitions }: DocumentNode, data: object): string[
   return visit(operation, data);
 }
 
-/** Throws a `CommandFailed` with the first error's code if a mutation returned user errors. */
+/** Throws `CommandFailed` if a mutation returned user errors. The code is taken from the first error. */
 export function throwOnUserErrors(errors: readonly { code: string; message: string }[]): void {
   const [first] = errors;
   if (first) throw new CommandFailed(first.code, errors.map((error) => error.message).join('\n'));

@@ -11,11 +11,11 @@ import { connectRemoteApi } from './remote.ts';
 export interface ApiOptions extends SettingOptions {
   /** URL of a running server. Without a URL, the command opens the database directly. */
   readonly server?: string;
-  /** Allows sending the token over unencrypted HTTP. */
+  /** Whether the API token may be sent over unencrypted HTTP. */
   readonly plainHttp?: boolean;
 }
 
-/** Adds `--server`, `--database`, `--clusters` and `--json`. */
+/** Adds the options shared by all API commands, such as `--server`, `--database` and `--json`. */
 export function addApiOptions(command: Command): Command {
   command
     .option('--server <url>', 'use a running server instead of the database (authenticates with API_TOKEN)')
@@ -25,9 +25,9 @@ export function addApiOptions(command: Command): Command {
 
 /** Capabilities that a command needs in addition to database access. */
 interface ApiRequirements {
-  /** Executes jobs in this process, unless a server on the same database is already executing them. */
+  /** Whether the CLI process runs queued jobs itself when no server is available to run them. */
   readonly runsJobs?: boolean;
-  /** Loads the cluster configuration and clients without executing jobs. */
+  /** Whether the command needs the cluster configuration and Proxmox clients. */
   readonly needsClusters?: boolean;
 }
 

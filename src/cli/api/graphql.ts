@@ -15,7 +15,10 @@ interface Setup {
 /** Parses a document, and infers its result and variable types from `schema.graphql`. */
 export const graphql: initGraphQLTada<Setup> = initGraphQLTada<Setup>();
 
-/** Names of the schema's `BigInt` fields. A test compares this list with the schema. Do not alias these fields. */
+/**
+ * Names of the schema's `BigInt` fields. Queries must not alias these fields, because `parseResponse`
+ * recognizes them by name. A test checks this list against the schema.
+ */
 const bigIntFields = new Set([
   'availableBytes',
   'bytes',

@@ -44,10 +44,10 @@ export function createLocalApi(options: {
   };
 }
 
-/** Keeps audit events out of the command's output. They are still saved to the database. */
+/** A no-op logger that keeps audit events out of the command's output. */
 const silentLogger = { info: () => undefined, warn: () => undefined };
 
-/** Converts a result to the values that a remote server would return. */
+/** Round-trips a result through JSON, so that local and remote results have the same types. */
 function toJson(result: unknown): unknown {
   return parseResponse(
     JSON.stringify(result, (_key, value: unknown) => (typeof value === 'bigint' ? String(value) : value)),

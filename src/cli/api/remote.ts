@@ -12,7 +12,7 @@ export interface RemoteApiOptions {
   /** The server URL, with or without `/graphql`. */
   readonly url: string;
   readonly apiToken?: Secret;
-  /** Allows sending the token over unencrypted HTTP. */
+  /** Whether the API token may be sent over unencrypted HTTP. */
   readonly plainHttp?: boolean;
   readonly signal: AbortSignal;
 }

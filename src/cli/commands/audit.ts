@@ -11,7 +11,7 @@ import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 
 interface AuditOptions extends ApiOptions {
   readonly limit: number;
-  /** Only events newer than this many milliseconds are shown. */
+  /** Maximum age of the events to show, in milliseconds. */
   readonly since?: number;
   readonly actor?: string;
   readonly action?: string;

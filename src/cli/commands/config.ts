@@ -56,7 +56,6 @@ function describeConfig(config: Config): string[] {
   ];
 }
 
-/** Formats strings and redacted secrets without quotes, and other values as JSON. */
 function formatValue(value: unknown): string {
   return typeof value === 'string' ? value : JSON.stringify(value).replace(/^"(\*\*\*)"$/, '$1');
 }

@@ -125,7 +125,8 @@ async function checkDatabaseState(
 }
 
 /**
- * Fetches the plans for all links. If the database does not exist, returns no plans and does not create it.
+ * Fetches the transfer plan of every link. Returns an empty list if the database is missing or cannot be
+ * opened.
  */
 async function tryFetchLinkPlans(options: SettingOptions, context: CliContext): Promise<LinkPlanView[]> {
   try {
@@ -147,8 +148,9 @@ async function tryFetchLinkPlans(options: SettingOptions, context: CliContext): 
 }
 
 /**
- * Returns the policies saved in the database, keyed by cluster ID. These override the clusters file. If the
- * database is unavailable, returns an empty map and leaves `checkDatabaseState` to report the error.
+ * Returns the replication policies saved in the database, keyed by cluster ID. Saved policies override the
+ * clusters file. Returns an empty map if the database is unavailable; `checkDatabaseState` reports that
+ * error.
  */
 async function readStoredPolicies(
   { databaseUrl: url }: Pick<Config, 'databaseUrl'>,

@@ -317,7 +317,6 @@ export const familyDocument = graphql(
 
 export type FamilyView = NonNullable<ResultOf<typeof familyDocument>['family']>;
 
-/** Formats families and their channels as a table. */
 function describeFamilies(families: readonly Omit<FamilyView, 'versions'>[]): Block[] {
   if (families.length === 0) return ['No families found. Create one with: hub family save <file>'];
   const rows = families.map(({ name, channels }) => [
@@ -327,7 +326,7 @@ function describeFamilies(families: readonly Omit<FamilyView, 'versions'>[]): Bl
   return [createTable(['family', 'channels'], rows)];
 }
 
-/** Formats a family's versions, newest first, with the channels that point to them. */
+/** Formats a table of a family's versions and their channels, newest version first. */
 function describeFamilyDetails({ channels, versions, warnings }: FamilyView): Block[] {
   if (versions.length === 0) return ['This family has no versions yet.', ...warnings];
   const rows = versions.map(({ name, state, readySince, revokedReason, originals }) => [

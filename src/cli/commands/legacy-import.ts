@@ -67,7 +67,7 @@ function copyDatabase(url: string, folder: string): { url: string; folder?: stri
   return { url: `file:${copy}`, folder: copies };
 }
 
-/** Maximum number of notes printed per category. */
+/** Maximum number of entries printed in each "Repaired" or "Skipped" section of the import report. */
 const maxNotes = 20;
 
 function describeImport(report: ImportReport): string[] {

@@ -70,7 +70,7 @@ function isBlocked({ errorCode, endpoints }: LinkPlanView): boolean {
   return errorCode !== null || endpoints.every(({ error }) => error !== null);
 }
 
-/** The fields that commands print with `--json`. */
+/** The link fields printed by `hub link list --json`. */
 const linkFields = graphql(`
   fragment LinkFields on ClusterLink {
     fromClusterId
@@ -89,7 +89,7 @@ const linkFields = graphql(`
   }
 `);
 
-/** The fields that commands print with `--json`. */
+/** The fields of a link's transfer plan, as printed by `hub link plan --json`. */
 export const linkPlanFields = graphql(`
   fragment LinkPlanFields on LinkPlan {
     fromClusterId
@@ -190,7 +190,7 @@ function formatLinkName({ fromClusterId, toClusterId }: LinkPlanView): string {
   return `${fromClusterId} → ${toClusterId}`;
 }
 
-/** Optional filters by source and target cluster ID. */
+/** Options that filter links by source and target cluster ID. */
 export interface LinkPlanOptions extends ApiOptions {
   readonly from?: string;
   readonly to?: string;

@@ -96,8 +96,8 @@ export interface OpenWithRetryOptions extends Pick<CliContext, 'clock' | 'random
 const backOff = { firstMs: 1000, maxMs: 10_000 };
 
 /**
- * Opens the application, retrying while the database is unreachable and serving `/livez` and `/readyz` in the
- * meantime. Returns undefined if `signal` aborts first.
+ * Opens the application, retrying while the database is unreachable. During the retries, a temporary server
+ * responds to `/livez` and `/readyz`. Returns undefined if `signal` aborts.
  */
 async function openWithRetry(options: OpenWithRetryOptions): Promise<TemplateHub | undefined> {
   const { config, logger, clock, random, signal, open } = options;
@@ -128,7 +128,7 @@ async function openWithRetry(options: OpenWithRetryOptions): Promise<TemplateHub
   }
 }
 
-/** Returns whether the database is unreachable, which is the only database error worth retrying. */
+/** Returns whether an error means the database is unreachable. No other startup error is retried. */
 function isDatabaseUnreachable(error: unknown): error is HubError {
   return error instanceof HubError && error.code === 'DATABASE_UNREACHABLE';
 }

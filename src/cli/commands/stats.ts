@@ -38,7 +38,7 @@ const statsDocument = graphql(`
 
 type StatsResult = ResultOf<typeof statsDocument>;
 
-/** Template statistics and the status of the clusters that they cover. */
+/** Template statistics, with the status of each cluster included in the counts. */
 export interface StatsView extends Readonly<StatsResult['stats']> {
   readonly clusters: StatsResult['clusters'];
 }

@@ -56,7 +56,7 @@ async function printList(options: ListOptions, context: CliContext): Promise<voi
   writeBlocks(context, describeTemplates(templates));
 }
 
-/** @throws {CommandFailed} CLUSTER_NOT_FOUND, NODE_NOT_FOUND */
+/** Fetches the matching templates. Throws if the filter names an unknown cluster or node. */
 async function findTemplates(options: ListOptions, context: CliContext): Promise<TemplateView[]> {
   return withApi(options, context, async (api) => {
     const templates = await listTemplates(api, buildFilter(options));
@@ -242,7 +242,7 @@ const pageDocument = graphql(
 
 export type TemplateFilter = VariablesOf<typeof pageDocument>['where'];
 
-/** Fetches every page of the templates that match a filter. */
+/** Fetches all templates that match a filter, following pagination. */
 async function listTemplates(api: ApiClient, where: TemplateFilter): Promise<TemplateView[]> {
   const templates: TemplateView[] = [];
   let after: string | null = null;

@@ -10,7 +10,7 @@ import { createTable, toDateCell } from '../output/table.ts';
 import { styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
 
-/** The fields that commands print with `--json`. */
+/** The token fields printed by `hub token` commands with `--json`. */
 export const tokenFields = graphql(`
   fragment TokenFields on ApiToken {
     databaseId

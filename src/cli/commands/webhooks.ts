@@ -101,7 +101,7 @@ async function printWebhook(webhookId: number, options: WebhookOptions, context:
   else writeBlocks(context, describeWebhookDetails(found));
 }
 
-/** The fields that commands print with `--json`. */
+/** The webhook fields printed by `hub webhook` commands with `--json`. */
 export const webhookFields = graphql(`
   fragment WebhookFields on Webhook {
     databaseId
@@ -202,7 +202,7 @@ function describeWebhookDetails(webhook: WebhookDetails): Block[] {
   ];
 }
 
-/** Returns a delivery's event kind and the template, run or cluster that it concerns. */
+/** Returns the "event" and "subject" table cells for a webhook delivery. */
 function deliverySubjectCells({
   change,
   event,
@@ -301,7 +301,7 @@ async function updateWebhook(webhookId: number, options: WebhookOptions, context
   else writeBlocks(context, describeWebhooks(changed ? [changed] : []).slice(0, 1));
 }
 
-/** Reads the secret from a file or the environment, because arguments are visible in the process list. */
+/** Reads the signing secret from a file or the environment, keeping it out of the process list. */
 function readSecret({ secretFile }: WebhookOptions, context: CliContext): string | undefined {
   if (secretFile !== undefined)
     return readTextFile(resolve(context.folder, secretFile), maxSecretBytes).trim();

@@ -94,7 +94,7 @@ export function formatRate({ bytesPerSecond }: TransferProgress): string {
   return bytesPerSecond ? `${formatBytes(bytesPerSecond)}/s` : '';
 }
 
-/** Formats an estimate such as `1m 10s left`. Returns an empty string if it is unknown. */
+/** Formats the remaining time, such as `1m 10s left`. Returns an empty string if there is no estimate. */
 export function formatTimeRemaining({ done, total, bytesPerSecond }: TransferProgress): string {
   if (!bytesPerSecond || total <= done) return '';
   return `${formatSeconds(Number(total - done) / bytesPerSecond)} left`;
@@ -106,7 +106,6 @@ export function formatTransfer(transfer: TransferProgress): string {
   return joinParts([formatBytesDone(transfer), formatRate(transfer), formatTimeRemaining(transfer)]);
 }
 
-/** Joins the non-empty parts with commas. */
 export function joinParts(parts: readonly string[]): string {
   return parts.filter((part) => part !== '').join(', ');
 }

@@ -148,7 +148,7 @@ function renderStepBar(step: StepView, width: number): string {
 interface BarContent {
   readonly percent: number;
   readonly title: string;
-  /** Alternative descriptions, from longest to shortest. */
+  /** Versions of the text beside the bar, longest first. The first version that fits is displayed. */
   readonly details: readonly string[];
 }
 
@@ -178,8 +178,8 @@ function describeFinishedStep({ phase, name, targetNode, errorMessage }: StepVie
 }
 
 /**
- * Creates a view that prints a line whenever a step changes phase, and whenever the progress of a step or the
- * total reaches a multiple of 25%.
+ * Creates a plain-text progress view. A line is printed for each phase change and after every 25% of step or
+ * overall progress.
  */
 function createPlainView(output: TextOutput): ProgressView {
   const steps = new Map<StepView['id'], StepView>();
@@ -253,7 +253,7 @@ function sumSteps(steps: Iterable<StepView>): StepTotals {
   return totals;
 }
 
-/** Computes overall progress by bytes, or by step count if no data is copied. */
+/** Computes the overall percentage from byte counts, or from step counts if there is no data to copy. */
 function totalPercent({ steps, ended, bytesDone, bytesTotal }: StepTotals): number {
   if (bytesTotal > 0n) return Number((bytesDone * 100n) / bytesTotal);
   return steps > 0 ? Math.floor((ended * 100) / steps) : 0;
@@ -264,7 +264,7 @@ function describeTotals(totals: StepTotals): string {
   return joinParts([countSteps(totals), formatTransfer(toTransfer(totals))]);
 }
 
-/** Returns alternative descriptions of the totals, from longest to shortest. */
+/** Formats the totals at several lengths, longest first, so the caller can choose one that fits. */
 function describeTotalsBriefly(totals: StepTotals): string[] {
   const transfer = toTransfer(totals);
   return [

@@ -15,7 +15,7 @@ export interface Table {
   readonly rows: readonly (readonly Cell[])[];
 }
 
-/** Creates a table. Empty columns are omitted when it is rendered. */
+/** Creates a table. Columns with no values are not rendered. */
 export function createTable(headings: readonly string[], rows: readonly (readonly Cell[])[]): Table {
   return { headings, rows };
 }
@@ -39,7 +39,7 @@ export interface ColumnWidths {
 
 export const columnGap = 2;
 
-/** Shrinks the widest columns until the table fits `width`. Returns undefined if it cannot fit. */
+/** Computes column widths by shrinking the widest columns. Returns undefined if the table cannot fit. */
 export function fitColumns(columns: readonly ColumnWidths[], width: number): number[] | undefined {
   const available = width - columnGap * (columns.length - 1);
   const widths = columns.map((column) => column.natural);
@@ -106,7 +106,6 @@ export function renderTable(table: Table, options: RenderOptions): string[] {
   return widths ? renderColumns(columns, widths, options) : renderRecords(columns, options);
 }
 
-/** Formats the non-empty columns. */
 function readColumns({ headings, rows }: Table, { now }: RenderOptions): Column[] {
   return headings.flatMap((heading, index) => {
     const cells = rows.map((row) => row[index]);

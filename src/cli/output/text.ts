@@ -31,7 +31,7 @@ export function plainText(text: Text): string {
   return typeof text === 'string' ? text : text.text;
 }
 
-/** Strips control characters from text. Applies its style only on a terminal with NO_COLOR unset. */
+/** Renders text without control characters. Styles apply only on a terminal with NO_COLOR unset. */
 export function renderText(text: Text, output: TextOutput): string {
   const message = rewriteCommandHints(toPrintable(plainText(text)), output);
   if (typeof text === 'string') return message;

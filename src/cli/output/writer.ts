@@ -33,7 +33,7 @@ function renderBlock(block: Block, options: RenderOptions): string[] {
 /** The width to assume if the terminal does not report one. */
 const defaultWidth = 80;
 
-/** Returns the terminal width or COLUMNS. Redirected output has no width limit by default. */
+/** Returns the output width from the terminal or the COLUMNS variable, or undefined for no limit. */
 function findWidth({ stdout, environment }: CliContext): number | undefined {
   const columns = Number(environment['COLUMNS']);
   if (stdout.columns) return stdout.columns;

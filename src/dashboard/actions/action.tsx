@@ -4,10 +4,10 @@ import { RequestError } from '../live/client.ts';
 import { graphql, type ResultOf } from '../live/graphql.ts';
 import { queryTexts as texts } from '../texts/common.ts';
 
-/** A server operation that resolves to its errors, or to an empty list on success. */
+/** A function that calls the server and resolves to a list of errors, which is empty on success. */
 export type Action = () => Promise<readonly FieldError[]>;
 
-/** Runs actions, and tracks whether one is in progress and which errors the last one returned. */
+/** Returns a function that runs an action, along with the busy state and the latest errors. */
 export function useAction() {
   const [state, setState] = useState<{ isBusy: boolean; errors: readonly FieldError[] }>({
     isBusy: false,
@@ -23,7 +23,7 @@ export function useAction() {
   return { ...state, run };
 }
 
-/** Converts a failed request to form errors. Rethrows anything but a `RequestError`. */
+/** Converts a `RequestError` to form errors. Other errors are rethrown. */
 export function toFieldErrors(error: unknown): FieldError[] {
   if (!(error instanceof RequestError)) throw error;
   const message = error.code === 'SERVER_UNAVAILABLE' ? texts.noResponse : error.message;
@@ -37,7 +37,7 @@ interface ActionButtonProps {
   readonly isDisabled?: boolean;
 }
 
-/** Renders a button that runs an action without confirmation and shows any errors next to it. */
+/** Renders a button that runs an action immediately. Errors are displayed beside the button. */
 export function ActionButton({ action, children, isPrimary, isDisabled }: ActionButtonProps) {
   const { isBusy, errors, run } = useAction();
   return (
@@ -69,7 +69,6 @@ export type UserError = ResultOf<typeof userErrorFields>;
 /** An error message and the path of the input field it refers to. */
 export type FieldError = Pick<UserError, 'field' | 'message'>;
 
-/** Lists all errors of a form or action. */
 export function UserErrors({ errors }: { errors: readonly FieldError[] }) {
   if (errors.length === 0) return null;
   return (

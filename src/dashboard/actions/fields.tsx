@@ -8,7 +8,7 @@ export const FieldErrorsContext = createContext<readonly FieldError[]>([]);
 
 /** Connects a form value to an input component. */
 export interface FieldBinding<Value> {
-  /** Path in the mutation input, such as `limits.perCluster`. Used to match errors to the field. */
+  /** The field's path in the mutation input, such as `limits.perCluster`. Used to match errors. */
   readonly name: string;
   readonly label: string;
   readonly hint?: string;

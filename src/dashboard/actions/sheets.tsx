@@ -37,7 +37,7 @@ interface ActionSheetProps<Plan> {
   onClose(): void;
 }
 
-/** Shows a dialog that previews an action with a dry run before the user starts it. */
+/** Renders a dialog that shows the result of a dry run and lets the user start the action. */
 export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
   const {
     title,

@@ -8,8 +8,8 @@ type ClusterSummary = Pick<ClusterRow, 'status' | 'paused' | 'quorate' | 'lastSc
 const statusClasses = { ONLINE: 'good', DEGRADED: 'warn', UNREACHABLE: 'bad', NEVER_SCANNED: '' };
 
 /**
- * Returns whether the last scan is more than two intervals old. `interval` is in seconds, or null if periodic
- * scans are disabled.
+ * Returns whether the last scan is older than twice the scan interval. `interval` is in seconds, or null if
+ * periodic scans are disabled.
  */
 function isStale(lastScanAt: string | null, interval: number | null, time: number): boolean {
   return lastScanAt !== null && interval !== null && time - Date.parse(lastScanAt) > 2 * interval * 1000;

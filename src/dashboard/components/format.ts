@@ -37,7 +37,7 @@ export function formatDuration(milliseconds: number): string {
   return seconds > 0 ? prettyMs(seconds * 1000, { unitCount: 2, hideYear: true }) : '0s';
 }
 
-/** Formats a relative time: `5 min. ago`, `in 2 hr.` Both arguments are epoch milliseconds. */
+/** Formats a relative time such as `5 min. ago`. Both arguments are in epoch milliseconds. */
 export function formatAge(time: number, now: number): string {
   const seconds = (time - now) / 1000;
   const [unit, length] = units.find(([, size]) => Math.abs(seconds) >= size) ?? units[5];

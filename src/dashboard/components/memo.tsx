@@ -14,7 +14,7 @@ export function memo<Props extends object>(Wrapped: ComponentType<Props>): Compo
   };
 }
 
-/** Returns a function that caches the rendered output for each object until the cache key changes. */
+/** Returns a function that renders an object once and reuses the result until `key` changes. */
 export function useRenderCache() {
   const cache = useRef(new WeakMap<object, { key: string; node: VNode }>());
   return (source: object, key: string, render: () => VNode): VNode => {

@@ -24,7 +24,7 @@ export function ProgressBar({ percent, label }: { percent: number; label: string
   );
 }
 
-/** Renders the available transfer statistics: `1.2 GiB of 8 GiB · 190 MiB/s · 40s left`. */
+/** Renders transfer statistics, such as `1.2 GiB of 8 GiB · 190 MiB/s · 40s left`. */
 export function TransferStats({ bytesDone, bytesTotal, bytesPerSecond, estimatedEndAt }: CopyProgress) {
   const parts = [
     Number(bytesTotal) > 0 && `${formatBytes(bytesDone)} of ${formatBytes(bytesTotal)}`,
@@ -36,7 +36,7 @@ export function TransferStats({ bytesDone, bytesTotal, bytesPerSecond, estimated
   return <span class="figures">{nonBreaking.join(' · ')}</span>;
 }
 
-/** Renders the progress of a run and, if it is waiting, the reason. */
+/** Renders a run's progress bar and explains why the run is waiting, if applicable. */
 export function RunProgress({ run }: { run: RunRow }) {
   const { id, kind, clusterId, cancelRequestedAt, waitingFor } = run;
   const percent = useMonotonicPercent(id, run.percent);

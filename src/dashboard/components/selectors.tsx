@@ -5,7 +5,7 @@ interface FilterSelectProps {
   readonly label: string;
   /** The selected value. Empty if the filter is inactive. */
   readonly value: string | undefined;
-  /** Pairs of value and label. */
+  /** The dropdown options, as `[value, label]` pairs. */
   readonly choices: readonly (readonly [string, string])[];
   change(value: string): void;
 }

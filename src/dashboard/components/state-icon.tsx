@@ -1,11 +1,11 @@
 import type { PlacementStatus } from '../live/fragments.ts';
 
-/** A placement status, with a separate state for the node that has the original. */
+/** The state shown for a template on a node: a placement status, or `ORIGINAL` on the source node. */
 export type DisplayState = PlacementStatus | 'ORIGINAL';
 
 const circle = 'M8 2.5a5.5 5.5 0 1 0 0 11 5.5 5.5 0 1 0 0-11z';
 
-/** SVG paths for a 16 × 16 view box. */
+/** The SVG path of each state icon, drawn in a 16 × 16 view box. */
 const outlines: Readonly<Record<DisplayState, string>> = {
   ORIGINAL: 'M8 2l6 6-6 6-6-6z',
   PRESENT: 'M3 8.5l3.3 3.3L13 4.7',

@@ -46,13 +46,13 @@ interface SearchResult {
   readonly detail?: string;
 }
 
-/** Searches pages, templates, clusters, classes and runs by partial name, VMID or database ID. */
+/** Renders the global search dialog, which finds items by partial name, VMID or database ID. */
 export function SearchDialog({ onClose }: { onClose: () => void }) {
   const { route } = useLocation();
   const [text, setText] = useState('');
   const number = /^\d{1,9}$/.test(text) ? Number(text) : 0;
   const { data } = useQuery(searchDocument, { text, number }, { kinds: [] });
-  /** Keeps the previous results visible while the next query loads. */
+  /** The previous search results, which stay visible while the next query loads. */
   const lastData = useRef(data);
   lastData.current = data ?? lastData.current;
   const matchesText = ({ name }: { readonly name: string }) =>
@@ -126,7 +126,7 @@ function toSearchResults({
 
 const arrows: Readonly<Record<string, number>> = { ArrowDown: 1, ArrowUp: -1 };
 
-/** Moves focus between the search field and the results with the arrow keys. */
+/** Handles arrow keys by moving focus between the search field and the results. */
 function moveResultFocus(event: KeyboardEvent): void {
   const step = arrows[event.key];
   if (!step || !(event.currentTarget instanceof Element)) return;

@@ -34,7 +34,7 @@ function focusSearch(): boolean {
 /** The global dialog that is currently open. */
 export const overlay = signal<'search' | 'keys' | undefined>();
 
-/** Single-key shortcuts can be disabled because speech input may trigger them by accident. */
+/** Local storage key for turning off single-key shortcuts. Speech input can trigger them by accident. */
 const storageKey = 'template-hub-no-keys';
 const shortcutsDisabled = signal(localStorage.getItem(storageKey) !== null);
 

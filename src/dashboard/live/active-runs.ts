@@ -22,7 +22,7 @@ const activeRunsDocument = graphql(
   [runFields],
 );
 
-/** Running and queued runs. All pages share this query because the header also uses it. */
+/** A live query for running and queued runs, shared by the header and all pages. */
 export const activeRuns = createLiveQuery<readonly RunRow[]>({
   kinds: ['runs', 'clusters'],
   fetch: async () => {

@@ -1,7 +1,7 @@
 import { templateFields, clusterFields, runFields, stepFields } from './fragments.ts';
 import { graphql, type ResultOf } from './graphql.ts';
 
-/** The subscription behind all live updates. Each event has the latest state of the changed entities. */
+/** The GraphQL subscription for live updates. Events contain the latest state of changed entities. */
 export const activityDocument = graphql(
   `
     subscription Activity($after: String) {

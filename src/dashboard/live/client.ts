@@ -1,7 +1,7 @@
 import { print } from '@0no-co/graphql.web';
 import type { TadaDocumentNode } from 'gql.tada';
 
-/** Queries whose URL would reach this many characters are sent by POST. */
+/** URL length limit for GET requests, in characters. Longer queries are sent with POST. */
 const maxUrlLength = 6000;
 
 interface GraphqlResponse<Data> {
@@ -74,7 +74,7 @@ export interface ConnectionPage<Row> {
   readonly pageInfo: { readonly hasNextPage: boolean; readonly endCursor: string | null };
 }
 
-/** Fetches the pages of a list. Stops early and sets `isComplete` to false if it reaches `maxRows`. */
+/** Fetches all pages of a list. If `maxRows` is reached first, stops and sets `isComplete` to false. */
 export async function collectPages<Row>(
   fetchPage: (after: string | null) => Promise<ConnectionPage<Row>>,
   maxRows: number,

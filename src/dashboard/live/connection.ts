@@ -1,6 +1,6 @@
 import { computed, signal } from '@preact/signals';
 
-/** `live` means that the stream is connected. `polling` means that it is down but queries still succeed. */
+/** State of the server connection. `polling` means that the stream is down but queries succeed. */
 export type ConnectionStatus = 'live' | 'polling' | 'reconnecting' | 'offline' | 'signed-out';
 
 /** How long to wait before reporting that the stream is lost or that the server is offline. */

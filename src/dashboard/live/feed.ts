@@ -37,7 +37,7 @@ export interface Feed {
   reopen(): void;
 }
 
-/** Opens the stream in a worker, which all tabs share if the browser supports `SharedWorker`. */
+/** Opens the activity stream in a web worker. Tabs share the worker if `SharedWorker` is supported. */
 function openFeed(query: string, emit: (event: StreamEvent) => void): Feed {
   installTrustedTypesPolicy();
   const port = startWorker();
@@ -70,7 +70,7 @@ interface TrustedTypes {
 }
 
 declare global {
-  /** Undefined in browsers without Trusted Types. */
+  /** The Trusted Types API, or undefined if the browser does not support it. */
   var trustedTypes: TrustedTypes | undefined;
 }
 

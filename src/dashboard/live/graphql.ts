@@ -8,6 +8,6 @@ export const graphql = initGraphQLTada<{
   introspection: Introspection;
   /** Makes fragment fields directly accessible on results. */
   disableMasking: true;
-  /** BigInt values are sent as numbers if they are safe integers, and as strings otherwise. */
+  /** JSON types of the custom scalars. A BigInt is a string if it is not a safe integer. */
   scalars: { DateTime: string; BigInt: number | string };
 }>();

@@ -9,13 +9,13 @@ import { lastResponseAt, isSignedOut } from './connection.ts';
 /** Query state. The previous data is retained during a refetch and after an error. */
 export interface QueryState<Data> {
   readonly data?: Data;
-  /** Error from the last attempt. */
+  /** The error from the most recent fetch, if that fetch failed. */
   readonly error?: RequestError;
   readonly isLoading: boolean;
 }
 
 export interface LiveQueryOptions<Data> {
-  /** Fetches the data. `onPartial` displays partial results during the initial load. */
+  /** Fetches the data. May call `onPartial` to display partial results during the initial load. */
   fetch(onPartial: (part: Data) => void): Promise<Data>;
   /** Entity types whose changes invalidate the data. */
   readonly kinds: readonly ActivityKind[];
@@ -40,7 +40,7 @@ const refetchDelayMs = 1000;
 interface ActiveQuery {
   onActivity(activity: Activity, kinds: ReadonlySet<ActivityKind>): void;
   refetch(): Promise<void>;
-  /** Refetches after a short delay. Calls during the delay share one refetch. */
+  /** Schedules a refetch after a short delay. Repeated calls during the delay are coalesced. */
   scheduleRefetch(): void;
   printDocument?(): string;
 }
@@ -51,7 +51,7 @@ const activeQueries = new Set<ActiveQuery>();
 export function createLiveQuery<Data>(options: LiveQueryOptions<Data>): LiveQuery<Data> {
   const { kinds, patch, reuse } = options;
   const state = signal<QueryState<Data>>({ isLoading: true });
-  /** Events received since the request was sent. They are replayed because the response may predate them. */
+  /** Events received during a fetch. The response may predate these events, so they are applied again. */
   let pendingEvents: Activity[] = [];
   let timer: ReturnType<typeof setTimeout> | undefined;
   let inFlight: Promise<void> | undefined;
@@ -134,7 +134,7 @@ export function scheduleRefetchAll(): void {
   for (const query of activeQueries) query.scheduleRefetch();
 }
 
-/** Returns the text of the longest active query, or an empty string if no query is active. */
+/** Returns the text of the page's main query, taken to be the longest active one, or an empty string. */
 export function printMainQuery(): string {
   const documents = [...activeQueries].map((query) => query.printDocument?.() ?? '');
   return documents.reduce((longest, other) => (other.length > longest.length ? other : longest), '');

@@ -55,8 +55,8 @@ export async function signIn(token: string): Promise<string | undefined> {
 }
 
 /**
- * Signs in with a new token if there is no valid session. This is needed after a user creates the first
- * token, which turns on authentication, or rotates their own token.
+ * Signs in with `token` if the browser has no valid session. Access is otherwise lost when a user rotates
+ * their own token, or enables authentication by creating the first token.
  */
 export async function ensureSession(token: string): Promise<void> {
   const { ok } = await fetch('/auth/session');

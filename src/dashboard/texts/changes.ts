@@ -7,7 +7,7 @@ const on = ({ node }: ChangeLocation): string => (node === null ? '' : ` on ${no
 
 export const changeTexts = {
   run: (run: number) => `run ${run}`,
-  /** The rest of a sentence that starts with the template name. */
+  /** The phrase displayed after the template name for each kind of change, such as "was renamed". */
   sentences: {
     DISCOVERED: (location) => `was discovered${on(location)}`,
     UNTRACKED_FOUND: (location) => `was found as an untracked replica${on(location)}`,

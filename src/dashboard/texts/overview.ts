@@ -95,7 +95,7 @@ export const firstStepsTexts = {
   checkout: 'In a source checkout, use “npm run -s hub --” instead of “hub”.',
 };
 
-/** Setup commands. A test checks that they match the README. */
+/** The setup commands shown when no cluster is configured. A test checks them against the README. */
 export const firstSteps = {
   role: `pveum role add TemplateHub -privs "VM.Audit VM.Clone VM.Allocate VM.Migrate VM.Config.Options VM.Config.CDROM VM.Config.Disk Datastore.Audit Datastore.AllocateSpace SDN.Use Sys.Audit Pool.Audit"
 pveum user add template-hub@pve

@@ -42,7 +42,7 @@ export const copyMethodLabels: Readonly<Record<string, string>> = {
   REMOVE: 'Removal',
 };
 
-/** VM OS types as named in the Proxmox web UI. Container OS types are already readable. */
+/** Display names for VM `ostype` codes, matching the Proxmox web UI. Container codes need no label. */
 export const osLabels: Readonly<Record<string, string>> = {
   l26: 'Linux',
   l24: 'Linux 2.4',

@@ -13,7 +13,7 @@ export async function readBases(
   return rows.flatMap((row) => (row.node === null ? [] : [{ ...row, node: row.node }]));
 }
 
-/** Returns the VMIDs of the base templates created for a class, excluding user-registered ones. */
+/** Returns the VMIDs of the base templates that Template Hub itself created for a class. */
 export async function findManagedBaseVmids(
   database: Pick<Database, 'replicationStep'>,
   classId: number,

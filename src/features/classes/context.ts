@@ -37,14 +37,14 @@ export interface DeployableClass extends ClassRow {
   vmidLast: number;
 }
 
-/** @throws {ClassError} `CLASS_NOT_FOUND` */
+/** Loads a class by ID. Throws `CLASS_NOT_FOUND` if the class does not exist. */
 export async function findClass(database: Pick<Database, 'class'>, classId: number): Promise<ClassRow> {
   const classRow = await database.class.findUnique({ where: { id: classId } });
   if (classRow !== null) return classRow;
   throw new ClassError('CLASS_NOT_FOUND', `Class ${classId} does not exist.`, { field: ['classId'] });
 }
 
-/** @throws {ClassError} `CLASS_NOT_FOUND`, `CLASS_DELETED` or `CLASS_NOT_DEPLOYED` */
+/** Loads a class for deployment. Throws `CLASS_NOT_FOUND`, `CLASS_DELETED` or `CLASS_NOT_DEPLOYED`. */
 export async function findDeployableClass(
   database: Pick<Database, 'class'>,
   classId: number,
@@ -64,7 +64,7 @@ export async function findDeployableClass(
 }
 
 /**
- * Returns a client for the cluster that retries failed reads.
+ * Returns the cluster's Proxmox client, wrapped to retry failed reads.
  *
  * @throws {ClassError} `CLUSTER_NOT_FOUND`
  */
@@ -109,7 +109,7 @@ async function scanWithRetries(
 /** Maximum attempts per request. */
 const attempts = 4;
 
-/** Errors that are worth retrying, given that a scan has just reached the cluster. */
+/** Proxmox error codes that indicate a temporary failure and cause a read to be retried. */
 const transientErrorCodes: readonly ProxmoxErrorCode[] = [
   'UNREACHABLE',
   'TIMEOUT',

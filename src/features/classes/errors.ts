@@ -26,7 +26,7 @@ export type ClassErrorCode =
   | 'OFFLINE'
   | 'PROXMOX_FAILURE';
 
-/** A class request was rejected before any work started. */
+/** The error thrown when a class request is rejected before any work starts. */
 export class ClassError extends HubError {
   declare readonly code: ClassErrorCode;
   /** Path of the offending input field, for example `['nodes']`. */

@@ -21,7 +21,7 @@ export type ClassGuestStatus = 'OURS' | 'OTHER' | 'GONE' | 'UNSEEN';
 
 export interface ClassGuestInspection {
   status: ClassGuestStatus;
-  /** Undefined if the guest could not be located. */
+  /** The guest's node, or undefined if the guest could not be located. */
   node?: string;
   /** A condition that prevents removal. Linked clones are reported in `children` instead. */
   blocker?: DeletionBlocker;
@@ -31,9 +31,9 @@ export interface ClassGuestInspection {
 
 export interface InspectionTarget {
   vmid: number;
-  /** The class that the guest's lineage marker must name. */
+  /** The class ID expected in the guest's lineage marker. */
   classId: number;
-  /** True if the guest's creation never completed. */
+  /** Whether the guest was only partially created. */
   halfMade?: boolean;
 }
 

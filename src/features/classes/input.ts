@@ -50,7 +50,7 @@ export const createClassSchema = z.strictObject({
   pool: nonEmpty.optional(),
   tags: z.array(tag).max(20).default([]),
   namePattern: pattern.default('<class>-<n>'),
-  /** VMID range for the class. By default, a free range at or above 10000 is chosen, in blocks of 100. */
+  /** The VMID range to reserve for the class. Defaults to a free range starting at 10000 or higher. */
   vmids: range.optional(),
   /** Expected number of students. Determines the size of the default VMID range. */
   students: students.default(30),
@@ -82,7 +82,7 @@ const confirm = z.string().optional();
 export const resetStudentSchema = z.strictObject({
   ...runFields,
   confirm,
-  /** Identifies the students whose guests are recreated, by student number. */
+  /** The student numbers of the guests to recreate. */
   numbers: z.array(z.int().positive()).min(1).max(maxStudents),
   /** Whether to clone from an up-to-date base template, which is created if necessary. */
   refreshBase: z.boolean().default(false),
@@ -97,14 +97,11 @@ export const registerClassTemplateSchema = z.strictObject({
   /** VMID of the original that the template was cloned from. */
   sourceVmid: vmidSchema,
   node,
-  /** Writes the lineage into the template's description, so that a lost database can be rebuilt. */
+  /** Whether to write a lineage marker to the template's description, for recovery after database loss. */
   writeMarker: z.boolean().default(false),
-  /**
-   * The template name to record in offline mode. Defaults to the stored name, or is derived from the class
-   * name.
-   */
+  /** The template name to record in offline mode, when the name cannot be read from Proxmox. */
   name: nonEmpty.optional(),
-  /** Validates the request without recording anything. */
+  /** Whether to validate the request without saving anything. */
   dryRun: z.boolean().default(false),
 });
 
@@ -123,7 +120,7 @@ export type DeleteClassInput = z.input<typeof deleteClassSchema>;
 export type RegisterClassTemplateInput = z.input<typeof registerClassTemplateSchema>;
 export type AttachMachineInput = z.input<typeof attachMachineSchema>;
 
-/** @throws {ClassError} `INVALID_INPUT` with the first validation issue and its field. */
+/** Validates the input of a class operation. Throws `INVALID_INPUT` for the first invalid field. */
 export function parseClassInput<Schema extends z.ZodType>(
   schema: Schema,
   input: z.input<Schema>,

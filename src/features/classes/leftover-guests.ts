@@ -28,7 +28,7 @@ export interface PendingGuestRemoval extends GuestKey {
   classId: number;
   number: number | null;
   baseVmid: number | null;
-  /** True if the guest's creation never completed. */
+  /** Whether the guest was only partially created. */
   halfMade?: boolean;
   reason?: RemovalBlocker;
 }

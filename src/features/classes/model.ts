@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** The SQLite client's row types are used for both database providers. */
+/** Database row types. They are generated for SQLite but also apply to PostgreSQL. */
 export type {
   Class as ClassRow,
   ClassMachine as MachineRow,
@@ -14,13 +14,13 @@ const classSettingsSchema = z.object({
   students: z.int().min(0).default(0),
   /** Whether to create a guest for the teacher. */
   teacherMachine: z.boolean().default(true),
-  /** Storage for the teacher's guest and the bases. Defaults to the original's storage. */
+  /** Storage for the teacher's guest and the base templates. Defaults to the original's storage. */
   storage: z.string().optional(),
   /** Name of the initial snapshot taken of each student guest. */
   snapshot: z.string().optional(),
   /** Whether to start student guests after creating them. */
   start: z.boolean().default(false),
-  /** Allows full clones if the storage does not support linked clones. */
+  /** Whether to fall back to full clones if the storage does not support linked clones. */
   allowFullClones: z.boolean().default(false),
 });
 

@@ -37,7 +37,7 @@ export async function findOriginal(
   throw new ClassError('CLASS_TEMPLATE_AS_SOURCE', message, { field });
 }
 
-/** Reads the current facts about an original from Proxmox. Throws the same errors as `findOriginal`. */
+/** Reads an original template's details from Proxmox. Throws the same errors as `findOriginal`. */
 export async function readSource(
   database: Pick<Database, 'template'>,
   client: ProxmoxClient,
@@ -89,7 +89,7 @@ function getDriveUse({ cdrom, cloudinit }: Disk): DriveUse {
   return cdrom ? 'CD' : 'DISK';
 }
 
-/** Returns the replicas of the original's current generation. */
+/** Returns the up-to-date replicas of an original template. */
 async function findReplicas(
   database: Pick<Database, 'template'>,
   { clusterId, vmid }: OriginalAddress,

@@ -186,19 +186,20 @@ export interface UntrackedGuest {
   marker: Marker;
   /** The step that created the guest. Undefined if the marker's token is unknown. */
   step?: Pick<StepRow, 'kind' | 'phase' | 'name' | 'classId'>;
-  /** True if a later step removed the guest. */
+  /** Whether a later step removed the guest. */
   removed?: boolean;
   /** The guest's class, if it exists in the database. */
   found?: Pick<ClassRow, 'id' | 'state'>;
-  /** The class row that the guest was created for. */
+  /** The `ClassMachine` row that the guest was created for. */
   slot?: Pick<MachineRow, 'vmid' | 'state'>;
 }
 
 /**
- * - ADOPT: the guest is missing from its class and is assigned to it again.
- * - REAPPEARED: a user restored the guest after its removal, so it is kept.
- * - REMOVE: the guest is no longer needed.
- * - REPORT: the guest may belong to another installation, so an administrator must decide.
+ * The action to take on an untracked guest:
+ * - ADOPT: restore the guest to the class that is missing it.
+ * - REAPPEARED: keep the guest, because a user restored it after removal.
+ * - REMOVE: remove the guest, which is no longer needed.
+ * - REPORT: notify an administrator, because another installation may own the guest.
  */
 export type UntrackedGuestAction = 'ADOPT' | 'REAPPEARED' | 'REMOVE' | 'REPORT';
 
@@ -221,7 +222,7 @@ export function decideUntrackedGuestAction({
   return removed ? 'REAPPEARED' : 'REMOVE';
 }
 
-/** Maximum number of candidates inspected per scan. */
+/** Maximum number of untracked guests to inspect per scan. */
 const maxReadsPerScan = 50;
 
 /**
@@ -282,8 +283,8 @@ async function readCreatedVmids(database: Database, clusterId: string): Promise<
 }
 
 /**
- * Returns the class VMID ranges, plus the block of 100 around each marked base. Those blocks are the only
- * hint left if the database was lost.
+ * Returns the VMID ranges to search for untracked guests: each class's range, and the 100 VMIDs around each
+ * class base template. The latter can be found even after the database is lost.
  */
 async function readRanges(database: Database, observation: ClusterObservation): Promise<VmidRange[]> {
   const classes = await database.class.findMany({

@@ -7,7 +7,7 @@ import { isProxmoxError, type ProxmoxError } from '../../proxmox/errors.ts';
 export interface DiagnosticClientOptions {
   readonly clock: Clock;
   readonly random: Random;
-  /** Detects a cluster that is configured twice. */
+  /** Wraps a client so that its requests fail if the cluster is configured twice. */
   readonly guard?: DuplicateClusterGuard['guard'];
 }
 
@@ -32,7 +32,7 @@ export async function withDiagnosticClient<T>(
   }
 }
 
-/** Runs `work` with a temporary guard that detects duplicates by querying the configured clusters. */
+/** Runs `work` with a temporary guard that detects clusters that are configured twice. */
 export async function withDuplicateClusterGuard<T>(
   clusters: readonly ClusterConfig[],
   options: { readonly clock: Clock; readonly random: Random },

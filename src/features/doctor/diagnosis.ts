@@ -129,7 +129,6 @@ async function diagnoseVmids({ client, policy, observation }: DiagnosisContext):
   return [checkVmids(range, taken)];
 }
 
-/** Returns the value of a request, or rethrows its error. */
 function unwrap<Value>(result: RequestResult<Value>): Value {
   if ('failure' in result) throw result.failure;
   return result.value;

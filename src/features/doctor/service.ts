@@ -58,7 +58,6 @@ function findCluster({ clusters }: DoctorOptions, clusterId: string): ClusterCon
   throw new JobError('CLUSTER_NOT_FOUND', describeUnknownCluster(clusterId, ids));
 }
 
-/** A diagnosis shared between callers. */
 interface DiagnosisResult {
   readonly checks: readonly DoctorCheck[];
   /** Results for all outgoing links. They must be filtered by each caller's access scope. */

@@ -1,6 +1,6 @@
 /** The result of one diagnostic check. */
 export interface DoctorCheck {
-  /** `warn` needs attention; `fail` means that an operation will not work. */
+  /** The severity of the result. `warn` needs attention; `fail` means that an operation will not work. */
   readonly level: 'ok' | 'warn' | 'fail';
   /** The area checked, such as `connection`, `privileges` or `time`. */
   readonly subject: string;

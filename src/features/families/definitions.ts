@@ -15,9 +15,9 @@ export interface FamilyMember {
   readonly clusterId: string;
   readonly vmid: number;
   readonly name: string;
-  /** Null if the version pattern does not match. */
+  /** The version name, or null if the version pattern does not match. */
   readonly version: string | null;
-  /** The higher-priority family that claims this original instead, if any. */
+  /** The name of the higher-priority family that this original is assigned to instead, if any. */
   readonly claimedBy: string | null;
 }
 
@@ -25,7 +25,7 @@ export interface FamilyMember {
 export interface FamilyChange {
   /** Unvalidated definition in the format of the clusters file. Replaces any family with the same name. */
   readonly family: unknown;
-  /** Lists the members without saving the family. */
+  /** Whether to list the matching originals without saving the family. */
   readonly dryRun?: boolean;
 }
 
@@ -68,7 +68,7 @@ export async function saveFamily(
   return { name, members };
 }
 
-/** The sort position of families created through the API, after all those from the clusters file. */
+/** The sort position that places API-created families after families from the clusters file. */
 const apiFamilyPosition = 1_000_000;
 
 /**
@@ -125,7 +125,7 @@ function listMembers(
 export interface ConfiguredFamilies {
   /** Definitions from this server's clusters file, in file order. */
   readonly families: readonly unknown[];
-  /** Names of the families configured on other servers, which must stay active. */
+  /** Names of the families that must stay active because another server configures them. */
   readonly others?: ReadonlySet<string>;
 }
 

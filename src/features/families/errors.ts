@@ -10,7 +10,7 @@ export type FamilyErrorCode =
   | 'NOTHING_TO_ROLL_BACK'
   | 'VERSION_NOT_FOUND';
 
-/** A family request was rejected without making any change. */
+/** The error thrown when a family request is rejected. Nothing has been changed. */
 export class FamilyError extends HubError {
   declare readonly code: FamilyErrorCode;
   /** Path of the offending input field, for example `['version']`. */

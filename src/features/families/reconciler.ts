@@ -19,7 +19,7 @@ import {
 
 /** Keeps families in sync with the inventory. */
 export interface FamilyReconciler {
-  /** Requests a reconciliation, which starts after the current one finishes. */
+  /** Requests a reconciliation. If one is already running, another starts when it finishes. */
   trigger(): void;
   /** Resolves when the reconciler is idle. */
   settled(): Promise<void>;
@@ -63,18 +63,15 @@ export function createFamilyReconciler({ store, clock, logger }: FamilyReconcile
 /** Maximum number of changes to inspect. If there are more, families are assumed to be affected. */
 const maxChanges = 1000;
 
-/**
- * Forces a reconciliation after this interval, for time-based rules such as retention and
- * `latestAfterMinutes`.
- */
+/** The maximum time between reconciliations, so that time-based rules such as retention take effect. */
 const maxIdleMs = 10 * 60_000;
 
 /** Returns whether any data that families depend on may have changed since the previous call. */
 export type ChangeDetector = () => Promise<boolean>;
 
 /**
- * Creates a change detector, which always returns true on its first call. It ignores Cluster changes because
- * every scan causes them, and Family changes because the code that makes them also reconciles.
+ * Creates a change detector whose first call always returns true. Changes to Cluster rows are ignored because
+ * every scan causes them. Changes to Family rows are ignored because they are reconciled when they are saved.
  */
 export function createChangeDetector({ store, clock }: { store: Store; clock: Clock }): ChangeDetector {
   let cursor: string | undefined;

@@ -17,11 +17,11 @@ export interface FamilyContext {
 export interface RollbackRequest {
   readonly family: string;
   readonly channel: string;
-  /** Recorded in the channel history. */
+  /** The reason for the move, recorded in the channel history. */
   readonly reason?: string;
   /** Name of the caller. */
   readonly actor: string;
-  /** Returns the result without applying it. */
+  /** Whether to preview the move without applying it. */
   readonly dryRun?: boolean;
 }
 
@@ -160,13 +160,13 @@ async function moveChannel(
 export interface RevocationRequest {
   readonly family: string;
   readonly version: string;
-  /** The reason for the revocation, which is shown to clients that request the version. */
+  /** The explanation shown to clients that request the revoked version. */
   readonly reason: string;
   /** When the revocation takes effect. Defaults to now. */
   readonly from?: Date;
   /** Name of the caller. */
   readonly actor: string;
-  /** Returns the result without applying it. */
+  /** Whether to preview the revocation without applying it. */
   readonly dryRun?: boolean;
 }
 

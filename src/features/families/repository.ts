@@ -32,7 +32,7 @@ export async function readFamilies(
   return rows.map(({ spec, ...row }) => ({ ...row, spec: parseStoredFamily(spec) }));
 }
 
-/** @throws {FamilyError} FAMILY_NOT_FOUND */
+/** Loads an active family by name. Throws `FAMILY_NOT_FOUND` if there is none. */
 export async function findFamily(database: Pick<Database, 'family'>, name: string): Promise<StoredFamily> {
   const [family] = await readFamilies(database, [name]);
   if (family) return family;
@@ -44,7 +44,7 @@ export async function findFamily(database: Pick<Database, 'family'>, name: strin
   );
 }
 
-/** @throws {FamilyError} VERSION_NOT_FOUND */
+/** Finds a family's version by name. Throws `VERSION_NOT_FOUND` if there is none. */
 export function findVersion({ name, versions }: StoredFamily, version: string): FamilyVersion {
   const found = versions.find((candidate) => candidate.name === version);
   if (found) return found;
@@ -66,7 +66,7 @@ export interface StoredOriginal extends Original {
   readonly generation: string | null;
 }
 
-/** Reads the originals of all configured clusters, excluding missing ones. */
+/** Reads the originals that still exist in any configured cluster. */
 export async function readOriginals(database: Pick<Database, 'template'>): Promise<StoredOriginal[]> {
   const rows = await database.template.findMany({
     where: {

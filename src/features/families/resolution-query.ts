@@ -16,10 +16,7 @@ export type ResolutionFact =
   | (FoundInstance & { readonly kind: 'INSTANCE' });
 
 interface FoundInstance extends VersionInstance {
-  /**
-   * True if the node is in a configured cluster and is identified unambiguously, so that no cluster lookup is
-   * needed.
-   */
+  /** Whether the request identifies this template's node unambiguously, within a configured cluster. */
   readonly isCertain: boolean;
 }
 
@@ -84,7 +81,7 @@ export function collectResolutionFacts(
 
 const factRows = z.array(z.object({ facts: z.string() }));
 
-/** Reads the data needed to resolve a request in one statement, limited to the caller's access scope. */
+/** Reads the data needed to resolve a channel to a template, within the caller's access scope. */
 export async function readResolutionFacts(
   store: Store,
   request: ResolutionRequest,
@@ -144,7 +141,7 @@ function isUnambiguous(template: RowRef, { clusterId }: ResolutionValues): Sql {
   ]);
 }
 
-/** Matches templates whose removal is in progress. Their rows still exist, but they must not be cloned. */
+/** Builds the SQL condition that matches templates that are being removed and must not be cloned. */
 function isBeingRemoved(template: RowRef): Sql {
   const step = template.sibling('ReplicationStep');
   return step.exists(

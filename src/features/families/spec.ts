@@ -10,7 +10,10 @@ export function validateVersionPattern(pattern: string): string | undefined {
   return compile(pattern).error;
 }
 
-/** Returns a function that extracts the version from a whole name or tag in linear time. An invalid pattern matches nothing. */
+/**
+ * Returns a function that extracts the version from a name or tag. The pattern must match the whole string.
+ * An invalid pattern matches nothing.
+ */
 export function createVersionReader(pattern: string): (text: string) => string | undefined {
   const { expression } = compile(pattern);
   return (text) => {
@@ -41,7 +44,7 @@ const glob = nonEmpty.describe(
   'A name or glob pattern: * matches any characters and ? matches a single character.',
 );
 
-/** A name that is valid in paths, tags and `family@channel`. */
+/** Validates a family or channel name, which must be safe to use in URL paths and Proxmox tags. */
 export const familyName = z
   .string()
   .regex(/^[A-Za-z0-9][\w.-]{0,62}$/, 'must be 1–63 letters, digits, ".", "_" or "-"');
@@ -88,7 +91,7 @@ export const familySchema = z.strictObject({
   }),
   /** How long a version must be READY before `latest` moves to it. */
   latestAfterMinutes: z.int().min(0).max(525_600).default(0),
-  /** If set to `tags`, each template gets a Proxmox tag for every channel that points to its version. */
+  /** Controls how channels appear in Proxmox. `tags` adds a tag to the templates of each channel. */
   channels: z.enum(['none', 'tags']).default('none'),
   /**
    * Retention limits. A version is retired when no channel points to it and it falls outside every limit that
@@ -96,13 +99,13 @@ export const familySchema = z.strictObject({
    */
   keep: z
     .strictObject({
-      /** Keeps this many of the newest versions. */
+      /** The number of most recent versions to keep. */
       versions: z.int().min(1).max(10_000).optional(),
-      /** Keeps versions first seen within this many days. */
+      /** The number of days to keep a version after it is first seen. */
       days: z.int().min(1).max(36_500).optional(),
     })
     .default({}),
-  /** Also removes the originals of retired versions once they have no dependents. This cannot be undone. */
+  /** Whether to permanently remove the originals of retired versions once nothing depends on them. */
   removeOriginals: z.boolean().default(false),
   /** Days between scheduling an original for removal and removing it. */
   graceDays: z.int().min(1).max(36_500).default(30),

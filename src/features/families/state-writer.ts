@@ -4,7 +4,6 @@ import { latestChannel } from './plan/channels.ts';
 import type { DesiredFamily, DesiredVersion } from './plan/desired-state.ts';
 import type { RemovalNotice } from './plan/retention.ts';
 
-/** Rows per statement. */
 const versionBatchSize = 1000;
 
 /** Returns the ID of a version, or undefined if it does not exist. */
@@ -196,7 +195,6 @@ export interface Membership {
   readonly versionId: number | null;
 }
 
-/** Rows per statement. */
 const memberBatchSize = 5000;
 
 /**

@@ -10,7 +10,7 @@ import { parseStoredFamily, type FamilySpec } from './spec.ts';
 
 export interface ChannelView {
   readonly name: string;
-  /** Null if the channel is empty or its version is not visible to the caller. */
+  /** The channel's version. Null if there is none or the caller may not see it. */
   readonly version: string | null;
   readonly movedAt: Date;
 }

@@ -1,4 +1,4 @@
 import { HubError } from '../../lib/hub-error.ts';
 
-/** The file cannot be read or is not a database of the legacy application. */
+/** The error thrown when an import file is unreadable or is not a legacy database. */
 export class LegacyFileError extends HubError {}

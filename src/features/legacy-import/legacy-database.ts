@@ -96,7 +96,7 @@ const importedTables: ReadonlySet<string> = new Set([
 interface TableInfo {
   readonly name: string;
   readonly type: string;
-  /** 1 for a table WITHOUT ROWID. */
+  /** SQLite's WITHOUT ROWID flag: 1 if the table has no rowid, otherwise 0. */
   readonly wr: number;
 }
 

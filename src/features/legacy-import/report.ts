@@ -31,7 +31,7 @@ export interface ImportReport {
   readonly dryRun: boolean;
   /** Rows added to the database. */
   readonly created: ImportCounts;
-  /** Existing rows that gained data, such as their lineage. */
+  /** Counts of the existing rows to which the import added data, such as lineage. */
   readonly updated: ImportCounts;
   /** Rows that were already in the database. */
   readonly unchanged: ImportCounts;

@@ -15,7 +15,7 @@ export interface ImportOptions {
   readonly store: Store;
   /** Configured clusters to match against the hosts in the legacy database. */
   readonly clusters: readonly ClusterDraft[];
-  /** Returns the report without writing anything. */
+  /** Whether to produce the report without writing to the database. */
   readonly dryRun?: boolean;
   readonly clock: Clock;
 }

@@ -56,7 +56,7 @@ export function readId(value: unknown): number | undefined {
   return id !== undefined && id > 0 && id <= maxInteger ? id : undefined;
 }
 
-/** Reports a repair to the current row. */
+/** Adds a note to the import report that an invalid value in the current row was corrected. */
 export type ReportRepair = (reason: string) => void;
 
 /** Reads a boolean column, defaulting to false. NULL and invalid values are reported as repairs. */

@@ -36,7 +36,7 @@ export function createLinkContext(options: LinksOptions): LinkContext {
   return { ...options, caches: new Map(ids.map((id) => [id, createTemplateCache()])) };
 }
 
-/** @throws {JobError} `CLUSTER_NOT_FOUND` */
+/** Returns a cluster's Proxmox client. Throws `CLUSTER_NOT_FOUND` for an unknown cluster. */
 export function getClient({ clients }: Pick<LinkContext, 'clients'>, clusterId: string): ProxmoxClient {
   const client = clients.get(clusterId);
   if (client) return client;

@@ -7,14 +7,14 @@ import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { Store } from '../../store/store.ts';
 
-/** A guest created by a transfer, in either cluster. */
+/** A guest that a transfer created in the source or target cluster. */
 export interface TransferClone extends PresentGuest {
   marker: Marker & { passage: NonNullable<Marker['passage']> };
 }
 
 /** A transfer clone without an active step, because the step failed or the database was lost. */
 export interface LeftoverClone extends TransferClone {
-  /** True if a Proxmox task is still running for the clone. */
+  /** Whether a Proxmox task is still running for the clone. */
   busy: boolean;
 }
 
@@ -22,7 +22,7 @@ interface CloneSearch {
   client: ProxmoxClient;
   store: Store;
   observation: ClusterObservation;
-  /** Only guests with one of these names are inspected. */
+  /** The names of the guests to inspect. */
   names: ReadonlySet<string>;
   signal?: AbortSignal;
 }

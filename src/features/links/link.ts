@@ -6,7 +6,7 @@ import { InvalidPolicyError, replicationPolicySchema } from '../replication/inde
  * Connection settings for a link's target. They include a secret, so they come only from the clusters file.
  */
 export interface LinkAccess {
-  /** `from` and `to` are cluster IDs. */
+  /** The ID of the source cluster. */
   readonly from: string;
   readonly to: string;
   /** API token for the target cluster. `reveal` returns `user@realm!tokenid=secret`. */
@@ -29,7 +29,7 @@ export function mapName(map: Readonly<Record<string, string>>, name: string): st
 
 const name = z.string().trim().min(1, 'must not be empty');
 
-/** One target name for all source names, or a map from source to target names with `*` as the fallback. */
+/** Validates a name mapping: either a single target name, or a map with `*` as the fallback key. */
 const nameMap = z
   .union([name, z.record(name, name)], { error: 'must be a name, or a map such as {"local": "data"}' })
   .transform((input) => (typeof input === 'string' ? { '*': input } : input))
@@ -38,10 +38,7 @@ const nameMap = z
 const { paused, templates, bandwidthLimit, schedule, quietHours, timezone, outdated } =
   replicationPolicySchema.shape;
 
-/**
- * The rules of a link, as used in the clusters file and the API. Fields shared with replication policies
- * reuse their schemas.
- */
+/** Validates the rules of a link, whether they come from the clusters file or the API. */
 export const linkRulesSchema = z.strictObject({
   paused,
   templates,
@@ -57,7 +54,7 @@ export const linkRulesSchema = z.strictObject({
   /** Times of day during which no transfer starts. */
   quietHours,
   timezone,
-  /** Whether outdated copies are replaced or kept. */
+  /** What to do with a copy whose original has changed: replace it or keep it. */
   outdated,
 });
 

@@ -7,9 +7,7 @@ import { toLinkStateKey } from './repository.ts';
 
 /** A period during which a link may start transfers. */
 export interface ScheduleSlot {
-  /**
-   * Scheduled time in epoch milliseconds, or the current time if the link has no schedule or has never run.
-   */
+  /** The start of the period, in epoch milliseconds. */
   readonly since: number;
 }
 
@@ -23,10 +21,10 @@ const transientReasons: ReadonlySet<LinkReasonCode> = new Set([
   'NODE_IN_MAINTENANCE',
 ]);
 
-/** Maximum time that a schedule slot stays open for a transient blocker, such as a stale lock. */
+/** How long a scheduled transfer keeps waiting for a temporary blocker, such as a lock, to clear. */
 const maxSlotMs = 24 * 60 * 60 * 1000;
 
-/** Returns the link's current slot, or undefined if the next scheduled time has not been reached. */
+/** Returns the period in which the link may now start transfers, or undefined if none is due. */
 export async function findDueSlot(
   { store, clock }: Pick<LinksOptions, 'store' | 'clock'>,
   link: Link,
@@ -39,10 +37,7 @@ export async function findDueSlot(
   return since !== undefined && since <= now ? { since } : undefined;
 }
 
-/**
- * Returns whether the schedule slot can be closed after this plan. A slot stays open while any template is
- * temporarily blocked.
- */
+/** Returns whether a link's scheduled period can end, or must stay open for a blocked template. */
 export function isSlotComplete(
   { since }: ScheduleSlot,
   { lines }: Pick<LinkPlan, 'lines'>,
@@ -52,7 +47,7 @@ export function isSlotComplete(
   return !waits || now - since >= maxSlotMs;
 }
 
-/** Records the completion of a slot. Call it in the transaction that creates the transfer steps. */
+/** Records that a link's scheduled transfers were queued. Call it in the transaction that queues them. */
 export async function recordSlot({ linkState }: Database, link: Link, now: number): Promise<void> {
   if (link.schedule === undefined) return;
   const lastScheduledAt = new Date(now);

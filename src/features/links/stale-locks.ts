@@ -77,8 +77,8 @@ async function recordStaleLock(
 }
 
 /**
- * The explanation of a stale lock. NONE: the lock is unrelated or still in use. UNKNOWN: Proxmox did not
- * provide enough information.
+ * The result of examining a guest's lock: an explanation if the lock is stale, NONE if it is unrelated or
+ * still in use, or UNKNOWN if Proxmox gave too little information.
  */
 export type LockDiagnosis = { reason: string } | 'NONE' | 'UNKNOWN';
 
@@ -123,10 +123,7 @@ async function diagnoseStub(scan: RecordedScan, guest: ObservedGuest): Promise<L
   return isStub ? { reason: describeLeftover('A transfer from another cluster', guest) } : 'NONE';
 }
 
-/**
- * Diagnoses an unfinished clone, a migrated clone that was not removed, or a received copy that was not
- * unlocked.
- */
+/** Determines whether a clone's lock was left behind by an interrupted clone task or transfer. */
 async function diagnoseClone(scan: RecordedScan, guest: ObservedGuest): Promise<LockDiagnosis> {
   const { client, signal } = scan;
   const inspection = await inspectVmid(client, guest.vmid, signal);

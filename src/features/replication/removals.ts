@@ -104,9 +104,9 @@ function toRequestedRemoval(
 
 export interface RemovalCandidate {
   vmid: number;
-  /** The source that the lineage marker must refer to. */
+  /** The source VMID expected in the guest's lineage marker. */
   sourceVmid: number;
-  /** The identity that an original must still have. */
+  /** The expected name and generation of the guest, if it is an original. */
   original?: RetiredOriginal;
 }
 

@@ -109,7 +109,7 @@ export const storedRequestSchema = z.object({
   vmids: z.array(z.int()).optional(),
   nodes: z.array(z.string()).optional(),
   places: z.array(z.object({ vmid: z.int(), node: z.string() })).optional(),
-  /** True for manual requests, which also cover on-demand templates. */
+  /** Whether the request is manual. Manual requests also cover on-demand templates. */
   asked: z.boolean().default(false),
   /** Whether to retry previously rejected copies. */
   retry: z.boolean().default(false),
@@ -155,7 +155,7 @@ export interface NamedScope extends RequestScope {
 /** The VMIDs and node names of one cluster, for validating requests. */
 interface ClusterNames {
   readonly clusterId: string;
-  /** Originals and class bases. */
+  /** VMIDs of the original templates and class base templates. */
   readonly originals: ReadonlySet<number>;
   /** Maps each replica's VMID to the VMID of its source. */
   readonly replicas: ReadonlyMap<number, number | null>;
@@ -164,7 +164,7 @@ interface ClusterNames {
   /** Guests that may be templates but are unreadable or on an offline node. */
   readonly unreadable: ReadonlySet<number>;
   readonly nodes: ReadonlySet<string>;
-  /** True if the scan failed or saw no guests, so these lists may be incomplete. */
+  /** Whether the scan failed or saw no guests, so these lists may be incomplete. */
   readonly hidden: boolean;
 }
 
@@ -214,7 +214,7 @@ function listVmids(observation: ClusterObservation | undefined, template: boolea
   return new Set(found.map(({ vmid }) => vmid));
 }
 
-/** A VMID or node name in a request. `field` identifies the input field if the error code does not. */
+/** A VMID or node name from a request, with the input field to report if the value is unknown. */
 interface RequestedName {
   readonly vmid?: number;
   readonly node?: string;

@@ -35,7 +35,7 @@ export interface ReplicatorOptions extends JobRuntimeOptions {
 export interface ReplicationHooks {
   /** Listeners that are called in order after a scan of a reachable cluster has been recorded. */
   readonly scanListeners: readonly ((scan: RecordedScan) => Promise<void>)[];
-  /** Each planner adds steps to every replication run. */
+  /** Functions that add extra steps to each replication run. */
   readonly planners: readonly ((input: PlannerContext) => Promise<PlannerResult>)[];
   /**
    * Loads the family membership of templates, which determines whether one template may replace another
@@ -67,7 +67,7 @@ export interface ReplicationRunContext extends Omit<RunContext, 'engine'> {
  */
 const maxConcurrentScans = 8;
 
-/** Applies the defaults to the options. */
+/** Creates the replication runtime, using defaults for omitted options. */
 export function createReplicationRuntime(
   options: ReplicatorOptions,
   hooks: ReplicationHooks,

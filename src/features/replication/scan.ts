@@ -25,9 +25,9 @@ export interface ScanOptions {
   engine: ReplicationRuntime;
   cluster: EngineCluster;
   request?: PlanRequest;
-  /** Defaults to the cluster's effective policy. */
+  /** The policy to apply. Defaults to the cluster's effective policy. */
   policy?: ReplicationPolicy;
-  /** If a lease is given, database writes fail once that lease is lost. */
+  /** The lease that guards database writes. Writes fail once the lease is lost. */
   lease?: Pick<Lease, 'guard'>;
   /** Limits concurrent scans. Defaults to the engine's limiter. */
   limiter?: Pick<Limiter, 'run'>;

@@ -32,7 +32,7 @@ export interface PlanLine {
   clusterId: string;
   sourceVmid: number;
   sourceName: string;
-  /** Undefined if the scan did not find the source. */
+  /** The source template's node, or undefined if the scan did not find the template. */
   sourceNode?: string;
   guestKind: GuestKind;
   targetNode: string;
@@ -60,8 +60,8 @@ export interface ReplicaRemoval {
   /** VMID of the replica's source or, if an original is being removed, of the original itself. */
   sourceVmid: number;
   /**
-   * REPLACED: a newer replica exists or is planned. ORPHANED: the source is gone. RETIRED, RETIRED_ORIGINAL:
-   * the version is retired. REQUESTED: a user requested the removal.
+   * Why the guest is being removed: a newer replica replaces it (REPLACED), its source is gone (ORPHANED),
+   * its version is retired (RETIRED, RETIRED_ORIGINAL), or a user asked (REQUESTED).
    */
   cause: 'REPLACED' | 'ORPHANED' | 'RETIRED' | 'RETIRED_ORIGINAL' | 'REQUESTED';
   /** The earliest time at which an original may be removed. */
@@ -92,7 +92,7 @@ export interface PlanPreview {
 
 export interface ScanReport {
   clusterId: string;
-  /** False if the cluster could not be read. Its template rows are then unchanged. */
+  /** Whether the scan could read the cluster. If not, the template rows are unchanged. */
   reached: boolean;
   templates: number;
   appeared: number;
@@ -108,13 +108,13 @@ export interface RemovalRequest {
   trigger: RunTrigger;
   /** The cluster ID, required as confirmation to remove more than `maxUnconfirmedRemovals` replicas. */
   confirm?: string;
-  /** Reports the outcome without removing anything. Default false. */
+  /** Whether to preview the removals without performing them. Defaults to false. */
   dryRun?: boolean;
   idempotencyKey?: string;
 }
 
 export interface RemovalResult {
-  /** The queued run, or undefined for a dry run. It also has a step for each blocked removal. */
+  /** The queued removal run, or undefined for a dry run. The run also attempts blocked removals. */
   run?: RunRow;
   remove: ReplicaRemoval[];
   keep: DeferredRemoval[];
@@ -124,7 +124,7 @@ export interface PolicyChange {
   clusterId: string;
   /** An unvalidated policy in the format of the clusters file. Omitted settings revert to their defaults. */
   policy: unknown;
-  /** Returns the resulting plan without storing the policy. Default false. */
+  /** Whether to preview the resulting plan without storing the policy. Defaults to false. */
   dryRun?: boolean;
   /**
    * Makes the request safe to retry. Reusing the key returns the first result, or fails with
@@ -151,7 +151,7 @@ export interface Replicator {
    * divided among the servers; otherwise this process works on any cluster whose lease is free.
    */
   start(options?: { shares?: boolean }): Promise<void>;
-  /** Finishes pending writes and releases the leases. Proxmox tasks keep running and are adopted later. */
+  /** Stops the service and releases its leases. Running Proxmox tasks are not interrupted. */
   stop(): Promise<void>;
   /** Scans one or all clusters without replicating. @throws {JobError} `CLUSTER_NOT_FOUND` */
   scan(clusterId?: string): Promise<ScanReport[]>;

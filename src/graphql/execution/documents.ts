@@ -38,16 +38,18 @@ export type PreparedDocument =
 
 export interface PrepareOptions {
   readonly schema: GraphQLSchema;
-  /** Allows introspection. If false, schema names are also removed from error messages. */
+  /** Whether introspection is allowed. If false, error messages also omit type and field names. */
   readonly introspection: boolean;
 }
 
 const maxCachedDocuments = 1000;
-/** Maximum total source length of cached documents. A parsed document uses about 100 times as much memory. */
+/**
+ * Maximum total source length of the cached documents. A parsed document uses about 100 times as much memory
+ * as its source text.
+ */
 const maxCachedCharacters = 200_000;
-/** Documents longer than this many characters are not cached. Handwritten ones are usually shorter. */
+/** Maximum length of a cached document, in characters. */
 const maxCachedDocumentLength = 10_000;
-/** Maximum number of invalid documents to cache. */
 const maxRejectedDocuments = 200;
 const maxRejectedCharacters = 100_000;
 /** Maximum number of validation errors reported per document. */

@@ -32,14 +32,14 @@ function rewrite(error: GraphQLError, message: string, extensions: Record<string
   return new GraphQLError(message, { nodes: error.nodes, path: error.path, extensions });
 }
 
-/** `names` controls whether messages may reveal schema names that the client did not send. */
+/** Redaction options. If `names` is false, type and field names are removed from error messages. */
 export interface RedactionOptions {
   readonly names: boolean;
 }
 
 /**
- * Removes input values, which may contain secrets, from a graphql-js error message. Optionally removes schema
- * names too.
+ * Removes input values, which may contain secrets, from a graphql-js error message. If `names` is false, also
+ * removes type and field names.
  */
 export function redactErrorMessage(message: string, { names }: RedactionOptions): string {
   const short = hideValues(message);

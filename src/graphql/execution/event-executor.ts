@@ -15,8 +15,8 @@ export type ExecuteEvent = (
 ) => ExecutionResult | Promise<ExecutionResult>;
 
 /**
- * Creates an executor for subscription events. Subscribers with the same event object, operation, variables
- * and access scope share one result, so database load does not grow with their number.
+ * Creates an executor for subscription events. Each event is executed once for all subscribers that have the
+ * same operation, variables and access scope, so additional subscribers add no database load.
  */
 export function createEventExecutor(): ExecuteEvent {
   const results = new WeakMap<object, Map<string, ExecutionResult | Promise<ExecutionResult>>>();
@@ -42,7 +42,7 @@ export function createEventExecutor(): ExecuteEvent {
 
 interface Operation {
   readonly number: number;
-  /** Variables that the result of an event depends on. */
+  /** Names of the variables that affect the result of a subscription event. */
   readonly inner: readonly string[];
 }
 

@@ -34,7 +34,6 @@ export interface ExecuteOptions {
 
 /** Serialized JSON from the SQL planner, or an execution result from the resolvers. */
 export type OperationResult = ({ readonly json: string } | { readonly result: ExecutionResult }) & {
-  /** The estimated cost, if it was computed. */
   readonly cost?: number;
 };
 
@@ -53,7 +52,7 @@ export interface Executor {
    * are masked and returned in the result.
    */
   execute(operation: PreparedOperation, options: ExecuteOptions): Promise<OperationResult>;
-  /** Starts a subscription. Returns the result stream, or a single error result if it cannot start. */
+  /** Starts a subscription and returns its event stream, or an error result if the start fails. */
   subscribe(
     operation: PreparedOperation,
     options: ExecuteOptions,
@@ -217,7 +216,7 @@ function toExecutionArgs(operation: PreparedOperation, request: ExecuteOptions, 
   };
 }
 
-/** Checks the cost limit. Internal documents are exempt. */
+/** Checks an operation against the cost limit, unless the context disables limits. */
 function checkOperationCost(
   { document }: PreparedOperation,
   { variables, context }: ExecuteOptions,
@@ -263,8 +262,8 @@ interface Deadline {
 }
 
 /**
- * Checks all deadlines in one polling loop, because a timer per request would cost more than most requests.
- * The loop stops while no deadline is pending.
+ * Creates a timeout tracker that checks all deadlines in one polling loop, which is cheaper than one timer
+ * per request. The loop runs only while a deadline is pending.
  */
 function createDeadlines(clock: Clock): Deadlines {
   const watched = new Set<Deadline>();

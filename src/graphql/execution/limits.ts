@@ -22,7 +22,7 @@ import { redactErrorMessage, type RedactionOptions } from './error-masking.ts';
 export const limits = {
   /** Maximum field nesting depth. */
   depth: 10,
-  /** Aliases and directives are counted after fragments are expanded. */
+  /** Maximum number of aliases after fragments are expanded. */
   aliases: 15,
   directives: 50,
   /** Maximum length of an alias, in characters. */
@@ -31,16 +31,15 @@ export const limits = {
   tokens: 1000,
   /** Maximum number of selections in a document after its fragments are expanded. */
   selections: 10_000,
-  /** Maximum introspection result size, as a multiple of the standard query's result size. */
+  /** Maximum size of an introspection result, relative to that of the standard introspection query. */
   introspectionFactor: 3,
   /**
-   * Maximum estimated number of fields in a response. Fields inside a connection are multiplied by its page
-   * size.
+   * Maximum estimated number of fields in a response. A field inside a connection counts once for each item
+   * on the page.
    */
   cost: 5000,
 } as const;
 
-/** A single-operation document and its variables. */
 export interface CostRequest {
   readonly document: DocumentNode;
   readonly variables: Record<string, unknown>;
@@ -49,7 +48,7 @@ export interface CostRequest {
 export interface CostResult {
   /** The estimated cost, or undefined if the variables are invalid. */
   readonly cost?: number;
-  /** Set if the cost exceeds the limit or the variables are invalid. */
+  /** The error to report if the cost exceeds the limit or the variables are invalid. */
   readonly error?: GraphQLError;
 }
 
@@ -114,7 +113,6 @@ function checkCost(cost: number): CostResult {
   return { cost, error: tooComplex(reason) };
 }
 
-/** Creates the error for an exceeded limit. `reason` is a sentence that names the limit. */
 function tooComplex(reason: string): RequestError {
   return new RequestError('OPERATION_TOO_COMPLEX', `The operation is too complex: ${reason}`);
 }
@@ -124,7 +122,7 @@ function badInput(error: GraphQLError, redaction: RedactionOptions): GraphQLErro
   return new GraphQLError(message, { nodes: error.nodes, extensions: { code: 'BAD_USER_INPUT' } });
 }
 
-/** Makes GraphQL Armor report errors like other validation rules. By default it throws them. */
+/** Options that make GraphQL Armor report validation errors instead of throwing them. */
 const reportErrors = {
   propagateOnRejection: false,
   onReject: [(context: ValidationContext | null, error: GraphQLError) => context?.reportError(error)],
@@ -167,7 +165,7 @@ const maxAliasLengthRule: ValidationRule = (context) => ({
 });
 
 /**
- * Limits the number of selections after fragment expansion, which nested fragment spreads can make grow
+ * Limits the number of selections after fragment expansion. Nested fragment spreads can make that number grow
  * exponentially.
  */
 const maxSelectionsRule: ValidationRule = (context) => {
@@ -187,8 +185,8 @@ const maxSelectionsRule: ValidationRule = (context) => {
 const fieldOverhead = 8;
 
 /**
- * Limits the size of introspection results, which neither Armor nor the cost limit covers. The rule applies the
- * selections to the schema's own description and stops as soon as the limit is reached.
+ * Limits the size of introspection results, which neither GraphQL Armor nor the cost limit covers. The rule
+ * estimates the size by walking a cached introspection result, and stops at the limit.
  */
 function maxIntrospectionSizeRule(schema: GraphQLSchema): ValidationRule {
   let description: ReturnType<typeof describeSchema> | undefined;

@@ -21,13 +21,13 @@ const listCost = 5;
 export const builder = new SchemaBuilder<{
   Context: GraphqlContext;
   AuthScopes: {
-    /** The caller may scan clusters, replicate templates and deploy classes. */
+    /** Whether the caller may scan clusters, replicate templates and deploy classes. */
     operator: boolean;
-    /** An operator with access to all clusters. May also move channels and revoke versions. */
+    /** Whether the caller is an operator of all clusters, and so may move channels and revoke versions. */
     hubOperator: boolean;
-    /** The caller has operator access and may also set policies and remove guests. */
+    /** Whether the caller is an administrator, and so may set policies and remove guests. */
     admin: boolean;
-    /** An administrator with access to all clusters. May also manage tokens and webhooks. */
+    /** Whether the caller is an administrator of all clusters, and so may manage tokens and webhooks. */
     hubAdmin: boolean;
   };
   PrismaTypes: PrismaTypes;
@@ -100,7 +100,7 @@ export const builder = new SchemaBuilder<{
     lastArgOptions: { description: `Return the last n items. Maximum ${pageSize.max}.` },
     nodeTypeOptions: { description: 'An object with a global ID.' },
     nodeQueryOptions: {
-      description: 'Returns the object with a global ID, or null if not found.',
+      description: 'Returns the object that has the given global ID, or null if not found.',
       args: { id: { description: 'A global ID.' } },
       extensions: describeRoot({ kind: 'node' }),
     },

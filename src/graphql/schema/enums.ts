@@ -16,8 +16,10 @@ export const TemplateState = builder.enumType(stored.TemplateState, {
   values: {
     PRESENT: { description: 'The template was found the last time its location was scanned.' },
     MISSING: { description: 'A complete scan no longer found the template.' },
-    OUTDATED: { description: 'A replica of an older generation of its source.' },
-    ORPHANED: { description: 'A replica whose source no longer exists.' },
+    OUTDATED: {
+      description: 'The template is a replica whose source has changed since the replica was created.',
+    },
+    ORPHANED: { description: 'The template is a replica whose source no longer exists.' },
   },
 });
 
@@ -31,7 +33,9 @@ export const ClusterStatus = builder.enumType(stored.ClusterStatus, {
       description:
         'The cluster is reachable, but the scan was incomplete, a node is down, or quorum is lost.',
     },
-    UNREACHABLE: { description: 'The connection, certificate verification or authentication failed.' },
+    UNREACHABLE: {
+      description: 'The scan failed because of a connection, certificate or authentication error.',
+    },
   },
 });
 
@@ -75,7 +79,9 @@ export const RunStatus = builder.enumType(stored.RunStatus, {
   name: 'RunStatus',
   description: 'Execution status of a run. See `RunOutcome` for its result.',
   values: {
-    QUEUED: { description: 'The run is waiting for another run or for its cluster.' },
+    QUEUED: {
+      description: 'The run is waiting for another run to finish or for the cluster to become available.',
+    },
     RUNNING: { description: 'The run is executing its steps.' },
     FINISHED: { description: 'The run has finished.' },
   },
@@ -145,11 +151,12 @@ export const ChangeKind = builder.enumType(stored.ChangeKind, {
 
 export const HubEventKind = builder.enumType(stored.HubEventKind, {
   name: 'HubEventKind',
-  description: 'Type of cluster, run or family event delivered to webhooks.',
+  description: 'Type of a webhook event that concerns a cluster, a run or a template family.',
   values: {
     CLUSTER_UNREACHABLE: { description: 'A previously reachable cluster became unreachable.' },
     CLUSTER_CERTIFICATE_CHANGED: {
-      description: 'A cluster presented an untrusted certificate. No requests are sent to it.',
+      description:
+        'A cluster presented an untrusted certificate, so Template Hub stopped sending requests to that cluster.',
     },
     CLUSTER_AUTH_FAILED: { description: 'A cluster rejected the credentials.' },
     CLUSTER_RECOVERED: { description: 'A cluster is reachable again.' },
@@ -201,7 +208,7 @@ export const MachineState = builder.enumType(stored.MachineState, {
 
 export const LeftoverGuestRole = builder.enumType(stored.LeftoverGuestRole, {
   name: 'LeftoverGuestRole',
-  description: 'What a leftover guest was created for.',
+  description: 'Purpose for which a leftover guest was created.',
   values: {
     TEACHER: { description: 'The teacher VM of a class.' },
     BASE: { description: 'A base template of a class.' },
@@ -218,7 +225,7 @@ export const LeftoverGuestState = builder.enumType(stored.LeftoverGuestState, {
     PENDING_REMOVAL: { description: 'The guest will be removed as soon as nothing blocks its removal.' },
     UNKNOWN: {
       description:
-        'The marker on the guest is the only evidence that Template Hub created it, so the guest is reported but never modified.',
+        'The guest has a Template Hub marker, but the database has no record of its creation. Template Hub reports the guest and never modifies it.',
     },
   },
 });

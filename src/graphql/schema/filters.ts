@@ -4,14 +4,14 @@ import { builder } from './builder.ts';
 import * as enums from './enums.ts';
 
 const operatorDescriptions = {
-  eq: 'Equal to the value.',
-  ne: 'Not equal to the value. Also matches null.',
-  in: 'In the list (at most 1000 values).',
-  notIn: 'Not in the list (at most 1000 values). Also matches null.',
-  gt: 'Greater than the value.',
-  gte: 'Greater than or equal to the value.',
-  lt: 'Less than the value.',
-  lte: 'Less than or equal to the value.',
+  eq: 'Matches values equal to the given value.',
+  ne: 'Matches null and any value other than the given value.',
+  in: 'Matches any value in the given list. The list can have at most 1000 items.',
+  notIn: 'Matches null and any value that is not in the given list. The list can have at most 1000 items.',
+  gt: 'Matches values greater than the given value.',
+  gte: 'Matches values greater than or equal to the given value.',
+  lt: 'Matches values less than the given value.',
+  lte: 'Matches values less than or equal to the given value.',
   isNull: 'True matches null values; false matches non-null values.',
 };
 
@@ -22,8 +22,8 @@ export const StringFilter = builder.inputType('StringFilter', {
     ne: t.string({ description: operatorDescriptions.ne }),
     in: t.stringList({ description: operatorDescriptions.in }),
     notIn: t.stringList({ description: operatorDescriptions.notIn }),
-    contains: t.string({ description: 'Contains the value. Case-insensitive.' }),
-    startsWith: t.string({ description: 'Starts with the value. Case-insensitive.' }),
+    contains: t.string({ description: 'Matches values that contain this string, ignoring case.' }),
+    startsWith: t.string({ description: 'Matches values that start with this string, ignoring case.' }),
     isNull: t.boolean({ description: operatorDescriptions.isNull }),
   }),
 });
@@ -61,10 +61,10 @@ export const DateTimeFilter = builder.inputType('DateTimeFilter', {
   fields: (t) => ({
     eq: t.field({ type: 'DateTime', description: operatorDescriptions.eq }),
     ne: t.field({ type: 'DateTime', description: operatorDescriptions.ne }),
-    gt: t.field({ type: 'DateTime', description: 'After this time.' }),
-    gte: t.field({ type: 'DateTime', description: 'At or after this time.' }),
-    lt: t.field({ type: 'DateTime', description: 'Before this time.' }),
-    lte: t.field({ type: 'DateTime', description: 'At or before this time.' }),
+    gt: t.field({ type: 'DateTime', description: 'Matches timestamps after this time.' }),
+    gte: t.field({ type: 'DateTime', description: 'Matches timestamps at or after this time.' }),
+    lt: t.field({ type: 'DateTime', description: 'Matches timestamps before this time.' }),
+    lte: t.field({ type: 'DateTime', description: 'Matches timestamps at or before this time.' }),
     isNull: t.boolean({ description: operatorDescriptions.isNull }),
   }),
 });

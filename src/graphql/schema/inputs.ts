@@ -8,7 +8,7 @@ export function inputArgument<Type extends InputRef>(type: Type, description: st
 }
 
 export const idempotencyKeyDescription =
-  'A unique client-chosen key of 1 to 200 characters. Repeating the request with the same key within 30 days returns the first result without running it again.';
+  'A unique client-chosen key of 1 to 200 characters. If a request is repeated with the same key within 30 days, the server returns the first result and does not run the mutation again.';
 
 /** Returns the description of a destructive mutation's `confirm` field. */
 export function confirmDescription(subject: string): string {

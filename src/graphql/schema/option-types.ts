@@ -6,23 +6,23 @@ import { builder } from './builder.ts';
 type Types = typeof builder.$inferSchemaTypes;
 type Values = Readonly<Record<string, unknown>>;
 
-/** The parts of a field that its zod schema does not provide. */
+/** GraphQL metadata for an option that cannot be derived from the option's zod schema. */
 interface OptionField {
   /** The GraphQL types of the field. Required unless the option is a scalar or a list of scalars. */
   readonly type?: { readonly output: OutputRef; readonly input: InputRef };
   readonly description: string;
-  /** Replaces `description` in the input type. */
+  /** Description of the input field, if it differs from `description`. */
   readonly inputDescription?: string;
-  /** Appended to the description of the output field. */
+  /** Text appended to the description of the output field. */
   readonly outputNote?: string;
   /**
-   * Text appended to the description of the input field. For scalar and enum options, it defaults to a
-   * sentence that states the option's default value.
+   * Text appended to the description of the input field. If omitted, a note such as "Default 2." is generated
+   * for scalar and enum options.
    */
   readonly inputNote?: string;
 }
 
-/** Requires an entry for every option, so that a missing GraphQL field is a compile error. */
+/** The GraphQL field definition of each option. A missing entry is a compile error. */
 export type OptionFields<Shape> = Readonly<Record<keyof Shape, OptionField>>;
 
 /** Defines the object type `name` and the input type `<name>Input`. */
@@ -47,7 +47,7 @@ export function defineOptionTypes<Shape extends z.ZodRawShape>(
   };
 }
 
-/** Defines an enum from a description of each value. The GraphQL names are the values in upper case. */
+/** Defines a GraphQL enum from a map of values to descriptions. Value names are upper-cased. */
 export function defineOptionEnum<Value extends string>(
   name: string,
   { description, values }: { description: string; values: Record<Value, string> },

@@ -36,7 +36,7 @@ const codes = {
   NOT_A_TEMPLATE: 'The guest is not a template.',
   NOT_MANAGED: 'Template Hub did not create the guest.',
   NODE_NOT_FOUND: 'There is no node with that name.',
-  COPY_NOT_POSSIBLE: 'Proxmox would reject any clone of the original.',
+  COPY_NOT_POSSIBLE: 'The original cannot be cloned, because Proxmox would reject the request.',
   NO_NODE: 'No node can host the guest.',
   NO_QUORUM: 'The cluster has no quorum.',
   OFFLINE: 'This server is in offline mode and does not contact Proxmox.',
@@ -46,7 +46,7 @@ const codes = {
   RUN_FINISHED: 'The run has already finished.',
   RUN_NOT_FINISHED: 'The run has not finished yet.',
   RUN_NOT_FOUND: 'The run does not exist.',
-  SECRET_KEY_MISSING: 'The server has no key to encrypt the secret with.',
+  SECRET_KEY_MISSING: 'The secret cannot be stored because the server has no encryption key.',
   SOURCE_NOT_FOUND: 'The original template does not exist.',
   SHUTTING_DOWN: 'The server is shutting down.',
   STUDENT_NOT_FOUND: 'The class has no student with that number.',
@@ -100,21 +100,24 @@ export class MutationError extends HubError {
   }
 }
 
-/** The value behind a mutation payload: a result or user errors. */
+/** The value that a mutation resolver returns: either a result or a list of user errors. */
 export interface MutationResult<Result> {
   readonly result: Result | null;
   readonly userErrors: readonly UserErrorShape[];
 }
 
 interface PayloadOptions<Result> {
-  /** Description of the payload type. By default, it is derived from the type name. */
+  /** Description of the payload type. If omitted, a description is generated from the type name. */
   readonly description?: string;
   readonly fields: ObjectFieldsShape<typeof builder.$inferSchemaTypes, MutationResult<Result>>;
-  /** Replaces the default description of `userErrors`. */
+  /** Custom description for the `userErrors` field. */
   readonly errorsDescription?: string;
 }
 
-/** Defines the payload type of a mutation: the given fields and `userErrors`. Resolve it with `runMutation`. */
+/**
+ * Defines a mutation payload type that has the given fields plus `userErrors`. The mutation's resolver should
+ * return the result of `runMutation`.
+ */
 export function definePayload<Result>(
   name: string,
   { description, fields, errorsDescription }: PayloadOptions<Result>,

@@ -11,7 +11,11 @@ interface AggregateOptions<Args, Values, Row, Source> {
   readonly columns: readonly (keyof Row & string)[];
   /** Additional boolean properties of each row, computed in SQL. */
   readonly conditions?: Readonly<Record<string, (row: RowRef, values: Values) => Sql>>;
-  /** Parses the field's arguments. @throws {RequestError} `BAD_USER_INPUT` if one is invalid. */
+  /**
+   * Parses the field's arguments.
+   *
+   * @throws {RequestError} `BAD_USER_INPUT` if an argument is invalid.
+   */
   read(args: Args): Values;
   needsResolver?(rows: readonly Row[], values: Values): boolean;
   aggregate(rows: readonly Row[], values: Values): Source | null;
@@ -83,7 +87,8 @@ export function parseAggregateRows<Row>(
 export const rowSeparator = '\u0003';
 
 /**
- * Collapses a SELECT into one row: `facts` becomes a JSON array and `written` is joined with `rowSeparator`.
+ * Wraps a SELECT so that it returns a single row. The values of the `facts` column are combined into a JSON
+ * array, and the values of the `written` column are joined with `rowSeparator`.
  */
 export function collectRows(select: Sql): Sql {
   return sql`SELECT concat('[', string_agg(facts, ','), ']') AS facts, string_agg(written, '${raw(rowSeparator)}') AS written FROM (${select}) AS found`;

@@ -9,7 +9,8 @@ import { RequestError } from '../errors.ts';
 import { writeOrderedBy, type Order, type Orders } from './rows.ts';
 
 /**
- * A keyset pagination position: one value per sort column. It stays valid if the row is changed or deleted.
+ * A keyset pagination position, consisting of one value per sort column. A position remains valid even if the
+ * row that it came from is changed or deleted.
  */
 export type Position = readonly (SqlValue | null)[];
 
@@ -97,8 +98,8 @@ function readValue(
 }
 
 /**
- * Parses the timestamp in a cursor. A SQLite database may contain timestamps that other tools wrote in a
- * different format, and SQLite compares them without conversion.
+ * Parses the timestamp in a cursor. On SQLite, values that are not in ISO 8601 format are accepted unchanged,
+ * because other tools may have stored timestamps in other formats.
  */
 function readTime(value: string | number, provider: SqlTarget['provider']): string | number | undefined {
   const time = timeText.safeParse(value);
@@ -124,7 +125,8 @@ export function isAfter(position: Position, orders: Orders, row: RowRef): Sql {
 }
 
 /**
- * Builds a redundant bound on the first of several sort columns, which lets the database seek in an index.
+ * Builds an extra range condition on the first sort column. The condition does not change the result, but
+ * allows the database to use an index seek.
  */
 function writeIndexBound([value]: Position, [first, second]: Orders, row: RowRef): Sql[] {
   if (!first || !second || value === null || value === undefined) return [];

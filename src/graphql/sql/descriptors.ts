@@ -8,29 +8,29 @@ import type { Orders, RowList } from './rows.ts';
 /** Column values keyed by Prisma field name. */
 export type ColumnValues = Readonly<Record<string, ColumnValue>>;
 
-/** Reads a column unchanged. */
+/** Describes a field that returns the value of one column. */
 export interface ColumnRead {
   readonly kind: 'column';
   readonly column: string;
-  /** Sentinel value that is returned as null. */
+  /** A stored value that means "no value". The field returns null instead of this value. */
   readonly none?: number;
 }
 
-/** Reads a Prisma relation, filtered and sorted by a Prisma query. */
+/** Describes a field that returns related rows, filtered and sorted by a Prisma query. */
 export interface RelationRead {
   readonly kind: 'relation';
   readonly relation: string;
   readonly query: object;
 }
 
-/** Counts the related rows that match a Prisma `where` condition. */
+/** Describes a field that counts the related rows that match a Prisma `where` condition. */
 export interface CountRead {
   readonly kind: 'count';
   readonly relation: string;
   readonly where: object;
 }
 
-/** Reads rows that are related by a join condition instead of a foreign key. */
+/** Describes a field whose related rows are found by a custom join instead of a foreign key. */
 export interface LinkRead {
   readonly kind: 'link';
   /** Prisma model of the related rows. */
@@ -40,7 +40,7 @@ export interface LinkRead {
   where(row: RowRef, from: RowRef): Sql;
 }
 
-/** Computes a value from the row's own columns and, optionally, the current time. */
+/** Describes a field that is computed from the row's columns and, optionally, the current time. */
 export interface ComputedRead {
   readonly kind: 'computed';
   readonly columns: readonly string[];
@@ -49,8 +49,8 @@ export interface ComputedRead {
 }
 
 /**
- * Computes a value from a subquery: `write` builds SQL that returns JSON, and `finish` converts the parsed
- * JSON.
+ * Describes a field that is computed by a subquery. `write` builds SQL that returns JSON, and `finish`
+ * converts the parsed JSON to the field value.
  */
 export interface SubqueryRead<Value = unknown> {
   readonly kind: 'subquery';
@@ -59,9 +59,9 @@ export interface SubqueryRead<Value = unknown> {
 }
 
 /**
- * Describes how to read a field from the database. The resolver and the SQL planner share this descriptor,
- * which is stored in the field's extensions. schema/plugins.ts adds it to fields that expose the column of
- * the same name.
+ * Describes how to read a field from the database. The descriptor is stored in the field's extensions and
+ * used by both the resolver and the SQL planner. Fields that expose a column of the same name get a
+ * descriptor automatically (see schema/plugins.ts).
  */
 export type FieldRead = ColumnRead | RelationRead | CountRead | LinkRead | ComputedRead | SubqueryRead;
 
@@ -70,12 +70,15 @@ export function describeField(read: FieldRead): { readonly fieldRead: FieldRead 
   return { fieldRead: read };
 }
 
-/** Returns the extensions of a field that exposes a column under another name or through its own resolver. */
+/**
+ * Returns field extensions that tell the SQL planner which column a field reads. Required if the field has a
+ * custom resolver or is not named after the column.
+ */
 export function exposesColumn(column: string): ReturnType<typeof describeField> {
   return describeField({ kind: 'column', column });
 }
 
-/** Reads the first row or all rows of a list. */
+/** Describes a root field that returns either the first matching row or all matching rows. */
 export interface RowsRead<Args = never, Values = unknown> {
   readonly kind: 'one' | 'list';
   readonly list: RowList<Values>;
@@ -86,13 +89,13 @@ export interface RowsRead<Args = never, Values = unknown> {
   read(args: Args): Values;
 }
 
-/** Reads one page of a Relay connection. */
+/** Describes a root field that returns one page of a Relay connection. */
 export interface PageRead {
   readonly kind: 'page';
   readonly list: PagedList<PageArguments, unknown>;
 }
 
-/** Reads an object by its global ID. */
+/** Describes a root field that looks up an object by its global ID. */
 export interface NodeRead {
   readonly kind: 'node';
 }
@@ -104,15 +107,19 @@ export interface RowSelection {
   write(row: RowRef): Sql;
 }
 
-/** Computes one value from many rows. */
+/** Describes a root field that aggregates several rows into one value. */
 export interface AggregateRead<Args = never, Values = unknown, Row = unknown, Source = unknown> {
   readonly kind: 'aggregate';
   /**
-   * Enables result caching for an expensive query. A write to one of these Prisma models, or to a model read
-   * by the nested selection, invalidates the result.
+   * The Prisma models that the query reads. If set, the result is cached until one of these models changes.
+   * Changes to models that nested fields read also invalidate the result.
    */
   readonly cacheModels?: readonly string[];
-  /** Parses the field's arguments. @throws {RequestError} `BAD_USER_INPUT` if one is invalid. */
+  /**
+   * Parses the field's arguments.
+   *
+   * @throws {RequestError} `BAD_USER_INPUT` if an argument is invalid.
+   */
   read(args: Args): Values;
   /**
    * Builds a SELECT with the columns `facts` (JSON input for `parse`) and `written` (the serialized
@@ -148,7 +155,8 @@ declare module 'graphql' {
 const plainTypeExtension = 'plainType';
 
 /**
- * Marks a type whose resolvers use only their parent object, so the planner can call them without a context.
+ * Type extensions that declare that a type's resolvers depend only on the parent object. The SQL planner can
+ * call such resolvers without a request context.
  */
 export const plainType = { [plainTypeExtension]: true } as const;
 

@@ -9,8 +9,8 @@ import { describeField, exposesColumn, type ColumnValues, type RowsRead } from '
 import { equalColumns } from './rows.ts';
 
 /**
- * Returns the options of a field that is computed from the selected columns and, optionally, the current time
- * in epoch milliseconds. Calling `now` makes the response uncacheable.
+ * Returns Pothos options for a field that is computed from the selected columns. `compute` can call `now` to
+ * get the time in epoch milliseconds, which makes the response uncacheable.
  */
 export function computed<Row, Value>(
   select: { readonly [Column in keyof Row]: true },
@@ -29,7 +29,7 @@ export function computed<Row, Value>(
   };
 }
 
-/** Returns the options of a to-many relation field, filtered and sorted by a Prisma query. */
+/** Returns Pothos options for a to-many relation field. `query` filters and sorts the related rows. */
 export function related<const Query extends object>(relation: string, query: Query) {
   return { query, extensions: describeField({ kind: 'relation', relation, query }) };
 }
@@ -42,8 +42,8 @@ export function belongsTo(relation: string) {
 type Models = typeof crossClusterColumns;
 
 /**
- * Returns the options of a field whose column may describe another cluster. The field is null if the caller has no
- * access to that cluster. `RowRef.visibleColumn` applies the same rule in SQL.
+ * Returns Pothos options for a field that may reveal data about another cluster. The field is null if the
+ * caller has no access to that cluster. `RowRef.visibleColumn` applies the same rule in SQL.
  */
 export function crossClusterField<
   Model extends keyof Models,

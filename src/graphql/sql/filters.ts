@@ -88,8 +88,8 @@ export type FilterOperators<Value = SqlValue> = {
 const comparisons = { eq: '=', gt: '>', gte: '>=', lt: '<', lte: '<=' } as const;
 
 /**
- * Translates operators into conditions that are combined with AND. Unlike in SQL's three-valued logic, a
- * comparison with a NULL column is false, so `ne`, `notIn` and NOT match such rows.
+ * Translates filter operators into SQL conditions, all of which must hold. A comparison with NULL evaluates
+ * to false rather than NULL, so `ne`, `notIn` and NOT match rows in which the column is NULL.
  */
 export function writeOperators(operators: FilterOperators, row: RowRef, name: string): Sql[] {
   const column = row.visibleColumn(name);
@@ -118,7 +118,7 @@ function listComparisons(operators: FilterOperators, column: Sql): Sql[] {
   return parts;
 }
 
-/** Negates a condition, which must never evaluate to NULL. */
+/** Negates a SQL condition. The input condition must never evaluate to NULL. */
 function not(condition: Sql): Sql {
   return sql`NOT ${all([condition])}`;
 }
@@ -129,9 +129,9 @@ export function isDefined<Value>(value: Value | null | undefined): value is Valu
 
 /** Maximum length of an `in`, `notIn`, AND or OR list. */
 const maxListLength = 1000;
-/** Maximum number of groups in a filter, including the root. */
+/** Maximum number of condition groups in a filter, including the top-level group. */
 const maxParts = 50;
-/** Maximum nesting depth of groups. */
+/** Maximum nesting depth of a filter. */
 const maxDepth = 15;
 
 /**

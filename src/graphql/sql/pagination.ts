@@ -32,9 +32,8 @@ export interface PagedList<Args extends PageArguments, Values> {
 export interface PageRequest<Values> {
   readonly form: {
     readonly orders: Orders;
-    /** Maximum number of rows. */
     readonly size: number;
-    /** True when paginating with `last` or `before`. */
+    /** Whether the request paginates with `last` or `before`. */
     readonly backward: boolean;
   };
   readonly values: {
@@ -46,11 +45,11 @@ export interface PageRequest<Values> {
 
 export interface PageReader {
   readonly target: SqlTarget;
-  /** Removes the page size limit and returns all rows by default. */
+  /** Whether to skip the page size limit and return all rows by default. */
   readonly unlimited: boolean;
 }
 
-/** Default page size for requests without limits. It exceeds the expected row count of any table. */
+/** Default page size when limits are disabled, chosen to exceed the row count of any table. */
 const allRows = 1_000_000;
 
 /**
@@ -145,7 +144,7 @@ export function toPage<Row>(
   };
 }
 
-/** Returns the cost of a connection: 1 plus the cost of a row times the page size. */
+/** Returns the cost parameters of a connection: a base cost of 1 and the page size as multiplier. */
 export function pageComplexity(page: PageArguments): { field: number; multiplier: number } {
   const size = page.first ?? page.last ?? pageSize.default;
   return { field: 1, multiplier: Math.max(1, size) };

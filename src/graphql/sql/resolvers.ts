@@ -84,7 +84,7 @@ export async function resolvePage<Args extends PageArguments, Values, Row extend
   };
 }
 
-/** Paths from a connection to its row selections. */
+/** The paths within a Relay connection at which a query can select row fields. */
 const paths = [['nodes'], ['edges', 'node']];
 
 const keyList = z.array(z.object({ id: z.number(), position: z.string() }));

@@ -38,7 +38,7 @@ export function equalColumns(
 
 export type Direction = 'asc' | 'desc';
 
-/** A sort column, by Prisma name. NULL sorts as the lowest value. */
+/** A sort column (Prisma field name) and direction. NULL sorts as the lowest value. */
 export interface Order {
   readonly column: string;
   readonly direction: Direction;
@@ -72,7 +72,7 @@ export function writeOrderedBy(row: RowRef, column: string): Sql {
   return isOwnType ? sql`CAST(${name} AS TEXT) COLLATE "C"` : name;
 }
 
-/** Sorts NULL as the lowest value. This is the default in SQLite but must be explicit in PostgreSQL. */
+/** Builds one ORDER BY term. NULL sorts as the lowest value on both SQLite and PostgreSQL. */
 function writeOrderTerm(row: RowRef, column: string, direction: Direction): Sql {
   const name = writeOrderedBy(row, column);
   if (row.target.provider === 'sqlite' || !row.describe(column).nullable)
@@ -89,7 +89,6 @@ export interface RowList<Values> {
   readonly limit?: number;
 }
 
-/** Primary key schemas. Clusters have string keys. */
 export const numberKeys = z.number();
 export const stringKeys = z.string();
 

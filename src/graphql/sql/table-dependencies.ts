@@ -17,9 +17,9 @@ import { isProgressModel, nonProgressKey, includesProgressColumn } from '../../s
 const fieldExtensions = z.object({ reads: z.array(z.string()).optional() });
 
 /**
- * Returns the Prisma models that a document reads: those behind its field types and those declared with
- * `alsoReads`. A write to one of them invalidates the cached response. Progress updates to runs and steps do
- * so only if the document selects a progress field.
+ * Returns the Prisma models that a document reads, based on field types and `alsoReads` declarations. A write
+ * to one of these models invalidates the cached response. Progress updates to runs and steps are ignored
+ * unless the document selects a progress field.
  */
 export function findModels(schema: GraphQLSchema, document: DocumentNode): string[] {
   const models = new Set<string>();
@@ -56,12 +56,12 @@ function findTypeModels(type: GraphQLNamedType, schema: GraphQLSchema): string[]
   return nodes ? findTypeModels(getNamedType(nodes.type), schema) : [];
 }
 
-/** A Prisma model name. The suffix `/still` excludes writes that only update progress. */
+/** A Prisma model that a field depends on. With the suffix `/still`, progress updates are ignored. */
 export type Model = keyof PrismaTypes | `${'ReplicationRun' | 'ReplicationStep'}/still`;
 
 declare module 'graphql' {
   interface GraphQLObjectTypeExtensions {
-    /** The Prisma model behind the type, for the SQL planner and for invalidating the response cache. */
+    /** The Prisma model that stores this type. Used by the SQL planner and for cache invalidation. */
     model?: keyof PrismaTypes;
   }
 }

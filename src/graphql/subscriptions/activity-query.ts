@@ -7,7 +7,7 @@ import type { StepSnapshot } from './step-change-tracker.ts';
 /** The IDs of the rows that changed since a cursor. */
 export interface Activity {
   readonly cursor: string;
-  /** False if the changes could not be listed and the client must reload everything. */
+  /** Whether all changes are listed. If false, the client must reload its data. */
   readonly complete: boolean;
   readonly at: Date;
   readonly clusterIds: readonly string[];
@@ -28,11 +28,11 @@ export interface ActivityQuery {
   readonly until: string;
   /** The current time, in epoch milliseconds. */
   readonly now: number;
-  /** Returns false if only the step's progress changed. */
+  /** Returns whether a step's change can affect placements. Progress-only updates cannot. */
   affectsPlacements(step: StepSnapshot): boolean;
 }
 
-/** Above this number of changes or affected templates, clients must reload everything. */
+/** Maximum number of changes or templates in one message. Above this limit, clients must reload. */
 const maxChanges = 500;
 
 /** Returns the changes that are visible to the caller. */
@@ -83,9 +83,9 @@ const noRows = {
 } as const;
 
 /**
- * Returns the IDs of the changed families that the caller can see, or undefined if a family was deleted,
- * which forces a full reload. Callers restricted to some clusters learn of a deletion through the family's
- * templates instead.
+ * Returns the IDs of the changed families that the caller can see. If a family was deleted, returns undefined
+ * to force a full reload. Callers that are restricted to some clusters do not reload; they receive updates to
+ * the family's templates instead.
  */
 async function findFamilies(
   { prisma }: Store,
@@ -122,7 +122,7 @@ interface ChangedRows {
   readonly stepIds: readonly number[];
   /** Clusters in which any placement may have changed. */
   readonly clusterIds: readonly string[];
-  /** Returns false if only the step's progress changed. */
+  /** Returns whether a step's change can affect placements. Progress-only updates cannot. */
   affectsPlacements(step: StepSnapshot): boolean;
 }
 

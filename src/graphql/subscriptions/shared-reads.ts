@@ -5,7 +5,7 @@ import { lockEventTables, readLatestChangeId } from '../../webhooks/fan-out.ts';
 
 const maxCachedReads = 1_000;
 
-/** A pending or completed read. */
+/** A database query, pending or completed, whose result is shared between subscribers. */
 export interface SharedRead<Value> {
   /** The table versions captured before the read started. */
   readonly versions: TableVersions;
@@ -48,13 +48,13 @@ export const runTables = ['replication_runs', 'replication_steps'];
 /** A snapshot of a run. The fingerprint changes whenever the run or one of its steps changes. */
 export interface RunState {
   readonly fingerprint: string;
-  /** True if the run has finished or does not exist. */
+  /** Whether no more updates will follow, because the run has finished or does not exist. */
   readonly final: boolean;
 }
 
 /** Shares run state queries among all subscribers to a run. */
 export interface RunStates {
-  /** Used to detect writes to `runTables`. */
+  /** The database revision, used to detect writes to `runTables`. */
   readonly revision: Store['revision'];
   read(runId: number): SharedRead<RunState>;
 }
@@ -82,15 +82,14 @@ async function readState({ prisma }: Store, runId: number): Promise<RunState> {
   return { fingerprint, final: status === 'FINISHED' };
 }
 
-/** Converts bigint values, which `JSON.stringify` rejects, to strings. */
 function writeBigInt(_key: string, value: unknown): unknown {
   return typeof value === 'bigint' ? String(value) : value;
 }
 
 export interface CommittedChanges {
   /**
-   * Returns the highest change ID that is safe to read up to, meaning that no change with a lower ID can
-   * still be committed. All subscribers share the query.
+   * Returns the highest change ID below which no change is still uncommitted. A subscriber can read up to
+   * this ID without skipping a change. All subscribers share the query.
    */
   findLast(): SharedRead<number>;
 }

@@ -10,12 +10,12 @@ export interface StepSnapshot {
   readonly errorMessage: string | null;
 }
 
-/** Maximum number of cursors and steps to track. Evicting one at worst causes a redundant update. */
+/** Maximum number of cursors and steps to track. An eviction can only cause a redundant update. */
 const maxTrackedEntries = 10_000;
 
 /**
- * Detects progress-only step updates, so that an original and all its placements are not resent several times
- * per second during a copy.
+ * Detects step updates that change only the copy progress. Subscribers would otherwise receive the original
+ * template and all its placements several times per second during a copy.
  */
 export class StepChangeTracker {
   readonly #cursorSequence = new LRUCache<string, number>({ max: maxTrackedEntries });

@@ -102,7 +102,7 @@ async function resolveSource(context: StepContext, step: StepRow): Promise<Parti
 const maxVmid = 999_999_999;
 
 export interface VmidChoice {
-  /** Inclusive VMID range. By default, it starts at the next free VMID reported by Proxmox. */
+  /** The inclusive range to choose a VMID from. By default, it starts at Proxmox's next free VMID. */
   range?: { first: number; last: number };
   /** VMIDs claimed by other steps. */
   claimed: ReadonlySet<number>;

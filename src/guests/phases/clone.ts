@@ -71,7 +71,6 @@ async function startClone(context: StepContext, step: StepRow): Promise<StepRow>
   return journal.writeStep(step, change);
 }
 
-/** Builds the parameters of the clone request. */
 export function describeClone(step: StepRow, source: CopySource): CloneParameters {
   const { recipe } = readCloneState(step);
   return {
@@ -157,9 +156,9 @@ async function checkComplete(context: StepContext, step: StepRow, inspection: Pr
 }
 
 /**
- * Returns whether an unmarked clone placeholder could belong to this step. That is ruled out if the step's
- * task failed, because Proxmox then cleans up, or if the source has not been cloned since the step started. A
- * false positive is harmless, because the step only waits for a placeholder and never modifies it.
+ * Returns whether an unmarked clone placeholder could belong to this step. Returns false if the step's task
+ * failed (Proxmox then removes the placeholder) or if the source has not been cloned since the step started.
+ * A false positive is harmless, because the step never modifies a placeholder.
  */
 function mayOwnStub(context: StepContext, step: StepRow, result: TaskResult | undefined): Promise<boolean> {
   if (result !== undefined) return Promise.resolve(result.outcome !== 'failed');

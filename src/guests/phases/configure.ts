@@ -23,7 +23,6 @@ export async function configurePhase(context: StepContext, step: StepRow): Promi
 
 const moving = { phase: 'MIGRATING' } as const;
 
-/** Skips the migration of a clone that is already on its target node. */
 function arrived(step: StepRow): { phase: StepPhase; bytesDone: bigint } {
   return { phase: nextPhase('MIGRATING', readCloneState(step).recipe), bytesDone: step.bytesTotal };
 }
@@ -44,7 +43,7 @@ export function computeChange(
   return { set, remove: [...new Set(remove)] };
 }
 
-/** Compares an option with its desired value. Proxmox sorts and lowercases tags. */
+/** Returns whether an option already has `value`. Like Proxmox, ignores the order and case of tags. */
 function isSet(
   { options, tags }: Pick<GuestConfig, 'options' | 'tags'>,
   key: string,

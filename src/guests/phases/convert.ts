@@ -31,8 +31,8 @@ export async function convertPhase(context: StepContext, step: StepRow): Promise
 }
 
 /**
- * Searches the task list for a conversion started by an earlier process, because conversions take no visible
- * lock.
+ * Returns whether the guest is already being converted to a template. A conversion takes no visible lock, so
+ * this function searches the node's task list.
  */
 async function isConverting(context: StepContext, { address }: PresentGuest): Promise<boolean> {
   const { client, clock, signal, settings } = context;

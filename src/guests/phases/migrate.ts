@@ -51,7 +51,6 @@ async function finishMigration(
   return context.journal.writeStep(step, { ...change, parameters });
 }
 
-/** Builds the parameters of the migration request. */
 export function describeMigration(step: StepRow): MigrateParameters {
   const { recipe } = readCloneState(step);
   return {

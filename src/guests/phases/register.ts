@@ -34,7 +34,7 @@ export interface CreatedTemplate {
   readonly now: Date;
   /** Whether the template is the base template of the class that the step belongs to. */
   readonly isClassTemplate?: true;
-  /** Recorded in the template's change history. */
+  /** A note to record in the template's change history. */
   readonly detail?: string;
 }
 

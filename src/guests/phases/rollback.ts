@@ -41,8 +41,8 @@ export async function rollbackPhase(context: StepContext, step: StepRow): Promis
 }
 
 /**
- * Stops the step's task and waits for Proxmox to clean up. The task is allowed to finish if it deletes or
- * stops the guest, or if it is a nearly complete migration.
+ * Aborts the step's task and waits for Proxmox to clean up. Delete tasks, stop tasks and nearly complete
+ * migrations are allowed to finish instead.
  */
 async function endTask(context: StepContext, step: StepRow, upid: string): Promise<void> {
   const { type } = parseUpid(upid);

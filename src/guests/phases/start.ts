@@ -35,10 +35,7 @@ export async function startPhase(context: StepContext, step: StepRow): Promise<S
   return journal.writeStep(step, { phase: 'REGISTERING', upid: null, attempts: 0 });
 }
 
-/**
- * Returns whether the task started the guest successfully. If the guest has stopped since then, starting it
- * again would not help.
- */
+/** Returns whether the result is that of a successful start task. */
 function wasStarted(result: TaskResult | undefined): boolean {
   return result !== undefined && isSuccess(result) && parseUpid(result.upid).type.endsWith('start');
 }

@@ -19,9 +19,9 @@ export interface CopiedDisk {
 export interface CopySource {
   kind: GuestKind;
   node: string;
-  /** Disks and the cloud-init drive. */
+  /** The drives that a full clone copies, including the cloud-init drive. */
   disks: CopiedDisk[];
-  /** CD drives that contain an image from a storage. */
+  /** The CD drives in which an ISO image is mounted. */
   cds: { drive: string; storage: string }[];
 }
 

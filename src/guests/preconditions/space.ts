@@ -6,11 +6,10 @@ import { getStorageKey, isThinStorage } from './storage.ts';
 /** The space that a step needs on one storage. Storages are identified by `getStorageKey`. */
 export interface SpaceUse {
   key: string;
-  /** Virtual disk size, regardless of how much data is written. */
+  /** The disk's virtual size in bytes, which may exceed the amount of data on the disk. */
   bytes: number;
   /** Key of the source storage. */
   from: string;
-  /** The copy's target node. */
   target: string;
 }
 

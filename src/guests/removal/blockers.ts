@@ -17,7 +17,7 @@ export interface RemovalCheck {
   stop: boolean;
   /** Whether the guest is incomplete. If so, the protection flag that it inherited is ignored. */
   halfMade?: boolean;
-  /** Skips the check for linked clones because the caller handles them. */
+  /** Whether to skip the check for linked clones. */
   ignoreClones?: boolean;
   /** VMIDs of the linked clones, if the caller has already found them. */
   clones?: readonly number[];
@@ -54,7 +54,7 @@ async function readFacts(search: RemovalCheck): Promise<RemovalFacts> {
   };
 }
 
-/** Checks privileges in advance, to avoid stopping a guest that then cannot be deleted. */
+/** Returns the required privileges that the account lacks on the guest. */
 async function findMissingPrivileges(
   { client, guest, signal }: RemovalCheck,
   needed: readonly string[],
@@ -84,7 +84,7 @@ function isMultiGuestBackup({ type, id }: Pick<TaskRow, 'type' | 'id'>): boolean
   return type === 'vzdump' && id === undefined;
 }
 
-/** Skips a check that Proxmox denies or does not support. The delete request will report any real problem. */
+/** Awaits a request, and returns undefined if Proxmox denies or does not support it. */
 async function ignoreUnsupported<Result>(request: Promise<Result>): Promise<Result | undefined> {
   try {
     return await request;
@@ -119,7 +119,7 @@ export async function checkOriginalRemoval(search: OriginalSearch): Promise<Orig
   return { code: 'CLONES_UNKNOWN', message };
 }
 
-/** Returns a blocker unless the guest is still the unmarked template that was scheduled for removal. */
+/** Verifies that the guest is still the original scheduled for removal. Returns a blocker if not. */
 export function checkOriginalIdentity(
   { address, config, marker }: Pick<PresentGuest, 'address' | 'config' | 'marker'>,
   { name, generation }: OriginalSearch['original'],

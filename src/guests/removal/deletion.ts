@@ -16,8 +16,8 @@ export interface Deletion {
   /** Whether the guest is incomplete. If so, the protection flag that it inherited is cleared. */
   halfMade: boolean;
   /**
-   * Present if the guest is an original and therefore has no lineage marker. `authorize` runs after all other
-   * checks and returns the guest's current address.
+   * The expected identity of the guest when deleting an original, which has no lineage marker. `authorize`
+   * runs after all other checks and returns the guest's current address.
    */
   original?: RetiredOriginal & { authorize(): Promise<GuestAddress> };
 }

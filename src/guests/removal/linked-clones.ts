@@ -57,9 +57,9 @@ const baseTrackingStorageTypes: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Returns the VMIDs of an original's linked clones and managed copies. Originals have no marker to inherit,
- * so on LVM-thin and btrfs any guest with the same creation time (which clones inherit) and a disk on the
- * same storage counts as a clone.
+ * Returns the VMIDs of an original's linked clones and managed copies. LVM-thin and btrfs do not reveal a
+ * clone's base volume, so on those storages a guest counts as a clone if it shares both a storage and its
+ * creation time with the original.
  *
  * @returns Undefined if the creation time is needed but the original has none.
  * @throws {ProxmoxError} If any guest cannot be read, because that guest might be a linked clone.

@@ -41,7 +41,7 @@ const lockingTaskTypes = [
 
 /** Callbacks through which feature modules add their own checks to a removal. */
 export interface RemovalHooks {
-  /** Whether a user has claimed the guest since the removal was queued. */
+  /** Returns whether a user has attached the guest to a class since the removal was queued. */
   isClaimed(database: Database, step: StepRow): Promise<boolean>;
   /**
    * Authorizes the deletion of an original just before the delete request is sent, and returns the original's

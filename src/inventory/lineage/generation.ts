@@ -66,7 +66,6 @@ function describeDisk({ drive, volume = '', size }: Disk): string {
   return `${drive} ${own} ${size ?? '?'}`;
 }
 
-/** Timestamps of a copy, as in a `Template` row. */
 export interface CopyTimes {
   /** When copying started; null if unknown. */
   copiedAt: Date | null;

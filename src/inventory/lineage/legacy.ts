@@ -54,7 +54,7 @@ export interface ImportedRow {
   readonly createdAt: Date;
 }
 
-/** The guest that has the row's VMID now. */
+/** The guest that currently uses the VMID of an imported row. */
 interface PresentGuest {
   readonly name: string;
   /** Creation time of the guest or its clone source, in epoch milliseconds, if Proxmox reports it. */
@@ -62,9 +62,9 @@ interface PresentGuest {
 }
 
 /**
- * Checks whether an imported row's VMID now belongs to a different guest: one that is newer than the row or
- * no longer has the recorded replica name. A clone of the row's source remains the replica even if it was
- * renamed.
+ * Returns whether an imported row's VMID now belongs to a different guest. A guest is considered different if
+ * it is newer than the row, or if the row describes a replica with another name. A renamed clone of the row's
+ * source still counts as the same replica.
  *
  * @param sourceBuiltAt - Creation time of the row's source, in epoch milliseconds.
  */

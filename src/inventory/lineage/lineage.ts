@@ -11,7 +11,7 @@ export interface LineageRow {
   isClassTemplate: boolean;
   classId: number | null;
   sourceGeneration: string | null;
-  /** Set if the copy was transferred from another cluster. */
+  /** The ID of the source cluster, if the copy was transferred from another cluster. */
   sourceClusterId?: string | null;
   copiedAt: Date | null;
   state?: string;
@@ -28,25 +28,23 @@ export interface Lineage {
    * base was cloned.
    */
   role: 'original' | 'replica' | 'class-base';
-  /** For a replica, the original or class base at the root of the copy chain. */
+  /** VMID of the original or class base that this template was ultimately copied from. */
   sourceVmid?: number;
   /** The source's generation at the time of copying, if known. */
   sourceGeneration?: string;
   classId?: number;
-  /** True if the guest has its own lineage marker. */
+  /** Whether the guest has its own lineage marker. */
   marked: boolean;
-  /** True if the marker was added to an existing guest that Template Hub did not create. */
+  /** Whether the marker was added to an existing guest that Template Hub did not create. */
   registered?: boolean;
   /**
    * The template's source, if it was transferred from another cluster. A transferred template acts as an
    * original in this cluster.
    */
   origin?: RemoteOrigin;
-  /**
-   * True for a transferred copy that a newer transfer superseded. It counts as a replica of the newer copy.
-   */
+  /** Whether a newer transfer has superseded this copy, which then counts as a replica of the newer one. */
   renewed?: boolean;
-  /** True if `sourceVmid` now belongs to an unrelated template, which makes this copy an orphan. */
+  /** Whether `sourceVmid` now belongs to an unrelated template, which makes this copy an orphan. */
   sourceReused?: boolean;
 }
 
@@ -67,7 +65,7 @@ export interface LineageInput {
   rows: readonly LineageRow[];
   /** Names of the cluster's nodes. */
   nodes: readonly string[];
-  /** Looks up a template's family. Without it, a successor must have its predecessor's name. */
+  /** Looks up a template's family. If omitted, rebuilt templates are recognized by name only. */
   findFamily?: FamilyLookup;
 }
 
@@ -143,7 +141,10 @@ function isSourceReused(vmid: number, lineage: Lineage, index: LineageIndex): bo
   return !isSuccessor({ ...copy, vmid: source.vmid, name }, current, findFamily);
 }
 
-/** Checks whether the row at a copy's source VMID describes the copy's source, or a successor that an earlier scan accepted. */
+/**
+ * Returns whether `sourceRow` is known to describe the copy's source, or a rebuild of that source that an
+ * earlier scan accepted.
+ */
 function isSourceRowTrusted(
   { role, sourceGeneration }: Lineage,
   copyRow: LineageRow | undefined,
@@ -283,14 +284,17 @@ export interface TemplateIdentity {
   readonly name: string;
   readonly tags: readonly string[];
   readonly pool?: string | undefined;
-  /** The cluster whose families apply. Defaults to the cluster that the `FamilyLookup` was created for. */
+  /** ID of the cluster in which to look up the template's family. Defaults to the cluster being scanned. */
   readonly clusterId?: string;
 }
 
 /** Returns the name of the family in which a template has a valid version, if any. */
 export type FamilyLookup = (template: TemplateIdentity) => string | undefined;
 
-/** Checks whether `next` may replace the copies of `previous`. Sharing a VMID is not enough, because VMIDs are reused. */
+/**
+ * Returns whether `next` is a new build of `previous`, meaning that both templates have the same name or
+ * family. A shared VMID is not enough, because VMIDs are reused.
+ */
 export function isSuccessor(
   previous: TemplateIdentity,
   next: TemplateIdentity,

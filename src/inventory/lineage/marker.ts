@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto';
 const markerKinds = ['replica', 'class-base', 'teacher', 'student', 'arrival'] as const;
 
 /**
- * The role of a marked guest. An `arrival` is a copy of another cluster's original. `transit` is never
- * written: it denotes the temporary clone that carries the arrival's marker during the transfer.
+ * The role of a guest that has a lineage marker. `arrival` is a copy transferred from another cluster.
+ * `transit` is the temporary clone used for such a transfer; this kind is inferred and never stored.
  */
 export type MarkerKind = (typeof markerKinds)[number] | 'transit';
 
@@ -32,7 +32,7 @@ export interface Marker {
   /** The source's generation when copying started: 16 hexadecimal digits, or `unknownGeneration`. */
   generation: string;
   classId?: number;
-  /** The transfer that created an `arrival`. Without it, `source` is in the guest's own cluster. */
+  /** The transfer that brought the guest from another cluster; undefined for local copies. */
   passage?: MarkerTransfer;
   /** Token of the step that created the guest: up to 64 letters, digits, `-` and `_`. */
   token: string;
@@ -41,7 +41,7 @@ export interface Marker {
 /** The value stored in a marker if the source's generation is unknown. */
 export const unknownGeneration = '0'.repeat(16);
 
-/** Marker token for class bases that were registered instead of created by a run. */
+/** The token used in the lineage marker of an existing template that was registered as a class base. */
 export const registeredToken = 'registered';
 
 /** Proxmox's limit for guest descriptions, in characters. */

@@ -53,7 +53,7 @@ function selectClusterKey(row: RowRef): Sql {
   return sql`coalesce(${row.column('clusterId')}, ${row.column('clusterIp')})`;
 }
 
-/** Checks whether two loaded rows belong to the same cluster, by the rule of `inSameCluster`. */
+/** Returns whether two rows belong to the same cluster. Legacy rows are compared by address. */
 export function isSameCluster(left: ClusterNames, right: ClusterNames): boolean {
   return (left.clusterId ?? left.clusterIp) === (right.clusterId ?? right.clusterIp);
 }

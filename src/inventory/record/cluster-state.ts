@@ -29,9 +29,8 @@ export type ClusterEvent = Prisma.HubEventUncheckedCreateInput | undefined;
  * Updates the cluster row from a scan. An unreachable cluster keeps its last known details. The first
  * statement updates the scan times, which locks the row against other servers.
  *
- * @returns The cluster event, which the caller must insert last, because the webhook queue locks the change
- * table before the event table. If a newer scan is already recorded, for example because this server stalled,
- * writes nothing and returns undefined.
+ * @returns The cluster event to insert, or undefined if nothing was written because a newer scan is already
+ * recorded. Insert the event last, to match the webhook queue's lock order (change table, then event table).
  */
 export async function recordCluster(
   database: Database,
@@ -62,7 +61,7 @@ export async function recordCluster(
   return { event: kind && { at: new Date(now), kind, clusterId: id, code, message } };
 }
 
-/** A scan time further in the future than this must come from an incorrect clock. */
+/** How far in the future a stored scan time may be before it is attributed to an incorrect clock. */
 const maxClockSkewMs = 300_000;
 
 /**

@@ -40,11 +40,11 @@ export interface RowContext {
   observation: ClusterObservation;
   /** The cluster address, stored as `clusterIp`. */
   host: string;
-  /** Classes in the database. A marker may reference a class that no longer exists. */
+  /** IDs of all classes in the database, used to detect markers that refer to an unknown class. */
   classIds: ReadonlySet<number>;
   /** IDs of classes that are not deleted. Deleting a class releases its registered templates. */
   activeClassIds: ReadonlySet<number>;
-  /** Clusters in the database. A marker may reference a cluster that was never configured. */
+  /** IDs of all clusters in the database, used to detect markers that refer to an unknown cluster. */
   clusterIds: ReadonlySet<string>;
   templatesByVmid: ReadonlyMap<number, ObservedTemplate>;
 }

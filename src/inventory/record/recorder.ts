@@ -30,7 +30,7 @@ export interface RecordSummary {
   clusterId: string;
   reachable: boolean;
   complete: boolean;
-  /** False if the scan was discarded because a newer scan is already recorded. */
+  /** Whether the scan was saved. A scan is discarded if a newer one is already recorded. */
   isRecorded: boolean;
   /** Number of templates whose `lastVerifiedAt` was updated. */
   verified: number;

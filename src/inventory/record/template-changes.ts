@@ -101,7 +101,7 @@ function choosePrimaryRow(
   return onNode.find(({ clusterIp }) => clusterIp === host) ?? onNode[0] ?? rows[0];
 }
 
-/** Checks whether a row's VMID now holds different content, which invalidates the stored lineage. */
+/** Returns whether the template at a row's VMID was replaced, which invalidates the stored lineage. */
 function isRowStale(row: TemplateRow, templatesByVmid: ReadonlyMap<number, ObservedTemplate>): boolean {
   const template = templatesByVmid.get(row.vmid);
   if (!template?.seen) return false;
@@ -233,7 +233,7 @@ function describeChanges(row: TemplateRow, columns: Partial<ScannedColumns>): Ro
 interface MissingRowInput {
   observation: ClusterObservation;
   result: TemplateChanges;
-  /** The template still exists, but another row represents it. */
+  /** Whether the row duplicates another row for a template that still exists. */
   isDuplicate?: true;
 }
 

@@ -14,9 +14,9 @@ export interface TemplateCache {
   guests: GuestCache;
   /** VMIDs confirmed free. They are not probed again until a guest has used them. */
   free: Set<number>;
-  /** VMIDs that are in use but not listed. */
+  /** VMIDs that are in use but absent from the cluster's resource list. */
   taken: Set<number>;
-  /** Versions of online nodes, with the read time in epoch milliseconds. */
+  /** The Proxmox version of each online node, and when it was fetched (in epoch milliseconds). */
   versions: Map<string, { version: string; readAt: number }>;
 }
 
@@ -24,7 +24,7 @@ export function createTemplateCache(): TemplateCache {
   return { guests: new GuestCache(), free: new Set(), taken: new Set(), versions: new Map() };
 }
 
-/** Returns a key that changes whenever a guest's listed settings change, except for its pool. */
+/** Fingerprints a guest's entry in the resource list to detect changes. The pool is ignored. */
 export function fingerprintRow(row: ListedGuest): string {
   const { kind, node, name, tags, lock, cores, memory, diskSize } = row;
   return JSON.stringify([kind, node, name, [...tags].sort(), lock, cores, memory, diskSize]);
@@ -32,7 +32,7 @@ export function fingerprintRow(row: ListedGuest): string {
 
 /** The result of the last read of a guest's configuration. */
 export interface CachedGuest {
-  /** Fingerprint of the resource list row at read time. */
+  /** Fingerprint of the guest's resource list entry at the time its configuration was read. */
   fingerprint: string;
   /** When the configuration was read, in epoch milliseconds. */
   readAt: number;
@@ -40,7 +40,7 @@ export interface CachedGuest {
   tags: string[];
   /** Creation time in epoch milliseconds. Not available for containers. */
   builtAt?: number;
-  /** Undefined if the guest is not a template. */
+  /** The template details; undefined if the guest is not a template. */
   details?: TemplateDetails;
 }
 

@@ -8,9 +8,9 @@ import { toScanFailure, type ScanFailure } from '../observation.ts';
 
 /** Results of a scan's status, resource and version requests. */
 export interface ClusterLists {
-  /** Undefined if the request was denied or failed. */
+  /** The cluster status; undefined if the request was denied or failed. */
   status?: ClusterStatus;
-  /** Undefined if the cluster is unreachable; see `failure`. */
+  /** The resource list; undefined if the cluster is unreachable (see `failure`). */
   resources?: ClusterResources;
   version?: string;
   /** Expiry of the server certificate, in epoch milliseconds. */
@@ -19,7 +19,7 @@ export interface ClusterLists {
   visibility?: Visibility;
 }
 
-/** Errors that make further requests pointless. */
+/** Codes of the connection errors that end a scan immediately. */
 const connectionErrorCodes = ['UNREACHABLE', 'TLS_UNTRUSTED', 'TIMEOUT'] as const;
 
 /**
@@ -80,7 +80,7 @@ const guestAudit: AuditPrivilege = { path: '/vms', privilege: 'VM.Audit', below:
 const storageAudit: AuditPrivilege = { path: '/storage', privilege: 'Datastore.Audit', below: true };
 const clusterAudit: AuditPrivilege = { path: '/', privilege: 'Sys.Audit', below: false };
 
-/** Lists that may be empty only because the account lacks privileges. */
+/** Indicates whether missing privileges may be hiding the cluster's guests or storages. */
 export interface Visibility {
   guestsHidden?: ScanFailure;
   storagesHidden?: ScanFailure;
@@ -109,7 +109,7 @@ async function readVisibility(
   }
 }
 
-/** Reports resources as hidden if their list is empty and the account may not audit them. */
+/** Determines whether a missing audit privilege could explain an empty guest or storage list. */
 export function computeVisibility(
   { guests, storages }: Pick<ClusterResources, 'guests' | 'storages'>,
   permissions: Permissions,

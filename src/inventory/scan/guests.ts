@@ -13,7 +13,7 @@ import { fingerprintRow, type CachedGuest, type ListedGuest, type TemplateCache 
 /** The result of reading the configuration of a guest that may be a template. */
 export interface GuestReadResult {
   row: GuestResource;
-  /** Undefined if the read failed or the node is not online. */
+  /** The data read from the guest; undefined if the read failed or the node is not online. */
   read?: CachedGuest;
   failure?: ScanFailure;
 }
@@ -120,8 +120,8 @@ export function toTemplateDetails(
 /** Maximum number of VMIDs to probe per scan. The rest stay unconfirmed until the next scan. */
 const maxProbesPerScan = 50;
 /**
- * Probing stops once this many unlisted VMIDs turn out to be in use, because that proves that the guest list
- * is filtered.
+ * The number of in-use but unlisted VMIDs after which a scan stops probing. Finding this many shows that
+ * Proxmox is hiding guests from the account.
  */
 const maxUsedVmids = 3;
 

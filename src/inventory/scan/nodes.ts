@@ -6,7 +6,7 @@ import { getNodeVersion } from '../../proxmox/endpoints/nodes.ts';
 import type { ObservedNode, ObservedNodeState, ObservedStorage } from '../observation.ts';
 import type { TemplateCache } from './cache.ts';
 
-/** Returns all nodes, sorted by name. Online nodes start as `listed`; read failures are applied later. */
+/** Builds the cluster's node list, sorted by name, from its resource list and membership status. */
 export function observeNodes(resources: ClusterResources, status: ClusterStatus | undefined): ObservedNode[] {
   const rows = new Map(resources.nodes.map((row) => [row.node, row]));
   const members = new Map(status?.members.map((member) => [member.name, member]));
@@ -71,8 +71,8 @@ interface VersionReadOptions {
 }
 
 /**
- * Adds each node's version, which the lists omit. A node is queried when it first appears, when it comes back
- * online, and hourly. The next scan retries failed requests.
+ * Returns the nodes with their Proxmox versions added. A version is fetched when its node first appears or
+ * comes back online, and hourly after that. The next scan retries failed requests.
  */
 export function readNodeVersions(
   nodes: readonly ObservedNode[],

@@ -23,7 +23,7 @@ export interface ObserveOptions {
   client: ProxmoxClient;
   clusterId: string;
   known: readonly TrackedTemplate[];
-  /** One cache per cluster, kept for the lifetime of the process. */
+  /** The cluster's template cache, which is reused across scans. */
   cache: TemplateCache;
   clock: Clock;
   /** Maximum age of a cached template configuration. Default: 10 minutes. */
@@ -139,7 +139,6 @@ export interface ScanData {
   unseen: readonly GuestResource[];
   /** VMIDs of the tracked templates. */
   known: ReadonlySet<number>;
-  /** VMIDs confirmed free. */
   free: readonly number[];
   /** VMIDs of tracked templates that are neither listed nor confirmed gone. */
   unconfirmed: readonly number[];
@@ -184,7 +183,7 @@ function findFormerTemplates(guestReads: readonly GuestReadResult[]): number[] {
     .map(({ row }) => row.vmid);
 }
 
-/** Clears `listed` if guests are hidden or an unreadable guest on the node could be an untracked template. */
+/** Marks a node as not fully listed if a hidden or unreadable guest could be an untracked template. */
 function applyNodeFailures(node: ObservedNode, { guestReads, known, lists }: ScanData): ObservedNode {
   const failedRead = guestReads.find(
     ({ row, failure }) => failure && row.node === node.name && !known.has(row.vmid),
@@ -217,7 +216,7 @@ function toOfflineTemplate(row: GuestResource, cache: TemplateCache): ObservedTe
   return { vmid, kind, node, name, tags, pool, lock, seen: false, details: cached?.details };
 }
 
-/** Merges resource list entries with guest configurations, preferring the more recent configurations. */
+/** Merges each guest's resource list entry with the data read from its configuration. */
 function toObservedGuests(
   rows: readonly GuestResource[],
   guestReads: readonly GuestReadResult[],

@@ -3,7 +3,7 @@ import type { ProxmoxClient } from '../client.ts';
 import { get, type CallOptions } from '../http/call.ts';
 import { flag, listOf, maybe, text } from '../lenient-schemas.ts';
 
-/** ACL path → privilege → whether it propagates to child paths. Only granted privileges are present. */
+/** Granted privileges by ACL path. Each boolean says whether the privilege propagates to child paths. */
 export type Permissions = Readonly<Record<string, Readonly<Record<string, boolean>>>>;
 
 const permissionsResponse = z

@@ -12,7 +12,7 @@ export interface GuestResource {
   kind: GuestKind;
   vmid: number;
   node: string;
-  /** `running`, `stopped`, `unknown` (no statistics) or a QEMU state. */
+  /** The guest's status: `running`, `stopped`, another QEMU state, or `unknown` if not reported. */
   status: string;
   name?: string;
   /** Whether the guest is a template, or undefined if that is unknown. */

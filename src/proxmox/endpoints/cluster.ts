@@ -11,12 +11,12 @@ export interface ClusterMember {
   /** The node's IP address. Undefined until the node has announced it to the cluster. */
   ip?: string;
   online: boolean;
-  /** True for the responding node. */
+  /** Whether this is the node that handled the request. */
   local: boolean;
 }
 
 export interface ClusterStatus {
-  /** Undefined on a standalone node. */
+  /** The cluster's name; undefined on a standalone node. */
   name?: string;
   /** Whether the cluster has quorum and accepts writes. Always true on a standalone node. */
   quorate: boolean;

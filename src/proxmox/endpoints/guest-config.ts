@@ -15,14 +15,14 @@ export interface GuestConfig {
   /** SHA-1 of the configuration file. Pass it with an update to detect concurrent changes. */
   digest: string;
   lock?: string;
-  /** Prevents deletion. Inherited by clones. */
+  /** Whether the guest is protected from deletion. Clones inherit this flag. */
   protection: boolean;
   ostype?: string;
   cores?: number;
   sockets?: number;
   /** Memory in MiB. */
   memory?: number;
-  /** Parent snapshot of the current state. */
+  /** Name of the snapshot on which the guest's current state is based. */
   parent?: string;
   /** Creation time, in epoch seconds (VMs only). */
   createdAt?: number;

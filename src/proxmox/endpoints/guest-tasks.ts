@@ -3,16 +3,16 @@ import { guestPath, type GuestAddress } from '../guests/address.ts';
 import type { CallOptions, Parameters } from '../http/call.ts';
 import { upidSchema } from '../tasks/upid.ts';
 
-/** Parameters of a clone request. Proxmox uses its defaults for those that are undefined. */
+/** Parameters of a clone request. Proxmox applies its own default to each omitted parameter. */
 export interface CloneParameters {
   newid: number;
   /** A VM's name or a container's host name. */
   name?: string;
-  /** Defaults to the source's description. Tags are always inherited. */
+  /** The clone's description. By default, Proxmox copies the source's description. */
   description?: string;
   /** Whether to create a full clone. Defaults to false for templates and true for other guests. */
   full?: boolean;
-  /** Target node. Fails with `TARGET_NEEDS_SHARED` unless all source storages are shared. */
+  /** The node to create the clone on. Requires all of the source's disks to be on shared storage. */
   target?: string;
   /** Target storage. Applies only to full clones. */
   storage?: string;
@@ -32,7 +32,7 @@ export interface MigrateParameters {
   bwlimit?: number;
   online?: boolean;
   withLocalDisks?: boolean;
-  /** Stops a running container and restarts it on the target. */
+  /** Whether to stop a running container and restart it on the target node. */
   restart?: boolean;
 }
 
@@ -101,9 +101,9 @@ export function deleteGuest(
 }
 
 export interface DeleteParameters {
-  /** Also removes the guest from backup jobs, replication jobs and HA. */
+  /** Whether to also remove the guest from backup jobs, replication jobs and HA. */
   purge?: boolean;
-  /** Also deletes unreferenced volumes with this VMID. This is slow: every storage is searched. */
+  /** Whether to also delete unreferenced volumes with this VMID. Slow: every storage is searched. */
   destroyUnreferencedDisks?: boolean;
 }
 
@@ -142,11 +142,11 @@ function startTask(client: ProxmoxClient, path: string, parameters: Parameters, 
 export interface RemoteEndpoint {
   host: string;
   port: number;
-  /** `user@realm!tokenid=secret`. Passwords are not supported. */
+  /** An API token for the target cluster, in the format `user@realm!tokenid=secret`. */
   token: string;
   /**
-   * The target's SHA-256 certificate fingerprint, separated by colons. Without a fingerprint, the source node
-   * must trust the CA that issued the certificate.
+   * The SHA-256 fingerprint of the target's certificate, in colon-separated hexadecimal. If omitted, the
+   * source node must trust the CA that issued the certificate.
    */
   fingerprint?: string;
 }
@@ -157,7 +157,7 @@ export interface RemoteMigration {
   vmid: number;
   /** Storage mapping such as `a:b,c:d`. Must cover the storage of every disk. */
   storage: string;
-  /** Bridge mapping. Required for VMs, even those without a network device. */
+  /** Maps source bridges to target bridges. Required for all VMs, even those without a network device. */
   bridge?: string;
   /** Bandwidth limit in KiB/s. */
   bwlimit?: number;

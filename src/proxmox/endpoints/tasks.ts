@@ -9,19 +9,16 @@ interface TaskOrigin {
   upid: string;
   node: string;
   type: string;
-  /** Usually a VMID. For a clone, the source VMID. */
+  /** The ID of the task's subject, usually a VMID. Clone tasks carry the VMID of the source guest. */
   id?: string;
-  /**
-   * The user who started the task. If the task was started with an API token and this field is parsed from
-   * the UPID, it holds the full token ID.
-   */
+  /** The user or API token that started the task. */
   user: string;
   startTime: number;
 }
 
 export interface TaskStatus extends TaskOrigin {
   running: boolean;
-  /** `OK`, `WARNINGS: n` or an error message; undefined while the task is running. */
+  /** The task's result (`OK`, `WARNINGS: n` or an error message); undefined while it is running. */
   exitStatus?: string;
 }
 
@@ -36,7 +33,7 @@ export interface TaskLog {
 export interface TaskFilter {
   /** Which tasks to list. Proxmox defaults to `archive`, which contains only finished tasks. */
   source?: 'all' | 'active' | 'archive';
-  /** Matches the task's ID, which for a clone is the source VMID. */
+  /** The VMID to filter by. Clone tasks are listed under the VMID of the source guest. */
   vmid?: number;
   /** The task type to list, such as `qmclone`. */
   typefilter?: string;
@@ -82,7 +79,7 @@ const status = z.object({ ...common, status: z.enum(['running', 'stopped']), exi
 
 const line = z.object({ n: integer, t: maybe(text) });
 
-/** If Proxmox cannot open the log, it returns a single line instead of an array. */
+/** Parses a task log. If Proxmox cannot open the log, it returns one line instead of an array. */
 const logResponse = z
   .union([z.array(line), line.transform((only) => [only])])
   .nullable()

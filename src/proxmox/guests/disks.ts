@@ -10,14 +10,14 @@ export interface Disk {
   volume?: string;
   /** Size in bytes, if the configuration specifies it. */
   size?: number;
-  /** True for any CD drive except the cloud-init drive. */
+  /** Whether the disk is a CD drive other than the cloud-init drive. */
   cdrom: boolean;
-  /** True for the host's physical CD drive: `cdrom`, or a path such as `/dev/sr0`. */
+  /** Whether this is the host's physical CD drive (`cdrom`, or a path such as `/dev/sr0`). */
   hostDrive: boolean;
   cloudinit: boolean;
-  /** A volume that belongs to the guest but is not attached. */
+  /** Whether the volume belongs to the guest but is not attached to it. */
   unused: boolean;
-  /** True for a base volume, which can back linked clones. */
+  /** Whether this is a base volume, which can back linked clones. */
   base: boolean;
   /** Raw drive options, including the size. */
   options: Readonly<Record<string, string>>;
@@ -40,7 +40,7 @@ export function parseDisks(config: Readonly<Record<string, string>>): Disk[] {
     .map(([drive, value]) => parseDisk(drive, value));
 }
 
-/** Checks whether a guest owns a base volume. An interrupted clone still references its source's volumes. */
+/** Returns whether any disk is a base volume that belongs to `vmid` rather than to its clone source. */
 export function hasOwnBase(disks: readonly Disk[], vmid: number): boolean {
   const own = new RegExp(`[:/](?:base|basevol)-${vmid}-[^/]*$`);
   return disks.some(({ volume = '' }) => own.test(volume));

@@ -5,9 +5,9 @@ import type { GuestKind } from './address.ts';
 export interface HostDevice {
   /** The configuration key, such as `usb0`, `hostpci1` or `serial0`. */
   key: string;
-  /** True if cloning the guest requires a root@pam password login. */
+  /** Whether cloning the guest requires a root@pam password login. */
   rootOnly: boolean;
-  /** True if the device prevents migration. */
+  /** Whether the device prevents migration. */
   local: boolean;
   /** Resource mapping such as `pci/gpu`. Cloning requires Mapping.Use on `/mapping/pci/gpu`. */
   mapping?: string;

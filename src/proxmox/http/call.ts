@@ -18,7 +18,7 @@ export interface CallOptions {
 /** An API request and its response schema. */
 export interface Call<Result> extends CallOptions {
   method: HttpMethod;
-  /** Relative to `/api2/json`, with a leading slash. Use `buildPath` for variable segments. */
+  /** The request path below `/api2/json`, with a leading slash. Use `buildPath` for variable segments. */
   path: string;
   parameters?: Parameters;
   /** Parameter values to redact from errors. */
@@ -31,7 +31,6 @@ export interface Call<Result> extends CallOptions {
   retryOn?: readonly ProxmoxErrorCode[];
 }
 
-/** Builds a GET request. */
 export function get<Result>(
   path: string,
   schema: ZodType<Result>,

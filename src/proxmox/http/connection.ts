@@ -23,7 +23,7 @@ export interface ProxmoxCredentials {
 export interface ProxmoxConnection extends ProxmoxCredentials {
   clusterId: string;
   host: string;
-  /** Default: 8006. */
+  /** The Proxmox API port. Default: 8006. */
   port?: number;
   /** Failover nodes, tried in order. */
   alternatives?: readonly { readonly host: string; readonly port: number }[];

@@ -12,9 +12,9 @@ import {
 const quorumTtlMs = 10_000;
 
 /**
- * Creates a transport that uses the first healthy node of a dynamic list. A node that is unreachable or lacks
- * quorum is avoided until it reports quorum again. Quorum is checked before reads, because a node without it
- * has stale data. A write that may have reached one node is never resent to another.
+ * Creates a transport that sends each request to the first healthy node from `listNodes`. A node that is
+ * unreachable or lacks quorum is avoided until it reports quorum again. Quorum is checked before reads to
+ * avoid stale data. A write that may have reached one node is never resent to another.
  */
 export function createFailover(listNodes: () => readonly [FailoverNode, ...FailoverNode[]]): Transport {
   return async (request) => {
@@ -77,12 +77,12 @@ function hasFreshQuorum(node: FailoverNode, first: FailoverNode): boolean {
   return node.wasQuorumCheckedWithin(node === first && node.rank === 0 ? Infinity : quorumTtlMs);
 }
 
-/** Checks whether the response depends on the node having current cluster state. */
+/** Returns whether the request is a GET for anything other than the cluster status. */
 function isRead({ method, path }: TransportRequest): boolean {
   return method === 'GET' && path !== statusPath;
 }
 
-/** Checks whether to try another node. Writes are not resent after a proxy failure. */
+/** Returns whether the request should be resent to another node after this response. */
 function shouldFailOver(request: TransportRequest, response: TransportResponse): boolean {
   return lacksQuorum(request, response) || (isProxyFailure(response) && isIdempotent(request));
 }
@@ -92,7 +92,7 @@ function findBest(nodes: ReadonlySet<FailoverNode>): FailoverNode | undefined {
   return [...nodes].toSorted((a, b) => a.rank - b.rank)[0];
 }
 
-/** Combines all error messages under the code of the first error. */
+/** Merges several transport errors into one that has all their messages and the first error's code. */
 function summarize(failures: readonly TransportError[]): TransportError {
   const message = failures.map((failure) => failure.message).join('; ');
   const { phase = 'connect', code = 'UNREACHABLE' } = failures[0] ?? {};

@@ -15,7 +15,8 @@ interface HttpsOptions extends Pick<TrustedAgentOptions, 'connectMs' | 'maxSocke
 }
 
 /**
- * Creates a cluster transport that fails over between the configured nodes and then to discovered members.
+ * Creates an HTTPS transport for a cluster. If a node fails, the transport tries the other configured nodes
+ * and then any automatically discovered nodes.
  */
 export function createHttpsTransport({ connection, clock, ...options }: HttpsOptions): HttpsTransport {
   const { alternatives = [], host, port = defaultPort, tls } = connection;

@@ -38,7 +38,7 @@ export interface RequesterOptions {
   tracing?: Tracing;
   transport: Transport;
   timeouts: ClientTimeouts;
-  /** Acquired in order: the per-cluster limiter, then the global limiter. */
+  /** The concurrency limiters to acquire, in order: first the cluster's, then the global limiter. */
   limiters: readonly Limiter[];
 }
 

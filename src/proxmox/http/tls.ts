@@ -21,7 +21,7 @@ export interface TrustedAgentOptions {
 
 type ConnectionCallback = (error: Error | null, socket: Duplex) => void;
 
-/** Proxmox silently drops idle connections after 5 s, so the client closes them first. */
+/** How long to keep an idle connection open. Proxmox silently drops idle connections after 5 s. */
 const idleMs = 4_000;
 
 /**

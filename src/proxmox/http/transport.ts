@@ -38,8 +38,8 @@ export type Transport = (request: TransportRequest) => Promise<TransportResponse
 export type TransportPhase = 'connect' | 'exchange';
 
 /**
- * A request that received no response. `code` is a system code such as ECONNREFUSED, or TIMEOUT. The error
- * contains no request data and therefore no secrets.
+ * Thrown when a request receives no response. `code` is either TIMEOUT or a system error code such as
+ * ECONNREFUSED. The error contains no request data and therefore no secrets.
  */
 export class TransportError extends HubError {
   readonly phase: TransportPhase;

@@ -33,9 +33,9 @@ interface LogLine {
 }
 
 /**
- * Extracts a one-line reason for a task failure, without timestamps or Perl source locations. Prefers a
- * specific exit status, then the log's summary, then the first error line, then the last preceding line with
- * a failure keyword. Lines logged during cleanup are considered last.
+ * Extracts a one-line reason for a task failure, without timestamps or Perl source locations. Uses the first
+ * of these that states a cause: the exit status, the log's summary line, an error line, or a line with a
+ * failure keyword. Lines logged during cleanup are considered last.
  */
 export function findFailureReason(exitStatus: string, log: readonly string[] = []): string {
   const end = normalizeLine(exitStatus);
@@ -73,7 +73,6 @@ function isSpecific({ text }: LogLine): boolean {
   return !isVague(text);
 }
 
-/** Picks the longest message. Used if no message states the cause of the failure. */
 function pickLongest(lines: readonly LogLine[], end: string): string {
   return lines.reduce((best, { text }) => (text.length > best.length ? text : best), end);
 }

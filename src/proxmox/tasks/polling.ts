@@ -14,9 +14,9 @@ export type { TaskProgress } from './progress.ts';
 export interface TaskResult {
   upid: string;
   outcome: TaskOutcome;
-  /** `OK`, `WARNINGS: n`, an error message, or the reason why the outcome is unknown. */
+  /** The task's exit status (`OK`, `WARNINGS: n` or an error), or the reason its outcome is unknown. */
   exitStatus: string;
-  /** The last lines of the log, empty when it could not be read. */
+  /** The last lines of the task log; empty if the log could not be read. */
   logTail: string[];
   /** Classification of an unsuccessful task, based on its exit status and log. */
   failure?: FailureClass;

@@ -4,11 +4,11 @@ export interface TaskProgress {
   transferred: number;
   /** Size of the current disk in bytes, if logged. */
   total?: number;
-  /** From 0 to 100, if the total is known. */
+  /** The percentage of the current disk that has been copied, if the disk's size is known. */
   percent?: number;
 }
 
-/** Reads a task's log line by line; a line's meaning depends on those before it. */
+/** A stateful parser that extracts copy progress from a task log, one line at a time. */
 export interface ProgressReader {
   /** Returns the progress reported by a line, if any. */
   read(line: string): TaskProgress | undefined;
@@ -16,9 +16,7 @@ export interface ProgressReader {
 
 const size = String.raw`(\d+(?:\.\d+)?) ?([BKMGTP])(?:i?B)?`;
 
-/**
- * Clone output: `transferred 1.2 GiB of 10.0 GiB (12.00%)`. Mirror jobs add a prefix such as `drive-scsi0: `.
- */
+/** Matches a clone's progress line, such as `transferred 1.2 GiB of 10.0 GiB (12.00%)`. */
 const transferredLine = new RegExp(String.raw`transferred ${size} of ${size} \((\d+(?:\.\d+)?)%\)`);
 
 /**
@@ -29,7 +27,7 @@ const copiedLine = /(\d+) bytes(?: \([^)]*\))? (?:copied|transferred)/;
 const recordsLine = /\d+\+\d+ records out$/;
 const formattingLine = /Formatting '.* size=(\d+)/;
 
-/** Matches the size estimate of a ZFS migration, which then logs its progress once per second. */
+/** Matches the size estimate that a ZFS migration logs before it starts copying. */
 const estimateLine = new RegExp(String.raw`estimated size is ${size}`);
 const sentLine = new RegExp(String.raw`\d\d:\d\d:\d\d +${size} +\S+@\S+$`);
 

@@ -11,7 +11,7 @@ export interface Upid {
   startTime: number;
   /** The task type, such as `qmclone`, `qmigrate`, `qmtemplate` or `qmdestroy`. */
   type: string;
-  /** Usually a VMID; for a clone, the source VMID. May be empty. */
+  /** The ID of the task's subject, usually a VMID (the source VMID for a clone). May be empty. */
   id: string;
   /** The user or token ID, such as `root@pam!hub`. */
   user: string;

@@ -25,12 +25,12 @@ export interface AuthenticatorOptions {
    * the first token is created.
    */
   readonly isLocal: boolean;
-  /** Whether `TRUST_PROXY` is set, which disables access without a token. */
+  /** Whether `TRUST_PROXY` is set. Unauthenticated access is never allowed behind a proxy. */
   readonly isBehindProxy: boolean;
   readonly tokenCache: TokenCache;
   readonly clock: Clock;
   readonly sessions: SessionService;
-  /** Undefined if single sign-on is not configured. */
+  /** The OIDC integration, or undefined if single sign-on is not configured. */
   readonly oidc: Oidc | undefined;
 }
 
@@ -158,9 +158,9 @@ export function parseAuthorizationHeader(authorization: string | undefined): str
 }
 
 /**
- * Builds the response to an unauthenticated request. Page requests are redirected to the OIDC login if it is
- * configured, and otherwise get a Basic challenge. Other requests get a Bearer challenge, which does not open
- * the browser's password prompt.
+ * Builds the response to an unauthenticated request. Requests for HTML pages are redirected to the OIDC
+ * login, or get a Basic challenge if OIDC is not configured. Other requests get a Bearer challenge, so that
+ * browsers do not show a password prompt.
  */
 function replyUnauthenticated(
   message: string,

@@ -111,12 +111,12 @@ const denialCodes: Readonly<Record<number, string>> = {
 };
 
 const maxAuditPathLength = 200;
-/** Long path segments are redacted because they may be misplaced tokens. */
+/** Matches path segments that are long enough to be tokens and must be redacted. */
 const tokenLikeSegment = /[^/]{32,}/g;
 
 /**
- * Describes a denied request for the audit log. The path is omitted for rate-limited requests, so that they
- * are all counted in one row.
+ * Builds the audit log entry for a denied request. The path of a rate-limited request is omitted, so that
+ * repeated denials are combined into one entry.
  */
 function describeRequest({ caller, ip: clientAddress, method, url }: FastifyRequest, code: string) {
   if (code === 'TOO_MANY_REQUESTS') return { caller, clientAddress, action: 'requests' };

@@ -25,7 +25,7 @@ export interface Issuer {
   discover(): Promise<IssuerMetadata>;
 }
 
-/** The OIDC issuer is unreachable or returned an invalid response. */
+/** Thrown if the OIDC issuer is unreachable or returns an invalid response. */
 export class IssuerError extends HubError {
   constructor(cause: unknown) {
     super('ISSUER_UNAVAILABLE', `The OIDC issuer is unavailable: ${describeIssuerError(cause)}`, {
@@ -45,7 +45,7 @@ const requestTimeoutMs = 5000;
 
 export interface IssuerOptions {
   readonly config: OidcConfig;
-  /** Receives one message when an issuer outage begins and another when it ends. */
+  /** Logger that records the start and the end of each issuer outage. */
   readonly logger: Pick<Logger, 'info' | 'warn'>;
 }
 
@@ -81,8 +81,8 @@ async function fetchMetadata(config: OidcConfig, outages: OutageLog): Promise<Is
 }
 
 /**
- * Creates a JWKS resolver. An unknown or ambiguous key means an invalid token; other errors count as issuer
- * outages.
+ * Creates a function that looks up a token's signing key in the issuer's JWKS. An unknown or ambiguous key
+ * makes the token invalid. Any other error is recorded as an issuer outage.
  */
 function createKeyResolver(url: URL, outages: OutageLog): JWTVerifyGetKey {
   const keys = createRemoteJWKSet(url, { timeoutDuration: requestTimeoutMs });

@@ -30,13 +30,16 @@ export type JwtVerification = { readonly identity: OidcIdentity } | { readonly r
 /** Verifies an OIDC access token. @throws {IssuerError} if the signing keys cannot be fetched. */
 export type JwtVerifier = (jwt: string) => Promise<JwtVerification>;
 
-/** Only asymmetric algorithms are accepted, because anyone holding a shared secret could forge tokens. */
+/**
+ * Accepted signature algorithms. All are asymmetric, because anyone holding a shared secret could forge
+ * tokens.
+ */
 const algorithms = 'RS256 RS384 RS512 PS256 PS384 PS512 ES256 ES384 ES512 EdDSA Ed25519'.split(' ');
 
 /** Allowed clock skew, in seconds. */
 const clockTolerance = 5;
 
-/** A verified token stays accepted for `ttl` milliseconds, even if its signing key is withdrawn. */
+/** Limits of the JWT cache. A cached token is accepted for `ttl` ms even if its key is withdrawn. */
 const jwtCacheOptions = { max: 1000, ttl: 60_000 };
 
 /** Checks whether a string looks like a JWT, without verifying it. */
@@ -77,8 +80,8 @@ function createJwtVerifier(config: OidcConfig, issuer: Issuer, clock: Clock): Jw
 }
 
 /**
- * Detects JWTs that are marked as something other than an access token, by `typ` (Keycloak) or `token_use` (Cognito).
- * The `at+jwt` header of RFC 9068 cannot be required, because many issuers do not set it.
+ * Returns whether the `typ` claim (Keycloak) or the `token_use` claim (Cognito) shows that a JWT is not an
+ * access token. The `at+jwt` header of RFC 9068 is not checked, because many issuers do not set it.
  */
 function hasOtherPurpose({ typ, token_use: use }: JWTPayload): boolean {
   return [typ, use].some((type) => typeof type === 'string' && /^(?:id|refresh|offline|logout)$/i.test(type));
@@ -97,11 +100,11 @@ function describeJwtError(error: errors.JOSEError): string {
 
 /** The user identity derived from OIDC claims. */
 export const oidcIdentitySchema = z.strictObject({
-  /** Display name and unique subject, for the audit log. */
+  /** The user's display name and OIDC subject, as shown in the audit log. */
   name: z.string(),
-  /** Claim values that map to a role. */
+  /** The user's groups, limited to those that are mapped to a role. */
   groups: z.array(z.string()),
-  /** Cluster IDs, or `*` for all clusters. */
+  /** IDs of the clusters that the user may access. `*` means all clusters. */
   clusters: z.array(z.string()),
 });
 export type OidcIdentity = z.output<typeof oidcIdentitySchema>;
@@ -111,7 +114,7 @@ export type OidcClaims = Readonly<Record<string, unknown>>;
 /** The authorized caller, or the reason for denying access. */
 export type IdentityAuthorization = { readonly caller: Caller } | { readonly reason: string };
 
-/** Display names are truncated to this length, so that the appended OIDC subject stays visible. */
+/** Maximum length of a display name, leaving room for the appended OIDC subject. */
 const maxNameLength = 100;
 
 /** Extracts the user's name, groups and clusters from OIDC claims. */
@@ -124,7 +127,7 @@ export function identityFromClaims(claims: OidcClaims, config: OidcConfig): Oidc
   };
 }
 
-/** Grants an identity its highest matching role on the clusters listed in its claims. */
+/** Determines a user's role and permitted clusters. If several roles match, the highest is used. */
 export function authorizeIdentity(
   { name, groups, clusters }: OidcIdentity,
   { roles: valuesOf, roleClaim, clustersClaim }: OidcConfig,

@@ -6,12 +6,13 @@ import { isLoopbackAddress } from '../../lib/address-rule.ts';
 const forwardingHeader = /^via$|forwarded|(?:real|client|connecting)-ip$/;
 
 /**
- * Checks that a request to a server without authentication originates on this machine. A loopback connection does not
- * prove that: it may come from a reverse proxy, or from a browser that shows another site (Origin), possibly through
- * DNS rebinding (Host).
+ * Checks that a request is local, as required if authentication is not configured. A loopback connection is
+ * not enough: a reverse proxy, a cross-site browser request or a DNS rebinding attack also connects from
+ * loopback.
  *
- * @param isBehindProxy - Whether `TRUST_PROXY` is set. A proxy need not add headers, so every request is denied.
- * @returns The reason to deny the request, or undefined if it is allowed.
+ * @param isBehindProxy - Whether `TRUST_PROXY` is set. If so, every request is denied, because proxies do not
+ * always add headers.
+ * @returns The reason to deny the request, or undefined if the request is allowed.
  */
 export function checkLocalRequest(headers: IncomingHttpHeaders, isBehindProxy: boolean): string | undefined {
   const { host, origin } = headers;
@@ -56,8 +57,9 @@ function withoutPort(host: string): string {
 const safeMethods: ReadonlySet<string> = new Set(['GET', 'HEAD', 'OPTIONS']);
 
 /**
- * Checks a cookie-authenticated request for CSRF. Browsers send `Origin` with every unsafe method, but not
- * when following a link. The HTTPS origin is always accepted, because an undeclared proxy may terminate TLS.
+ * Returns whether a cookie-authenticated request passes the CSRF check. Only safe methods may omit `Origin`,
+ * as browsers do when following a link. This host's HTTPS origin is accepted even over HTTP, because a proxy
+ * may terminate TLS.
  */
 export function isSameOriginRequest(
   request: Pick<FastifyRequest, 'headers' | 'method' | 'host' | 'protocol'>,

@@ -33,17 +33,17 @@ export interface ResponseCookie {
 /** Browser sessions. The encrypted cookie contains the session; the database stores only revocations. */
 export interface SessionService {
   /**
-   * Returns the request's session, or undefined if it is missing, expired or revoked.
-   * Rejects if the database is unavailable.
+   * Returns the request's session, or undefined if the session is missing, expired or revoked. Throws if the
+   * database is unavailable.
    */
   read(request: CookieRequest): Promise<Session | undefined>;
   create(request: CookieRequest, proof: SessionCredential): ResponseCookie;
-  /** Revokes the session on all servers, and deletes the revocations of expired sessions. */
+  /** Revokes the session on all servers. Also deletes the revocation records of expired sessions. */
   revoke(session: Session): Promise<void>;
 }
 
 const sessionLifetimeMs = 12 * 3_600_000;
-/** Decrypted cookies are cached for `ttl` milliseconds. */
+/** Limits of the cache of decrypted cookies. `ttl` is in milliseconds. */
 const sessionCacheOptions = { max: 1000, ttl: 5000 };
 /** How long to keep a revocation after its session expires, in case another server's clock is behind. */
 const clockSkewMarginMs = 3_600_000;
@@ -91,7 +91,7 @@ export function createSessionService({
   };
 }
 
-/** A `login` cookie holds the state of an OIDC login in progress. */
+/** The purpose of a cookie: a browser session, or the state of an OIDC login in progress. */
 export type CookieKind = 'session' | 'login';
 
 export function readCookie(request: CookieRequest, kind: CookieKind): string | undefined {
@@ -109,7 +109,7 @@ export function createCookie(
   return { name: cookieName(request, kind), value, options };
 }
 
-/** Adds the `__Host-` prefix over HTTPS, which prevents other hosts from setting the cookie. */
+/** Returns the cookie name. Over HTTPS, a `__Host-` prefix stops other hosts from setting it. */
 function cookieName({ protocol }: CookieRequest, kind: CookieKind): string {
   return `${protocol === 'https' ? '__Host-' : ''}template-hub-${kind}`;
 }
@@ -121,7 +121,7 @@ export interface CookieCipher<Value> {
   decrypt(text: string): Value | undefined;
 }
 
-/** Creates a cookie cipher. The vault must be dedicated to this kind of cookie. */
+/** Creates a cipher for one kind of cookie. The key in `vault` must not be used for anything else. */
 export function createCookieCipher<Value>(vault: Vault, schema: z.ZodType<Value>): CookieCipher<Value> {
   return {
     encrypt: (value) => vault.encrypt(JSON.stringify(value)),

@@ -5,9 +5,9 @@ import { serializeReply, writeSerializedReply } from '../response/writer.ts';
 import { responseCacheKey, type CachedResponse, type ResponseCache } from './response-cache.ts';
 
 /**
- * Serves cached responses before the route handler runs, because the full Fastify lifecycle costs several
- * times as much as a cache hit. GET requests are looked up after the headers arrive, POST requests after the
- * body.
+ * Installs hooks that serve cached responses early, skipping the comparatively slow remainder of the Fastify
+ * lifecycle. The cache is checked once the headers of a GET request or the body of a POST request have
+ * arrived.
  */
 export function installCacheHooks(app: FastifyInstance, cache: ResponseCache, metrics: ServerMetrics): void {
   app.addHook('onRequest', (request, reply, next) => {

@@ -18,7 +18,7 @@ interface CacheKeyParts {
   readonly method: string;
   readonly url: string;
   readonly headers: { readonly accept?: string; readonly 'content-type'?: string };
-  /** A Buffer if the request has a body. */
+  /** The raw request body as a Buffer, if there is one. */
   readonly body?: unknown;
 }
 
@@ -37,8 +37,8 @@ export interface ResponseCache {
   /** Returns the cached response, or undefined if it is missing or stale. */
   find(key: string): CachedResponse | undefined;
   /**
-   * Runs `work` and caches its response if allowed. The revision is read first, so a concurrent write
-   * invalidates the entry.
+   * Runs `work` and caches the response if it is cacheable. A database write that happens while `work` is
+   * running invalidates the new entry.
    */
   compute(key: string, work: () => Promise<CacheableReply>): Promise<Reply>;
   compute<Other>(key: string, work: () => Promise<CacheableReply | Other>): Promise<Reply | Other>;
@@ -68,17 +68,17 @@ interface CacheEntry {
 
 const recentKeyCapacity = 1000;
 
-/** Estimated size of an entry's headers, objects and map slot. */
+/** Estimated memory used by each cache entry in addition to its key and body. */
 const entryOverheadBytes = 1000;
 
 export function createResponseCache({ revision, tables, maxBytes }: ResponseCacheOptions): ResponseCache {
   const entries = createEntries(maxBytes);
   /**
-   * Hashes of recent keys. A response is cached on its second request, so one-off requests use no cache
-   * space.
+   * Hashes of recently requested keys. A response is cached only when it is requested a second time, so
+   * one-off requests use no cache space.
    */
   const seen = new RecentKeys(recentKeyCapacity);
-  /** Counts `clear` calls. A response may be stale if the cache was cleared while computing it. */
+  /** Number of `clear` calls, used to avoid caching a response that was computed during a clear. */
   let clears = 0;
   async function compute<Other>(
     key: string,
@@ -146,7 +146,7 @@ export interface ResponseVariant {
 }
 
 export interface CachedResponse {
-  /** Returns the variant for an `Accept-Encoding` header. Each encoding is computed once. */
+  /** Returns the variant that suits an `Accept-Encoding` header. Compressed variants are cached. */
   getVariant(accepted: string | string[] | undefined): ResponseVariant;
   /** Estimated size of all variants, in bytes. */
   readonly size: number;
@@ -186,7 +186,7 @@ function variantBytes({ serialized }: ResponseVariant): number {
   return serialized.body?.length ?? 0;
 }
 
-/** Remembers between `size` and `2 * size` of the most recent keys. Evicts old keys in bulk. */
+/** A bounded set of recently added keys. Old keys are evicted `size` at a time. */
 export class RecentKeys {
   readonly #size: number;
   #recent = new Set<string>();

@@ -1,14 +1,14 @@
 /** Caches a value for one iteration of the event loop. */
 export interface TickCache<Value> {
   current(): Value;
-  /** Signals a new request. The first request of each iteration discards the cached value. */
+  /** Discards the cached value if this is the first request of the current event loop iteration. */
   onRequest(): void;
 }
 
 /**
- * Shares one read among the requests of an event loop iteration, because reading the database revision
- * dominates the cost of a cache hit. This is safe because those requests were sent before any write that
- * commits while they are handled.
+ * Creates a cache that shares one `read` result among the requests of an event loop iteration. It is used for
+ * the database revision, which is the slowest part of a response cache hit. Sharing is safe: all requests in
+ * an iteration were sent before the value was read.
  */
 export function createTickCache<Value>(read: () => Value): TickCache<Value> {
   let cached: Value | undefined;

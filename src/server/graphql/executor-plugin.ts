@@ -9,9 +9,9 @@ import { rateLimitKey, type RateLimiter } from '../limits.ts';
 export interface YogaContext {
   readonly hub: {
     readonly context: GraphqlContext;
-    /** Aborted on shutdown, which completes subscriptions normally. */
+    /** Signals server shutdown, so that subscriptions can complete normally. */
     readonly closing: AbortSignal;
-    /** Set for subscriptions. Aborting it completes the subscription normally. */
+    /** Controller used to end a subscription normally. Undefined for queries and mutations. */
     ended?: AbortController;
     cacheable: boolean;
     /** Query cost, once it has been computed. */
@@ -32,12 +32,13 @@ interface ExecutionArguments {
   readonly contextValue?: unknown;
 }
 
-/** An execution result. If `stringify` is set, Yoga sends its output instead of serializing the result. */
+/** An execution result with an optional `stringify` function that gives Yoga pre-serialized JSON. */
 type SerializedResult = ExecutionResult & { readonly stringify?: () => string };
 
 /**
- * Delegates parsing, validation and execution to the shared executor, so that its limits, document cache and
- * error masking apply to every endpoint. Marks successful, time-independent queries as cacheable.
+ * Creates a Yoga plugin that delegates parsing, validation and execution to the shared executor, so that all
+ * endpoints have the same limits, document cache and error masking. The plugin marks a query as cacheable if
+ * it succeeds and does not depend on the time.
  */
 export function useExecutor(executor: Executor, mutations: RateLimiter): Plugin<YogaContext> {
   const prepared = new WeakMap<DocumentNode, ReadonlyMap<string, PreparedOperation>>();
@@ -120,8 +121,8 @@ async function* serializeOnce(
 }
 
 /**
- * Sets status 400 for clients that accept `application/graphql-response+json`. Yoga strips the `http`
- * extension.
+ * Returns a copy of the error that makes Yoga respond with HTTP 400 if the client accepts
+ * `application/graphql-response+json`.
  */
 function withBadRequestStatus(error: GraphQLError): GraphQLError {
   return new GraphQLError(error.message, {

@@ -1,9 +1,9 @@
 import type { Store } from '../../store/store.ts';
 
-/** The values from the documentation, used if no template exists. */
+/** The VMID and node to use in example queries if the database has no templates. */
 const defaultExample: GraphiqlExample = { vmid: 9000, node: 'pve1' };
 
-/** Picks the oldest existing original template and, if possible, another node in its cluster. */
+/** Picks an existing template and a target node to use in the example queries. */
 export async function findGraphiqlExample({ prisma }: Store): Promise<GraphiqlExample> {
   const original = await prisma.template.findFirst({
     where: { isReplica: false, isClassTemplate: false, state: 'PRESENT', clusterId: { not: null } },

@@ -9,9 +9,9 @@ import { HubError } from '../../lib/hub-error.ts';
 import { badRequestError } from './request-validation.ts';
 
 /**
- * Lets clients send the ID of a persisted operation in `documentId` or in Apollo's
- * `extensions.persistedQuery`. If the `only` option is set, all other operations are rejected, but clients
- * may still send the full text of a persisted operation.
+ * Creates the Yoga plugins for persisted operations. Clients send an operation ID in `documentId` or in
+ * Apollo's `extensions.persistedQuery`. If `persisted.only` is set, a request must contain either the ID or
+ * the exact text of a persisted operation.
  */
 export function createPersistedOperationPlugins(persisted: PersistedOperations | undefined): Plugin[] {
   const idsByText = new Map([...(persisted?.documents ?? [])].map(([id, text]) => [text, id]));

@@ -22,7 +22,7 @@ export function useJsonOnly(): Plugin {
   };
 }
 
-/** Parses a request body. Yoga's parser mistakes an object with a `then` key for a promise and fails. */
+/** Parses a request body. Replaces Yoga's parser, which mistakes a `then` key for a promise. */
 function parseParams(text: string): GraphQLParams {
   const params = parseJson(text);
   if (typeof params !== 'object' || params === null)
@@ -40,7 +40,7 @@ function parseJson(text: string): unknown {
   }
 }
 
-/** Parameters are processed recursively, so their depth must be bounded. */
+/** Maximum nesting depth of request parameters. Prevents stack overflows in recursive processing. */
 const maxNesting = 60;
 
 /** Rejects malformed JSON in URLs, NUL characters and excessively nested parameters. */
@@ -55,7 +55,7 @@ export function useWellFormedParams(): Plugin {
   };
 }
 
-/** Responds with status 400 to the `JSON.parse` errors that Yoga's URL parser does not catch. */
+/** Runs Yoga's request parser and converts any JSON syntax error into an HTTP 400 error. */
 async function rejectInvalidJson<Params>(parse: () => Params | Promise<Params>): Promise<Params> {
   try {
     return await parse();

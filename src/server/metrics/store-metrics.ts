@@ -19,8 +19,8 @@ export interface StoreMetricsOptions {
 }
 
 /**
- * Registers gauges that `refresh` reads from the database. Their values are reset while the database is
- * unavailable.
+ * Registers the database gauges and returns a `refresh` function that updates them. The gauges are reset
+ * while the database is unavailable.
  */
 export function createStoreMetrics({ store, clock, logger, registry }: StoreMetricsOptions) {
   const createGauge = (name: string, help: string, labelNames: readonly string[]) =>

@@ -87,7 +87,7 @@ export async function readStoreStatistics(
 
 export interface OutdatedReplica {
   readonly clusterId: string | null;
-  /** When a scan marked the replica as outdated or, if that is not recorded, when it was last updated. */
+  /** When the replica was marked as outdated. Falls back to the replica's last update time. */
   readonly since: Date;
 }
 
@@ -131,17 +131,17 @@ export function readClusterScanStates(prisma: Store['prisma']): Promise<ClusterS
   });
 }
 
-/** Counting placements is slow on large clusters, so counts are cached for at least this long. */
+/** Minimum time to cache placement counts, which are slow to compute on large clusters. */
 const minPlacementCacheMs = 60_000;
 
 interface CachedPlacementCounts {
-  /** Epoch milliseconds. */
+  /** When the placements were counted, in epoch milliseconds. */
   readonly at: number;
   readonly versions: TableVersions;
   readonly samples: readonly MetricSample[];
 }
 
-/** Counts placements by cluster and status, as `placementCounts` does. */
+/** Creates a function that counts placements by cluster and status, and caches the counts. */
 export function createPlacementCounter({ store, clock }: { store: Store; clock: Pick<Clock, 'now'> }) {
   const tables = resolveTableNames(store.tables, placementCounts.cacheModels ?? []);
   let cached: CachedPlacementCounts | undefined;

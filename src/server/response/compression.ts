@@ -6,12 +6,12 @@ import type { Reply } from './reply.ts';
 const encodings = ['br', 'gzip'] as const;
 export type ContentEncoding = (typeof encodings)[number];
 
-/** Bodies below this length are not compressed, because they already fit into one packet. */
+/** Minimum body length to compress. Shorter bodies already fit into one packet. */
 const minCompressibleLength = 1400;
 
 /**
- * Uses the fastest settings that still compress a page of templates to a tenth of its size. Compressing 165
- * kB takes 0.3 to 0.6 ms.
+ * The compression function for each encoding. The settings favor speed: a 165 kB page of templates shrinks to
+ * a tenth of its size in 0.3 to 0.6 ms.
  */
 const compressors: Readonly<Record<ContentEncoding, (body: Buffer) => Buffer>> = {
   br: (body) =>
@@ -30,7 +30,7 @@ export function isCompressible({ headers, body }: Reply): boolean {
   );
 }
 
-/** Adds the `preferred` option of negotiator 1.0, which `@types/negotiator` lacks. */
+/** Typing for the `preferred` option of negotiator 1.0, which is missing from `@types/negotiator`. */
 interface EncodingNegotiator {
   encoding(available: string[], options: { preferred: string[] }): string | undefined;
 }
@@ -45,8 +45,8 @@ export function negotiateEncoding(accepted: string | string[] | undefined): Cont
 }
 
 /**
- * Adds `Vary` and `Content-Encoding`. Compression changes the bytes but not the content, so the ETag becomes
- * weak.
+ * Adds the `Vary` and `Content-Encoding` headers. For a compressed response, also marks the ETag as weak,
+ * because the ETag was computed from the uncompressed body.
  */
 export function withEncodingHeaders(
   headers: Reply['headers'],

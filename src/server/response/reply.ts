@@ -4,7 +4,7 @@ import type { IncomingHttpHeaders } from 'node:http';
 /** A buffered HTTP response. */
 export interface Reply {
   readonly status: number;
-  /** Header names must be lowercase. */
+  /** Response headers, with lowercase names. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: Buffer | string;
 }
@@ -14,7 +14,7 @@ export const jsonContentType = 'application/json; charset=utf-8';
 /** Header that forbids caching a response. */
 export const noStore = { 'cache-control': 'no-store' };
 
-/** Sent with every response to prevent MIME sniffing and cross-origin embedding. */
+/** Headers added to every response to prevent MIME sniffing and cross-origin embedding. */
 export const securityHeaders: Readonly<Record<string, string>> = {
   'x-content-type-options': 'nosniff',
   'cross-origin-resource-policy': 'same-origin',

@@ -30,8 +30,8 @@ export interface SerializedReply {
 }
 
 /**
- * Prepares a response for writing. Node sends the headers and a string body in one write, but needs two for a
- * Buffer.
+ * Serializes a response for `node:http`. The body is converted to a string so that Node can send the headers
+ * and body in a single write.
  */
 export function serializeReply({ status, headers, body }: Reply): SerializedReply {
   const list = Object.entries({ ...securityHeaders, ...headers }).flat();
@@ -51,11 +51,11 @@ export function writeSerializedReply(
   else response.end(body, 'latin1');
 }
 
-/** Clients that do not read a chunk within this time are disconnected. */
+/** Maximum time to wait for a client to read a chunk before closing the connection. */
 const drainTimeoutMs = 10_000;
 
 export interface StreamedReply {
-  /** Header names must be lowercase. */
+  /** Response headers, with lowercase names. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: AsyncIterable<Uint8Array | string>;
 }

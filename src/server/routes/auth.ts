@@ -35,7 +35,7 @@ export interface AuthRouteOptions {
   readonly logger: Pick<Logger, 'warn'>;
 }
 
-/** Registers the /auth session routes, plus the OIDC login routes if a client is configured. */
+/** Registers the session routes under /auth and, if OIDC login is configured, the login routes. */
 export async function authRoutes(app: FastifyInstance, options: AuthRouteOptions): Promise<void> {
   const { oidc, vault } = options;
   await app.register(cookie);
@@ -113,8 +113,8 @@ async function logoutRoute(app: FastifyInstance, { sessions, oidc }: AuthRouteOp
 const crossOriginLogoutMessage = 'Cross-origin logout requests are not allowed.';
 
 /**
- * Returns the issuer's logout URL, or `/`. If the issuer's session stayed open, the next login would skip the
- * prompt.
+ * Returns the URL to open after logout: the OIDC issuer's logout page, or `/` if there is none. Logging out
+ * at the issuer ensures that the next login prompts for credentials.
  */
 async function getLogoutRedirect(session: Session | undefined, oidc: Oidc | undefined): Promise<string> {
   if (session?.proof.by !== 'issuer' || !oidc) return '/';

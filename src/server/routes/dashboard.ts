@@ -21,7 +21,7 @@ const contentSecurityPolicy = {
   trustedTypes: ['default'],
 };
 
-/** Dashboard locations relative to the built server and to a source checkout. */
+/** Possible dashboard directories: one for a built server and one for a source checkout. */
 const buildFolders = ['dashboard', join('dist', 'dashboard')];
 
 /** Returns the dashboard's build directory, or undefined if it has not been built. */

@@ -14,7 +14,7 @@ import {
 import { computeEtag, type Reply } from '../response/reply.ts';
 import { addReadOnlyRoute } from './methods.ts';
 
-/** Serves /graphiql as a self-contained page that cannot be framed. */
+/** Serves /graphiql as a self-contained page that cannot be embedded in an iframe. */
 export async function graphiqlRoute(
   app: FastifyInstance,
   { storeFor }: { storeFor: (caller: Caller) => Store },
@@ -49,7 +49,7 @@ export async function graphiqlRoute(
 
 const compress = promisify(gzip);
 
-/** Each cached page uses 9 MB. Callers with different clusters get pages with different examples. */
+/** Maximum number of cached GraphiQL pages (9 MB each). The example queries differ between callers. */
 const maxCachedPages = 3;
 
 interface Page {

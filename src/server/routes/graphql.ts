@@ -14,7 +14,7 @@ export interface GraphqlRouteOptions {
   readonly yoga: HubYoga;
   readonly cache: ResponseCache;
   readonly clock: Clock;
-  /** Aborted on shutdown to end all streams. */
+  /** Signals server shutdown, which ends all streams. */
   readonly closing: AbortSignal;
   createContext(request: FastifyRequest, signal: AbortSignal): GraphqlContext;
   readonly streamGuard: StreamGuard;
@@ -58,7 +58,7 @@ export async function graphqlRoute(app: FastifyInstance, options: GraphqlRouteOp
 
 const graphiqlRedirect: Reply = { status: 302, headers: { location: '/graphiql', vary: 'Accept' }, body: '' };
 
-/** Disposes of a stream that will not be sent. Yoga cleans up only streams that have started. */
+/** Disposes of an unsent stream. Reads one chunk first, since Yoga cleans up only started streams. */
 async function discardStream({ body, end }: EventStream): Promise<void> {
   end();
   const chunks = body[Symbol.asyncIterator]();
@@ -100,7 +100,6 @@ async function fetchFromYoga(
   return { status: response.status, headers, body: await response.text(), cacheable, models };
 }
 
-/** Passes on only the parts of a request that Yoga needs. */
 function toRequestInit({
   method,
   headers: { accept, 'content-type': type },

@@ -39,14 +39,14 @@ export interface HealthOptions {
   readonly clock: Clock;
   /** Scan interval in milliseconds, or 0 if periodic scans are disabled. */
   readonly scanInterval: number;
-  /** Compares the applied migrations with those of this version. */
+  /** Checks that the database's applied migrations match the migrations in this release. */
   checkMigrations(): Promise<MigrationMismatch | undefined>;
 }
 
 export interface HealthReport {
   readonly status: ClusterHealth | 'unavailable';
   readonly clusters: readonly ClusterScanState[];
-  /** Describes the database problem, if any. */
+  /** Description of the database problem, if any. */
   readonly reason?: string;
 }
 
@@ -97,10 +97,10 @@ function replyHealth(status: HealthReport['status'], details: object): Reply {
   return replyJson(status === 'unavailable' ? 503 : 200, { status, ...details }, noStore);
 }
 
-/** `degraded` means that requests are served, but some cluster data may be stale. */
+/** Overall health of the clusters. `degraded` means that some cluster data may be stale. */
 export type ClusterHealth = 'ok' | 'degraded';
 
-/** Cluster data is considered stale after this many scan intervals. */
+/** Number of scan intervals after which cluster data is considered stale. */
 const maxMissedScans = 3;
 
 /** Computes health from the result and age of each cluster's last scan. Times are in milliseconds. */

@@ -21,7 +21,7 @@ export function addReadOnlyRoute(
   rejectOtherMethods(app, { url, methods: writeMethods, allowed: readMethods });
 }
 
-/** Handles OPTIONS, and rejects `methods` with status 405 before the body is read. */
+/** Registers an OPTIONS handler for the URL and an HTTP 405 response for each of `methods`. */
 export function rejectOtherMethods(
   app: FastifyInstance,
   { url, methods, allowed }: { url: string; methods: string[]; allowed: string },

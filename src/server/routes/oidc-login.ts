@@ -23,7 +23,7 @@ import { splitUrl } from '../paths.ts';
 import { noStore, replyError, type Reply } from '../response/reply.ts';
 import { addReadOnlyRoute } from './methods.ts';
 
-/** Login state, stored in a cookie so that only the browser that started a login can complete it. */
+/** The state of an OIDC login in progress. A cookie ties it to the browser that started the login. */
 export const pendingLoginSchema = z.strictObject({
   state: z.string(),
   nonce: z.string(),
@@ -78,7 +78,6 @@ export async function loginRoute(app: FastifyInstance, options: LoginOptions): P
   });
 }
 
-/** Creates a non-cacheable redirect. */
 export function replyRedirect(status: 302 | 303, location: string): Reply {
   return { status, headers: { location, 'cache-control': 'no-store' }, body: '' };
 }
@@ -100,10 +99,10 @@ export interface CallbackOptions {
   readonly logger: Pick<Logger, 'warn'>;
 }
 
-/** Browsers discard cookies that exceed this length. */
+/** Maximum cookie length that browsers accept. */
 const maxCookieLength = 4000;
 
-/** Registers /auth/callback, which completes an OIDC login and creates a session if the user has a role. */
+/** Registers /auth/callback, which completes an OIDC login and creates the user's session. */
 export async function callbackRoute(app: FastifyInstance, options: CallbackOptions): Promise<void> {
   const { oidc, sessions, audit, mutations } = options;
   addReadOnlyRoute(app, '/auth/callback', async (request, reply) => {
@@ -161,10 +160,7 @@ function requestUrl({ protocol, host, url }: FastifyRequest): URL {
   return new URL(`${protocol}://${host}${url}`);
 }
 
-/**
- * Exchanges the authorization code for the ID token and UserInfo claims. Returns an error response on
- * failure.
- */
+/** Exchanges the authorization code for the user's claims, or returns an error response. */
 async function exchangeCode(
   request: FastifyRequest,
   { state, nonce, verifier }: PendingLogin,
@@ -194,7 +190,7 @@ async function exchangeCode(
 }
 
 const defaultReturnPath = '/';
-/** The return path is limited to this length so that it fits into the login cookie. */
+/** Maximum length of the return path, chosen to fit into the login cookie. */
 const maxReturnPathLength = 2000;
 
 /**

@@ -29,7 +29,7 @@ interface ChunkedResponse {
   readonly chunks: AsyncIterable<string>;
 }
 
-/** Registers the /api routes. Successful responses are cached until their tables change. */
+/** Registers the /api routes. Successful responses are cached until the underlying data changes. */
 export async function restRoutes(app: FastifyInstance, options: RestRouteOptions): Promise<void> {
   const { list, nodes, stats, byName, channel } = createRestRoutes(options.executor);
   const serve = (url: string, route: RestRoute) =>

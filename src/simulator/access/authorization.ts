@@ -30,7 +30,7 @@ export function checkPermissions(endpoint: Endpoint, request: PermissionRequest)
   if (denial) throw denial;
 }
 
-/** Returns the error if the check fails, otherwise undefined. */
+/** Evaluates a permission check. Returns the error if access is denied, otherwise undefined. */
 function evaluate(check: Check, request: PermissionRequest): ApiError | undefined {
   const [kind, ...rest] = check;
   switch (kind) {
@@ -102,10 +102,7 @@ function checkUserParameter([requirement]: Check, request: PermissionRequest): A
     : permissionError(`${path}, ${String(requirement)}`);
 }
 
-/**
- * Checks user management privileges. The target user must exist unless it is being created, and a caller
- * without privileges on all groups must specify groups.
- */
+/** Checks that the caller may manage a user. The user must exist unless the request creates it. */
 function checkGroups([privileges, ...options]: Check, request: PermissionRequest): ApiError | undefined {
   const { cluster, sent } = request;
   const user = String(sent.get('userid') ?? '');
@@ -133,7 +130,7 @@ function listStrings(value: Check[number] | undefined): string[] {
   return Array.isArray(value) ? value.map(String) : [];
 }
 
-/** Normalises an ACL path to a leading slash and single separators. Returns undefined if it is invalid. */
+/** Removes redundant slashes from an ACL path. Returns undefined if the path is invalid. */
 export function normalisePath(path: string): string | undefined {
   const parts = path.split('/').filter((part) => part !== '');
   return parts.every((part) => /^[A-Za-z0-9._-]+$/.test(part)) ? `/${parts.join('/')}` : undefined;

@@ -7,7 +7,7 @@ export interface Identity {
   readonly token?: string;
 }
 
-/** Maps each privilege to its propagate flag. */
+/** Maps each granted privilege to whether it propagates to child paths. */
 export type Privileges = ReadonlyMap<string, boolean>;
 
 /** Returns the pool that contains the guest or storage at an ACL path. Members inherit pool privileges. */

@@ -65,7 +65,6 @@ export class AccessRegistry {
     this.#acl = this.#acl.filter((entry) => entry.type !== 'token' || entry.id !== `${user}!${id}`);
   }
 
-  /** Returns the privileges of a role, or undefined if the role does not exist. */
   findRole(id: string): readonly string[] | undefined {
     return this.#builtIn.get(id) ?? this.#roles.get(id);
   }

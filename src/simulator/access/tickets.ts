@@ -12,7 +12,7 @@ export class TicketIssuer {
     this.#secret = secret;
   }
 
-  /** Returns `PVE:<user>:<hex time>::<signature>`. `now` is in epoch seconds. */
+  /** Issues a ticket of the form `PVE:<user>:<hex time>::<signature>`. `now` is in epoch seconds. */
   issueTicket(user: string, now: number): string {
     const data = `PVE:${user}:${formatTime(now)}`;
     return `${data}::${this.#sign(data, 'ticket', 256)}`;

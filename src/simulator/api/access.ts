@@ -35,7 +35,7 @@ function describeCaller(cluster: Cluster, identity: Identity): object {
   };
 }
 
-/** Handles a login with `path` and `privs`, which verifies the privileges without issuing a ticket. */
+/** Verifies that the user has the requested privileges on `path`, without issuing a ticket. */
 function verifyPrivileges(
   cluster: Cluster,
   identity: Identity,

@@ -39,7 +39,7 @@ export async function forkWorker(
   return task.upid;
 }
 
-/** Creates the context for work that runs within the request, without a task. */
+/** Creates the context for an operation that runs in the request handler instead of a task. */
 export function createRequestContext({ cluster, node }: ApiCall): StorageCall {
   return { cluster, node, worker: createSilentWorker(cluster.clock) };
 }
@@ -102,7 +102,7 @@ export class Parameters {
     return text === undefined ? undefined : text === '1';
   }
 
-  /** Splits a list parameter. Returns an empty array if it is absent. */
+  /** Returns the items of a list parameter, or an empty array if the parameter is absent. */
   list(name: string): string[] {
     return splitList(this.#values.get(name) ?? '');
   }

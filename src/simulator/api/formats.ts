@@ -15,12 +15,12 @@ function matching(pattern: Pick<RegExp, 'test'>, formatError: (value: string) =>
   return (value) => (pattern.test(value) ? undefined : formatError(value));
 }
 
-/** Creates a check whose error message does not include the value. */
+/** Creates a format validator that reports `value does not look like a valid <kind>`. */
 function like(test: (value: string) => boolean, kind: string): FormatCheck {
   return matching({ test }, () => `value does not look like a valid ${kind}\n`);
 }
 
-/** Creates a check that fails with a message such as `role name 'a b' contains invalid characters`. */
+/** Creates a validator that rejects invalid characters in a role or group name. */
 function naming(kind: string): FormatCheck {
   return matching(/^[A-Za-z0-9.\-_]+$/, (value) => `${kind} name '${value}' contains invalid characters\n`);
 }
@@ -134,7 +134,7 @@ function checkVolumeId(value: string): string | undefined {
   return volumeId.test(value) ? undefined : `unable to parse volume ID '${value}'\n`;
 }
 
-/** Accepts `source:target`, a single target storage, or `1` for the identity mapping. */
+/** Validates a storage mapping: `source:target`, a target storage, or `1` (keep the storage ID). */
 function checkStoragePair(value: string): string | undefined {
   const parts = /^[^:]+:[^:]+$/.test(value) ? value.split(':') : [value];
   const invalid = value === '1' ? undefined : parts.find((part) => !storageId.test(part));
@@ -142,7 +142,7 @@ function checkStoragePair(value: string): string | undefined {
   return `entry '${value}' contains invalid ID - storage ID '${invalid}' contains illegal characters\n\n\n`;
 }
 
-/** Checks for CIDR notation with a prefix length of at least 8 bits. */
+/** Returns whether the text is in CIDR notation with a prefix length of at least 8 bits. */
 function isNetwork(text: string, version: 4 | 6): boolean {
   const [, address = '', bits = ''] = /^([^/]+)\/(\d+)$/.exec(text) ?? [];
   const isAddress = version === 4 ? isIPv4(address) : isIPv6(address);

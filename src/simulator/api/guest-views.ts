@@ -9,7 +9,7 @@ import type { ApiCall } from './call.ts';
 import type { Endpoint } from './schema.ts';
 import { findRule } from './validation.ts';
 
-/** Lists the guests on the node that are visible to the caller. */
+/** Lists the node's guests that the caller has permission to view. */
 export function listGuests({ cluster, identity, node }: ApiCall, type: Guest['type']): Guest[] {
   return cluster.guests
     .list()
@@ -40,7 +40,7 @@ export function describeLiveGuest(cluster: Cluster, guest: Guest): Record<string
   };
 }
 
-/** Returns the fields that appear only if the corresponding VM option is set. */
+/** Returns the memory balloon and serial port status fields, if the VM has those devices. */
 function describeExtras({ config }: Guest): object {
   const balloon = Number(config.get('balloon') ?? 0);
   const hasSerial = [...config.keys()].some((key) => /^serial\d+$/.test(key));
@@ -52,7 +52,7 @@ function describeExtras({ config }: Guest): object {
   };
 }
 
-/** Returns the display and guest agent fields, which appear only in the status of a single VM. */
+/** Returns the display and guest agent fields of a VM's `status/current` response. */
 function describeConsole({ config }: Guest, { major }: Cluster['behaviour']): object {
   const vga = config.get('vga');
   const { type, clipboard } = Object.fromEntries(parseProperties(vga ?? '', 'type'));

@@ -76,10 +76,7 @@ async function clone(call: ApiCall): Promise<string> {
   );
 }
 
-/**
- * Converts a container to a template. Proxmox starts a worker but returns null instead of its UPID, so
- * completion is visible only in the task list and the configuration.
- */
+/** Converts a container to a template. Like Proxmox, returns null instead of the task's UPID. */
 async function convert(call: ApiCall): Promise<null> {
   const { cluster } = call;
   const guest = requireCallGuest(call, 'lxc');
@@ -130,7 +127,7 @@ async function migrate(call: ApiCall): Promise<string> {
   return forkMigration(call, { guest, target, map });
 }
 
-/** Destroys a container. Unlike for VMs, the configuration lock is checked before the task starts. */
+/** Starts a task that destroys a container. A locked container is rejected before the task starts. */
 async function destroy(call: ApiCall): Promise<string> {
   const guest = requireCallGuest(call, 'lxc');
   const options = {

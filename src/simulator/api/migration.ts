@@ -46,7 +46,7 @@ export function forkMigration(call: ApiCall, migration: Migration): Promise<stri
   });
 }
 
-/** Parses the storage mapping of a migration and checks the privileges it requires. */
+/** Parses a migration's storage mapping and checks that the caller may use the target storages. */
 export function readStorageMap({ cluster, identity, parameters }: ApiCall, guest: Guest): StorageMap {
   const text = parameters.text('targetstorage') ?? parameters.text('target-storage');
   const map = parseStorageMap(text);
@@ -61,7 +61,7 @@ export function readStorageMap({ cluster, identity, parameters }: ApiCall, guest
   return map;
 }
 
-/** Handles `GET …/qemu/{vmid}/migrate`. Blockers are derived from configuration, not from live state. */
+/** Handles `GET …/qemu/{vmid}/migrate`, which reports migration blockers from configuration alone. */
 export function precheckMigration({ cluster, node, parameters }: ApiCall): object {
   cluster.requireQuorum(node);
   const guest = requireGuest(cluster, 'qemu', { node, vmid: parameters.requireInteger('vmid') });

@@ -13,7 +13,7 @@ export const networkHandlers: Handlers = {
       .map(({ id, zone }) => ({ vnet: id, zone, type: 'vnet' })),
 };
 
-/** Lists the SDN zones visible to the caller, excluding the implicit zone of local bridges. */
+/** Lists the SDN zones visible to the caller, excluding the built-in `localnetwork` zone. */
 function listVisibleZones({ cluster, identity }: ApiCall): string[] {
   const isVisible = (zone: string): boolean =>
     ['SDN.Audit', 'SDN.Allocate'].some((privilege) =>
@@ -42,7 +42,7 @@ function listInterfaces(call: ApiCall): object[] {
   return [...cards, ...bridges, ...vnets.map(({ id }) => ({ iface: id, type: 'vnet', active: '1' }))];
 }
 
-/** Builds a bridge row. The first bridge carries the node's IP address. */
+/** Builds a bridge's entry in the interface list. The first bridge has the node's IP address. */
 function describeBridge(node: Node, bridge: string, index: number): object {
   const [first = '10'] = node.ip.split('.');
   const address = { address: node.ip, netmask: '24', cidr: `${node.ip}/24`, gateway: `${first}.0.0.1` };

@@ -12,7 +12,7 @@ export const nodeHandlers: Handlers = {
   },
 };
 
-/** Lists the cluster CA and node certificates. Returns nothing until they have been generated. */
+/** Lists the cluster's CA certificate and the node's certificate, if they have been generated. */
 function listCertificates({ cluster, node }: ApiCall): object[] {
   if (cluster.authority === undefined) return [];
   const { fingerprint256, subject, issuer, validFromDate, validToDate } = new X509Certificate(

@@ -3,7 +3,7 @@ import { ApiError, serverError } from '../errors.ts';
 import type { ApiCall, Handlers } from './call.ts';
 import { describeMember, describeStorage } from './resources.ts';
 
-/** Pool handlers. The old endpoints take the pool ID in the path, the new ones as a parameter. */
+/** Handlers for the pool endpoints, including the legacy `/pools/{poolid}` form. */
 export const poolHandlers: Handlers = {
   'GET /pools': listPools,
   'POST /pools': createPool,
@@ -14,7 +14,7 @@ export const poolHandlers: Handlers = {
   'DELETE /pools/{poolid}': deletePool,
 };
 
-/** Lists the pools visible to the caller. A pool requested by ID is returned to any caller. */
+/** Lists the pools visible to the caller, or only the pool named by `poolid` (visible or not). */
 function listPools(call: ApiCall): object[] {
   const { cluster, identity, parameters } = call;
   if (parameters.has('poolid')) return [describePool(call, requirePool(call))];
@@ -31,7 +31,7 @@ function describePool(call: ApiCall, pool: Pool): object {
   return { ...(comment === undefined ? {} : { comment }), ...name, members: listMembers(call, pool) };
 }
 
-/** Lists guests, then storages. Each storage is reported for one node, preferably the contacted node. */
+/** Lists a pool's guests and storages. A storage appears once, even if several nodes use it. */
 function listMembers(call: ApiCall, pool: Pool): object[] {
   const { cluster, contacted, parameters } = call;
   const type = parameters.text('type');

@@ -47,14 +47,14 @@ export function powerHandlers(type: Guest['type']): Handlers {
   };
 }
 
-/** Checks a container's power state before the task starts. For VMs, the task performs this check. */
+/** Throws if the container is already in the requested power state. */
 function checkContainerState({ guests }: ApiCall['cluster'], vmid: number, starts: boolean): void {
   const isRunning = guests.get(vmid)?.running ?? false;
   if (starts && isRunning) throw serverError(`CT ${vmid} already running`);
   if (!starts && !isRunning) throw serverError(`CT ${vmid} not running`);
 }
 
-/** Starts a task that only submits the requested power state to the HA manager. */
+/** Starts a task that asks the HA manager to start or stop the guest. */
 function requestHaAction(call: ApiCall, guest: Guest, action: HaAction): Promise<string> {
   const isStart = action.type.endsWith('start');
   return forkWorker(call, { type: isStart ? 'hastart' : 'hastop', id: guest.vmid }, async ({ worker }) => {

@@ -35,7 +35,7 @@ export async function updateNow(call: ApiCall, options: Options): Promise<null> 
   return null;
 }
 
-/** Handles `POST …/config`, which starts a worker and waits up to `background_delay` seconds for it. */
+/** Handles `POST …/config`. Waits up to `background_delay` seconds for the update task to finish. */
 export async function updateAsync(call: ApiCall, options: Options): Promise<string | null> {
   const { guest, change } = prepare(call, options);
   const upid = await forkUpdate(call, guest, change);
@@ -50,7 +50,7 @@ export async function updateAsync(call: ApiCall, options: Options): Promise<stri
   return null;
 }
 
-/** Starts the update worker. Before Proxmox VE 9.2, the request acquires the lock first. */
+/** Starts a `qmconfig` task. Before Proxmox VE 9.2, the VM's file lock is acquired beforehand. */
 async function forkUpdate(call: ApiCall, guest: Guest, change: ConfigChange): Promise<string> {
   const task = { type: 'qmconfig', id: guest.vmid };
   const apply = async (inner: StorageCall): Promise<void> => {

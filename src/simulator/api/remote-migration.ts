@@ -65,7 +65,7 @@ async function migrate(call: ApiCall, network: Network, type: GuestType): Promis
   return forkWorker(call, task, (work) => migrateRemotely(work, migration));
 }
 
-/** Returns the name of the node behind the remote endpoint. */
+/** Returns the name of the remote node that the client is connected to. */
 async function findTarget(client: RemoteClient): Promise<string> {
   const rows = statusSchema.parse(await client.call('GET', '/cluster/status'));
   const local = rows.find((row) => row.type === 'node' && row.local === 1);
@@ -96,7 +96,7 @@ async function openTunnel(call: ApiCall, network: Network, type: GuestType): Pro
   return { upid, socket, ticket: `PVETUNNEL:${cluster.randomHex(40)}` };
 }
 
-/** Reserves a VMID with an empty, locked configuration that does not yet identify the incoming guest. */
+/** Reserves a VMID for an incoming guest by creating an empty, locked configuration. */
 function reserve({ cluster, node }: ApiCall, vmid: number, type: GuestType): void {
   const other = cluster.guests.get(vmid);
   const kind = type === 'qemu' ? 'VM' : 'CT';

@@ -18,7 +18,7 @@ export interface NodeRow {
   readonly [metric: string]: unknown;
 }
 
-/** Handles `GET /cluster/resources`. The data is as of the last status broadcast. */
+/** Handles `GET /cluster/resources`. Metrics come from each node's most recent status broadcast. */
 export function listResources(call: ApiCall): ApiResult {
   const type = call.parameters.text('type');
   const wants = (kind: string): boolean => type === undefined || type === kind;
@@ -42,8 +42,8 @@ function listNodeResources(call: ApiCall): object[] {
 }
 
 /**
- * Lists node rows. Metrics require Sys.Audit. Capacity is reported until the node's statistics expire, and
- * usage only while the node is reachable.
+ * Lists each node's status and, if the caller has Sys.Audit, its metrics. An unreachable node has no usage
+ * metrics, but its capacity is still listed until its cached statistics expire.
  */
 export function listNodeRows({ cluster, identity, contacted }: ApiCall): NodeRow[] {
   return [...cluster.nodes.values()].map((node) => {
@@ -112,7 +112,7 @@ function listStorageRows(call: ApiCall): object[] {
   });
 }
 
-/** Builds the row of a storage on one node, as of the last status broadcast. */
+/** Builds the `/cluster/resources` entry for a storage on one node. */
 export function describeStorage(
   { cluster, contacted }: ApiCall,
   storage: Storage,
@@ -190,7 +190,7 @@ function serializeGuestRows(call: ApiCall, texts: Map<string, string>): string[]
     .map(({ guest }) => describeGuest(call, guest, texts));
 }
 
-/** Returns the cache of serialized rows, which is reset after each broadcast or change. */
+/** Returns the cache of serialized guest rows, clearing it first if it is out of date. */
 function getRowCache({ clock, guests, statistics }: Cluster): Map<string, string> {
   const stamp = `${guests.revision} ${statistics.generation} ${Math.floor(clock.now() / 10_000)}`;
   if (statistics.rows.stamp !== stamp) statistics.rows = { stamp, texts: new Map() };
@@ -208,7 +208,7 @@ function describeGuest(call: ApiCall, guest: Guest, texts: Map<string, string>):
   return found;
 }
 
-/** Builds a guest row. Node, lock, tags and pool are current; the rest is as of the last broadcast. */
+/** Builds a guest's `/cluster/resources` entry. The name, status and metrics may be up to 10 s old. */
 function composeGuestRow(call: ApiCall, guest: Guest, pool: string): object {
   const lock = guest.config.get('lock');
   const tags = guest.config.get('tags');
@@ -221,7 +221,7 @@ function composeGuestRow(call: ApiCall, guest: Guest, pool: string): object {
   };
 }
 
-/** Builds a pool member row, which omits lock, tags and pool. */
+/** Builds a guest's entry in a pool's member list. */
 export function describeMember({ cluster, contacted }: ApiCall, { vmid, type, node }: Guest): object {
   const location = { id: `${type}/${vmid}`, type, vmid, node };
   const statistics = findStatistics(cluster, { vmid, viewer: contacted });

@@ -143,7 +143,7 @@ const aclPathPattern = new RegExp(
     `|vms(?:/[1-9][0-9]{2,})?$|mapping(?:/${name}){0,2}$)`,
 );
 
-/** Validates an ACL path. Entries can be removed from any path but added only to known paths. */
+/** Normalises and validates an ACL path. Unknown paths are allowed only when removing an entry. */
 function readPath(path: string, isRemoval: boolean): string {
   const clean = normalisePath(path);
   if (clean === undefined || !(isRemoval || aclPathPattern.test(clean)))

@@ -47,7 +47,7 @@ const endpointSchema = z.object({
 export type Check = (string | number | Check)[];
 export type Property = z.output<typeof propertySchema>;
 export type Parameter = z.output<typeof parameterSchema>;
-/** The definition of one method and path in one Proxmox version. */
+/** The schema of an API endpoint in a specific Proxmox version. */
 export type Endpoint = z.output<typeof endpointSchema>;
 
 const file = new URL('../data/api-subset.json', import.meta.url);
@@ -58,7 +58,7 @@ const allEndpoints: readonly Endpoint[] = [
   ...z.array(endpointSchema).parse(supplement(schemaEndpoints)),
 ];
 
-/** Returns the endpoints of a version from the bundled schema and the supplement. */
+/** Returns the API endpoints that exist in the given Proxmox version. */
 function loadEndpoints(version: SchemaVersion): Endpoint[] {
   return allEndpoints
     .filter((endpoint) => endpoint.availability.includes(version))

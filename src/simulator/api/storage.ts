@@ -88,7 +88,7 @@ function hasContent(storage: Storage, contents: readonly string[]): boolean {
   return contents.some((content) => storage.content.includes(content));
 }
 
-/** Checks that the storage's node restriction, if any, includes all of the nodes. */
+/** Returns whether the storage is configured for all of the requested nodes. */
 function isFor({ nodes }: Storage, requested: readonly string[]): boolean {
   return nodes === undefined || requested.every((node) => nodes.includes(node));
 }

@@ -1,7 +1,4 @@
-/**
- * Defines endpoints that are missing from the bundled schema but needed by clients or recordings, such as VM
- * creation, users, tokens, roles, ACLs and directory indexes.
- */
+/** Defines the Proxmox endpoints that the bundled API schema omits, such as user management. */
 
 import { z } from 'zod';
 import { haStateSchema } from '../world/schema.ts';
@@ -25,7 +22,7 @@ function needs(path: string, privilege: string): object {
   return { check: ['perm', path, [privilege]] };
 }
 
-/** Returns the additional endpoints, some of which reuse parameters from the bundled schema. */
+/** Returns the definitions of the endpoints that are missing from the bundled API schema. */
 export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown[] {
   return [
     ...listUsers(),
@@ -271,7 +268,6 @@ const incoming = {
   check: ['and', ['perm', '/vms/{vmid}', ['VM.Allocate']], ['perm', '/', ['Sys.Incoming']]],
 };
 
-/** Defines the cross-cluster migration endpoints. */
 function listRemoteEndpoints(bundled: readonly SchemaEndpoint[]): object[] {
   const vmParameters =
     bundled.find(({ id }) => id === 'POST /nodes/{node}/qemu/{vmid}/remote_migrate')?.parameters ?? {};
@@ -297,7 +293,7 @@ function listRemoteEndpoints(bundled: readonly SchemaEndpoint[]): object[] {
 
 const versions = ['7.4', '8.4', '9.1', '9.2'];
 
-/** Defines an endpoint in the schema format. By default, every method except GET runs as root. */
+/** Builds an endpoint definition. By default, all endpoints except GET endpoints run as root. */
 function define(id: string, permissions: object, parameters: object = {}, flags: object = {}): object {
   const [method, path] = id.split(' ');
   const defaults = { runsAsRoot: method !== 'GET', proxiedToNodeParam: false, allowToken: true };

@@ -4,7 +4,7 @@ import { serverError, parameterError, permissionError } from '../errors.ts';
 import { ApiResult, Download } from '../http/envelope.ts';
 import type { ApiCall, Handlers } from './call.ts';
 
-/** The fields shared by task lists and the task status. */
+/** The task fields that appear in both task list and task status responses. */
 export interface TaskRow {
   readonly upid: string;
   readonly node: string;
@@ -17,7 +17,7 @@ export interface TaskRow {
   readonly tokenid?: string;
 }
 
-/** Builds a task row. If a token started the task, the user and token ID are separate fields. */
+/** Converts a task to its API representation, splitting the owner into `user` and `tokenid`. */
 export function describeTask(task: Task): TaskRow {
   const { node, pid, pstart, startTime, type, id, user } = task.parts;
   const token = parseTokenId(user);
@@ -96,7 +96,7 @@ function classify({ exitStatus }: Task): string {
   return /^WARNINGS: \d+$/.test(exitStatus) ? 'warning' : 'error';
 }
 
-/** Checks task ownership. A token owns only its tasks; a user also owns the tasks of their tokens. */
+/** Returns whether the task was started by the caller or by one of the caller's API tokens. */
 function isOwn(parts: UpidParts, identity: ApiCall['identity']): boolean {
   return isCaller(parts, identity) || getAccountUser(parts.user) === formatCaller(identity);
 }
@@ -162,7 +162,7 @@ function pageLog(log: readonly string[], start: number, limit: number): ApiResul
   return new ApiResult(lines, { total: log.length });
 }
 
-/** Returns the one-line log of an unknown task. Before Proxmox VE 9.0, the line is not in an array. */
+/** Builds the log response for an unknown task: one error line, in an array since Proxmox VE 9.0. */
 function describeNoLog({ cluster }: ApiCall): ApiResult {
   const line = { n: 1, t: 'unable to open file - No such file or directory' };
   return new ApiResult(cluster.behaviour.listsNoLog ? [line] : line, { total: 1 });

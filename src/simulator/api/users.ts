@@ -4,7 +4,7 @@ import { parameterError, serverError } from '../errors.ts';
 import type { WorldUser } from '../world/schema.ts';
 import type { ApiCall, Handlers } from './call.ts';
 
-/** Lists the built-in realms and the realms of all users. Additional realms are treated as OpenID. */
+/** Lists the built-in authentication realms and every other realm that has a user. */
 export function listRealms({ users }: AccessRegistry): string[] {
   return [...new Set(['pam', 'pve', ...[...users.keys()].map(getRealm)])];
 }
@@ -36,10 +36,7 @@ function describeUser(user: WorldUser): Record<string, unknown> {
   return { userid: user.id, ...describePerson(user), 'realm-type': describeRealmType(getRealm(user.id)) };
 }
 
-/**
- * Returns the user's profile fields. `email` precedes `comment` in user.cfg, so it is present, possibly
- * empty, whenever there is a comment.
- */
+/** Returns a user's profile. As in Proxmox, a user with a comment always has an `email` field. */
 function describePerson({ enabled, expire, firstname, lastname, email, comment }: WorldUser): object {
   return {
     enable: enabled ? 1 : 0,
@@ -89,10 +86,7 @@ function updateUser(call: ApiCall): null {
   return null;
 }
 
-/**
- * Deletes a user. For root, deleting an unknown user is not an error. If the root user is deleted, it is
- * recreated without its tokens.
- */
+/** Deletes a user if the user exists. `root@pam` is recreated immediately, without API tokens. */
 function deleteUser({ cluster, parameters }: ApiCall): null {
   const id = parameters.require('userid');
   const user = cluster.access.users.get(id);

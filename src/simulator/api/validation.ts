@@ -63,7 +63,7 @@ const unknownProperty =
   'property is not defined in schema and the schema does not allow additional properties';
 const missingProperty = 'property is missing and it is not optional';
 
-/** Returns this version's error message for a missing property that another property requires. */
+/** Returns the error message for a missing property that the property `name` depends on. */
 function describeRequirement(name: string, clarified: boolean): string {
   return clarified
     ? `missing property required by '${name}'`
@@ -197,7 +197,7 @@ function readParts(properties: Properties, text: string): ReadonlyMap<string, st
   return parts;
 }
 
-/** Normalises the boolean spellings that property strings allow. */
+/** Converts boolean words such as `yes` and `off` to `1` or `0`. */
 function readBoolean(text: string): string {
   if (/^(?:1|on|yes|true)$/i.test(text)) return '1';
   return /^(?:0|off|no|false)$/i.test(text) ? '0' : text;

@@ -23,7 +23,7 @@ const cluster = z.string().optional();
 const vmid = z.int();
 
 export const controlStepSchema = z.discriminatedUnion('do', [
-  /** Advances a manual clock by `ms`, or sleeps on a real clock. */
+  /** Lets `ms` milliseconds pass, by advancing the manual clock or by sleeping in real time. */
   z.object({ do: z.literal('pause'), ms: z.number().nonnegative() }),
   /** Waits until the task finishes. */
   z.object({ do: z.literal('wait-task'), cluster, upid: z.string() }),
@@ -46,7 +46,7 @@ export const controlStepSchema = z.discriminatedUnion('do', [
     vmid,
     config: z.record(z.string(), z.string().nullable()).default({}),
     running: z.boolean().optional(),
-    /** Seconds. */
+    /** The guest's uptime in seconds. */
     uptime: z.int().optional(),
     node: z.string().optional(),
     /** The requested HA state. Null removes the guest from HA. */
@@ -91,9 +91,9 @@ export const controlStepSchema = z.discriminatedUnion('do', [
   }),
   /** Records a finished task. */
   z.object({ do: z.literal('add-task'), cluster, task: taskSchema }),
-  /** Kills a worker with SIGKILL. The task ends with `unexpected status`, leaving its locks and volumes. */
+  /** Simulates SIGKILL: the task ends with `unexpected status` and does not clean up. */
   z.object({ do: z.literal('kill-worker'), cluster, upid: z.string() }),
-  /** Enables a fault and returns its ID as `fault`. */
+  /** Enables a fault. The response contains the fault ID in its `fault` field. */
   z.object({ do: z.literal('fault-on'), cluster, fault: faultSchema, id: z.string().optional() }),
   /** Disables faults by ID or kind, or all faults if neither is specified. */
   z.object({ do: z.literal('fault-off'), cluster, id: z.string().optional(), kind: z.string().optional() }),
@@ -117,7 +117,7 @@ export type ControlStep = z.output<typeof controlStepSchema>;
 /** A control step before defaults are applied. */
 export type ControlStepInput = z.input<typeof controlStepSchema>;
 
-/** The fault ID, UPID or token secret that a step created, if any. */
+/** The result of a control step: the fault ID, UPID or token secret that the step generated. */
 export interface ControlReport {
   readonly fault?: string;
   readonly upid?: string;

@@ -84,7 +84,7 @@ function setNode(cluster: Cluster, step: StepByAction<'set-node'>): void {
   node.bridges = step.bridges ?? node.bridges;
 }
 
-/** Waits for the promise, advancing the clock if it is manual. */
+/** Waits for the promise to settle. A manual clock is advanced during the wait. */
 async function advanceUntilSettled(clock: Clock, promise: Promise<void>): Promise<void> {
   await (clock instanceof ManualClock ? drive(clock, promise) : promise);
 }
@@ -104,7 +104,7 @@ function findTask(cluster: Cluster, upid: string) {
 
 type StepByAction<D extends ControlStep['do']> = Extract<ControlStep, { do: D }>;
 
-/** Executes a guest, disk or volume step. Returns undefined for other steps. */
+/** Executes a control step that modifies guests or volumes. Returns undefined for other steps. */
 function runGuestStep(cluster: Cluster, step: ControlStep): ControlReport | undefined {
   switch (step.do) {
     case 'write-data':
@@ -229,7 +229,7 @@ function findDisk(
   return { guest, volume };
 }
 
-/** Executes an access control, pool, storage or datacenter option step. Ignores other steps. */
+/** Executes a control step that modifies cluster-wide settings, such as users, pools or storages. */
 function runAccessStep(cluster: Cluster, step: ControlStep): ControlReport {
   if (step.do !== 'set-token') {
     applyAccessStep(cluster, step);
@@ -292,7 +292,7 @@ function enableFault(cluster: Cluster, { fault, id }: StepByAction<'fault-on'>):
   return name;
 }
 
-/** Kills the node's workers and guests. Other nodes report the last statistics until they expire. */
+/** Simulates a power failure by killing the node's tasks and stopping its guests. */
 function cutPower(cluster: Cluster, node: string): void {
   for (const task of cluster.tasks.running(node)) task.stop('kill');
   for (const guest of cluster.guests.list()) {

@@ -17,7 +17,7 @@ import { VolumeRegistry } from './volumes.ts';
 /** A node definition with its runtime state. */
 export interface Node extends WorldNode {
   readonly id: number;
-  /** Epoch milliseconds. */
+  /** The node's boot time in epoch milliseconds. */
   bootedAt: number;
   lastPid: number;
 }
@@ -33,7 +33,7 @@ export interface Pool {
   readonly storages: Set<string>;
 }
 
-/** Operation counters since the simulator started. */
+/** The number of operations of each type since the simulator started. */
 export interface Counts {
   clones: number;
   linkedClones: number;
@@ -41,7 +41,7 @@ export interface Counts {
   migrations: number;
   conversions: number;
   deletions: number;
-  /** Number of guests received from other clusters. `receivedBytes` also includes failed transfers. */
+  /** The number of guests successfully received from other clusters. */
   arrivals: number;
   receivedBytes: number;
 }
@@ -50,7 +50,7 @@ export interface ClusterOptions {
   readonly world: WorldCluster;
   readonly clock: Clock;
   readonly random: Random;
-  /** Broadcasts any statistics that are due. Called before guests change. */
+  /** A callback that brings the cached statistics up to date before a guest is modified. */
   readonly refresh: (cluster: Cluster) => void;
 }
 
@@ -86,7 +86,7 @@ export class Cluster {
     arrivals: 0,
     receivedBytes: 0,
   };
-  /** SHA-256 certificate fingerprints by node name. Empty until the simulator listens. */
+  /** SHA-256 certificate fingerprints by node name. Populated when the HTTPS servers start. */
   readonly fingerprints = new Map<string, string>();
   /** The cluster CA certificate in PEM format. */
   authority: string | undefined;
@@ -107,7 +107,6 @@ export class Cluster {
     this.guests = new GuestRegistry(() => refresh(this));
   }
 
-  /** Adds or replaces a storage definition. */
   setStorage(storage: WorldStorage): void {
     const shared = storage.shared || findKind(storage.type).alwaysShared;
     this.storages.set(storage.id, { ...storage, shared });
@@ -117,7 +116,7 @@ export class Cluster {
     return Math.floor(this.clock.now() / 1000);
   }
 
-  /** Returns the node, or throws the Proxmox error for an unknown node parameter. */
+  /** Returns the named node, or throws Proxmox's `no such cluster node` error. */
   requireNode(name: string): Node {
     const node = this.nodes.get(name);
     if (!node) throw serverError(`no such cluster node '${name}'`);
@@ -134,12 +133,12 @@ export class Cluster {
     return this.nodes.has(node) && !this.faults.find('node-off', (fault) => fault.node === node);
   }
 
-  /** Checks that the target node is up and that no network partition separates the two nodes. */
+  /** Returns whether the target node is up and no network partition separates the two nodes. */
   canReach(from: string, to: string): boolean {
     return this.isUp(to) && findPartition(this.faults, from, to) === undefined;
   }
 
-  /** Checks that the node can reach a majority of nodes and that no `no-quorum` fault is active. */
+  /** Returns whether the node can reach a majority of nodes and no `no-quorum` fault is active. */
   isQuorate(node: string): boolean {
     if (this.faults.find('no-quorum')) return false;
     const reached = [...this.nodes.keys()].filter((other) => this.canReach(node, other)).length;
@@ -150,10 +149,7 @@ export class Cluster {
     if (!this.isQuorate(node)) throw serverError('cluster not ready - no quorum?');
   }
 
-  /**
-   * Throws the error that Proxmox reports when it writes to /etc/pve without quorum. Used by operations that
-   * do not check quorum beforehand.
-   */
+  /** Throws Proxmox's `Permission denied` error for a write to /etc/pve if the node has no quorum. */
   requireWritable(node: string, path: string): void {
     if (this.isQuorate(node)) return;
     throw serverError(`unable to open file '/etc/pve/${path}.tmp.${this.nextPid('')}' - Permission denied`);

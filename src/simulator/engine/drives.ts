@@ -1,8 +1,8 @@
 /** A parsed drive option, such as `local:9000/base-9000-disk-0.qcow2,size=1G`. */
 export interface Drive {
-  /** `scsi0`, `rootfs`… */
+  /** The configuration key, such as `scsi0` or `rootfs`. */
   readonly key: string;
-  /** `none`, `cdrom`, a path, or `<storage>:<name>`. */
+  /** The drive's source: a volume ID (`<storage>:<name>`), a host path, `cdrom` or `none`. */
   readonly volume: string;
   readonly options: ReadonlyMap<string, string>;
 }
@@ -58,7 +58,7 @@ export function listDrives(config: ReadonlyMap<string, string>): Drive[] {
     .toSorted((left, right) => (left.key < right.key ? -1 : 1));
 }
 
-/** Bootable buses, in the order searched for the first disk and CD-ROM drive. */
+/** The bootable bus types, in the order that Proxmox searches them for a boot device. */
 const bootBusses = ['ide', 'scsi', 'virtio', 'sata'];
 
 /** Lists bootable drives by bus, then numerically (scsi2 before scsi10). */
@@ -72,7 +72,7 @@ export function listBootDrives(config: ReadonlyMap<string, string>): Drive[] {
   });
 }
 
-/** Lists drives and `unusedN` volumes. */
+/** Lists a guest's attached drives and its detached (`unusedN`) volumes. */
 export function listConfigVolumes(config: ReadonlyMap<string, string>): Drive[] {
   const unused = [...config]
     .filter(([key]) => unusedKey.test(key))
@@ -84,12 +84,12 @@ export function isDriveKey(key: string): boolean {
   return driveKey.test(key);
 }
 
-/** Checks for a CD-ROM drive. Cloud-init drives count as CD-ROM drives. */
+/** Returns whether the drive is a CD-ROM drive. Cloud-init drives count as CD-ROM drives. */
 export function isCdrom(drive: Drive): boolean {
   return drive.options.get('media') === 'cdrom';
 }
 
-/** Checks for a cloud-init drive, whose contents are regenerated rather than cloned. */
+/** Returns whether the drive is a cloud-init drive. */
 export function isCloudinit(drive: Drive): boolean {
   return isCdrom(drive) && /vm-\d+-cloudinit/.test(drive.volume);
 }
@@ -114,7 +114,7 @@ export function isEfiDisk(drive: Drive): boolean {
   return drive.key === 'efidisk0';
 }
 
-/** Checks for the TPM state disk, which is always raw and cannot be copied while the VM is running. */
+/** Returns whether the drive holds TPM state, which cannot be copied while the VM is running. */
 export function isTpmState(drive: Drive): boolean {
   return drive.key === 'tpmstate0';
 }

@@ -21,10 +21,7 @@ export interface Guest {
   ha: HaState | undefined;
 }
 
-/**
- * The guests of a cluster. Modify guests only through `change`, which first broadcasts any statistics that
- * are due.
- */
+/** The guests of a cluster. Modify guests only through this class, so that caches stay correct. */
 export class GuestRegistry {
   readonly #guests = new Map<number, Guest>();
   readonly #beforeChange: () => void;
@@ -34,7 +31,7 @@ export class GuestRegistry {
     this.#beforeChange = beforeChange;
   }
 
-  /** Incremented on every change. */
+  /** A counter that is incremented whenever a guest is added, modified or removed. */
   get revision(): number {
     return this.#revision;
   }

@@ -23,7 +23,7 @@ export function listServices(cluster: Cluster): Guest[] {
     .toSorted((left, right) => (describeService(left) < describeService(right) ? -1 : 1));
 }
 
-/** Checks whether the HA manager is in use. An unused manager reports no node status. */
+/** Returns whether the cluster has any HA resource or any node in maintenance mode. */
 export function isHaActive(cluster: Cluster): boolean {
   return (
     cluster.guests.list().some((guest) => guest.ha !== undefined) ||

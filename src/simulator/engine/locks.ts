@@ -25,7 +25,7 @@ export interface LockWait {
   readonly onGranted?: () => void;
 }
 
-/** Named shared or exclusive locks, granted in FIFO order. Models both file locks and cluster locks. */
+/** A set of named reader-writer locks, granted in FIFO order. */
 export class LockTable {
   readonly #clock: Clock;
   readonly #entries = new Map<string, Entry>();

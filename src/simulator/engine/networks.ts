@@ -1,6 +1,6 @@
 import type { Cluster } from './cluster.ts';
 
-/** The implicit zone of bridges that belong to no SDN zone. */
+/** The zone that Proxmox assigns to bridges that are not managed by SDN. */
 const localZone = 'localnetwork';
 
 /** Returns the bridge of a `netN` option, if any. */
@@ -8,7 +8,6 @@ export function readBridge(key: string, value: string): string | undefined {
   return /^net\d+$/.test(key) ? /(?:^|,)bridge=([^,]+)/.exec(value)?.[1] : undefined;
 }
 
-/** Returns the zone of a bridge or VNet. */
 export function findZone(cluster: Cluster, bridge: string): string {
   return cluster.world.vnets.find((vnet) => vnet.id === bridge)?.zone ?? localZone;
 }

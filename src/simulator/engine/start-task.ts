@@ -9,13 +9,13 @@ const forkTime = 30;
 export interface TaskRequest {
   readonly node: string;
   readonly type: string;
-  /** Usually a VMID. */
+  /** The ID of the object that the task operates on, usually a VMID. */
   readonly id: string;
   readonly identity: Identity;
   run(worker: Worker): Promise<void>;
 }
 
-/** Starts a worker task and applies any matching task faults. */
+/** Starts a worker task. Matching injected faults make the task fail or kill its worker. */
 export async function startTask(cluster: Cluster, request: TaskRequest): Promise<Task> {
   const { clock, faults } = cluster;
   await clock.sleep(forkTime);

@@ -1,6 +1,6 @@
 /** The statistics that a node last broadcast for a guest. */
 export interface GuestStatistics extends GuestMetrics {
-  /** Epoch milliseconds. */
+  /** The time of the broadcast in epoch milliseconds. */
   readonly at: number;
   readonly name: string;
   readonly template: 0 | 1;
@@ -8,19 +8,19 @@ export interface GuestStatistics extends GuestMetrics {
   readonly memhost?: number;
 }
 
-/** The last broadcast of each node. As in Proxmox, the data is up to 10 s old. */
+/** A cache of the statistics that nodes broadcast. As in Proxmox, the data is up to 10 s old. */
 export class Statistics {
   readonly guests = new Map<number, GuestStatistics>();
   /** The time of each node's last broadcast. */
   readonly nodes = new Map<string, number>();
-  /** The time of each node's last broadcast that reached all nodes. Frozen during a network partition. */
+  /** The time at which each node last sent a broadcast that every other node received. */
   readonly received = new Map<string, number>();
   /** Nodes that have reported at least one guest. Only these nodes report `memhost`. */
   readonly guestNodes = new Set<string>();
-  /** Incremented on every broadcast. */
+  /** A counter that is incremented on every statistics broadcast. */
   generation = 0;
   nextTick: number;
-  /** Cached JSON rows of /cluster/resources, valid until the stamp changes. */
+  /** The cached JSON rows of `/cluster/resources`. `stamp` identifies the cached state. */
   rows: { readonly stamp: string; readonly texts: Map<string, string> } = { stamp: '', texts: new Map() };
 
   constructor(now: number) {

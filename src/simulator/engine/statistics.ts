@@ -10,8 +10,8 @@ export const broadcastInterval = 10_000;
 const statisticsTtlMs = 300_000;
 
 /**
- * Performs the most recent scheduled broadcast if it has not happened yet. This runs before every read and
- * write, so it captures the state at the scheduled time without a background timer.
+ * Updates the cached statistics if a periodic broadcast is due. Calling this function before every read and
+ * write makes a background timer unnecessary.
  */
 export function refreshStatistics(cluster: Cluster): void {
   const { statistics, clock } = cluster;
@@ -26,7 +26,7 @@ export function refreshStatistics(cluster: Cluster): void {
   broadcast(cluster, tick, (node) => !isStale(node));
 }
 
-/** Records statistics as of `at` (epoch ms) for each running node accepted by `canBroadcast`. */
+/** Updates the statistics of the running nodes that `canBroadcast` selects. `at` is in epoch ms. */
 export function broadcast(
   cluster: Cluster,
   at: number,

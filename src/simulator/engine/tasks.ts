@@ -6,18 +6,17 @@ export interface Task {
   readonly upid: string;
   readonly parts: UpidParts;
   readonly log: string[];
-  /** Epoch milliseconds. */
+  /** The start time in epoch milliseconds. */
   readonly startedAt: number;
   endedAt?: number;
-  /** `OK`, `WARNINGS: n` or an error message. Undefined if the worker is running or was killed. */
+  /** The task's result: `OK`, `WARNINGS: n` or an error. Undefined for a running or killed task. */
   exitStatus?: string;
-  /** Signals the worker. SIGTERM lets it clean up; SIGKILL does not. */
+  /** Stops the worker, either gracefully (`term`) or without cleanup (`kill`). */
   stop(how: 'term' | 'kill'): void;
   /** Resolves when the task has ended. */
   readonly ended: Promise<void>;
 }
 
-/** The tasks of all nodes of one cluster. */
 export class TaskRegistry {
   readonly #tasks = new Map<string, Task>();
   /** Finished tasks in order of completion. */
@@ -30,7 +29,6 @@ export class TaskRegistry {
     this.#lastEvents.set(task.parts.node, undefined);
   }
 
-  /** Records that a task has finished. */
   archive(task: Task): void {
     this.#archive.push(task);
     this.#lastEvents.set(task.parts.node, task);
@@ -51,13 +49,13 @@ export class TaskRegistry {
     return this.#archive.filter((task) => node === undefined || task.parts.node === node).toReversed();
   }
 
-  /** Checks that no other task has started or finished on the node since this task finished. */
+  /** Returns whether this task's completion is the most recent task event on its node. */
   endedLast(task: Task): boolean {
     return this.#lastEvents.get(task.parts.node) === task;
   }
 }
 
-/** Creates a finished task from a world definition. */
+/** Creates a finished task from its entry in a world file. */
 export function restoreTask(task: WorldTask, parts: UpidParts): Task {
   const log = [...task.log];
   return {
@@ -78,7 +76,7 @@ function describeExit(exitStatus: string): string {
   return exitStatus.startsWith('WARNINGS: ') ? `TASK ${exitStatus}` : `TASK ERROR: ${exitStatus}`;
 }
 
-/** Checks for a successful exit status. Proxmox counts warnings as success. */
+/** Returns whether the exit status indicates success. Proxmox counts warnings as success. */
 export function isSuccess(exitStatus: string | undefined): boolean {
   return exitStatus === 'OK' || /^WARNINGS: \d+$/.test(exitStatus ?? '');
 }
@@ -95,7 +93,7 @@ export interface Worker {
   sleep(ms: number): Promise<void>;
 }
 
-/** Creates a worker without a log or abort signal, for code that runs within a request. */
+/** Creates a worker that discards its log and cannot be aborted, for use outside a task. */
 export function createSilentWorker(clock: Clock): Worker {
   const ignore = (): void => undefined;
   return { signal: undefined, log: ignore, amend: ignore, warn: ignore, sleep: (ms) => clock.sleep(ms) };
@@ -164,12 +162,12 @@ export interface UpidParts {
   readonly node: string;
   readonly pid: number;
   readonly pstart: number;
-  /** Epoch seconds. */
+  /** The task's start time in epoch seconds. */
   readonly startTime: number;
   readonly type: string;
-  /** Usually a VMID; may be empty. */
+  /** The ID of the object that the task operates on (usually a VMID), or an empty string. */
   readonly id: string;
-  /** `user@realm`, or `user@realm!token`. */
+  /** The task's owner, as `user@realm` or `user@realm!token`. */
   readonly user: string;
 }
 

@@ -1,11 +1,11 @@
 /** A disk or network link whose bandwidth is shared equally by concurrent transfers. */
 export interface Channel {
   readonly name: string;
-  /** Bytes per second. */
+  /** The channel's total bandwidth in bytes per second. */
   readonly bandwidth: number;
 }
 
-/** Tracks the active transfers on each channel to divide its bandwidth. */
+/** Divides the bandwidth of each disk or network link among its active transfers. */
 export class Transfers {
   readonly #users = new Map<string, number>();
 

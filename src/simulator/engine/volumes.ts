@@ -2,7 +2,7 @@ import { parseVolumeId } from './drives.ts';
 
 export interface Volume {
   readonly storage: string;
-  /** Undefined on a shared storage. */
+  /** The node that holds the volume, or undefined if the storage is shared. */
   readonly node: string | undefined;
   /** The part of the volume ID after the colon. */
   readonly name: string;
@@ -10,11 +10,11 @@ export interface Volume {
   readonly format: string;
   readonly content: string;
   size: number;
-  /** Bytes actually written. */
+  /** The number of bytes written to the volume. */
   data: number;
   /** The name of the base volume, if this is a linked clone. */
   readonly parent: string | undefined;
-  /** Epoch seconds. */
+  /** The creation time in epoch seconds. */
   readonly createdAt: number;
 }
 
@@ -32,13 +32,13 @@ export class VolumeRegistry {
     this.#storages.get(volume.storage)?.delete(describeKey(volume));
   }
 
-  /** Finds a volume that is local to the node or shared. */
+  /** Finds a volume by name on shared storage or on the node's local storage. */
   find(storage: string, name: string, node: string | undefined): Volume | undefined {
     const volumes = this.#storages.get(storage);
     return volumes?.get(describeKey({ name, node })) ?? volumes?.get(describeKey({ name, node: undefined }));
   }
 
-  /** Like `find`, for a `<storage>:<name>` ID. Returns undefined for `none`, `cdrom` and paths. */
+  /** Finds a volume by its `<storage>:<name>` ID. Returns undefined for `none`, `cdrom` and paths. */
   findById(volumeId: string, node: string): Volume | undefined {
     const id = parseVolumeId(volumeId);
     return id && this.find(id.storage, id.name, node);

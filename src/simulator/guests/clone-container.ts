@@ -21,7 +21,7 @@ export interface ContainerClone extends Omit<CloneRequest, 'name' | 'format'> {
   readonly hostname: string | undefined;
 }
 
-/** The state before the clone worker starts. Both containers exist and are locked. */
+/** A container clone that is ready to run. The source and the new container are both locked. */
 export interface StartedClone {
   readonly source: Guest;
   readonly copy: Guest;
@@ -29,8 +29,8 @@ export interface StartedClone {
 }
 
 /**
- * Validates the request in the same order as Proxmox, locks the source (`disk`) and creates the new container
- * with a `create` lock.
+ * Validates a clone request, locks the source container and creates an empty, locked target container. The
+ * checks run in the same order as in Proxmox.
  */
 export function beginContainerClone(cluster: Cluster, request: ContainerClone): StartedClone {
   const { node, newid, target, pool, snapname } = request;
@@ -84,7 +84,7 @@ function checkVolumes(
   }
 }
 
-/** Runs a `vzclone` task. */
+/** Clones a container's volumes and configuration (the `vzclone` task). */
 export async function cloneContainer(
   call: StorageCall,
   request: ContainerClone,
@@ -129,7 +129,7 @@ interface VolumeClone {
   readonly drive: Drive;
   readonly full: boolean;
   readonly request: ContainerClone;
-  /** Receives each new volume, so that it can be freed on failure. */
+  /** The volumes created so far, which are freed if the clone fails. */
   readonly created: Volume[];
 }
 

@@ -20,13 +20,13 @@ export interface CloneRequest {
   readonly snapname?: string | undefined;
   readonly storage?: string | undefined;
   readonly format?: string | undefined;
-  /** The target node, or undefined for the source node. */
+  /** The target node, or undefined to create the clone on the source node. */
   readonly target?: string | undefined;
   /** Bandwidth limit in KiB/s. */
   readonly bwlimit?: number | undefined;
 }
 
-/** A drive that needs a new volume, and the method used to create it. */
+/** A drive to clone and the cloning method to use. */
 export interface PlannedDrive {
   readonly drive: Drive;
   readonly method: 'full' | 'linked' | 'cloudinit';

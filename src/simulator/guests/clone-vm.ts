@@ -26,7 +26,7 @@ import { renewIdentity } from './identity.ts';
 /** Milliseconds that a failed clone waits before freeing the volumes it created. */
 const releaseTime = 1000;
 
-/** Runs a `qmclone` task. */
+/** Clones a VM's disks and configuration (the `qmclone` task). */
 export async function cloneVm(call: StorageCall, request: CloneRequest, wasRunning: boolean): Promise<void> {
   const { cluster, worker } = call;
   const mode = wasRunning ? 'exclusive' : 'shared';
@@ -102,7 +102,7 @@ async function build(
   cluster.guests.replaceConfig(stub, config);
 }
 
-/** Activates all source volumes before any of them is copied. */
+/** Throws if a source volume is missing or its storage is inactive. */
 function activateSources({ cluster, node }: StorageCall, { drives }: ClonePlan): void {
   for (const { drive } of drives.filter(({ method }) => method !== 'cloudinit')) {
     const id = parseVolumeId(drive.volume);
@@ -134,10 +134,10 @@ function finishClone({ cluster }: StorageCall, { request, plan, stub }: CloneCon
 
 export interface DriveClone extends PlannedDrive {
   readonly request: CloneRequest;
-  /** The mirror jobs, if the source VM is running. */
+  /** The QEMU drive mirror jobs, or undefined if the source VM does not need mirroring. */
   readonly mirrors: MirrorJobs | undefined;
   readonly isLast: boolean;
-  /** Receives each new volume as soon as it exists, so that it can be freed on failure. */
+  /** The volumes created so far, which are freed if the clone fails. */
   readonly created: Volume[];
 }
 
@@ -184,7 +184,7 @@ function requireVolume({ cluster, node }: StorageCall, drive: Drive): Volume {
   return volume;
 }
 
-/** Chooses the requested or source format, falling back to the storage default if it is unsupported. */
+/** Chooses a cloned disk's format. An unsupported format is replaced by the storage's default. */
 function chooseFormat({ cluster, worker }: StorageCall, source: Volume, request: CloneRequest): string {
   const storage = request.storage ?? source.storage;
   const { formats } = findKind(cluster.requireStorage(storage).type);

@@ -4,7 +4,7 @@ import type { Guest } from '../engine/guests.ts';
 import { splitList } from '../engine/property-string.ts';
 import { serverError } from '../errors.ts';
 
-/** A requested configuration update, with the digest that the caller expects. */
+/** A requested update to a guest's configuration. */
 export interface ConfigChange {
   readonly set: ReadonlyMap<string, string>;
   readonly remove: readonly string[];
@@ -53,7 +53,7 @@ export function describeChange(
   ];
 }
 
-/** Options that apply to a running VM immediately. Other changes are pending until it stops. */
+/** Matches the options that can be changed on a running VM without a restart. */
 const hotplugOptions =
   /^(?:description|hookscript|lock|migrate_\w+|name|onboot|protection|shares|startup|tags|vmstatestorage|cicustom|cipassword|citype|ciuser|ciupgrade|nameserver|searchdomain|sshkeys|ipconfig\d+|net\d+|unused\d+|usb\d+|tablet|cpuunits|cpulimit|hotplug)$/;
 

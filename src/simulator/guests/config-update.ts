@@ -26,7 +26,7 @@ import {
   type GuestAccess,
 } from './privileges.ts';
 
-/** Checks the privileges that depend only on which options change, not on their values. */
+/** Checks that the caller may modify the affected options. `checkValues` checks their values. */
 export function checkChangePrivileges(cluster: Cluster, guest: Guest, change: ConfigChange): void {
   const { identity } = change;
   if (isRootUser(identity)) return;
@@ -87,7 +87,7 @@ async function prepareValue(call: StorageCall, guest: Guest, { key, value }: Lin
   return value;
 }
 
-/** Runs the checks that depend on old and new option values. Called under the guest's file lock. */
+/** Checks that the caller may replace the old option values. Requires the guest's file lock. */
 export function checkValues(cluster: Cluster, guest: Guest, change: ConfigChange): void {
   if (guest.type === 'lxc') return checkContainerVolumes(guest, change);
   const access = { cluster, identity: change.identity, vmid: guest.vmid };
@@ -202,7 +202,7 @@ function formatOrder(keys: readonly string[]): string {
   return keys.length > 0 ? `order=${keys.join(';')}` : ' ';
 }
 
-/** Deduplicates tags, and sorts and lowercases them unless the `tag-style` option disables that. */
+/** Deduplicates, sorts and lowercases tags. `tag-style` can disable sorting and lowercasing. */
 export function normaliseTags(cluster: Cluster, text: string): string {
   const style = cluster.options.get('tag-style') ?? '';
   const keepsCase = style.includes('case-sensitive=1');

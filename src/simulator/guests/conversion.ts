@@ -16,7 +16,7 @@ export function checkConversion(guest: Guest, disk: string | undefined): void {
   if (guest.running) throw serverError(`you can't convert a VM to template if VM is running`);
 }
 
-/** Runs a `qmtemplate` task, which sets the template flag before it converts the disks. */
+/** Converts a VM to a template (the `qmtemplate` task). The template flag is set first. */
 export async function convertVm(call: StorageCall, guest: Guest, disk: string | undefined): Promise<void> {
   await withGuestLock(call, { type: 'qemu', vmid: guest.vmid }, async () => {
     checkConversion(guest, disk);

@@ -11,13 +11,13 @@ import { requireUnlocked, withGuestLock } from './guest-lock.ts';
 
 export interface DestroyOptions {
   readonly purge: boolean;
-  /** Also removes volumes with the guest's VMID that its configuration does not reference. */
+  /** Whether to also remove the guest's volumes that are not listed in its configuration. */
   readonly unreferenced: boolean;
-  /** Ignores the configuration lock. */
+  /** Whether to ignore the guest's configuration lock. */
   readonly skipLock?: boolean;
 }
 
-/** Validates a destroy request. The configuration lock is checked here only for containers. */
+/** Throws if the guest cannot be destroyed. A VM's lock is checked later, by the destroy task. */
 export function checkDestruction(guest: Guest, { purge }: Pick<DestroyOptions, 'purge'>): void {
   const kind = guest.type === 'qemu' ? 'VM' : 'CT';
   requireUnprotected(guest, `can't remove ${kind} ${guest.vmid}`);
@@ -31,7 +31,7 @@ export function checkDestruction(guest: Guest, { purge }: Pick<DestroyOptions, '
     throw serverError(`VM ${guest.vmid} is running - destroy failed`);
 }
 
-/** Runs a `qmdestroy` or `vzdestroy` task. */
+/** Deletes a guest and its volumes (the `qmdestroy` or `vzdestroy` task). */
 export async function destroyGuest(call: StorageCall, guest: Guest, options: DestroyOptions): Promise<void> {
   const { cluster, worker } = call;
   await withGuestLock(call, { type: guest.type, vmid: guest.vmid }, async () => {
@@ -75,7 +75,7 @@ function requireNoClones(call: StorageCall, volumes: readonly Volume[]): void {
   if (used) throw serverError(`base volume '${describeVolume(used)}' is still in use by linked cloned`);
 }
 
-/** Removes a volume. A failure is only logged for a VM, but fails the task for a container. */
+/** Deletes a guest's volume. Storage errors are logged for VMs and thrown for containers. */
 async function removeVolume(call: StorageCall, guest: Guest, volume: Volume): Promise<void> {
   if (guest.type === 'lxc' && isBaseInUse(call, volume)) {
     throw serverError(`base volume '${describeVolume(volume)}' is still in use by linked clones`);

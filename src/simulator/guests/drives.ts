@@ -36,8 +36,8 @@ import {
 const cloudinitSize = 4 * 1024 ** 2;
 
 /**
- * Attaches a drive and returns its option value. `<storage>:10` allocates a new volume (a base volume for a
- * template) and `<storage>:cloudinit` a cloud-init drive. Any other volume must already exist.
+ * Attaches a drive and returns its configuration value. `<storage>:<GiB>` allocates a new disk, and
+ * `<storage>:cloudinit` allocates a cloud-init drive. Any other volume must already exist.
  */
 export async function attachDrive(call: StorageCall, guest: Guest, drive: Drive): Promise<string> {
   const id = parseVolumeId(drive.volume);
@@ -139,7 +139,7 @@ export function checkDriveAccess(access: GuestAccess, options: ReadonlyMap<strin
   }
 }
 
-/** Checks for the `<storage>:<GiB>` syntax that requests a new disk. */
+/** Returns whether the volume ID uses the `<storage>:<GiB>` syntax that requests a new disk. */
 function isNewDisk({ name }: VolumeId): boolean {
   return /^\d+(?:\.\d+)?$/.test(name);
 }
@@ -187,7 +187,7 @@ export interface Resize {
   readonly digest: string | undefined;
 }
 
-/** Runs a `resize` task. Shrinking is rejected. */
+/** Enlarges a guest's disk. Throws if the requested size is smaller than the current size. */
 export async function resizeDisk(call: StorageCall, guest: Guest, resize: Resize): Promise<void> {
   const { cluster } = call;
   await withGuestLock(call, { type: guest.type, vmid: guest.vmid }, async () => {

@@ -11,7 +11,7 @@ export function readState(guest: Guest, snapshot: string | undefined): ReadonlyM
   return found ? new Map(Object.entries(found.config)) : guest.config;
 }
 
-/** Checks whether the storage supports a feature for the drive's format and state. */
+/** Returns whether the drive supports a storage feature, such as linked cloning or snapshots. */
 export function supportsFeature(
   cluster: Cluster,
   drive: Drive,

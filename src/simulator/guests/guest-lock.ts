@@ -4,7 +4,7 @@ import type { LockMode } from '../engine/locks.ts';
 import { serverError } from '../errors.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 
-/** Identifies a guest's file lock. `timeout` is in milliseconds. */
+/** Options for acquiring a guest's file lock. `timeout` is in milliseconds. */
 export interface GuestLock {
   readonly type: GuestType;
   readonly vmid: number;
@@ -73,10 +73,7 @@ export function requireGuest(
   );
 }
 
-/**
- * Returns the VM. If it does not exist, throws the error that Proxmox reports when checking whether a VM is
- * running.
- */
+/** Returns the VM on the node, or throws Proxmox's `unable to find configuration file` error. */
 export function requireVm(cluster: Cluster, { node, vmid }: { node: string; vmid: number }): Guest {
   const guest = cluster.guests.find(vmid, 'qemu', node);
   if (!guest) throw serverError(`unable to find configuration file for VM ${vmid} on node '${node}'`);

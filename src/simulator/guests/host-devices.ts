@@ -5,13 +5,13 @@ type MappingType = 'pci' | 'usb' | 'dir';
 
 /** A passed-through, mapped or emulated host device in a guest configuration. */
 export interface HostDevice {
-  /** `usb0`, `hostpci1`, `virtiofs0`… */
+  /** The configuration key, such as `usb0`, `hostpci1` or `virtiofs0`. */
   readonly key: string;
   readonly kind: 'usb' | 'hostpci' | 'virtiofs' | 'serial' | 'parallel';
   /** The host address, if any, such as `046d:c52b`, `0000:01:00` or `/dev/ttyS0`. */
   readonly host: string | undefined;
   readonly mapping: { readonly type: MappingType; readonly id: string } | undefined;
-  /** Whether QEMU emulates the device (`spice`, `socket`), which makes it available on every node. */
+  /** Whether the device is emulated by QEMU and therefore available on every node. */
   readonly isEmulated: boolean;
 }
 
@@ -61,11 +61,11 @@ export function hasMapping(
   );
 }
 
-/** The node-specific devices of a guest, as classified by the migration checks. */
+/** The devices of a guest that depend on host hardware and may prevent migration. */
 export interface LocalResources {
   /** All devices that Proxmox reports as local. */
   readonly local: readonly string[];
-  /** Local devices without a mapping, which block migration. */
+  /** The local devices that block migration because they have no resource mapping. */
   readonly blocking: readonly string[];
   readonly mapped: readonly { readonly key: string; readonly name: string }[];
 }

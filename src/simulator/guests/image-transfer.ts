@@ -5,7 +5,7 @@ import type { StorageCall } from '../storage/storage-lock.ts';
 import type { MigrationLog } from './migration-log.ts';
 import type { LocalVolume } from './migration-volumes.ts';
 
-/** Returns the interval between progress lines in milliseconds. It grows during the transfer. */
+/** Returns the milliseconds between progress messages. Longer transfers report less often. */
 function getProgressInterval(elapsed: number): number {
   if (elapsed < 60_000) return 3_000;
   return elapsed < 600_000 ? 10_000 : 30_000;
@@ -50,7 +50,7 @@ export async function sendImage(
   log.writeTotals(bytes, cluster.clock.now() - started, describeSent);
 }
 
-/** Returns the bytes to transfer: the whole image including zeroes, or only the written data on ZFS. */
+/** Returns the transfer size in bytes. ZFS sends only written data; others send the whole image. */
 export function measureStream(
   cluster: Cluster,
   { volume, from }: Pick<LocalVolume, 'volume' | 'from'>,
@@ -60,7 +60,7 @@ export function measureStream(
 }
 
 const clusterSize = 64 * 1024;
-/** A qcow2 table entry takes eight bytes and a refcount entry two. */
+/** The number of 8-byte table entries that fit in one qcow2 cluster. */
 const entriesOfTable = clusterSize / 8;
 const countsOfBlock = clusterSize / 2;
 

@@ -1,7 +1,7 @@
 import type { Worker } from '../engine/tasks.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 
-/** A task log that prefixes each line with a UTC timestamp, as migrations do. */
+/** A migration task log, in which each line starts with a UTC timestamp. */
 export class MigrationLog {
   readonly #call: StorageCall;
   readonly #started: number;

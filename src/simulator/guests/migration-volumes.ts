@@ -18,11 +18,11 @@ import type { MigrationLog } from './migration-log.ts';
 /** Maps source storages to target storages. */
 export interface StorageMap {
   readonly pairs: ReadonlyMap<string, string>;
-  /** The target for unlisted storages. `1` keeps the source storage ID. */
+  /** The target for storages that are not in `pairs`. The value `1` keeps the source storage ID. */
   readonly fallback: string | undefined;
 }
 
-/** Parses `1`, a single storage, or pairs such as `a:b,c:d` with an optional default. */
+/** Parses a storage mapping such as `a:b,c:d`. An entry without a colon sets the default target. */
 export function parseStorageMap(text: string | undefined): StorageMap {
   const pairs = new Map<string, string>();
   let fallback: string | undefined;
@@ -111,11 +111,11 @@ function isIso(drive: Drive): boolean {
 export interface Scan {
   readonly guest: Guest;
   readonly map: StorageMap;
-  /** Allows live migration with local disks. */
+  /** Whether a running VM with local disks may be migrated. */
   readonly withLocalDisks?: boolean | undefined;
 }
 
-/** `isRemote` marks a cross-cluster migration, which must also send shared volumes. */
+/** The guest whose volumes are scanned. If `isRemote` is true, shared volumes are included. */
 type ScanTarget = Pick<Scan, 'guest' | 'withLocalDisks'> & { readonly isRemote?: boolean };
 
 /** Logs and returns the guest's local volumes. Throws if any of them cannot be migrated. */
@@ -214,7 +214,7 @@ function isInSnapshot({ snapshots }: Guest, { volume }: Drive): boolean {
   );
 }
 
-/** Returns the base volume name of a linked clone, if the storage records it. */
+/** Returns the name of a linked clone's base volume, or undefined if no base is recorded. */
 function findBaseName(volume: Volume | undefined): string | undefined {
   return volume?.parent?.split('/').at(-1);
 }

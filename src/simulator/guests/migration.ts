@@ -16,10 +16,10 @@ import { MigrationLog } from './migration-log.ts';
 import { checkTargetStorages, scanVolumes, type LocalVolume, type StorageMap } from './migration-volumes.ts';
 import { setRunning } from './power.ts';
 
-/** Milliseconds spent on final cleanup. */
+/** The duration of a migration's cleanup phase in milliseconds. */
 const finishTime = 500;
 
-/** Runs a `qmigrate` or `vzmigrate` task, holding the guest's lock throughout. */
+/** Migrates a guest to another node while holding the guest's file lock. */
 export async function migrateGuest(call: StorageCall, migration: Migration): Promise<void> {
   const { vmid, type } = migration.guest;
   const path = `/var/lock/pve-manager/pve-migrate-${vmid}`;
@@ -129,7 +129,7 @@ function moveConfig(
   if (guest.running) setRunning(cluster, guest, true);
 }
 
-/** Cleans up after the configuration has moved. A failure here leaves the guest on the target. */
+/** Frees the source volumes and unlocks the guest. On failure, the guest stays on the target node. */
 async function finish(call: StorageCall, { migration, log, copies }: Phase): Promise<void> {
   const { cluster, worker } = call;
   const { guest } = migration;
@@ -153,9 +153,9 @@ export interface Migration {
   readonly guest: Guest;
   readonly target: string;
   readonly map: StorageMap;
-  /** Allows migrating a stopped guest that uses local devices. */
+  /** Whether a stopped guest that uses local devices may be migrated. */
   readonly force?: boolean | undefined;
-  /** Allows live migration with local disks. */
+  /** Whether a running VM with local disks may be migrated. */
   readonly withLocalDisks?: boolean | undefined;
 }
 

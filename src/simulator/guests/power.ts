@@ -14,7 +14,6 @@ const startTime = 300;
 /** Milliseconds that a guest OS needs to shut down. */
 const shutdownTime = 3_000;
 
-/** Runs a `qmstart` or `vzstart` task. */
 export async function startGuest(call: StorageCall, guest: Guest): Promise<void> {
   const isVm = guest.type === 'qemu';
   await withGuestLock(call, { type: guest.type, vmid: guest.vmid }, async () => {
@@ -32,7 +31,7 @@ export async function startGuest(call: StorageCall, guest: Guest): Promise<void>
   });
 }
 
-/** Runs a `qmstop` or `vzstop` task. Does nothing if the guest is already stopped. */
+/** Stops a guest without a graceful shutdown. Does nothing if the guest is already stopped. */
 export async function stopGuest(call: StorageCall, guest: Guest): Promise<void> {
   await withGuestLock(call, { type: guest.type, vmid: guest.vmid }, async () => {
     if (!guest.running) return;
@@ -42,10 +41,7 @@ export async function stopGuest(call: StorageCall, guest: Guest): Promise<void> 
   });
 }
 
-/**
- * Runs a shutdown task. A VM with empty disks has no operating system, so it ignores the request. `timeout`
- * is in seconds.
- */
+/** Shuts down a guest, waiting up to `timeout` seconds. A VM with empty disks never responds. */
 export async function shutDownGuest(
   call: StorageCall,
   guest: Guest,
@@ -78,7 +74,7 @@ function hasSystem(cluster: Cluster, guest: Guest): boolean {
     .some((volume) => volume !== undefined && volume.data > 0);
 }
 
-/** Checks that the node has every resource the guest needs, in the same order as Proxmox. */
+/** Throws if the node lacks a resource that the guest needs. The order of checks matches Proxmox. */
 function checkStart(call: StorageCall, guest: Guest): void {
   if (guest.type === 'lxc') return checkContainerStart(call, guest);
   checkSnippets(call, guest);
@@ -90,7 +86,7 @@ function checkStart(call: StorageCall, guest: Guest): void {
   connectNics(call, guest);
 }
 
-/** Checks the custom cloud-init snippets, which are read when the cloud-init drive is generated. */
+/** Throws if a custom cloud-init snippet that the guest uses is missing. */
 function checkSnippets(call: StorageCall, { config }: Guest): void {
   if (!listDrives(config).some(isCloudinit)) return;
   const files = parseProperties(config.get('cicustom') ?? '', '');
@@ -158,7 +154,7 @@ function listNicsWithoutBridge({ cluster, node }: StorageCall, { config }: Guest
   });
 }
 
-/** Throws if a virtio NIC's bridge is missing. Proxmox VE 9.0 and later read its MTU before starting QEMU. */
+/** Throws if the bridge of a virtio NIC is missing, as Proxmox VE 9 does before starting QEMU. */
 function requireReadableBridges(call: StorageCall, guest: Guest): void {
   const missing = listNicsWithoutBridge(call, guest).find(({ value }) => isVirtio(value));
   if (missing) throw serverError(`bridge '${missing.bridge}' does not exist`);

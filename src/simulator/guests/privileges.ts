@@ -17,7 +17,7 @@ export function requirePrivilege(
   if (!cluster.permissions.has(identity, path, privilege)) throw permissionError(`${path}, ${privilege}`);
 }
 
-/** The caller and guest of a privilege check. */
+/** The context for checking a caller's privileges on a guest. */
 export interface GuestAccess {
   readonly cluster: Cluster;
   readonly identity: Identity;
@@ -68,7 +68,7 @@ export function requireBridges(
   }
 }
 
-/** Checks for root@pam authenticated by ticket. Root-only options are denied even to root's tokens. */
+/** Returns whether the caller is `root@pam` itself, rather than one of its API tokens. */
 export function isRootUser(identity: Identity): boolean {
   return identity.user === 'root@pam' && identity.token === undefined;
 }
@@ -78,7 +78,7 @@ export function requireRootForOption(identity: Identity, option: string): void {
   if (!isRootUser(identity)) throw parameterError({ [option]: 'Only root may use this option.' });
 }
 
-/** Options whose required privilege depends on the value. They are checked when the change is applied. */
+/** Matches the options whose required privilege depends on the value being set. */
 const valueDependentOptions = /^(?:unused\d+|serial\d+|usb\d+|hostpci\d+|virtiofs\d+|tags|cdrom)$/;
 
 const vmOptionPrivileges: readonly (readonly [RegExp, readonly string[]])[] = [
@@ -101,7 +101,7 @@ const vmOptionPrivileges: readonly (readonly [RegExp, readonly string[]])[] = [
   ],
 ];
 
-/** Checks the privileges needed to change VM options. Unlisted options are root-only. */
+/** Checks that the caller may change the VM options. Options with no privilege rule require root. */
 export function checkVmOptions(access: GuestAccess, keys: readonly string[]): void {
   for (const key of keys) {
     if (isDriveKey(key) || valueDependentOptions.test(key)) continue;
@@ -168,8 +168,8 @@ export function checkSerialPrivileges(
 }
 
 /**
- * Checks the devices of a clone source. Since Proxmox VE 8.0, physical devices are root-only and mapped
- * devices require Mapping.Use.
+ * Checks that the caller may clone a VM's host devices. Since Proxmox VE 8.0, physical devices require root
+ * and mapped devices require Mapping.Use.
  */
 export function checkCopiedDevices(access: GuestAccess, config: ReadonlyMap<string, string>): void {
   if (isRootUser(access.identity) || !access.cluster.behaviour.sdn) return;

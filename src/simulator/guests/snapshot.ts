@@ -14,7 +14,6 @@ export interface SnapshotRequest {
   readonly description: string | undefined;
 }
 
-/** Runs a `qmsnapshot` or `vzsnapshot` task. */
 export async function takeSnapshot(call: StorageCall, guest: Guest, request: SnapshotRequest): Promise<void> {
   const { cluster, worker } = call;
   await withGuestLock(call, { type: guest.type, vmid: guest.vmid }, async () => {

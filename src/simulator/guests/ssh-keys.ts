@@ -10,9 +10,7 @@ export function checkSshKeys(text: string | undefined): void {
   if (!lines.every(isPublicKey)) throw serverError('SSH public key validation error');
 }
 
-/**
- * Validates `<type> <base64> [comment]`. The blob consists of length-prefixed fields, starting with the type.
- */
+/** Returns whether the line is a valid OpenSSH public key (`<type> <base64> [comment]`). */
 function isPublicKey(line: string): boolean {
   const [type = '', blob = ''] = line.split(/\s+/);
   const parts = readParts(Buffer.from(blob, 'base64'));

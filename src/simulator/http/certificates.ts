@@ -12,7 +12,7 @@ export interface Authority {
 export interface NodeCertificate {
   readonly certificate: string;
   readonly key: string;
-  /** SHA-256, as colon-separated hex. */
+  /** The certificate's SHA-256 fingerprint as colon-separated hex. */
   readonly fingerprint: string;
 }
 

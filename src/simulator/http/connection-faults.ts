@@ -10,7 +10,7 @@ interface Pattern {
   readonly node?: string | undefined;
 }
 
-/** Calls `serve` with the matching connection and HTTP faults applied. */
+/** Serves a request, applying any injected connection or HTTP faults that match the request. */
 export async function withConnectionFaults(
   cluster: Cluster,
   request: SimulatorRequest,

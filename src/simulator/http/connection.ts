@@ -52,7 +52,7 @@ interface Connection {
   readonly isSecure: boolean;
 }
 
-/** `keepAlive` sets the Connection header. `isLast` closes the connection regardless of that header. */
+/** A response to send. If `isLast` is true, the connection closes even if `keepAlive` is true. */
 interface RequestResult {
   readonly response: SimulatorResponse;
   readonly protocol: string;

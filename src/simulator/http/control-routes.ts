@@ -57,6 +57,6 @@ export interface SimulatorBackend {
   control(step: ControlStepInput): Promise<ControlReport>;
   /** Returns the current internal state. */
   state(): SimulatorState;
-  /** Exports the state as a world from which another simulator can resume. */
+  /** Exports the current state as a world definition that another simulator can load. */
   snapshot(): World;
 }

@@ -14,9 +14,9 @@ export function checkMethod(method: string): void {
 
 /** A parsed API URL, such as `/api2/json/nodes/pve1/qemu?full=1`. */
 export interface Address {
-  /** The response format in the path, such as `json`, if any. */
+  /** The response format named in the URL, such as `json` in `/api2/json`. */
   readonly format: string | undefined;
-  /** The decoded path segments after the format. */
+  /** The decoded path segments that follow `/api2/<format>`. */
   readonly segments: readonly string[];
   /** The path used in error messages. */
   readonly path: string;
@@ -126,7 +126,7 @@ function readJson(body: string, behaviour: Behaviour): Map<string, RawValue> {
   );
 }
 
-/** Approximates the error of Perl's JSON parser, including the character offset. */
+/** Creates the error that Proxmox returns for a malformed JSON request body. */
 function describeBrokenJson(body: string, { brokenJson }: Behaviour, cause: unknown): HttpError {
   const position = Number(/position (\d+)/.exec(cause instanceof Error ? cause.message : '')?.[1] ?? 0);
   const offset = Math.min(position, body.length);

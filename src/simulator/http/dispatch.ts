@@ -29,7 +29,7 @@ export interface Server {
   readonly handlers: Handlers;
 }
 
-/** Serves a request as the contacted node. Connection faults are applied by the caller. */
+/** Handles a request received by the node `contacted`. Does not apply connection faults. */
 export async function serveRequest(
   server: Server,
   request: SimulatorRequest,
@@ -174,7 +174,7 @@ async function requireReachable({ cluster, node, contacted }: Forwarding): Promi
   throw new HttpError(595, fault.reason);
 }
 
-/** Throws if pvedaemon is down. It executes all calls that run as root, even on the local node. */
+/** Throws HTTP 595 if pvedaemon, which executes privileged API calls, is down on the node. */
 function requireDaemon({ cluster, node }: Forwarding): void {
   const isDown = cluster.faults.find(
     'daemon-down',

@@ -5,7 +5,7 @@ import type { SimulatorResponse } from './message.ts';
 
 export type Format = 'json' | 'extjs';
 
-/** A handler result that includes `total` or pre-serialized JSON data. */
+/** A handler's response data, optionally with a total row count or pre-serialized JSON. */
 export class ApiResult {
   readonly data: unknown;
   readonly total: number | undefined;
@@ -36,7 +36,7 @@ export function wrapResult(result: unknown, format: Format, now: number): Simula
   });
 }
 
-/** Logs larger than this many bytes are compressed, regardless of Accept-Encoding. */
+/** The size in bytes above which a download is compressed, regardless of Accept-Encoding. */
 const compressedFrom = 1024;
 
 function wrapDownload({ text, type, fileName }: Download, now: number): SimulatorResponse {
@@ -87,7 +87,7 @@ interface Parts {
   readonly encoded?: Uint8Array | undefined;
   /** Entity headers, such as Content-Type. */
   readonly extra?: readonly (readonly [string, string])[];
-  /** Epoch milliseconds. */
+  /** The current time in epoch milliseconds. */
   readonly now: number;
 }
 
@@ -111,7 +111,6 @@ function compose({ status, reason, body, encoded, extra = [], now }: Parts): Sim
 /** A handler result that is sent as a file instead of JSON. */
 export class Download {
   readonly text: string;
-  /** The content type. */
   readonly type: string;
   readonly fileName: string;
 

@@ -8,7 +8,7 @@ import { idleTime, type Listener, serveConnection } from './connection.ts';
 import type { SimulatorBackend } from './control-routes.ts';
 
 export interface ListenOptions {
-  /** Default 127.0.0.1. */
+  /** The address to listen on. Defaults to 127.0.0.1. */
   readonly host?: string;
   /** The port of the first cluster. Further clusters use consecutive ports. 0 selects free ports. */
   readonly port?: number;
@@ -17,7 +17,7 @@ export interface ListenOptions {
 /** The address of a cluster or node listener. */
 export interface SimulatorAddress {
   readonly cluster: string;
-  /** Set if the listener belongs to a specific node. */
+  /** The node that the listener serves, or undefined for a cluster-wide listener. */
   readonly node: string | undefined;
   readonly url: string;
   readonly host: string;
@@ -102,7 +102,7 @@ export interface OpenServer {
 
 export interface ServerOptions {
   readonly host: string;
-  /** 0 selects a free port. */
+  /** The port to listen on, or 0 to select a free port. */
   readonly port: number;
   /** The node certificate followed by the CA certificate, in PEM format. */
   readonly cert: string;
@@ -135,7 +135,7 @@ async function openServer(listener: Listener, { host, port, cert, key }: ServerO
   return { port: getPort(server.address()), close };
 }
 
-/** A TLS handshake begins with this byte. */
+/** The first byte of a TLS handshake. */
 const handshake = 0x16;
 
 /** Distinguishes TLS from plain HTTP by peeking at the first byte. */

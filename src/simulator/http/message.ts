@@ -7,7 +7,7 @@ export interface SimulatorRequest {
   readonly method: string;
   /** Path and query exactly as sent: `/api2/json/cluster/resources?type=vm`. */
   readonly path: string;
-  /** Header names are lowercase. */
+  /** The request headers, keyed by lowercase name. */
   readonly headers?: Readonly<Record<string, string | undefined>>;
   readonly body?: string | undefined;
   /** Reads the body from the socket if it has not been received yet. */

@@ -8,7 +8,7 @@ export interface RequestHead {
   /** The protocol, such as `HTTP/1.1`, which the response echoes. */
   readonly protocol: string;
   readonly minorVersion: number;
-  /** Header names are lowercase. */
+  /** The request headers, keyed by lowercase name. */
   readonly headers: Readonly<Record<string, string | undefined>>;
 }
 

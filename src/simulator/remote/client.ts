@@ -9,7 +9,7 @@ import { type NodeEndpoint, findFingerprint, type Network, defaultPort } from '.
 export interface RemoteEndpoint {
   readonly host: string;
   readonly port: number;
-  /** Sent verbatim as the Authorization header. */
+  /** The API token, formatted as a complete Authorization header value. */
   readonly apitoken: string;
   readonly fingerprint: string | undefined;
 }
@@ -54,7 +54,7 @@ export class RemoteClient {
     this.#from = from;
   }
 
-  /** Connects and verifies the certificate by fingerprint, because no trusted CA has signed it. */
+  /** Connects to the remote node and verifies its certificate against the expected fingerprint. */
   async connect(): Promise<NodeEndpoint> {
     const { host, port, fingerprint } = this.endpoint;
     const remote = this.network.find(host, port);

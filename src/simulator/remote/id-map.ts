@@ -4,13 +4,13 @@ import { parameterError } from '../errors.ts';
 /** Maps storage or bridge IDs from the source cluster to the target cluster. */
 export interface IdMap {
   readonly pairs: ReadonlyMap<string, string>;
-  /** The target for unlisted IDs, if any. */
+  /** The default target ID for source IDs that are not in `pairs`. */
   readonly fallback: string | undefined;
-  /** Whether the mapping is `1`, which keeps all IDs. */
+  /** Whether every ID maps to itself. Proxmox writes this mapping as `1`. */
   readonly isIdentity: boolean;
 }
 
-/** Parses `a:b,c:d`, a single default ID, or `1`. Errors are attributed to `parameter`. */
+/** Parses an ID mapping such as `a:b,c:d`. `parameter` is the name used in validation errors. */
 export function parseIdMap(text: string, parameter: 'target-storage' | 'target-bridge'): IdMap {
   const pairs = new Map<string, string>();
   const entries = splitList(text);

@@ -38,11 +38,11 @@ export interface RemoteMigration {
   readonly bridges: IdMap;
   /** Whether to delete the source guest after the migration. If it is kept, it remains locked. */
   readonly deletes: boolean;
-  /** Bytes per second, or undefined if unlimited. */
+  /** The bandwidth limit in bytes per second, or undefined if unlimited. */
   readonly limit: number | undefined;
 }
 
-/** Runs a cross-cluster `qmigrate` or `vzmigrate` task. */
+/** Migrates a guest to another cluster while holding the guest's file lock. */
 export async function migrateRemotely(call: StorageCall, migration: RemoteMigration): Promise<void> {
   const { vmid, type } = migration.guest;
   const path = `/var/lock/pve-manager/pve-migrate-${vmid}`;
@@ -142,7 +142,7 @@ async function connectTunnel(
   return connection;
 }
 
-/** Closes a tunnel whose client never connected, after the accept timeout. */
+/** Waits for the accept timeout, then closes a tunnel that no client connected to. */
 async function abandon({ cluster }: StorageCall, tunnel: Tunnel | undefined): Promise<void> {
   await cluster.clock.sleep(acceptTimeout);
   tunnel?.disconnect();
@@ -154,7 +154,7 @@ function requireNoDevices(guest: Guest): void {
     throw serverError(`can't migrate VM which uses local devices: ${blocking.join(', ')}`);
 }
 
-/** Lists the mapped target storages, including those of ISO images. */
+/** Lists the target storages for the guest's disks and ISO images. */
 function listTargetStorages({ cluster, node }: StorageCall, { guest, storages }: RemoteMigration): string[] {
   const ids = listConfigVolumes(guest.config).flatMap(({ volume }) => parseVolumeId(volume)?.storage ?? []);
   return [...new Set(ids.map((id) => mapId(storages, requireUsable(cluster, id, node).id)))];
@@ -270,7 +270,7 @@ async function rollBack(connection: TunnelClient, log: MigrationLog): Promise<vo
 export interface TransferContext {
   readonly connection: TunnelClient;
   readonly log: MigrationLog;
-  /** The volumes whose transfer has started. Each source ID is replaced by the target ID on completion. */
+  /** The IDs of the volumes sent so far: the target ID if complete, otherwise the source ID. */
   readonly sent: string[];
 }
 

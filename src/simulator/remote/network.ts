@@ -10,7 +10,7 @@ export const defaultPort = 8006;
 /** The cluster and node that a network address resolves to. */
 export interface NodeEndpoint {
   readonly cluster: Cluster;
-  /** Undefined for a cluster-wide listener, which is served by the first running node. */
+  /** The node name, or undefined for a cluster-wide listener. */
   readonly node: string | undefined;
 }
 
@@ -28,12 +28,12 @@ export class Network {
     this.request = request;
   }
 
-  /** Registers listener addresses. */
+  /** Makes the listener addresses reachable from the other simulated clusters. */
   open(addresses: readonly SimulatorAddress[]): void {
     this.#listening = [...this.#listening, ...addresses];
   }
 
-  /** Resolves a listener address or the IP address that a node advertises. */
+  /** Resolves a host and port to a simulated cluster and node. */
   find(host: string, port: number): NodeEndpoint | undefined {
     const requested = host === 'localhost' ? '127.0.0.1' : host;
     const listener = this.#listening.find(

@@ -1,6 +1,6 @@
 import type { Worker } from '../engine/tasks.ts';
 
-/** Writes carriage-return progress output to a task log, as one long line or as one line per update. */
+/** Writes progress updates to a task log, separated by newlines or by carriage returns. */
 export class Progress {
   readonly #worker: Worker;
   readonly #isInLines: boolean;
@@ -19,7 +19,7 @@ export class Progress {
     else this.#worker.amend(`\r${text}`);
   }
 
-  /** Writes output that follows the progress updates without a preceding newline. */
+  /** Writes the final message after the last progress update. */
   end(text: string): void {
     if (this.#hasStarted && !this.#isInLines) this.#worker.amend(text);
     else this.#worker.log(text);

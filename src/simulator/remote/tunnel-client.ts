@@ -6,7 +6,7 @@ import type { StorageCall } from '../storage/storage-lock.ts';
 import type { Network } from './network.ts';
 import type { Tunnel, TunnelCommand } from './tunnel.ts';
 
-/** Response timeouts in milliseconds for commands that override the default. */
+/** Per-command response timeouts in milliseconds. Other commands use `defaultTimeout`. */
 const responseTimeouts: Readonly<Partial<Record<TunnelCommand, number>>> = {
   'disk-import': 600_000,
   config: 120_000,
@@ -105,7 +105,7 @@ export class TunnelClient {
     });
   }
 
-  /** Closes the connection. During a network outage, the target notices only after recovery. */
+  /** Closes the tunnel. If the network is down, the target is disconnected once the network recovers. */
   async close(): Promise<void> {
     const { clock } = this.#source.cluster;
     if (this.isCut) void this.#disconnectLater();

@@ -91,7 +91,7 @@ export class Tunnel {
   }
 }
 
-/** Formats an API error with its status (unless 500) and one line per invalid parameter. */
+/** Formats an API error as text, with one line per invalid parameter. Status 500 is omitted. */
 function describeError({ status, message, errors }: ApiError): string {
   const details = Object.entries(errors ?? {}).map(([key, text]) => `\n${key}: ${text.trimEnd()}`);
   return `${status === 500 ? '' : `${status} `}${message.trimEnd()}${details.join('')}`;

@@ -52,13 +52,13 @@ export async function sendVolume(
 }
 
 interface Imported {
-  /** Undefined if the import failed. */
+  /** The volume created on the target, or undefined if the import failed. */
   readonly copy: Volume | undefined;
   /** The output of the import process. */
   readonly lines: readonly string[];
 }
 
-/** Imports the stream on the target. A partial volume is freed unless the worker has died. */
+/** Imports a volume on the target. On a storage error, the incomplete volume is deleted. */
 async function receive(
   call: StorageCall,
   transfer: VolumeTransfer,
@@ -190,7 +190,7 @@ export interface VolumeTransfer {
   readonly from: Storage;
   /** The target storage ID. */
   readonly to: string;
-  /** Bytes per second, or undefined if unlimited. */
+  /** The bandwidth limit in bytes per second, or undefined if unlimited. */
   readonly limit: number | undefined;
 }
 

@@ -1,12 +1,12 @@
 import type { Cluster, Storage } from '../engine/cluster.ts';
 import { serverError } from '../errors.ts';
 
-/** Checks that the storage is enabled and configured for the node. */
+/** Returns whether the storage is enabled and configured for the node. */
 export function isUsable(storage: Storage, node: string): boolean {
   return !storage.disabled && (storage.nodes === undefined || storage.nodes.includes(node));
 }
 
-/** Checks that the storage is usable and online on the node. */
+/** Returns whether the storage is enabled, configured for the node and online. */
 export function isActive(cluster: Cluster, storage: Storage, node: string): boolean {
   return (
     isUsable(storage, node) &&
@@ -18,7 +18,7 @@ export function isActive(cluster: Cluster, storage: Storage, node: string): bool
   );
 }
 
-/** Returns the storage, or throws the same errors as Proxmox's `storage_check_enabled`. */
+/** Returns the storage, or throws if it is unknown, disabled or not configured for the node. */
 export function requireUsable(cluster: Cluster, id: string, node: string): Storage {
   const storage = cluster.requireStorage(id);
   if (storage.disabled) throw serverError(`storage '${id}' is disabled`);

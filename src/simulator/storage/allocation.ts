@@ -15,9 +15,9 @@ export interface VolumeSpec {
   readonly vmid: number;
   readonly size: number;
   readonly format: string;
-  /** Defaults to the next free `disk-<n>`. Allocation fails if an explicit suffix is already in use. */
+  /** The volume name suffix, which must not be in use. Defaults to the next free `disk-<n>`. */
   readonly suffix?: string;
-  /** The preferred name, used by migrations. Another name is chosen if it is already in use. */
+  /** The preferred volume name. If this name is taken, a new name is generated. */
   readonly name?: string;
 }
 
@@ -203,7 +203,7 @@ function describeDataset(storage: Storage, name: string): string {
   return `${storage.options['pool'] ?? storage.id}/${name}`;
 }
 
-/** Frees the volumes that a failed worker created. Ignores stop signals and only logs errors. */
+/** Frees the volumes of a failed task, even if the task was stopped. Errors are logged, not thrown. */
 export async function cleanUp(call: StorageCall, volumes: readonly Volume[]): Promise<void> {
   const { cluster, worker } = call;
   const cleaner = {

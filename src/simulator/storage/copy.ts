@@ -10,12 +10,12 @@ import type { StorageCall } from './storage-lock.ts';
 export interface ImageCopy {
   readonly source: Volume;
   readonly target: Volume;
-  /** Bytes per second, or undefined if unlimited. */
+  /** The bandwidth limit in bytes per second, or undefined if unlimited. */
   readonly limit: number | undefined;
   readonly snapshot?: string | undefined;
 }
 
-/** qemu-img copies 2 MiB chunks. The first eight chunks bypass the bandwidth limit. */
+/** The chunk size of qemu-img in bytes. The first `headStart` chunks bypass the bandwidth limit. */
 const chunkSize = 2 * 1024 ** 2;
 const headStart = 8;
 
@@ -168,7 +168,7 @@ function failCopy(worker: Worker, command: string, { at, reason }: { at: number;
 
 const treeCopySteps = 50;
 
-/** Simulates rsync, copying the written data at the storage bandwidth shared with concurrent copies. */
+/** Simulates copying a container volume with rsync. Concurrent copies share the storage bandwidth. */
 export async function copyTree(call: StorageCall, { source, target, limit }: ImageCopy): Promise<void> {
   const { cluster, worker, node } = call;
   const from = requireActive(cluster, source.storage, node);

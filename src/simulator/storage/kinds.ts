@@ -11,14 +11,15 @@ export interface StorageKind {
   readonly layout: 'file' | 'block';
   readonly formats: readonly string[];
   /**
-   * The form of a linked clone: an overlay file, a nested name, or a volume with no reference to its base.
+   * How linked clones are stored: as qcow2 files (`overlay`), under the base volume's name (`nested`), or
+   * with no reference to the base (`plain`). `none` means unsupported.
    */
   readonly links: 'overlay' | 'nested' | 'plain' | 'none';
   /** Whether the storage can detect that a base volume has linked clones. */
   readonly reportsClones: boolean;
   /** Whether the full size is allocated on creation. */
   readonly thick: boolean;
-  /** Volume sizes are rounded up to a multiple of this many bytes. */
+  /** The allocation unit in bytes. Volume sizes are rounded up to a multiple of this unit. */
   readonly granularity: number;
   readonly features: Features;
 }
@@ -53,7 +54,7 @@ const block = {
   granularity: mebi,
 } as const;
 
-/** LVM allocates space in 4 MiB extents. */
+/** The properties shared by the LVM storage types, which allocate space in 4 MiB extents. */
 const logicalVolumes = { ...block, granularity: 4 * mebi } as const;
 
 const kinds: Readonly<Record<StorageType, StorageKind>> = {

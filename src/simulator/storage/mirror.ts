@@ -43,10 +43,7 @@ export class MirrorJobs {
     this.#log(`all 'mirror' jobs are ready`);
   }
 
-  /**
-   * Finishes all jobs for a consistent copy. Set `again` if the last drive was not mirrored, to repeat the
-   * readiness message.
-   */
+  /** Completes all mirror jobs. If `again` is true, first repeats the "jobs are ready" log line. */
   finish({ again }: { readonly again: boolean }): void {
     if (this.#jobs.length === 0) return;
     if (again) this.#log(`all 'mirror' jobs are ready`);

@@ -5,11 +5,11 @@ import { serverError } from '../errors.ts';
 
 /** Lock timeout of a local storage, in milliseconds. */
 const fileLockWait = 10_000;
-/** Proxmox tries to acquire a cluster lock up to ten times, 1.1 s apart. */
+/** The delay in milliseconds between attempts to acquire a cluster lock, as in Proxmox. */
 const clusterLockPause = 1_100;
 const clusterLockTries = 10;
 
-/** The cluster, node and worker in which an operation runs. */
+/** The execution context of a simulated operation: its cluster, node and worker. */
 export interface StorageCall {
   readonly cluster: Cluster;
   readonly worker: Worker;

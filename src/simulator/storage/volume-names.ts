@@ -37,7 +37,7 @@ export function formatVolumeName(type: StorageType, spec: NewName): string {
   return spec.parent !== undefined && kind.links !== 'plain' ? `${spec.parent}/${own}` : own;
 }
 
-/** Translates a volume name to another storage type. Returns undefined if there is no equivalent. */
+/** Converts a volume name to another storage type's naming scheme, if an equivalent name exists. */
 export function translateVolumeName(
   { name, format }: { readonly name: string; readonly format: string },
   { from, to }: { readonly from: StorageType; readonly to: StorageType },

@@ -7,7 +7,7 @@ import { findKind, roundSize } from './kinds.ts';
 import { withStorageLock, type StorageCall } from './storage-lock.ts';
 import { formatBaseName, parseVolumeName } from './volume-names.ts';
 
-/** Resolves a volume ID such as `local:iso/debian.iso`, or throws the storage's activation error. */
+/** Returns the volume with the given ID. Throws if the volume is missing or its storage is inactive. */
 export function requireVolume({ cluster, node }: StorageCall, volid: string): Volume {
   const id = parseVolumeId(volid);
   if (!id) throw serverError(`unable to parse volume ID '${volid}'`);
@@ -61,7 +61,7 @@ export interface VolumeResize {
   readonly running: boolean;
 }
 
-/** Grows a volume and logs the storage tool output. Throws if it is a read-only base image. */
+/** Enlarges a volume. Throws if the volume is a read-only base image. */
 export function growVolume({ cluster, worker }: StorageCall, { volume, size, running }: VolumeResize): void {
   const storage = cluster.requireStorage(volume.storage);
   const before = volume.size;
@@ -80,7 +80,10 @@ export function growVolume({ cluster, worker }: StorageCall, { volume, size, run
     logExtents({ worker }, { storage, volume, before });
 }
 
-/** Returns the write error for an immutable base volume. Network file systems do not enforce immutability. */
+/**
+ * Returns the error message for writing to a read-only base volume, or undefined if the volume is writable.
+ * Base volumes on network file systems are writable.
+ */
 function explainReadOnly(storage: Storage, volume: Volume): string | undefined {
   if (parseVolumeName(storage.type, volume.name)?.isBase !== true) return undefined;
   if (storage.type === 'btrfs') return 'Read-only file system';

@@ -67,7 +67,7 @@ export function completeToken(token: WorldToken, random: Random): WorldToken & {
   return { ...token, secret };
 }
 
-/** Adds a guest whose shorthand fields have already been expanded. */
+/** Adds a guest to the cluster. The definition must already be expanded by `expandCluster`. */
 export function addGuest(cluster: Cluster, world: WorldGuest): void {
   const { vmid, type, node } = world;
   const guest = createGuest({ vmid, type, node }, Object.entries(world.config));

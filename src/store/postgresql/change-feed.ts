@@ -60,13 +60,13 @@ function parseCursor(cursor: string): { feed: string; snapshot: string; oldest: 
   return { feed, snapshot: `${oldest}:${next}:${open}`, oldest: Number(oldest) };
 }
 
-/** `position` is the ID of the writing transaction, which is compared with snapshots. */
+/** SQL that creates the change feed table. `position` holds the ID of the writing transaction. */
 const createFeedTableSql = `CREATE TABLE IF NOT EXISTS changed_rows (
     kind TEXT NOT NULL, row_key TEXT NOT NULL, cluster_id TEXT, position XID8 NOT NULL, PRIMARY KEY (kind, row_key)
   );
   CREATE INDEX IF NOT EXISTS changed_rows_position_idx ON changed_rows (position);`;
 
-/** Restoring a dump restarts transaction IDs, which invalidates all recorded positions. */
+/** SQL that clears the change feed after a dump is restored, because transaction IDs restart. */
 const clearRestoredFeedSql = `DELETE FROM changed_rows WHERE EXISTS (
     SELECT 1 FROM changed_rows WHERE position >= pg_snapshot_xmax(pg_current_snapshot())
     AND position <> pg_current_xact_id()
@@ -123,7 +123,7 @@ export async function dropChangeTracking(client: pg.Client): Promise<void> {
   await client.query('DROP TABLE IF EXISTS changed_rows');
 }
 
-/** Builds triggers that notify all servers, on commit, which tables were modified. */
+/** Builds triggers that send the name of each modified table to all servers on commit. */
 function buildNotifyTriggers(tables: readonly string[]): string[] {
   const notifyFunction = `CREATE OR REPLACE FUNCTION noted_tables() RETURNS trigger LANGUAGE plpgsql AS $$
     BEGIN PERFORM pg_notify('${notifyChannel}', '${writePrefix}' || coalesce(TG_ARGV[0], TG_TABLE_NAME)); RETURN NULL; END $$;`;

@@ -2,13 +2,13 @@ import { Socket } from 'node:net';
 import pg from 'pg';
 import { parseUnambiguousUrl } from '../../lib/url-redaction.ts';
 
-/** Limits, in milliseconds, how long a hung server can hold locks, including locks on leases. */
+/** Session timeouts in milliseconds, which stop a hung server from holding locks indefinitely. */
 const sessionTimeouts = { statement_timeout: 60_000, idle_in_transaction_session_timeout: 10_000 };
 
 /** Extra time to wait after PostgreSQL's own timeouts before a silent connection is considered dead. */
 const graceMs = 15_000;
 
-/** Checks for `?pgbouncer=true`, which declares a PgBouncer in transaction pooling mode. */
+/** Returns whether the URL has `pgbouncer=true`, which indicates PgBouncer in transaction mode. */
 export function usesPgBouncer(url: string): boolean {
   return parseUnambiguousUrl(url)?.searchParams.get('pgbouncer') === 'true';
 }

@@ -16,19 +16,19 @@ export const writePrefix = 'write/';
 export const notifyChannel = 'template_hub';
 
 const [heartbeatIntervalMs, reconnectDelayMs] = [250, 1_000];
-/** The listener is out of date if its last heartbeat is older than this. */
+/** The maximum age of the last heartbeat before the listener is considered out of date. */
 const staleMs = 700;
-/** The connection is considered dead after this long without traffic, including heartbeats. */
+/** The idle time after which the connection is considered dead. */
 const socketTimeoutMs = 2_000;
 /**
  * Time to wait for the test notification. Must be below the socket timeout, because the connection is idle
  * meanwhile.
  */
 const echoTimeoutMs = 1_500;
-/** A failed notification test is repeated after this delay, because the host may only have been busy. */
+/** The delay before a failed NOTIFY test is repeated. The failure may be due to temporary load. */
 const listenRetryMs = 60_000;
 
-/** Verifies that the connection is alive and still listening. */
+/** The query that verifies that the connection is alive and still listening. */
 export const heartbeatQuery = 'SELECT pg_listening_channels()';
 
 /** Payload of the test notification. It is not passed to listeners. */
@@ -42,7 +42,8 @@ export interface NotifyListener {
    */
   listen(listener: (payload: string) => void): () => void;
   /**
-   * Checks that notifications have arrived for all local writes, and for remote writes older than `staleMs`.
+   * Returns whether notifications have arrived for all of this process's writes, and for other processes'
+   * writes that are older than `staleMs`.
    */
   isUpToDate(): boolean;
   /** Marks the listener as out of date until the notification for a local write has arrived. */

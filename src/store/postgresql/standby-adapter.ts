@@ -4,12 +4,12 @@ import type { SqlDriverAdapter, SqlDriverAdapterFactory } from '@prisma/driver-a
 import { createPoolConfig } from './connection.ts';
 import { startStandbyMonitor, type StandbyMonitor, type StandbyMonitorOptions } from './standby-monitor.ts';
 
-/** The standby timeouts are short, to leave time for retrying the query on the primary. */
+/** Timeouts for the standby, kept short to leave time for retrying a query on the primary. */
 const [connectTimeoutMs, queryTimeoutMs] = [2_000, 4_000];
 
 export interface StandbyConnection {
   readonly monitor: StandbyMonitor;
-  /** Routes reads to the standby while it is up to date. */
+  /** A Prisma adapter that routes reads to the standby whenever the standby is up to date. */
   readonly adapter: SqlDriverAdapterFactory;
 }
 
@@ -29,10 +29,7 @@ export function openStandby(options: StandbyMonitorOptions): StandbyConnection {
   return { monitor, adapter: { provider: primary.provider, adapterName: primary.adapterName, connect } };
 }
 
-/**
- * Creates a Prisma adapter that reads from the standby while it is up to date. Writes, failed reads and all
- * other reads go to the primary.
- */
+/** Creates an adapter that reads from an up-to-date standby and otherwise uses the primary. */
 function createRoutingAdapter(
   primary: SqlDriverAdapter,
   standby: StandbyPool,
@@ -58,8 +55,8 @@ function createRoutingAdapter(
 }
 
 /**
- * A connection pool for one standby instance. It is replaced when the instance changes, because the old
- * instance's lag is no longer monitored.
+ * A connection pool for the monitored standby. The pool reconnects when the standby restarts or is replaced,
+ * so that no query reaches a server whose lag is unknown.
  */
 class StandbyPool {
   readonly #factory: SqlDriverAdapterFactory;

@@ -9,18 +9,18 @@ import type { NotifyListener } from './listener.ts';
 
 const [heartbeatIntervalMs, reconnectDelayMs] = [250, 1_000];
 const maxPollDelayMs = 100;
-/** The standby is not used if its last successful check is older than this. */
+/** The maximum age of the last successful standby check before reads fall back to the primary. */
 const staleMs = 700;
-/** A standby that lags for longer than this is reported as unhealthy. */
+/** The replication lag above which the standby is reported as unhealthy. */
 const maxLagMs = 5_000;
 
 /** Tracks the availability and replication lag of a standby. */
 export interface StandbyMonitor {
   /** Returns the standby's instance ID if it has replayed every write known to this process. */
   getUpToDateInstance(): string | undefined;
-  /** Returns false while the standby is unusable. Brief lag counts as healthy. */
+  /** Returns whether the standby is usable. A brief replication lag is tolerated. */
   isHealthy(): boolean;
-  /** Rejects a connection unless it goes to the monitored standby. The lag of other servers is unknown. */
+  /** Throws unless the client is connected to the monitored standby. */
   verifyConnection(client: pg.ClientBase): Promise<void>;
   close(): Promise<void>;
 }
@@ -132,7 +132,7 @@ const standbyStatusSchema = z.tuple([
 /** Selects an ID that is unique to a database and is the same on all of its standbys. */
 const databaseIdSql = `(SELECT system_identifier FROM pg_control_system())::text || '/' ||
   (SELECT oid FROM pg_database WHERE datname = current_database())::text AS database`;
-/** The start time identifies a server instance. It changes after a crash, which may rewind a standby. */
+/** SQL for the server's start time, used to detect restarts. A crash can rewind a standby. */
 const startTimeSql = `extract(epoch FROM pg_postmaster_start_time())::text AS started`;
 
 /**

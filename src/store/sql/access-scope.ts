@@ -8,15 +8,15 @@ export interface AccessScope {
   readonly hub: boolean;
 }
 
-/** The accessible rows of a table: all, none, or those with one of `values` in the Prisma field `column`. */
+/** The rows of a table that a caller may read: all, none, or those whose `column` is in `values`. */
 export type TableScope = 'all' | 'none' | { readonly column: string; readonly values: readonly string[] };
 
-/** A webhook's `clusterId` is an event filter and does not indicate ownership. */
+/** The model that is a global resource despite having a `clusterId`, which only filters events. */
 const hubOwnedModel = 'Webhook';
 
 /**
- * Models for families, which span clusters. Code that reads these models must omit an entry if the caller
- * cannot see any of its templates.
+ * The template family models, which are not filtered by cluster. Code that reads a family must hide it from
+ * callers who cannot access any of the family's templates.
  */
 const crossClusterModels: ReadonlySet<string> = new Set([
   'Family',

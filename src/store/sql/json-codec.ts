@@ -64,13 +64,11 @@ export function decodeTimestamp(value: string | number | boolean): Date {
 
 const timeZonePattern = /(?:[zZ]|[+-]\d\d:?\d\d)$|^\d{4}-\d\d-\d\d$/;
 
-/** @throws {TypeError} if the value is not an array. */
 export function asList(value: unknown): readonly unknown[] {
   if (Array.isArray(value)) return value;
   throw new TypeError('Expected an array');
 }
 
-/** @throws {TypeError} if the value is not an object. */
 export function asRecord(value: unknown): Readonly<Record<string, unknown>> {
   if (isRecord(value)) return value;
   throw new TypeError('Expected an object');

@@ -25,7 +25,7 @@ export class RowRef {
     this.alias = alias;
   }
 
-  /** Creates another table reference for the same statement, with a derived alias. */
+  /** Creates a reference to another table in the same statement. Its alias extends this alias. */
   sibling(model: string): RowRef {
     return new RowRef(this.target, model, `${this.alias}${model.charAt(0).toLowerCase()}`);
   }
@@ -37,7 +37,7 @@ export class RowRef {
     return { other, condition: sql`${other.column(to)} = ${this.column(from)}` };
   }
 
-  /** @throws {TypeError} if the relation does not exist. */
+  /** Returns a relation's metadata. Throws a `TypeError` if the relation does not exist. */
   describeRelation(name: string): Relation {
     const relation = this.table.relations.get(name);
     if (relation) return relation;
@@ -61,14 +61,14 @@ export class RowRef {
     return sql`(CASE WHEN ${cluster} IS NULL OR ${isOneOf(cluster, clusters)} THEN ${this.column(name)} END)`;
   }
 
-  /** @throws {TypeError} if the column does not exist. */
+  /** Returns a column's metadata. Throws a `TypeError` if the column does not exist. */
   describe(name: string): Column {
     const column = this.table.columns.get(name);
     if (column) return column;
     throw new TypeError(`${this.table.model} has no column ${name}`);
   }
 
-  /** The FROM item, restricted to the caller's access scope. */
+  /** The table expression for a FROM clause, limited to the rows that the caller may access. */
   get from(): Sql {
     const { name } = this.table;
     const scope = this.target.scope ? getTableScope(this.table, this.target.scope) : 'all';

@@ -4,9 +4,9 @@ import { tableNames } from '../../../prisma/generated/table-names.ts';
 import { nonProgressKey, parseVersionKey } from '../revision.ts';
 
 export interface Column {
-  /** Name in the database. */
+  /** The SQL column name. */
   readonly name: string;
-  /** Prisma's type: `Int`, `String`, … or the name of an enum. */
+  /** The Prisma type name, such as `Int`, `String` or the name of an enum. */
   readonly type: string;
   readonly isEnum: boolean;
   readonly nullable: boolean;
@@ -25,7 +25,7 @@ export interface Relation {
 /** Table metadata, with columns and relations keyed by Prisma field name. */
 export interface Table {
   readonly model: string;
-  /** Name in the database. */
+  /** The SQL table name. */
   readonly name: string;
   readonly columns: ReadonlyMap<string, Column>;
   readonly relations: ReadonlyMap<string, Relation>;
@@ -46,7 +46,7 @@ const fieldSchema = z.object({
 type Field = z.output<typeof fieldSchema>;
 type Fields = ReadonlyMap<string, readonly Field[]>;
 
-/** The Pothos data model describes the fields, but not their names in the database. */
+/** The schema of the Pothos data model, which lists each model's fields without their SQL names. */
 const modelsSchema = z.record(z.string(), z.object({ fields: z.array(fieldSchema) }));
 
 /** Builds the table map from the generated data model. */

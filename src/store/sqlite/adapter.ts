@@ -37,8 +37,8 @@ const lockTimeoutMs = 20_000;
 const maxRetryDelayMs = 50;
 
 /**
- * Prisma starts deferred transactions, which fail if another process commits between their first read and first write.
- * This empty write takes the write lock at the start.
+ * A no-op write that acquires the write lock when a transaction starts. Without it, Prisma's deferred
+ * transactions fail if another process commits between their first read and write.
  */
 const takeWriteLock = { sql: 'UPDATE leases SET fence = fence WHERE 0', args: [], argTypes: [] };
 const rollBack = { sql: 'ROLLBACK', args: [], argTypes: [] };
@@ -202,12 +202,12 @@ interface CachedStatement {
   readonly columnNames: string[];
 }
 
-/** Each prepared statement takes tens of kilobytes outside the heap. */
+/** The capacity of the statement cache. Each statement uses tens of kilobytes of native memory. */
 const maxCachedStatements = 100;
-/** Statements above this length are not cached: they list thousands of values and rarely repeat. */
+/** The maximum length of a cached statement. Longer statements rarely repeat. */
 const maxCachedLength = 50_000;
 
-/** Opens the connection and executes the SQL in `setup` on it. */
+/** Opens a read-only connection with a statement cache, and runs the `setup` SQL. */
 function openPlannerConnection(file: string, setup: string): PlannerConnection {
   const connection = new Database(file, { readonly: true, timeout: 0 }).exec(setup);
   const cache = new LRUCache<string, CachedStatement>({ max: maxCachedStatements });

@@ -64,13 +64,13 @@ export interface RestoreOptions {
   readonly file: string;
   /** Path of the SQLite database to replace. */
   readonly database: string;
-  /** Epoch milliseconds. */
+  /** The current time in epoch milliseconds. */
   readonly now: number;
 }
 
 export interface RestoreResult extends BackupContents {
   readonly bytes: number;
-  /** New path of the previous database, if one existed. */
+  /** The path that the replaced database was moved to, if a database existed. */
   readonly kept?: string;
 }
 
@@ -191,7 +191,7 @@ function readContents(file: string, from: string, migrations: readonly Migration
   }));
 }
 
-/** @throws {DatabaseError} `DATABASE_UNRECOGNIZED` if the file is not a Template Hub database of any version. */
+/** Throws `DATABASE_UNRECOGNIZED` if the file is not a Template Hub database. */
 function assertHubDatabase(file: string, from: string): void {
   withHubDatabase(file, from, () => undefined);
 }

@@ -42,7 +42,7 @@ function parseCursor(cursor: string): { feed: string; position: number } | undef
 const columnNamesSchema = z.array(z.string());
 const triggerRowsSchema = z.array(z.tuple([z.string(), z.string()]));
 
-/** SQLite has a single writer, so positions follow commit order. The `Feed` row holds the feed ID. */
+/** SQL that creates the change feed table and its ID row. `position` increases in commit order. */
 const createFeedTableSql = `CREATE TABLE IF NOT EXISTS changed_rows (
     kind TEXT NOT NULL, row_key TEXT NOT NULL, cluster_id TEXT, position INTEGER NOT NULL, PRIMARY KEY (kind, row_key)
   ) WITHOUT ROWID;
@@ -87,7 +87,7 @@ function readTriggers(database: Database.Database): Map<string, string> {
   return new Map(triggerRowsSchema.parse(found));
 }
 
-/** Builds triggers that separately count writes other than progress updates. */
+/** Builds triggers that count a table's writes, excluding progress updates. */
 function buildNonProgressTriggers({ table, condition }: TriggerCondition): [string, string][] {
   if (condition === undefined) return [];
   return ['INSERT', 'UPDATE', 'DELETE'].map((verb) => {
@@ -100,7 +100,7 @@ function buildNonProgressTriggers({ table, condition }: TriggerCondition): [stri
   });
 }
 
-/** Returns `[name, sql]` pairs whose SQL matches the text that SQLite stores. */
+/** Builds a table's change feed triggers as `[name, sql]` pairs, exactly as SQLite stores them. */
 function buildFeedTriggers(write: FeedTrigger, columns: readonly string[]): [string, string][] {
   if (columns.length === 0) return [];
   const condition = buildUpdateCondition(write, columns);

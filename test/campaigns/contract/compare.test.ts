@@ -37,7 +37,7 @@ describe('compareResponses', () => {
     ['an extra key', { body: { ...Object(baseResponse.body), errors: {} } }, 'extra'],
     ['a different type', { body: { data: {}, message: 'VM 101 is running - destroy failed\n' } }, 'type'],
     ['plain text instead of JSON', { body: 'gone', json: false }, 'body'],
-  ])('reports %s', (_, changed, kind) => {
+  ])('reports a difference if the replayed response has %s', (_, changed, kind) => {
     expect(kindsOf(changed)).toEqual([kind]);
   });
 
@@ -63,7 +63,7 @@ describe('compareBodies', () => {
     expect(difference).toMatchObject({ kind: 'missing', where: 'data[]' });
   });
 
-  it('names the element that differs', () => {
+  it('reports the path of the array element that differs', () => {
     const [difference] = compareBodies(
       { data: [{ vmid: 101, name: 'a' }] },
       { data: [{ vmid: 101, name: 1 }] },
@@ -71,7 +71,7 @@ describe('compareBodies', () => {
     expect(difference).toMatchObject({ kind: 'type', where: 'data[vmid=101].name' });
   });
 
-  it('pairs the tasks that unrecorded steps started by their type, ID and user', () => {
+  it('pairs tasks by type, ID and user if their UPIDs differ', () => {
     const task = (upid: string, type: string) => ({ upid, type, id: '9000', user: 'root@pam', status: 'OK' });
     const recorded = [task('UPID:a', 'qmclone'), task('UPID:b', 'qmdestroy')];
     const replayed = [task('UPID:c', 'qmdestroy'), task('UPID:d', 'qmclone')];
@@ -136,7 +136,7 @@ describe('compareBodies', () => {
 });
 
 describe('formatDifference', () => {
-  it('prints both sides as a diff', () => {
+  it('prints the recorded and replayed values as a diff', () => {
     const lines = formatDifference({
       kind: 'text',
       where: 'data.exitstatus',

@@ -44,7 +44,7 @@ const log = { request: `GET /nodes/pve1/tasks/${encodeURIComponent(upid)}/log` }
 const config = (vmid: number) => ({ request: `GET /nodes/pve1/qemu/${vmid}/config` });
 
 describe('markConsequences', () => {
-  it('does not mark the first difference or unrelated differences', () => {
+  it('does not mark the first difference or an unrelated difference as a consequence', () => {
     expect(
       follow({ ...clone, where: ['reason'] }, { ...config(102), where: ['data.name'] }, { ...config(101) }),
     ).toEqual([undefined, undefined, undefined]);

@@ -42,7 +42,7 @@ describe.each(Object.keys(ALLOWED_DIFFERENCES))('simulator contract with Proxmox
     );
   });
 
-  it('skips only unsupported endpoints', () => {
+  it('the replay skips only unsupported endpoints', () => {
     const outside = results.filter((result) => result.outcome === 'outside');
     const paths = outside.map(({ exchange }) =>
       exchange.request.path.replace(/^.*\/(qemu|tasks)\/[^/]+\//, ''),
@@ -50,7 +50,7 @@ describe.each(Object.keys(ALLOWED_DIFFERENCES))('simulator contract with Proxmox
     expect(new Set(paths).difference(new Set(OUTSIDE))).toEqual(new Set());
   });
 
-  it('runs every setup step without warnings', () => {
+  it('every setup step runs without warnings', () => {
     expect(warnings).toEqual([]);
   });
 });
@@ -66,7 +66,7 @@ const OUTSIDE = [
   'log',
 ];
 
-describe('replay of a modified recording', () => {
+describe('replaySeries', () => {
   const at = { login: 0, badEnum: 49, definitions: 41, missing: 51 };
   let series: Series;
 
@@ -111,17 +111,20 @@ describe('replay of a modified recording', () => {
       'text',
     ],
     ['a removed list entry', at.definitions, () => ({ body: { data: [] } }), 'extra'],
-  ])('reports %s', async (_, index, change, kind) => {
-    const exchanges = series.exchanges.map((exchange) =>
-      exchange.index === index
-        ? { ...exchange, response: { ...exchange.response, ...change(exchange.response) } }
-        : exchange,
-    );
-    const plan = planSeries({ ...series, exchanges }, new SetupCatalog(await readOwnSetups()));
-    const results = await replaySeries({ ...plan, warn: () => undefined });
-    expect(results[index]?.outcome).toBe('different');
-    expect(results[index]?.differences.map((difference) => difference.kind)).toContain(kind);
-  });
+  ])(
+    'reports a difference if the recorded response is modified to have %s',
+    async (_, index, change, kind) => {
+      const exchanges = series.exchanges.map((exchange) =>
+        exchange.index === index
+          ? { ...exchange, response: { ...exchange.response, ...change(exchange.response) } }
+          : exchange,
+      );
+      const plan = planSeries({ ...series, exchanges }, new SetupCatalog(await readOwnSetups()));
+      const results = await replaySeries({ ...plan, warn: () => undefined });
+      expect(results[index]?.outcome).toBe('different');
+      expect(results[index]?.differences.map((difference) => difference.kind)).toContain(kind);
+    },
+  );
 });
 
 function changeData(body: Json, change: (data: { [key: string]: Json }) => { [key: string]: Json }): Json {

@@ -18,7 +18,7 @@ describe('maskText', () => {
     ['Permission check failed (/vms/9000, VM.Clone)\n', 'Permission check failed (/vms/<n>, VM.Clone)'],
     ["Method 'GET /nosuch' not implemented", "Method 'GET /nosuch' not implemented"],
     ['UPID:pve1:00000146:00037FD3:6B035940:qmcreate:9000:root@pam:', 'UPID:<id>:qmcreate:<n>:root@pam:'],
-  ])('masks %j', (text, masked) => {
+  ])('replaces only the variable parts of %j with placeholders', (text, masked) => {
     expect(maskText(text)).toBe(masked);
   });
 

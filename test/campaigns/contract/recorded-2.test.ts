@@ -22,7 +22,7 @@ describe('simulator contract with recorded-2.jsonl', () => {
     ]);
   });
 
-  it('has no failed setup steps or unreadable lines', () => {
+  it('every setup step succeeds and every line of the recording can be parsed', () => {
     expect([warnings, run.unread]).toEqual([[], []]);
   });
 });

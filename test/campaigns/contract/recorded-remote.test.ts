@@ -28,11 +28,11 @@ describe('simulator contract for remote migration', () => {
     ]);
   });
 
-  it('has no failed setup steps or unreadable lines', () => {
+  it('every setup step succeeds and every line of the recording can be parsed', () => {
     expect([warnings, run.unread]).toEqual([[], []]);
   });
 
-  it('the simulator reproduces an excerpt of the recording that has no setup of its own', async () => {
+  it('the simulator reproduces an excerpt of the recording even if no setup file covers the excerpt', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'contract-'));
     try {
       const lines = (await readFile(file, 'utf8')).split('\n').slice(83, 98);

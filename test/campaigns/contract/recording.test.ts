@@ -67,7 +67,7 @@ describe('parseRecording', () => {
   });
 });
 
-describe('parsing a recorded line that names its caller', () => {
+describe('parseRecording, given a request with an auth field', () => {
   const named = (auth: string | null, changed: object = {}) =>
     JSON.stringify({
       series: 'new',
@@ -93,7 +93,7 @@ describe('parsing a recorded line that names its caller', () => {
     ['jane@example.com@entra!hub', { kind: 'token', user: 'jane@example.com@entra', id: 'hub' }],
     [null, { kind: 'anonymous' }],
     ['none', { kind: 'anonymous' }],
-  ])('%s', (auth, caller) => {
+  ])('derives the caller from the auth value "%s"', (auth, caller) => {
     expect(read(named(auth))?.caller).toEqual(caller);
   });
 
@@ -128,13 +128,13 @@ describe('isSupported', () => {
     ['PUT', '/api2/json/nodes/pve1/qemu/102/resize', false],
     ['POST', '/api2/json/nodes/pve1/qemu/102/snapshot', false],
     ['POST', '/api2/json/cluster/resources', false],
-  ])('checks whether %s %s is supported (expected: %s)', (method, path, supported) => {
+  ])('given the request %s %s, returns %s', (method, path, supported) => {
     expect(isSupported({ method, path })).toBe(supported);
   });
 });
 
-describe('UPIDs', () => {
-  it('are extracted from response bodies and encoded request paths', () => {
+describe('UPID parsing', () => {
+  it('finds the UPID in a response body or an encoded request path', () => {
     expect(announcedUpid({ data: upid('00037FD3') })).toBe(upid('00037FD3'));
     expect(announcedUpid({ data: null })).toBeUndefined();
     expect(requestedUpid(`/api2/json/nodes/pve1/tasks/${encodeURIComponent(upid('00037FD3'))}/log`)).toBe(
@@ -144,7 +144,7 @@ describe('UPIDs', () => {
     expect(requestedUpid('/api2/json/nodes/pve1/tasks/%zz/status')).toBeUndefined();
   });
 
-  it('provide the start time of the worker', () => {
+  it("reads the node and the task's start time from a UPID", () => {
     expect(readUpidTimes(upid('00000064'))).toEqual({
       node: 'pve1',
       sinceBoot: 1000,
@@ -177,7 +177,7 @@ describe('Timeline', () => {
 });
 
 describe('findBursts', () => {
-  it('finds exactly the concurrent requests in the recording', async () => {
+  it('finds the groups of concurrent requests in the recording', async () => {
     const recording = await readRecording(join(import.meta.dirname, '../../data/recorded.jsonl'));
     const found = recording.series.map((series) => [series.name, findBursts(series)]);
     expect(Object.fromEntries(found)).toMatchObject({

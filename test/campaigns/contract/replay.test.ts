@@ -171,7 +171,7 @@ describe('replaySeries', () => {
     ]);
   });
 
-  it('authenticates named callers by ticket or token, and creates missing tokens', async () => {
+  it('authenticates each request with a ticket or token of the recorded user, and creates missing tokens', async () => {
     const ticket: Caller = { kind: 'ticket', user: 'root@pam' };
     const plan = createPlan([
       { request: clone(101), data: null, caller: ticket },
@@ -250,7 +250,7 @@ describe('replaySeries', () => {
     expect(results.map((result) => result.outcome)).toEqual(['outside', 'outside', 'different']);
   });
 
-  it('runs setup steps at their positions and continues after a failure', async () => {
+  it('runs setup steps before or after the specified request and continues if a step fails', async () => {
     const warnings: string[] = [];
     const plan = createPlan(
       [

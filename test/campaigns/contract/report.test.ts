@@ -19,7 +19,7 @@ function results(pve: string, matched: number, different: number): ExchangeResul
   }));
 }
 
-describe('contract summary', () => {
+describe('the contract test report', () => {
   const pve8 = results('8.4.21', 96, 4);
   const pve9 = results('9.2.11', 400, 1);
 
@@ -36,7 +36,7 @@ describe('contract summary', () => {
     ]);
   });
 
-  it('passes only if every version meets the threshold', () => {
+  it('passes only if every Proxmox version reaches the required match ratio', () => {
     expect([...countVersions([...pve8, ...pve9]).keys()]).toEqual(['8.4.21', '9.2.11']);
     expect([meetsThreshold(pve9), meetsThreshold([...pve8, ...pve9])]).toEqual([true, false]);
   });

@@ -58,7 +58,7 @@ describe('parseSetups', () => {
     expect(setup.series['known']?.together).toEqual([]);
   });
 
-  it('reads several installations from one file', () => {
+  it('parses several setups from one YAML file', () => {
     const other = text.replaceAll('8.4.21', '9.2.11');
     expect(parseSetups(`${text}\n---\n${other}`, 'x.yaml').map((setup) => setup.pve)).toEqual([
       '8.4.21',
@@ -149,7 +149,7 @@ describe('SetupCatalog', () => {
 describe('planSeries', () => {
   const setup = parseOne(text);
 
-  it('chooses a setup with the required users and guests if no setup names the series', () => {
+  it('chooses a setup with the required users and guests if no setup lists the series by name', () => {
     const hub = { user: 'hub@pve', id: 't', secret: '489c1856-7db6-431e-bf20-86f883136f04' };
     const authorization = `PVEAPIToken=${hub.user}!${hub.id}=${hub.secret}`;
     const series = createSeries('other', { headers: { Authorization: authorization } });
@@ -161,11 +161,11 @@ describe('planSeries', () => {
     });
   });
 
-  it('uses the setup that names the series', () => {
+  it('prefers the setup that lists the series by name', () => {
     expect(guestsOf(createSeries('known', {}), [setup])).toEqual([101]);
   });
 
-  it('selects enough layers to provide the required guests if no setup names the series', () => {
+  it('adds setup layers until the required guests exist if no setup lists the series by name', () => {
     expect(guestsOf(createSeries('other', {}), [setup])).toEqual([101]);
     const later = { path: '/api2/json/nodes/pve1/qemu/103/config' };
     expect(guestsOf(createSeries('other', later), [setup])).toEqual([101, 103]);
@@ -190,7 +190,7 @@ describe('planSeries', () => {
     expect(planSeries(createSeries('other', {}), new SetupCatalog([unlike])).steps.after.size).toBe(0);
   });
 
-  it('infers the nodes for a version that has no setup', () => {
+  it('infers the nodes from the requests if the Proxmox version has no setup', () => {
     const series = createSeries('other', {}, '7.4-17');
     expect(guessSetup(series).addresses).toEqual({ '127.0.0.1': 'alpha' });
     expect(planSeries(series, new SetupCatalog([setup])).world.clusters).toMatchObject([

@@ -15,7 +15,7 @@ const upid = (pid: number, user = 'root@pam') =>
   `UPID:pve1:${pid.toString(16).toUpperCase().padStart(8, '0')}:00037FD3:6B035940:qmclone:9000:${user}:`;
 
 describe('Translation', () => {
-  it('maps a recorded value to a replayed value only if it is generated and has the same path', () => {
+  it('maps generated values such as UPIDs and digests to their replayed values, but ignores names', () => {
     const translation = new Translation();
     const digest = 'a'.repeat(40);
     translation.learn(
@@ -49,7 +49,7 @@ describe('Translation', () => {
     expect(send(3).headers['Content-Length']).toBe('3');
   });
 
-  it('translates the VMID that won a race from the recording to the replay and back', () => {
+  it('translates between a recorded VMID and the corresponding replayed VMID', () => {
     const translation = new Translation();
     translation.putGuest('302', '301');
     const translated = translation.translate(

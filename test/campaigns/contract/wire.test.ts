@@ -42,10 +42,13 @@ describe.each(['rec1', 'rec1-pve9'])(
       expect(exchanges.length).toBeGreaterThan(10);
     });
 
-    it.each(exchanges.map((exchange) => [exchange.note, exchange] as const))('%s', async (_, exchange) => {
-      const response = await sendOver(address, exchange);
-      expect(compareResponses(readRecorded(exchange.response), response, {})).toEqual([]);
-    });
+    it.each(exchanges.map((exchange) => [exchange.note, exchange] as const))(
+      'the simulator returns the recorded error for the request "%s"',
+      async (_, exchange) => {
+        const response = await sendOver(address, exchange);
+        expect(compareResponses(readRecorded(exchange.response), response, {})).toEqual([]);
+      },
+    );
   },
 );
 

@@ -3,7 +3,7 @@ import { buildSchema, getNamedType, isLeafType, isObjectType } from 'graphql';
 import { expect, it } from 'vitest';
 import { parseResponse } from '../../../src/cli/api/graphql.ts';
 
-it('converts every BigInt field of the schema, and no other field', () => {
+it('parseResponse converts a field to bigint only if its schema type is BigInt', () => {
   const types = Object.values(buildSchema(readFileSync('schema.graphql', 'utf8')).getTypeMap());
   for (const field of types.filter(isObjectType).flatMap((type) => Object.values(type.getFields()))) {
     const type = getNamedType(field.type);

@@ -44,7 +44,7 @@ describe('the API token', () => {
     expect(connectRemoteApi({ ...options, apiToken, signal })).toBeDefined();
   });
 
-  it('can be omitted to connect to a remote host over HTTP', () => {
+  it('is not required for a plain HTTP connection to a remote host', () => {
     expect(connectRemoteApi({ url: 'http://hub.example', signal })).toBeDefined();
   });
 

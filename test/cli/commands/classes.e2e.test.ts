@@ -96,7 +96,7 @@ describe('hub class', { timeout: 60_000 }, () => {
     expect(await readStudents()).toHaveLength(3);
   });
 
-  it('asks the user to confirm by typing the name of the class or student VM in a terminal', async () => {
+  it('asks a terminal user to confirm a reset by typing the class name or the VM name', async () => {
     const wrong = await onTerminal('class', 'reset', '1', '2', '--server', url)('Rust-3');
     expect(wrong).toContain('Type "Rust" to confirm: ');
     expect(wrong).toContain('The name does not match. Nothing was changed.');
@@ -105,7 +105,7 @@ describe('hub class', { timeout: 60_000 }, () => {
     expect((await readStudents())[1]?.vmid).not.toBe(before[1]?.vmid);
   });
 
-  it('deletes only the guests created for the class', async () => {
+  it('deletes a class without deleting the original templates', async () => {
     expect(await runJson('class', 'delete', '1', '--yes')).toMatchObject({
       class: { state: 'DELETED' },
       run: { outcome: 'SUCCEEDED' },

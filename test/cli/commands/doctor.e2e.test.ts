@@ -107,7 +107,7 @@ describe('hub doctor with a stored policy', () => {
   });
 });
 
-describe('hub doctor file checks', () => {
+describe('hub doctor', () => {
   it('warns about a world-readable clusters file and suggests chmod', async () => {
     const file = join(temp.folder, 'clusters.json');
     chmodSync(temp.folder, 0o755);

@@ -60,7 +60,7 @@ test('`hub template resolve` returns the latest version by default and reflects 
   expect(await hub('family', 'remove', 'debian')).toMatchObject({ code: 1, stdout: '' });
 });
 
-test('previews, saves and removes a family', async () => {
+test('`hub family` previews, saves and removes a template family', async () => {
   const originals = { names: ['alpine-*'] };
   const family = { name: 'alpine', originals, version: { from: 'CREATED' }, removeOriginals: true };
   writeFileSync(join(temp.folder, 'alpine.json'), JSON.stringify(family));

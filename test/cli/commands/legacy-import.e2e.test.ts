@@ -99,7 +99,7 @@ describe('hub import', () => {
   it.each([
     ['nothing.db', 'LEGACY_FILE_MISSING'],
     ['clusters.json', 'LEGACY_FILE_UNREADABLE'],
-  ])('rejects %s with %s', async (file, code) => {
+  ])('rejects the file %s with the error code %s', async (file, code) => {
     const outcome = await hub('import', file, '--json');
     expect(outcome.code).toBe(1);
     expect(JSON.parse(outcome.stderr)).toMatchObject({ error: { code } });

@@ -29,12 +29,12 @@ const withToken = (token: string, ...args: string[]) =>
 
 const tokenSchema = z.object({ databaseId: z.int(), token: z.string().regex(/^thub_\d+_[\da-f]{64}$/) });
 
-it('warns at startup that authentication is disabled and explains how to enable it', async () => {
+it('a server without tokens warns that authentication is disabled and explains how to enable it', async () => {
   await server.waitFor(/Authentication is disabled.*hub token create <name> --role admin/);
 });
 
 it(
-  'creating, rotating and revoking tokens takes effect on a running server',
+  'a running server picks up tokens that the CLI creates, rotates or revokes',
   { timeout: 90_000 },
   async () => {
     expect((await hub('token', 'list')).stdout).toMatch(

@@ -22,15 +22,18 @@ async function isServed(url: string): Promise<boolean> {
 }
 
 describe('a server', { timeout: 120_000 }, () => {
-  it.each(['json', 'pretty'])('keeps serving after its %s log pipe is closed', async (format) => {
-    const environment = { LOG_FORMAT: format, LOG_LEVEL: 'debug' };
-    const server = startHub(['serve', '--offline', '--port', '0'], { ...temp, environment });
-    const [, url = ''] = await server.waitFor(/url"?: ?"(http:[^"]+)"/);
-    server.stopReading();
-    for (let round = 0; round < 5; round += 1) expect(await isServed(url)).toBe(true);
-    server.kill();
-    expect(await server.ended).toMatchObject({ code: 0, stderr: '' });
-  });
+  it.each(['json', 'pretty'])(
+    'keeps serving after its log pipe is closed (log format: %s)',
+    async (format) => {
+      const environment = { LOG_FORMAT: format, LOG_LEVEL: 'debug' };
+      const server = startHub(['serve', '--offline', '--port', '0'], { ...temp, environment });
+      const [, url = ''] = await server.waitFor(/url"?: ?"(http:[^"]+)"/);
+      server.stopReading();
+      for (let round = 0; round < 5; round += 1) expect(await isServed(url)).toBe(true);
+      server.kill();
+      expect(await server.ended).toMatchObject({ code: 0, stderr: '' });
+    },
+  );
 
   it('warns once and keeps serving if the log cannot be written', async () => {
     const port = 18_000 + (process.pid % 1000);

@@ -10,7 +10,7 @@ function widthOf(widths: readonly number[]): number {
   return widths.reduce((total, width) => total + width, columnGap * (widths.length - 1));
 }
 
-it('keeps natural column widths if they fit', () => {
+it('fitColumns does not shrink columns if the table fits the available width', () => {
   const needs = [
     { natural: 5, least: 5 },
     { natural: 30, least: 12 },
@@ -19,7 +19,7 @@ it('keeps natural column widths if they fit', () => {
   expect(fitColumns(needs, Number.POSITIVE_INFINITY)).toEqual([5, 30]);
 });
 
-it('shrinks the widest column first', () => {
+it('fitColumns shrinks the widest column first', () => {
   const needs = [
     { natural: 40, least: 12 },
     { natural: 20, least: 12 },
@@ -29,7 +29,7 @@ it('shrinks the widest column first', () => {
   expect(fitColumns(needs, 43)).toEqual([15, 15, 9]);
 });
 
-it('returns a layout if and only if the minimum widths fit', () => {
+it('fitColumns returns a layout if and only if the minimum column widths fit', () => {
   fc.assert(
     fc.property(
       fc.array(need, { minLength: 1, maxLength: 9 }),

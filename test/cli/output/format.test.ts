@@ -23,7 +23,7 @@ it.each([
   expect(formatSeconds(seconds)).toBe(text);
 });
 
-it('includes the progress, transfer rate and remaining time if they are known', () => {
+it('formatTransfer shows the progress, transfer rate and remaining time when known', () => {
   const mebibyte = 1024n ** 2n;
   const half = { done: 50n * mebibyte, total: 100n * mebibyte };
   expect(formatTransfer({ ...half, bytesPerSecond: 5 * 1024 ** 2 })).toBe(
@@ -34,7 +34,7 @@ it('includes the progress, transfer rate and remaining time if they are known', 
   expect(formatTransfer({ done: 0n, total: 0n })).toBe('');
 });
 
-it('formats every size in at most 12 characters', () => {
+it('formatBytes never returns more than 12 characters', () => {
   fc.assert(
     fc.property(fc.bigInt({ min: 0n, max: 1024n ** 6n - 1n }), (bytes) => {
       expect(formatBytes(bytes)).toMatch(/^[\d.]{1,6} ([KMGTPE]i)?B$/);

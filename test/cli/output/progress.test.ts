@@ -44,7 +44,7 @@ function screen(written: string): { shown: string[]; drawn: string[] } {
   return { shown, drawn };
 }
 
-describe('without a terminal', () => {
+describe('the progress display without a terminal', () => {
   it('prints a line whenever a step changes phase or advances by 25%', () => {
     const { view, read } = capture(false);
     view.show(step({ phase: 'PLANNED' }));
@@ -84,7 +84,7 @@ describe('without a terminal', () => {
   });
 });
 
-describe('on a terminal', () => {
+describe('the progress display on a terminal', () => {
   it('prints plain lines if the terminal reports no size', () => {
     const { view, read } = capture(true, 0);
     view.show(step());

@@ -8,7 +8,7 @@ const waiting = createRun({
   waitingFor: { reason: 'OTHER_RUN', message: 'Run 1 is in progress on lab', until: null },
 });
 
-test('updates, adds and removes active runs without refetching', () => {
+test('patchActiveRuns updates, adds and removes cached runs without a refetch', () => {
   const cached = [createRun({ databaseId: 1, percent: 10 }), createRun({ databaseId: 3 })];
   const runs = [
     createRun({ databaseId: 1, percent: 40 }),

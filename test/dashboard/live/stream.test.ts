@@ -11,7 +11,7 @@ function read(...parts: Uint8Array<ArrayBuffer>[]) {
   return Array.fromAsync(readEvents(stream));
 }
 
-test('parses events across chunk boundaries and ignores comments', async () => {
+test('the SSE parser handles events that span chunks and ignores comments', async () => {
   const bytes = new TextEncoder().encode(
     ':\n\nevent: next\ndata: {"name":"é"}\n\n:\n\nevent: complete\ndata:\n\n',
   );
@@ -23,7 +23,7 @@ test('parses events across chunk boundaries and ignores comments', async () => {
   expect(await read(...Array.from(bytes, (byte) => Uint8Array.of(byte)))).toEqual(expected);
 });
 
-test('supports CRLF line endings and multi-line data', async () => {
+test('the SSE parser supports CRLF line endings and multi-line data', async () => {
   const bytes = new TextEncoder().encode('event: next\r\ndata: a\r\ndata: b\r\n\r\n');
   expect(await read(bytes)).toEqual([{ event: 'next', data: 'a\nb' }]);
 });

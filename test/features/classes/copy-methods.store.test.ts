@@ -76,7 +76,7 @@ describe('the default replication policy', () => {
   });
 });
 
-describe('class deployment options', () => {
+describe('deployClass', () => {
   it('deploys and deletes containers if the original is a container', async () => {
     classroom = await openClassroom({ storage: 'thin', nodes: 2 });
     const disks = [{ key: 'rootfs', storage: 'thin', size: 2 ** 30, data: 2 ** 27, format: 'raw' as const }];

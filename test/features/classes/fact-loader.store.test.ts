@@ -51,19 +51,22 @@ it.each([
   [102, 'SOURCE_NOT_FOUND'],
   [103, 'CLASS_TEMPLATE_AS_SOURCE'],
   [900, 'SOURCE_NOT_FOUND'],
-])('validates template %i as a class source (error: %s)', async (vmid, code) => {
-  const found = findOriginal(store.prisma, { clusterId, vmid });
-  if (code === undefined) expect(await found).toMatchObject({ vmid, node: 'pve1' });
-  else await expect(found).rejects.toMatchObject({ code, field: ['sourceVmid'] });
-});
+])(
+  'findOriginal checks whether template %i can be the source of a class (expected error: %s)',
+  async (vmid, code) => {
+    const found = findOriginal(store.prisma, { clusterId, vmid });
+    if (code === undefined) expect(await found).toMatchObject({ vmid, node: 'pve1' });
+    else await expect(found).rejects.toMatchObject({ code, field: ['sourceVmid'] });
+  },
+);
 
-it('loads only bases that exist on a known node, and treats those that no step created as unmanaged', async () => {
+it('a class base is loaded only if it exists on a known node, and is unmanaged unless a step created it', async () => {
   const bases = await readBases(store.prisma, { id: createdClassId, clusterId });
   expect(bases.map(({ vmid }) => vmid)).toEqual([103]);
   expect(await findManagedBaseVmids(store.prisma, createdClassId)).toEqual(new Set());
 });
 
-describe('loading the class source', () => {
+describe('the class source loader', () => {
   const config = {
     digest: 'd',
     memory: 512,
@@ -199,12 +202,15 @@ describe('class lookup', () => {
     [{ ...complete, state: 'DELETED' }, 'CLASS_DELETED'],
     [{ ...complete, state: 'DELETING' }, 'CLASS_DELETED'],
     ...Object.keys(complete).map((key) => [{ ...complete, [key]: null }, 'CLASS_NOT_DEPLOYED'] as const),
-  ] as const)('checks whether a class with %j is deployable (error: %s)', async (more, code) => {
-    const { id } = await store.prisma.class.create({ data: { name: 'Linux', ...more } });
-    const found = findDeployableClass(store.prisma, id);
-    if (code === undefined) expect(await found).toMatchObject(complete);
-    else await expect(found).rejects.toMatchObject({ code });
-  });
+  ] as const)(
+    'checks whether a class with the fields %j can be deployed (expected error: %s)',
+    async (more, code) => {
+      const { id } = await store.prisma.class.create({ data: { name: 'Linux', ...more } });
+      const found = findDeployableClass(store.prisma, id);
+      if (code === undefined) expect(await found).toMatchObject(complete);
+      else await expect(found).rejects.toMatchObject({ code });
+    },
+  );
 
   it('throws CLASS_NOT_FOUND for an unknown class', async () => {
     await expect(findClass(store.prisma, 4711)).rejects.toMatchObject({ code: 'CLASS_NOT_FOUND' });

@@ -14,9 +14,9 @@ it('reports an unreadable guest as UNSEEN, with a blocker if access is denied', 
 });
 
 it.each([
-  ['with its class marker as managed', { markedClass: 5 }, 'OURS'],
-  ['with the marker of another class as unmanaged', { markedClass: 6 }, 'OTHER'],
-  ['that was converted to a template as unmanaged', { markedClass: 5, template: 1 }, 'OTHER'],
-])('treats a student VM %s', async (_title, guest, status) => {
+  ['a student VM with the marker of its class as managed', { markedClass: 5 }, 'OURS'],
+  ['a student VM with the marker of another class as unmanaged', { markedClass: 6 }, 'OTHER'],
+  ['a student VM that was converted to a template as unmanaged', { markedClass: 5, template: 1 }, 'OTHER'],
+])('inspectClassGuest treats %s', async (_title, guest, status) => {
   expect(await inspectClassGuest(connectToStudent(guest), target)).toMatchObject({ status, node: 'pve1' });
 });

@@ -83,7 +83,7 @@ it('marks a class VM for removal and uses the VMID as the name of an unnamed VM'
   expect(toPendingRemoval({ ...machine, clusterId: null }, 'QEMU')).toBeUndefined();
 });
 
-describe('tracking of failed removals', () => {
+describe('removal failure tracking', () => {
   it.each<[RunRow['kind'], object, number, number]>([
     ['CLASS_DELETE', {}, 1, 0],
     ['CLASS_RESET', {}, 0, 1],
@@ -131,7 +131,7 @@ describe('tracking of failed removals', () => {
     expect(await readLeftovers()).toMatchObject([{ reasonCode: null, reason: null }]);
   });
 
-  it('updates the reason in an existing leftover record, or deletes the record if the guest is unmanaged', async () => {
+  it('updates the stored reason when a removal fails again, or deletes the record if the guest is unmanaged', async () => {
     const guest = {
       clusterId,
       vmid: 200,
@@ -172,12 +172,12 @@ describe('findCandidates', () => {
     return found.map(({ vmid }) => vmid);
   };
 
-  it('includes guests in a class range or in the block of 100 VMIDs around a base', async () => {
+  it('includes guests whose VMID is in the range of a class or in the same block of 100 as a class base', async () => {
     const vmids = [499, 500, 599, 600, 699, 700, 799, 800, 850];
     expect(await find(...vmids.map((vmid) => guest(vmid)))).toEqual([500, 599, 700, 799]);
   });
 
-  it('includes guests with a VMID that a step has used to create a guest', async () => {
+  it('includes a guest whose VMID was used by an earlier creation step', async () => {
     const { id } = await addRun('CLASS_DEPLOY');
     await addStep(id, { kind: 'CLASS_STUDENT', phase: 'DONE', vmid: 300 });
     await addStep(id, { phase: 'DONE', vmid: 301 });

@@ -169,7 +169,7 @@ describe('attaching a guest', () => {
     expect(guestExists(old)).toBe(true);
   });
 
-  it('is not required for a protected former student VM and its base to survive class deletion', async () => {
+  it('a protected VM that was replaced by a reset is kept with its base on class deletion, even if not attached', async () => {
     const old = await resetProtected();
     const { plan } = await classroom.drive(
       classroom.classes.deleteClass({ classId, dryRun: true, trigger: 'MUTATION' }),
@@ -214,7 +214,7 @@ describe('attaching a guest', () => {
     await expect(attach(old)).rejects.toMatchObject({ code: 'CLASS_BUSY', field: ['vmid'] });
   });
 
-  it('as a student VM results in exactly one managed replacement if the guest is destroyed', async () => {
+  it('an attached student VM that is destroyed is replaced by exactly one managed VM', async () => {
     await attach(unmanagedVmid);
     await destroy(unmanagedVmid);
     await classroom.finish(classroom.classes.addStudents({ classId, count: 1, trigger: 'MUTATION' }));
@@ -226,7 +226,7 @@ describe('attaching a guest', () => {
     expect(await students()).toEqual(five);
   });
 
-  it('as a teacher VM results in exactly one managed replacement if the guest is destroyed', async () => {
+  it('an attached teacher VM that is destroyed is replaced by exactly one managed VM', async () => {
     await classroom.drive(classroom.classes.attachMachine({ classId, vmid: unmanagedVmid, role: 'TEACHER' }));
     await destroy(unmanagedVmid);
     const { settings } = await classroom.store.prisma.class.findUniqueOrThrow({ where: { id: classId } });

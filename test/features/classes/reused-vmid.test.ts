@@ -6,7 +6,7 @@ test.each([
   ['a rebuild of the original', {}, 2],
   ['an unrelated template', { name: 'windows' }, 1],
 ])(
-  'a class refreshes its base only from a newer build of its original: %s',
+  'a class base is refreshed only from a rebuild of the original (the source VMID now holds %s)',
   async (_title, change, basesCreated) => {
     const classroom = await openClassroom({ nodes: 1 });
     onTestFinished(() => classroom.close());

@@ -62,7 +62,7 @@ describe('the state of an active class', () => {
     ['READY', {}],
     ['DEGRADED', { state: 'PLANNED' }],
     ['DEGRADED', { state: 'MISSING' }],
-  ])('is %s with VM %j', async (state, machine) => {
+  ])('is %s if one of the class VMs has the fields %j', async (state, machine) => {
     await addMachine({});
     await addMachine(machine);
     expect(await computeState()).toBe(state);
@@ -82,7 +82,7 @@ describe('the state of a class after deletion', () => {
     ['DEGRADED', {}],
     ['DELETED', { state: 'MISSING' }],
     ['DELETED', { managed: false }],
-  ])('is %s with VM %j', async (state, machine) => {
+  ])('is %s if the remaining VM has the fields %j', async (state, machine) => {
     await addMachine(machine);
     await addRun('CLASS_DEPLOY');
     await addRun('CLASS_DELETE');

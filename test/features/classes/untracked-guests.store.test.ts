@@ -72,7 +72,7 @@ describe('a scan that finds an untracked guest with a lineage marker', () => {
     expect(await changes(lab)).toMatchObject([{ vmid, detail: expect.stringContaining('adopted') }]);
   });
 
-  it('eventually reaches the guest even if the unmarked guests before it exceed the per-scan limit', async () => {
+  it('reports the guest in a later scan if unmarked guests use up the inspection limit of the first scan', async () => {
     const { lab, classId } = await openClass();
     const vmid = 10_070;
     for (let unmarked = vmid - 60; unmarked < vmid; unmarked += 1)

@@ -29,6 +29,6 @@ it.each<[string, string, Partial<UntrackedGuest>]>([
   ['REPORT', 'no known step created the guest', { step: undefined }],
   ['REPORT', 'the class is unknown', { found: undefined }],
   ['REPORT', 'the guest was not created for a class', { step: { ...step, kind: 'REPLICA' } }],
-])('returns %s if %s', (decision, _, more) => {
+])('chooses the action %s for an untracked guest if %s', (decision, _, more) => {
   expect(decideUntrackedGuestAction({ marker, step, found, slot, ...more })).toBe(decision);
 });

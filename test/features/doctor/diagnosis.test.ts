@@ -133,7 +133,7 @@ const grant = (path: string, role: string, more: Partial<Acl> = {}): Acl => ({
 });
 const grantToken = (path: string, role: string): Acl => grant(path, role, { id: tokenId, type: 'token' });
 
-describe('the suggested commands grant missing privileges without revoking any', () => {
+describe('running the commands that doctor suggests', () => {
   it.each<[string, Acl[], Partial<Cluster>?]>([
     ['if neither the token nor its user has privileges', []],
     ['if only the user has the role', [grant('/', 'TemplateHub')]],
@@ -172,57 +172,61 @@ describe('the suggested commands grant missing privileges without revoking any',
       'if the account has privileges on a pool only',
       [grant('/pool/hub', 'TemplateHub'), grantToken('/pool/hub', 'TemplateHub')],
     ],
-  ])('%s', async (_title, acl, changes = {}) => {
+  ])('grants the missing privileges and revokes none %s', async (_title, acl, changes = {}) => {
     const lab = new Lab(buildCluster({ roles: [readmeRole], acl, ...changes }));
     expect(await listFailed(lab)).not.toEqual([]);
     expect(await followAll(lab)).toEqual([]);
   });
 
-  it('if the policy creates replicas in a pool', async () => {
+  it('grants the missing privileges and revokes none if the policy creates replicas in a pool', async () => {
     const acl = [grant('/pool/hub', 'PVEAuditor'), grantToken('/pool/hub', 'PVEAuditor')];
     const lab = new Lab(buildCluster({ roles: [readmeRole], acl }));
     expect(await followAll(lab, { pool: 'hub' })).toEqual([]);
   });
 
-  it('for arbitrary ACL entries', { timeout: 180_000 }, async () => {
-    const roles = [
-      'TemplateHub',
-      'PVEAuditor',
-      'PVEVMUser',
-      'PVEDatastoreUser',
-      'Administrator',
-      'PVEPoolUser',
-    ];
-    const entry = fc.record({
-      path: fc.constantFrom(
-        '/',
-        '/vms',
-        '/vms/9000',
-        '/storage',
-        '/storage/local',
-        '/sdn/zones',
-        '/pool/hub',
-      ),
-      role: fc.constantFrom(...roles),
-      propagate: fc.boolean(),
-      who: fc.constantFrom('user', 'token', 'group', 'john'),
-    });
-    await fc.assert(
-      fc.asyncProperty(fc.array(entry, { maxLength: 6 }), async (entries) => {
-        const acl = entries.map(({ who: identity, ...rest }): Acl => {
-          if (identity === 'token') return { ...rest, id: tokenId, type: 'token' };
-          if (identity === 'group') return { ...rest, id: 'admins', type: 'group' };
-          return { ...rest, id: identity === 'john' ? 'john@pve' : user };
-        });
-        const lab = new Lab(buildCluster({ roles: [readmeRole], acl }));
-        expect(await followAll(lab)).toEqual([]);
-      }),
-      { numRuns: propertyRuns(25) },
-    );
-  });
+  it(
+    'grants the missing privileges and revokes none for arbitrary ACL entries',
+    { timeout: 180_000 },
+    async () => {
+      const roles = [
+        'TemplateHub',
+        'PVEAuditor',
+        'PVEVMUser',
+        'PVEDatastoreUser',
+        'Administrator',
+        'PVEPoolUser',
+      ];
+      const entry = fc.record({
+        path: fc.constantFrom(
+          '/',
+          '/vms',
+          '/vms/9000',
+          '/storage',
+          '/storage/local',
+          '/sdn/zones',
+          '/pool/hub',
+        ),
+        role: fc.constantFrom(...roles),
+        propagate: fc.boolean(),
+        who: fc.constantFrom('user', 'token', 'group', 'john'),
+      });
+      await fc.assert(
+        fc.asyncProperty(fc.array(entry, { maxLength: 6 }), async (entries) => {
+          const acl = entries.map(({ who: identity, ...rest }): Acl => {
+            if (identity === 'token') return { ...rest, id: tokenId, type: 'token' };
+            if (identity === 'group') return { ...rest, id: 'admins', type: 'group' };
+            return { ...rest, id: identity === 'john' ? 'john@pve' : user };
+          });
+          const lab = new Lab(buildCluster({ roles: [readmeRole], acl }));
+          expect(await followAll(lab)).toEqual([]);
+        }),
+        { numRuns: propertyRuns(25) },
+      );
+    },
+  );
 });
 
-describe('a malformed response', () => {
+describe('a malformed Proxmox response to one doctor check', () => {
   it('does not prevent the other checks from running', async () => {
     const lab = new Lab(
       buildCluster({ roles: [readmeRole], acl: [grant('/', 'TemplateHub'), grantToken('/', 'TemplateHub')] }),

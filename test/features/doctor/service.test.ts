@@ -24,7 +24,7 @@ afterEach(async () => {
   rmSync(folder, { recursive: true });
 });
 
-test('reports only links whose target the caller may access, even with concurrent callers', async () => {
+test('doctor shows each concurrent caller only the links to clusters that the caller may access', async () => {
   const north = { id: 'north', name: 'north', host: '127.0.0.1', port: 1, user: 'root@pam' };
   const diagnosis = { errorCode: null, errorMessage: null, lines: [] };
   const doctor = createDoctor({

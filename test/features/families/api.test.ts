@@ -86,12 +86,15 @@ test.each([
   ['family: "alpine", clusterId: "nowhere"', { reasonCode: 'CLUSTER_NOT_FOUND' }],
   ['family: "alpine", channel: "stable", node: "pve2"', { reasonCode: 'CHANNEL_NOT_FOUND' }],
   ['family: "arch", node: "pve2"', { reasonCode: 'FAMILY_NOT_FOUND' }],
-])('resolveTemplate(%s)', async (args, expected) => {
-  const { data } = await hub.query(`{ resolveTemplate(${args}) { vmid node reasonCode reason } }`);
-  const nothing = { vmid: null, node: null };
-  const reason = expected.reasonCode === null ? null : expect.stringMatching(/\.$/);
-  expect(data).toEqual({ resolveTemplate: { ...nothing, ...expected, reason } });
-});
+])(
+  'resolveTemplate(%s) returns the matching template or the reason why none matches',
+  async (args, expected) => {
+    const { data } = await hub.query(`{ resolveTemplate(${args}) { vmid node reasonCode reason } }`);
+    const nothing = { vmid: null, node: null };
+    const reason = expected.reasonCode === null ? null : expect.stringMatching(/\.$/);
+    expect(data).toEqual({ resolveTemplate: { ...nothing, ...expected, reason } });
+  },
+);
 
 test('requires a cluster or node to resolve a template', async () => {
   const { errors } = await hub.query('{ resolveTemplate(family: "alpine") { vmid } }');

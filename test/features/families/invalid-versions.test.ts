@@ -31,20 +31,27 @@ async function openWithRetiredVersion() {
 }
 
 test.each([
-  ['versions that do not fit the order', { ...family.version, order: 'DATE' }, 'template-9000'],
+  [
+    'versions that are invalid for the configured sort order',
+    { ...family.version, order: 'DATE' },
+    'template-9000',
+  ],
   ['a pattern that RE2 rejects', { pattern: 'template-(?<version>.{1,2000})' }, 'RE2'],
-])('reports a stored family with %s and retires none of its versions', async (_title, version, reported) => {
-  const { lab, run, prisma } = await openWithRetiredVersion();
-  await prisma.family.updateMany({ data: { spec: JSON.stringify({ ...family, version }) } });
-  await recordConfiguredFamilies(lab, { families: [] });
-  await run();
-  expect(await prisma.replicationStep.count({ where: { kind: 'REMOVE' } })).toBe(0);
-  expect(await prisma.pendingOriginalRemoval.count()).toBe(0);
-  expect((await listVisibleFamilies(lab.store))[0]?.warnings[0]).toContain(reported);
+])(
+  'a stored family that has %s gets a warning, and none of its versions are retired',
+  async (_title, version, reported) => {
+    const { lab, run, prisma } = await openWithRetiredVersion();
+    await prisma.family.updateMany({ data: { spec: JSON.stringify({ ...family, version }) } });
+    await recordConfiguredFamilies(lab, { families: [] });
+    await run();
+    expect(await prisma.replicationStep.count({ where: { kind: 'REMOVE' } })).toBe(0);
+    expect(await prisma.pendingOriginalRemoval.count()).toBe(0);
+    expect((await listVisibleFamilies(lab.store))[0]?.warnings[0]).toContain(reported);
 
-  await createFamilyService(lab).save({ family });
-  expect((await listVisibleFamilies(lab.store))[0]?.warnings).toEqual([]);
-});
+    await createFamilyService(lab).save({ family });
+    expect((await listVisibleFamilies(lab.store))[0]?.warnings).toEqual([]);
+  },
+);
 
 test('a retired original that is renamed to an invalid version keeps its replica', async () => {
   const { lab, run, prisma } = await openWithRetiredVersion();

@@ -8,7 +8,7 @@ it.each([
   ['debian-', undefined],
   [`debian-${'1'.repeat(248)}`, '1'.repeat(248)],
   [`debian-${'1'.repeat(249)}`, undefined],
-])('the version of %.20s is %.20s', (name, version) => {
+])('parses the template name "%.20s" as version %.20s', (name, version) => {
   expect(createVersionReader('debian-(?<version>.*)')(name)).toBe(version);
 });
 
@@ -24,7 +24,7 @@ it.each([
   '(?=a)(?<version>.+)',
   String.raw`(?<version>.)\1`,
   'a)|(?<version>.+)(?:',
-])('rejects %s', (pattern) => {
+])('rejects the invalid version pattern %s', (pattern) => {
   expect(validateVersionPattern(pattern)).toBeDefined();
   expect(createVersionReader(pattern)('aa')).toBeUndefined();
 });

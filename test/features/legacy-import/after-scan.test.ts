@@ -37,7 +37,7 @@ async function scan(): Promise<void> {
   await scanCluster(scanned, { store: fixture.store, clock: cluster.clock, maxAgeMs: 0 });
 }
 
-describe.each(['import', 'scan'] as const)('if the %s runs first', (first) => {
+describe.each(['import', 'scan'] as const)('a legacy import combined with a scan (%s first)', (first) => {
   const work = async (rows: string) => {
     if (first === 'scan') await scan();
     const report = await importRows(rows);
@@ -46,7 +46,7 @@ describe.each(['import', 'scan'] as const)('if the %s runs first', (first) => {
   };
   const ubuntu = `(1, 'ubuntu', 100, '10.0.0.1', 'pve1', 0, NULL, 0, NULL, '2025-11-20')`;
 
-  it('a guest that reuses a VMID does not inherit the old lineage', async () => {
+  it('does not give the old lineage to a guest that reuses a VMID', async () => {
     const config = { meta: 'creation-qemu=9.0.2,ctime=1700000001' };
     cluster.guests = [
       fakeTemplate(100, 'pve1', { name: 'ubuntu' }),
@@ -71,7 +71,7 @@ describe.each(['import', 'scan'] as const)('if the %s runs first', (first) => {
     );
   });
 
-  it('a replica keeps its lineage', async () => {
+  it('preserves the lineage of a replica', async () => {
     const name = 'ubuntu-replica-pve2';
     cluster.guests = [fakeTemplate(100, 'pve1', { name: 'ubuntu' }), fakeTemplate(101, 'pve2', { name })];
     await work(`INSERT INTO templates VALUES ${ubuntu},
@@ -83,7 +83,7 @@ describe.each(['import', 'scan'] as const)('if the %s runs first', (first) => {
     });
   });
 
-  it('a base stays with its imported class even if the legacy class ID is in use', async () => {
+  it('keeps a base with its imported class even if the legacy class ID is in use', async () => {
     cluster.guests = [fakeTemplate(101, 'pve2', { name: 'python-basetemplate' })];
     const { id } = await fixture.store.prisma.class.create({ data: { name: 'Rust' } });
     await work(`INSERT INTO classes VALUES (${id}, 'Python', '2025-11-20');

@@ -20,7 +20,7 @@ function createFile(sql: string): string {
   return createLegacyDatabase(join(fixture.folder, 'legacy.db'), sql);
 }
 
-describe('importing an unsafe file', () => {
+describe('the legacy importer', () => {
   afterEach(async () => {
     expect((await dumpStore(fixture.store)).templates).toEqual([]);
   });

@@ -24,7 +24,7 @@ function cutToMilliseconds(text: unknown): string | null {
 }
 
 describe.each(samples)('importing %s.db', (name) => {
-  it('imports every template row with its values', async () => {
+  it('preserves the values of every template row', async () => {
     await runImport(fixture.store, findSample(name));
     const { templates } = await dumpStore(fixture.store);
     const legacy = readRows(copySample(name), 'templates');
@@ -72,7 +72,7 @@ describe.each(samples)('importing %s.db', (name) => {
     expect(second.unchanged).toEqual({ ...first.created, clusters: 2 });
   });
 
-  it('writes nothing in a dry run and returns the same report', async () => {
+  it('writes nothing in a dry run but returns the same report as a real import', async () => {
     const before = await dumpStore(fixture.store);
     const dry = await runImport(fixture.store, findSample(name), { dryRun: true });
     expect(await dumpStore(fixture.store)).toEqual(before);
@@ -92,7 +92,7 @@ describe.each(samples)('importing %s.db', (name) => {
 });
 
 describe('importing lab_portal.db', () => {
-  it('imports clusters, classes and VMs', async () => {
+  it('creates the clusters, classes and VMs', async () => {
     const report = await runImport(fixture.store, findSample('lab_portal'));
     expect(report.created).toEqual({ clusters: 2, templates: 36, classes: 2, machines: 3 });
     const { clusters, classes, machines } = await dumpStore(fixture.store);
@@ -148,7 +148,7 @@ describe('importing lab_portal.db', () => {
     expect(template.id).toBe(999);
   });
 
-  it('imports templates if no cluster is configured, and a later import assigns them to their clusters', async () => {
+  it('succeeds without configured clusters, and a later import assigns the templates to their clusters', async () => {
     const first = await runImport(fixture.store, findSample('lab_portal'), { clusters: [] });
     expect(first.repaired.map((note) => note.reason)).toContainEqual(
       expect.stringMatching(/rows refer to 10\.220\.12\.6, which matches no configured cluster/),

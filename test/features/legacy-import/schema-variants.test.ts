@@ -186,7 +186,7 @@ describe('importing the latest legacy schema with a populated clusters table', (
     expect((await runImport(fixture.store, file)).created.templates).toBe(0);
   });
 
-  it('imports classes with their VMID range and VMs', async () => {
+  it('creates each class with its VMID range and VMs', async () => {
     const report = await runImport(fixture.store, createFile(head));
     const { classes, machines } = await dumpStore(fixture.store);
     expect(classes).toMatchObject([
@@ -255,7 +255,7 @@ it('ignores an uncommitted transaction left by a crashed legacy application', as
   expect(await fixture.store.prisma.template.count({ where: { name: 'half written' } })).toBe(0);
 });
 
-it('matches any host of a cluster, with or without a port, and stores the first host', async () => {
+it('the importer matches a template to a cluster by any configured host and stores the first host', async () => {
   const clusters = [
     {
       id: 'lab',

@@ -17,12 +17,12 @@ describe('readDate', () => {
     ['2023-12-31 23:59:59.999999', '2023-12-31T23:59:59.999Z'],
     ['2024-01-15 10:30:00.5', '2024-01-15T10:30:00.500Z'],
     ['2024-01-15 10:30:00+00:00', '2024-01-15T10:30:00.000Z'],
-  ])('reads %s', (text, date) => {
+  ])('parses the timestamp %s as UTC', (text, date) => {
     expect(readDate(text)?.toISOString()).toBe(date);
   });
 
   it.each(['', 'yesterday', '2024-02-30 10:00:00', '2024-01-15', '2024-01-15 25:00:00', null, 5])(
-    'rejects %s',
+    'rejects the invalid timestamp "%s"',
     (value) => {
       expect(readDate(value)).toBeUndefined();
     },

@@ -10,26 +10,31 @@ function createBlockedPlacement(code: LinkReasonCode): LinkPlacement {
 }
 
 test.each([
-  ['is complete if nothing is blocked', [], 0, true],
+  ['is no longer due if nothing is blocked', [], 0, true],
   [
-    'stays open while a template is locked',
+    'stays due while a template is locked',
     [createBlockedPlacement('NO_SPACE'), createBlockedPlacement('SOURCE_LOCKED')],
     1,
     false,
   ],
   [
-    'stays open while the source node is unavailable',
+    'stays due while the source node is unavailable',
     [createBlockedPlacement('SOURCE_UNAVAILABLE')],
     23,
     false,
   ],
-  ['is complete after 24 hours despite a lock', [createBlockedPlacement('SOURCE_LOCKED')], 24, true],
   [
-    'is complete if all blockers need an administrator',
+    'is no longer due after 24 hours, even if a template is still locked',
+    [createBlockedPlacement('SOURCE_LOCKED')],
+    24,
+    true,
+  ],
+  [
+    'is no longer due if only an administrator can resolve the remaining blockers',
     [createBlockedPlacement('NO_SPACE'), createBlockedPlacement('PRIVILEGE_MISSING')],
     1,
     true,
   ],
-] as const)('a schedule slot %s', (_title, lines, hours, ends) => {
+] as const)('a scheduled transfer %s', (_title, lines, hours, ends) => {
   expect(isSlotComplete({ since: hour }, { lines: [...lines] }, hour + hours * hour)).toBe(ends);
 });

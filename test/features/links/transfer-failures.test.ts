@@ -26,7 +26,7 @@ async function countPoints(): Promise<number> {
   return server.life.passed;
 }
 
-test('creates exactly one copy after a crash, even if the database is lost', async () => {
+test('a transfer creates exactly one copy after a server crash, even if the database is lost', async () => {
   const points = await countPoints();
   const kills = 12;
   for (let kill = 1; kill <= kills; kill += 1) {

@@ -68,7 +68,7 @@ test('replaces replicas after the original was converted to a VM and back, even 
   });
 });
 
-test('keeps an outdated replica after replacing it if the replica has linked clones', async () => {
+test('an outdated replica that has linked clones is kept after its replacement is created', async () => {
   await withLaboratory({ nodes: 2, local: 0, shared: 1 }, async (laboratory, server) => {
     const old = await laboratory.store.prisma.template.findFirstOrThrow({ where: { isReplica: true } });
     await cloneLinked(laboratory, server, old.vmid);
@@ -119,7 +119,7 @@ test('leaves an offline node unchanged and replicates to it once it is back onli
   });
 });
 
-test('waits until a backup releases its lock on the source', async () => {
+test('replication waits until a backup releases its lock on the source template', async () => {
   const laboratory = await createLaboratory({ world: buildWorld({ nodes: 2, local: 0, shared: 1 }) });
   try {
     const fault = { kind: 'guest-locked', vmid: 9500, lock: 'backup' } as const;

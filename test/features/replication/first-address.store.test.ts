@@ -67,7 +67,7 @@ test('polls a clone task through the second address if the node at the first add
   expect(readState().nodes.filter((node) => node !== 'pve1')).toEqual(replicated.nodes);
 });
 
-test('times out only once on an unresponsive first address and creates no duplicates', async () => {
+test('replication fails over from an unresponsive first address without further delays or duplicate clones', async () => {
   const asked: string[] = [];
   await open((node, path) => asked.push(`${node} ${path}`));
   await injectFault({ kind: 'slow-answers', node: 'pve1', ms: 24 * 60 * minuteMs });

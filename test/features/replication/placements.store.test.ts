@@ -100,7 +100,7 @@ test('updates placements after a policy change without starting a run', async ()
   expect(await laboratory.store.prisma.replicationRun.count()).toBe(runs);
 });
 
-test('reports last known templates with status UNKNOWN until an unreachable cluster recovers', async () => {
+test('placements on an unreachable cluster have status UNKNOWN and show the last known template', async () => {
   await boot({ nodes: { exclude: ['pve4'] } });
   const { fault } = await laboratory.simulator.control({
     do: 'fault-on',
@@ -168,7 +168,7 @@ test('replicates only the requested template and node pairs', async () => {
   });
 });
 
-test('merges requests for specific placements into a queued run, but not requests with template or node lists', async () => {
+test('queued requests for specific placements share a run, but a request with VMID and node lists gets its own', async () => {
   await boot({ mode: 'ON_DEMAND' });
   await laboratory.drive(server.replicator.pause(clusterId));
   const request = async (scope: object) => {
@@ -192,14 +192,17 @@ test('merges requests for specific placements into a queued run, but not request
 test.each([
   ['a template', { vmid: 9001, node: 'pve2' }, 'TEMPLATE_NOT_FOUND', ['placements', '1', 'vmid']],
   ['a node', { vmid: 9000, node: 'pve9' }, 'NODE_NOT_FOUND', ['placements', '1', 'node']],
-])('reports the list index of %s that does not exist', async (_name, wrong, code, field) => {
-  await boot({ mode: 'ON_DEMAND' });
-  const placements = [{ vmid: 9000, node: 'pve2' }, wrong];
-  for (const dryRun of [true, false])
-    expect(await query(replicate, { input: { clusterId, placements, dryRun } })).toMatchObject({
-      replicate: { run: null, userErrors: [{ code, field: ['input', ...field] }] },
-    });
-});
+])(
+  'if a requested placement refers to %s that does not exist, the error gives the index of the placement',
+  async (_name, wrong, code, field) => {
+    await boot({ mode: 'ON_DEMAND' });
+    const placements = [{ vmid: 9000, node: 'pve2' }, wrong];
+    for (const dryRun of [true, false])
+      expect(await query(replicate, { input: { clusterId, placements, dryRun } })).toMatchObject({
+        replicate: { run: null, userErrors: [{ code, field: ['input', ...field] }] },
+      });
+  },
+);
 
 test('rejects a request for placements that lacks a valid cluster ID or also has a node list', async () => {
   await boot({ mode: 'ON_DEMAND' });

@@ -5,8 +5,18 @@ const first = { vmid: 1, node: 'a' };
 const second = { vmid: 2, node: 'b' };
 
 test.each<[string, RequestScope, RequestScope, RequestScope | undefined]>([
-  ['an unrestricted scope absorbs a VMID list', { vmids: [1] }, {}, {}],
-  ['an unrestricted scope absorbs placements', {}, { places: [first] }, {}],
+  [
+    'returns an unrestricted scope when merging an unrestricted scope with a VMID list',
+    { vmids: [1] },
+    {},
+    {},
+  ],
+  [
+    'returns an unrestricted scope when merging an unrestricted scope with specific placements',
+    {},
+    { places: [first] },
+    {},
+  ],
   [
     'merges VMID and node lists separately',
     { vmids: [1], nodes: ['a'] },
@@ -25,8 +35,8 @@ test.each<[string, RequestScope, RequestScope, RequestScope | undefined]>([
     { places: [second, { ...first }] },
     { places: [first, second] },
   ],
-  ['does not merge placements with lists', { places: [first] }, { vmids: [2] }, undefined],
-])('%s', (_name, a, b, expected) => {
+  ['does not merge specific placements with a VMID list', { places: [first] }, { vmids: [2] }, undefined],
+])('mergeScopes %s', (_name, a, b, expected) => {
   expect(mergeScopes(a, b)).toEqual(expected);
   expect(mergeScopes(b, a) === undefined).toBe(expected === undefined);
 });

@@ -37,7 +37,7 @@ test('a run on a paused cluster reports when the pause began, and continues once
   expect(cluster.pausedAt).toBeNull();
 });
 
-test('reports OTHER_RUN for a queued run and NO_SERVER after a server crash', async () => {
+test('a run reports the wait reason OTHER_RUN while queued, and NO_SERVER after its server crashes', async () => {
   const lab = await open({});
   const server = lab.boot();
   const started = new Promise<void>((resolve) => {

@@ -91,7 +91,7 @@ test('reports that a run is waiting for another run or server, or that its clust
   expect(findWait({ configured: undefined, policy: undefined })).toBeUndefined();
 });
 
-test('reports NO_SERVER if the lease is expired or missing', () => {
+test('a run reports the wait reason NO_SERVER if the cluster lease is expired or missing', () => {
   const expiresAt = now - minute;
   expect(findWait({ run: running, worker: { ...theirs, expiresAt } })).toMatchObject({
     reason: 'NO_SERVER',

@@ -108,7 +108,7 @@ test('rejects unknown runs and clusters, and refuses to cancel or retry a succes
   });
 });
 
-test('removes replicas on request unless they have linked clones, and never removes originals', async () => {
+test('a removal request deletes replicas but refuses originals and replicas with linked clones', async () => {
   const { replicator } = server;
   const run = await replicate({ vmids: [9500] });
   await laboratory.drive(replicator.finished(run.id));

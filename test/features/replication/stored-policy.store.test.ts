@@ -26,7 +26,7 @@ function countClones(): number {
   return laboratory.simulator.state().clusters[0]?.counts.clones ?? 0;
 }
 
-test('a stored policy changes the next plan, survives a restart and is carried out', async () => {
+test('a saved policy changes the next plan and still applies after a restart', async () => {
   expect(await plan(server)).toEqual({ pve1: 'PRESENT', pve2: 'EXCLUDED', pve3: 'EXCLUDED' });
   const change = { clusterId, policy: { nodes: { exclude: ['pve3'] } } };
   const tried = await laboratory.drive(server.replicator.setPolicy({ ...change, dryRun: true }));

@@ -26,19 +26,19 @@ describe('with INTROSPECTION=false', () => {
       'Variable "$w" has invalid value at .state.eq: Value "PRESNT" does not exist in its enum.',
     ],
     [
-      'a required field of a variable',
+      'a required field missing from a variable',
       order,
       [{}],
       'Variable "$w" has invalid value at [0]: Expected value to include a required field.',
     ],
     [
-      'a required field of a literal',
+      'a required field missing from a literal',
       '{ templates(orderBy: [{}]) { totalCount } }',
       null,
       'Expected value to include a required field.',
     ],
     [
-      'a required argument',
+      'a missing required argument',
       '{ cluster { name } }',
       null,
       'An argument is required, but it was not provided.',

@@ -56,28 +56,31 @@ test.each([
     `query ($n: String!) { ${repeat(5, (index) => `a${index}: __type(name: $n) { ...Nested }`)} } ${nestedTypes}`,
   ],
   ['a long alias in introspection', `{ __schema { types { fields { ${'a'.repeat(90_000)}: name } } } }`],
-  ['a long alias in a page', `{ templates(first: 100) { nodes { ${'a'.repeat(90_000)}: name } } }`],
+  [
+    'a long alias in a paginated query',
+    `{ templates(first: 100) { nodes { ${'a'.repeat(90_000)}: name } } }`,
+  ],
   ['a fragment chain at the root', `{ ...f0 } ${fragmentChain('Query')}`],
   ['a fragment chain in a mutation', `mutation { ...f0 } ${fragmentChain('Mutation')}`],
   ['a fragment chain in introspection', `{ __schema { types { ...f0 } } } ${fragmentChain('__Type')}`],
   [
-    'a fragment chain in an empty page',
+    'a fragment chain in a query with `first: 0`',
     `{ templates(first: 0) { nodes { ...f0 } } } ${fragmentChain('Template')}`,
   ],
   ['too many directives', `{ ${'__typename @skip(if: false) '.repeat(51)} }`],
-])('rejects %s as too complex', (_name, source) => {
+])('rejects an operation as too complex if it contains %s', (_name, source) => {
   expect(errorCode(source)).toBe('OPERATION_TOO_COMPLEX');
 });
 
 test.each([
   ['a fragment cycle', '{ __schema { ...a } } fragment a on __Schema { ...a ...a }'],
   [
-    'a cycle behind a duplicate name',
+    'a fragment cycle hidden by a duplicate fragment name',
     '{ ...a } fragment a on Query { __typename } fragment a on Query { ...a }',
   ],
   ['an unknown fragment', '{ __schema { ...a } }'],
   ['an unused fragment chain', `{ __typename } ${fragmentChain('Query')}`],
-])('rejects %s as invalid', (_name, source) => {
+])('query validation fails if the document contains %s', (_name, source) => {
   expect(errorCode(source)).toBe('GRAPHQL_VALIDATION_FAILED');
 });
 
@@ -98,9 +101,9 @@ test.each([
   ],
   ['nested introspection of one type', '{ __type(name: "Query") { fields { type { fields { name } } } } }'],
   [
-    'ten levels, not counting fragments',
+    'a query that is ten levels deep, not counting fragments',
     `{ templates { nodes { ${'... on Template { source { '.repeat(7)} vmid ${'} } '.repeat(7)} } } }`,
   ],
-])('accepts %s', (_name, source) => {
+])('the query complexity limits allow %s', (_name, source) => {
   expect(errorCode(source)).toBeUndefined();
 });

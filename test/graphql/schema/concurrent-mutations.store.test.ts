@@ -20,7 +20,7 @@ const succeeding = `mutation ($first: ID!, $second: ID!) {
   second: deleteWebhook(input: { id: $second }) { deletedId }
 }`;
 
-it('stores every acknowledged mutation and its audit row while other mutations fail', async () => {
+it('a successful mutation and its audit entry are not lost when a concurrent mutation rolls back', async () => {
   const logger = createLogger({ level: 'fatal', format: 'json' });
   const tools = {
     clock: systemClock,

@@ -36,7 +36,7 @@ test('the `replicate` mutation returns the same run for a repeated idempotency k
   expect(await hub.query(replicate, { input })).toEqual(first);
 });
 
-test('a dry run returns the plan without starting a run', async () => {
+test('`replicate` with dryRun returns the plan and does not start replication', async () => {
   const before = await hub.store.prisma.replicationRun.count();
   const { data } = await hub.query(replicate, { input: { dryRun: true } });
   const lines = [
@@ -127,7 +127,7 @@ test.each([
   [{ sourceVmid: 9999 }, 'SOURCE_NOT_FOUND', 'sourceVmid'],
   [{ sourceVmid: 501 }, 'INVALID_INPUT', 'sourceVmid'],
   [{ vmid: 7 }, 'INVALID_INPUT', 'vmid'],
-])('rejects a base template with %o', async (wrong, code, field) => {
+])('registerClassTemplate returns a user error for the invalid input %o', async (wrong, code, field) => {
   const input = { classId: 2, clusterId: 'cluster1', vmid: 501, sourceVmid: 112, node: 'pve2', ...wrong };
   expect((await hub.query(register, { input })).data).toEqual({
     registerClassTemplate: { template: null, userErrors: [{ code, field: ['input', field] }] },

@@ -39,7 +39,7 @@ test('emits the current state of a run, followed by each update until the run fi
   ]);
 });
 
-test('emits the final state and completes if the run has already finished', async () => {
+test('a subscription to a finished run emits the final state and ends', async () => {
   const [run] = await replicator.request({ clusterId: 'cluster2', trigger: 'MUTATION' });
   if (!run) throw new TypeError('no run');
   await replicator.finish(run.id, 'CANCELLED');
@@ -78,7 +78,7 @@ test('responds to a query over server-sent events with one result, then ends the
   expect(results).toEqual([{ data: { stats: { totalTemplates: 36 } } }]);
 });
 
-test('emits each matching template change after the given ID exactly once', async () => {
+test('templateChanged emits each matching change once, starting after the given change ID', async () => {
   const change = (vmid: number, kind: 'DISCOVERED' | 'MOVED') =>
     hub.store.prisma.templateChange.create({
       data: { at: new Date(0), kind, vmid, name: 'changed', clusterId: 'cluster1' },

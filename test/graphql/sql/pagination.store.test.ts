@@ -50,7 +50,7 @@ async function deleteTemplates(): Promise<void> {
   await hub.store.prisma.template.deleteMany();
 }
 
-test('continues from a cursor whose row was deleted', async () => {
+test('pagination continues correctly after the row at the cursor is deleted', async () => {
   const ids = await addTemplates(['a', 'b', 'c', 'd', 'e']);
   const first = await readTemplates({ first: 2 });
   await hub.store.prisma.template.delete({ where: { id: ids[1] ?? 0 } });
@@ -60,7 +60,7 @@ test('continues from a cursor whose row was deleted', async () => {
   await deleteTemplates();
 });
 
-test('skips no rows if the cursor row no longer matches the filter', async () => {
+test('pagination skips no rows if the row at the cursor stops matching the filter', async () => {
   const ids = await addTemplates(['a', 'b', 'c', 'd', 'e']);
   const where = { state: { eq: 'PRESENT' } };
   const first = await readTemplates({ first: 2, where });
@@ -71,7 +71,7 @@ test('skips no rows if the cursor row no longer matches the filter', async () =>
   await deleteTemplates();
 });
 
-test('pages backwards from the original position if the row at the cursor was renamed', async () => {
+test('backward pagination by name keeps its position after the row at the cursor is renamed', async () => {
   const ids = await addTemplates(['e', 'd', 'c', 'b', 'a']);
   const orderBy = [{ field: 'NAME', direction: 'ASC' }];
   const all = await readTemplates({ orderBy });
@@ -99,7 +99,7 @@ const orders = [
 ];
 
 test.each(orders)(
-  'returns every row in order when paging forwards or backwards by %j',
+  'forward and backward pagination return every row in the sort order %j',
   async (...orderBy) => {
     await addTemplates(['b', 'a', 'b', 'ä"\\', 'c', 'a', '']);
     await hub.store.prisma.template.updateMany({

@@ -29,21 +29,33 @@ async function countStatements(work: () => Promise<unknown>): Promise<number> {
 }
 
 test.each([
-  ['a page', '{ templates(first: 30) { nodes { name vmid } } }', 1],
-  ['a page and its count', '{ templates(first: 29) { totalCount nodes { name vmid } } }', 1],
+  ['a page of templates', '{ templates(first: 30) { nodes { name vmid } } }', 1],
   [
-    'a page with its relations',
+    'a page of templates and the total count',
+    '{ templates(first: 29) { totalCount nodes { name vmid } } }',
+    1,
+  ],
+  [
+    'a page of templates with their relations',
     '{ templates(first: 30) { nodes { name cluster { name } class { name } source { name } replicas { name } placements { status } } } }',
     1,
   ],
-  ['two pages', '{ a: templates(first: 1) { nodes { id } } b: templates(last: 1) { nodes { id } } }', 2],
-  ['a distribution', '{ nodeDistribution(vmid: 111) { nodes { node template { name } } } }', 1],
+  [
+    'two pages of templates',
+    '{ a: templates(first: 1) { nodes { id } } b: templates(last: 1) { nodes { id } } }',
+    2,
+  ],
+  [
+    'the node distribution of a template',
+    '{ nodeDistribution(vmid: 111) { nodes { node template { name } } } }',
+    1,
+  ],
   ['the nearest template', '{ nearestTemplate(vmid: 111, node: "pve2") { name } }', 1],
   ['the statistics', '{ stats { totalTemplates templatesByNode { count } } }', 1],
   ['clusters with nodes', '{ clusters { name nodes { name } templateCount } }', 1],
   ['clusters with storages', '{ clusters { name storages { node name availableBytes } } }', 1],
   ['placement counts', '{ placementCounts { clusterId status count } }', 1],
-])('the planner uses one statement per root field for %s', async (_name, document, statements) => {
+])('the planner runs one SQL statement per root field to fetch %s', async (_name, document, statements) => {
   const send = async () => expect((await hub.query(document)).errors).toBeUndefined();
   expect(await countStatements(send)).toBe(statements);
 });
@@ -74,10 +86,14 @@ async function resolve(document: string): Promise<void> {
 }
 
 test.each([
-  ['a page', '{ templates(first: 30) { nodes { name vmid } } }', 2],
-  ['a page and its count', '{ templates(first: 30) { totalCount nodes { name vmid } } }', 3],
+  ['a page of templates', '{ templates(first: 30) { nodes { name vmid } } }', 2],
   [
-    'a page with its relations',
+    'a page of templates and the total count',
+    '{ templates(first: 30) { totalCount nodes { name vmid } } }',
+    3,
+  ],
+  [
+    'a page of templates with their relations',
     '{ templates(first: 30) { nodes { name cluster { name } class { name } source { name } replicas { name } } } }',
     8,
   ],
@@ -91,9 +107,9 @@ test.each([
     '{ templates(first: 30) { nodes { placements { status template { name } } } } }',
     4,
   ],
-  ['one row', '{ node(id: "VGVtcGxhdGU6MQ==") { ... on Template { name } } }', 1],
-  ['a distribution', '{ nodeDistribution(vmid: 111) { nodes { node vmid name } } }', 1],
+  ['a single template', '{ node(id: "VGVtcGxhdGU6MQ==") { ... on Template { name } } }', 1],
+  ['the node distribution of a template', '{ nodeDistribution(vmid: 111) { nodes { node vmid name } } }', 1],
   ['clusters with nodes', '{ clusters { name nodes { name } templateCount } }', 3],
-])('the resolvers use a fixed number of statements for %s', async (_name, document, statements) => {
+])('the resolvers run a fixed number of SQL statements to fetch %s', async (_name, document, statements) => {
   expect(await countStatements(() => resolve(document))).toBe(statements);
 });

@@ -105,13 +105,13 @@ const roots = Object.values(schema.getQueryType()?.getFields() ?? {}).filter(
   (root) => !hasRequired(root) || root.name in rootArguments,
 );
 
-describe('table dependencies', () => {
-  test('are checked for every root field', () => {
+describe('findModels', () => {
+  test('is tested with every root query field', () => {
     expect(roots).toHaveLength(Object.keys(schema.getQueryType()?.getFields() ?? {}).length);
   });
 
   test.each(roots.map((root) => [root.name, root] as const))(
-    'include every table that %s reads',
+    'lists every table that the %s query reads',
     async (_name, root) => {
       const tables = hub.store.tables;
       const all = new Set([...tables.values()].map(({ name }) => name));
@@ -126,7 +126,7 @@ describe('table dependencies', () => {
   );
 });
 
-describe('dependencies on copy progress', () => {
+describe('response cache dependencies', () => {
   /** Returns the response to each document of a root field, with the current time removed. */
   async function queryAll(root: GraphQLField<unknown, unknown>): Promise<Map<string, string>> {
     const responses = new Map<string, string>();
@@ -138,7 +138,7 @@ describe('dependencies on copy progress', () => {
   const moving = roots.filter((root) => [...documentsOf(root)].some((document) => /replic/i.test(document)));
 
   test.each(moving.map((root) => [root.name, root] as const))(
-    'are declared for %s if its response changes as a copy progresses',
+    'include replication progress if progress changes the result of the %s query',
     async (_name, root) => {
       const { prisma } = hub.store;
       const copying = { bytesTotal: 1000n, bytesPerSecond: 10, progressAt: new Date() };
@@ -159,7 +159,7 @@ describe('dependencies on copy progress', () => {
     },
   );
 
-  test('are declared for progress fields but not for status fields', () => {
+  test('include replication progress for progress fields but not for status fields', () => {
     const find = (fields: string) =>
       findModels(schema, parse(`{ replicationRuns(first: 5) { nodes { ${fields} } } }`));
     expect(find('percent')).toContain('ReplicationRun');

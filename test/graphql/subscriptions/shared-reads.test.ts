@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { shareReads } from '../../../src/graphql/subscriptions/shared-reads.ts';
 import { isUnchanged } from '../../../src/store/revision.ts';
 
-test('shares a database read only within one event loop tick if the table versions are unknown', async () => {
+test('shareReads deduplicates reads within one event loop tick, even if the table versions keep changing', async () => {
   let version = 0;
   const revision = { current: () => ({ get: () => (version += 1) }) } as const;
   let reads = 0;
@@ -14,7 +14,7 @@ test('shares a database read only within one event loop tick if the table versio
   expect(await read('a')).toBe('a 3');
 });
 
-test('returns the table versions of a shared read so that callers can detect a later write', async () => {
+test('shareReads returns the table versions with each result so that callers can detect stale data', async () => {
   let written = 0;
   const revision = {
     current: () => {

@@ -5,7 +5,7 @@ const allocate = { 'VM.Allocate': true };
 const nothing = { pool: undefined, vmidRange: undefined };
 const inPool = { ...nothing, pool: 'copies' };
 
-describe('an account can create guests', () => {
+describe('the privilege check', () => {
   it.each([
     ['with VM.Allocate on /vms', { '/vms': allocate }, nothing],
     ['with VM.Allocate on the policy pool', { '/pool/copies': allocate }, inPool],
@@ -19,17 +19,17 @@ describe('an account can create guests', () => {
       { '/vms/510': allocate },
       { ...nothing, vmidRange: { first: 500, last: 510 } },
     ],
-    ['by assumption if its privileges cannot be read', undefined, nothing],
-  ])('%s', (_title, permissions, policy) => {
+    ['whose privileges cannot be read', undefined, nothing],
+  ])('allows guest creation by an account %s', (_title, permissions, policy) => {
     expect(findPrivilegeBlocker({ permissions, isRoot: false }, policy)).toBeUndefined();
   });
 
-  it('as root', () => {
+  it('allows guest creation by root', () => {
     expect(findPrivilegeBlocker({ permissions: {}, isRoot: true }, nothing)).toBeUndefined();
   });
 });
 
-describe('an account cannot create guests', () => {
+describe('the privilege check', () => {
   it.each([
     ['without privileges', {}, nothing, /missing on \/vms\. .* change the policy to use a pool/],
     ['with unrelated privileges', { '/vms': { 'VM.Audit': true } }, nothing, /missing on \/vms/],
@@ -52,7 +52,7 @@ describe('an account cannot create guests', () => {
       { ...nothing, vmidRange: { first: 500, last: 510 } },
       /missing on \/vms/,
     ],
-  ])('%s', (_title, permissions, policy, message) => {
+  ])('blocks guest creation by an account %s', (_title, permissions, policy, message) => {
     const reason = findPrivilegeBlocker({ permissions, isRoot: false }, policy);
     expect(reason).toMatchObject({ code: 'PRIVILEGE_MISSING', message: expect.stringMatching(message) });
   });

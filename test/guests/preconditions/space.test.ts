@@ -62,7 +62,7 @@ describe('a thin disk of 200 GiB', () => {
     expect(fits(101)).toBeUndefined();
   });
 
-  it('with unknown usage fits only if the policy allows enough overcommit', () => {
+  it('fits into a smaller pool only if the policy allows enough overcommit when the disk usage is unknown', () => {
     const pools = { size: 200, sourcePool: { total: 1000, used: 500 }, targetPool: { total: 100, used: 0 } };
     expect(plan(pools).reason?.code).toBe('NO_SPACE');
     expect(plan(pools).reason?.message).toContain('overcommit');

@@ -6,7 +6,7 @@ import {
   getVolumeFormat,
 } from '../../../src/guests/preconditions/storage.ts';
 
-describe('an offline migration', () => {
+describe('canMigrateVolume', () => {
   it.each([
     ['dir', 'qcow2', 'nfs', true],
     ['dir', 'vmdk', 'lvmthin', false],
@@ -23,9 +23,12 @@ describe('an offline migration', () => {
     ['zfspool', 'subvol', 'zfspool', true],
     ['btrfs', 'subvol', 'btrfs', true],
     ['btrfs', 'subvol', 'dir', false],
-  ] as const)('from %s (%s) to %s is supported: %s', (from, format, to, transferable) => {
-    expect(canMigrateVolume({ from, format, to })).toBe(transferable);
-  });
+  ] as const)(
+    'checks whether a volume on %s storage in %s format can migrate to %s storage (expected: %s)',
+    (from, format, to, transferable) => {
+      expect(canMigrateVolume({ from, format, to })).toBe(transferable);
+    },
+  );
 });
 
 it.each([

@@ -35,7 +35,7 @@ describe('findDeletionBlocker', () => {
     ],
     ['LOCKED', { lock: { name: 'backup', held: true } }, /locked \(backup\)\.$/],
     ['LOCKED', { lock: { name: 'clone', held: false } }, /run "qm unlock 10001" on pve1\.$/],
-  ] as const)('reports %s with details', (code, change, pattern) => {
+  ] as const)('reports the blocker %s with an explanatory message', (code, change, pattern) => {
     const blocker = findDeletionBlocker(buildFacts(change));
     expect(blocker?.code).toBe(code);
     expect(blocker?.message).toMatch(pattern);

@@ -24,7 +24,11 @@ test.each([
     guest(101, 'zfs:base-100-disk-0/vm-101-disk-0'),
     true,
   ],
-  ['detects a guest with the same creation time on LVM-thin', guest(101, 'thin:vm-101-disk-0'), true],
+  [
+    'treats a guest on LVM-thin as a clone if its creation time matches that of the original',
+    guest(101, 'thin:vm-101-disk-0'),
+    true,
+  ],
   [
     'ignores a guest with a different creation time on LVM-thin',
     guest(101, 'thin:vm-101-disk-0', { createdAt: 1 }),
@@ -42,6 +46,6 @@ test.each([
     true,
   ],
   ['ignores a clone of a replica', guest(102, 'zfs:vm-102-disk-0', { description }), false],
-])('%s', (_title, item, expected) => {
+])('isClonedFrom %s', (_title, item, expected) => {
   expect(isClonedFrom(item, original)).toBe(expected);
 });

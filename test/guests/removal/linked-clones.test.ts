@@ -13,11 +13,15 @@ const inherited = formatMarker({
 
 test.each([
   [
-    'detects a file volume whose ID includes the base',
+    'detects a linked clone on file storage by the base name in its volume ID',
     { scsi0: 'nas:100/base-100-disk-0.qcow2/300/vm-300-disk-0.qcow2' },
     true,
   ],
-  ['detects a ZFS volume whose ID includes the base', { scsi0: 'tank:base-100-disk-0/vm-300-disk-0' }, true],
+  [
+    'detects a linked clone on ZFS by the base name in its volume ID',
+    { scsi0: 'tank:base-100-disk-0/vm-300-disk-0' },
+    true,
+  ],
   [
     'detects an LVM-thin clone by its inherited marker',
     { scsi0: 'thin:vm-300-disk-0', description: inherited },
@@ -34,6 +38,6 @@ test.each([
     { scsi0: 'thin:base-300-disk-0', description: inherited, template: '1' },
     false,
   ],
-])('%s', (_, options, expected) => {
+])('dependsOnTemplate %s', (_, options, expected) => {
   expect(dependsOnTemplate(buildGuestConfig(options), 100)).toBe(expected);
 });

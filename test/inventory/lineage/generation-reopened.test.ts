@@ -7,22 +7,30 @@ const reopened = { reopenedAt: at(10) };
 describe('isReopenedSince', () => {
   it.each([
     [
-      'is false if the original was reopened before the copy was created',
+      'returns false if the original was converted to a VM before the copy was created',
       { createdAt: at(11), copiedAt: null },
       false,
     ],
-    ['is false if both times are equal', { createdAt: at(10), copiedAt: null }, false],
     [
-      'is true if the original was reopened after the copy was created',
+      'returns false if the original was converted to a VM at the moment the copy was created',
+      { createdAt: at(10), copiedAt: null },
+      false,
+    ],
+    [
+      'returns true if the original was converted to a VM after the copy was created',
       { createdAt: at(9), copiedAt: null },
       true,
     ],
-    ['is true if the original was reopened during copying', { createdAt: at(11), copiedAt: at(9) }, true],
+    [
+      'returns true if the original was converted to a VM during copying',
+      { createdAt: at(11), copiedAt: at(9) },
+      true,
+    ],
   ])('%s', (_when, copy, since) => {
     expect(isReopenedSince(reopened, copy)).toBe(since);
   });
 
-  it('is false if the original was never reopened or a row is missing', () => {
+  it('returns false if the original was never converted to a VM, or if either template is unknown', () => {
     const copy = { createdAt: at(9), copiedAt: null };
     expect(isReopenedSince({ reopenedAt: null }, copy)).toBe(false);
     expect(isReopenedSince(undefined, copy)).toBe(false);

@@ -56,7 +56,7 @@ describe('fingerprintGeneration', () => {
     ['a different UUID', { smbios1: 'uuid=2b7e0f5e-0000-4000-8000-000000000002' }],
     ['a different vmgenid', { vmgenid: '11111111-0000-4000-8000-000000000002' }],
     ['a different creation time', { meta: 'creation-qemu=9.0.2,ctime=1700000001' }],
-  ])('changes with %s', (_, changes) => {
+  ])('returns a different fingerprint if the template has %s', (_, changes) => {
     expect(fingerprint(changes)).not.toBe(fingerprint());
   });
 

@@ -17,7 +17,7 @@ const marker: Marker = {
   token: 'k3J_9-x',
 };
 
-it('applies a transfer marker to the target guest and marks the source clone as temporary', () => {
+it('a transfer marker identifies both the guest on the target cluster and the temporary clone on the source cluster', () => {
   const line = formatMarker(marker);
   expect(line).toContain(' from=north to=south via=105 at=1766290000 token=');
   expect(parseMarker(line, 700)).toEqual(marker);

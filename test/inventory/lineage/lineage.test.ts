@@ -40,7 +40,7 @@ describe('resolveLineage', () => {
     expect(lineages.get(102)).toMatchObject({ role: 'replica', sourceVmid: 101 });
   });
 
-  it('treats an unknown template as an unmarked original', () => {
+  it('treats a template without a marker or database row as an original', () => {
     const lineages = resolveLineage({ templates: [{ vmid: 100, name: 'debian' }], rows: [], nodes: [] });
     expect(lineages.get(100)).toEqual({ role: 'original', marked: false });
   });

@@ -16,7 +16,7 @@ describe('computeClusterStatus', () => {
     ['DEGRADED', { ...healthy, nodes: [node, { ...node, state: 'OFFLINE' as const }] }],
     ['DEGRADED', { ...healthy, nodes: [node, { ...node, state: 'UNKNOWN' as const }] }],
     ['UNREACHABLE', { ...healthy, reachable: false, nodes: [], failure }],
-  ])('returns %s for %j', (expected, seen) => {
+  ])('returns the status %s for the scan result %j', (expected, seen) => {
     expect(computeClusterStatus(seen)).toBe(expected);
   });
 });

@@ -58,8 +58,8 @@ function replica(vmid: number, node: string, more: Partial<Marker> = {}) {
   return fakeTemplate(vmid, node, { name: 'debian-replica', config: { description: formatMarker(marker) } });
 }
 
-describe('a template that was temporarily converted to a VM', () => {
-  it('has only the replicas that predate the conversion marked as outdated', async () => {
+describe('temporarily converting a template to a VM', () => {
+  it('makes existing replicas outdated, but not replicas that are created afterwards', async () => {
     cluster.guests.push(replica(200, 'pve3'));
     await scan();
     const original = cluster.guests[0];
@@ -78,7 +78,7 @@ describe('a template that was temporarily converted to a VM', () => {
 });
 
 describe('recordObservation', () => {
-  it('writes cluster, nodes, storages and templates', async () => {
+  it('stores the cluster with its nodes, storages and templates', async () => {
     const { summary } = await scan();
     expect(summary).toMatchObject({ reachable: true, complete: true, verified: 2, isRecorded: true });
     expect(await store.prisma.cluster.findMany()).toMatchObject([
@@ -205,7 +205,7 @@ describe('recordObservation', () => {
     expect(await row(204)).toMatchObject({ isClassTemplate: true, classId: null });
   });
 
-  it('releases the registered bases of a deleted class, but not the bases that Template Hub created', async () => {
+  it('detaches manually registered base templates from a deleted class, but not bases that Template Hub created', async () => {
     await store.prisma.class.create({ data: { id: 6, name: 'last term', state: 'DELETED' } });
     const base = { kind: 'class-base', classId: 6 } as const;
     cluster.guests.push(replica(201, 'pve2', { ...base, token: 'registered' }), replica(202, 'pve2', base));
@@ -237,7 +237,7 @@ describe('recordObservation', () => {
     expect(late).toEqual(['DISCOVERED 201', 'OUTDATED 201', 'ORPHANED 201']);
   });
 
-  it('clears the lineage if the VMID is reused', async () => {
+  it("clears a replica's lineage if another template reuses its VMID", async () => {
     cluster.guests.push(replica(201, 'pve2'));
     await scan();
     cluster.guests[2] = fakeTemplate(201, 'pve2', { name: 'new', config: { smbios1: 'uuid=new' } });
@@ -245,7 +245,7 @@ describe('recordObservation', () => {
     expect(await row(201)).toMatchObject({ isReplica: false, sourceVmid: null, state: 'PRESENT' });
   });
 
-  it('keeps the lineage if the description is deleted', async () => {
+  it("keeps a replica's lineage if its description is deleted", async () => {
     cluster.guests.push(replica(201, 'pve2'));
     await scan();
     delete cluster.guests[2]?.config?.['description'];
@@ -254,7 +254,7 @@ describe('recordObservation', () => {
   });
 });
 
-describe('recording an incomplete or stale scan', () => {
+describe('recordObservation, given an incomplete or stale scan', () => {
   it('leaves the template rows of an unreachable cluster unchanged', async () => {
     await scan();
     const before = await rows();
@@ -360,10 +360,10 @@ describe('recording an incomplete or stale scan', () => {
   });
 });
 
-describe('legacy rows', () => {
+describe('the first scan after a legacy import', () => {
   const legacy = { clusterIp: host, imported: true, lastVerifiedAt: new Date('2030-01-01') };
 
-  it('are assigned to a cluster by host, with duplicates marked as missing', async () => {
+  it('assigns imported rows to the cluster by host and marks duplicate rows as missing', async () => {
     await store.prisma.template.createMany({
       data: [
         { ...legacy, vmid: 100, name: 'debian', node: 'pve3' },
@@ -392,7 +392,7 @@ describe('legacy rows', () => {
     expect(await changes()).toEqual(['MISSING 100', 'MOVED 101', 'MISSING 102']);
   });
 
-  it('keep their lineage, and replicas without a row are recognized by name', async () => {
+  it('keeps the imported lineage and recognizes other legacy replicas by name', async () => {
     cluster.guests.push(
       fakeTemplate(201, 'pve2', { name: 'anything' }),
       fakeTemplate(202, 'pve3', { name: 'debian-replica-pve3' }),
@@ -416,7 +416,7 @@ describe('legacy rows', () => {
   });
 });
 
-it('does not create duplicate rows during concurrent scans', async () => {
+it('concurrent scans of a cluster do not create duplicate template rows', async () => {
   const again = { ...scanned, cache: createTemplateCache() };
   await Promise.all([scanned, again].map((entry) => scanCluster(entry, { store, clock: cluster.clock })));
   expect(await rows()).toHaveLength(2);

@@ -41,7 +41,7 @@ describe('a replica', () => {
     ['OUTDATED', { source: 900 }, {}, { state: 'OUTDATED' }],
     ['ORPHANED', { source: 900 }, {}, { state: 'ORPHANED' }],
     ['PRESENT', { source: 900 }, {}, { state: 'MISSING' }],
-  ])('is %s given marker %j and observation %j', (state, marker, more, row) => {
+  ])('gets the state %s if its marker contains %j and the scan reports %j', (state, marker, more, row) => {
     const stored = row ? [templateRow({ id: 2, vmid: 101, ...row })] : [];
     const { creates, updates } = reconcile([original, replica(marker)], stored, more);
     const written = creates.find(({ vmid }) => vmid === 101) ?? updates.find(({ id }) => id === 2)?.columns;
@@ -52,7 +52,7 @@ describe('a replica', () => {
     });
   });
 
-  it('still has its node and its outdated state recorded while the node is offline', () => {
+  it('is recorded as moved and outdated even if its node is offline', () => {
     const stored = { isReplica: true, sourceVmid: 100, sourceGeneration: 'f'.repeat(16), node: 'pve3' };
     const row = templateRow({ id: 2, vmid: 101, ...stored });
     const { updates } = reconcile([original, { ...replica(), seen: false }], [row]);
@@ -109,7 +109,7 @@ describe('a class base', () => {
     [{ classId: 5, token: 'registered' }, undefined, null],
     [{ classId: 6, token: 'registered' }, undefined, 6],
     [{}, undefined, null],
-  ])('with marker %j and row %j belongs to class %s', (marker, row, classId) => {
+  ])('with the marker %j and the database row %j gets the class ID %s', (marker, row, classId) => {
     const written = { ...row, ...write(base({ source: 900, ...marker }), row) };
     expect(written).toMatchObject({ classId, isClassTemplate: true, isReplica: true });
   });
@@ -122,7 +122,7 @@ describe('a class base', () => {
   });
 });
 
-describe('stored lineage', () => {
+describe('the stored lineage of a template', () => {
   const copy = { isReplica: true, sourceVmid: 900, sourceNode: 'pve9', sourceGeneration: 'old', classId: 6 };
   const none = {
     isReplica: false,
@@ -148,13 +148,13 @@ describe('stored lineage', () => {
     expect(written).toMatchObject({ ...row, generation, ...changed });
   });
 
-  it('is not written for an ordinary original', () => {
+  it('is not written if the template is an original', () => {
     for (const column of ['isReplica', 'isClassTemplate', 'sourceVmid', 'classId'])
       expect(write(original, {})).not.toHaveProperty(column);
   });
 });
 
-describe('the storages of a template', () => {
+describe('the storage summary of a template', () => {
   const config = { scsi0: 'a:100/base-100-disk-0.raw,size=1G', scsi1: 'b:100/base-100-disk-1.raw,size=1G' };
   const [a, b] = ['a', 'b'].map((name) => storage(`pve1/${name}`, { shared: true }));
   const elsewhere = storage('pve2/b', { shared: true });
@@ -166,7 +166,7 @@ describe('the storages of a template', () => {
     [[a, elsewhere], undefined],
     [[], undefined],
   ])(
-    "count as shared only if each of them is shared on the template's node (case %#)",
+    "sets onSharedStorage only if every storage is shared on the template's node (case %#)",
     (storages, onSharedStorage) => {
       const seen = { storages: storages.filter((entry) => entry !== undefined) };
       const written = write(template({ vmid: 100, node: 'pve1', config }), undefined, seen);
@@ -174,13 +174,13 @@ describe('the storages of a template', () => {
     },
   );
 
-  it('are an empty list if the template has no disks', () => {
+  it('lists no storages if the template has no disks', () => {
     const bare = template({ vmid: 100, node: 'pve1', config: { ide2: 'none,media=cdrom' } });
     expect(write(bare)).toMatchObject({ storageNames: '', onSharedStorage: undefined, diskBytes: 0n });
   });
 });
 
-describe('change history', () => {
+describe('the template change history', () => {
   const listChanges = (row: Partial<TemplateRow>, more: Partial<ObservedTemplate> = {}) =>
     reconcile([{ ...original, ...more }], [templateRow(row)]).changes.map(({ kind }) => kind);
 
@@ -193,7 +193,7 @@ describe('change history', () => {
     [{ name: 'old' }, {}, ['RENAMED']],
     [{ generation: 'old' }, {}, ['REBUILT']],
     [{ generation: 'old' }, { details: undefined }, []],
-  ])('lists the differences from the stored row %j', (row, more, kinds) => {
+  ])('records how the scanned template differs from the stored row %j', (row, more, kinds) => {
     expect(listChanges(row, more)).toEqual(kinds);
   });
 

@@ -72,7 +72,7 @@ describe('a scan', () => {
     expect(cluster.takeCalls()).toContain('/access/permissions');
   });
 
-  it('is incomplete for all nodes if guests are hidden', async () => {
+  it('is marked as incomplete on every node if the account cannot see guests', async () => {
     const cluster = new FakeCluster();
     cluster.permissions = {};
     const seen = await observe(cluster);
@@ -92,7 +92,7 @@ describe('a scan', () => {
     });
   });
 
-  it('is complete for an empty cluster', async () => {
+  it('is marked as complete if the cluster really has no guests', async () => {
     expect(await observe(new FakeCluster())).toMatchObject({ complete: true, guestsHidden: undefined });
   });
 });

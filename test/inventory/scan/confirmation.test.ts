@@ -67,7 +67,7 @@ describe('confirmObservation', () => {
     expect((await confirm(['pve2'], { before: turnBack })).templates[0]).toMatchObject({ seen: false });
   });
 
-  it('rereads only sources and changed templates', async () => {
+  it("rereads a template's configuration only if the template is a replication source or has changed", async () => {
     const configuration = '/nodes/pve1/qemu/100/config';
     await confirm(['pve1'], { sources: [] });
     expect(cluster.takeCalls()).not.toContain(configuration);

@@ -12,14 +12,11 @@ it.each([
   [{ scsi0: base, unused0: 'local:100/vm-100-disk-1.raw,size=1K' }, true, 0],
   [{ ide2: 'local:iso/debian.iso,media=cdrom,size=1K' }, false, 0],
   [{}, false, 0],
-])(
-  'determines whether the disks %j support linked clones (expected: %s)',
-  (config, linkedClones, diskBytes) => {
-    expect(describe(config)).toMatchObject({ linkedClones, diskBytes, onboot: false, description: '' });
-  },
-);
+])('a scanned template with the disks %j has linkedClones set to %s', (config, linkedClones, diskBytes) => {
+  expect(describe(config)).toMatchObject({ linkedClones, diskBytes, onboot: false, description: '' });
+});
 
-it('parses the onboot flag', () => {
+it('a scan parses the onboot option of a template as a boolean', () => {
   expect([describe({ onboot: '1' })?.onboot, describe({ onboot: '0' })?.onboot]).toEqual([true, false]);
 });
 

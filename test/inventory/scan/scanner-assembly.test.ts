@@ -45,47 +45,52 @@ function summarize(entry: GuestReadResult, known: number[] = []) {
 
 const good = { gone: [], complete: true, listed: [true, true] };
 
-describe('a guest', () => {
+describe('assembleObservation', () => {
   it.each<[string, GuestReadResult, number[], object]>([
     [
-      'is a template if its configuration has the template flag',
+      'treats a guest as a template if its configuration has the template flag',
       { row: row(), read: { ...config, details } },
       [],
       { template: ['read', true] },
     ],
-    ['is not a template if its configuration lacks the flag', { row: row(), read: config }, [], {}],
     [
-      'is a former template if the list and configuration agree',
+      'does not treat a guest as a template if its configuration lacks the template flag',
+      { row: row(), read: config },
+      [],
+      {},
+    ],
+    [
+      'reports a template as gone if both the guest list and the configuration show a regular guest',
       { row: row({ template: false }), read: config },
       [],
       { gone: [100] },
     ],
     [
-      'is not a former template if the list and configuration disagree',
+      'does not report a template as gone while the guest list still shows it as a template',
       { row: row({ template: true }), read: config },
       [100],
       {},
     ],
     [
-      'remains a template if it is unreadable but listed as a template',
+      'keeps a template whose configuration is unreadable if the guest list shows it as a template',
       { row: row({ template: true, name: 'listed' }), failure },
       [100],
       { template: ['listed', false], complete: false },
     ],
     [
-      'remains a template if it is unreadable, tracked and has no listed flag',
+      'keeps a tracked template if its configuration is unreadable and the guest list omits the template flag',
       { row: row(), failure },
       [100],
       { template: ['VM 100', false], complete: false },
     ],
     [
-      'is not a template if it is unreadable and listed as a regular guest',
+      'does not treat an unreadable guest as a template if the guest list shows a regular guest',
       { row: row({ template: false }), failure },
       [100],
       { complete: false },
     ],
     [
-      'makes the scan of its node incomplete if it is unreadable and untracked',
+      'marks the scan of a node as incomplete if an untracked guest on the node is unreadable',
       { row: row(), failure },
       [],
       { complete: false, listed: [false, true] },
@@ -105,7 +110,7 @@ describe('a guest', () => {
       { running: false, template: true },
     ],
     [{ status: 'unknown' }, { running: false }],
-  ])('is built from its configuration and the guest list entry %j', (more, expected) => {
+  ])("combines a guest's configuration with the guest list entry %j", (more, expected) => {
     const entry = row(more);
     const { guests } = assemble({
       guests: [entry],
@@ -127,7 +132,7 @@ it('keeps the last known state of templates on offline nodes', () => {
   ]);
 });
 
-it('reports tracked templates that are absent from the guest list although their VMIDs are in use', () => {
+it('a scan reports GUEST_LIST_INCOMPLETE if tracked templates are unlisted but their VMIDs are still in use', () => {
   const found = assemble({ unconfirmed: [7, 9], free: [12, 11] });
   expect(found).toMatchObject({
     complete: false,

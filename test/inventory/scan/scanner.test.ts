@@ -118,7 +118,7 @@ describe('observeCluster', () => {
     expect(await scanVersions()).toEqual([versions, [current, current, current]]);
   });
 
-  it('detects a rebuilt template by its generation', async () => {
+  it('computes a new generation for a template that was rebuilt', async () => {
     const before = (await observe()).templates[0]?.details?.generation;
     cluster.guests[0] = fakeTemplate(100, 'pve1', { config: { smbios1: 'uuid=new' } });
     await cluster.clock.advance(11 * 60_000);
@@ -198,7 +198,7 @@ describe('an incomplete scan', () => {
     expect(seen).toMatchObject({ gone: [], complete: false });
   });
 
-  it('does not report hidden templates as gone', async () => {
+  it('does not report templates as deleted if the account cannot see them', async () => {
     for (const guest of cluster.guests) guest.hidden = true;
     const seen = await observe(100, 101);
     expect(seen).toMatchObject({
@@ -211,7 +211,7 @@ describe('an incomplete scan', () => {
     expect(cluster.takeCalls()).toEqual([...requested, ...lists, ...versions].sort());
   });
 
-  it('limits VMID probes per scan but eventually probes every VMID', async () => {
+  it('checks only a few VMIDs of unlisted templates and leaves the rest to later scans', async () => {
     const hidden = [300, 301, 302, 303, 304];
     for (const vmid of hidden) cluster.guests.push(fakeTemplate(vmid, 'pve3', { hidden: true }));
     const countProbes = (calls: string[]) => calls.filter((call) => call.includes('nextid')).length;
@@ -221,7 +221,7 @@ describe('an incomplete scan', () => {
     expect(countProbes(cluster.takeCalls())).toBeLessThan(6);
   });
 
-  it('does not report a template as gone if its VMID probe fails', async () => {
+  it('does not report a template as deleted if the check of its VMID fails', async () => {
     cluster.guests.splice(0, 1);
     cluster.faults.set('/cluster/nextid', 'TIMEOUT');
     expect(await observe(100)).toMatchObject({ gone: [], complete: false });
@@ -245,8 +245,8 @@ describe('an incomplete scan', () => {
   });
 });
 
-describe('detection of deleted templates', () => {
-  it('reports a tracked template whose VMID is free, and caches the result of the VMID check', async () => {
+describe('the scanner', () => {
+  it('reports a tracked template as deleted if its VMID is free, and caches that result', async () => {
     await observe();
     cluster.guests.splice(0, 1);
     cluster.takeCalls();
@@ -256,7 +256,7 @@ describe('detection of deleted templates', () => {
     expect(cluster.takeCalls()).toEqual(lists);
   });
 
-  it('reports a legacy row that has an invalid VMID without querying Proxmox for that VMID', async () => {
+  it('reports a tracked template with an out-of-range VMID as deleted without querying Proxmox', async () => {
     expect(await observe(7, 100)).toMatchObject({ gone: [7], complete: true });
     // Both boundaries of the VMID range are valid.
     const last = 999_999_999;
@@ -265,12 +265,12 @@ describe('detection of deleted templates', () => {
     expect(cluster.takeCalls()).not.toContain('/cluster/nextid?vmid=7');
   });
 
-  it('reports a tracked template whose VMID belongs to a regular guest', async () => {
+  it('reports a tracked template as deleted if its VMID now belongs to a regular guest', async () => {
     cluster.guests[0] = { vmid: 100, node: 'pve3', name: 'other' };
     expect(await observe(100, 101)).toMatchObject({ gone: [100], complete: true });
   });
 
-  it('reports a source that a lineage marker names but that does not exist', async () => {
+  it("reports the source template in a replica's marker as deleted if no guest has that VMID", async () => {
     const marker = {
       kind: 'replica',
       vmid: 101,
@@ -282,7 +282,7 @@ describe('detection of deleted templates', () => {
     expect((await observe(101)).gone).toEqual([77_777]);
   });
 
-  it('stops reporting a template once it reappears', async () => {
+  it('stops reporting a template as deleted once it reappears', async () => {
     const [first] = cluster.guests;
     cluster.guests.splice(0, 1);
     await observe(100);

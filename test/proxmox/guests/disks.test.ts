@@ -10,7 +10,7 @@ import {
 
 const GiB = 2 ** 30;
 
-describe('drive parsing', () => {
+describe('the drive parser', () => {
   test.each([
     [
       'scsi0',
@@ -61,7 +61,7 @@ describe('drive parsing', () => {
       'volume=local-zfs:subvol-200-disk-1,mp=/srv,size=8G',
       { storage: 'local-zfs', options: { mp: '/srv', size: '8G' } },
     ],
-  ] as const)('parses the drive option %s: %s', (drive, value, expected) => {
+  ] as const)('parses the option %s with the value "%s"', (drive, value, expected) => {
     expect(parseDisk(drive, value)).toMatchObject({ drive, ...expected });
   });
 
@@ -96,7 +96,7 @@ test('sorts drives as Proxmox does and ignores other options', () => {
   expect(parseDisks(config).map(({ drive }) => drive)).toEqual(['efidisk0', 'scsi10', 'scsi2']);
 });
 
-test('parses the storage, volume and size of generated drives', () => {
+test('parseDisk extracts the storage, volume and size from randomly generated drive options', () => {
   const name = fc.stringMatching(/^[a-z][a-z0-9-]{0,9}$/);
   const disk = fc.record({
     storage: name,
@@ -130,7 +130,7 @@ test('parseDisk never throws on arbitrary input', () => {
   fc.assert(fc.property(fc.string(), (value) => void parseDisk('scsi0', value)));
 });
 
-test('converts sizes to bytes', () => {
+test('parseSize converts a size such as 4M to bytes and returns undefined for invalid input', () => {
   expect(['1', '528K', '4M', '1.5G', '2T', '', 'G', '-1G', '1X', undefined].map(parseSize)).toEqual([
     1,
     528 * 2 ** 10,

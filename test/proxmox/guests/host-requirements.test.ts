@@ -5,7 +5,7 @@ const local = { rootOnly: false, local: true };
 const rootOnly = { rootOnly: true, local: true };
 const mapped = (mapping: string) => ({ rootOnly: false, local: false, mapping });
 
-describe('host devices', () => {
+describe('parseHostRequirements', () => {
   it.each([
     ['usb0', 'host=046d:c52b,usb3=1', rootOnly],
     ['usb0', 'mapping=key', mapped('usb/key')],
@@ -22,14 +22,17 @@ describe('host devices', () => {
     ['parallel0', '/dev/parport0', local],
     ['ivshmem', 'size=32', local],
     ['memory', '2048', undefined],
-  ])('classifies the device option %s: %s', (key, value, expected) => {
-    const devices = expected ? [{ key, ...expected }] : [];
-    expect(parseHostRequirements('qemu', { [key]: value })).toEqual({ devices, cards: [], files: [] });
-    expect(parseHostRequirements('lxc', { [key]: value }).devices).toEqual([]);
-  });
+  ])(
+    'determines whether the option %s with the value "%s" requires a host device',
+    (key, value, expected) => {
+      const devices = expected ? [{ key, ...expected }] : [];
+      expect(parseHostRequirements('qemu', { [key]: value })).toEqual({ devices, cards: [], files: [] });
+      expect(parseHostRequirements('lxc', { [key]: value }).devices).toEqual([]);
+    },
+  );
 });
 
-it('extracts bridges and snippet files for VMs and containers', () => {
+it('parseHostRequirements lists the bridges and snippet files that a VM or container needs', () => {
   const options = {
     net1: 'name=eth1,hwaddr=BC:24:11:00:00:01',
     net0: 'virtio=BC:24:11:00:00:02,bridge=vmbr1',

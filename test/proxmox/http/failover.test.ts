@@ -62,7 +62,7 @@ async function respond(
   return { status: 200, reason: 'OK', body: name };
 }
 
-test('uses the first node while it is healthy', async () => {
+test('sends all requests to the first configured node while that node is healthy', async () => {
   const { requests, send } = createNodes({});
   await send(get);
   await send(get);
@@ -106,12 +106,12 @@ test('checks the quorum of a fallback node before use and again after ten second
   expect((await send(get)).body).toBe('pve2');
 });
 
-test('does not read from a node without quorum after a restart', async () => {
+test('skips a node without quorum even for the first read request', async () => {
   const { send } = createNodes({ pve1: 'partitioned' });
   expect((await send(get)).body).toBe('pve2');
 });
 
-test('fails over if the status response reports no quorum', async () => {
+test('fails over to the next node if a cluster status response reports no quorum', async () => {
   const { takeRequests, send, failure } = createNodes({ pve1: 'partitioned' });
   expect((await send(status)).body).toContain('pve2');
   expect((await send(get)).body).toBe('pve2');
@@ -142,7 +142,7 @@ test('retries a read, but not a write, on one other node after a proxy failure',
   ]);
 });
 
-test('rotates through the nodes, trying two per request, while all nodes are unreachable', async () => {
+test('tries the first node and one rotating fallback node per request while all nodes are unreachable', async () => {
   const { takeRequests, send, failure, clock } = createNodes({
     pve1: 'refuses',
     pve2: 'refuses',
@@ -169,7 +169,7 @@ test('does not fail over if beforeSending throws', async () => {
 });
 
 test.each(['breaks', 'hangs'] as const)(
-  'if a node %s, only the first read or login request has to wait for the failover',
+  'if the connection to a node %s, only the first read or login request waits for the failover',
   async (failure) => {
     for (const request of [get, login]) {
       const { takeRequests, send, clock } = createNodes({ pve1: failure });
@@ -194,7 +194,7 @@ test('does not resend a write that may have reached a node', async () => {
   expect((await send(post)).body).toBe('pve2');
 });
 
-test('lists every node in the error if none is reachable', async () => {
+test('the connection error lists every node if no node is reachable', async () => {
   const { send } = createNodes({ pve1: 'refuses', pve2: 'refuses', pve3: 'refuses' });
   await expect(send(get)).rejects.toMatchObject({
     phase: 'connect',

@@ -53,7 +53,7 @@ test('shows UPIDs and user names unencoded in error messages', () => {
 describe('parseErrorBody', () => {
   test.each([
     [
-      'prefers the message field',
+      'prefers the message in the JSON body to the reason phrase',
       { reason: 'first line', body: '{"data":null,"message":"first line\\nsecond\\n"}' },
       'first line\nsecond',
     ],
@@ -68,18 +68,22 @@ describe('parseErrorBody', () => {
       'R a: x',
     ],
     [
-      'falls back to the reason phrase',
+      'returns the reason phrase if the JSON body has no message',
       { reason: 'VM is locked (backup)', body: '{"data":null}' },
       'VM is locked (backup)',
     ],
-    ['handles an empty body', { reason: 'No ticket', body: '' }, 'No ticket'],
-    ['uses a plain-text body', { reason: 'x', body: 'for data too large\n' }, 'for data too large'],
+    ['returns the reason phrase if the body is empty', { reason: 'No ticket', body: '' }, 'No ticket'],
+    [
+      'returns a plain-text body as the message',
+      { reason: 'x', body: 'for data too large\n' },
+      'for data too large',
+    ],
     [
       'ignores an HTML error page',
       { reason: 'Bad Gateway', body: '<html><h1>502</h1></html>' },
       'Bad Gateway',
     ],
-    ['handles an empty response', { reason: '', body: '' }, ''],
+    ['returns an empty message if the reason phrase and body are both empty', { reason: '', body: '' }, ''],
   ])('%s', (_name, response, expected) => {
     expect(parseErrorBody(response).message).toBe(expected);
   });

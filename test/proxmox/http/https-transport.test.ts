@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { systemClock } from '../../../src/lib/clock.ts';
 import { createHttpsTransport } from '../../../src/proxmox/http/https-transport.ts';
 
-it('lists every attempted endpoint in the error, including the default port', async () => {
+it('a connection error lists the host and port of every endpoint that was tried', async () => {
   // These addresses refuse connections.
   const alternatives = [{ host: '127.0.0.98', port: 1 }];
   const { transport, close } = createHttpsTransport({

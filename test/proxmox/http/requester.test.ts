@@ -9,7 +9,7 @@ it.each([
   ['/nodes/pve1/lxc/200', 'GET /nodes/{node}/lxc/{vmid}', { vmid: 200 }],
   ['/nodes/pve1/storage/nas/content', 'GET /nodes/{node}/storage/{storage}/content', {}],
   [`/nodes/pve1/tasks/${encodeURIComponent(upid)}/log`, 'GET /nodes/{node}/tasks/{upid}/log', { upid }],
-])('gives a request for %s the span name "%s"', (path, name, about) => {
+])('the tracing span of a request to %s is named "%s"', (path, name, about) => {
   expect(describeCallSpan('lab', 'GET', path)).toEqual({
     name,
     kind: 'CLIENT',

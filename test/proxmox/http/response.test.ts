@@ -8,20 +8,23 @@ import {
   truncate,
 } from '../../../src/proxmox/http/response.ts';
 
-it.each([',', '{', '['])('limits a response to four million values (counting "%s")', (begin) => {
-  const most = begin.repeat(responseLimits.values);
-  expect(checkValueLimit(`${most}"""]]]}}}`)).toBeUndefined();
-  expect(checkValueLimit(`${most}${begin}`)).toContain('4,000,000 values');
-});
+it.each([',', '{', '['])(
+  'each "%s" in a JSON response counts toward the limit of four million values',
+  (begin) => {
+    const most = begin.repeat(responseLimits.values);
+    expect(checkValueLimit(`${most}"""]]]}}}`)).toBeUndefined();
+    expect(checkValueLimit(`${most}${begin}`)).toContain('4,000,000 values');
+  },
+);
 
-it('applies the limit of 100,000 rows to arrays only', () => {
+it('checkRowLimit rejects an array with more than 100,000 rows and ignores non-arrays', () => {
   const rows = Array.from({ length: responseLimits.rows }, () => 0);
   expect(checkRowLimit(rows)).toBeUndefined();
   expect(checkRowLimit([...rows, 0])).toContain('100,001 rows, which exceeds the limit of 100,000');
   expect(checkRowLimit({ length: responseLimits.rows + 1 })).toBeUndefined();
 });
 
-it('truncates only overlong strings and appends an ellipsis', () => {
+it('truncate() shortens a string and appends an ellipsis only if the string exceeds the limit', () => {
   expect([truncate('abc', 3), truncate('abcd', 3), truncate('x'.repeat(2001)).length]).toEqual([
     'abc',
     'abc…',
@@ -38,7 +41,7 @@ it.each([
   ['x-gzip', gzipSync(text), text],
   ['gzip', Buffer.alloc(0), ''],
   ['br', Buffer.alloc(0), ''],
-])('decodes a body with the encoding %s', async (encoding, body, expected) => {
+])('decodes a response body whose Content-Encoding is %s', async (encoding, body, expected) => {
   expect(await decodeBody(body, encoding)).toBe(expected);
 });
 
@@ -46,10 +49,13 @@ it.each([
   ['br', Buffer.from(text), 'BROKEN', 'unsupported encoding "br"'],
   ['gzip', Buffer.from(text), 'BROKEN', 'cannot be decompressed'],
   ['gzip', gzipSync(Buffer.alloc(responseLimits.bytes + 1)), 'RESPONSE_TOO_LARGE', '48 MiB'],
-])('rejects an invalid or oversized %s body (case %#)', async (encoding, body, code, message) => {
-  await expect(decodeBody(body, encoding)).rejects.toMatchObject({
-    code,
-    phase: 'exchange',
-    message: expect.stringContaining(message),
-  });
-});
+])(
+  'rejects a %s-encoded response body that is unsupported, corrupt or too large (case %#)',
+  async (encoding, body, code, message) => {
+    await expect(decodeBody(body, encoding)).rejects.toMatchObject({
+      code,
+      phase: 'exchange',
+      message: expect.stringContaining(message),
+    });
+  },
+);

@@ -21,12 +21,12 @@ interface FailOptions {
   signal: AbortSignal;
 }
 
-it('makes the configured number of attempts with delays between them', async () => {
+it('withRetries makes the configured number of attempts and waits between them', async () => {
   expect(await fail()).toEqual({ tried: 3, pauses: [500, 1000] });
   expect(await fail({ attempts: 1 })).toEqual({ tried: 1, pauses: [] });
 });
 
-it('does not retry after a permanent error or an abort', async () => {
+it('withRetries does not retry after a permanent error or an abort', async () => {
   expect(await fail({ repeatable: false })).toEqual({ tried: 1, pauses: [] });
   expect(await fail({ signal: AbortSignal.abort() })).toEqual({ tried: 1, pauses: [] });
   expect(await fail({ signal: new AbortController().signal })).toMatchObject({ tried: 3 });

@@ -18,11 +18,15 @@ describe('checkFingerprint', () => {
     [[other], false],
     [[], false],
     [['nonsense'], false],
-  ])('checks the certificate against the pins %j (accepted: %s)', (pinned, isAccepted) => {
-    const check = () => checkFingerprint(createCertificate(String(actual)), pinned.map(String));
-    if (isAccepted) expect(check).not.toThrow();
-    else expect(check).toThrow(`fingerprint ${actual}, but the pinned fingerprint is ${pinned.join(' or ')}`);
-  });
+  ])(
+    'accepts a certificate only if its fingerprint is pinned (pins: %j, accepted: %s)',
+    (pinned, isAccepted) => {
+      const check = () => checkFingerprint(createCertificate(String(actual)), pinned.map(String));
+      if (isAccepted) expect(check).not.toThrow();
+      else
+        expect(check).toThrow(`fingerprint ${actual}, but the pinned fingerprint is ${pinned.join(' or ')}`);
+    },
+  );
 
   it('rejects a certificate without a fingerprint', () => {
     expect(() => checkFingerprint(createCertificate(''), [''])).toThrow(/fingerprint/);

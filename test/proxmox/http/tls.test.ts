@@ -9,7 +9,7 @@ afterEach(async () => {
   for (const close of closers.splice(0)) await close();
 });
 
-test('fetches the server certificate without sending a request', async () => {
+test('fetchServerCertificate returns the certificate without sending an HTTP request', async () => {
   const server = await startRawServer(() => {});
   closers.push(server.close);
   const certificate = await fetchServerCertificate({ host: '127.0.0.1', port: server.port });
@@ -23,7 +23,7 @@ test('fetches the server certificate without sending a request', async () => {
   expect(server.seen).toEqual([]);
 });
 
-test('fails if the connection is refused', async () => {
+test('fetchServerCertificate fails if the connection is refused', async () => {
   const port = await listen(createServer());
   await closers.pop()?.();
   await expect(fetchServerCertificate({ host: '127.0.0.1', port })).rejects.toMatchObject({
@@ -32,7 +32,7 @@ test('fails if the connection is refused', async () => {
   });
 });
 
-test('stops waiting for the handshake on timeout or abort', async () => {
+test('fetchServerCertificate stops waiting for the TLS handshake on timeout or abort', async () => {
   const port = await listen(createServer());
   const silent = { host: '127.0.0.1', port };
   await expect(fetchServerCertificate({ ...silent, timeoutMs: 50 })).rejects.toMatchObject({
@@ -44,7 +44,7 @@ test('stops waiting for the handshake on timeout or abort', async () => {
   await expect(pending).rejects.toThrow('enough');
 });
 
-test('fails if the server does not support TLS', async () => {
+test('fetchServerCertificate fails if the server does not support TLS', async () => {
   const port = await listen(createServer((socket) => socket.end('hello\n')));
   await expect(fetchServerCertificate({ host: '127.0.0.1', port })).rejects.toMatchObject({
     phase: 'connect',

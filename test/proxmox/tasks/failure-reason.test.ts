@@ -147,14 +147,14 @@ const cases: Readonly<Record<string, readonly [string, readonly string[], string
 };
 
 test.each(Object.entries(cases))(
-  'extracts the failure reason for %s',
+  'finds the reason and error code of a failed task, given %s',
   (_name, [exitStatus, log, reason, code]) => {
     expect(findFailureReason(exitStatus, log)).toBe(reason);
     expect(classifyExitStatus(exitStatus, log).code).toBe(code);
   },
 );
 
-test('strips progress output, control characters and source locations', () => {
+test('findFailureReason strips progress output, control characters and Perl source locations', () => {
   const line =
     '7446528 bytes (7.4 MB, 7.1 MiB) copied, 1 s, 7.4 MB/s11640832 bytes (12 MB, 11 MiB) copied, 2 s, 5.8 MB/s\u001B[31mdd: error writing: Input/output error at /usr/share/perl5/PVE/Tools.pm line 117, <GEN3929> line 4.';
   expect(findFailureReason('migration aborted', [line])).toBe('[31mdd: error writing: Input/output error');
@@ -185,7 +185,7 @@ const noise = fc.constantFrom(
   'trying to acquire lock...',
 );
 
-test('ignores irrelevant lines anywhere in the log', () => {
+test('findFailureReason ignores progress and warning lines anywhere in the log', () => {
   const known = fc.constantFrom(...Object.values(cases));
   const added = fc.array(fc.tuple(fc.nat(20), noise), { maxLength: 10 });
   fc.assert(
@@ -199,7 +199,7 @@ test('ignores irrelevant lines anywhere in the log', () => {
   );
 });
 
-test('always returns a single non-empty line from the exit status or log', () => {
+test('findFailureReason always returns a single non-empty line from the exit status or log', () => {
   const line = fc.oneof(
     noise,
     fc.string(),

@@ -24,7 +24,7 @@ describe('waitForTask', () => {
       'unexpected status',
       { outcome: 'unknown', failure: { code: 'TASK_UNEXPECTED', retryable: 'unknown-outcome' } },
     ],
-  ])('classifies the exit status %s', async (exitStatus, expected) => {
+  ])('derives the outcome and error code from the exit status "%s"', async (exitStatus, expected) => {
     const { result } = await run([running, running, ended(exitStatus)], ['one', 'two']);
     expect(result).toMatchObject({ upid, exitStatus, logTail: ['one', 'two'], ...expected });
   });
@@ -78,7 +78,7 @@ describe('waitForTask', () => {
   });
 });
 
-describe('waitForTask with transient errors', () => {
+describe('waitForTask', () => {
   test('keeps polling if a new task is not found yet', async () => {
     const { result } = await run([noSuchTask, noSuchTask, running, ended('OK')]);
     expect(result.outcome).toBe('ok');
@@ -94,21 +94,21 @@ describe('waitForTask with transient errors', () => {
     expect(reasons).toEqual(['No route to host', 'No route to host']);
   });
 
-  test('reports a node that is unreachable on the first poll', async () => {
+  test('calls onUnreachable even if the node is already unreachable on the first poll', async () => {
     const reasons: string[] = [];
     const onUnreachable = (reason: string) => void reasons.push(reason);
     expect((await run([nodeDown, ended('OK')], [], { onUnreachable })).result.outcome).toBe('ok');
     expect(reasons).toEqual(['No route to host']);
   });
 
-  test('tolerates an unreadable log', async () => {
+  test("returns the task's outcome even if the log cannot be read", async () => {
     const { result } = await run([running, ended('OK')], null);
     expect(result).toMatchObject({ outcome: 'ok', logTail: [] });
   });
 });
 
-describe('waitForTask reports an unknown outcome', () => {
-  test('when the task is never found', async () => {
+describe('waitForTask', () => {
+  test('reports an unknown outcome if the task is never found', async () => {
     const { result } = await run([noSuchTask]);
     expect(result).toMatchObject({
       outcome: 'unknown',
@@ -117,13 +117,13 @@ describe('waitForTask reports an unknown outcome', () => {
     });
   });
 
-  test('when a running task disappears', async () => {
+  test('reports an unknown outcome if a running task disappears', async () => {
     const { result, pauses } = await run([running, noSuchTask]);
     expect(result.outcome).toBe('unknown');
     expect(pauses).toHaveLength(1);
   });
 
-  test('when the node stays unreachable', async () => {
+  test('reports an unknown outcome if the node stays unreachable', async () => {
     const { result } = await run([running, nodeDown], [], { unreachableTimeoutMs: 60_000 });
     expect(result).toMatchObject({
       outcome: 'unknown',
@@ -133,13 +133,13 @@ describe('waitForTask reports an unknown outcome', () => {
   });
 });
 
-test('throws permanent errors instead of polling again', async () => {
+test('waitForTask throws a permanent error instead of polling again', async () => {
   const forbidden = errorResponse(403, 'Permission check failed (/nodes/pve1, Sys.Audit)');
   const error = await run([running, forbidden]).catch((thrown: unknown) => thrown);
   expect(isProxmoxError(error, 'FORBIDDEN')).toBe(true);
 });
 
-test('stops polling on abort', async () => {
+test('waitForTask stops polling when its signal is aborted', async () => {
   const controller = new AbortController();
   const waiting = run([running, running], [], { signal: controller.signal });
   controller.abort(new Error('enough'));

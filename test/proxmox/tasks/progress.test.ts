@@ -17,7 +17,7 @@ test.each([
   expect(createProgressReader().read(line)).toEqual(expected);
 });
 
-test('computes the progress of a recorded migration from its announced size', () => {
+test('computes the progress of a recorded migration from the disk size in the task log', () => {
   expect(readLog(recordedMigration())).toEqual([
     { transferred: 567283712, total: GiB, percent: 52.83 },
     { transferred: GiB, total: GiB, percent: 100 },
@@ -49,7 +49,7 @@ test('computes ZFS migration progress from the estimated size', () => {
   ]);
 });
 
-test('ignores lines without progress output', () => {
+test('the progress reader ignores log lines that contain no progress output', () => {
   fc.assert(fc.property(fc.string(), (line) => createProgressReader().read(line) === undefined));
 });
 

@@ -22,7 +22,7 @@ const upid = fc.record({
   user: word('abc@!-_.', 1),
 });
 
-test('round-trips generated UPIDs', () => {
+test('parseUpid recovers every field of a randomly generated UPID', () => {
   fc.assert(
     fc.property(upid, (task) => {
       const text = formatUpid(task);
@@ -32,7 +32,7 @@ test('round-trips generated UPIDs', () => {
   );
 });
 
-test('round-trips every recorded UPID', () => {
+test('every UPID recorded from Proxmox is unchanged after parsing and formatting', () => {
   const found = new Set(JSON.stringify(recorded).match(/UPID:(?:[^":\\]*:){7}/g));
   expect(found.size).toBeGreaterThan(80);
   for (const text of found) expect(formatUpid(parseUpid(text))).toBe(text);

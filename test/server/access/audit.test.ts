@@ -38,7 +38,7 @@ async function createToken({ store }: StartedHub, role: Role) {
 
 const readRows = ({ store }: StartedHub) => store.prisma.auditEvent.findMany({ orderBy: { id: 'asc' } });
 
-it('records the actor, client address, action, outcome and run of a mutation', async () => {
+it('the audit entry of a mutation records the actor, client address, action, outcome and run ID', async () => {
   const hub = await start();
   const { id, headers } = await createToken(hub, 'OPERATOR');
   const replicate =
@@ -74,7 +74,7 @@ it('records token creation and revocation without the token secret', async () =>
   expect(JSON.stringify(rows)).not.toMatch(/thub_/);
 });
 
-it('records denied requests and aggregates identical denials', async () => {
+it('the audit log records denied requests and merges identical denials into one entry', async () => {
   const hub = await start();
   const viewer = await createToken(hub, 'VIEWER');
   for (let time = 0; time < 5; time += 1) await fetch(`${hub.url}/api/templates?x=secret`);
@@ -107,7 +107,7 @@ it('records denied requests and aggregates identical denials', async () => {
   expect(await rows()).toHaveLength(4);
 });
 
-it('records up to 100 distinct denials per minute and aggregates the rest in one row', async () => {
+it('the audit log records up to 100 distinct denials per minute and counts the rest in one entry', async () => {
   const hub = await start();
   for (let path = 0; path < 150; path += 1) await fetch(`${hub.url}/${path}`);
   const counts = async () => (await readRows(hub)).map(({ count }) => count);
@@ -115,7 +115,7 @@ it('records up to 100 distinct denials per minute and aggregates the rest in one
   expect(await counts()).toHaveLength(101);
 });
 
-it('logs each audit event', async () => {
+it('writes each audit event to both the database and the server log', async () => {
   const hub = await start();
   const lines: object[] = [];
   const logger = { info: (fields: object) => void lines.push(fields), warn: () => undefined };

@@ -90,7 +90,7 @@ describe('the documented permission table', () => {
     ['Query', queries],
     ['Mutation', mutations],
     ['Subscription', subscriptions],
-  ])('lists exactly the fields of %s', (type, documents) => {
+  ])('lists exactly the fields of the %s type', (type, documents) => {
     const described = schema.getType(type);
     const names = described && 'getFields' in described ? Object.keys(described.getFields()) : [];
     expect(listRows(type).map(fieldOf).toSorted()).toEqual(names.toSorted());

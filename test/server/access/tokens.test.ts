@@ -32,7 +32,7 @@ function issueToken({ store }: StartedHub, role: Role = 'VIEWER', lifetimeMs = h
 
 const bearer = (token: string) => ({ authorization: `Bearer ${token}` });
 
-describe('tokens over GraphQL', () => {
+describe('the GraphQL token API', () => {
   it('lets an administrator create, list, rotate and revoke a token', async () => {
     const hub = await start();
     const admin = bearer(apiToken);
@@ -106,7 +106,7 @@ describe('a token-authenticated subscription', () => {
       ({ store }: StartedHub, id: number) =>
         store.prisma.apiToken.update({ where: { id }, data: { clusters: '["cluster2"]' } }),
     ],
-  ])('ends with `complete` within 5 s when the token %s', async (_name, change) => {
+  ])('ends with a `complete` event within 5 seconds after the token %s', async (_name, change) => {
     const hub = await start();
     const { row, text } = await issueToken(hub);
     const others = await issueToken(hub);
@@ -165,15 +165,18 @@ describe('a server without authentication', () => {
     [{ origin: 'https://example.org' }, 403],
     [{ origin: 'http://10.0.0.9:8080' }, 403],
     [{ origin: 'null' }, 403],
-  ])('responds to the headers %j with status %i', async (headers, status) => {
+  ])('responds to a request that has the headers %j with HTTP %i', async (headers, status) => {
     expect(await get(await start({ settings: {} }), headers)).toBe(status);
   });
 
-  it.each(['0.0.0.0', '::', '192.0.2.1'])('does not listen on %s', async (host) => {
-    await expect(startHub({ empty: true, settings: { host } })).rejects.toMatchObject({
-      code: 'AUTH_NOT_CONFIGURED',
-    });
-  });
+  it.each(['0.0.0.0', '::', '192.0.2.1'])(
+    'refuses to listen on the non-loopback address %s',
+    async (host) => {
+      await expect(startHub({ empty: true, settings: { host } })).rejects.toMatchObject({
+        code: 'AUTH_NOT_CONFIGURED',
+      });
+    },
+  );
 
   it('accepts same-origin requests', async () => {
     const hub = await start({ settings: {} });

@@ -26,8 +26,8 @@ async function readSession(token: string, { url }: StartedHub = hub) {
 
 const admin = { groups: ['hub-admins'], clusters: '*' };
 
-describe('OIDC bearer tokens', () => {
-  it('accepts an issued token and takes the role and clusters from its claims', async () => {
+describe('OIDC bearer authentication', () => {
+  it("accepts a token from the issuer and reads the role and clusters from the token's claims", async () => {
     const token = await issuer.obtain({ groups: ['hub operators'], clusters: ['cluster2'] });
     expect(await readSession(token)).toEqual({
       status: 200,
@@ -39,8 +39,16 @@ describe('OIDC bearer tokens', () => {
   });
 
   it.each([
-    ['the highest of several roles', { groups: ['staff', 'hub-admins', 'x'], clusters: '*' }, 'ADMIN'],
-    ['the role in a single-string claim', { groups: 'staff', clusters: ['*'] }, 'VIEWER'],
+    [
+      "the highest role if the token's groups map to several roles",
+      { groups: ['staff', 'hub-admins', 'x'], clusters: '*' },
+      'ADMIN',
+    ],
+    [
+      'the mapped role if the groups claim is a string instead of a list',
+      { groups: 'staff', clusters: ['*'] },
+      'VIEWER',
+    ],
   ])('grants %s', async (_name, claims, role) => {
     expect((await readSession(await issuer.sign(claims))).body).toMatchObject({ role, clusterIds: null });
   });
@@ -106,7 +114,7 @@ describe('OIDC bearer tokens', () => {
   });
 });
 
-describe('forged JWTs', () => {
+describe('JWT verification', () => {
   const claims = () => ({ ...admin, iss: issuer.url, aud: audience, sub: 'eve' });
   const write = () => new SignJWT(claims()).setIssuedAt().setExpirationTime('1m');
 
@@ -148,7 +156,7 @@ describe('forged JWTs', () => {
       },
     ],
     ['with empty segments', async () => 'eyJ..'],
-  ])('rejects a token %s', async (_name, forge) => {
+  ])('rejects a forged token %s', async (_name, forge) => {
     const { status, body } = await readSession(await forge());
     expect([status, body]).toEqual([401, { error: expect.stringMatching(/invalid or was not signed/) }]);
   });
@@ -172,7 +180,7 @@ it('accepts the new key and rejects the old one after the issuer rotates its key
   await own.close();
 });
 
-it('logs an issuer outage once, keeps accepting API tokens, and recovers', async () => {
+it('during an OIDC issuer outage, the server logs one warning and still accepts API tokens, then recovers', async () => {
   const gone = await startIssuer();
   await gone.close();
   const lines: string[] = [];

@@ -114,7 +114,7 @@ describe('OIDC login', () => {
     ['/auth/login', '/'],
     [`/graphiql?query=${'x'.repeat(5000)}`, '/'],
     ['/api/templates?a=b', '/api/templates?a=b'],
-  ])('redirects the return path %j to %s', async (to, path) => {
+  ])('sanitizes the return path %j and redirects to %s', async (to, path) => {
     issuer.user = 'ada';
     const { end } = await signIn('ada', to);
     const after = end.way[end.way.findIndex((visited) => visited.startsWith(`${hub.url}/auth/callback`)) + 1];
@@ -151,7 +151,7 @@ describe('OIDC login', () => {
   });
 });
 
-describe('behind a TLS-terminating proxy', () => {
+describe('a server behind a TLS-terminating proxy', () => {
   it('sets Secure host-only cookies and uses the proxy host in the redirect URI', async () => {
     const settings = { apiToken, signOn: createOidcConfig(issuer), trustProxy: ['127.0.0.1'] };
     const other = await startHub({ settings, empty: true });

@@ -28,7 +28,7 @@ async function readStatus({ url }: StartedHub, cookie: string): Promise<number> 
   return (await fetch(`${url}/api/templates`, { headers: { cookie } })).status;
 }
 
-it('revokes a session on running servers and on servers started later', async () => {
+it('logging out invalidates the session on every server, including servers that start later', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'template-hub-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const databaseUrl = `file:${join(folder, 'hub.db')}`;
@@ -41,7 +41,7 @@ it('revokes a session on running servers and on servers started later', async ()
     expect([await readStatus(hub, revoked), await readStatus(hub, valid)]).toEqual([401, 200]);
 });
 
-it('stores a single revocation for concurrent logouts and includes it in a copy of the database', async () => {
+it('concurrent logouts create one revocation record, which survives a database copy', async () => {
   const [source, target] = [await start(), await start()];
   const cookie = await login(source);
   await Promise.all([logout(source, cookie), logout(source, cookie)]);
@@ -49,7 +49,7 @@ it('stores a single revocation for concurrent logouts and includes it in a copy 
   expect(await target.store.prisma.revokedSession.count()).toBe(1);
 });
 
-it('deletes a revocation only after its session has expired', async () => {
+it('keeps the record of a revoked session until the session would have expired', async () => {
   let now = Date.now();
   const hub = await start({ clock: { now: () => now, sleep: systemClock.sleep } });
   const counts: number[] = [];

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { RecentKeys } from '../../../src/server/cache/response-cache.ts';
 
-test('retains the most recent keys and never holds more than twice the configured number', () => {
+test('RecentKeys retains the newest keys and never holds more than twice its configured size', () => {
   const keys = fc.array(fc.integer({ min: 0, max: 30 }).map(String), { maxLength: 200 });
   fc.assert(
     fc.property(keys, fc.integer({ min: 1, max: 10 }), (added, size) => {
@@ -16,7 +16,7 @@ test('retains the most recent keys and never holds more than twice the configure
   );
 });
 
-test('does not contain a key that was never added', () => {
+test('RecentKeys does not contain a key that was never added', () => {
   const recent = new RecentKeys(2);
   recent.add('a');
   expect(recent.has('b')).toBe(false);

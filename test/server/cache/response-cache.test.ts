@@ -8,7 +8,7 @@ beforeAll(async () => {
 });
 afterAll(() => hub.close());
 
-test('responses always reflect the latest write', async () => {
+test('the response cache never serves stale data after a database write', async () => {
   for (let round = 1; round <= 50; round += 1) {
     const name = `round ${round}`;
     await hub.store.prisma.template.update({ where: { id: 1 }, data: { name } });

@@ -7,7 +7,7 @@ function count() {
   return createTickCache(() => (version += 1));
 }
 
-test('reads the value once for all requests in an event loop tick', async () => {
+test('the tick cache computes its value once for all requests in the same event loop tick', async () => {
   const { current, onRequest } = count();
   const values = [1, 2, 3].map(() => {
     onRequest();
@@ -18,7 +18,7 @@ test('reads the value once for all requests in an event loop tick', async () => 
   expect(current()).toBe(2);
 });
 
-test('reads a fresh value for a new request if the cached value was read between event loop ticks', async () => {
+test('the tick cache recomputes its value for a new request if the value was cached outside request handling', async () => {
   const { current, onRequest } = count();
   onRequest();
   // Continue in the check phase, after the requests of this tick.

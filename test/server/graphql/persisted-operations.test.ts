@@ -5,9 +5,9 @@ const documents = new Map([['count', 'query Count { stats { totalTemplates } }']
 const expected = { data: { stats: { totalTemplates: 36 } } };
 
 describe.each([
-  ['alongside arbitrary queries', false],
-  ['as an allow-list', true],
-])('persisted operations %s', (_name, only) => {
+  ['disabled', false],
+  ['enabled', true],
+])('the GraphQL endpoint with PERSISTED_ONLY %s', (_name, only) => {
   let hub: StartedHub;
   beforeAll(async () => {
     hub = await startHub({ settings: { persistedOperations: { documents, only } } });
@@ -24,7 +24,7 @@ describe.each([
     return response.json();
   };
 
-  test('finds an operation by documentId or by the persistedQuery extension', async () => {
+  test('finds a persisted operation by documentId or by the persistedQuery extension', async () => {
     expect(await post({ documentId: 'count' })).toEqual(expected);
     expect(await post({ extensions: { persistedQuery: { version: 1, sha256Hash: 'count' } } })).toEqual(
       expected,
@@ -33,20 +33,20 @@ describe.each([
     expect(await response.json()).toEqual(expected);
   });
 
-  test('returns PERSISTED_QUERY_NOT_FOUND for an unknown ID', async () => {
+  test('returns PERSISTED_QUERY_NOT_FOUND for an unknown document ID', async () => {
     expect(await post({ documentId: 'other' })).toMatchObject({
       errors: [{ extensions: { code: 'PERSISTED_QUERY_NOT_FOUND' } }],
     });
   });
 
-  test("an ID that ends in /health does not reach Yoga's health check", async () => {
+  test('does not mistake a document ID that ends in /health for a health check', async () => {
     const response = await fetch(`${hub.url}/graphql?documentId=cluster/health`);
     expect(await response.json()).toMatchObject({
       errors: [{ extensions: { code: 'PERSISTED_QUERY_NOT_FOUND' } }],
     });
   });
 
-  test('executes operations that are not persisted only if the allowlist is disabled', async () => {
+  test('accepts or rejects a non-persisted operation according to that setting', async () => {
     expect(await post({ query: documents.get('count') })).toEqual(expected);
     const other = await post({ query: '{ stats { totalTemplates } }' });
     if (only) expect(other).toMatchObject({ errors: [{ extensions: { code: 'PERSISTED_QUERY_ONLY' } }] });

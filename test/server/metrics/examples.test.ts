@@ -99,10 +99,10 @@ function findLabels(metric: string): Set<string> {
 
 describe.each([
   ['dashboard', readDashboard()],
-  ['alert rules', readAlerts()],
+  ['alert rules file', readAlerts()],
 ])('the example %s', (_name, expressions) => {
   it.each(expressions)(
-    '"%s" uses only metrics and labels that the server exports (expression: %s)',
+    'uses only exported metrics and labels in "%s" (expression: %s)',
     (_title, expression) => {
       const metrics = [...expression.matchAll(/\b(?:template_hub|nodejs|process)_[a-z0-9_]+/g)].map(
         ([name]) => name,
@@ -136,11 +136,11 @@ it.each([
   ['template_hub_placements{cluster="cluster3",state="OUTDATED"}', 1],
   ['template_hub_placements{cluster="cluster3",state="FAILED"}', 1],
   ['template_hub_replica_lag_seconds{cluster="cluster1"}', 0],
-])('exports %s with the value %i', (series, value) => {
+])('exports the metric %s with the value %i', (series, value) => {
   expect(exported.split('\n')).toContain(`${series} ${value}`);
 });
 
-it('exports how long the oldest replica has been outdated', () => {
+it('the replica lag metric reports how long a replica has been outdated', () => {
   expect(exported).toMatch(/^template_hub_replica_lag_seconds\{cluster="cluster3"\} 36\d\d(\.\d+)?$/m);
 });
 
@@ -153,7 +153,7 @@ it.each([
   ['/healthy', 'page'],
   ['/metrics', 'metrics'],
   ['/graphiql', 'page'],
-])('classifies the route %s as %s', (route, expected) => {
+])('labels the metrics of the route %s with the class "%s"', (route, expected) => {
   expect(classifyRoute(route)).toBe(expected);
 });
 
@@ -171,6 +171,6 @@ it.each([
   ['GET', '/nodes/pve1/qemu/9000/config', 'guest'],
   ['POST', '/nodes/pve1/qemu/9000/clone', 'change'],
   ['GET', '/nodes/pve1/storage', 'node'],
-])('classifies the Proxmox request %s %s as %s', (method, path, expected) => {
+])('labels the metrics of the Proxmox request "%s %s" with the class "%s"', (method, path, expected) => {
   expect(classifyRequest(method, path)).toBe(expected);
 });

@@ -51,7 +51,7 @@ function watchPages(): { readonly ticks: number[]; end(): void } {
   };
 }
 
-test('serves other requests between the chunks of a large list', async () => {
+test('serves other requests while streaming a large template list', async () => {
   const watched = watchPages();
   const ends: string[] = [];
   const read = async (name: string, response: Response) => {
@@ -89,7 +89,7 @@ test('does not count a HEAD request toward the stream limit', async () => {
   second.socket.destroy();
 });
 
-test('disconnects a client that stops reading a large list', async () => {
+test('disconnects a client that stops reading a large response', async () => {
   const { socket, text } = await sendRaw('GET', '/api/templates?cluster_id=long');
   socket.pause();
   for (let second = 0; second < 30; second += 1) {

@@ -53,7 +53,7 @@ it('reports a degraded status if a cluster is unreachable, and names the cluster
   });
 });
 
-it('reports "degraded" if the database schema is newer, and "unavailable" if migrations are missing', async () => {
+it('/readyz reports "degraded" if the database schema is newer than the server, and "unavailable" if migrations are missing', async () => {
   const hub = await startHub({ empty: true });
   hubs.push(hub);
   const execute = (sql: string) => hub.store.prisma.$executeRawUnsafe(sql);
@@ -90,7 +90,7 @@ describe('computeClusterHealth', () => {
     [{ status: 'NEVER_SCANNED' as const, lastScanAt: null }, 0, 'degraded'],
     [{ status: 'UNREACHABLE' as const }, 0, 'degraded'],
     [{ status: 'DEGRADED' as const }, 0, 'degraded'],
-  ])('reports a cluster with %j after %i ms as %s', (facts, now, expected) => {
+  ])('rates a cluster with the properties %j at time %i ms as "%s"', (facts, now, expected) => {
     expect(computeClusterHealth([{ ...cluster, ...facts }], { now, scanInterval: 300_000 })).toBe(expected);
   });
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { ManualClock } from '../../../src/lib/manual-clock.ts';
 import { LockTable } from '../../../src/simulator/engine/locks.ts';
 
-describe('locks', () => {
+describe('the simulated lock manager', () => {
   test('grants an exclusive lock only after all shared holders release it', async () => {
     const clock = new ManualClock();
     const locks = new LockTable(clock);

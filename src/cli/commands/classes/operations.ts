@@ -120,7 +120,7 @@ interface ClassOperation {
     api: ApiClient,
     flags: { confirm?: string; dryRun: boolean },
   ) => Promise<{ payload: OperationPayload }>;
-  /** The numbers of the students whose VMs the operation deletes. An empty list means the whole class. */
+  /** Student numbers identifying the VMs to delete. An empty list deletes every VM in the class. */
   readonly removes?: readonly number[];
 }
 
@@ -194,7 +194,7 @@ interface Invocation {
   readonly context: CliContext;
 }
 
-/** Asks the user to confirm a destructive operation. Returns the class name, which the API requires. */
+/** Asks the user to confirm a destructive operation. Returns the class name for the `confirm` input. */
 async function confirmOperation(
   api: ApiClient,
   operation: ClassOperation,

@@ -5,7 +5,7 @@ import { createTable, toDateCell, type Cell } from '../../output/table.ts';
 import { styled, type Line } from '../../output/text.ts';
 import type { Block } from '../../output/writer.ts';
 
-/** Selects the guests of a class that are incomplete or pending removal. */
+/** GraphQL fragment for a class's incomplete guests and pending removals. */
 const leftoverFields = graphql(`
   fragment LeftoverFields on Class {
     pendingRemovals {

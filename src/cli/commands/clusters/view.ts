@@ -99,7 +99,7 @@ function describeNodes({ status, nodes }: ClusterView): Cell {
   return `${nodes.filter((node) => node.state === 'ONLINE').length}/${nodes.length} online`;
 }
 
-/** Formats an abnormal cluster state. Returns null for a healthy cluster. */
+/** Formats the state column of the cluster table. Returns null for a healthy cluster. */
 function describeState({ status, paused, quorate }: ClusterView): Cell {
   if (status === 'UNREACHABLE') return styled('red', formatEnum(status));
   if (quorate === false) return styled('red', 'no quorum');

@@ -68,7 +68,7 @@ async function restore(file: string, options: SettingOptions, context: CliContex
   for (const line of lines) writeLine(context.stdout, line);
 }
 
-/** Creates an error that shows the equivalent PostgreSQL command, without the password. */
+/** Creates an error that tells the user to run `pg_dump` or `pg_restore`. The password is omitted. */
 function usePostgresqlToolError(tool: 'pg_dump' | 'pg_restore', url: string, file: string): CommandFailed {
   const quotedUrl = `"${stripPassword(url)}"`;
   const command =

@@ -98,7 +98,7 @@ async function open(location: DatabaseLocation, { mustExist }: { mustExist: bool
   return openStore({ url: withoutTimeouts(location.url) });
 }
 
-/** @throws {DatabaseError | CommandFailed} If another process is using the database. */
+/** Throws a `DatabaseError` or `CommandFailed` if another process is using the database. */
 async function assertNotInUse(location: DatabaseLocation, { clock }: CliContext): Promise<void> {
   if (location.provider === 'postgresql') return assertNoSessions(location.url, clock);
   const { lockSqlite } = await import('../../../store/sqlite/backup.ts');
@@ -106,12 +106,12 @@ async function assertNotInUse(location: DatabaseLocation, { clock }: CliContext)
   release();
 }
 
-/** Session checks are retried because PostgreSQL takes a moment to notice a disconnect. */
+/** Retry limit and delay for session checks. PostgreSQL takes a moment to notice a disconnect. */
 const [maxSessionChecks, pauseMs] = [10, 100];
 
 /**
- * Throws if the database has open sessions. This also detects servers of other versions, which may not
- * register themselves in the database.
+ * Throws if the PostgreSQL database has open sessions. Checking sessions also detects other versions of
+ * Template Hub, which may not register themselves in the database.
  */
 async function assertNoSessions(url: string, clock: Clock): Promise<void> {
   const { listPostgresqlSessions, usesPgBouncer } = await import('../../../store/postgresql/connection.ts');

@@ -41,8 +41,8 @@ interface Demo {
 }
 
 /**
- * Runs the simulator and a server until the user interrupts them. If `exitWhenSettled` is set, stops when
- * replication finishes.
+ * Runs the simulator and a server. The demo ends when the user interrupts it or, if `exitWhenSettled` is set,
+ * when replication finishes.
  */
 export async function runDemo(options: DemoOptions, context: CliContext): Promise<void> {
   const isUnattended = options.exitWhenSettled ?? false;
@@ -106,7 +106,7 @@ async function runInteractive(demo: Demo): Promise<void> {
   }
 }
 
-/** Replicates, restarts the server, and verifies that it finds the same replicas. */
+/** Runs replication, restarts the server, and verifies that the replicas are unchanged. */
 async function settleTwice(demo: Demo): Promise<void> {
   const { stdout, stderr, clock } = demo.context;
   const view = createProgressView(demo.options.json ? stderr : stdout, clock);

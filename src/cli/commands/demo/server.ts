@@ -101,7 +101,7 @@ export interface DemoDirectory {
   cleanUp(): void;
 }
 
-/** Opens the demo directory. Defaults to `data/demo`, or to a new directory if `temporary` is set. */
+/** Opens the demo directory. The default is `data/demo`, or a temp directory if `temporary` is set. */
 export function openDemoDirectory(options: {
   folder: string;
   path?: string;

@@ -24,8 +24,8 @@ export function simulatedClusterConfigs(
 }
 
 /**
- * Chooses the address of a simulated cluster. Prefers the address of an online node, because two clusters
- * must not share a host.
+ * Chooses the address used to connect to a simulated cluster. An online node's own address is preferred,
+ * because each configured cluster needs a distinct host.
  */
 function chooseAddress(
   cluster: WorldCluster,

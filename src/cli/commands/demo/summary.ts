@@ -24,7 +24,7 @@ export interface ReplicaSummary {
 /** Placement states in which a required replica does not exist. */
 const missingStates = new Set(['PLANNED', 'IN_PROGRESS', 'FAILED', 'BLOCKED']);
 
-/** Counts the inventory and the replicas that are still missing according to `plan`. */
+/** Counts the demo's clusters, nodes, originals, existing replicas and missing replicas. */
 export async function countDemo(hub: TemplateHub, plan: readonly PlanPreview[]): Promise<DemoCounts> {
   const { prisma } = hub.store;
   const present = { state: { not: 'MISSING' } } as const;

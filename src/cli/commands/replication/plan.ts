@@ -53,7 +53,7 @@ function describePlanError({ clusterId, errorCode, errorMessage }: PlanView): st
   return `No plan for ${clusterId}: ${errorMessage ?? errorCode ?? ''}${advice}`;
 }
 
-/** The fields that commands print with `--json`. */
+/** The plan fields printed by `hub replicate plan --json`. */
 export const planFields = graphql(
   `
     fragment PlanFields on ReplicationPlan {
@@ -174,7 +174,6 @@ export function describePolicyWarnings(warnings: readonly string[]): Block[] {
   return warnings.map((warning) => createNote(styled('yellow', '!'), warning));
 }
 
-/** Formats placement warnings without duplicates. */
 function describeWarnings(lines: readonly PlanLine[]): Block[] {
   const messages = new Set(lines.flatMap(({ warnings }) => warnings.map(({ message }) => message)));
   return [...messages].map((message) => createNote(styled('yellow', '!'), `warning: ${message}`));

@@ -19,14 +19,14 @@ import type { Block } from '../../output/writer.ts';
 const optionSelection = selectFields(replicationPolicySchema.omit({ storage: true })) as '';
 
 /**
- * Selects every policy option. `storage` is selected separately, because it is a map in the zod schema but a
- * list in the API.
+ * GraphQL fragment that selects every policy option. The `storage` option is listed by hand, because it is a
+ * map in the zod schema but a list in the API.
  */
 export const policyFields = graphql(
   `fragment PolicyFields on ReplicationPolicy { source storedAt storage { node storage } ${optionSelection} }` as const,
 );
 
-/** Returns the GraphQL selection for all fields of a schema, or an empty string for a scalar. */
+/** Builds a GraphQL selection of every field in a zod schema. Returns an empty string for a scalar. */
 function selectFields(schema: unknown): string {
   if (schema instanceof z.ZodDefault || schema instanceof z.ZodOptional || schema instanceof z.ZodArray)
     return selectFields(schema.unwrap());
@@ -38,7 +38,7 @@ function selectFields(schema: unknown): string {
   return fields.join(' ');
 }
 
-/** A cluster's effective policy in clusters file format, as printed by `--json`. */
+/** A cluster's effective policy, in the format used by the clusters file and by `--json` output. */
 export interface PolicyView {
   readonly clusterId: string;
   readonly source: string;
@@ -60,7 +60,7 @@ const policiesDocument = graphql(
   [policyFields],
 );
 
-/** Lists the effective policy of each cluster. Skips policies that are unavailable in offline mode. */
+/** Lists each cluster's effective policy, omitting clusters whose policy is unavailable. */
 export async function listPolicies(api: ApiClient): Promise<PolicyView[]> {
   const { clusters } = await api.request(policiesDocument, {});
   return clusters.flatMap(({ clusterId, replicationPolicy }) =>
@@ -68,7 +68,7 @@ export async function listPolicies(api: ApiClient): Promise<PolicyView[]> {
   );
 }
 
-/** Converts a policy from API format to clusters file format. */
+/** Converts a policy returned by the API to the format used in the clusters file. */
 export function toPolicyView(clusterId: string, apiPolicy: ResultOf<typeof policyFields>): PolicyView {
   const { source, storedAt, storage, ...rest } = apiPolicy;
   const raw = {
@@ -78,7 +78,7 @@ export function toPolicyView(clusterId: string, apiPolicy: ResultOf<typeof polic
   return { clusterId, source, storedAt, policy: validatePolicy(dropNulls(raw)) };
 }
 
-/** Converts a policy from clusters file format to API input. */
+/** Converts a policy from the format used in the clusters file to GraphQL input. */
 export function toPolicyInput(policy: ReplicationPolicy) {
   return {
     ...policy,
@@ -91,13 +91,13 @@ export function toPolicyInput(policy: ReplicationPolicy) {
   };
 }
 
-/** Converts a rule from the clusters file (lowercase) to its GraphQL enum value. */
+/** Converts a lowercase policy value, such as `keep`, to its GraphQL enum value. */
 function toEnumValue<Rule extends string>(rule: Rule): Uppercase<Rule> {
   // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- toUpperCase() is declared to return string.
   return rule.toUpperCase() as Uppercase<Rule>;
 }
 
-/** Converts the value of an enum option to its spelling in the clusters file. Other values are unchanged. */
+/** Converts a GraphQL enum value to its clusters file spelling. Non-enum values are returned as is. */
 function fromEnumValue(name: string, value: unknown): unknown {
   const shape: z.ZodRawShape = replicationPolicySchema.shape;
   const field = shape[name];

@@ -27,7 +27,7 @@ const requestDocument = graphql(
   [runFields],
 );
 
-/** Filters for a replication run. An empty request covers everything that the policy requires. */
+/** Filters for a replication run. Without filters, the run creates every replica the policy requires. */
 export interface RunRequest {
   readonly clusterId?: string;
   readonly vmids?: number[];
@@ -84,7 +84,7 @@ export async function followRuns(
   }
 }
 
-/** Creates the error for a wait that timed out or was interrupted. */
+/** Creates the error thrown when waiting for runs times out or is interrupted. */
 function watchEndedError(
   { runs, end }: PollResult,
   runIds: readonly number[],
@@ -103,13 +103,12 @@ function watchEndedError(
   return new CommandFailed(end, lines.join('\n'));
 }
 
-/** Prints runs as a table, or as JSON. */
 export function printRuns(runs: readonly RunView[], { options, context }: WatchInvocation): void {
   if (options.json) writeJson(context.stdout, runs);
   else writeBlocks(context, describeRuns(runs));
 }
 
-/** @throws {CommandFailed} `RUN_NOT_SUCCEEDED` unless every run succeeded. */
+/** Throws `RUN_NOT_SUCCEEDED` unless every run succeeded. */
 export function assertRunsSucceeded(runs: readonly RunView[]): void {
   const unsuccessful = runs.filter((run) => run.outcome !== 'SUCCEEDED');
   if (unsuccessful.length === 0) return;
@@ -124,7 +123,7 @@ function describeUnsuccessfulRun(run: RunView): string {
   return `Run ${id} on ${clusterId}: ${result}${failed}${reason}\nSee: hub replicate status ${id}; try again: hub replicate retry ${id}`;
 }
 
-/** The polling interval starts short, so that quick runs return promptly, and then increases. */
+/** Initial and maximum polling intervals. Polling starts fast so that short runs return promptly. */
 const pollIntervalMs = { first: 100, last: 500 };
 
 export interface PollResult {
@@ -134,7 +133,7 @@ export interface PollResult {
   readonly end: 'FINISHED' | 'INTERRUPTED' | 'TIMEOUT';
 }
 
-/** Polls runs and displays their progress. This works even if another process executes the runs. */
+/** Polls the API and displays the progress of the runs, whichever process is executing them. */
 async function pollRuns(
   api: ApiClient,
   runIds: readonly number[],

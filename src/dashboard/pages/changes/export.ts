@@ -2,7 +2,7 @@ import type { ChangeRow } from '../../live/fragments.ts';
 
 const columns = ['at', 'kind', 'name', 'vmid', 'clusterId', 'node', 'fromNode', 'detail', 'runId'] as const;
 
-/** Serializers by file extension. */
+/** Functions that serialize changes for download, keyed by file extension. */
 export const exporters = {
   csv: (changes: readonly ChangeRow[]) =>
     [columns.join(','), ...changes.map((change) => columns.map((name) => quote(change[name])).join(','))]

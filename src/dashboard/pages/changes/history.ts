@@ -1,4 +1,4 @@
-/** Period of inactivity after which a new visit starts. */
+/** Idle time after which opening the changes page counts as a new visit. */
 const visitTimeoutMs = 30 * 60_000;
 
 /** A visit to the changes page. Times are in epoch milliseconds. */
@@ -8,7 +8,7 @@ export interface Visit {
   readonly before?: number;
 }
 
-/** Continues the current visit, or starts a new visit if it has timed out. */
+/** Records a page view, starting a new visit if the user was away longer than the timeout. */
 export function advanceVisit(last: Visit | undefined, now: number): Visit {
   if (!last) return { at: now };
   return { at: now, before: now - last.at > visitTimeoutMs ? last.at : last.before };

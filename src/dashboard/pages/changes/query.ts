@@ -38,7 +38,7 @@ export const changesDocument = graphql(
 
 export type ChangeFilter = Omit<VariablesOf<typeof changesDocument>, 'first' | 'after'>;
 
-/** Limits the load that an export puts on the server and the browser. */
+/** Maximum number of rows in an export, which limits the load on the server and the browser. */
 const maxExportRows = 10_000;
 
 /** Fetches up to `maxExportRows` matching changes, newest first. */

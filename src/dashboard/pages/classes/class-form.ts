@@ -2,7 +2,7 @@ import { parseList, parseVmidRange, parseInteger } from '../../actions/input-par
 import type { VariablesOf } from '../../live/graphql.ts';
 import type { createClassDocument } from './documents.ts';
 
-/** All fields are required so that the compiler reports any field missing from the form. */
+/** The `createClass` input, with every field required so that the compiler catches omissions. */
 export type ClassInput = Required<Omit<VariablesOf<typeof createClassDocument>['input'], 'dryRun'>>;
 
 /** Form values, keyed by their path in the mutation input. */

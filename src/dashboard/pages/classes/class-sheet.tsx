@@ -26,7 +26,7 @@ interface ClassSheetProps {
   onClose(): void;
 }
 
-/** To remove more than this number of guests, the user must confirm by typing the class name. */
+/** Maximum number of guests that a user can remove without typing the class name to confirm. */
 const confirmationThreshold = 5;
 
 const titles = {
@@ -36,7 +36,7 @@ const titles = {
   delete: texts.delete,
 };
 
-/** Previews and starts a class action: deploy, add students, reset or delete. */
+/** Renders the dialog for deploying or deleting a class, or for adding or resetting student VMs. */
 export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
   const [allowFullClones, setAllow] = useState<true>();
   const isDeletion = action.kind === 'delete';

@@ -32,7 +32,7 @@ const classesDocument = graphql(`
 
 type ClassRow = ResultOf<typeof classesDocument>['classes'][number];
 
-/** Shows the class list, or the new class form if `?new` is set. */
+/** Renders the class list, or the form for creating a class if the URL has a `new` parameter. */
 export function ClassesPage() {
   usePageTitle(texts.title);
   const [query, change] = useSearchParams();

@@ -21,10 +21,10 @@ import { emptyClass, toClassInput, type ClassForm, type ClassInput } from './cla
 import { ClassPlanLines } from './class-sheet.tsx';
 import { createClassDocument, type ClassPlan } from './documents.ts';
 
-/** Previews are debounced because each preview queries the cluster. */
+/** Delay before the preview refreshes, so that typing does not query the cluster on every keystroke. */
 const debounceMs = 800;
 
-/** Shows the new class form with a live deployment preview. */
+/** Renders the form for creating a class, with a live preview of the deployment. */
 export function NewClass({ onClose }: { onClose: () => void }) {
   const { state, refetch } = useLiveQuery(originalsQuery);
   return (

@@ -18,7 +18,7 @@ import { Findings } from './findings.tsx';
 import { Links } from './links.tsx';
 import { PolicyEditor } from './policy-editor.tsx';
 
-/** Shows the state or the replication policy of a cluster. */
+/** Renders the cluster page, which has a status view and a replication policy view. */
 export function ClusterPage() {
   const { clusterId = '' } = useRoute().params;
   const [query, change] = useSearchParams();

@@ -28,7 +28,7 @@ type Finding = ResultOf<typeof diagnoseDocument>['diagnoseCluster']['findings'][
 
 const levelClasses = { OK: 'good', WARNING: 'warn', FAILURE: 'bad' };
 
-/** Runs the `hub doctor` checks on demand. Lists failures first, with the commands that fix them. */
+/** Renders a button that runs the `hub doctor` checks, followed by the results and suggested fixes. */
 export function Findings({ clusterId }: { clusterId: string }) {
   const [findings, setFindings] = useState<readonly Finding[]>();
   const diagnose = async () => {

@@ -44,7 +44,7 @@ const linksDocument = graphql(`
 
 type Link = ResultOf<typeof linksDocument>['links'][number];
 
-/** Lists the incoming and outgoing links of a cluster, if it has any. */
+/** Renders a table of the replication links to and from a cluster. */
 export function Links({ clusterId }: { clusterId: string }) {
   const { data } = useQuery(linksDocument, {}, { kinds: ['clusters', 'runs', 'templates'] });
   const [opened, setOpened] = useState<Link>();

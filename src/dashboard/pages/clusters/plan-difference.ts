@@ -3,7 +3,7 @@ import type { Plan } from './policy-form.ts';
 type Line = Plan['lines'][number];
 type Removal = Plan['remove'][number];
 
-/** The state of a placement in a plan, or `COPIED` if the plan copies the template to that node. */
+/** A placement's state in a replication plan. `COPIED` means that the plan would create a replica. */
 export type PlanState = Line['state'] | 'COPIED';
 
 export interface PlanDifference {
@@ -12,9 +12,9 @@ export interface PlanDifference {
     readonly before: PlanState | null;
     readonly after: PlanState;
   }[];
-  /** Replicas that only the new plan removes. */
+  /** Replicas that the new plan removes but the old plan keeps. */
   readonly removed: readonly Removal[];
-  /** Replicas that only the old plan removes. */
+  /** Replicas that the old plan removes but the new plan keeps. */
   readonly retained: readonly Removal[];
 }
 

@@ -27,7 +27,7 @@ import {
 interface PolicyEditorProps {
   readonly cluster: Pick<ClusterView, 'clusterId' | 'nodes' | 'storages'>;
   readonly policy: Policy;
-  /** Reloads the effective policy. */
+  /** Called after the policy is saved or reset, so that the parent can reload the policy. */
   onSaved(): Promise<void>;
 }
 

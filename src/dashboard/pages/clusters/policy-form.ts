@@ -3,7 +3,7 @@ import { parseList, parseVmidRange, parseInteger } from '../../actions/input-par
 import { planFields } from '../../components/plan-lines.tsx';
 import { graphql, type FragmentOf, type VariablesOf } from '../../live/graphql.ts';
 
-/** This fragment must select every policy field. Saving the form would discard any other field. */
+/** Selects every policy field. A field missing from this fragment is lost when the form is saved. */
 export const policyFields = graphql(`
   fragment Policy on ReplicationPolicy {
     source
@@ -98,15 +98,15 @@ export const resetPolicyDocument = graphql(
 
 /** The effective policy, including defaults. */
 export type Policy = FragmentOf<typeof policyFields>;
-/** All fields are required so that the compiler reports any field missing from the form. */
+/** The policy mutation input, with every field required so that the compiler catches omissions. */
 export type PolicyInput = Required<VariablesOf<typeof setPolicyDocument>['input']['policy']>;
 export type Plan = FragmentOf<typeof planFields>;
 
 type Selector = Policy['templates']['exclude'];
 
 /**
- * Whether an include list is set. Without a list, everything is included, except that `SELECTED` mode
- * includes no templates.
+ * Whether a policy has an explicit include list (`LISTED`) or not (`ALL`). A policy in `SELECTED` mode
+ * includes no templates unless it has a list.
  */
 export type IncludeMode = 'ALL' | 'LISTED';
 
@@ -206,7 +206,7 @@ export function toInput(form: PolicyForm): PolicyInput {
 
 const lowercaseOptions = new Set(['sharedStorage', 'fullCloneOnly', 'sameName', 'outdated', 'orphans']);
 
-/** Serializes a policy for the clusters file (`replication`) or `hub replicate policy set --file`. */
+/** Serializes a policy as JSON for use in the clusters file or with `hub replicate policy set --file`. */
 export function toFile({ storage, ...policy }: PolicyInput): string {
   const choices = Object.fromEntries((storage ?? []).map((choice) => [choice.node, choice.storage]));
   const replacer = (name: string, value: unknown) => {

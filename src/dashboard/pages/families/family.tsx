@@ -24,7 +24,7 @@ import {
 } from './documents.ts';
 import { TemplateResolver } from './resolver.tsx';
 
-/** The server updates this channel automatically. */
+/** Name of the channel that the server updates automatically. */
 const latest = 'latest';
 
 /** Shows the channels, versions and channel history of a family. */
@@ -185,7 +185,7 @@ function Channels({ channels }: Pick<Family, 'channels'>) {
   );
 }
 
-/** Formats how many of a version's required placements are covered. Returns null if none are required. */
+/** Formats a version's coverage as covered out of required placements, or null if none are required. */
 function describeCoverage({ originals }: Version): string | null {
   const required = originals.flatMap(({ placements }) => placements.filter(isRequired));
   return required.length === 0 ? null : texts.covered(required.filter(isCovered).length, required.length);
@@ -224,7 +224,7 @@ function VersionButtons({ version: { name, state }, start }: VersionButtonsProps
   );
 }
 
-/** `subject` is a channel name for `rollback` and a version name otherwise. */
+/** An action on a family. `subject` is the channel to roll back, or the version to promote or revoke. */
 export interface FamilyAction {
   readonly kind: 'promote' | 'rollback' | 'revoke';
   readonly subject: string;

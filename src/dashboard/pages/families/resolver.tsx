@@ -5,7 +5,7 @@ import { useQuery } from '../../live/queries.ts';
 import { resolveTexts as texts } from '../../texts/families.ts';
 import { resolveDocument, familyRefreshOptions, type Family } from './documents.ts';
 
-/** Resolves a channel to a VMID on the selected node and shows the equivalent commands. */
+/** Renders a form that looks up the VMID for a channel and node, and shows matching shell commands. */
 export function TemplateResolver({ family: { name: family, channels, versions } }: { family: Family }) {
   const targets = new Map<string, Pick<ResolveVariables, 'clusterId' | 'node'>>(
     versions.flatMap(({ originals }) =>

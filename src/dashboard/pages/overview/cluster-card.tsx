@@ -12,7 +12,6 @@ import { sumPlacements, type PlacementCount } from './coverage.ts';
 
 interface ClusterCardProps {
   readonly cluster: ClusterRow;
-  /** Placement counts for this cluster only. */
   readonly counts: readonly PlacementCount[];
   /** Seconds between scans, or null if periodic scans are disabled. */
   readonly scanInterval: number | null;

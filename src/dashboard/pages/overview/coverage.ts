@@ -8,7 +8,7 @@ export interface PlacementCount {
   readonly count: number;
 }
 
-/** How many placements are required, how many are covered, and how many have each status. */
+/** Totals of required and covered placements, with a breakdown by status. */
 export interface Coverage {
   readonly covered: number;
   readonly required: number;
@@ -39,7 +39,7 @@ export interface CoverageInput {
   readonly blockerCodes?: ReadonlySet<string | null>;
 }
 
-/** Statuses that the summary mentions, in display order. */
+/** Placement statuses that the coverage summary reports as gaps, in display order. */
 const incompleteStatuses = [
   'FAILED',
   'BLOCKED',
@@ -51,8 +51,9 @@ const incompleteStatuses = [
 ] as const satisfies readonly PlacementStatus[];
 
 /**
- * Summarizes coverage in one sentence: "13 of 15 placements are covered; 2 are blocked: beta3 is offline." A
- * cluster problem is given as the cause only if it is the sole cause. Otherwise it is listed separately.
+ * Summarizes coverage in one sentence, such as "13 of 15 placements are covered; 2 are blocked: beta3 is
+ * offline." A cluster problem follows a count only if it explains every placement in that count. Other
+ * problems are listed at the end.
  */
 export function describeCoverage({ counts, clusters, blockerCodes }: CoverageInput): {
   sentence: string;
@@ -96,7 +97,7 @@ function describeRatio({ covered, required }: Coverage, isPartlyKnown: boolean):
   return isPartlyKnown ? texts.allKnown(required) : texts.all(required);
 }
 
-/** Describes cluster problems other than an unreachable cluster or offline nodes. */
+/** Returns a message if a cluster has never been scanned, has lost quorum or was only partly scanned. */
 function describeClusterProblem({
   name,
   status,

@@ -21,7 +21,7 @@ interface SummaryProps {
   readonly counts: readonly PlacementCount[];
 }
 
-/** Shows the coverage summary. Loads individual placements only if some are uncovered or outdated. */
+/** Renders the coverage summary. Placement details are fetched only if there are problems to list. */
 export function Summary({ clusters, counts }: SummaryProps) {
   const { covered, required } = sumPlacements(counts);
   const hasGaps = covered < required || counts.some(({ status }) => status === 'OUTDATED');

@@ -55,7 +55,7 @@ export function countRetryableSteps(steps: readonly Pick<StepRow, 'phase'>[]): n
   return steps.filter(({ phase }) => phase === 'FAILED' || phase === 'CANCELLED').length;
 }
 
-/** Returns whether a finished run has retryable steps and the user has the role to retry it. */
+/** Returns whether a run has finished with retryable steps and the user is allowed to retry them. */
 export function canRetry(
   run: Pick<RunRow, 'status' | 'kind'> & { readonly steps: readonly Pick<StepRow, 'phase'>[] },
   hasRole: (role: 'OPERATOR' | 'ADMIN') => boolean,

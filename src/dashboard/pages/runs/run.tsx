@@ -71,7 +71,7 @@ function RunDetails({ run }: { run: RunView }) {
   );
 }
 
-/** Announces progress to screen readers in 25% increments, followed by the outcome. */
+/** Announces a run's progress to screen readers every 25%, and its outcome when the run finishes. */
 function Announcement({ run: { percent, outcome } }: { run: RunView }) {
   const quarter = Math.floor(percent / 25) * 25;
   const message = outcome === null ? quarter > 0 && texts.quarter(quarter) : outcomeLabels[outcome];
@@ -173,7 +173,7 @@ interface RunSheetProps {
   onClose(): void;
 }
 
-/** The cancel and retry mutations have no dry run, so their previews are computed from the loaded steps. */
+/** Placeholder preview result for the cancel and retry mutations, which have no dry run. */
 const emptyResult = { userErrors: [], plan: undefined };
 
 function CancelSheet({ run, onClose }: RunSheetProps) {

@@ -70,11 +70,11 @@ export interface Segment<Step> {
   readonly start: number;
   /** Duration as a percentage of the total time. */
   readonly length: number;
-  /** Zero-based line within the lane. Concurrent steps use separate lines. */
+  /** Zero-based row within the node's lane. Overlapping steps are drawn on separate rows. */
   readonly line: number;
 }
 
-/** A row of the timeline, which contains the steps that have the same target node. */
+/** A horizontal band of the timeline that holds the steps for one target node. */
 export interface Lane<Step> {
   readonly node: string;
   readonly lines: number;

@@ -121,7 +121,7 @@ function ServerInfo({ viewer, isAdmin }: ServerInfoProps) {
   );
 }
 
-/** Renders the interval (given in seconds) and next start time of a periodic job. */
+/** Renders how often a periodic job runs and when it runs next. `interval` is in seconds. */
 function renderSchedule(interval: number | null, next: string | null): ComponentChildren {
   return (
     <>

@@ -133,7 +133,7 @@ const defaultLifetimeMs = 90 * 86_400_000;
 interface NewTokenProps {
   /** Whether this is the server's first token. */
   readonly isFirst: boolean;
-  /** Receives the token secret, which the server returns only once. */
+  /** Called with the new token's secret, which the server returns only once. */
   onCreated(token: string): Promise<void>;
   onClose(): void;
 }

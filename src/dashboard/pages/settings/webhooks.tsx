@@ -28,7 +28,7 @@ type OpenDialog =
   | { readonly kind: 'new' }
   | { readonly kind: 'delete' | 'deliveries'; readonly webhook: Webhook };
 
-/** Lists webhooks and lets administrators manage them and inspect their deliveries. */
+/** Renders the settings view where administrators manage webhooks and inspect deliveries. */
 export function Webhooks() {
   const result = useQuery(webhooksDocument, {}, { kinds: [] });
   const [opened, setOpened] = useState<OpenDialog>();

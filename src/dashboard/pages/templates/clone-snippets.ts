@@ -2,7 +2,7 @@ export interface SnippetOptions {
   /** The copy of the template that is currently nearest to the target node. */
   readonly nearest: { readonly vmid: number; readonly node: string | null; readonly kind: 'QEMU' | 'LXC' };
   readonly clusterId: string;
-  /** VMID of the original. */
+  /** VMID of the original template. */
   readonly vmid: number;
   /** Target node of the clone. */
   readonly node: string;
@@ -12,7 +12,7 @@ export interface SnippetOptions {
 
 export type Tool = 'shell' | 'terraform' | 'ansible' | 'curl';
 
-/** Builds a snippet for each tool. The `curl` snippet looks up the VMID, so it does not go stale. */
+/** Builds shell, Terraform and Ansible examples for cloning a template, plus a `curl` VMID lookup. */
 export function buildSnippets({
   nearest,
   clusterId,

@@ -29,7 +29,7 @@ export function isRequired({ status }: Pick<Placement, 'status'>): boolean {
   return status !== 'EXCLUDED';
 }
 
-/** Extracts the values that each filter matches against. */
+/** Maps each filter name to a function that returns a template's values for that filter. */
 const values: Readonly<Record<FilterName, (row: TemplateRow) => readonly (string | null)[]>> = {
   cluster: ({ clusterId }) => [clusterId],
   state: ({ placements }) => placements.map(({ status }) => status),
@@ -50,7 +50,7 @@ export function matches(row: TemplateRow, filter: Filter): boolean {
   });
 }
 
-/** Counts the matching templates for each value of one filter, with all other filters applied. */
+/** Counts how many templates each option of a filter would match, given the other active filters. */
 export function countChoices(
   rows: readonly TemplateRow[],
   filter: Filter,

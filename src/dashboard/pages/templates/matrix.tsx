@@ -12,7 +12,7 @@ import { templatesTexts as texts } from '../../texts/templates.ts';
 import { isCovered, isRequired, getDisplayState } from './filter.ts';
 import { MatrixCell, PlacementList, PlacementSheet } from './placements.tsx';
 
-/** The numbers of nodes above which the matrix switches to compact cells or to one summary per row. */
+/** Node counts above which the matrix uses compact cells or collapses each row into a summary. */
 const nodeThresholds = { compact: 24, summary: 60, narrowSummary: 6 };
 
 /** Number of rows rendered in the first frame. */
@@ -25,7 +25,7 @@ interface MatrixProps {
   toggle?(row: TemplateRow): void;
 }
 
-/** Renders a grid of originals and nodes for each cluster. */
+/** Renders one grid per cluster, with a row for each original template and a column for each node. */
 export function Matrix({ rows, ...rest }: MatrixProps) {
   const shown = useIncrementalCount(rows.length, initialRows);
   const clusters = Map.groupBy(rows.slice(0, shown), ({ clusterId }) => clusterId ?? '');
@@ -65,7 +65,7 @@ interface ClusterMatrixProps extends MatrixProps {
 function ClusterMatrix({ clusterId, rows, first, selected, toggle }: ClusterMatrixProps) {
   const table = useRef<HTMLTableElement>(null);
   const [opened, setOpened] = useState<{ row: TemplateRow; node?: string }>();
-  /** The grid's only tab stop (roving tabindex). Arrow keys move it. */
+  /** The cell that receives keyboard focus (roving tabindex). The arrow keys select another cell. */
   const [active, setActive] = useState<GridPosition>({ row: 0, column: 0 });
   const isMoving = useRef(false);
   const openPlacement = useCallback((row: TemplateRow, at: GridPosition, placement?: Placement) => {
@@ -151,8 +151,8 @@ interface Columns {
 }
 
 /**
- * Computes the table width in characters and the relative widths of the outer columns. Node columns share the
- * remainder. Fixed widths let the browser lay out each row independently.
+ * Computes the table width in characters, and the percentage widths of the name and coverage columns. Node
+ * columns share the remaining space. Fixed widths let the browser lay out each row independently.
  */
 function measureColumns(rows: readonly TemplateRow[], { nodes, isCompact, summarized }: Columns) {
   const longest = (texts: readonly string[]) => Math.max(0, ...texts.map(({ length }) => length));
@@ -181,8 +181,8 @@ interface MatrixRowProps {
 }
 
 /**
- * Renders the row of one original. The cells are rendered only when the row is near the viewport or becomes
- * active.
+ * Renders the matrix row for an original template. Cells are not rendered until the row nears the viewport or
+ * receives keyboard focus.
  */
 const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
   const { row, index, summarized, activeColumn, isFirst, isSelected, toggle, open } = props;
@@ -242,7 +242,7 @@ interface StateCountsProps {
   open(): void;
 }
 
-/** Shows the number of nodes in each state. */
+/** Renders a summary cell that counts a template's placements by state. */
 function StateCounts({ row: { name, placements }, at, isActive, open }: StateCountsProps) {
   const counts = [...Map.groupBy(placements, getDisplayState)];
   const labels = counts
@@ -280,7 +280,7 @@ interface KeyPress {
   readonly size: { readonly rows: number; readonly columns: number };
 }
 
-/** Returns the next cell according to the ARIA grid pattern, or undefined for non-navigation keys. */
+/** Returns the cell to focus after a key press (ARIA grid pattern), or undefined for unhandled keys. */
 function moveInGrid(
   { row, column }: GridPosition,
   { key, isControl, size }: KeyPress,

@@ -51,7 +51,7 @@ export function reuseOriginals(cached: Originals, { rows, total }: Originals): O
   return { rows: rows.map((row) => reuseUnchanged(before.get(row.id), row)), total };
 }
 
-/** Returns the updated row, reusing previous objects that are unchanged. */
+/** Merges an updated row with its previous version, preserving the identity of unchanged objects. */
 function reuseUnchanged(before: TemplateRow | undefined, updated: TemplateRow): TemplateRow {
   if (!before) return updated;
   const placements = updated.placements.map((placement, index) => {
@@ -95,10 +95,10 @@ const originalsDocument = graphql(
   [templateFields],
 );
 
-/** Maximum number of originals to load. The list view has no such limit. */
+/** Maximum number of original templates loaded for the matrix and the overview. */
 const maxOriginals = 1000;
 
-/** The first page is about one screenful, so that it appears quickly. */
+/** Number of rows in the first request. About one screenful keeps the initial render fast. */
 const firstPageSize = 30;
 
 /** Loads originals and their placements, displaying each page as it arrives. */

@@ -77,7 +77,7 @@ export function MatrixCell({ name, placement, at, isActive, open }: MatrixCellPr
   );
 }
 
-/** Returns the state label or, during a copy, the progress: "Migrating, 62 percent". */
+/** Returns a placement's state label, or progress such as "Migrating, 62 percent" during a copy. */
 export function describePlacement(placement: Placement): string {
   const { status, step } = placement;
   if (status === 'IN_PROGRESS' && step) return texts.percent(phaseLabels[step.phase], step.percent);

@@ -30,12 +30,12 @@ type Plans = NonNullable<ResultOf<typeof replicateDocument>['replicate']['plans'
 
 interface ReplicateSheetProps {
   readonly templates: readonly Pick<TemplateRow, 'vmid' | 'clusterId'>[];
-  /** Target node. Defaults to all nodes that the policy requires. */
+  /** The node to replicate to. If omitted, the replication policy selects the nodes. */
   readonly node?: string;
   onClose(): void;
 }
 
-/** Previews and starts the replication of the given templates. */
+/** Renders a dialog that previews and starts replication of the given templates. */
 export function ReplicateSheet({ templates, node, onClose }: ReplicateSheetProps) {
   const submit = async ({ dryRun, idempotencyKey }: ActionRequest): Promise<ActionResult<Plans>> => {
     const clusters = Map.groupBy(templates, ({ clusterId }) => clusterId);
@@ -93,7 +93,7 @@ const removeDocument = graphql(
   [userErrorFields],
 );
 
-/** To remove more than this number of replicas, the user must confirm by typing the cluster ID. */
+/** Maximum number of replicas that a user can remove without typing the cluster ID to confirm. */
 const confirmationThreshold = 5;
 
 interface RemoveSheetProps {
@@ -102,7 +102,7 @@ interface RemoveSheetProps {
   onClose(): void;
 }
 
-/** Previews and starts the removal of the given replicas. */
+/** Renders a dialog that previews and starts removal of the given replicas. */
 export function RemoveSheet({ clusterId, vmids, onClose }: RemoveSheetProps) {
   const submit = async ({ dryRun, idempotencyKey, confirm }: ActionRequest) => {
     const input = {

@@ -149,7 +149,7 @@ function Filters({ rows, filter, change }: FiltersProps) {
   );
 }
 
-/** Display labels for filter values that are codes. */
+/** Display labels for the options of the state and OS filters. */
 const choiceLabels: Partial<Record<FilterName, Readonly<Record<string, string>>>> = {
   state: placementLabels,
   os: osLabels,

@@ -70,9 +70,7 @@ export async function finishClassRun(database: Database, run: RunRow, now: Date)
   }
 }
 
-/**
- * Returns the run's class or, for a cluster-wide replication run, every class whose state may have changed.
- */
+/** Returns the IDs of the classes whose state the run may have changed. */
 async function listClasses(database: Database, { classId, clusterId, kind }: RunRow): Promise<number[]> {
   if (classId !== null) return [classId];
   if (kind !== 'REPLICATION') return [];
@@ -109,7 +107,7 @@ interface FailedRemoval extends StepRow {
   classId: number;
 }
 
-/** Marks a guest as pending removal for the first time, unless the class still needs the guest. */
+/** Marks a guest as pending removal, unless the class still needs the guest. */
 async function markForRemovalUnlessNeeded(
   database: Database,
   step: FailedRemoval,

@@ -4,9 +4,8 @@ import type { Database } from '../../../store/database.ts';
 import { markForRemoval, deleteLeftoverRecord, toPendingRemoval, type GuestKey } from '../leftover-guests.ts';
 
 /**
- * Records a newly created guest in the row that the plan reserved under its name. After a reset, that row
- * still refers to the old guest. The same transaction marks the old guest as pending removal, so that it
- * stays tracked.
+ * Saves a new class guest in the database row reserved for it. If the new guest replaces an old one, also
+ * marks the old guest as pending removal.
  */
 export async function recordClassMachine(database: Database, step: StepRow, now: Date): Promise<void> {
   const { clusterId, classId, vmid, name, targetNode: node } = step;

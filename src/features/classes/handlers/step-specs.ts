@@ -109,8 +109,8 @@ function toRemovalSpec(
 }
 
 /**
- * Returns the storage keys used for concurrency limits: `node/name`, or `name` for shared storage. A
- * migrating guest uses storage on both nodes.
+ * Returns the keys of the storages that a clone uses, for enforcing concurrency limits. A key is `node/name`
+ * for local storage and `name` for shared storage.
  */
 function listStorages(
   { node, transfer, source, copy }: PlannedGuest,

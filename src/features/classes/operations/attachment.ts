@@ -7,10 +7,7 @@ import { attachMachineSchema, parseClassInput, type AttachMachineInput } from '.
 import { deleteLeftoverRecord, type GuestKey } from '../leftover-guests.ts';
 import type { MachineRow } from '../model.ts';
 
-/**
- * Attaches an existing guest to a class. Template Hub never removes an attached guest, even one that it
- * created.
- */
+/** Attaches an existing guest to a class. Template Hub never removes attached guests. */
 export async function attachMachine(context: ClassContext, input: AttachMachineInput): Promise<MachineRow> {
   const { classId, vmid, role, assignedTo } = parseClassInput(attachMachineSchema, input);
   const { prisma } = context.store;

@@ -72,7 +72,7 @@ function toRow(input: ParsedInput, { first, last }: VmidRange) {
   };
 }
 
-/** @throws {ClassError} `VMID_RANGE_TAKEN` */
+/** Chooses the VMID range for a new class. Throws `VMID_RANGE_TAKEN` if the range is unavailable. */
 async function findRange(
   database: Pick<Database, 'class' | 'node'>,
   { clusterId, vmids, students, nodes }: ParsedInput,
@@ -102,7 +102,7 @@ async function readRanges(
   );
 }
 
-/** Column values for an unsaved class. No stored class has ID 0. */
+/** Placeholder column values for a class that is previewed but not saved. */
 const previewDefaults = {
   id: 0,
   state: 'DRAFT',

@@ -27,7 +27,6 @@ export async function deleteClass(context: ClassContext, input: DeleteClassInput
   });
 }
 
-/** Plans the deletion. The plan is empty for a class without a cluster. */
 async function loadDeletionPlan(context: ClassContext, classRow: ClassRow): Promise<GuestPlan> {
   if (classRow.clusterId === null) return planDeletion({ guestKind: 'qemu', guests: [] });
   const client = getRetryingClient(context, classRow.clusterId);
@@ -89,9 +88,7 @@ async function isContainer({ store }: ClassContext, { id }: ClassRow): Promise<b
   return step !== null;
 }
 
-/**
- * Completes a deletion that needs no run, discarding the rows of guests that were planned but never created.
- */
+/** Finishes deleting a class that has no guests to remove from Proxmox. */
 async function markDeleted(database: Database, classRow: ClassRow): Promise<void> {
   await database.classMachine.deleteMany({ where: { classId: classRow.id, vmid: null } });
   const state = await computeDeletionState(database, classRow);

@@ -71,7 +71,7 @@ async function countStudents({ store }: ClassContext, { id }: DeployableClass): 
   return _max.number ?? 0;
 }
 
-/** Plans the guests that the class lacks under the given settings. Does not save the settings. */
+/** Plans the creation of a class's missing guests. The setting overrides are not saved. */
 export async function planMachines(
   context: ClassContext,
   classRow: DeployableClass,

@@ -148,7 +148,6 @@ async function recordRegistration(
   return row;
 }
 
-/** Returns the columns whose values come from Proxmox. */
 function toObservedColumns(confirmed: ConfirmedTemplate | undefined, now: Date) {
   if (confirmed === undefined) return {};
   const { guest, config } = confirmed;

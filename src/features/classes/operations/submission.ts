@@ -24,7 +24,10 @@ export interface ClassRequest {
   trigger: RunTrigger;
   dryRun: boolean;
   idempotencyKey?: string;
-  /** Set for destructive operations. `confirm` must equal the class name if many guests would be removed. */
+  /**
+   * The confirmation of a destructive operation. `confirm` must equal the class name if many guests would be
+   * removed.
+   */
   confirmed?: { confirm: string | undefined };
   /** Request parameters, stored with the run. */
   request: Readonly<Record<string, unknown>>;
@@ -32,7 +35,7 @@ export interface ClassRequest {
   settings?: Partial<ClassSettings>;
   /** Computes the plan without applying it. May throw a `ClassError`. */
   createPlan(): Promise<GuestPlan>;
-  /** Called instead of queuing a run when there is nothing to do. */
+  /** Updates the database when the plan is empty and no run is queued. */
   onNoChanges?(database: Database): Promise<void>;
 }
 
@@ -85,7 +88,7 @@ export async function submitClassRequest(context: ClassContext, request: ClassRe
   return { class: await reloadClass(context, classRow), plan, run };
 }
 
-/** @throws {ClassError} `CONFIRMATION_NEEDED` */
+/** Throws `CONFIRMATION_NEEDED` if the plan removes many guests and the user has not confirmed. */
 function assertConfirmed({ classRow, confirmed }: ClassRequest, { remove, attempt }: ClassPlan): void {
   if (confirmed === undefined) return;
   const count = [...remove, ...attempt].filter(({ role }) => role !== 'BASE').length;

@@ -64,10 +64,7 @@ export function isCurrentBase({ source }: Pick<ClassFacts, 'source'>, base: Base
   );
 }
 
-/**
- * Chooses the node for a base on shared storage. Prefers the original's node if it hosts students, which
- * avoids a transfer.
- */
+/** Chooses the node for a shared-storage base template, preferring the original template's node. */
 function chooseSharedBaseNode({ source }: ClassFacts, nodes: readonly string[]): string {
   return nodes.includes(source.node) ? source.node : (nodes.toSorted()[0] ?? source.node);
 }

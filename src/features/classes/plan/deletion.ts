@@ -9,11 +9,11 @@ export interface ClassGuest extends ClassGuestInspection {
   vmid: number;
   node: string;
   name: string;
-  /** True if Template Hub created the guest for the class. */
+  /** Whether Template Hub created the guest for the class. */
   managed: boolean;
-  /** VMID of the base, if the guest is a linked clone. */
+  /** VMID of the base template, if the guest is a linked clone. */
   baseVmid?: number;
-  /** True if the guest's creation never completed. */
+  /** Whether the guest was only partially created. */
   halfMade?: boolean;
   /** Plan keys of the guests that must be created before this guest is removed. */
   after?: readonly string[];
@@ -34,7 +34,7 @@ const messages: Readonly<Partial<Record<RetainReason, string>>> = {
   NODE_OFFLINE: 'the node is unreachable; the guest will be removed when the node is back online',
 };
 
-/** Reasons for which no removal is attempted. */
+/** The reasons for keeping a guest that rule out any attempt to remove it. */
 const finalReasons: ReadonlySet<RetainReason> = new Set(['NOT_MANAGED', 'NO_LONGER_MANAGED', 'ALREADY_GONE']);
 
 /** Plans the removal of a deleted class's guests. */
@@ -105,8 +105,8 @@ function isInUse(
 }
 
 /**
- * Lists the removals that a base must wait for. A student guest with an unknown base may depend on any base.
- * The teacher's guest is a full clone.
+ * Returns the plan keys of the guest removals that must finish before a base template is removed. A student
+ * guest whose base template is unknown is assumed to depend on this one.
  */
 function listChildKeys(base: ClassGuest, machines: readonly ClassGuest[]): string[] {
   const mayDepend = ({ role, baseVmid }: ClassGuest) =>

@@ -65,13 +65,13 @@ export function decideFullClones({ spec }: ClassFacts, { unlinkable }: StorageCa
   );
 }
 
-/** @throws {ClassError} `COPY_NOT_POSSIBLE` if clones are needed and Proxmox would reject them. */
+/** Throws `COPY_NOT_POSSIBLE` if the plan needs clones that Proxmox would refuse to create. */
 export function assertCloneable({ source: { cloneBlocker } }: ClassFacts, needed: number): void {
   if (cloneBlocker === undefined || needed === 0) return;
   throw new ClassError('COPY_NOT_POSSIBLE', `${cloneBlocker}.`);
 }
 
-/** @throws {ClassError} `VMID_RANGE_TOO_SMALL` if the class's range has too few free VMIDs. */
+/** Throws `VMID_RANGE_TOO_SMALL` if the class's range has too few free VMIDs. */
 export function assertEnoughVmids({ spec, taken }: ClassFacts, needed: number): void {
   const free = countFree(spec.vmids, taken);
   if (free >= needed) return;
@@ -80,7 +80,7 @@ export function assertEnoughVmids({ spec, taken }: ClassFacts, needed: number): 
   throw new ClassError('VMID_RANGE_TOO_SMALL', message, { field: ['vmids'] });
 }
 
-/** Plans a student guest as a clone of the base chosen for its node. */
+/** Plans one student guest as a clone of the base template chosen for the student's node. */
 export function planStudent(
   { spec, source }: ClassFacts,
   student: { number: number; node: string; full: boolean; choices: ReadonlyMap<string, BaseChoice> },
@@ -138,7 +138,6 @@ function listMissing({ students }: ClassFacts, count: number): number[] {
   return Array.from({ length: count }, (_, index) => index + 1).filter((number) => !present.has(number));
 }
 
-/** Returns a function that converts a node to the input of `placeStudents`. */
 export function toNodeCapacity({ students }: ClassFacts) {
   return ({ name, freeMemory }: NodeFacts) => ({
     node: name,

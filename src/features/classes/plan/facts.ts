@@ -13,13 +13,13 @@ export interface ClassSpec {
   vmids: VmidRange;
   /** Nodes that may host student guests. Empty means all nodes. */
   nodes: readonly string[];
-  /** Storage for the teacher's guest and the bases. Defaults to the original's storage. */
+  /** Storage for the teacher's guest and the base templates. Defaults to the original's storage. */
   storage?: string;
   /** Name of the initial snapshot taken of each student guest. */
   snapshot?: string;
   /** Whether to start student guests after creating them. */
   start: boolean;
-  /** Allows full clones if the storage does not support linked clones. */
+  /** Whether to fall back to full clones if the storage does not support linked clones. */
   allowFullClones: boolean;
 }
 
@@ -41,9 +41,7 @@ export interface SourceFacts extends SourceTemplate {
   guest: GuestRequirements;
   /** The reason why Proxmox would reject every clone, if one is known. */
   cloneBlocker?: string;
-  /**
-   * True if every disk is a base volume, in which case `canLink` also applies to bases on the same storage.
-   */
+  /** Whether every disk of the template is a Proxmox base volume (a read-only template disk). */
   baseVolumes: boolean;
   /** Whether Proxmox reports that the template supports linked clones. */
   canLink: boolean;
@@ -51,9 +49,9 @@ export interface SourceFacts extends SourceTemplate {
   bytes: number;
   /** Memory per clone in bytes, or 0 if unknown. */
   memory: number;
-  /** Replicas of the current generation. */
+  /** The up-to-date replicas of the original template. */
   replicas: readonly SourceTemplate[];
-  /** True if the original no longer exists and these facts describe one of its bases instead. */
+  /** Whether the original template was deleted. If so, the other fields describe a base template. */
   gone: boolean;
 }
 
@@ -62,7 +60,7 @@ export interface StorageFacts {
   name: string;
   type: string;
   shared: boolean;
-  /** True if the storage is active, enabled and accepts guest disks. */
+  /** Whether the storage is active, enabled and accepts guest disks. */
   usable: boolean;
   /** Free space, in bytes. */
   available?: number;
@@ -85,7 +83,7 @@ export interface BaseFacts extends SourceTemplate {
   name: string;
   /** Generation of the original when the base was created, if known. */
   sourceGeneration?: string;
-  /** True if Template Hub created the base for this class. */
+  /** Whether Template Hub created the base for this class. */
   removable: boolean;
 }
 
@@ -96,11 +94,11 @@ export interface StudentFacts {
   node: string;
   name: string;
   baseVmid?: number;
-  /** True if Template Hub created the guest for the class. */
+  /** Whether Template Hub created the guest for the class. */
   managed: boolean;
 }
 
-/** The complete input of the class planner, which performs no I/O. */
+/** All the data needed to plan a class operation without further I/O. */
 export interface ClassFacts {
   spec: ClassSpec;
   source: SourceFacts;

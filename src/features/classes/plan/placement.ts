@@ -22,7 +22,7 @@ export interface StudentPlacementInput {
 export interface StudentPlacement {
   /** The node chosen for each student, in order. Empty if no node is available. */
   nodes: string[];
-  /** Number of students placed although no node had enough free memory. */
+  /** Number of student guests assigned to a node that lacks enough free memory. */
   overcommitted: number;
 }
 

@@ -16,7 +16,7 @@ import { computeStorageCapabilities } from './storage.ts';
 import type { GuestPlan, PlannedGuest } from './types.ts';
 
 export interface ResetRequest {
-  /** Identifies the students whose guests are recreated, by student number. */
+  /** The student numbers of the guests to recreate. */
   numbers: readonly number[];
   /** Whether to clone from an up-to-date base template, which is created if necessary. */
   refreshBase: boolean;
@@ -63,7 +63,7 @@ export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
   };
 }
 
-/** Returns the removable bases of older generations, which a reset may leave unused. */
+/** Returns the outdated base templates that Template Hub is allowed to remove. */
 export function findOlderBases(facts: ClassFacts): BaseFacts[] {
   return facts.bases.filter((base) => base.removable && !isCurrentBase(facts, base));
 }

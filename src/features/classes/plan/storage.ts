@@ -4,13 +4,13 @@ import type { PlannedStorage } from './types.ts';
 
 /** The clone methods that are available on the storages that hold a class's base templates. */
 export interface StorageCapabilities {
-  /** Storages that contain the drives of a base. */
+  /** The storages that hold the drives of a base template. */
   storages: PlannedStorage[];
   /** The first storage that does not support linked clones, if any. */
   unlinkable?: { storage: string; type: string };
   /** Whether a full clone of the original can be created directly on another node. */
   copyToTarget: boolean;
-  /** Whether a linked clone can be created directly on another node, so that one base is enough. */
+  /** Whether a linked clone can be created on a different node from its base template. */
   linkToTarget: boolean;
   /** CD drives whose ISO image is on local storage. The image is ejected from clones. */
   detach: string[];

@@ -27,12 +27,12 @@ export interface PlannedGuest {
   number?: number;
   name: string;
   node: string;
-  /** True for a full clone, false for a linked clone. */
+  /** Whether to create a full clone rather than a linked clone. */
   full: boolean;
   transfer: NodeTransfer;
   /** The template to record as the guest's source, if that template already exists. */
   source?: SourceTemplate;
-  /** Plan key of the base to clone, if the same plan creates that base. */
+  /** The `key` of the base template to clone, if the same plan creates that template. */
   baseKey?: string;
   /** A replica to clone in place of `source`. */
   copy?: SourceTemplate;
@@ -48,7 +48,7 @@ export interface PlannedGuestRemoval {
   vmid: number;
   node: string;
   name: string;
-  /** True if the guest's creation never completed. */
+  /** Whether the guest was only partially created. */
   halfMade: boolean;
   /** Plan keys of the creations and removals that must finish first. */
   after: string[];
@@ -82,7 +82,7 @@ export interface IncompleteGuest {
   message: string;
 }
 
-/** A target storage. Concurrency limits apply per cluster if it is shared, and per node otherwise. */
+/** A storage that receives clones. Shared storage has one concurrency limit for the whole cluster. */
 export interface PlannedStorage {
   name: string;
   shared: boolean;
@@ -90,11 +90,11 @@ export interface PlannedStorage {
 
 /** The changes that a class operation makes. Also the result of a dry run. */
 export interface ClassPlan extends GuestPlan {
-  /** Incomplete guests from earlier runs, rolled back alongside the other steps. */
+  /** Partially created guests that earlier runs left behind and that this run will remove. */
   rollBack: IncompleteGuest[];
 }
 
-/** The part of a plan that the pure planning rules compute. */
+/** The guests that a class operation will create, remove or keep. */
 export interface GuestPlan {
   guestKind: GuestKind;
   /** CD drives to eject from clones because their ISO image is on local storage. */

@@ -19,8 +19,8 @@ export interface RangeRequest {
 }
 
 /**
- * Returns the first range, in blocks of 100, that no guest or other class uses. Returns undefined if none is
- * free.
+ * Returns the first free VMID range, or undefined if there is none. The requested size is rounded up to a
+ * multiple of 100.
  */
 export function chooseRange({ size, taken, ranges }: RangeRequest): VmidRange | undefined {
   const length = Math.max(1, Math.ceil(size / blockSize)) * blockSize;

@@ -4,9 +4,9 @@ import { buildPath } from '../../../proxmox/http/call.ts';
 import { orUndefined } from '../client.ts';
 import type { DoctorCheck } from '../types.ts';
 
-/** The maximum clock skew. Beyond it, logins fail on the other nodes of the cluster. */
+/** The largest clock skew at which a login is still accepted by the cluster's other nodes. */
 const maxSkewSeconds = 60;
-/** The clock speed that indicates a simulator. Real clocks never drift this fast. */
+/** The clock rate, as a multiple of real time, at which a node is assumed to be simulated. */
 const simulatedClockSpeed = 1.9;
 
 /**
@@ -48,7 +48,7 @@ const sampleIntervalMs = 2_000;
 
 const nodeTimeSchema = z.object({ time: z.coerce.number() });
 
-/** Reads the clock of each node. The entry is undefined if the request fails. */
+/** Reads the clock of each node. A node maps to undefined if its clock cannot be read. */
 export async function readNodeTimes(
   client: ProxmoxClient,
   nodes: readonly string[],

@@ -3,7 +3,7 @@ import type { DoctorCheck } from '../types.ts';
 /** The observed status of a link. Structurally compatible with the API's `LinkPlan`. */
 export interface LinkDiagnosis {
   readonly toClusterId: string;
-  /** Set if the whole link is blocked. */
+  /** The code of the error that blocks the whole link, if any. */
   readonly errorCode: string | null;
   readonly errorMessage: string | null;
   readonly endpoints: readonly { readonly address: string; readonly error: string | null }[];

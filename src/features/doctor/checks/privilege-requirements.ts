@@ -9,7 +9,7 @@ export interface PrivilegeRequirement {
   readonly below: boolean;
   /** The operation that needs the privileges. */
   readonly purpose: string;
-  /** True if replication works without the privileges. */
+  /** Whether replication works without the privileges. */
   readonly optional?: boolean;
 }
 
@@ -18,7 +18,7 @@ export interface RequirementInput {
   readonly version: string;
   /** Image storages visible to the account. */
   readonly storages: readonly string[];
-  /** True if a node has no visible image storage, which may be caused by missing privileges. */
+  /** Whether a node has no visible image storage, which may be caused by missing privileges. */
   readonly storagesHidden: boolean;
   /** The pool for replicas, if the policy sets one. */
   readonly pool?: string;
@@ -55,7 +55,7 @@ export function listRequirements(input: RequirementInput): PrivilegeRequirement[
   ];
 }
 
-/** Lists the privileges of the documented minimal role. */
+/** Lists the privileges in the minimal Proxmox role that Template Hub needs. */
 export function listRolePrivileges(version: string): string[] {
   const input = { version, storages: ['any'], storagesHidden: false, templates: [] };
   return [...new Set(listRequirements(input).flatMap(toRolePrivileges))];

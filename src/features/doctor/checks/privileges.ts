@@ -14,7 +14,7 @@ export interface PrivilegeCheckInput {
   readonly rolePrivileges: readonly string[];
 }
 
-/** Returns the account that a cluster's configuration authenticates as. */
+/** Returns the Proxmox user and API token that are configured for a cluster. */
 export function readAccount({ user = 'root@pam', token }: ClusterConfig): ProxmoxAccount {
   const parsed = token && parseToken(token.reveal());
   return parsed ? { user: parsed.user, token: formatTokenId(parsed) } : { user };
@@ -88,9 +88,9 @@ async function readPrivileges(
 export type PrivilegesByPath = ReadonlyMap<string, Permissions>;
 
 export interface AccountPrivileges {
-  /** For a privilege-separated token, the intersection of the token's and the user's privileges. */
+  /** The privileges that the account can use. A token is limited to its user's privileges. */
   readonly effective: PrivilegesByPath;
-  /** Privileges of the token's user. Undefined if they cannot be read or no token is used. */
+  /** The privileges of the user who owns the API token, if available. */
   readonly users?: PrivilegesByPath;
 }
 
@@ -124,9 +124,8 @@ export function listPathLevels(path: string): string[] {
 }
 
 /**
- * Child paths that are unlikely to have their own ACL entries, and so reveal inherited privileges. A child
- * can have more privileges than its parent: a user's non-propagating role masks group roles only on the
- * parent itself.
+ * Maps each ACL path to a child path that is queried to detect inherited privileges. A child can have more
+ * privileges than its parent, because a user's non-propagating role overrides group roles only on the parent.
  */
 const probePaths: Readonly<Record<string, string>> = {
   '/': '/nodes',
@@ -177,7 +176,7 @@ function buildGrantCommands(requirement: PrivilegeRequirement, input: PrivilegeC
   ];
 }
 
-/** Grants a user a role that also preserves the user's current privileges on the path. */
+/** Builds the commands that grant a role to a user while preserving the user's current privileges. */
 function grantUser(
   requirement: PrivilegeRequirement,
   { user, held }: UserPrivileges,
@@ -224,7 +223,7 @@ function grantToken(
   return grantRole(`-token '${token}'`, path, wanted, rolePrivileges);
 }
 
-/** Returns whether `granted` gives or propagates a privilege on a path while `baseline` does not. */
+/** Returns whether `granted` has a privilege, or its propagate flag, that `baseline` lacks. */
 function hasExtraPrivilege(
   granted: PrivilegesByPath,
   baseline: PrivilegesByPath,
@@ -235,8 +234,8 @@ function hasExtraPrivilege(
 }
 
 /**
- * Grants a role on the root path to both a token and its user, if the user's privileges cannot be read. To
- * preserve those privileges, the command looks them up when root runs it on a node.
+ * Builds the commands that grant a role on `/` to both a token and its user. Used when the user's privileges
+ * cannot be read; the commands look up those privileges at run time to preserve them.
  */
 function grantUserAndToken(
   { user, token }: Required<ProxmoxAccount>,
@@ -253,8 +252,8 @@ function grantUserAndToken(
 }
 
 /**
- * Grants the standard role if it is sufficient, and otherwise a separate role. The standard role stays
- * minimal because other accounts may use it.
+ * Builds the commands that create and assign a role. Extra privileges go into a separate role, because other
+ * accounts may share the standard role.
  */
 function grantRole(
   holder: string,

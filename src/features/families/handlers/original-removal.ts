@@ -38,13 +38,13 @@ export async function authorizeOriginalRemoval(
   return address;
 }
 
-/** Completes the audit entry if the step removed an original. */
+/** Records in the audit log that an original was removed. Ignores steps that remove other guests. */
 export async function auditOriginalRemoved(database: Database, step: StepRow, at: Date): Promise<void> {
   const { original } = readRemoveOptions(step);
   if (original) await writeAuditEntry(database, step, { original, outcome: 'DONE', at });
 }
 
-/** Completes the audit entry if the step failed to remove an original. */
+/** Records in the audit log that an original could not be removed. Ignores other removal steps. */
 export async function auditOriginalFailure(
   { clock, journal }: StepContext,
   step: StepRow,
@@ -56,7 +56,7 @@ export async function auditOriginalFailure(
   await journal.transaction((database) => writeAuditEntry(database, step, entry));
 }
 
-/** @throws {StepFailure} If the conditions under which the removal was planned no longer apply. */
+/** Verifies that the original is still due for removal, and throws `StepFailure` otherwise. */
 async function verifyStillRetired(
   context: StepContext,
   step: StepRow,
@@ -95,10 +95,7 @@ interface AuditEntry {
   readonly at: Date;
 }
 
-/**
- * Writes the step's single audit log entry, which is created before the Proxmox call and updated with the
- * outcome.
- */
+/** Creates or updates the audit log entry for the removal of an original. */
 async function writeAuditEntry(
   database: Pick<Database, 'auditEvent'>,
   step: StepRow,

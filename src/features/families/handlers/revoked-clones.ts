@@ -5,7 +5,7 @@ import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { Database } from '../../../store/database.ts';
 import type { RecordedScan } from '../../replication/index.ts';
 
-/** Minimum interval between inspections of all guests, unless the set of revoked versions changes. */
+/** Minimum interval between searches for clones while the set of revoked versions is unchanged. */
 const rescanIntervalMs = 60 * 60_000;
 
 type Guest = RecordedScan['observation']['guests'][number];
@@ -37,7 +37,7 @@ export function createRevokedCloneTracker({
   };
 }
 
-/** Replaces the recorded clones, keeping the records of guests that cannot be read. */
+/** Refreshes the stored list of clones of revoked versions. Unreadable guests keep their records. */
 async function recordClones(scan: RecordedScan, templates: readonly RevokedTemplate[]): Promise<void> {
   const { clusterId, guests } = scan.observation;
   const templateVmids = new Set(templates.map(({ vmid }) => vmid));
@@ -76,7 +76,7 @@ async function inspectClone(
   }
 }
 
-/** Returns a cluster's originals of revoked versions, with their replicas and class bases. */
+/** Returns the originals, replicas and class base templates of revoked versions in a cluster. */
 async function readRevokedTemplates(
   database: Pick<Database, 'template'>,
   clusterId: string,
@@ -120,7 +120,7 @@ export interface RevokedTemplate {
 /** The revoked version that a guest was cloned from. */
 export interface CloneSource {
   readonly versionId: number;
-  /** True for a linked clone. */
+  /** Whether the guest is a linked clone. */
   readonly linked: boolean;
 }
 

@@ -9,7 +9,7 @@ interface LatestSearch {
   readonly versions: readonly VersionFacts[];
   /** The version that `latest` currently points to. */
   readonly current: string | undefined;
-  /** Epoch milliseconds. */
+  /** The current time, in epoch milliseconds. */
   readonly now: number;
 }
 
@@ -49,7 +49,7 @@ interface Move {
   readonly version: VersionFacts;
   /** Whether the channel may point to a version that is not READY. */
   readonly force: boolean;
-  /** Epoch milliseconds. */
+  /** The current time, in epoch milliseconds. */
   readonly now: number;
 }
 
@@ -80,8 +80,8 @@ export function validateChannelMove({ channel, version, force, now }: Move): Mov
 }
 
 /**
- * Returns the most recent usable version that a channel pointed to before its current one. Returning to an
- * earlier version truncates the history, so that repeated rollbacks keep moving backwards.
+ * Returns the version to roll a channel back to: the most recent usable version in its history. Moves that
+ * were already undone are skipped, so repeated rollbacks go further back.
  */
 export function findPreviousVersion(
   moves: readonly { readonly toVersion: string | null }[],

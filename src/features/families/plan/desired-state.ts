@@ -8,7 +8,7 @@ import { findRetired } from './retention.ts';
 import { isValidVersion, type VersionFacts } from './versions.ts';
 
 export interface DesiredVersion extends VersionFacts {
-  /** Undefined if the version has not been stored yet. */
+  /** The database ID, or undefined if the version has not been stored yet. */
   readonly id: number | undefined;
 }
 
@@ -24,7 +24,7 @@ export interface DesiredFamily {
 interface DesiredFamilyInput {
   readonly members: readonly Assignment<StoredOriginal>[];
   readonly coverage: Coverage;
-  /** Epoch milliseconds. */
+  /** The current time, in epoch milliseconds. */
   readonly now: number;
 }
 
@@ -95,7 +95,7 @@ function listVersions(
   });
 }
 
-/** Returns when a version became ready, or the stored time if its replication status is unknown. */
+/** Returns when a version became fully replicated, or null if it is not fully replicated. */
 function computeReadySince(
   ids: readonly number[],
   { lacking, unknown }: Coverage,

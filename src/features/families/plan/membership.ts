@@ -13,7 +13,7 @@ export interface Original extends SelectableTemplate {
 export interface Assignment<T extends Original> {
   readonly original: T;
   readonly family: string;
-  /** Undefined if the version pattern does not match. */
+  /** The version name, or undefined if the version pattern does not match. */
   readonly version: string | undefined;
   /** Lower-priority families that also match the original. */
   readonly others: readonly string[];
@@ -38,7 +38,7 @@ export function assignOriginals<T extends Original>(
   return originals.flatMap((original) => assign(original) ?? []);
 }
 
-/** Returns a function that assigns a single original, as `assignOriginals` does. */
+/** Returns a function that determines the family and version of a single original. */
 export function createAssigner(
   families: readonly FamilySpec[],
 ): <T extends Original>(original: T) => Assignment<T> | undefined {
@@ -92,7 +92,7 @@ function createReader({ from, pattern = '' }: FamilySpec['version']): Claim['rea
       .find((version) => version !== undefined);
 }
 
-/** Formats a date like 20240115T103000Z, which is valid in paths and tags. */
+/** Formats a date as a compact timestamp that is safe in paths and tags, such as 20240115T103000Z. */
 function formatTimestamp(at: Date): string {
   return at.toISOString().replaceAll(/[-:]|\.\d+/g, '');
 }

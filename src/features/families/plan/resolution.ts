@@ -1,4 +1,4 @@
-/** Asks which template to clone for a given family, channel and location. */
+/** A request to find the template to clone for a given family, channel and location. */
 export interface ResolutionRequest {
   readonly family: string;
   /** A channel name or a version name. Channels take precedence. */

@@ -8,7 +8,7 @@ interface RetiredSearch {
   readonly versions: readonly VersionFacts[];
   /** The versions that channels point to. */
   readonly pointedTo: ReadonlySet<string>;
-  /** Epoch milliseconds. */
+  /** The current time, in epoch milliseconds. */
   readonly now: number;
 }
 
@@ -55,7 +55,7 @@ interface RemovalSearch {
   readonly retired: ReadonlySet<string>;
   /** Existing removal notices, by template ID. */
   readonly notices: ReadonlyMap<number, RemovalNotice>;
-  /** Epoch milliseconds. */
+  /** The current time, in epoch milliseconds. */
   readonly now: number;
 }
 

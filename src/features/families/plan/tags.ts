@@ -66,7 +66,7 @@ function intersect(tags: readonly string[], others: readonly string[]): string[]
 export interface TagFacts {
   readonly current: readonly string[];
   readonly wanted: readonly string[];
-  /** The previously desired tags, regardless of who applied them. */
+  /** The desired tags as of the previous sync. */
   readonly before: readonly string[];
   /** Tags managed exclusively by Template Hub. */
   readonly own: readonly string[];

@@ -14,12 +14,12 @@ export interface VersionFacts {
 }
 
 /**
- * REPLICATING: the version has not reached all target nodes. GONE: the version is still referenced but has no
- * originals.
+ * The lifecycle state of a version. REPLICATING means that the version has not reached all target nodes; GONE
+ * means that all its originals have been deleted.
  */
 export type VersionState = 'REPLICATING' | 'READY' | 'RETIRED' | 'REVOKED' | 'GONE';
 
-/** Computes the state of a version at `now` (epoch milliseconds). Unusable states take precedence. */
+/** Computes the state of a version at `now` (epoch milliseconds). */
 export function computeVersionState(version: VersionFacts, now: number): VersionState {
   if (isRevoked(version, now)) return 'REVOKED';
   if (!version.hasOriginal) return 'GONE';
@@ -80,7 +80,7 @@ function splitSemver(text: string): Parts | undefined {
   return [...release, prereleaseMarker, ...prerelease.split('.').map(toIdentifierSortKey)];
 }
 
-/** Appended to the numeric components so that 1.2-rc < 1.2 < 1.2.1. */
+/** The sort key suffix for a prerelease, chosen so that 1.2-rc < 1.2 < 1.2.1. */
 const prereleaseMarker = '!1';
 const releaseMarker = '!2';
 

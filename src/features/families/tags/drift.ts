@@ -87,7 +87,7 @@ async function selectActionable(
     .sort((a, b) => (b.tagCountChange ?? 0) - (a.tagCountChange ?? 0));
 }
 
-/** Returns whether a recorded failure still applies: the node is still offline, or the retry is not due. */
+/** Returns whether a failed tag update must wait for its node to come online or for its retry time. */
 function isWaiting({ guest: { note }, isReachable }: DriftedGuest, now: number): boolean {
   if (!isReachable) return note?.errorCode === 'NODE_OFFLINE';
   return (note?.retryAt?.getTime() ?? 0) > now;
@@ -104,10 +104,7 @@ function isRecorded({ guest: { last, note }, wanted }: GuestTagPlan): boolean {
   );
 }
 
-/**
- * Returns the guests that active steps are creating, removing or cloning. Updating them would wait on a
- * Proxmox lock.
- */
+/** Returns the VMIDs of the guests that are locked because a step is creating, removing or cloning them. */
 async function findBusyVmids(
   database: Pick<Database, 'replicationStep'>,
   clusterId: string,
@@ -210,7 +207,7 @@ function exists({ state }: Row): boolean {
   return state !== 'MISSING';
 }
 
-/** The longest lineage is an original, a class base and a replica of that base. */
+/** The maximum length of a lineage chain: an original, a class base and a replica of that base. */
 const maxLineageDepth = 3;
 
 /** Follows a template's lineage to its original, which may be the template itself. */

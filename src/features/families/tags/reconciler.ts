@@ -8,14 +8,11 @@ import { syncClusterTags, type TagSyncContext } from './sync.ts';
 
 /** Keeps the Proxmox tags of templates in sync with policies and family channels. */
 export interface TagReconciler {
-  /** Requests a reconciliation, which starts after the current one finishes. */
+  /** Requests a reconciliation. If one is already running, another starts when it finishes. */
   trigger(): void;
   /** Resolves when the reconciler is idle. */
   settled(): Promise<void>;
-  /**
-   * Gives the current reconciliation a few seconds to finish, then aborts it. The next reconciler completes
-   * the work.
-   */
+  /** Stops the reconciler. A running reconciliation is aborted if it does not finish in a few seconds. */
   stop(): Promise<void>;
 }
 
@@ -98,10 +95,7 @@ async function reconcileClusters(options: ReconcileContext): Promise<boolean> {
   return done.every(Boolean);
 }
 
-/**
- * Acquires the lease if tags have drifted, then recomputes the drift and corrects it. Returns false if the
- * lease is taken.
- */
+/** Corrects the template tags of one cluster. Returns false if another server holds the lease. */
 async function reconcileCluster(options: ReconcileContext, cluster: TaggedCluster): Promise<boolean> {
   const { store, clock, random, logger, replicator, signal } = options;
   const { clusterId } = cluster;

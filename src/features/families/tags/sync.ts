@@ -50,9 +50,7 @@ export interface TagSyncContext {
   readonly signal: AbortSignal;
 }
 
-/**
- * Errors that affect the whole cluster. Scans report them, and the next successful scan restarts the sync.
- */
+/** Error codes that affect the whole cluster and stop the tag sync until the next successful scan. */
 const clusterErrorCodes: readonly ProxmoxErrorCode[] = [
   'UNREACHABLE',
   'TLS_UNTRUSTED',
@@ -156,7 +154,7 @@ async function writeTags(
 export interface TagFailure {
   readonly code: string;
   readonly message: string;
-  /** Earliest retry time. Null means as soon as the blocker clears. */
+  /** The earliest time to retry, or null to retry as soon as the node is back online. */
   readonly retryAt: Date | null;
 }
 

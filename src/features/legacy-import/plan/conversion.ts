@@ -94,7 +94,6 @@ export interface ClusterIndex {
   has(id: string): boolean;
 }
 
-/** Converts the legacy `clusters` table. */
 function convertClusters(rows: readonly LegacyRow[], notes: ImportNotes): ClusterDraft[] {
   return rows.flatMap((row) => {
     const id = readText(row['cluster_id'])?.trim();
@@ -216,9 +215,7 @@ function convertTemplate(row: LegacyRow, vmid: number, context: ConversionContex
   };
 }
 
-/**
- * Converts the hardware details cached by later versions of the legacy application. A scan overwrites them.
- */
+/** Converts the CPU, memory and disk details that some legacy databases store for a template. */
 function convertSpecs(
   row: LegacyRow,
 ): Pick<TemplateData, 'cores' | 'memoryBytes' | 'diskBytes' | 'storageNames' | 'osType'> {
@@ -256,7 +253,7 @@ export interface ClassDraft extends ClassData {
   joinToken: string | null;
 }
 
-/** Columns that are mapped explicitly. All other non-null columns are stored in `settings`. */
+/** Legacy class columns that have a dedicated field. Other non-null columns are saved in `settings`. */
 const mappedClassColumns = new Set([
   'id',
   'name',

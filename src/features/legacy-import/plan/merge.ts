@@ -4,7 +4,7 @@ import type { ImportCounts, ImportNotes } from '../report.ts';
 import type { StoredContent, StoredTemplate } from '../stored-content.ts';
 import type { ClassDraft, ClusterDraft, LegacyContent, MachineDraft, TemplateDraft } from './conversion.ts';
 
-/** The database changes of an import. */
+/** The database changes that an import will make. */
 export interface ImportPlan {
   readonly clusters: readonly ClusterDraft[];
   readonly classes: readonly Prisma.ClassCreateManyInput[];
@@ -169,7 +169,7 @@ export interface TemplateMerge {
   readonly highestId: number;
 }
 
-/** Classifies each imported template as new, unchanged or updated. Its references are translated later. */
+/** Classifies each imported template as new, unchanged or updated. */
 function mergeTemplates(
   drafts: readonly TemplateDraft[],
   stored: readonly StoredTemplate[],
@@ -246,7 +246,7 @@ function buildTemplateRow(draft: TemplateDraft, id: number): Prisma.TemplateCrea
   return { ...data, id };
 }
 
-/** Returns whether a scan found a different guest with the draft's VMID. */
+/** Returns whether the VMID of a legacy template now belongs to a different guest. */
 function isVmidReused(
   { imported, name, builtAt }: StoredTemplate,
   draft: TemplateDraft,
@@ -280,7 +280,7 @@ function getUniqueKey(template: TemplateLocation): string | undefined {
   return JSON.stringify([template.clusterIp, template.node, template.vmid]);
 }
 
-/** Returns a key based on the cluster ID, or undefined if the cluster or node is unknown. */
+/** Returns a key made of the cluster ID, node and VMID, or undefined if any of them is unknown. */
 function getLocationKey({ clusterId, node, vmid }: TemplateLocation): string | undefined {
   return typeof clusterId === 'string' && node !== null ? JSON.stringify([clusterId, node, vmid]) : undefined;
 }
@@ -334,7 +334,7 @@ class IdAllocator {
   readonly #used: Set<number>;
   #highest: number;
 
-  /** `claimed` lists legacy IDs that `next` must not return. */
+  /** Creates an allocator whose `next` method skips both the stored IDs and the `claimed` IDs. */
   constructor(stored: readonly { id: number }[], claimed: Iterable<number | null | undefined>) {
     this.#used = new Set(stored.map(({ id }) => id));
     this.#highest = 0;

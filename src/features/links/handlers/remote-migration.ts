@@ -36,8 +36,8 @@ import { allocateTargetVmid, inspectTransferTarget, type TransferTarget } from '
 const migrationTaskTypes = ['qmigrate', 'vzmigrate'];
 
 /**
- * Maximum number of failed migrations per step. Each failure can leave a locked guest in the target cluster,
- * which only root can remove.
+ * Maximum number of failed migrations per step. The limit is low because each failure can leave behind a
+ * locked guest that only root can remove.
  */
 const maxFailedMigrations = 2;
 
@@ -167,10 +167,7 @@ async function startMigration(
 
 const maxLogPolls = 5;
 
-/**
- * Records the UPID of the target's tunnel task, taken from the start of the migration log. This is best
- * effort.
- */
+/** Tries to read the UPID of the target cluster's tunnel task from the migration log and save it. */
 async function recordTunnelTask(context: StepContext, step: StepRow, upid: string): Promise<StepRow> {
   const { client, clock, signal, settings, journal } = context;
   for (let polls = 0; polls < maxLogPolls; polls += 1) {

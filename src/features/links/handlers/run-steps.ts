@@ -45,7 +45,7 @@ export async function planTransferSteps(
   };
 }
 
-/** Returns the names of current and missing templates. A transfer's clone has one of these names. */
+/** Returns the names of all known templates, which are used to recognize clones left by transfers. */
 async function readTemplateNames(
   { prisma }: Store,
   { clusterId, templates }: ClusterObservation,
@@ -190,7 +190,7 @@ function isUnlocked({ config }: LeftoverClone): boolean {
   return config.lock === undefined;
 }
 
-/** Resumes the transfer of an existing clone, taking the target VMID from its lineage marker. */
+/** Builds a step that resumes the interrupted transfer of an existing clone. */
 function toResumeSpec(
   { address, marker }: LeftoverClone,
   step: PlannedTransfer,
@@ -200,7 +200,7 @@ function toResumeSpec(
   return { ...spec, vmid: address.vmid, adoptedIn: 'CLONING' };
 }
 
-/** Resumes a transfer whose copy has arrived and only needs to be converted to a template. */
+/** Builds a step that converts an already transferred guest to a template. */
 function toConversionSpec({ address, config, marker }: LeftoverClone, link: Link): PlannedStepSpec {
   const { source: sourceVmid, generation: sourceGeneration, token } = marker;
   return {

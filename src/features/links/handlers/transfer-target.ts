@@ -22,13 +22,13 @@ import type { Link } from '../link.ts';
  */
 export interface TransferTarget {
   context: StepContext;
-  /** A copy of the step with the target's node and VMID. Must not be stored as is. */
+  /** An in-memory copy of the step that uses the target's node and VMID. Do not save it to the database. */
   step: StepRow;
   vmid: number;
   node: string;
 }
 
-/** @throws {StepFailure} `SOURCE_GONE` if the target cluster is no longer configured. */
+/** Returns a transfer's target. Throws `SOURCE_GONE` if the target cluster is no longer configured. */
 export function openTransferTarget(
   clients: ReadonlyMap<string, ProxmoxClient>,
   context: StepContext,
@@ -55,7 +55,7 @@ export async function inspectTransferTarget({
   return { inspection, ownership: classifyOwnership(inspection, step) };
 }
 
-/** How long to defer a step if quiet hours never end. The rules may have changed by then. */
+/** How long to wait before checking a step again if the link's quiet hours have no end. */
 const maxDeferralMs = 24 * 60 * 60_000;
 
 /**

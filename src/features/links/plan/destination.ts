@@ -28,10 +28,7 @@ interface DestinationQuery {
   ledgers: { target: SpaceLedger };
 }
 
-/**
- * Chooses the eligible endpoint with the most free space. If none is eligible, returns the first endpoint's
- * blocker.
- */
+/** Chooses the eligible target node with the most free space, or explains why no node is eligible. */
 export function chooseDestination(
   query: DestinationQuery,
 ): { destination: TransferDestination } | { reason: LinkReason } {
@@ -45,10 +42,7 @@ export function chooseDestination(
   return results[0] ?? { reason: { code: 'NO_ENDPOINT', message } };
 }
 
-/**
- * Returns the bytes that remain free after the transfers planned so far. Counting those transfers spreads the
- * copies across nodes.
- */
+/** Returns the bytes that will remain free at a destination after the transfers planned so far. */
 function measureFreeSpace({ disks }: TransferDestination, ledger: SpaceLedger): number {
   const freeBytes = disks.map(({ storage }) => ledger.getUnreservedBytes(getStorageKey(storage)) ?? 0);
   return Math.min(...freeBytes, Number.MAX_SAFE_INTEGER);

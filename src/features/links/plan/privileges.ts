@@ -4,7 +4,7 @@ import type { LinkPlanInput } from './types.ts';
 
 /** The resources of a transferred guest that require privileges. */
 export interface IncomingGuest {
-  /** The guest's storages. Storage and bridge names refer to the target cluster. */
+  /** The names of the storages that the guest will use in the target cluster. */
   readonly storages: readonly string[];
   readonly bridges: readonly string[];
   readonly cloudinit: boolean;
@@ -74,7 +74,7 @@ export interface LinkEndpointStatus {
   error?: string;
 }
 
-/** Checks each endpoint of a link against the combined requirements of all source templates. */
+/** Checks that each endpoint of a link is reachable and grants the privileges that transfers need. */
 export function checkLinkEndpoints({ link, source, target }: LinkPlanInput): LinkEndpointStatus[] {
   const details = source.observation.templates.flatMap((template) => template.details ?? []);
   const disks = details.flatMap((template) => template.disks.filter(({ cdrom }) => !cdrom));

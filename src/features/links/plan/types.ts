@@ -33,7 +33,7 @@ export interface LinkSide {
 /** The result of probing an endpoint with the link's token. */
 export interface EndpointFacts {
   entry: NodeEndpoint;
-  /** Undefined if the endpoint is unreachable or rejects the token. */
+  /** The endpoint's node. Undefined if the endpoint is unreachable or rejects the token. */
   node?: string;
   /** The token's privileges by path. Undefined if they could not be read. */
   permissions?: Permissions;
@@ -95,13 +95,13 @@ export interface PlannedTransfer {
   sourceGeneration: string;
   name: string;
   bytes: number;
-  /** `node` and `vmid` refer to the target cluster. */
+  /** The destination node in the target cluster. */
   node: string;
   vmid: number;
-  /** Storage and bridge mappings in the Proxmox syntax `a:b,c:d`. */
+  /** The source-to-target storage mapping, in the Proxmox syntax `a:b,c:d`. */
   storage: string;
   bridge: string;
-  /** CD drives to eject (`detach`) and options to delete (`remove`) before the migration. */
+  /** The CD drives to eject before the migration. */
   detach: string[];
   remove: string[];
   /** Source storages that the transfer reads and writes. */
@@ -112,7 +112,7 @@ export interface PlannedTransfer {
 export interface LinkPlan {
   from: string;
   to: string;
-  /** Set if the whole link is blocked. */
+  /** The problem that blocks the whole link, if any. */
   blocker?: LinkReason;
   /** The status of each original, sorted by source VMID. */
   lines: LinkPlacement[];

@@ -90,7 +90,7 @@ export async function findUntrackedClones(
   return unknown.filter((_clone, index) => finished[index] === false);
 }
 
-/** Ignores a Proxmox error. The next run inspects the unreadable guest again. */
+/** Awaits a request, returning undefined if it fails with a Proxmox error. */
 async function ignoreProxmoxError<Result>(request: Promise<Result>): Promise<Result | undefined> {
   try {
     return await request;
@@ -191,7 +191,7 @@ function canAdopt({ guest }: UntrackedClone, step: PlannedStep): boolean {
 export interface Reopening {
   step: StepRow;
   change: StepChange;
-  /** Whether the leftover step takes the place of the newly planned step for its placement. */
+  /** Whether the reopened step replaces the newly planned step for the same template and node. */
   active: boolean;
 }
 

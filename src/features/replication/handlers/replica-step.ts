@@ -52,7 +52,7 @@ async function describeRejection(context: StepContext, step: StepRow): Promise<R
   return { refusedAt, basis: formatBasis({ ...basis, rights: basis.rights ?? current.rights }) };
 }
 
-/** Reads the current planning inputs. Returns undefined if every attempt fails. */
+/** Reads fingerprints of a step's template, storages and privileges. Returns undefined on failure. */
 async function readCurrentBasis(
   context: StepContext,
   step: StepRow,

@@ -37,7 +37,7 @@ import {
 } from './leftovers.ts';
 import { toReplicaStepSpec } from './replica-step.ts';
 
-/** Creates the handler of REPLICATION runs, which plan their own steps and then remove the replicas they replaced. */
+/** Creates the handler that plans REPLICATION runs and removes replaced replicas afterwards. */
 export function createReplicationRunHandler(engine: ReplicationRuntime): RunHandler {
   return {
     pausable: true,
@@ -80,7 +80,6 @@ async function planRun(context: ReplicationRunContext, run: RunRow): Promise<Pla
   return undefined;
 }
 
-/** Logs the number of steps and the number of placements per reason code. */
 function logPlan(
   { engine, cluster }: ReplicationRunContext,
   run: RunRow,

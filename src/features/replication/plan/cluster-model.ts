@@ -18,7 +18,7 @@ export interface ClusterModel {
    * source's VMID.
    */
   replicas: Map<string, PlanTemplate[]>;
-  /** Unfinished steps by `source/node`. */
+  /** Unfinished replication steps, keyed by `<source VMID>/<node>`. */
   running: Map<string, RunningStep>;
   gone: ReadonlySet<number>;
   /** Privileges and host resources, if they were read. */
@@ -142,14 +142,11 @@ export interface PlanTemplate {
   vmid: number;
   name: string;
   node: string | null;
-  /** Undefined if the cluster does not list the template. */
+  /** The guest type, or undefined if the cluster does not list the template. */
   kind?: GuestKind;
   lineage: Lineage;
   row?: PlanRow;
-  /**
-   * The template as scanned. If undefined, the template was unreadable and is neither copied nor considered
-   * missing.
-   */
+  /** The template's scan result, or undefined if the scan could not read the template. */
   seen?: ObservedTemplate & { details: TemplateDetails };
 }
 

@@ -12,7 +12,7 @@ export interface DecisionChanges {
   readonly toDelete: readonly PlacementDecision[];
 }
 
-/** These reasons are not stored as decisions, because the node's row has more current information. */
+/** Reason codes that are not stored with a placement, because the node's own state is more current. */
 const nodeStateCodes: ReadonlySet<ReasonCode> = new Set(['NODE_OFFLINE', 'NODE_UNKNOWN']);
 
 /**

@@ -24,7 +24,7 @@ export interface PlacementEvaluation {
   candidate?: CopyCandidate;
 }
 
-/** Evaluates one placement against all rules except those for storage and free space. */
+/** Decides whether a node needs a replica of a template. Storage and free space are checked later. */
 export function evaluatePlacement(
   { source, node }: { source: PlanTemplate; node: ClusterModel['nodes'][number] },
   { input, model }: PlanContext,
@@ -148,9 +148,7 @@ export function findSourceBlocker(source: PlanTemplate, model: ClusterModel): Re
   };
 }
 
-/**
- * With `sharedStorage: skip`, excludes a node that can reach all of the template's disks on shared storage.
- */
+/** Returns a reason to skip a node that can already reach the template on shared storage. */
 function findSharedStorageExclusion(pair: CopyCandidate, context: PlanContext): Reason | undefined {
   const storages = findSharedStorages(pair, context);
   if (storages === undefined || storages.some(({ active }) => !active)) return undefined;
@@ -192,10 +190,7 @@ interface SameNameInput {
   policy: Pick<ReplicationPolicy, 'sameName'>;
 }
 
-/**
- * Excludes a placement if the policy sets `sameName: merge` and another original with the same name is on the
- * node or is replicated instead.
- */
+/** Returns a reason to skip a replica if `sameName: merge` treats its original as a duplicate. */
 function findSameNameExclusion({ source, node, others, policy }: SameNameInput): Reason | undefined {
   if (policy.sameName !== 'merge') return undefined;
   const onNode = others.find((other) => other.node === node);

@@ -26,7 +26,7 @@ export function parseBasis(text: string): PlanBasis {
   return basisSchema.parse(JSON.parse(text));
 }
 
-/** The minimum gain in free space that justifies a retry. Smaller gains are normal fluctuation. */
+/** The number of bytes that must be freed before a copy that ran out of space is retried. */
 const significantFreedBytes = 2 ** 30;
 
 /** Returns a blocker if Proxmox rejected this copy earlier and its planning inputs have not changed. */

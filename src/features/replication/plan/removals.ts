@@ -80,8 +80,8 @@ function decideRemoval(
 }
 
 /**
- * Returns whether the regular guest that now has a source template's VMID may be that template, being edited
- * or rebuilt. The guest is unrelated if it is of another kind, or if both its creation time and its name
+ * Returns whether a missing source template may only have been converted to a regular guest for editing. A
+ * guest with the same VMID is considered unrelated if its kind differs, or if both its name and creation time
  * differ.
  */
 function maySourceReappear(sourceVmid: number, kind: GuestKind, { observation, rows }: PlanInput): boolean {

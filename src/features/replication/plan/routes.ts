@@ -20,7 +20,7 @@ export interface CopyRoute extends SpaceDemand {
   method: CopyMethod;
   clone: CloneParameters;
   migrate?: MigrateParameters;
-  /** Undefined if each disk goes to a storage with the same name as its source storage. */
+  /** The destination storage. If undefined, each disk keeps its source storage name. */
   targetStorage?: string;
 }
 
@@ -71,7 +71,7 @@ function findRouteByNames(request: RouteRequest): RouteResult {
   return moves ? routeToSameStorages(request, 'LOCAL_MIGRATE') : routeToAnyStorage(request, '');
 }
 
-/** Falls back to the target storage with the most free space, preferring routes without a conversion. */
+/** Finds a route to any usable target storage, preferring routes that need no disk conversion. */
 function routeToAnyStorage(request: RouteRequest, message: string): RouteResult {
   const usable = request.storages.usable(request.target, request.source.kind);
   const candidates = usable.filter(({ type }) => supportsLinkedClones(type) || request.fullCloneOnly);

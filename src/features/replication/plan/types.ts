@@ -33,7 +33,7 @@ export interface PlannedPlacement {
   sourceName: string;
   node: string;
   status: PlannedPlacementStatus;
-  /** True if the original itself is on this node. */
+  /** Whether the original itself is on this node. */
   original: boolean;
   /** VMID of the original or replica on the node. */
   vmid?: number;
@@ -43,7 +43,7 @@ export interface PlannedPlacement {
   reason?: Reason;
   /** Problems that do not prevent the planned copy. */
   warnings?: Warning[];
-  /** Set for class bases and their replicas. */
+  /** The ID of the owning class, for class bases and their replicas. */
   classId?: number;
 }
 
@@ -52,7 +52,7 @@ export interface CloneParameters {
   /** The target node. Set only for SHARED_TARGET. */
   target?: string;
   storage?: string;
-  /** Set if the disks must be converted before they can migrate. */
+  /** The format to convert the disks to, if migration requires a conversion. */
   format?: 'raw';
 }
 
@@ -63,7 +63,7 @@ export interface MigrateParameters {
 
 /** Changes to the copy's configuration before migration and conversion. Inherited tags are kept. */
 export interface CopyPreparation {
-  /** CD drives whose image the target node cannot reach. */
+  /** The CD drives to eject because the target node cannot access their ISO images. */
   detach: string[];
   /**
    * Options to remove: `protection` (would block a rollback), `onboot` (would start the incomplete copy when
@@ -77,15 +77,15 @@ export interface CopyPreparation {
  * changes.
  */
 export interface PlanBasis {
-  /** The configurations of the source and of the guest that is cloned. */
+  /** A hash of the configurations of the source template and the guest being cloned. */
   template: string;
-  /** The policy settings that affect copying. */
+  /** A hash of the policy settings that affect copying. */
   policy: string;
-  /** The storages of both nodes, excluding their free space. */
+  /** A hash of the storage definitions on the source and target nodes. */
   storages: string;
-  /** The account's privileges. Undefined if they could not be read. */
+  /** A hash of the account's privileges, or undefined if they could not be read. */
   rights?: string;
-  /** The copy method and its parameters. */
+  /** A hash of the copy method and its parameters. */
   method: string;
   /** The lowest free space, in bytes, that any of the step's storages reports. */
   room?: number;
@@ -106,7 +106,7 @@ export interface PlannedStep {
   cloneSourceVmid: number;
   cloneSourceNode: string;
   targetNode: string;
-  /** Undefined if each disk goes to a storage with the same name as its source storage. */
+  /** The destination storage. If undefined, each disk keeps its source storage name. */
   targetStorage?: string;
   clone: CloneParameters;
   migrate?: MigrateParameters;
@@ -132,10 +132,10 @@ export interface PlannedRemoval {
   name: string;
   /** VMID of the replica's source or, if an original is being removed, of the original itself. */
   sourceVmid: number;
-  /** The token in a replica's lineage marker. Guards against VMID reuse. */
+  /** The token expected in the replica's lineage marker, which detects a reused VMID. */
   made?: string | undefined;
   cause: 'REPLACED' | 'ORPHANED' | 'RETIRED' | 'RETIRED_ORIGINAL';
-  /** The identity that an original must still have when it is removed. */
+  /** The expected name and generation of the original, verified just before removal. */
   original?: RetiredOriginal;
   removeAfter?: Date;
 }
@@ -153,7 +153,8 @@ export interface DeferralReason {
 export interface Plan {
   clusterId: string;
   /**
-   * Set if no work can start because the cluster is unreachable or paused, has no quorum or lists no guests.
+   * The reason that no work can start, if any: the cluster is unreachable, is paused, has no quorum or lists
+   * no guests.
    */
   blocker?: Reason;
   /** All placements, sorted by source and node. */
@@ -179,7 +180,7 @@ export interface PlanRow extends LineageRow, CopyTimes {
   reopenedAt: Date | null;
   /** The guest's creation time. Proxmox does not record it for containers. */
   builtAt: Date | null;
-  /** PRESENT, MISSING, OUTDATED or ORPHANED. */
+  /** The template's stored state: PRESENT, MISSING, OUTDATED or ORPHANED. */
   state: string;
 }
 
@@ -188,7 +189,7 @@ export interface RunningStep {
   kind: string;
   sourceVmid: number;
   targetNode: string;
-  /** Null until the step has claimed a VMID. */
+  /** The VMID that the step has claimed, or null if it has none yet. */
   vmid: number | null;
 }
 
@@ -235,11 +236,11 @@ export interface PlacementKey {
 }
 
 export interface PlanRequest {
-  /** Source VMIDs. Defaults to all sources. */
+  /** VMIDs of the templates to replicate. Defaults to all templates. */
   vmids?: readonly number[];
   /** Target nodes. Defaults to all nodes. */
   nodes?: readonly string[];
-  /** Individual placements. Defaults to all placements. */
+  /** The specific template and node pairs to replicate. Defaults to all pairs. */
   places?: readonly PlacementKey[];
   /** Whether to retry rejected copies even if their planning inputs have not changed. */
   retry?: boolean;

@@ -35,7 +35,7 @@ const cron = nonEmpty.refine(
 
 /** A cluster's replication policy, as accepted by the API and under `replication` in the clusters file. */
 export const replicationPolicySchema = z.strictObject({
-  /** Prevents new copies from starting. */
+  /** Whether replication is paused, so that no new copies start. */
   paused: z.boolean().default(false),
   /**
    * Which templates to replicate: all of them (ALL_NODES), those in `templates.include` (SELECTED), or only
@@ -85,21 +85,21 @@ export const replicationPolicySchema = z.strictObject({
   quietHours: z.array(quietHoursSchema).default([]),
   /** The time zone for `schedule` and `quietHours`. */
   timezone: timezone.default('UTC'),
-  /** If set to `skip`, a node gets no replica of a template that it can use from shared storage. */
+  /** Whether to replicate or skip a template that a node can already reach on shared storage. */
   sharedStorage: z.enum(['replicate', 'skip']).default('replicate'),
-  /** If set to `replicate`, replicas may use storage without linked clone support, such as thick LVM. */
+  /** Whether to use or skip target storage that does not support linked clones, such as thick LVM. */
   fullCloneOnly: z.enum(['skip', 'replicate']).default('skip'),
   /**
-   * Factor by which copies may exceed the free space of thin storage. By default, all data written on the
-   * source storage must fit.
+   * The factor by which copies may exceed the free space of thin-provisioned storage. By default,
+   * overcommitting is not allowed.
    */
   overcommit: z.number().min(1).max(1000).optional(),
   /**
-   * Handling of originals with the same name on different nodes. `separate` replicates each of them. `merge`
-   * treats them as one template and copies it only to nodes that have none of them.
+   * How to handle originals that have the same name on different nodes. `separate` replicates each original;
+   * `merge` treats them as copies of a single template.
    */
   sameName: z.enum(['separate', 'merge']).default('separate'),
-  /** If set to `replace`, an outdated replica is removed after a new replica has been created. */
+  /** Whether to replace or keep a replica after its original changes. */
   outdated: z.enum(['replace', 'keep']).default('replace'),
   /** Whether to keep or remove replicas whose source no longer exists. */
   orphans: z.enum(['keep', 'remove']).default('keep'),
@@ -129,6 +129,6 @@ export interface EffectivePolicy {
   clusterId: string;
   policy: ReplicationPolicy;
   source: PolicySource;
-  /** Set only for STORED policies. */
+  /** When the policy was saved. Present only for STORED policies. */
   storedAt?: Date;
 }

@@ -20,7 +20,7 @@ export interface RunDueInput {
   intervalMs: number;
 }
 
-/** How far another server's clock may be ahead. */
+/** The maximum tolerated clock difference between servers. */
 const maxClockSkewMs = 60_000;
 
 /** Returns whether a recorded time is in the future, which means that the clock was set back. */

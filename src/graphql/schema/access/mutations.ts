@@ -19,7 +19,7 @@ const CreateTokenInput = builder.inputType('CreateTokenInput', {
     }),
     role: t.field({ type: AccessRole, required: true, description: 'Role that the token grants.' }),
     clusterIds: t.stringList({
-      description: 'Restricts the token to these clusters. Defaults to all clusters.',
+      description: 'IDs of the clusters that the token can access. Defaults to all clusters.',
     }),
     expiresAt: t.field({
       type: 'DateTime',
@@ -89,7 +89,7 @@ builder.mutationFields((t) => ({
     authScopes: { hubAdmin: true },
     type: RevokePayload,
     args: inputArgument(RevokeTokenInput, 'The token to revoke.'),
-    description: 'Permanently revokes a token. Its subscriptions are closed within 5 seconds.',
+    description: 'Permanently revokes a token. Subscriptions that use the token are closed within 5 seconds.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => requireTokens(context).revoke(parseId('ApiToken', input.id))),
   }),
@@ -106,7 +106,6 @@ builder.mutationFields((t) => ({
   }),
 }));
 
-/** Returns the token service. @throws {RequestError} `NOT_AVAILABLE` if the server has none. */
 function requireTokens({ services }: GraphqlContext): TokenService {
   if (services.tokens) return services.tokens;
   throw new RequestError('NOT_AVAILABLE', 'Token management is not available on this server.');

@@ -139,7 +139,10 @@ const AuditEventRef = builder.prismaNode('AuditEvent', {
     databaseId: t.exposeInt('id', { description: 'Database ID.' }),
     at: t.expose('at', { type: 'DateTime', description: 'When the action was requested.' }),
     actor: t.exposeString('actor', { description: 'Name of the caller, such as a token name.' }),
-    tokenId: t.exposeInt('tokenId', { nullable: true, description: 'Database ID of the token used.' }),
+    tokenId: t.exposeInt('tokenId', {
+      nullable: true,
+      description: 'Database ID of the API token that the caller used.',
+    }),
     role: t.expose('role', {
       type: AccessRole,
       nullable: true,
@@ -151,7 +154,7 @@ const AuditEventRef = builder.prismaNode('AuditEvent', {
     }),
     action: t.exposeString('action', {
       description:
-        'The action: the name of a mutation or of a denied query field, an HTTP method and path, or `removeOriginal` if a retention rule removed an original.',
+        'Name of the audited action. This is a mutation name, the name of a denied query field, or an HTTP method and path. Removals by a retention rule are recorded as `removeOriginal`.',
     }),
     input: t.exposeString('input', {
       nullable: true,
@@ -167,7 +170,8 @@ const AuditEventRef = builder.prismaNode('AuditEvent', {
       description: 'Database ID of the run that performs the action.',
     }),
     count: t.exposeInt('count', {
-      description: 'Number of occurrences. Identical denials for one address within a minute share an entry.',
+      description:
+        'Number of times the action occurred. Identical denied requests from one client address within a minute are combined into one entry.',
     }),
   }),
 });

@@ -23,7 +23,10 @@ function classKeyFields(t: InputFields) {
 
 function classRunFields(t: InputFields) {
   return {
-    dryRun: t.boolean({ defaultValue: false, description: 'Return the plan without applying it.' }),
+    dryRun: t.boolean({
+      defaultValue: false,
+      description: 'Whether to return the plan without applying it.',
+    }),
     idempotencyKey: t.string({ description: idempotencyKeyDescription }),
   };
 }
@@ -100,21 +103,23 @@ const CreateClassInput = builder.inputType('CreateClassInput', {
     vmids: t.field({
       type: VmidRangeInput,
       description:
-        'VMID range for the class. By default, the first free range from 10000 upward is reserved, in blocks of 100 VMIDs.',
+        'VMID range to reserve for the class. Defaults to the first free range at or above VMID 10000. The size of the default range is a multiple of 100.',
     }),
     students: t.int({ description: 'Number of students. Default 30.' }),
     teacherMachine: t.boolean({ description: 'Whether to create a teacher VM. Default true.' }),
     storage: t.string({
       description: "Storage for the teacher VM and base templates. Defaults to the original's storage.",
     }),
-    snapshot: t.string({ description: 'Name of an initial snapshot to take of each student VM.' }),
+    snapshot: t.string({
+      description: 'Name of the snapshot to take of each student VM after the VM is created.',
+    }),
     start: t.boolean({ description: 'Whether to start student VMs after creation. Default false.' }),
     allowFullClones: t.boolean({
-      description: 'Allow full clones if the storage does not support linked clones.',
+      description: 'Whether to allow full clones if the storage does not support linked clones.',
     }),
     dryRun: t.boolean({
       defaultValue: false,
-      description: 'Return the deployment plan without creating the class.',
+      description: 'Whether to return the deployment plan without creating the class.',
     }),
   }),
 });
@@ -208,12 +213,12 @@ const ResetStudentInput = builder.inputType('ResetStudentInput', {
     ...classKeyFields(t),
     numbers: t.intList({
       required: true,
-      description: 'The students whose VMs will be reset, identified by student number.',
+      description: 'Student numbers of the VMs to reset.',
     }),
     refreshBase: t.boolean({
       defaultValue: false,
       description:
-        'Clone from the current generation of the original, creating a new base template if needed.',
+        'Whether to clone from the current generation of the original template. A new base template is created if needed.',
     }),
     confirm: t.string({ description: confirmDescription('the class') }),
     ...classRunFields(t),
@@ -246,7 +251,7 @@ builder.mutationFields((t) => ({
     type: DeleteClassPayload,
     args: inputArgument(DeleteClassInput, 'The class to delete.'),
     description:
-      'Removes the guests that were created for a class. Clones are removed before their base templates. The original template and any attached VMs are kept.',
+      'Removes the guests that were created for a class. Clones are removed before their base templates. The original template is kept, as are VMs added with `attachClassMachine`.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => requireService(context, 'classes').deleteClass(readRunInput(input, context))),
   }),
@@ -287,7 +292,7 @@ builder.mutationField('attachClassMachine', (t) =>
 );
 
 const RegisterClassTemplateInput = builder.inputType('RegisterClassTemplateInput', {
-  description: 'Input for `registerClassTemplate`. Repeating the same input has no effect.',
+  description: 'Input for `registerClassTemplate`. The mutation is idempotent.',
   fields: (t) => ({
     ...classKeyFields(t),
     clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
@@ -298,14 +303,18 @@ const RegisterClassTemplateInput = builder.inputType('RegisterClassTemplateInput
     }),
     node: t.string({ required: true, description: 'Node that hosts the template.' }),
     name: t.string({
-      description: 'Name in Proxmox. Defaults to the recorded name, or to a name derived from the class.',
+      description:
+        'Name of the template in Proxmox. If omitted, a template that is already in the database keeps its name, and a new template is named after the class.',
     }),
     writeMarker: t.boolean({
       defaultValue: false,
       description:
-        "Also write a lineage marker to the template's description in Proxmox, so that a lost database can be rebuilt.",
+        "Whether to also write a lineage marker to the template's description in Proxmox, so that a lost database can be rebuilt.",
     }),
-    dryRun: t.boolean({ defaultValue: false, description: 'Validate the input without saving it.' }),
+    dryRun: t.boolean({
+      defaultValue: false,
+      description: 'Whether to validate the input without registering the template.',
+    }),
   }),
 });
 

@@ -32,7 +32,7 @@ const ClassKeepReason = builder.enumType('ClassKeepReason', {
     NO_LONGER_MANAGED: {
       description: 'The guest has lost its class marker, or was converted to or from a template.',
     },
-    STILL_IN_USE: { description: 'Other guests that are being kept depend on this guest.' },
+    STILL_IN_USE: { description: 'Another guest depends on this guest and is not being removed.' },
     ALREADY_GONE: { description: 'The guest no longer exists.' },
     NODE_OFFLINE: { description: "The guest's node is offline." },
     PROTECTED: { description: 'The guest has protection enabled.' },
@@ -52,7 +52,9 @@ const PlannedClassGuest = builder.objectRef<PlannedGuest>('PlannedClassGuest').i
     number: t.exposeInt('number', { nullable: true, description: 'Student number, starting at 1.' }),
     name: t.exposeString('name', { description: 'Name in Proxmox.' }),
     node: t.exposeString('node', { description: 'Target node.' }),
-    full: t.exposeBoolean('full', { description: 'True for a full clone, false for a linked clone.' }),
+    full: t.exposeBoolean('full', {
+      description: 'Whether the clone is a full clone rather than a linked clone.',
+    }),
     transfer: t.expose('transfer', {
       type: ClassTransfer,
       description: 'Method used to place the guest on the target node.',
@@ -89,11 +91,12 @@ const RetainedClassGuest = builder.objectRef<RetainedGuest>('KeptClassGuest').im
 });
 
 export const IncompleteGuestRef = builder.objectRef<IncompleteGuest>('IncompleteGuest').implement({
-  description: 'A guest that an earlier class run left incomplete. It must be rolled back.',
+  description:
+    'A partially created guest that an earlier class run left behind. The guest must be rolled back.',
   fields: (t) => ({
     vmid: t.exposeInt('vmid', { description: 'Proxmox VMID.' }),
-    name: t.exposeString('name', { description: 'Intended name of the guest.' }),
-    node: t.exposeString('node', { description: 'Intended node of the guest.' }),
+    name: t.exposeString('name', { description: 'Name that was planned for the guest.' }),
+    node: t.exposeString('node', { description: 'Node that was planned to host the guest.' }),
     message: t.exposeString('message', {
       description: 'Why the guest was left incomplete, and any manual action required.',
     }),
@@ -117,7 +120,7 @@ export const ClassPlanRef = builder.objectRef<ClassPlan>('ClassPlan').implement(
     }),
     rollBack: t.expose('rollBack', {
       type: [IncompleteGuestRef],
-      description: 'Incomplete guests from earlier runs, which are rolled back alongside the other changes.',
+      description: 'Partially created guests from earlier runs that this plan rolls back.',
     }),
     warnings: t.exposeStringList('warnings', { description: 'Warnings that do not block the plan.' }),
   }),

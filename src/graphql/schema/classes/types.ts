@@ -107,7 +107,7 @@ export const ClassRef = builder.prismaNode('Class', {
     }),
     pendingRemovals: t.relation('leftoverGuests', {
       ...related('leftoverGuests', { where: { state: 'PENDING_REMOVAL' }, orderBy: { vmid: 'asc' } }),
-      description: 'Guests that are pending removal, with reasons. Removal is retried automatically.',
+      description: 'Guests of the class that could not be removed yet. Removal is retried automatically.',
     }),
     incompleteGuests: t.field({
       type: [IncompleteGuestRef],

@@ -6,7 +6,11 @@ import { RequestError } from '../../errors.ts';
 import { builder } from '../builder.ts';
 import { MutationError } from '../payloads.ts';
 
-/** Validates an optional cluster ID. @throws {RequestError} `CLUSTER_NOT_FOUND` */
+/**
+ * Checks that the cluster exists, if a cluster ID is given.
+ *
+ * @throws {RequestError} `CLUSTER_NOT_FOUND`
+ */
 export async function requireCluster(
   { cluster }: PrismaClient,
   { clusterId }: { readonly clusterId?: string | null },
@@ -19,8 +23,9 @@ export async function requireCluster(
 }
 
 /**
- * Validates a node name, so that a typo is not treated as a node without templates. Clusters that have never
- * been scanned accept any name.
+ * Checks that a node exists, so that a mistyped name causes an error rather than an empty result. The check
+ * is skipped if the cluster has never been scanned.
+ *
  * @throws {RequestError} `BAD_USER_INPUT` if the node does not exist.
  */
 export async function requireNode(

@@ -96,7 +96,7 @@ const DiagnosePayload = definePayload<readonly DoctorCheck[]>('DiagnoseClusterPa
   fields: (t) => ({
     findings: t.field({
       type: [ClusterFinding],
-      description: 'At least one finding per check. Empty on error.',
+      description: 'The results of the checks, with at least one finding per check. Empty on error.',
       resolve: ({ result }) => [...(result ?? [])],
     }),
   }),

@@ -11,7 +11,7 @@ import { builder } from '../builder.ts';
 import { ClusterStatus, GuestKind, LeftoverGuestRole, LeftoverGuestState, NodeState } from '../enums.ts';
 import { ReplicationPolicyRef } from '../replication/policy.ts';
 
-/** A node or storage row with its cluster's measurements. */
+/** A node or storage row, joined to the cluster column that stores memory and disk usage. */
 interface MeasuredRow {
   readonly name: string;
   readonly node?: string;
@@ -76,7 +76,7 @@ export const ClusterRef = builder.prismaNode('Cluster', {
     host: t.exposeString('host', { description: 'Configured address (`cluster_ip` in the REST API).' }),
     port: t.exposeInt('port', { description: 'Port of the Proxmox API.' }),
     configured: t.exposeBoolean('configured', {
-      description: 'False if the cluster was removed from the clusters file.',
+      description: 'Whether the cluster is still listed in the clusters file.',
     }),
     paused: t.exposeBoolean('paused', { description: 'Whether replication is paused.' }),
     pausedAt: t.expose('pausedAt', {
@@ -147,7 +147,7 @@ builder.prismaObjectFields('Cluster', (t) => ({
     extensions: alsoReads('ReplicationPolicy'),
     select: { id: true },
     description:
-      'The effective replication policy. Null if the server is offline or the cluster is no longer configured.',
+      'The effective replication policy. Null if the server is in offline mode or the cluster is no longer configured.',
     resolve: ({ id }, _args, { loaders }) => loaders.policy.load(id),
   }),
   nodes: t.relation('nodes', {
@@ -251,7 +251,7 @@ builder.queryFields((t) => ({
     args: {
       includeRemoved: t.arg.boolean({
         defaultValue: false,
-        description: 'Include clusters that were removed from the clusters file.',
+        description: 'Whether to include clusters that were removed from the clusters file.',
       }),
     },
     extensions: describeRoot(clusters),
@@ -304,7 +304,8 @@ builder.prismaObject('Storage', {
       nullable: true,
       select: { node: true, name: true, ...selectMeasurements },
       ...measurementField(({ available }) => toBytes(available)),
-      description: 'Free space in bytes, estimated for thin storage. Null if Proxmox does not report it.',
+      description:
+        'Free space in bytes. The value is an estimate for thin-provisioned storage. Null if Proxmox does not report free space.',
     }),
     lastSeenAt: t.field({
       type: 'DateTime',
@@ -319,14 +320,17 @@ builder.prismaObject('Storage', {
 builder.prismaObject('LeftoverGuest', {
   extensions: { model: 'LeftoverGuest' },
   description:
-    'A guest created by Template Hub that is no longer tracked as a template or class VM. It is listed until Proxmox reports its VMID as free.',
+    'A guest that Template Hub created but no longer tracks as a template or class VM. The guest is listed until Proxmox reports that the VMID is free.',
   select: {},
   fields: (t) => ({
     vmid: t.exposeInt('vmid', { description: 'Proxmox VMID.' }),
     name: t.exposeString('name', { description: 'Name in Proxmox.' }),
     node: t.exposeString('node', { description: 'Node that hosts the guest.' }),
-    kind: t.expose('kind', { type: GuestKind, description: 'Virtual machine or container.' }),
-    role: t.expose('role', { type: LeftoverGuestRole, description: 'What the guest was created for.' }),
+    kind: t.expose('kind', { type: GuestKind, description: 'Whether the guest is a VM or a container.' }),
+    role: t.expose('role', {
+      type: LeftoverGuestRole,
+      description: 'Purpose for which the guest was created.',
+    }),
     state: t.expose('state', { type: LeftoverGuestState, description: 'Cleanup state of the guest.' }),
     number: t.exposeInt('number', {
       nullable: true,

@@ -10,7 +10,6 @@ import { builder } from '../builder.ts';
 import { inputArgument } from '../inputs.ts';
 import { definePayload, MutationError, runMutation } from '../payloads.ts';
 
-/** Returns the family service. @throws {MutationError} `OFFLINE` if the server has none. */
 function requireFamilies({ services }: GraphqlContext): FamilyService {
   if (services.families) return services.families;
   throw new MutationError('OFFLINE', 'Family management is not available on this server.');
@@ -18,7 +17,7 @@ function requireFamilies({ services }: GraphqlContext): FamilyService {
 
 const descriptions = {
   family: 'Name of the family.',
-  dryRun: 'Preview the result without applying it. Default false.',
+  dryRun: 'Whether to preview the result without applying it. Default false.',
 } as const;
 
 const ChannelMovedRef = builder.objectRef<ChannelMoveResult>('ChannelTarget').implement({
@@ -61,7 +60,8 @@ const PromoteInput = builder.inputType('PromoteVersionInput', {
     }),
     reason: t.string({ description: 'Reason to record in the channel history.' }),
     force: t.boolean({
-      description: 'Allow a version that is not READY. Revoked versions are always rejected.',
+      description:
+        'Whether to allow promoting a version that is not READY. Revoked versions are always rejected.',
     }),
     dryRun: t.boolean({ description: descriptions.dryRun }),
   }),
@@ -166,10 +166,11 @@ const SaveFamilyInput = builder.inputType('SaveFamilyInput', {
   fields: (t) => ({
     rules: t.string({
       required: true,
-      description: 'The family definition, including its name, as JSON in the format of the clusters file.',
+      description:
+        'The family definition as JSON, in the format of the clusters file. The definition must include the family name.',
     }),
     dryRun: t.boolean({
-      description: 'Return the matching originals without saving the family. Default false.',
+      description: 'Whether to return the matching originals without saving the family. Default false.',
     }),
   }),
 });
@@ -178,7 +179,9 @@ const RemoveFamilyInput = builder.inputType('RemoveFamilyInput', {
   description: 'Input for `removeFamily`.',
   fields: (t) => ({
     name: t.string({ required: true, description: 'Name of the family.' }),
-    dryRun: t.boolean({ description: 'Validate the request without removing the family. Default false.' }),
+    dryRun: t.boolean({
+      description: 'Whether to validate the request without removing the family. Default false.',
+    }),
   }),
 });
 
@@ -190,7 +193,7 @@ const FamilyMemberRef = builder.objectRef<FamilyMember>('FamilyMember').implemen
     name: t.exposeString('name', { description: 'Name of the original.' }),
     version: t.exposeString('version', {
       nullable: true,
-      description: 'Version of the original. Null if it cannot be determined.',
+      description: 'Family version that the original belongs to. Null if the version cannot be determined.',
     }),
     claimedBy: t.exposeString('claimedBy', {
       nullable: true,

@@ -26,7 +26,7 @@ const resolutionModels = [
   'ReplicationStep/still',
 ] as const;
 
-/** Resolves a family and channel to the template to clone. */
+/** The query that finds which template to clone for a given family and channel. */
 const templateResolution: AggregateRead<ResolutionRequest, ResolutionRequest, ResolutionFact, Resolution> = {
   kind: 'aggregate',
   read: (request) => {
@@ -54,12 +54,12 @@ const ResolutionReason = builder.enumType('ResolutionReason', {
   description: 'Reason why a template could not be resolved.',
   values: {
     FAMILY_NOT_FOUND: { description: 'The family does not exist.' },
-    CHANNEL_NOT_FOUND: { description: 'The family has neither a channel nor a version of that name.' },
+    CHANNEL_NOT_FOUND: { description: 'The family has no channel or version with the requested name.' },
     CHANNEL_EMPTY: { description: 'The channel does not point to a version yet.' },
     REVOKED: { description: 'The version was revoked.' },
     CLUSTER_NOT_FOUND: { description: 'The cluster does not exist.' },
     NODE_NOT_FOUND: { description: 'The node does not exist.' },
-    NODE_AMBIGUOUS: { description: 'Several clusters have a node of that name.' },
+    NODE_AMBIGUOUS: { description: 'Several clusters have a node with the requested name.' },
     NOT_IN_CLUSTER: { description: 'The version is not in the cluster.' },
     NOT_ON_NODE: { description: 'The node has no up-to-date copy of the version.' },
   } as const,
@@ -97,11 +97,11 @@ const TemplateResolution = builder.objectRef<Resolution>('TemplateResolution').i
     reasonCode: t.expose('reasonCode', {
       type: ResolutionReason,
       nullable: true,
-      description: 'Reason code, if no template is available.',
+      description: 'Code that indicates why no template is available. Null on success.',
     }),
     reason: t.exposeString('reason', {
       nullable: true,
-      description: 'Explanation, if no template is available.',
+      description: 'Message that explains why no template is available. Null on success.',
     }),
   }),
 });
@@ -114,7 +114,7 @@ builder.queryField('resolveTemplate', (t) =>
       channel: t.arg.string({
         defaultValue: 'latest',
         required: true,
-        description: 'Channel name or version.',
+        description: 'Name of a channel or of a specific version.',
       }),
       node: t.arg.string({ description: 'Node on which the clone will be created.' }),
       clusterId: t.arg.string({
@@ -127,7 +127,7 @@ builder.queryField('resolveTemplate', (t) =>
       ...describeRoot(templateResolution),
     },
     description:
-      'Resolves a family and channel to the template to clone on a node. If that node does not have the template, the result gives the reason instead of falling back to another node.',
+      'Returns the template to clone on a node for the given family and channel. If that node does not have the template, the result gives the reason instead of falling back to another node.',
     resolve: async (_parent, args, context) => {
       const facts = await readResolutionFacts(context.store, templateResolution.read(args));
       return resolveTemplate(

@@ -43,7 +43,8 @@ const VersionCloneRef = builder.objectRef<VersionClone>('VersionClone').implemen
     node: t.exposeString('node', { description: 'Node on which the guest was found.' }),
     name: t.exposeString('name', { description: 'Name in Proxmox.' }),
     linked: t.exposeBoolean('linked', {
-      description: 'Whether the guest is a linked clone. Not detectable on LVM-thin or btrfs.',
+      description:
+        'Whether the guest is a linked clone. Linked clones cannot be detected on LVM-thin or btrfs storage.',
     }),
   }),
 });
@@ -87,7 +88,7 @@ const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').impleme
     clones: t.field({
       type: [VersionCloneRef],
       description:
-        'Guests that were cloned from this version, according to their configuration. Listed only for revoked versions, and updated after the next scan and then hourly.',
+        'Guests whose configuration shows that they were cloned from this version. The list is empty unless the version is revoked. It is filled after the first scan that follows the revocation, then refreshed hourly.',
       resolve: ({ clones }) => [...clones],
     }),
     originals: t.prismaField({
@@ -105,7 +106,7 @@ const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').impleme
 });
 
 const FamilyChannelRef = builder.objectRef<ChannelView>('FamilyChannel').implement({
-  description: 'A name that points to a version.',
+  description: 'A named pointer to one version of a family, such as `latest`.',
   fields: (t) => ({
     name: t.exposeString('name', {
       description: 'Channel name. `latest` follows the newest version automatically.',
@@ -140,7 +141,8 @@ const ChannelMoveRef = builder.objectRef<ChannelMove>('ChannelMove').implement({
 });
 
 export const FamilyRef = builder.objectRef<FamilyView>('Family').implement({
-  description: 'A series of versions of one template, with channels that point to them.',
+  description:
+    'A group of templates that are successive versions of the same image. Channels point to individual versions.',
   fields: (t) => ({
     name: t.exposeString('name', { description: 'Name of the family.' }),
     managedByConfig: t.exposeBoolean('fromFile', {

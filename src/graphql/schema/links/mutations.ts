@@ -18,8 +18,12 @@ import { LinkRef } from './types.ts';
 const NameMappingInput = builder.inputType('NameMappingInput', {
   description: 'Maps a storage or bridge in the source cluster to one in the target cluster.',
   fields: (t) => ({
-    source: t.string({ required: true, description: 'Name in the source cluster, or `*` as a fallback.' }),
-    target: t.string({ required: true, description: 'Name in the target cluster.' }),
+    source: t.string({
+      required: true,
+      description:
+        'Storage or bridge name in the source cluster. `*` matches any name that has no mapping of its own.',
+    }),
+    target: t.string({ required: true, description: 'Storage or bridge name in the target cluster.' }),
   }),
 });
 
@@ -47,7 +51,7 @@ const LinkRulesInput = builder.inputType('LinkRulesInput', {
     concurrency: t.int({ description: 'Maximum concurrent transfers, 1 to 64. Default 2.' }),
     schedule: t.string({
       description:
-        "Cron schedule for transfers. They start in the source cluster's first run after each scheduled time. Without a schedule, they start in every run.",
+        "Cron schedule for transfers. Transfers start in the source cluster's first replication run after each scheduled time. If omitted, transfers start in every run.",
     }),
     quietHours: t.field({ type: [QuietHours.input], description: policyFields.quietHours.description }),
     timezone: t.string({ description: `${policyFields.timezone.description} Default UTC.` }),
@@ -64,7 +68,8 @@ type NameMappings = RulesInput['storage'];
 const rulesPath = ['input', 'rules'];
 
 /**
- * Converts the input to the format of the clusters file, for the service to validate.
+ * Converts link rules from their GraphQL input format to the format of the clusters file.
+ *
  * @throws {MutationError} `INVALID_INPUT` if a name is mapped twice.
  */
 function toRulesConfig({ storage, bridge, ...rest }: RulesInput): unknown {
@@ -101,7 +106,7 @@ const SetLinkRulesInput = builder.inputType('SetLinkRulesInput', {
     rules: t.field({ type: LinkRulesInput, required: true, description: 'The complete set of rules.' }),
     dryRun: t.boolean({
       defaultValue: false,
-      description: 'Return the resulting plan without saving the rules.',
+      description: 'Whether to return the resulting plan without saving the rules.',
     }),
   }),
 });
@@ -150,7 +155,7 @@ builder.mutationFields((t) => ({
     type: SetLinkRulesPayload,
     args: inputArgument(SetLinkRulesInput, 'The link and its rules.'),
     description:
-      'Overrides the transfer rules of a link. Its token and endpoints still come from the clusters file. The rules apply from the next run and persist across restarts.',
+      "Overrides the transfer rules of a link. The link's token and endpoints still come from the clusters file. The new rules take effect in the next run and persist across restarts.",
     resolve: (_parent, { input }, context) => setRules(input, context),
   }),
   resetLinkRules: t.field({

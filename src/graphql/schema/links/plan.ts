@@ -31,12 +31,12 @@ const LinkPlanLine = builder.objectRef<LinkPlacement>('LinkPlanLine').implement(
     }),
     reasonCode: t.string({
       nullable: true,
-      description: 'Machine-readable reason code.',
+      description: 'Machine-readable code for the reason behind `state`.',
       resolve: ({ reason }) => reason?.code,
     }),
     reason: t.string({
       nullable: true,
-      description: 'Human-readable reason.',
+      description: 'Human-readable explanation of `state`.',
       resolve: ({ reason }) => reason?.message,
     }),
     warnings: t.expose('warnings', {
@@ -47,13 +47,14 @@ const LinkPlanLine = builder.objectRef<LinkPlacement>('LinkPlanLine').implement(
 });
 
 const LinkEndpointRef = builder.objectRef<LinkEndpointStatus>('LinkEndpoint').implement({
-  description: "An endpoint of the target cluster, tested with the link's token.",
+  description: "The result of testing an endpoint of the target cluster with the link's token.",
   fields: (t) => ({
     address: t.exposeString('address', { description: 'Address of the endpoint.' }),
     node: t.exposeString('node', { nullable: true, description: 'Node that serves the endpoint.' }),
     error: t.exposeString('error', {
       nullable: true,
-      description: 'Why the endpoint cannot receive transfers and how to fix it. Null if it is usable.',
+      description:
+        'Message that explains why the endpoint cannot receive transfers and how to fix the problem. Null if the endpoint is usable.',
     }),
   }),
 });
@@ -71,12 +72,13 @@ export const LinkPlanRef = builder.objectRef<LinkPlanResult>('LinkPlan').impleme
     }),
     errorCode: t.string({
       nullable: true,
-      description: 'Error code, if the entire link is blocked.',
+      description: 'Code of the error that blocks all transfers over the link. Null if the link is usable.',
       resolve: ({ plan }) => plan.blocker?.code,
     }),
     errorMessage: t.string({
       nullable: true,
-      description: 'Error message, if the entire link is blocked.',
+      description:
+        'Description of the error that blocks all transfers over the link. Null if the link is usable.',
       resolve: ({ plan }) => plan.blocker?.message,
     }),
     endpoints: t.field({

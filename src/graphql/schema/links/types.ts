@@ -9,8 +9,11 @@ const NameMapping = builder
   .implement({
     description: 'Maps a storage or bridge in the source cluster to one in the target cluster.',
     fields: (t) => ({
-      source: t.exposeString('source', { description: 'Name in the source cluster, or `*` as a fallback.' }),
-      target: t.exposeString('target', { description: 'Name in the target cluster.' }),
+      source: t.exposeString('source', {
+        description:
+          'Storage or bridge name in the source cluster. `*` matches any name that has no mapping of its own.',
+      }),
+      target: t.exposeString('target', { description: 'Storage or bridge name in the target cluster.' }),
     }),
   });
 
@@ -51,7 +54,7 @@ export const LinkRef = builder.objectRef<Link>('ClusterLink').implement({
     schedule: t.exposeString('schedule', {
       nullable: true,
       description:
-        "Cron schedule for transfers. They start in the source cluster's first run after each scheduled time. If null, they start in every run.",
+        "Cron schedule for transfers. Transfers start in the source cluster's first replication run after each scheduled time. If null, transfers start in every run.",
     }),
     quietHours: t.expose('quietHours', {
       type: [QuietHours.output],

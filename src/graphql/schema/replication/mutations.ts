@@ -18,7 +18,7 @@ const ReplicatePayload = definePayload<ReplicateResult>('ReplicatePayload', {
     runs: t.field({
       type: [ReplicationRunRef],
       description:
-        'One run per cluster. The request may be merged into an already queued run. Empty in a dry run.',
+        'The runs that will perform the replication, one per cluster. A run that was already queued may be reused. Empty in a dry run.',
       resolve: ({ result }) => [...(result?.runs ?? [])],
     }),
     run: t.field({
@@ -30,7 +30,7 @@ const ReplicatePayload = definePayload<ReplicateResult>('ReplicatePayload', {
     plans: t.field({
       type: [ReplicationPlan],
       nullable: true,
-      description: 'One plan per cluster. Set only in a dry run.',
+      description: 'The replication plans, one per cluster. Null unless `dryRun` is true.',
       resolve: ({ result }) => (result?.plans ? [...result.plans] : null),
     }),
   }),
@@ -57,9 +57,13 @@ const ReplicateInput = builder.inputType('ReplicateInput', {
     }),
     retry: t.boolean({
       defaultValue: false,
-      description: 'Retry copies that Proxmox rejected earlier, even if nothing relevant has changed.',
+      description:
+        'Whether to retry copies that Proxmox rejected earlier, even if the cause appears to be unchanged.',
     }),
-    dryRun: t.boolean({ defaultValue: false, description: 'Return the plan without applying it.' }),
+    dryRun: t.boolean({
+      defaultValue: false,
+      description: 'Whether to return the plan without applying it.',
+    }),
     idempotencyKey: t.string({ description: idempotencyKeyDescription }),
   }),
 });
@@ -123,7 +127,10 @@ const RemoveReplicasInput = builder.inputType('RemoveReplicasInput', {
     clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
     vmids: t.intList({ required: true, description: 'VMIDs of the replicas.' }),
     confirm: t.string({ description: confirmDescription('the cluster') }),
-    dryRun: t.boolean({ defaultValue: false, description: 'Preview the removal without applying it.' }),
+    dryRun: t.boolean({
+      defaultValue: false,
+      description: 'Whether to preview the removal without removing anything.',
+    }),
     idempotencyKey: t.string({ description: idempotencyKeyDescription }),
   }),
 });
@@ -144,7 +151,7 @@ const RemoveReplicasPayload = definePayload<RemovalResult>('RemoveReplicasPayloa
     keep: t.field({
       type: [DeferredRemovalRef],
       description:
-        'Replicas that cannot currently be removed. They are kept unless the cause is resolved before the run processes them.',
+        'Replicas whose removal is currently blocked. The run checks each replica again and keeps it if it is still blocked.',
       resolve: ({ result }) => result?.keep ?? [],
     }),
   }),

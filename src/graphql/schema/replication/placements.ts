@@ -15,7 +15,8 @@ const PlacementStatus = builder.enumType('PlacementStatus', {
         'No replica is needed: the node can access the disks on shared storage, and the policy keeps a single copy.',
     },
     WAITING: {
-      description: 'A run has planned the replica, but its step is queued, paused or waiting for a retry.',
+      description:
+        'Creation of the replica is planned, but the step is queued, paused or waiting for a retry.',
     },
     IN_PROGRESS: { description: 'Copying: the replica is being created.' },
     MISSING: {
@@ -30,10 +31,11 @@ const PlacementStatus = builder.enumType('PlacementStatus', {
     EXCLUDED: { description: 'The replication policy excludes this placement.' },
     UNKNOWN: {
       description:
-        'The last scan did not reach the cluster or node. The last known template is still reported.',
+        'The status is unknown because the last scan could not reach the cluster or node. The placement still lists the template that was last seen there.',
     },
     ORPHANED: {
-      description: 'The node has a replica whose original no longer exists. Reported on the replica itself.',
+      description:
+        'The node has a replica whose original no longer exists. This status appears in the `placements` field of the replica.',
     },
   } as const,
 });
@@ -48,13 +50,17 @@ const PlacementRef = builder.objectRef<Placement>('Placement').implement({
     original: t.exposeBoolean('original', { description: 'Whether the node holds the original itself.' }),
     vmid: t.exposeInt('vmid', {
       nullable: true,
-      description: 'VMID of the template on the node or, if there is none, of the replica being created.',
+      description:
+        'VMID of the template on the node. If the node has no template yet, this is the VMID of the replica being created.',
     }),
     reasonCode: t.exposeString('reasonCode', {
       nullable: true,
-      description: 'Machine-readable reason code.',
+      description: 'Machine-readable code for the reason behind `status`.',
     }),
-    reason: t.exposeString('reason', { nullable: true, description: 'Human-readable reason.' }),
+    reason: t.exposeString('reason', {
+      nullable: true,
+      description: 'Human-readable explanation of `status`.',
+    }),
   }),
 });
 
@@ -87,13 +93,13 @@ builder.prismaObjectField('Template', 'placements', (t) =>
       ...describeField(placements),
     },
     description:
-      'The status of an original on each node of its cluster, sorted by node name. An orphaned replica has one entry, for its own node. Empty for other templates.',
+      'The status of an original on each node of its cluster, sorted by node name. For an orphaned replica, the list contains only the node that hosts the replica. For all other templates, the list is empty.',
     resolve: ({ id }, _args, { loaders }) => loaders.placements.load(id),
   }),
 );
 
 const PlacementCountRef = builder.objectRef<PlacementCount>('PlacementCount').implement({
-  description: 'The number of placements with one status in a cluster.',
+  description: 'The number of placements in a cluster that have a particular status.',
   extensions: plainType,
   fields: (t) => ({
     clusterId: t.exposeString('clusterId', { description: 'Cluster ID, as defined in the clusters file.' }),

@@ -15,7 +15,8 @@ const RemovalCause = builder.enumType('RemovalCause', {
     ORPHANED: { description: 'The original no longer exists, and the policy removes orphaned replicas.' },
     RETIRED: { description: "The family's retention rule retired the replica's version." },
     RETIRED_ORIGINAL: {
-      description: "The original's version was retired, and its family removes retired originals.",
+      description:
+        'The original belongs to a retired version, and the family is configured to remove such originals.',
     },
     REQUESTED: { description: 'A user requested the removal.' },
   } as const,
@@ -33,7 +34,7 @@ function removalFields(t: ObjectFieldBuilder<typeof builder.$inferSchemaTypes, R
     removeAfter: t.expose('removeAfter', {
       type: 'DateTime',
       nullable: true,
-      description: 'Earliest removal time of an original. Null for replicas.',
+      description: 'Earliest time at which a retired original may be removed. Null for replicas.',
     }),
   };
 }
@@ -86,7 +87,10 @@ const ReplicationPlanLine = builder.objectRef<PlanLine>('ReplicationPlanLine').i
     sourceVmid: t.exposeInt('sourceVmid', { description: 'VMID of the original.' }),
     sourceName: t.exposeString('sourceName', { description: 'Name of the original.' }),
     sourceNode: t.exposeString('sourceNode', { nullable: true, description: 'Node of the original.' }),
-    guestKind: t.expose('guestKind', { type: GuestKind, description: 'Virtual machine or container.' }),
+    guestKind: t.expose('guestKind', {
+      type: GuestKind,
+      description: 'Whether the original is a VM or a container.',
+    }),
     targetNode: t.exposeString('targetNode', { description: 'Target node.' }),
     state: t.expose('state', { type: PlanState, description: 'Placement status.' }),
     vmid: t.exposeInt('vmid', {
@@ -108,9 +112,12 @@ const ReplicationPlanLine = builder.objectRef<PlanLine>('ReplicationPlanLine').i
     bytes: t.expose('bytes', { type: 'BigInt', nullable: true, description: 'Bytes to be copied.' }),
     reasonCode: t.exposeString('reasonCode', {
       nullable: true,
-      description: 'Machine-readable reason code.',
+      description: 'Machine-readable code for the reason behind `state`.',
     }),
-    reason: t.exposeString('reason', { nullable: true, description: 'Human-readable reason.' }),
+    reason: t.exposeString('reason', {
+      nullable: true,
+      description: 'Human-readable explanation of `state`.',
+    }),
     warnings: t.expose('warnings', {
       type: [ReplicationPlanWarning],
       description: 'Warnings that do not block the copy.',
@@ -129,11 +136,15 @@ export const ReplicationPlan = builder.objectRef<PlanPreview>('ReplicationPlan')
     remove: t.expose('remove', {
       type: [ReplicaRemovalRef],
       description:
-        'Replicas and retired originals to remove. Replaced replicas are removed after their replacements exist.',
+        'Replicas and retired originals to remove. An outdated replica is removed only after its replacement has been created.',
     }),
-    keep: t.expose('keep', { type: [DeferredRemovalRef], description: 'Deferred removals, with reasons.' }),
+    keep: t.expose('keep', {
+      type: [DeferredRemovalRef],
+      description: 'Templates that cannot be removed yet, each with the reason.',
+    }),
     warnings: t.exposeStringList('warnings', {
-      description: 'Policy warnings, such as names that do not exist in the cluster.',
+      description:
+        'Warnings about the policy, for example that it refers to a name that does not exist in the cluster.',
     }),
     errorCode: t.exposeString('errorCode', {
       nullable: true,

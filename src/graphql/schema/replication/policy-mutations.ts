@@ -24,7 +24,8 @@ type PolicyInput = typeof ReplicationPolicyInput.$inferInput;
 const policyPath = ['input', 'policy'];
 
 /**
- * Converts the input to the format of the clusters file, for the service to validate.
+ * Converts a policy from its GraphQL input format to the format of the clusters file.
+ *
  * @throws {MutationError} `INVALID_INPUT` if a node is listed twice.
  */
 function toPolicyConfig({ storage, ...rest }: PolicyInput): unknown {
@@ -62,7 +63,7 @@ const SetReplicationPolicyInput = builder.inputType('SetReplicationPolicyInput',
     policy: t.field({ type: ReplicationPolicyInput, required: true, description: 'The complete policy.' }),
     dryRun: t.boolean({
       defaultValue: false,
-      description: 'Return the resulting plan without saving the policy.',
+      description: 'Whether to return the resulting plan without saving the policy.',
     }),
     idempotencyKey: t.string({ description: idempotencyKeyDescription }),
   }),
@@ -88,7 +89,8 @@ const SetReplicationPolicyPayload = definePayload<PolicyChangeResult>('SetReplic
       resolve: ({ result }) => result?.plan,
     }),
     warnings: t.stringList({
-      description: 'Policy warnings, such as names that do not exist in the cluster.',
+      description:
+        'Warnings about the policy, for example that it refers to a name that does not exist in the cluster.',
       resolve: ({ result }) => result?.warnings ?? [],
     }),
   }),
@@ -119,7 +121,7 @@ builder.mutationFields((t) => ({
     type: SetReplicationPolicyPayload,
     args: inputArgument(SetReplicationPolicyInput, 'The cluster and its policy.'),
     description:
-      'Sets the replication policy of a cluster, overriding its entire `replication` section in the clusters file. The policy applies from the next plan and persists across restarts.',
+      "Sets the replication policy of a cluster, overriding the cluster's entire `replication` section in the clusters file. The policy takes effect the next time a run is planned and persists across restarts.",
     resolve: (_parent, { input }, context) => setPolicy(input, context),
   }),
   resetReplicationPolicy: t.field({

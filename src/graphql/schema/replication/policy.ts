@@ -28,16 +28,16 @@ const ReplicationMode = defineOptionEnum<ReplicationPolicy['mode']>('Replication
 const SharedStorageRule = defineOptionEnum<ReplicationPolicy['sharedStorage']>('SharedStorageRule', {
   description: 'How to handle templates whose disks are all on storage shared with the target node.',
   values: {
-    replicate: 'Create a replica on the node anyway.',
-    skip: 'Do not create a replica on the node.',
+    replicate: 'Create a replica even if the node can access the template on shared storage.',
+    skip: 'Do not create a replica if the node can access the template on shared storage.',
   },
 });
 
 const FullCloneOnlyRule = defineOptionEnum<ReplicationPolicy['fullCloneOnly']>('FullCloneOnlyRule', {
   description: 'How to handle nodes whose storage does not support linked clones.',
   values: {
-    skip: 'Do not replicate to these nodes.',
-    replicate: 'Replicate to these nodes anyway.',
+    skip: 'Do not replicate to nodes whose storage lacks linked clone support.',
+    replicate: 'Replicate to a node even if its storage lacks linked clone support.',
   },
 });
 
@@ -62,7 +62,7 @@ const OrphanRule = defineOptionEnum<ReplicationPolicy['orphans']>('OrphanRule', 
   description: 'How to handle replicas whose original no longer exists.',
   values: {
     keep: 'Keep the replicas and mark them ORPHANED.',
-    remove: 'Remove the replicas unless they have dependents.',
+    remove: 'Remove each orphaned replica unless something, such as a linked clone, depends on it.',
   },
 });
 
@@ -70,9 +70,13 @@ const TemplateSelector = defineOptionTypes(
   'TemplateSelector',
   shape.templates.unwrap().shape.exclude.unwrap(),
   {
-    description: 'Selects templates that match any of the lists. An empty selector matches nothing.',
+    description:
+      'Criteria for selecting templates. A template is selected if it matches any listed name, tag, pool or VMID. An empty selector matches nothing.',
     fields: {
-      names: { description: 'Name patterns. `*` matches any sequence of characters and `?` matches one.' },
+      names: {
+        description:
+          'Template name patterns. `*` matches any sequence of characters and `?` matches a single character.',
+      },
       tags: { description: 'Tag patterns.' },
       pools: { description: 'Resource pool patterns.' },
       vmids: { description: 'VMIDs.' },
@@ -92,7 +96,7 @@ export const TemplateSelection = defineOptionTypes('TemplateSelection', shape.te
     },
     exclude: {
       type: TemplateSelector,
-      description: 'Templates to exclude, even from explicit requests.',
+      description: 'Templates that are never replicated, even on explicit request.',
     },
   },
 });
@@ -154,8 +158,9 @@ export const QuietHours = defineOptionTypes('QuietHours', shape.quietHours.unwra
  */
 export const policyFields = {
   paused: {
-    description: 'If true, no new steps start. Scans continue.',
-    outputNote: 'Independent of `pauseReplication`; see `Cluster.paused`.',
+    description: 'Whether replication is paused. If true, no new steps start, but scans continue.',
+    outputNote:
+      'This setting is separate from the `pauseReplication` mutation, whose effect is shown in `Cluster.paused`.',
   },
   mode: { type: ReplicationMode, description: 'Controls which templates are replicated automatically.' },
   templates: { type: TemplateSelection, description: 'The templates to replicate.' },
@@ -202,7 +207,8 @@ export const policyFields = {
     description: 'How to handle nodes whose storage does not support linked clones, such as thick LVM.',
   },
   overcommit: {
-    description: 'Maximum size of planned copies on thin storage, as a multiple of its free space.',
+    description:
+      'Overcommit factor for thin-provisioned storage. The total size of planned copies may not exceed the free space multiplied by this factor.',
     outputNote:
       'If null, copies are allowed as long as all data on the source storage would fit on the target storage.',
     inputNote:
@@ -221,7 +227,7 @@ const storageMapping = z.object({ node: z.string(), storage: z.string() });
 const StorageMapping = defineOptionTypes('StorageMapping', storageMapping, {
   description: 'The target storage for replica disks on a node.',
   fields: {
-    node: { description: 'Node name, or `*` as a fallback.' },
+    node: { description: 'Name of the node. `*` matches any node that has no mapping of its own.' },
     storage: { description: 'ID of the storage.' },
   },
 });
@@ -232,7 +238,8 @@ const PolicySource = builder.enumType('PolicySource', {
     DEFAULT: { description: 'The default policy, which replicates every template to every node.' },
     CLUSTERS_FILE: { description: 'The `replication` section of the clusters file.' },
     STORED: {
-      description: 'Set by `setReplicationPolicy`. Fully overrides the policy in the clusters file.',
+      description:
+        'The policy was set by `setReplicationPolicy` and fully overrides the policy in the clusters file.',
     },
   } as const,
 });

@@ -81,7 +81,8 @@ builder.prismaObjectFields('ReplicationStep', (t) => ({
   }),
   bytesDone: t.expose('bytesDone', {
     type: 'BigInt',
-    description: 'Bytes copied so far. If the guest is cloned and then migrated, each stage counts for half.',
+    description:
+      'Bytes copied so far. If the guest is cloned and then migrated, each of the two stages accounts for half of `bytesTotal`.',
   }),
   bytesPerSecond: t.float({
     nullable: true,
@@ -131,7 +132,8 @@ const RunWaitRef = builder.objectRef<RunWait>('RunWait').implement({
       resolve: ({ until }) => toDate(until),
     }),
     message: t.exposeString('message', {
-      description: 'Explanation of the wait. If a command can end the wait, the message includes it.',
+      description:
+        'Explanation of why the run is waiting, including the command that unblocks the run if there is one.',
     }),
   }),
 });
@@ -155,8 +157,8 @@ builder.prismaObjectField('ReplicationRun', 'waitingFor', (t) =>
 const pollIntervalMs = 1000;
 
 /**
- * Minimum interval between messages. Each message contains the whole run, which changes with every step
- * update.
+ * Minimum interval between subscription messages. Without this limit, every step update would resend the
+ * whole run.
  */
 const throttleMs = 1000;
 
@@ -175,7 +177,7 @@ builder.subscriptionField('replicationRun', (t) =>
   }),
 );
 
-/** Yields immediately and after each change to the run, until it finishes. */
+/** Yields the run ID once at the start and again after each change, until the run finishes. */
 async function* watchRun(runId: number, context: GraphqlContext): AsyncGenerator<number> {
   const { clock, signal, prisma } = context;
   const { runStates } = context.server;

@@ -11,7 +11,7 @@ import { GuestKind, RunKind, RunOutcome, RunStatus, RunTrigger, StepKind, StepPh
 export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
   extensions: { model: 'ReplicationRun' },
   nullable: true,
-  description: 'One execution of replication or of a class operation on a cluster.',
+  description: 'A background job that replicates templates or performs a class operation on one cluster.',
   id: { field: 'id', description: 'Global ID, for use with `node` and `replicationRun`.' },
   select: {},
   findUnique: (id) => ({ id: parseRowId(id) }),
@@ -134,7 +134,10 @@ builder.prismaNode('ReplicationStep', {
       description: 'Database ID of the step.',
     }),
     kind: t.expose('kind', { type: StepKind, description: 'The operation that the step performs.' }),
-    guestKind: t.expose('guestKind', { type: GuestKind, description: 'Virtual machine or container.' }),
+    guestKind: t.expose('guestKind', {
+      type: GuestKind,
+      description: 'Whether the guest is a VM or a container.',
+    }),
     phase: t.expose('phase', { type: StepPhase, description: 'Current phase of the step.' }),
     name: t.exposeString('name', { description: 'Name of the guest.' }),
     vmid: t.exposeInt('vmid', {
@@ -183,7 +186,8 @@ builder.prismaNode('ReplicationStep', {
     }),
     errorDetail: t.string({
       ...crossClusterField('ReplicationStep', 'errorDetail'),
-      description: 'Details of the last failure, including the Proxmox task and the end of its log.',
+      description:
+        'Details of the last failure, including the Proxmox task and the last lines of the task log.',
     }),
     createdAt: t.expose('createdAt', { type: 'DateTime', description: 'When the step was planned.' }),
     startedAt: t.expose('startedAt', {
@@ -205,18 +209,18 @@ builder.prismaObjectFields('ReplicationStep', (t) => ({
   remoteClusterId: t.string({
     ...crossClusterField('ReplicationStep', 'remoteClusterId'),
     description:
-      'For a transfer, the ID of the target cluster. `targetNode` is then the node of the intermediate clone.',
+      'ID of the target cluster of a cross-cluster transfer. In a transfer step, `targetNode` is the node that hosts the intermediate clone.',
   }),
   remoteNode: t.string({
     ...crossClusterField('ReplicationStep', 'remoteNode'),
-    description: 'For a transfer, the node in the target cluster.',
+    description: 'Destination node of a cross-cluster transfer.',
   }),
   remoteVmid: t.int({
     ...crossClusterField('ReplicationStep', 'remoteVmid'),
-    description: 'For a transfer, the VMID in the target cluster.',
+    description: 'VMID that a cross-cluster transfer uses in the target cluster.',
   }),
   remoteUpid: t.string({
     ...crossClusterField('ReplicationStep', 'remoteUpid'),
-    description: 'For a transfer, the UPID of the receiving Proxmox task.',
+    description: 'UPID of the Proxmox task that receives a cross-cluster transfer.',
   }),
 }));

@@ -9,7 +9,7 @@ import { FamilyRef } from '../families/types.ts';
 /** Fallback polling interval in case no notification arrives. */
 const pollIntervalMs = 60_000;
 
-/** Loads rows sorted by ID. Skips the query in the common case of an empty list. */
+/** Loads the rows that have the given IDs, sorted by ID. Runs no query if `ids` is empty. */
 async function readByIds<Id, Row>(
   ids: readonly Id[],
   read: (rows: { where: { id: { in: Id[] } }; orderBy: { id: 'asc' } }) => Promise<Row[]>,
@@ -22,11 +22,11 @@ const ActivityRef = builder.objectRef<Activity>('Activity').implement({
   fields: (t) => ({
     cursor: t.exposeString('cursor', {
       description:
-        'Pass this cursor as `after` to resume the stream. It remains valid across server restarts.',
+        'Position of this message in the stream. Pass the cursor as `after` to resume. Cursors remain valid across server restarts.',
     }),
     complete: t.exposeBoolean('complete', {
       description:
-        'False if `after` was omitted or expired, or there were too many changes to list. The client must then reload its data.',
+        'Whether this message lists all changes. If false, the client must reload its data. This happens if the `after` cursor is missing or expired, or if there were too many changes.',
     }),
     at: t.expose('at', { type: 'DateTime', description: 'Server time at which the changes were read.' }),
     clusters: t.prismaField({
@@ -44,7 +44,7 @@ const ActivityRef = builder.objectRef<Activity>('Activity').implement({
     templates: t.prismaField({
       type: ['Template'],
       description:
-        'Changed templates, and originals whose placements may be affected by a change to a replica, step phase, node, cluster or policy. Copy progress is reported in `steps`.',
+        'Templates that changed. Also includes originals whose placements may have changed as a side effect, for example of a node or policy change. Copy progress is reported in `steps`.',
       resolve: (query, { templateIds }, _args, { prisma }) =>
         readByIds(templateIds, (rows) => prisma.template.findMany({ ...query, ...rows })),
     }),

@@ -31,7 +31,8 @@ const ServerSetting = builder.objectRef<SettingView>('ServerSetting').implement(
   fields: (t) => ({
     name: t.exposeString('name', { description: 'Name of the environment variable.' }),
     value: t.exposeString('value', {
-      description: 'The value, or `not set`. Secrets are shown only as `set`.',
+      description:
+        'Value of the setting, or `not set`. The value of a secret is replaced with the word `set`.',
     }),
   }),
 });
@@ -82,7 +83,7 @@ const ServerRef = builder.objectRef<ServerSnapshot>('Server').implement({
     replicationInterval: t.int({
       nullable: true,
       description:
-        'Seconds between runs on clusters without a policy schedule. Null if these runs are disabled.',
+        'Interval between automatic runs, in seconds. Applies to clusters whose policy has no schedule. Null if interval-based runs are disabled.',
       resolve: ({ schedule }) => toSeconds(schedule?.runMs),
     }),
     nextScanAt: t.field({
@@ -130,7 +131,6 @@ function toSeconds(milliseconds = 0): number | null {
   return milliseconds === 0 ? null : Math.round(milliseconds / 1000);
 }
 
-/** Returns the server settings. @throws {RequestError} `NOT_AVAILABLE` if none were provided. */
 function requireSettings(settings: readonly SettingView[] | undefined): SettingView[] {
   if (settings) return [...settings];
   throw new RequestError('NOT_AVAILABLE', 'Settings are available only from a running server.');

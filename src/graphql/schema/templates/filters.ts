@@ -63,7 +63,7 @@ export const templateFilter: FilterFields = {
   clusterIp: columnFilter('clusterIp', StringFilter, 'Recorded cluster address.'),
   clusterId: columnFilter('clusterId', StringFilter, 'Cluster ID, as defined in the clusters file.'),
   node: columnFilter('node', StringFilter, 'Node that hosts the template.'),
-  kind: columnFilter('kind', GuestKindFilter, 'Virtual machine or container.'),
+  kind: columnFilter('kind', GuestKindFilter, 'Whether the template is a VM or a container.'),
   state: columnFilter('state', TemplateStateFilter, 'Last known state of the template.'),
   isReplica: columnFilter('isReplica', BooleanFilter, 'Whether the template is a replica.'),
   isClassTemplate: columnFilter(
@@ -72,7 +72,11 @@ export const templateFilter: FilterFields = {
     'Whether the template is a class base template.',
   ),
   sourceVmid: columnFilter('sourceVmid', IntFilter, 'VMID of the original.'),
-  sourceNode: columnFilter('sourceNode', StringFilter, 'Node of the original when the copy was created.'),
+  sourceNode: columnFilter(
+    'sourceNode',
+    StringFilter,
+    'Node that hosted the original when the copy was created.',
+  ),
   classId: columnFilter('classId', IntFilter, 'Database ID of the associated class.'),
   diskBytes: columnFilter('diskBytes', BigIntFilter, 'Total disk size, in bytes.'),
   onSharedStorage: columnFilter('onSharedStorage', BooleanFilter, 'Whether all disks are on shared storage.'),

@@ -59,7 +59,7 @@ builder.queryFields((t) => ({
         where: t.arg({ type: TemplateWhere, description: 'Filter conditions. Defaults to all templates.' }),
         orderBy: t.arg({
           type: [TemplateOrder],
-          description: 'Sort order. Templates are sorted by database ID by default and to break ties.',
+          description: 'Sort order. Defaults to database ID, which is also used to break ties.',
         }),
       },
       extensions: {
@@ -99,7 +99,8 @@ builder.queryFields((t) => ({
       node: t.arg.string({ required: true, description: 'Node on which the clone will be created.' }),
       ...clusterArguments,
     },
-    description: 'Returns the best original or replica to clone for a node, or null if none exists.',
+    description:
+      'Returns the template (original or replica) that is the best source for a clone on the given node, or null if none exists.',
     extensions: { ...alsoReads('Node', 'Cluster'), ...describeRoot(nearestTemplate) },
     resolve: async (_parent, args, { prisma, store }) => {
       await requireCluster(prisma, args);
@@ -121,7 +122,7 @@ const NodeInstance = builder.objectRef<Instance>('NodeInstance').implement({
     vmid: t.exposeInt('vmid', { description: 'VMID of the original or replica.' }),
     name: t.exposeString('name', { description: 'Name of the original or replica.' }),
     isOriginal: t.boolean({
-      description: 'True for the original, false for a replica.',
+      description: 'Whether the template is the original rather than a replica.',
       resolve: ({ isReplica }) => !isReplica,
     }),
     lastVerifiedAt: t.expose('lastVerifiedAt', {
@@ -168,7 +169,7 @@ const NodeDistribution = builder.objectRef<CrossClusterDistribution>('NodeDistri
     }),
     otherClusters: t.exposeStringList('otherClusters', {
       description:
-        'IDs or addresses of other clusters that have an original with this VMID. Specify a cluster to select its original.',
+        'IDs or addresses of other clusters that also have an original with this VMID. To query one of those originals, pass `clusterId` or `clusterIp`.',
     }),
   }),
 });
@@ -182,7 +183,7 @@ builder.queryField('nodeDistribution', (t) =>
       ...clusterArguments,
     },
     description:
-      'Returns the nodes that hold an original or its replicas, or null if the original is not found. If several clusters match, the original recorded first is used.',
+      'Returns the nodes that hold an original or its replicas, or null if the original is not found. If the VMID exists in several clusters, the original with the oldest database record is used.',
     extensions: { ...alsoReads('Template', 'Cluster'), ...describeRoot(distribution) },
     resolve: (_parent, args, { store }) => resolveAggregate(distribution, args, store),
   }),

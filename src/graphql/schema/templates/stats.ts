@@ -32,7 +32,7 @@ const descriptions = {
 };
 
 const NodeCount = builder.objectRef<NodeCountShape>('NodeCount').implement({
-  description: 'Template totals for a node name.',
+  description: 'Number and total size of the templates on all nodes that have a given name.',
   extensions: plainType,
   fields: (t) => ({
     node: t.exposeString('node', {
@@ -45,7 +45,7 @@ const NodeCount = builder.objectRef<NodeCountShape>('NodeCount').implement({
 });
 
 const ClusterCount = builder.objectRef<ClusterCountShape>('ClusterCount').implement({
-  description: 'Template totals for a cluster.',
+  description: 'Number and total size of the templates in a cluster.',
   extensions: plainType,
   fields: (t) => ({
     clusterId: t.exposeString('clusterId', {
@@ -62,7 +62,7 @@ const ClusterCount = builder.objectRef<ClusterCountShape>('ClusterCount').implem
 });
 
 const StateCount = builder.objectRef<StateCountShape>('StateCount').implement({
-  description: 'Template totals for a state.',
+  description: 'Number and total size of the templates in a given state.',
   extensions: plainType,
   fields: (t) => ({
     state: t.expose('state', { type: TemplateState, description: 'Template state.' }),
@@ -73,7 +73,7 @@ const StateCount = builder.objectRef<StateCountShape>('StateCount').implement({
 
 const Stats = builder.objectRef<TemplateCounts>('Stats').implement({
   description:
-    'Template statistics. Each template counts once: as a class template, replica or original, in that order of precedence. Missing templates are counted separately.',
+    'Template statistics. Each template is counted in only one category, so a replica of a class template counts as a class template. Missing templates are counted separately.',
   extensions: plainType,
   fields: (t) => ({
     totalTemplates: t.int({

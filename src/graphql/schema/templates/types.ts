@@ -29,14 +29,14 @@ export const TemplateRef = builder.prismaNode('Template', {
       nullable: true,
       description: 'Node that hosts the template. Null only for records imported from the legacy database.',
     }),
-    kind: t.expose('kind', { type: GuestKind, description: 'Virtual machine or container.' }),
+    kind: t.expose('kind', { type: GuestKind, description: 'Whether the template is a VM or a container.' }),
     state: t.expose('state', { type: TemplateState, description: 'Last known state of the template.' }),
     isReplica: t.exposeBoolean('isReplica', {
       description:
-        'True for a copy of an original in the same cluster. See `sourceCluster` for copies from other clusters.',
+        'Whether the template is a copy of an original in the same cluster. See `sourceCluster` for copies from other clusters.',
     }),
     isClassTemplate: t.exposeBoolean('isClassTemplate', {
-      description: 'True for a class base template and its replicas.',
+      description: 'Whether the template is a class base template or a replica of one.',
     }),
     sourceVmid: t.int({
       ...crossClusterField('Template', 'sourceVmid'),
@@ -44,17 +44,17 @@ export const TemplateRef = builder.prismaNode('Template', {
     }),
     sourceNode: t.string({
       ...crossClusterField('Template', 'sourceNode'),
-      description: 'Node of the original when the copy was created.',
+      description: 'Node that hosted the original when the copy was created.',
     }),
     sourceClusterId: t.string({
       ...crossClusterField('Template', 'sourceClusterId'),
       description:
-        'For a copy from another cluster, the ID of that cluster. The copy serves as the source of local replicas.',
+        'ID of the cluster that this template was transferred from, if any. A transferred template is the source for replicas in the receiving cluster.',
     }),
     classId: t.exposeInt('classId', { nullable: true, description: 'Database ID of the associated class.' }),
     createdBy: t.exposeString('createdBy', {
       nullable: true,
-      description: 'Creator, as recorded by the legacy application.',
+      description: 'User who created the template, as recorded by the legacy application.',
     }),
     generation: t.exposeString('generation', {
       nullable: true,
@@ -66,7 +66,7 @@ export const TemplateRef = builder.prismaNode('Template', {
     }),
     imported: t.exposeBoolean('imported', {
       description:
-        'True if the template was imported from the legacy database and has not been verified by a scan.',
+        'Whether the template was imported from the legacy database and has not been verified by a scan.',
     }),
     createdAt: t.expose('createdAt', {
       type: 'DateTime',
@@ -107,7 +107,8 @@ builder.prismaObjectFields('Template', (t) => ({
     nullable: true,
     select: { id: true },
     extensions: describeField(sourceLink),
-    description: 'The original of this replica. Null for originals or if unknown.',
+    description:
+      'The original of this replica. Null if the template is not a replica or the original is unknown.',
     resolve: async (query, { id }, _args, { loaders }) =>
       (await loaders.sources.load({ id, query }))[0] ?? null,
   }),
@@ -158,5 +159,8 @@ builder.prismaObjectFields('Template', (t) => ({
     description: 'Tags in Proxmox.',
     ...computed<Pick<Template, 'tags'>, string[]>({ tags: true }, ({ tags }) => splitList(tags)),
   }),
-  pool: t.exposeString('pool', { nullable: true, description: 'Pool in Proxmox.' }),
+  pool: t.exposeString('pool', {
+    nullable: true,
+    description: 'Proxmox resource pool that contains the template.',
+  }),
 }));

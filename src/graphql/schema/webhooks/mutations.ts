@@ -12,16 +12,16 @@ import { WebhookRef } from './types.ts';
 
 const webhookFields = {
   id: 'Global ID or database ID of the webhook.',
-  url: 'HTTP or HTTPS delivery URL of at most 2000 characters, without credentials.',
+  url: 'HTTP or HTTPS URL that receives the deliveries. The URL must not contain credentials or exceed 2000 characters.',
   secret:
-    'Signing secret of 16 to 200 characters, preferably in the Standard Webhooks format `whsec_<base64>`. It is never shown again.',
+    'Signing secret of 16 to 200 characters, preferably in the Standard Webhooks format `whsec_<base64>`. The API never returns the secret.',
   kinds: 'Template changes to deliver. If both `kinds` and `events` are empty, everything is delivered.',
   events:
-    'Cluster, run and family events to deliver. If both `kinds` and `events` are empty, everything is delivered.',
-  clusterId: 'Restricts deliveries to this cluster. New webhooks default to all clusters.',
+    'Types of events to deliver, other than template changes. If both `kinds` and `events` are empty, everything is delivered.',
+  clusterId:
+    'ID of the cluster that deliveries are restricted to. By default, a new webhook receives events from all clusters.',
 } as const;
 
-/** Returns the webhook service. @throws {RequestError} `NOT_AVAILABLE` if the server has none. */
 function requireWebhooks({ services }: GraphqlContext): WebhookService {
   if (services.webhooks) return services.webhooks;
   throw new RequestError('NOT_AVAILABLE', 'Webhooks are not available on this server.');
@@ -50,7 +50,7 @@ const UpdateWebhookInput = builder.inputType('UpdateWebhookInput', {
     clusterId: t.string({ description: `${webhookFields.clusterId} Null removes the restriction.` }),
     active: t.boolean({
       description:
-        'False disables the webhook and cancels pending deliveries. True enables it for future events.',
+        'Whether the webhook receives future events. Disabling a webhook cancels its pending deliveries.',
     }),
   }),
 });

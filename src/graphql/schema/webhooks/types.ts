@@ -23,7 +23,8 @@ type State = typeof WebhookDeliveryState.$inferType;
 const HubEventRef = builder.prismaObject('HubEvent', {
   extensions: { model: 'HubEvent' },
   authScopes: { hubAdmin: true },
-  description: 'A cluster, run or family event. Retained for 30 days.',
+  description:
+    'An event that concerns a cluster, a run or a template family. Events are retained for 30 days.',
   select: {},
   fields: (t) => ({
     databaseId: t.exposeInt('id', { description: 'Database ID. IDs increase in chronological order.' }),
@@ -54,13 +55,14 @@ const WebhookDeliveryRef = builder.prismaNode('WebhookDelivery', {
   fields: (t) => ({
     databaseId: t.exposeInt('id', { description: 'Database ID, sent in the `webhook-id` header.' }),
     changeId: t.exposeInt('changeId', {
-      description: 'Database ID of the delivered `TemplateChange`, or 0 for an event delivery.',
+      description: 'Database ID of the delivered `TemplateChange`, or 0 if the delivery is for a `HubEvent`.',
     }),
     change: t.field({
       type: TemplateChangeRef,
       nullable: true,
       select: { changeId: true },
-      description: 'The template change. Null for an event delivery or if the change was deleted.',
+      description:
+        'The delivered template change. Null if the delivery is for a `HubEvent` or the change was deleted.',
       resolve: ({ changeId }, _args, { loaders }) => loaders.change.load(changeId),
     }),
     event: t.field({
@@ -157,7 +159,8 @@ export const WebhookRef = builder.prismaNode('Webhook', {
       description: 'Cluster that deliveries are restricted to. Null means all clusters.',
     }),
     active: t.exposeBoolean('active', {
-      description: 'False if the webhook was disabled or the receiver responded with HTTP 410.',
+      description:
+        'Whether the webhook receives events. False if it was disabled or the receiver responded with HTTP 410.',
     }),
     createdAt: t.expose('createdAt', { type: 'DateTime', description: 'Creation time.' }),
     updatedAt: t.expose('updatedAt', { type: 'DateTime', description: 'Last modification time.' }),

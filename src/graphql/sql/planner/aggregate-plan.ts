@@ -10,8 +10,9 @@ import { partSeparator, type PlanScope, type ResultRow, type RootField, type Roo
 import { createValueWriter, type WriteValue } from './value-json.ts';
 
 /**
- * Plans an aggregate field. One statement returns both the aggregation input and the serialized selection of
- * each row. The planner then calls the same `aggregate` function as the resolver.
+ * Compiles an aggregate field into one SQL statement. For each row, the statement returns the values to
+ * aggregate and the JSON of the selected fields. The aggregation itself runs in JavaScript, using the same
+ * function as the resolver.
  */
 export function planAggregate(
   read: AggregateRead,
@@ -60,15 +61,15 @@ function memoizeByIdentity<Key extends object, Value extends object>(
   };
 }
 
-/** A field inside an aggregate that returns a database row. */
+/** A field whose value is a database row nested in an aggregate result. */
 interface EmbeddedField {
   readonly type: GraphQLObjectType;
   readonly field: SelectedField;
 }
 
 /**
- * Tracks which fields are selected from the database rows inside an aggregate, and holds the resulting JSON
- * of each row.
+ * Serializes the database rows that are nested in an aggregate result. Records the selected fields during
+ * planning, and stores each row's JSON after the query has run.
  */
 class EmbeddedRows {
   readonly #scope: PlanScope;

@@ -10,7 +10,7 @@ import type { RowRef } from '../../../store/sql/row-ref.ts';
 import { raw, sql, type Sql } from '../../../store/sql/sql.ts';
 import { ResolverFallback, type JsonParts, type Placeholders } from './json-parts.ts';
 
-/** Maps each Prisma column type to the GraphQL scalars that serialize it identically. */
+/** The GraphQL scalars that have the same JSON representation as each Prisma column type. */
 const compatibleScalars: Readonly<Record<string, readonly string[]>> = {
   Int: ['Int', 'Float'],
   Float: ['Float'],
@@ -88,8 +88,8 @@ function writeBigInt(column: Sql): Sql {
 }
 
 /**
- * Serializes a timestamp as ISO 8601. In SQLite, Prisma's format (`2024-01-15T10:30:00.000+00:00`) is
- * converted in SQL; other formats use a placeholder.
+ * Builds SQL that serializes a timestamp as ISO 8601. On SQLite, only Prisma's format
+ * (`2024-01-15T10:30:00.000+00:00`) is converted in SQL. Other formats are converted later in JavaScript.
  */
 function writeTime(row: RowRef, name: string, placeholders: Placeholders): Sql {
   const column = row.column(name);

@@ -38,9 +38,8 @@ function quote(text: string): Sql {
 }
 
 /**
- * Delimits a placeholder: a value that SQL cannot format, such as a global ID or a computed field. The
- * statement emits the raw input between delimiters, and JavaScript formats it afterwards. These control
- * characters cannot occur unescaped in JSON.
+ * Marks the start and end of a placeholder in a SQL result. A placeholder holds a raw value, such as a row
+ * ID, that JavaScript must format after the query. The control character cannot occur unescaped in JSON.
  */
 const placeholderDelimiter = '\u0001';
 const placeholderSeparator = '\u0002';
@@ -63,7 +62,7 @@ export class Placeholders {
     return [`${placeholderDelimiter}${index}${placeholderSeparator}`, ...content, placeholderDelimiter];
   }
 
-  /** Like `add`, but returns a single SQL expression. */
+  /** Wraps a SQL expression in a placeholder and returns the result as a single SQL expression. */
   addSql(key: unknown, content: Sql, finish: PlaceholderFormatter): Sql {
     return joinParts(this.add(key, [content], finish));
   }
@@ -84,7 +83,7 @@ export class Placeholders {
 }
 
 /**
- * Thrown to make the SQL planner hand the query to the resolvers, usually so that they report the proper
- * GraphQL error.
+ * Signals that the SQL planner cannot complete a query and that the resolvers must execute it instead,
+ * usually to produce the correct GraphQL error.
  */
 export class ResolverFallback extends Error {}

@@ -39,7 +39,7 @@ export interface PlannedField {
 export interface ResultCacheKey {
   /** Hash of the SQL text. */
   readonly statement: string;
-  /** The cached result is invalidated by a write to any of these Prisma models. */
+  /** The Prisma models that the statement reads. Writing to any of them invalidates the result. */
   readonly models: readonly string[];
 }
 

@@ -13,7 +13,7 @@ import { collectSubfields, type SelectedField } from './selections.ts';
 import { partSeparator, type PlanScope, type RootField, type RootPlan } from './types.ts';
 import { writeObject } from './value-json.ts';
 
-/** A page in which each row holds one JSON string per selection, followed by its cursor position. */
+/** A page of serialized rows. Each row lists the JSON of each selection, then the cursor position. */
 interface SerializedPage extends Page<readonly string[]> {
   readonly total: number;
 }
@@ -34,7 +34,7 @@ class PageColumns {
     this.scope = scope;
   }
 
-  /** Registers a row selection and returns its index, or undefined if it needs a resolver. */
+  /** Registers the fields selected from each row. Returns an index, or undefined if unsupported. */
   add(type: GraphQLObjectType, selected: SelectedField): number | undefined {
     const fields = collectSubfields(type, selected, this.scope.selectionContext);
     const parts = writeRow({ type, fields, row: this.row }, this.scope);

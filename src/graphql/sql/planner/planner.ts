@@ -44,9 +44,9 @@ export interface PlannedRequest {
   readonly variables: Record<string, unknown>;
   /** The database, restricted to the caller's access scope. */
   readonly store: Store;
-  /** Removes the page size limit. */
+  /** Whether to skip the page size limit. */
   readonly unlimited: boolean;
-  /** Returns the current time in epoch milliseconds. Called only if the response depends on it. */
+  /** Returns the current time in epoch milliseconds. Called only for time-dependent fields. */
   readonly now: () => number;
 }
 
@@ -108,7 +108,7 @@ async function queryField(
 /** Maximum number of combinations of `@skip` and `@include` values to cache per operation. */
 const maxDirectiveVariants = 20;
 
-/** A plan together with the values of one request. */
+/** A compiled plan together with the argument values of one request. */
 export interface BoundPlan {
   readonly plan: Plan;
   /** The parsed arguments and bind values of each root field, in plan order. */
@@ -116,8 +116,8 @@ export interface BoundPlan {
 }
 
 /**
- * Size limits of the plan cache and of one entry, in characters. A large `in` filter produces a long
- * statement, and a different one for every list length.
+ * Maximum size of the whole plan cache and of a single plan, in characters. The limits matter for `in`
+ * filters, because each list length produces a different, possibly long statement.
  */
 const [maxPlanCacheSize, maxCachedPlanSize] = [5_000_000, 50_000];
 /** Fixed size overhead per cached plan, in characters. */
@@ -155,7 +155,9 @@ export class CachedOperation {
   }
 
   /**
-   * Returns the plan for a request, compiling it if necessary, or undefined if the operation needs resolvers.
+   * Returns the cached or newly compiled plan for a request. Returns undefined if the operation must be
+   * executed by resolvers.
+   *
    * @throws {GraphQLError | ResolverFallback} If a variable or argument is invalid.
    */
   prepare(rawVariables: Record<string, unknown>, reader: PageReader): BoundPlan | undefined {

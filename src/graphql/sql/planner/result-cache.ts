@@ -29,7 +29,7 @@ export class ResultCache {
     this.#store = store;
   }
 
-  /** Returns the cached rows, or calls `read` if there are none or one of the Prisma `models` has changed. */
+  /** Returns the cached rows. Calls `read` on a cache miss or if any of `models` has changed. */
   async read(
     key: string,
     models: readonly string[],

@@ -35,7 +35,7 @@ export function parseRootRequest(
   }
 }
 
-/** Plans a root field. Returns undefined if it needs a resolver. */
+/** Compiles a root field to SQL. Returns undefined if the field must be executed by its resolver. */
 export function planRoot(read: RootRead, field: RootField): RootPlan | undefined {
   switch (read.kind) {
     case 'page':
@@ -59,7 +59,8 @@ export type NodeRequest = RootRequest<
 
 /**
  * Decodes the global ID passed to `Query.node`.
- * @throws {ResolverFallback} If its type is not backed by a table.
+ *
+ * @throws {ResolverFallback} If the ID refers to a type that has no database table.
  */
 function parseNodeRequest(id: unknown, schema: GraphQLSchema, { tables }: SqlTarget): NodeRequest {
   const decoded = parseGlobalId(String(id));
@@ -70,7 +71,6 @@ function parseNodeRequest(id: unknown, schema: GraphQLSchema, { tables }: SqlTar
   return { form: { type: decoded.typename, model }, values: { id: key } };
 }
 
-/** Returns the Prisma model behind a Node type. */
 function readModel(type: unknown): string | undefined {
   if (!isObjectType(type) || !type.getInterfaces().some(({ name }) => name === 'Node')) return undefined;
   return type.extensions.model;

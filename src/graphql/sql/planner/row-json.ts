@@ -128,7 +128,7 @@ function writeNestedRows(
   return writeFirst(rows, item, isNonNullType(field.type) ? fallBackOnNull(scope) : ['null']);
 }
 
-/** Falls back to the resolvers if a non-null relation is missing, so that they report the error. */
+/** Returns a placeholder for a missing required relation. Formatting it throws `ResolverFallback`. */
 function fallBackOnNull({ placeholders }: PlanScope): JsonParts {
   return placeholders.add('missing', [], () => {
     throw new ResolverFallback();
@@ -204,10 +204,7 @@ const scalarSchema = z.union([z.string(), z.number(), z.boolean()]);
 const directionSchema = z.enum(['asc', 'desc']);
 const orderSchema = z.record(z.string(), directionSchema);
 
-/**
- * The subset of Prisma's query syntax that the planner supports. Extend it before using other syntax in a
- * relation field.
- */
+/** The subset of Prisma's query syntax that the planner supports in relation fields. */
 const relationQuerySchema = z.strictObject({
   where: z.record(z.string(), z.union([scalarSchema, z.strictObject({ not: scalarSchema })])).default({}),
   orderBy: z.union([orderSchema, z.array(orderSchema)]).default([]),

@@ -6,7 +6,7 @@ import type { SelectedField, SelectionContext } from './selections.ts';
 
 /** The parsed arguments of a root field. */
 export interface RootRequest<Form = unknown, Values = unknown> {
-  /** Options that determine the SQL text. Their JSON is part of the plan cache key. */
+  /** Options that determine the SQL text, such as the sort order. Included in the plan cache key. */
   readonly form: Form;
   /**
    * The argument values. Strings, numbers and dates become bind parameters; everything else is part of the
@@ -18,7 +18,7 @@ export interface RootRequest<Form = unknown, Values = unknown> {
 export interface RootField<Form = unknown, Values = unknown> {
   readonly type: GraphQLOutputType;
   readonly selected: SelectedField;
-  /** The request with its bind values replaced by parameters. */
+  /** The parsed arguments, with literal values replaced by SQL parameter placeholders. */
   readonly request: RootRequest<Form, Values>;
   readonly scope: PlanScope;
 }
@@ -28,13 +28,13 @@ export type ResultRow = Readonly<Record<string, unknown>>;
 /** The SQL statement and result serializer of a root field. */
 export interface RootPlan {
   readonly statement: Sql;
-  /** A write to any of these Prisma models invalidates the cached result. Omit to disable caching. */
+  /** The Prisma models whose changes invalidate the cached result. If omitted, nothing is cached. */
   readonly cacheModels?: readonly string[] | undefined;
   /** Converts result rows into JSON, which may still contain placeholders. */
   write(found: readonly ResultRow[], values: unknown): string;
 }
 
-/** Separates multiple selections of one row. This control character cannot occur unescaped in JSON. */
+/** Separator between the JSON strings of one row. The character cannot occur unescaped in JSON. */
 export const partSeparator = '\u0004';
 
 /** State shared by all fields while a plan is compiled. */

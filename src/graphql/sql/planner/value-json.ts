@@ -23,8 +23,8 @@ export interface ValueScope {
 }
 
 /**
- * Creates a JSON serializer for a scalar, list or plain type. Its output is identical to that of the
- * resolvers. Returns undefined if the selection contains an unsupported field.
+ * Creates a JSON serializer for a scalar, a list or an object type marked with `plainType`. The serializer
+ * produces the same output as normal GraphQL execution. Returns undefined if a selected field is unsupported.
  */
 export function createValueWriter(
   type: GraphQLOutputType,
@@ -46,7 +46,6 @@ function orNull(write: WriteValue | undefined): WriteValue | undefined {
   return write && ((value) => (value === null || value === undefined ? 'null' : write(value)));
 }
 
-/** Creates the serializer for non-null values. */
 function writePresent(
   type: GraphQLOutputType,
   selected: SelectedField,
@@ -75,7 +74,7 @@ function writeField(
   return write && ((object) => write(resolve(object)));
 }
 
-/** Returns the function that reads a field of a plain type from its parent object. */
+/** Returns a function that reads the field's value from the parent object. */
 function findResolver({ name, resolve }: GraphQLField<unknown, unknown>): (object: unknown) => unknown {
   if (!resolve || resolve === defaultFieldResolver) return (object) => asRecord(object)[name];
   // Resolvers of plain types use neither the context nor the resolve info.

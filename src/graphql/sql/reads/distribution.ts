@@ -7,7 +7,7 @@ import type { AggregateRead } from '../descriptors.ts';
 import type { RowList } from '../rows.ts';
 import { isPresentInCluster, type ClusterScope } from './templates.ts';
 
-/** Columns loaded for each instance. Fields of `NodeInstance.template` load additional columns on demand. */
+/** The columns that are always loaded for an original or replica. Others are loaded on demand. */
 const columns = [
   'id',
   'name',
@@ -24,7 +24,7 @@ export interface Instance extends Pick<Template, (typeof columns)[number]>, Line
 
 /** The properties needed to match replicas to their original. */
 export interface LineageRow extends Pick<Template, 'clusterId' | 'clusterIp' | 'isReplica'> {
-  /** True if the cluster is no longer configured. */
+  /** Whether the cluster has been removed from the configuration. */
   readonly isClusterRemoved: boolean;
 }
 
@@ -70,12 +70,12 @@ export interface CrossClusterDistribution extends Distribution {
   readonly remoteCopies: readonly Instance[];
 }
 
-/** A result row. `isLocal` is true if it matches `distributionRows`, and false for a remote copy. */
+/** A row of the distribution query. `isLocal` is false for a copy transferred to another cluster. */
 interface InstanceRow extends Instance, Pick<Template, 'sourceClusterId' | 'sourceVmid'> {
   readonly isLocal: boolean;
 }
 
-/** Extends `distributionRows` with the copies transferred over links. */
+/** Selects the same rows as `distributionRows`, plus copies transferred to other clusters. */
 const crossClusterRows: RowList<DistributionArguments> = {
   ...distributionRows,
   where: (args, row) => any([distributionRows.where(args, row), isRemoteCopy(args, row)]),
@@ -116,8 +116,9 @@ function isSentFrom({ clusterId, vmid }: Instance, row: InstanceRow): boolean {
 }
 
 /**
- * Builds a distribution from rows sorted by ID, or returns null if they contain no original. Configured
- * clusters take precedence, because a removed cluster may be the same cluster under a previous ID.
+ * Groups an original with its replicas, or returns null if `rows` contains no original. `rows` must be sorted
+ * by ID. An original in a configured cluster is preferred, because a removed cluster may merely have been
+ * given a new ID.
  */
 function buildDistribution<Row extends LineageRow>(rows: readonly Row[]): Distribution<Row> | null {
   const originals = rows.filter(({ isReplica }) => !isReplica);
@@ -144,9 +145,9 @@ export interface Candidate extends LineageRow, Pick<Template, 'id' | 'node' | 's
 type NearestArguments = DistributionArguments & { readonly node: SqlValue };
 
 /**
- * Selects the best clone source for a node: a template on that node, then one on shared storage, then one on
- * any online node. Outdated replicas rank last, and the original wins ties. Yields null if the original does
- * not exist.
+ * Selects the best template to clone for a node. The order of preference is: on the node itself, on shared
+ * storage, on any online node. Outdated replicas rank last, and the original is preferred over an equally
+ * ranked replica. The result is null if the original does not exist.
  */
 export const nearestTemplate = defineAggregate<NearestArguments, NearestArguments, Candidate, Candidate>(
   distributionRows,
@@ -160,13 +161,15 @@ export const nearestTemplate = defineAggregate<NearestArguments, NearestArgument
   },
 );
 
-/** Prefers clusters that contain the requested node, because VMIDs are not unique across clusters. */
+/**
+ * Narrows the candidates to the clusters that contain the requested node, if there are any. The same VMID can
+ * exist in several clusters.
+ */
 function preferClusterWithNode(rows: readonly Candidate[]): readonly Candidate[] {
   const matching = rows.filter(({ hasNode }) => hasNode);
   return matching.length > 0 ? matching : rows;
 }
 
-/** Returns the best-ranked candidate. The first one wins ties. */
 function pickNearest(candidates: readonly Candidate[], node: SqlValue): Candidate | null {
   return candidates.toSorted((a, b) => rankCandidate(a, node) - rankCandidate(b, node))[0] ?? null;
 }

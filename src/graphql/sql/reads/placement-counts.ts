@@ -20,7 +20,7 @@ import { all, sql, type Sql, type SqlValue } from '../../../store/sql/sql.ts';
 import type { AggregateRead } from '../descriptors.ts';
 import { equalColumns } from '../rows.ts';
 
-/** The number of placements with one status in a cluster. */
+/** The number of placements in a cluster that have a particular status. */
 export interface PlacementCount {
   readonly clusterId: string;
   readonly status: PlacementStatus;
@@ -32,7 +32,7 @@ interface CountScope {
 }
 
 const text = z.string().nullable();
-/** A group of placements: the values that determine their status, followed by their count. */
+/** Schema of a result row: the values that determine a placement status, then the placement count. */
 const groupSchema = z.tuple([
   z.tuple([
     z.string(),

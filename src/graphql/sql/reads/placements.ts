@@ -31,9 +31,9 @@ import type { SubqueryRead } from '../descriptors.ts';
 export interface Placement {
   readonly node: string;
   readonly status: PlacementStatus;
-  /** True if this node holds the original itself. */
+  /** Whether this node holds the original template. */
   readonly original: boolean;
-  /** VMID of the template on the node or, if there is none, of the replica being created. */
+  /** VMID of the template that exists or is being created on the node. */
   readonly vmid: number | null;
   /** Database ID of the original or replica on the node, if any. */
   readonly templateId: number | null;
@@ -113,8 +113,8 @@ function findReason(
 }
 
 /**
- * Error codes that explain an unknown node state. Other codes may be stale, because node errors are not
- * cleared while a cluster is unreachable.
+ * Error codes that reliably explain why a node's state is unknown. Other codes may be stale, because node
+ * errors are not cleared while a cluster is unreachable.
  */
 const currentNodeErrorCodes: ReadonlySet<string> = new Set([
   'NODE_UNKNOWN',

@@ -32,7 +32,7 @@ export interface TemplateCounts {
 /** The GROUP BY columns, in the order of the covering index. */
 const groupColumns = ['clusterId', 'node', 'isReplica', 'isClassTemplate', 'state'] as const;
 
-/** SQLite returns booleans as 0 and 1. */
+/** Schema of a boolean column. SQLite returns booleans as 0 and 1. */
 const sqlBoolean = z.literal([true, false, 0, 1]);
 const groupSchema = z.tuple([
   z.string().nullable(), // clusterId
@@ -46,8 +46,8 @@ const groupSchema = z.tuple([
 ]);
 
 /**
- * Counts the templates of one or all clusters, with missing templates listed separately. Cluster addresses
- * and disk sizes are expensive, so they are read only if selected.
+ * Counts the templates in one cluster or in all clusters. Missing templates are counted separately. Cluster
+ * addresses and disk sizes are slow to aggregate, so they are read only if the query selects them.
  */
 export const templateCounts: AggregateRead<ClusterScope, ClusterScope, TemplateGroup, TemplateCounts> = {
   kind: 'aggregate',
@@ -89,7 +89,7 @@ export function sumCounts(groups: Iterable<TemplateCount>): TemplateCount {
   return { count, bytes };
 }
 
-/** Sums the groups that share a key, sorted by key. */
+/** Buckets the counts by `getKey` and sums each bucket. The result is sorted by key. */
 export function sumCountsBy<Group extends TemplateCount>(
   groups: readonly Group[],
   getKey: (group: Group) => string,

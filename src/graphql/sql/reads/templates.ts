@@ -12,12 +12,12 @@ export interface ClusterScope {
   readonly clusterId?: SqlValue | null;
 }
 
-/** Reduces a cluster scope to the one column to filter by. */
+/** Returns a filter on `clusterId` if that ID is set, and a filter on `clusterIp` otherwise. */
 export function readScope({ clusterIp, clusterId }: ClusterScope): ClusterScope {
   return clusterId === null || clusterId === undefined ? { clusterIp } : { clusterId };
 }
 
-/** Builds the conditions that select the templates in a cluster scope, excluding missing ones. */
+/** Builds SQL conditions that match the templates of a cluster, except those in the MISSING state. */
 export function isPresentInCluster(cluster: ClusterScope, row: RowRef): Sql[] {
   return [sql`${row.column('state')} <> 'MISSING'`, ...equalColumns({ ...readScope(cluster) }, row)];
 }
@@ -29,7 +29,7 @@ interface TemplateArguments {
   readonly vmid?: number | null;
 }
 
-/** Either `{ id }` or `{ clusterId, vmid }`. */
+/** The columns that identify a template: `{ id }` or `{ clusterId, vmid }`. */
 type TemplateKey = Readonly<Record<string, SqlValue>>;
 
 /**

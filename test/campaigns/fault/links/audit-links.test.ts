@@ -10,7 +10,7 @@ afterEach(async () => {
   laboratory = undefined;
 });
 
-test('reports a locked leftover guest until a cleanup command is recommended and run', async () => {
+test('the link audit reports a locked leftover guest until the recommended cleanup command is run', async () => {
   laboratory = await openSites();
   const { simulator, store } = laboratory;
   const { control } = simulator;
@@ -38,7 +38,7 @@ test('reports a locked leftover guest until a cleanup command is recommended and
   expect((await auditLinks(inspect())).orphans).toEqual([]);
 });
 
-test('reports missing copies and deleted unmanaged VMs', async () => {
+test('the link audit reports missing copies and deleted unmanaged VMs', async () => {
   laboratory = await openSites();
   const { simulator, store } = laboratory;
   const before = simulator.state();

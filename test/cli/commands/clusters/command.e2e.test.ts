@@ -131,7 +131,7 @@ describe('hub replicate run', () => {
   });
 });
 
-describe('with a server running', () => {
+describe('while a server is running', () => {
   let server: RunningHub;
   let url = '';
 
@@ -146,7 +146,7 @@ describe('with a server running', () => {
     expect((await server.ended).code).toBe(0);
   });
 
-  it('rejects a command that sends no API token', async () => {
+  it('a command that sends no API token is rejected', async () => {
     const { code, stderr } = await hub('stats', '--server', url, '--json');
     expect(code).toBe(1);
     expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'UNAUTHENTICATED' } });
@@ -161,11 +161,15 @@ describe('with a server running', () => {
     expect(stdout.match(/^done +100% {2}alpine-3\.20-replica/gm)).toHaveLength(2);
   });
 
-  it('a local `hub replicate run` waits for the server to execute the run', { timeout: 60_000 }, async () => {
-    const { code, stdout } = await hub('replicate', 'run', '--vmid', '9001');
-    expect(code).toBe(0);
-    expect(stdout).toMatch(/succeeded +2\/2/);
-  });
+  it(
+    '`hub replicate run` without --server waits for the server to execute the run',
+    { timeout: 60_000 },
+    async () => {
+      const { code, stdout } = await hub('replicate', 'run', '--vmid', '9001');
+      expect(code).toBe(0);
+      expect(stdout).toMatch(/succeeded +2\/2/);
+    },
+  );
 });
 
 describe('hub migrate', () => {

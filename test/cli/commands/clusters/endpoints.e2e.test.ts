@@ -58,21 +58,18 @@ function configure(entry: Record<string, unknown>): void {
   );
 }
 
-describe('cluster endpoints', () => {
+describe('the CLI', () => {
   it.each([
     ['[::1]:port', () => ({ host: `[::1]:${port}` })],
     ['::1 and a port', () => ({ host: '::1', port })],
     ['[::1] and a port', () => ({ host: '[::1]', port })],
     ['a list whose first node is offline', () => ({ host: ['127.0.0.9:9', `[::1]:${port}`] })],
-  ])(
-    'scans a cluster whose host is written as %s and whose user name contains an @',
-    async (_name, entry) => {
-      configure(entry());
-      const { code, stdout, stderr } = await runHubInProcess(['scan', '--json'], temp);
-      expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
-      expect(JSON.parse(stdout)).toMatchObject([{ cluster: { templateCount: 1, lastErrorCode: null } }]);
-    },
-  );
+  ])('scans a cluster when the user name contains an @ and the host is given as %s', async (_name, entry) => {
+    configure(entry());
+    const { code, stdout, stderr } = await runHubInProcess(['scan', '--json'], temp);
+    expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
+    expect(JSON.parse(stdout)).toMatchObject([{ cluster: { templateCount: 1, lastErrorCode: null } }]);
+  });
 
   it('prints an IPv6 endpoint as [::1]:port', async () => {
     configure({ host: `[::1]:${port}` });

@@ -21,13 +21,13 @@ beforeAll(async () => {
 
 afterAll(() => temp.remove());
 
-describe('read-only commands', { timeout: 60_000 }, () => {
+describe('a read-only command', { timeout: 60_000 }, () => {
   it.each([
     [['template', 'list', '--cluster', 'lba'], 'Unknown cluster "lba"; did you mean "lab"?\n'],
     [['template', 'show', '100', '--cluster', 'lba'], 'Unknown cluster "lba"; did you mean "lab"?\n'],
     [['template', 'nodes', '100', '--cluster', 'west'], 'Unknown cluster "west"; available: lab\n'],
     [['template', 'list', '--node', 'pve9'], 'Unknown node "pve9"\n'],
-  ])('%j rejects the unknown name', async (args, stderr) => {
+  ])('reports the unknown cluster or node in the arguments %j', async (args, stderr) => {
     expect(await runHubInProcess(args, temp)).toMatchObject({ code: 1, stdout: '', stderr });
   });
 
@@ -35,7 +35,7 @@ describe('read-only commands', { timeout: 60_000 }, () => {
     [['template', 'list', '--cluster', 'lab'], 'No templates found.\n'],
     [['class', 'list'], 'No classes found. Create one with: hub class create\n'],
     [['replicate', 'status'], 'No runs yet.\n'],
-  ])('%j reports an empty result', async (args, stdout) => {
+  ])('prints a message if the arguments %j produce no results', async (args, stdout) => {
     expect(await runHubInProcess(args, temp)).toMatchObject({ code: 0, stdout, stderr: '' });
   });
 });

@@ -24,7 +24,7 @@ it('adds the fingerprint to a YAML file and preserves comments', () => {
   );
 });
 
-it('updates the fingerprint in a JSON file and keeps it valid JSON', () => {
+it('writeFingerprint replaces the fingerprint in a JSON file and writes valid JSON', () => {
   const entries = [
     { id: 'lab', host: 'pve1', fingerprint: 'old' },
     { id: 'other', host: 'pve2' },
@@ -38,13 +38,13 @@ it('updates the fingerprint in a JSON file and keeps it valid JSON', () => {
   });
 });
 
-it('returns false if the file or cluster does not exist', () => {
+it('writeFingerprint returns false if the file or cluster does not exist', () => {
   expect(writeFingerprint(join(temp.folder, 'none'), 'lab', ['AB:CD'])).toBe(false);
   writeFileSync(file, '[]');
   expect(writeFingerprint(file, 'lab', ['AB:CD'])).toBe(false);
 });
 
-it('follows a symlink to the clusters file, but not a symlink in place of the temporary file', () => {
+it('writeFingerprint follows a symlinked clusters file but never writes through a symlinked temporary file', () => {
   const [link, other] = [join(temp.folder, 'link'), join(temp.folder, 'other')];
   writeFileSync(file, '- id: lab\n');
   writeFileSync(other, 'untouched');
@@ -56,7 +56,7 @@ it('follows a symlink to the clusters file, but not a symlink in place of the te
   expect(readFileSync(other, 'utf8')).toBe('untouched');
 });
 
-it('preserves file ownership, even when run as root', () => {
+it('writeFingerprint preserves file ownership, even when run as root', () => {
   writeFileSync(file, '- id: lab\n');
   const { uid, gid } = statSync(file);
   // Only root can change a file's owner.

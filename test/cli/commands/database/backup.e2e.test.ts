@@ -224,7 +224,7 @@ describe('hub restore', () => {
     expect(inspectDatabase(tempPath('data/template-hub.db')).tokens).toBe(0);
   });
 
-  it('replaces a corrupt database and keeps the old file', async () => {
+  it('replaces a corrupt database and keeps a copy of the corrupt file', async () => {
     await hub('import', findSample('lab_portal'));
     await hub('backup', 'backup.db');
     writeFileSync(
@@ -262,7 +262,7 @@ function renameMigration(file: string): void {
   database.close();
 }
 
-describe('with PostgreSQL', () => {
+describe('with a PostgreSQL database', () => {
   const environment = { DATABASE_URL: 'postgresql://hub:s3cret@db.example.org:5433/hub' };
 
   it.each([

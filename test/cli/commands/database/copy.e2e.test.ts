@@ -51,7 +51,7 @@ const readAll = (url: string) =>
     steps: await prisma.replicationStep.findMany({ orderBy: { id: 'asc' } }),
   }));
 
-it('copies all rows to PostgreSQL and back, and advances the ID sequences', async () => {
+it('`hub db copy` copies all rows from SQLite to PostgreSQL and back, and advances the ID sequences', async () => {
   const result = await copy(first, target);
   expect(result).toMatchObject({ code: 0, stderr: '' });
   expect(result.stdout).toMatch(/^Copied and verified \d+ rows in \d+ tables\.\n/);
@@ -89,7 +89,7 @@ it('refuses to copy a SQLite file onto itself through a different path', async (
   expect(await copy(first, `file:${alias}`, '--force')).toMatchObject({ code: 2, stdout: '' });
 });
 
-it('fails while the source database is in use', async () => {
+it('`hub db copy` fails while the source database is in use', async () => {
   const rejected = await withStore(`${target}?application_name=hub2`, () =>
     copy(target, `file:${join(temp.folder, 'third.db')}`),
   );
@@ -101,7 +101,7 @@ it('fails while the source database is in use', async () => {
 });
 
 it.each(['SQLite', 'PostgreSQL'])(
-  'rolls back if a client connects to the %s source during the copy, and succeeds on retry',
+  '`hub db copy` rolls back if a client connects to the source %s database, and succeeds on retry',
   async (kind) => {
     const source = kind === 'SQLite' ? first : target;
     const slow = await postgres.createDatabase(`slow${kind}`);
@@ -151,7 +151,7 @@ async function connectPostgres(url: string): Promise<() => Promise<void>> {
   return () => client.end();
 }
 
-it('copies tables larger than one batch, including those with composite keys', async () => {
+it('`hub db copy` copies tables larger than one batch, including tables with composite keys', async () => {
   const large = `file:${join(temp.folder, 'large.db')}`;
   const numbers = Array.from({ length: 600 }, (_, index) => index);
   await withStore(large, async ({ prisma }) => {
@@ -174,7 +174,7 @@ it('copies tables larger than one batch, including those with composite keys', a
   expect(counts).toEqual([numbers.length, numbers.length]);
 });
 
-it('rejects a connection through PgBouncer', async () => {
+it('`hub db copy` rejects a connection through PgBouncer', async () => {
   const rejected = await copy(first, `${target}?pgbouncer=true`);
   expect(rejected.stderr).toContain('Connect directly to PostgreSQL');
 });

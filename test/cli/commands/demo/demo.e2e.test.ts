@@ -17,7 +17,7 @@ function demo(...args: string[]) {
 
 describe('hub demo --exit-when-settled', { timeout: 120_000 }, () => {
   it.each([[[]], [['--forget-database']]])(
-    'reports that no replicas are missing and that the restart cloned nothing (options: %j)',
+    'creates every replica and clones nothing after a restart (options: %j)',
     async (args) => {
       const { code, stdout } = await demo('--exit-when-settled', '--json', ...args);
       expect(code).toBe(0);

@@ -26,8 +26,8 @@ function hub(...args: string[]) {
   return runHubInProcess(args, temp);
 }
 
-describe('hub replicate pause and resume', { timeout: 60_000 }, () => {
-  it('pauses replication, prints the command to resume it, and resumes it', async () => {
+describe('hub replicate', { timeout: 60_000 }, () => {
+  it('pauses and resumes replication, and prints the resume command after pausing', async () => {
     const paused = await hub('replicate', 'pause', 'lab');
     expect(paused).toMatchObject({ code: 0, stderr: '' });
     expect(paused.stdout).toMatch(/^Paused replication on lab.*\n.*hub replicate resume lab\n$/);
@@ -38,7 +38,7 @@ describe('hub replicate pause and resume', { timeout: 60_000 }, () => {
     expect(JSON.parse(resumed.stdout)).toMatchObject({ clusterId: 'lab', paused: false });
   });
 
-  it('requires a valid cluster ID if several clusters are configured', async () => {
+  it('requires a valid cluster ID to pause or resume if several clusters are configured', async () => {
     expect(await hub('replicate', 'pause')).toMatchObject({
       code: 2,
       stderr: 'Specify a cluster: lab, west.\n',
@@ -106,7 +106,7 @@ describe('hub replicate policy', { timeout: 90_000 }, () => {
     expect(stdout).toMatch(/^west: saved just now\n {2}mode: SELECTED\n {2}quietHours:\n {4}- from: 08:00\n/);
   });
 
-  it('reports every validation issue with its key', async () => {
+  it('reports every invalid policy setting by name', async () => {
     const { code, stderr } = await hub(
       'replicate',
       'policy',

@@ -25,12 +25,12 @@ afterAll(async () => {
   temp.remove();
 });
 
-describe('interrupting a command that watches a run', { timeout: 120_000 }, () => {
+describe('hub replicate run', { timeout: 120_000 }, () => {
   it.each([
     ['SIGINT', 130],
     ['SIGTERM', 143],
   ] as const)(
-    'with %s prints that the run will continue, then exits with code %i',
+    'handles %s by reporting that the run will continue and exiting with code %i',
     async (signal, expected) => {
       expect(await runHub(['replicate', 'pause', 'lab', '--server', url], temp)).toMatchObject({ code: 0 });
       const watching = startHub(['replicate', 'run', '--server', url], temp);
@@ -44,7 +44,7 @@ describe('interrupting a command that watches a run', { timeout: 120_000 }, () =
     },
   );
 
-  it('does not prevent the server from finishing the run', async () => {
+  it('can be interrupted without stopping the run on the server', async () => {
     expect(await runHub(['replicate', 'resume', 'lab', '--server', url], temp)).toMatchObject({ code: 0 });
     const read = async () => {
       const { stdout } = await runHub(['replicate', 'status', '--server', url, '--json'], temp);

@@ -23,7 +23,7 @@ afterAll(async () => {
 });
 
 it(
-  'logs once each time the standby database goes down or recovers, without revealing its password',
+  'the server logs each outage and recovery of the standby database once and never logs the password',
   { timeout: 60_000 },
   async () => {
     const server = startHub(['serve'], { folder: temp.folder, environment });

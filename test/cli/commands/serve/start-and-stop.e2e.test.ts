@@ -141,7 +141,7 @@ const shutdownTimedOut = /Shutdown timed out/;
 
 describe('SIGTERM', { timeout: 120_000 }, () => {
   it.each(launchers)(
-    'stops the server and completes its streams when sent to %s',
+    'sent to %s stops the server and ends open subscriptions cleanly',
     async (_name, command, args) => {
       const started = start(command, args);
       const url = await started.waitFor(listening);
@@ -175,7 +175,7 @@ describe('signal handling', { timeout: 120_000 }, () => {
     ['SIGTERM', 'SIGTERM', 143],
     ['SIGTERM', 'SIGINT', 130],
     ['SIGINT', 'SIGHUP', 129],
-  ] as const)('exits immediately if %s is followed by %s', async (first, second, code) => {
+  ] as const)('the server exits immediately if %s is followed by %s', async (first, second, code) => {
     const started = start(process.execPath, [...flags, join(root, 'src/cli/main.ts'), 'serve']);
     const url = await started.waitFor(listening);
     const hanging = connect(Number(new URL(url).port), '127.0.0.1');

@@ -3,7 +3,7 @@ import { advanceVisit, parseVisit, serializeVisit } from '../../../../src/dashbo
 
 const minute = 60_000;
 
-test('reports no previous visit if the stored value is missing or invalid', () => {
+test('treats a dashboard visit as the first if the stored visit time is missing or invalid', () => {
   expect(advanceVisit(parseVisit(null), 5)).toEqual({ at: 5 });
   expect(parseVisit('nonsense')).toBeUndefined();
 });

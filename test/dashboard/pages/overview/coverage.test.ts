@@ -13,8 +13,8 @@ const beta = createCluster(
   { beta1: 'ONLINE', beta2: 'ONLINE', beta3: 'OFFLINE' },
 );
 
-describe('coverage health', () => {
-  test('is healthy if every cluster is online and every placement is covered', () => {
+describe('describeCoverage', () => {
+  test('reports a healthy state if every cluster is online and every placement is covered', () => {
     const counts = countIn('lab', ['PRESENT', 12], ['SHARED', 3], ['EXCLUDED', 4]);
     expect(describeCoverage({ counts, clusters: [lab] })).toEqual({
       sentence: 'All 15 placements are covered.',
@@ -28,7 +28,7 @@ describe('coverage health', () => {
     [createCluster({ clusterId: 'half', status: 'DEGRADED', quorate: false }), 'half has no quorum'],
     [createCluster({ clusterId: 'part', status: 'DEGRADED' }), 'part was only partially scanned'],
     [beta, 'beta3 is offline'],
-  ])('is unhealthy if a cluster has a problem: $0.clusterId', (cluster, problem) => {
+  ])('reports an unhealthy state and names the problem of cluster $0.clusterId', (cluster, problem) => {
     const counts = countIn('lab', ['PRESENT', 15]);
     expect(describeCoverage({ counts, clusters: [lab, cluster] })).toEqual({
       sentence: `All 15 known placements are covered; ${problem}.`,
@@ -36,7 +36,7 @@ describe('coverage health', () => {
     });
   });
 
-  test('is unhealthy if a replica is outdated', () => {
+  test('reports an unhealthy state if a replica is outdated', () => {
     const counts = countIn('lab', ['PRESENT', 4], ['OUTDATED', 1]);
     expect(describeCoverage({ counts, clusters: [lab] })).toEqual({
       sentence: 'All 5 placements are covered; 1 is outdated.',
@@ -45,7 +45,7 @@ describe('coverage health', () => {
   });
 });
 
-describe('incomplete coverage summary', () => {
+describe('the coverage summary', () => {
   const counts = [...countIn('lab', ['PRESENT', 8]), ...countIn('beta', ['PRESENT', 5], ['BLOCKED', 2])];
   const input = { counts, clusters: [lab, beta] };
 
@@ -55,7 +55,7 @@ describe('incomplete coverage summary', () => {
   });
 
   test.each([[undefined], [new Set(['NODE_OFFLINE', 'STORAGE_FULL'])]])(
-    'lists an offline node separately if placements are blocked for mixed or unknown reasons',
+    'does not attribute blocked placements to an offline node if other causes are possible',
     (blockerCodes) => {
       const { sentence } = describeCoverage({ ...input, blockerCodes });
       expect(sentence).toBe('13 of 15 placements are covered; 2 are blocked; beta3 is offline.');

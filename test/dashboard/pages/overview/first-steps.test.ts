@@ -4,7 +4,7 @@ import { firstSteps } from '../../../../src/dashboard/texts/overview.ts';
 
 const readme = readFileSync('README.md', 'utf8');
 
-test('shows the same setup commands as the README', () => {
+test('the dashboard shows the same setup commands as the README', () => {
   expect(readme).toContain(firstSteps.role);
   for (const command of firstSteps.start.split('\n')) {
     const [, ...args] = command.split(' ');

@@ -6,7 +6,7 @@ const cached = {
   replicationRun: { ...createRun(), class: null, steps: [createStep(), createStep({ databaseId: 2 })] },
 };
 
-test('updates run and step progress without refetching', () => {
+test('patchRun updates the cached progress of a run and its steps without a refetch', () => {
   const activity = createActivity({
     runs: [createRun({ percent: 30 })],
     steps: [createStep({ databaseId: 2, percent: 60 })],
@@ -20,7 +20,7 @@ test('refetches the run when a new step appears', () => {
   expect(patchRun(cached, createActivity({ steps: [createStep({ databaseId: 3 })] }))).toBeUndefined();
 });
 
-test('ignores steps of other runs', () => {
+test('patchRun ignores steps that belong to another run', () => {
   const other = createStep({ databaseId: 9, run: { id: 'run-7', databaseId: 7 } });
   expect(patchRun(cached, createActivity({ steps: [other] }))).toEqual(cached);
 });

@@ -31,7 +31,7 @@ test('arranges steps in one lane per node, with overlapping steps on separate li
   ]);
 });
 
-test('places a step at the end of the timeline if it started after the last clock tick', () => {
+test('clamps a step to the end of the timeline if the step starts after the displayed time range', () => {
   const steps = [{ targetNode: 'lab1', startedAt: at(11), finishedAt: null }];
   const [lane] = arrangeLanes(steps, { from: 0, to: 10_000 });
   expect(lane?.segments).toMatchObject([{ start: 100, length: 0 }]);

@@ -17,7 +17,7 @@ test('updates only the affected placement when a step makes progress', () => {
   expect(patched?.rows[1]).toBe(still);
 });
 
-test('reuses the unchanged placements of an updated row', () => {
+test('patchOriginals preserves the object identity of unchanged placements when a template is updated', () => {
   const updated = createOriginal({ vmid: 9000 }, [{ node: 'lab2' }, { node: 'lab1' }]);
   const patched = patchOriginals(cached, createActivity({ templates: [updated, structuredClone(still)] }));
   expect(patched?.rows[0]?.placements.map(({ status }) => status)).toEqual(['PRESENT', 'PRESENT']);
@@ -25,7 +25,7 @@ test('reuses the unchanged placements of an updated row', () => {
   expect(patched?.rows[1]).toBe(still);
 });
 
-test('refetches when an original is added, drops removed originals and ignores unrelated activity', () => {
+test('patchOriginals requests a refetch for new originals, drops removed originals and ignores unrelated events', () => {
   const other = createStep({ databaseId: 7, percent: 40 });
   expect(patchOriginals(cached, createActivity({ steps: [other] }))).toBe(cached);
   const replica = { ...createOriginal({ vmid: 9100 }), isReplica: true };

@@ -49,16 +49,21 @@ async function addStep(more: Partial<StepRow>): Promise<StepRow> {
 
 const machines = () => store.prisma.classMachine.findMany({ orderBy: { id: 'asc' } });
 
-describe('tracking class VMs in the database', () => {
+describe('class VM tracking', () => {
   it.each([
     ['CLASS_STUDENT', 'STUDENT', 200],
     ['CLASS_TEACHER', 'TEACHER', null],
-  ] as const)('records the guest of a %s step with role %s and base %s', async (kind, role, baseVmid) => {
-    await recordClassMachine(store.prisma, await addStep({ kind }), now);
-    expect(await machines()).toMatchObject([{ role, baseVmid, vmid: 300, state: 'PRESENT', managed: true }]);
-  });
+  ] as const)(
+    'records the VM created by a %s step with role %s and base VMID %s',
+    async (kind, role, baseVmid) => {
+      await recordClassMachine(store.prisma, await addStep({ kind }), now);
+      expect(await machines()).toMatchObject([
+        { role, baseVmid, vmid: 300, state: 'PRESENT', managed: true },
+      ]);
+    },
+  );
 
-  it('deletes the record after a class removal step, but not after a replica removal', async () => {
+  it('deletes the record of a VM only if the removal step specifies both a class and a VMID', async () => {
     await recordClassMachine(store.prisma, await addStep({}), now);
     const removal = await addStep({ kind: 'REMOVE' });
     await deleteGuestRecords(store.prisma, { ...removal, classId: null });

@@ -112,7 +112,7 @@ describe('toClassStepSpecs', () => {
     }
   });
 
-  it('removes the old VM only after creating the new one, and requires the class marker', () => {
+  it('removes the old VM during a reset only if the new VM exists and the old VM has the class marker', () => {
     const reset = toSpecs(planReset(applyPlan(facts, plan), { numbers: [1], refreshBase: false }));
     const [student] = findCreateSpec(reset, 'CLASS_STUDENT');
     const removal = reset.find(({ kind }) => kind === 'REMOVE');

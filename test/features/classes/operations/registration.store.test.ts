@@ -137,7 +137,7 @@ describe('registerClassTemplate', () => {
     await expect(register(other.id)).rejects.toMatchObject({ code: 'BELONGS_TO_ANOTHER_CLASS' });
   });
 
-  it('registers a template without verifying it in offline mode, which rejects other operations', async () => {
+  it('skips verification in offline mode, whereas deleteClass fails with OFFLINE', async () => {
     const { id } = await open();
     const { store, clock } = classroom;
     const offline = createClassService({
@@ -169,7 +169,7 @@ describe('registerClassTemplate', () => {
 it.each([
   ['an original', {}],
   ['a replica', { isReplica: true, sourceVmid: original }],
-])('rejects %s of a family as a class base', async (_title, lineage) => {
+])('registerClassTemplate rejects %s that belongs to a template family', async (_title, lineage) => {
   const { id } = await open();
   const { template } = classroom.store.prisma;
   await template.deleteMany({ where: { vmid: base } });

@@ -56,7 +56,7 @@ async function overtake(
 const reset = () =>
   classroom.finish(classroom.classes.resetStudent({ classId, numbers: [2], trigger: 'MUTATION' }));
 
-it('sets the class state on submission and returns the same run for a repeated request', async () => {
+it('submitting a request updates the class state, and repeating the request returns the same run', async () => {
   const params = { classId, trigger: 'MUTATION', idempotencyKey: 'one' } as const;
   const request = await classroom.drive(classroom.classes.addStudents({ ...params, count: 1 }));
   expect((await readClass()).state).toBe('DEPLOYING');
@@ -67,7 +67,7 @@ it('sets the class state on submission and returns the same run for a repeated r
   expect((await readClass()).state).toBe('DELETING');
 });
 
-it('adds students to an empty class and reports failed steps as incomplete guests', async () => {
+it('students can be added to an empty class, and VMs whose creation failed are reported as incomplete', async () => {
   const input = { name: 'Unix', clusterId, sourceVmid: original, students: 0, teacherMachine: false };
   const empty = await classroom.drive(classroom.classes.createClass(input));
   await classroom.finish(classroom.classes.addStudents({ classId: empty.id, count: 2, trigger: 'MUTATION' }));
@@ -97,7 +97,7 @@ it('a rejected addStudents request writes nothing and can be repeated', async ()
   expect(JSON.parse(after.settings)).toMatchObject({ students: 5 });
 });
 
-it('starts no run to delete a class that has no cluster', async () => {
+it('a class that has no cluster is deleted without starting a run', async () => {
   const { id } = await classroom.store.prisma.class.create({ data: { name: 'Paper', state: 'DRAFT' } });
   const { run, plan } = await classroom.drive(
     classroom.classes.deleteClass({ classId: id, trigger: 'MUTATION' }),

@@ -20,7 +20,7 @@ function plan(facts: ClassFacts, nodes: string[], refresh = false) {
   return { chosen: Object.fromEntries(chosen), create: create.map(({ key, transfer }) => [key, transfer]) };
 }
 
-describe('planning class bases on local storage', () => {
+describe('planBases on local storage', () => {
   it('creates one base per node', () => {
     expect(plan(createClassFacts(), ['pve1', 'pve2'])).toEqual({
       chosen: { pve1: 'base-pve1', pve2: 'base-pve2' },
@@ -57,7 +57,7 @@ describe('planning class bases on local storage', () => {
   });
 });
 
-describe('planning class bases on shared storage', () => {
+describe('planBases on shared storage', () => {
   it.each([
     [['pve1', 'pve2'], 'base-pve1', 'SAME_NODE'],
     [['pve3', 'pve2'], 'base-pve2', 'TARGET'],

@@ -35,11 +35,11 @@ it('warns if the template has no disk', () => {
   ]);
 });
 
-it('warns about insufficient memory', () => {
+it('warns if the nodes have too little memory for the class VMs', () => {
   expect(warn(createClassFacts(), [], 1)).toEqual([expect.stringContaining('for 1 of the VMs')]);
 });
 
-describe('a node that cannot start VMs', () => {
+describe('listWarnings for a node that cannot start VMs', () => {
   const nodes = [createNodeFacts('pve1', { startBlockers: ['no vmbr1 on pve1'] }), createNodeFacts('pve2')];
   const { spec } = createClassFacts();
   const used = ['no vmbr1 on pve1: VMs on this node cannot start until this is fixed.'];
@@ -68,7 +68,7 @@ describe('a node that cannot start VMs', () => {
   });
 });
 
-describe('free space for full clones', () => {
+describe('the free space check for full clones', () => {
   const nodes = ['pve1', 'pve2'].map((name) =>
     createNodeFacts(name, { storages: [createStorageFacts({ available: 2 * gib })] }),
   );
@@ -98,12 +98,15 @@ it.each([
   ['lvm', 'first', 1],
   ['lvm', undefined, 0],
   ['lvmthin', 'first', 0],
-])('checks snapshot support on %s (snapshot: %s)', (type, snapshot, count) => {
-  const { spec, source } = createClassFacts();
-  const nodes = [createNodeFacts('pve1', { storages: [createStorageFacts({ type })] })];
-  const facts = { spec: { ...spec, snapshot }, source: { ...source, baseVolumes: false }, nodes };
-  expect(warn(createClassFacts(facts))).toHaveLength(count);
-});
+])(
+  'warns only if a snapshot is requested on storage without snapshot support (storage: %s, snapshot: %s)',
+  (type, snapshot, count) => {
+    const { spec, source } = createClassFacts();
+    const nodes = [createNodeFacts('pve1', { storages: [createStorageFacts({ type })] })];
+    const facts = { spec: { ...spec, snapshot }, source: { ...source, baseVolumes: false }, nodes };
+    expect(warn(createClassFacts(facts))).toHaveLength(count);
+  },
+);
 
 it.each([
   ['old', 'BASE', 1],
@@ -111,7 +114,7 @@ it.each([
   [generation, 'BASE', 0],
   [undefined, 'BASE', 0],
 ] as const)(
-  'checks for mixed generations if a base has generation %s and a new %s guest is planned',
+  'warns only if a new base would differ from an existing base (existing generation: %s, new guest: %s)',
   (sourceGeneration, role, count) => {
     const bases = [{ vmid: 10_001, node: 'pve1', name: 'base', sourceGeneration, removable: true }];
     const warnings = warn(createClassFacts({ bases }), [guest(role, 'pve1')]);

@@ -95,7 +95,7 @@ describe('formatTeacherName and formatBaseName', () => {
 });
 
 describe('validateNamePattern', () => {
-  it.each(['<class>-<n>', '<nn>', 'Room 3 <nnn>.<class>'])('accepts %s', (pattern) => {
+  it.each(['<class>-<n>', '<nn>', 'Room 3 <nnn>.<class>'])('accepts the pattern %s', (pattern) => {
     expect(validateNamePattern(pattern)).toBeUndefined();
   });
 
@@ -104,7 +104,7 @@ describe('validateNamePattern', () => {
     ['<klass>-<n>', '<klass> is not a valid placeholder'],
     ['<n>/<class>', 'letters, digits'],
     [`${'x'.repeat(60)}<n>`, 'must be at most'],
-  ])('rejects %s', (pattern, reason) => {
+  ])('rejects the pattern %s', (pattern, reason) => {
     expect(validateNamePattern(pattern)).toContain(reason);
   });
 });

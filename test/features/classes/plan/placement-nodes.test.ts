@@ -72,7 +72,7 @@ describe('findUsableNodes', () => {
   });
 });
 
-it('names an unknown node in the error, and lists every reason if no node is usable', () => {
+it('findUsableNodes explains its failure if a requested node is unknown or no node is usable', () => {
   expect(() => find(createClassFacts({ spec: { ...spec, nodes: ['pve9'] } }))).toThrow(
     'node pve9 does not exist',
   );

@@ -72,7 +72,7 @@ describe('computeStorageCapabilities', () => {
     expect(found).toMatchObject({ copyToTarget: false, linkToTarget: false });
   });
 
-  it('ejects a local ISO image, which allows linked but not full clones across nodes', () => {
+  it('ejects a local ISO image and then allows only linked clones across nodes', () => {
     const found = compute(
       createCase([
         ['DISK', 'nas'],
@@ -118,7 +118,7 @@ describe('computeStorageCapabilities', () => {
       { kind: 'lxc' as const, baseVolumes: false },
       'dir',
     ],
-  ])('determines linked clone support by %s', (_title, storage, change, unlinkable) => {
+  ])('determines whether linked clones are supported based on %s', (_title, storage, change, unlinkable) => {
     expect(compute(createCase([['DISK', storage]], change)).unlinkable?.storage).toBe(unlinkable);
   });
 

@@ -55,7 +55,7 @@ describe('overlaps', () => {
     [{ first: 109, last: 120 }, true],
     [{ first: 90, last: 99 }, false],
     [{ first: 110, last: 120 }, false],
-  ])('checks range 100–109 against %j (overlap: %s)', (other, expected) => {
+  ])('detects whether the range 100–109 overlaps the range %j (expected: %s)', (other, expected) => {
     expect(overlaps({ first: 100, last: 109 }, other)).toBe(expected);
     expect(overlaps(other, { first: 100, last: 109 })).toBe(expected);
   });

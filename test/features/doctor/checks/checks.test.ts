@@ -19,7 +19,7 @@ describe('checkClocks', () => {
     [-5, 'ok'],
     [6, 'warn'],
     [-61, 'fail'],
-  ])('rates a skew of %d s as %s', (ahead, level) => {
+  ])('gives a clock skew of %d seconds the status "%s"', (ahead, level) => {
     expect(checkClocks(new Map([['pve1', { ahead }]]))[0]?.level).toBe(level);
   });
 
@@ -53,7 +53,7 @@ describe('checkCertificate', () => {
     ['2028-12-20', 'ok', /^valid until 2028-12-20$/],
     ['2027-01-03', 'warn', /^expires on 2027-01-03: /],
     ['2026-12-20', 'warn', /^expired on 2026-12-20: /],
-  ])('rates an expiry date of %s as %s', (day, level, message) => {
+  ])('gives a certificate that expires on %s the status "%s"', (day, level, message) => {
     const [check] = checkCertificate(pinned, { end: Date.parse(day), now });
     expect(check).toMatchObject({ level, message: expect.stringMatching(message) });
     expect(check?.commands?.length ?? 0).toBe(level === 'ok' ? 0 : 1);
@@ -117,9 +117,12 @@ describe('checkVmids', () => {
     [{ first: 100, last: 199 }, [100, 101, 500], 'ok', '98 of VMIDs 100 to 199 are free'],
     [{ first: 100, last: 149 }, [100], 'warn', 'only 49 of VMIDs 100 to 149 are free'],
     [{ first: 100, last: 101 }, [100, 101], 'fail', /^VMIDs 100 to 101 are all in use/],
-  ])('rates the VMID range %j, with VMIDs %j in use, as %s', (range, taken, level, message) => {
-    expect(checkVmids(range, taken)).toMatchObject({ level, message: expect.stringMatching(message) });
-  });
+  ])(
+    'gives the VMID range %j the expected status when VMIDs %j are in use (status: %s)',
+    (range, taken, level, message) => {
+      expect(checkVmids(range, taken)).toMatchObject({ level, message: expect.stringMatching(message) });
+    },
+  );
 });
 
 describe('checkReplicaNames', () => {

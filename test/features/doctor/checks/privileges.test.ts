@@ -136,7 +136,7 @@ describe('checkPrivileges', () => {
     );
   });
 
-  it("warns if the user's privileges cannot be read, and suggests commands that preserve them", () => {
+  it("warns if the user's privileges cannot be read, and suggests commands that revoke nothing", () => {
     const checks = runCheck(hold([]));
     expect(checks.at(-1)).toMatchObject({
       level: 'warn',

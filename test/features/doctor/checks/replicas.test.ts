@@ -17,7 +17,7 @@ function impossible(
   return { ...place, status: 'BLOCKED', reason: { code, message } };
 }
 
-it('reports each blocker and warning once, except those covered by other checks', () => {
+it('checkPlacements reports each blocker and warning once, unless another check covers the problem', () => {
   const warning = { code: 'BRIDGE_MISSING', message: 'no bridge' } as const;
   const checks = checkPlacements([
     place,

@@ -59,7 +59,7 @@ describe('isSameTags', () => {
     [['a'], [], false],
     [[], ['a'], false],
     [['a', 'b'], ['a', 'c'], false],
-  ])('compares %o with %o and returns %o', (first, other, expected) => {
+  ])('compares the tag lists %o and %o, ignoring case and order (equal: %o)', (first, other, expected) => {
     expect(isSameTags(first, other)).toBe(expected);
   });
 });

@@ -116,12 +116,12 @@ const readTagErrors = () =>
     orderBy: { vmid: 'asc' },
   });
 
-describe('channel tags', { timeout: 90_000 }, () => {
+describe('the channel tag reconciler', { timeout: 90_000 }, () => {
   beforeEach(async () => {
     await service.save({ family });
   });
 
-  it('follow promotions, revocations and rollbacks without redundant writes', async () => {
+  it('moves tags after promotions, revocations and rollbacks without redundant writes', async () => {
     await promote('9000');
     await reconcile();
     expect(await readTags()).toEqual(everywhere('channel-stable;linux;old', 'channel-latest'));
@@ -147,7 +147,7 @@ describe('channel tags', { timeout: 90_000 }, () => {
     expect(await readTags()).toEqual(everywhere('channel-latest;channel-stable;linux;old', ''));
   });
 
-  it('are restored after manual edits without changing other tags or marking replicas as outdated', async () => {
+  it('restores manually edited channel tags without changing other tags or marking replicas as outdated', async () => {
     await promote('9000');
     await reconcile();
     await configure(9000, { tags: 'channel-other;mine' });
@@ -166,7 +166,7 @@ describe('channel tags', { timeout: 90_000 }, () => {
     expect(changes).toHaveLength(done);
   });
 
-  it('are removed when tagging is disabled or the family is deleted', async () => {
+  it('removes the tags when tagging is disabled or the family is deleted', async () => {
     await promote('9000');
     await reconcile();
     await service.save({ family: { ...family, channels: 'none' } });
@@ -181,7 +181,7 @@ describe('channel tags', { timeout: 90_000 }, () => {
     expect(await readTags()).toEqual(everywhere('linux;old', ''));
   });
 
-  it('are retried with backoff on a locked template without delaying other templates', async () => {
+  it('retries a locked template with backoff and does not delay other templates', async () => {
     await configure(9000, { lock: 'backup' });
     await promote('9000');
     await reconcile();
@@ -209,7 +209,7 @@ describe('channel tags', { timeout: 90_000 }, () => {
     expect(await readTagErrors()).toEqual([]);
   });
 
-  it('are not written to the templates of an offline node until the node is back online', async () => {
+  it('skips the templates on an offline node until the node is back online', async () => {
     await laboratory.simulator.control({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve3' } });
     await sleep(60_000);
     await promote('9000');
@@ -228,7 +228,7 @@ describe('channel tags', { timeout: 90_000 }, () => {
     expect(await readTagErrors()).toEqual([]);
   });
 
-  it('are reported with the name of the missing privilege if Proxmox denies the update', async () => {
+  it('reports the missing privilege if Proxmox denies the update', async () => {
     const role = { id: 'Reader', privileges: ['VM.Audit', 'Sys.Audit', 'Datastore.Audit'] };
     await laboratory.simulator.control({ do: 'set-role', role });
     const acl = { path: '/vms/9000', type: 'user', id: user, role: 'Reader' } as const;
@@ -244,7 +244,7 @@ describe('channel tags', { timeout: 90_000 }, () => {
     });
   });
 
-  it('are repaired by the next reconciliation after a crash', async () => {
+  it('repairs the tags on its next pass after a crash', async () => {
     await promote('9000');
     await reconcile();
     let isKilled = true;
@@ -262,7 +262,7 @@ describe('channel tags', { timeout: 90_000 }, () => {
     }
   });
 
-  it('are not written by a suspended server after another server takes over', async () => {
+  it('writes no tags after resuming from a suspension if another server has taken over', async () => {
     await promote('9000');
     const late = await suspendReconcile(40_000);
     const other = laboratory.boot();
@@ -274,7 +274,7 @@ describe('channel tags', { timeout: 90_000 }, () => {
     expect(changes).toHaveLength(done);
   });
 
-  it('are recomputed after a concurrent configuration change', async () => {
+  it('recomputes the tags if the configuration of a template changes concurrently', async () => {
     await promote('9000');
     const late = await suspendReconcile(10_000);
     await promote('9001', createFamilyService(laboratory.boot()));
@@ -284,7 +284,7 @@ describe('channel tags', { timeout: 90_000 }, () => {
     expect([first, second]).not.toContain('channel-stable;linux;old');
   });
 
-  it('are not changed on a cluster that is paused', async () => {
+  it('changes no tags on a paused cluster', async () => {
     await promote('9000');
     await laboratory.store.prisma.cluster.update({ where: { id: clusterId }, data: { paused: true } });
     await reconcile();
@@ -293,7 +293,7 @@ describe('channel tags', { timeout: 90_000 }, () => {
   });
 });
 
-describe('replica tag policy', { timeout: 90_000 }, () => {
+describe('the replica tag reconciler', { timeout: 90_000 }, () => {
   it('leaves replica tags unchanged if no policy is set', async () => {
     await configure(9000, { tags: 'linux;new' });
     await reconcile();

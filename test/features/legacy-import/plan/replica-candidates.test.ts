@@ -16,7 +16,7 @@ describe('formatLegacyReplicaName', () => {
     ['Windows 11 Pro', 'pve1', 'windows-11-pro-replica-pve1'],
     ['Ünïcöde ✓', 'node-b', 'n-c-de-replica-node-b'],
     ['x'.repeat(70), 'pve1', 'x'.repeat(63)],
-  ])('formats %s on %s as %s', (name, node, copy) => {
+  ])('converts the template name %s and node %s to the replica name %s', (name, node, copy) => {
     expect(formatLegacyReplicaName(name, node)).toBe(copy);
   });
 

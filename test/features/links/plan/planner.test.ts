@@ -122,7 +122,7 @@ describe('the transfer planner', () => {
   });
 });
 
-describe('no transfer is planned if', () => {
+describe('planLink', () => {
   const unread = template({ vmid: 500, node: 'pve3', more: { seen: false, details: undefined } });
   const unprivileged = {
     ...endpoints[0],
@@ -143,7 +143,7 @@ describe('no transfer is planned if', () => {
       'STORAGE_UNAVAILABLE',
     ],
     [
-      'failed transfers left too many guests',
+      'failed transfers have left too many guests behind',
       plan([original], [], { leftovers: ['one', 'two'] }),
       'LEFTOVERS',
     ],
@@ -153,12 +153,12 @@ describe('no transfer is planned if', () => {
       plan([original], [], { request: { nodes: ['pve2'] } }),
       'NOT_REQUESTED',
     ],
-  ])('%s', (_title, result, code) => {
+  ])('plans no transfer if %s', (_title, result, code) => {
     expect(findReason(result)).toBe(code);
     expect(result.steps).toEqual([]);
   });
 
-  it('the target lacks a bridge or free space', () => {
+  it('plans no transfer if the target lacks a bridge or free space', () => {
     const config = { scsi0: 'local:9000/a.raw,size=10G', net0: 'virtio=AA,bridge=vmbr0' };
     const bridges = new Map(['pve1', 'pve2'].map((name) => [name, new Set(['lan'])]));
     const plugged = template({ vmid: 9000, node: 'pve1', config });
@@ -167,7 +167,7 @@ describe('no transfer is planned if', () => {
     expect(findReason(plan([huge]))).toMatch(/^NO_SPACE/);
   });
 
-  it('Proxmox has already rejected the transfer, nothing has changed and no retry was requested', () => {
+  it('repeats a rejected transfer only if conditions have changed or a retry was requested', () => {
     const basis = plan([original]).steps[0]?.basis ?? '';
     const rejections = [{ sourceVmid: 9000, runId: 7, message: 'No.', basis }];
     expect(plan([original], [], { rejections }).lines[0]).toMatchObject({
@@ -182,7 +182,7 @@ describe('no transfer is planned if', () => {
     ).toHaveLength(1);
   });
 
-  it('the link is configured to keep outdated copies', () => {
+  it('does not replace an outdated copy if the link is configured to keep outdated copies', () => {
     const old = arrival(200, original, { generation: 'f'.repeat(16) });
     expect(plan([original], [old]).steps).toHaveLength(1);
     const kept = plan([original], [old], { link: { ...plain, outdated: 'keep' } });

@@ -47,7 +47,7 @@ const contentOff: (typeof changes)[number] = [
 ];
 
 test.each([...changes, contentOff])(
-  'retries a copy that was rejected after %s, once the change is reverted',
+  'if %s causes a copy to fail, the copy is retried once that change is reverted',
   async (_title, action, begin, end) => {
     let isDue = true;
     let silence = 0;

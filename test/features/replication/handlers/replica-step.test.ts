@@ -41,7 +41,7 @@ function check(test: (planned: PlannedStep, row: StepRow) => void): void {
 }
 
 describe('a replica step', () => {
-  it('requests the planned clone', () => {
+  it('sends the planned parameters in its clone request', () => {
     check((planned, row) => {
       const { cloneSourceNode, cloneSourceVmid, guestKind, clone, name, bandwidthLimit, sourceGeneration } =
         planned;
@@ -59,7 +59,7 @@ describe('a replica step', () => {
     });
   });
 
-  it('requests the planned migration', () => {
+  it('sends the planned parameters in its migration request', () => {
     check((planned, row) => {
       const { migrate, bandwidthLimit, targetNode } = planned;
       const { target = targetNode, targetStorage } = migrate ?? {};
@@ -68,7 +68,7 @@ describe('a replica step', () => {
     });
   });
 
-  it('prepares the copy as planned', () => {
+  it('ejects the CD drives and removes the options that the plan lists', () => {
     check(({ prepare }, row) => {
       const drives = Object.fromEntries(
         prepare.detach.map((drive) => [drive, 'local:iso/x.iso,media=cdrom']),

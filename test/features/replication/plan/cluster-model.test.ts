@@ -29,14 +29,17 @@ it.each([
   [null, 100, 'second'],
   [100, null, 'first'],
   [100, 102, 'first'],
-])('given rows with sources %s and %s, uses the %s row', (first, second, name) => {
-  const rows = [
-    row(201, { name: 'first', sourceVmid: first }),
-    row(201, { name: 'second', sourceVmid: second }),
-  ];
-  const { sources } = buildClusterModel(input(cluster(), { rows }));
-  expect(sources.map((source) => source.name)).toEqual([name]);
-});
+])(
+  'if two rows for one template have the source VMIDs %s and %s, the cluster model uses the %s row',
+  (first, second, name) => {
+    const rows = [
+      row(201, { name: 'first', sourceVmid: first }),
+      row(201, { name: 'second', sourceVmid: second }),
+    ];
+    const { sources } = buildClusterModel(input(cluster(), { rows }));
+    expect(sources.map((source) => source.name)).toEqual([name]);
+  },
+);
 
 it('includes templates that the scan did not see, unless they are marked missing or confirmed deleted', () => {
   const rows = [row(201), row(202, { state: 'MISSING' }), row(203), row(204, { state: 'ORPHANED' })];

@@ -65,8 +65,13 @@ test.each<[string, PlacementDecision | undefined, Plan, PlacementDecision | unde
     planWith({ status: 'OUTDATED', ...withReason('OUTDATED_KEPT') }),
     outdated,
   ],
-  ['clears the decision once synced', noSpace, planWith({ status: 'PRESENT' }), undefined],
-  ['clears the decision while copying', noSpace, planWith({ status: 'IN_PROGRESS' }), undefined],
+  ['clears the decision once the placement is Synced', noSpace, planWith({ status: 'PRESENT' }), undefined],
+  [
+    'clears the decision while a copy is in progress',
+    noSpace,
+    planWith({ status: 'IN_PROGRESS' }),
+    undefined,
+  ],
   ['clears the decision if a copy is planned', noSpace, planWith({}, { step: true }), undefined],
   [
     'clears the decision if a replacement is planned',
@@ -113,12 +118,12 @@ test.each<[string, PlacementDecision | undefined, Plan, PlacementDecision | unde
     noSpace,
   ],
   [
-    'keeps the decision without quorum',
+    'keeps the decision if the cluster has no quorum',
     noSpace,
     planWith({ status: 'PRESENT' }, { blocker: withReason('NO_QUORUM').reason }),
     noSpace,
   ],
-])('%s', (_name, before, plan, expected) => {
+])('diffPlacementDecisions %s', (_name, before, plan, expected) => {
   const { toInsert, toDelete } = diffPlacementDecisions(before ? [before] : [], plan);
   // Unchanged decisions are not rewritten.
   const isSame = JSON.stringify(before) === JSON.stringify(expected);

@@ -16,7 +16,7 @@ it.each<[string | undefined, string, Partial<ObservedNode>]>([
   ['NODE_UNKNOWN', 'no response', { state: 'UNKNOWN', failure }],
   ['NODE_NOT_LISTED', 'Some templates on node pve1 could not be read', { listed: false }],
   ['NODE_NOT_LISTED', 'could not be read: no response', { listed: false, failure }],
-])('reports node blocker %s: %s', (code, message, state) => {
+])('findNodeBlocker maps the state of a node to the code %s and the message "%s"', (code, message, state) => {
   const reason = findNodeBlocker(node('pve1', state), { facts: unknownFacts });
   expect(reason?.code).toBe(code);
   expect(reason?.message ?? '').toContain(message);
@@ -58,10 +58,13 @@ describe('a template on shared storage', () => {
     [{ ide2: 'none,media=cdrom' }, 'SHARED_STORAGE'],
     [{ unused0: 'local:100/vm-100-disk-1.raw' }, 'SHARED_STORAGE'],
     [{ scsi1: 'local:100/base-100-disk-1.raw,size=1G' }, undefined],
-  ])('with the additional drives %j gets the placement reason %s', (overrides, code) => {
-    expect(place({ config: { ...onSan, ...overrides } }, policy)).toBe(code);
-    expect(place({ config: { ...onSan, ...overrides } })).toBeUndefined();
-  });
+  ])(
+    'is skipped only if all disks in use are shared (extra drives: %j, expected reason: %s)',
+    (overrides, code) => {
+      expect(place({ config: { ...onSan, ...overrides } }, policy)).toBe(code);
+      expect(place({ config: { ...onSan, ...overrides } })).toBeUndefined();
+    },
+  );
 
   it('is blocked while one of its storages is unavailable', () => {
     const config = { ...onSan, scsi1: 'nas:100/base-100-disk-1.qcow2,size=1G' };
@@ -73,7 +76,7 @@ describe('a template on shared storage', () => {
   });
 });
 
-it('blocks a template that the scan did not see, and names its node if the node is known', () => {
+it('a template that the scan could not read is blocked, and the reason includes its node if known', () => {
   const rows = [row(100, { node: null }), row(101, { node: 'pve1' })];
   const observation = observe({ nodes: [node('pve1'), node('pve2')] });
   const { placements } = planReplication(input(observation, { rows, policy: { sharedStorage: 'skip' } }));

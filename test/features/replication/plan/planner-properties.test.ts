@@ -21,7 +21,7 @@ const pairOf = ({ sourceVmid, targetNode }: PlannedStep) => `${sourceVmid}/${tar
 
 const toPair = ({ sourceVmid, targetNode }: PlannedStep) => `${sourceVmid} ${targetNode}`;
 
-describe('every plan', () => {
+describe('planReplication', () => {
   it('replicates only originals and class bases', () => {
     check((planned) => {
       const replicas = new Set([
@@ -34,7 +34,7 @@ describe('every plan', () => {
     });
   });
 
-  it('has at most one step per placement, and no step for placements that are Copying or Synced', () => {
+  it('plans at most one step per placement, and none for placements that are Copying or Synced', () => {
     check((planned) => {
       const plan = planReplication(planned);
       const pairs = plan.steps.map(pairOf);
@@ -46,7 +46,7 @@ describe('every plan', () => {
     });
   });
 
-  it('has one placement per source and node, and sets a copy method only on placements that have a step', () => {
+  it('returns one placement per source and node, and sets a copy method only on placements that have a step', () => {
     check((planned) => {
       const plan = planReplication(planned);
       const pairs = plan.placements.map(({ sourceVmid, node }) => `${sourceVmid}/${node}`);
@@ -135,7 +135,7 @@ describe('every plan', () => {
     );
   });
 
-  it('fits into the free space of the storages', () => {
+  it('plans only copies that fit on the target storage', () => {
     check((planned) => {
       const { storages } = planned.observation;
       const { overcommit = Number.POSITIVE_INFINITY } = planned.policy;
@@ -245,7 +245,7 @@ describe('every plan', () => {
     );
   });
 
-  it('leads to an empty plan after repeated runs, without creating duplicate replicas', () => {
+  it('converges to an empty plan over repeated runs without creating duplicate replicas', () => {
     check((planned) => {
       const created: string[] = [];
       let observation = planned.observation;

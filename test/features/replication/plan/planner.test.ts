@@ -177,41 +177,69 @@ describe('planReplication', () => {
   });
 });
 
-describe('policies', () => {
+describe('the replication policy', () => {
   const observation = cluster(
     template({ vmid: 100, node: 'pve1', name: 'debian-12', more: { tags: ['gold'], pool: 'base' } }),
     template({ vmid: 101, node: 'pve1', name: 'windows', more: { tags: ['test'] } }),
   );
 
   it.each<[string, PlanInput, string[]]>([
-    ['by name', input(observation, { policy: { templates: { include: { names: ['debian-*'] } } } }), ['100']],
-    ['by tag', input(observation, { policy: { templates: { exclude: { tags: ['gold'] } } } }), ['101']],
-    ['by pool', input(observation, { policy: { templates: { include: { pools: ['base'] } } } }), ['100']],
-    ['by VMID', input(observation, { policy: { templates: { include: { vmids: [101] } } } }), ['101']],
     [
-      'exclusion over inclusion',
+      'selects templates by name',
+      input(observation, { policy: { templates: { include: { names: ['debian-*'] } } } }),
+      ['100'],
+    ],
+    [
+      'excludes templates by tag',
+      input(observation, { policy: { templates: { exclude: { tags: ['gold'] } } } }),
+      ['101'],
+    ],
+    [
+      'selects templates by pool',
+      input(observation, { policy: { templates: { include: { pools: ['base'] } } } }),
+      ['100'],
+    ],
+    [
+      'selects templates by VMID',
+      input(observation, { policy: { templates: { include: { vmids: [101] } } } }),
+      ['101'],
+    ],
+    [
+      'excludes a template that matches both the include and the exclude selector',
       input(observation, { policy: { templates: { include: { names: ['*'] }, exclude: { vmids: [100] } } } }),
       ['101'],
     ],
-    ['none in SELECTED mode without a selector', input(observation, { policy: { mode: 'SELECTED' } }), []],
     [
-      'matching templates in SELECTED mode',
+      'selects no templates in SELECTED mode without a selector',
+      input(observation, { policy: { mode: 'SELECTED' } }),
+      [],
+    ],
+    [
+      'selects only matching templates in SELECTED mode',
       input(observation, { policy: { mode: 'SELECTED', templates: { include: { vmids: [100] } } } }),
       ['100'],
     ],
-    ['none in ON_DEMAND mode without a request', input(observation, { policy: { mode: 'ON_DEMAND' } }), []],
     [
-      'requested templates in ON_DEMAND mode',
+      'selects no templates in ON_DEMAND mode without a request',
+      input(observation, { policy: { mode: 'ON_DEMAND' } }),
+      [],
+    ],
+    [
+      'selects only the requested templates in ON_DEMAND mode',
       input(observation, { policy: { mode: 'ON_DEMAND' }, request: { vmids: [101] } }),
       ['101'],
     ],
-    ['requested templates in the default mode', input(observation, { request: { vmids: [101] } }), ['101']],
-  ])('select templates: %s', (_, planned, vmids) => {
+    [
+      'allows a request to select a subset of the templates in the default mode',
+      input(observation, { request: { vmids: [101] } }),
+      ['101'],
+    ],
+  ])('%s', (_, planned, vmids) => {
     const chosen = new Set(planReplication(planned).steps.map(({ sourceVmid }) => String(sourceVmid)));
     expect([...chosen].sort()).toEqual(vmids);
   });
 
-  it('exclude nodes and templates and report the reason', () => {
+  it('excludes nodes and templates, and the plan gives the reason for each exclusion', () => {
     const policy = { nodes: { exclude: ['*3'] }, templates: { exclude: { vmids: [101] } } };
     expect(placements(input(observation, { policy }))).toEqual([
       '100@pve1 PRESENT',
@@ -228,7 +256,7 @@ describe('policies', () => {
     expect(steps(input(observation, { policy, request: { vmids: [101] } }))).toEqual([]);
   });
 
-  it('allow a request to select a subset of the nodes', () => {
+  it('allows a request to select a subset of the nodes', () => {
     const planned = input(observation, { request: { vmids: [100], nodes: ['pve3'] } });
     expect(steps(planned)).toEqual(['100→pve3']);
     expect(placements(planned)).toContain('100@pve2 PLANNED NOT_REQUESTED');
@@ -276,12 +304,12 @@ describe('class bases', () => {
   });
 });
 
-describe('a source that was rebuilt', () => {
+describe('planReplication for a rebuilt original', () => {
   const source = template({ vmid: 100, node: 'pve1' });
   const old = template({ vmid: 201, node: 'pve2', marker: { generation: 'a'.repeat(16) } });
   const current = template({ vmid: 202, node: 'pve3', marker: { generation: generationOf(source) } });
 
-  it('has its outdated replica replaced', () => {
+  it('replaces the outdated replica', () => {
     const plan = planReplication(input(cluster(source, old, current)));
     expect(plan.steps).toMatchObject([{ targetNode: 'pve2', replacesVmid: 201 }]);
     expect(plan.placements.map(describePlacement)).toContain('100@pve2 OUTDATED LOCAL_MIGRATE');
@@ -294,7 +322,7 @@ describe('a source that was rebuilt', () => {
     expect([plan.steps, plan.removals, plan.laterRemovals]).toEqual([[], [], []]);
   });
 
-  it('has its outdated replica removed only after the replacement is complete', () => {
+  it('removes the outdated replica only after the replacement is complete', () => {
     const created = template({ vmid: 203, node: 'pve2', marker: { generation: generationOf(source) } });
     const plan = planReplication(input(cluster(source, old, current, created)));
     expect(plan.steps).toEqual([]);
@@ -303,13 +331,13 @@ describe('a source that was rebuilt', () => {
     expect(planReplication(input(cluster(source, old, current, created), { running })).removals).toEqual([]);
   });
 
-  it('keeps its outdated replica if the policy is "keep"', () => {
+  it('keeps the outdated replica if the policy sets "outdated" to "keep"', () => {
     const planned = input(cluster(source, old, current), { policy: { outdated: 'keep' } });
     expect(steps(planned)).toEqual([]);
     expect(placements(planned)).toContain('100@pve2 OUTDATED OUTDATED_KEPT');
   });
 
-  it('never causes the removal of an unmanaged guest', () => {
+  it('does not remove an outdated replica that has no lineage marker', () => {
     const foreign = template({ vmid: 201, node: 'pve2' });
     const rows = [
       row(201, { isReplica: true, sourceVmid: 100, sourceGeneration: 'a'.repeat(16), node: 'pve2' }),
@@ -335,7 +363,7 @@ describe('a superseded copy from another cluster', () => {
       ({ vmid }) => vmid,
     );
 
-  it('is removed after its replicas, whose lineage depends on it', () => {
+  it('is removed only after its replicas have been removed', () => {
     expect(removals(template({ vmid: 702, node: 'pve2', marker: { source: 700 } }))).toEqual([702]);
     expect(removals()).toEqual([700]);
   });
@@ -356,18 +384,18 @@ describe('a source that was temporarily converted to a VM', () => {
   });
 });
 
-describe('a deleted source', () => {
+describe('planReplication for a missing original', () => {
   const observation = {
     ...cluster(template({ vmid: 201, node: 'pve2', marker: { source: 100 } })),
     gone: [100],
   };
 
-  it('leaves orphaned replicas that are neither removed nor replicated', () => {
+  it('neither removes nor replicates the orphaned replicas by default', () => {
     const plan = planReplication(input(observation));
     expect([plan.steps, plan.removals, plan.placements]).toEqual([[], [], []]);
   });
 
-  it('has its orphaned replicas removed if the orphan policy is "remove"', () => {
+  it('removes the orphaned replicas if the orphan policy is "remove"', () => {
     const policy = { orphans: 'remove' as const };
     expect(planReplication(input(observation, { policy })).removals).toMatchObject([
       { vmid: 201, cause: 'ORPHANED' },
@@ -377,11 +405,15 @@ describe('a deleted source', () => {
   });
 
   it.each<[string, Partial<ObservedGuest>, number]>([
-    ['are kept while it is edited as a VM', { name: 'renamed' }, 0],
-    ['are kept while it is rebuilt', { builtAt: 2000 }, 0],
-    ['are removed if another VM reuses its VMID', { builtAt: 2000, name: 'payroll' }, 1],
-    ['are removed if a container reuses its VMID', { kind: 'lxc' }, 1],
-  ])('leaves replicas that %s', (_title, overrides, count) => {
+    ['keeps the replicas while the original is being edited as a VM', { name: 'renamed' }, 0],
+    ['keeps the replicas while the original is being rebuilt', { builtAt: 2000 }, 0],
+    [
+      'removes the replicas if another VM reuses the VMID of the original',
+      { builtAt: 2000, name: 'payroll' },
+      1,
+    ],
+    ['removes the replicas if a container reuses the VMID of the original', { kind: 'lxc' }, 1],
+  ])('%s', (_title, overrides, count) => {
     const guest = { vmid: 100, kind: 'qemu', node: 'pve1', name: 't100', template: false } as const;
     const guests = [{ ...guest, running: false, tags: [], builtAt: 1000, ...overrides }];
     const rows = [row(100, { state: 'MISSING', builtAt: new Date(1000) })];

@@ -179,7 +179,7 @@ describe('disks on several storages', () => {
     expect(step?.storages.toSorted()).toEqual(['pve1/local', 'pve1/thin', 'pve2/local', 'pve2/thin']);
   });
 
-  it('are moved to a single storage, in raw format if necessary, if the target lacks one of their storages', () => {
+  it('are consolidated on one storage if the target node lacks any of the source storages', () => {
     expect(plan([...here, thin('pve2')], source(config)).step).toMatchObject({
       method: 'CONVERTING_CLONE',
       clone: { storage: 'thin', format: undefined },
@@ -206,7 +206,7 @@ describe('disks on several storages', () => {
   });
 });
 
-describe('blocked routes', () => {
+describe('the route planner', () => {
   it.each<
     [
       string,
@@ -231,7 +231,7 @@ describe('blocked routes', () => {
     ],
     [
       'STORAGE_CANNOT_HOLD_BASES',
-      'thick LVM',
+      'both nodes have only thick LVM',
       { storages: [lvm('pve1'), lvm('pve2')], config: { scsi0: 'vg:vm-100-disk-0,size=1G' } },
     ],
     [
@@ -254,7 +254,7 @@ describe('blocked routes', () => {
       'a disk is passed through from the host',
       { storages: [local('pve1'), local('pve2')], config: { scsi0: '/dev/sdb,size=1G' } },
     ],
-  ])('%s: %s', (code, _, { storages, config, policy }) => {
+  ])('blocks the copy with reason %s if %s', (code, _, { storages, config, policy }) => {
     const { step, reason } = plan(storages, source(config), policy);
     expect(step).toBeUndefined();
     expect(reason?.code).toBe(code);
@@ -314,7 +314,7 @@ describe('a planned copy', () => {
     expect(step).toMatchObject({ method: 'SHARED_TARGET', prepare: { detach: [], remove: [] } });
   });
 
-  it('is cloned from a replica if that avoids a migration, but keeps the lineage of the original', () => {
+  it('is cloned from a replica to avoid a migration but records the original as its source', () => {
     const original = template({ vmid: 100, node: 'pve1' });
     const generation = original.details?.generation ?? '';
     const replica = template({ vmid: 201, node: 'pve2', config: onSan, marker: { generation } });

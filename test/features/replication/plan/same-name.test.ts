@@ -24,7 +24,7 @@ describe('originals with the same name', () => {
     expect(warning?.message).toMatch(/100 on pve1, 101 on pve2.*sameName: merge/);
   });
 
-  it('are merged on request, so the first original is copied only to nodes that have none of them', () => {
+  it('count as one template if sameName is "merge", so only nodes without that name get a replica', () => {
     const { steps, placements } = plan({ sameName: 'merge' });
     expect(steps).toEqual(['100→pve3']);
     const unwanted = placements.filter(({ reason }) => reason?.code === 'SAME_NAME');

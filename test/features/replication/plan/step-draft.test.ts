@@ -38,7 +38,7 @@ describe('a host device', () => {
     ['serial0', '/dev/ttyS0'],
     ['parallel0', '/dev/parport0'],
     ['ivshmem', 'size=32,name=shared'],
-  ])('%s: %s blocks the copy', (key, value) => {
+  ])('blocks the copy if configured as "%s: %s"', (key, value) => {
     const { step, reason } = plan({ config: { ...onLocal, [key]: value } });
     expect(step).toBeUndefined();
     expect(reason?.code).toBe('SOURCE_USES_HOST_DEVICES');
@@ -54,7 +54,7 @@ describe('a host device', () => {
     ['serial0', 'socket'],
     ['rng0', 'source=/dev/urandom'],
     ['vga', 'serial0'],
-  ])('%s: %s is emulated and does not block the copy', (key, value) => {
+  ])('does not block the copy if the device is emulated ("%s: %s")', (key, value) => {
     expect(plan({ config: { ...onLocal, [key]: value } }).step).toBeDefined();
   });
 
@@ -82,7 +82,7 @@ describe('a mapped device', () => {
     ['usb0', 'mapping=key,usb3=1', '/mapping/usb/key'],
     ['virtiofs0', 'share,cache=auto', '/mapping/dir/share'],
     ['rng0', 'source=/dev/hwrng', '/mapping/hwrng'],
-  ])('%s: %s requires Mapping.Use on %s', (key, value, path) => {
+  ])('configured as "%s: %s" requires the Mapping.Use privilege on %s', (key, value, path) => {
     const lacking = plan({ config: { ...onLocal, [key]: value }, facts: grant(path, 'Mapping.Audit') });
     expect(lacking.reason?.code).toBe('PRIVILEGE_MISSING');
     expect(lacking.reason?.message).toContain(`Mapping.Use on ${path}`);
@@ -138,7 +138,7 @@ describe('a CD drive', () => {
   });
 });
 
-describe('checking the resources that a guest needs to start', () => {
+describe('the check for resources that a guest needs to start', () => {
   it('warns if the target lacks a bridge', () => {
     const config = { ...onLocal, net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr1', net1: 'e1000,bridge=vnet7' };
     const bridges = (...names: string[]) => ({ bridges: new Map([['pve2', new Set(names)]]) });
@@ -151,16 +151,19 @@ describe('checking the resources that a guest needs to start', () => {
     ]);
   });
 
-  it.each(['hookscript', 'cicustom'])('keeps %s and warns only if the file is known to be missing', (key) => {
-    const volume = 'local:snippets/a.yaml';
-    const config = { ...onLocal, [key]: key === 'cicustom' ? `user=${volume}` : volume };
-    const files = (...names: string[]) => ({ files: new Map([['pve2/local', new Set(names)]]) });
-    const missing = plan({ config, facts: files('local:snippets/b.yaml') });
-    expect(missing.step?.prepare.remove).toEqual([]);
-    expect(missing.warnings).toEqual(['SNIPPET_MISSING']);
-    expect(plan({ config, facts: files(volume) }).warnings).toEqual([]);
-    expect(plan({ config }).warnings).toEqual([]);
-  });
+  it.each(['hookscript', 'cicustom'])(
+    'keeps the %s option and warns only if the referenced file is known to be missing',
+    (key) => {
+      const volume = 'local:snippets/a.yaml';
+      const config = { ...onLocal, [key]: key === 'cicustom' ? `user=${volume}` : volume };
+      const files = (...names: string[]) => ({ files: new Map([['pve2/local', new Set(names)]]) });
+      const missing = plan({ config, facts: files('local:snippets/b.yaml') });
+      expect(missing.step?.prepare.remove).toEqual([]);
+      expect(missing.warnings).toEqual(['SNIPPET_MISSING']);
+      expect(plan({ config, facts: files(volume) }).warnings).toEqual([]);
+      expect(plan({ config }).warnings).toEqual([]);
+    },
+  );
 
   it('removes a hook script that the target node lacks if the account is root', () => {
     const config = { ...onLocal, hookscript: 'local:snippets/hook.pl' };

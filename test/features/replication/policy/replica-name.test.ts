@@ -22,7 +22,7 @@ describe('formatReplicaName', () => {
     ['<name>', { name: '--a--b-.-c-' }, 'a--b.c'],
     [pattern, { name: 'web--2024---old' }, 'web--2024---old-replica'],
     ['<name>', { name: 'a - b_-_c' }, 'a-b-c'],
-  ])('formats %s with %o', (namePattern, overrides, expected) => {
+  ])('expands the pattern %s to a valid name, given the values %o', (namePattern, overrides, expected) => {
     expect(formatReplicaName(namePattern, { ...parts, ...overrides })).toBe(expected);
   });
 

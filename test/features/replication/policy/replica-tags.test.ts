@@ -26,7 +26,7 @@ describe('the replica tag policy', () => {
     [{ copy: true, add: ['copy'], remove: ['LINUX'] }, ['gold', 'copy']],
     [{ copy: false, add: ['copy'], remove: [] }, ['copy']],
     [{ copy: false, add: [], remove: ['gold'] }, []],
-  ])('applies %o', (policy, expected) => {
+  ])('derives the tags of a replica from the settings %o', (policy, expected) => {
     expect(computeReplicaTags(policy, ['Linux', 'gold'])).toEqual(expected);
   });
 
@@ -36,7 +36,7 @@ describe('the replica tag policy', () => {
     [{ add: ['ok', 'Channel-stable'] }, /^tags\.add\.1: must not start with "channel-", which is reserved/],
     [{ add: ['Gold'], remove: ['gold'] }, /^tags\.add\.0: Gold cannot be in both "add" and "remove"/],
     [{ keep: ['gold'] }, /^tags: /],
-  ])('rejects %o with an explanation', (tags, pattern) => {
+  ])('rejects the invalid settings %o with an explanation', (tags, pattern) => {
     expect(findIssues(tags)).toEqual([expect.stringMatching(pattern)]);
   });
 

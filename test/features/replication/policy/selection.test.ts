@@ -15,7 +15,7 @@ const policy = (raw: ReplicationPolicyInput) => replicationPolicySchema.parse(ra
 const template: SelectableTemplate = { vmid: 100, name: 'debian-12', tags: ['gold', 'old'], pool: 'lab' };
 const nothing = { names: [], tags: [], pools: [], vmids: [] };
 
-describe('a selector', () => {
+describe('matchesSelector', () => {
   it.each([
     [{}, false],
     [{ vmids: [100] }, true],
@@ -27,11 +27,11 @@ describe('a selector', () => {
     [{ pools: ['lab'] }, true],
     [{ pools: ['gold'] }, false],
     [{ vmids: [101], pools: ['l*'] }, true],
-  ])('%j matches the template: %s', (selector, selected) => {
+  ])('checks whether the selector %j matches a template (expected: %s)', (selector, selected) => {
     expect(matchesSelector({ ...nothing, ...selector }, template)).toBe(selected);
   });
 
-  it('with a pool wildcard does not match a template without a pool', () => {
+  it('does not match a pool wildcard against a template that is in no pool', () => {
     expect(matchesSelector({ ...nothing, pools: ['*'] }, { ...template, pool: undefined })).toBe(false);
   });
 });
@@ -47,9 +47,12 @@ describe('findTemplateExclusion', () => {
     [{ mode: 'SELECTED', templates: named }, false, undefined],
     [{ mode: 'ON_DEMAND' }, false, 'ON_DEMAND'],
     [{ mode: 'ON_DEMAND' }, true, undefined],
-  ])('with policy %j and requested=%s returns %s', (raw, requested, code) => {
-    expect(findTemplateExclusion(policy(raw), template, requested)?.code).toBe(code);
-  });
+  ])(
+    'decides whether the policy %j excludes a template (explicitly requested: %s, expected reason: %s)',
+    (raw, requested, code) => {
+      expect(findTemplateExclusion(policy(raw), template, requested)?.code).toBe(code);
+    },
+  );
 });
 
 describe('findNodeExclusion', () => {
@@ -59,7 +62,7 @@ describe('findNodeExclusion', () => {
     [{ include: ['pve2'] }, 'Node pve1 does not match nodes.include in the policy'],
     [{ include: ['pve1'], exclude: ['pve*'] }, 'The policy excludes node pve1'],
     [{ exclude: ['pve2'] }, undefined],
-  ])('with nodes %j returns %s', (nodes, message) => {
+  ])('decides whether the node filter %j excludes pve1 (expected reason: %s)', (nodes, message) => {
     expect(findNodeExclusion(policy({ nodes }), 'pve1')?.message).toBe(message);
   });
 });

@@ -13,19 +13,25 @@ it.each([
   // The clock was set back.
   [now + minute + 1, true],
   [now + day, true],
-])('schedules scans correctly despite clock changes (last scan at %i)', (last, expected) => {
-  expect(findNextScanTime({ last, now, intervalMs: 5 * minute }) <= now).toBe(expected);
-});
+])(
+  'a scan is due only if the interval has elapsed or the clock was set back (last scan at %i ms)',
+  (last, expected) => {
+    expect(findNextScanTime({ last, now, intervalMs: 5 * minute }) <= now).toBe(expected);
+  },
+);
 
 it.each([
   [{}, now + day, true],
   [{}, now - minute, false],
   [{ schedule: '0 3 * * *', timezone: 'UTC' }, now + day, true],
   [{ schedule: '0 3 * * *', timezone: 'UTC' }, now - 1, false],
-])('schedules runs correctly despite clock changes (policy %j)', (policy, lastStartedAt, expected) => {
-  const next = findNextRunTime(
-    { timezone: 'UTC', ...policy },
-    { lastStartedAt, now, intervalMs: 30 * minute },
-  );
-  expect(next !== undefined && next <= now).toBe(expected);
-});
+])(
+  'a run becomes due early only if the clock was set back (policy: %j)',
+  (policy, lastStartedAt, expected) => {
+    const next = findNextRunTime(
+      { timezone: 'UTC', ...policy },
+      { lastStartedAt, now, intervalMs: 30 * minute },
+    );
+    expect(next !== undefined && next <= now).toBe(expected);
+  },
+);

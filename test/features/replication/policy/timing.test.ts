@@ -47,7 +47,7 @@ describe('findNextRunTime', () => {
   });
 });
 
-describe('inQuietHours', () => {
+describe('the quiet hours calculation', () => {
   const office = policy({
     quietHours: [{ from: '08:00', to: '18:00', days: [1, 2, 3, 4, 5] }],
     timezone: 'Europe/Vienna',
@@ -56,24 +56,39 @@ describe('inQuietHours', () => {
   const both = policy({ quietHours: [...night.quietHours, { from: '12:00', to: '13:00', days: [1] }] });
 
   it.each<[string, typeof office, string, boolean]>([
-    ['includes Monday 08:00 in Vienna', office, '2026-01-12T07:00:00Z', true],
-    ['excludes Monday 07:59 in Vienna', office, '2026-01-12T06:59:59Z', false],
-    ['excludes Monday 18:00 in Vienna', office, '2026-01-12T17:00:00Z', false],
-    ['excludes Saturday', office, '2026-01-17T10:00:00Z', false],
+    [
+      'treats Monday 08:00 as inside a weekday window of 08:00 to 18:00',
+      office,
+      '2026-01-12T07:00:00Z',
+      true,
+    ],
+    [
+      'treats Monday 07:59 as outside a weekday window of 08:00 to 18:00',
+      office,
+      '2026-01-12T06:59:59Z',
+      false,
+    ],
+    [
+      'treats Monday 18:00 as outside a weekday window of 08:00 to 18:00',
+      office,
+      '2026-01-12T17:00:00Z',
+      false,
+    ],
+    ['treats Saturday as outside a weekday window', office, '2026-01-17T10:00:00Z', false],
     ['follows daylight saving time', office, '2026-07-13T06:00:00Z', true],
-    ['includes Friday night', night, '2026-01-16T23:00:00Z', true],
+    ['treats Friday 23:00 as inside a Friday night window', night, '2026-01-16T23:00:00Z', true],
     ['includes the first minute of an overnight window', night, '2026-01-16T22:00:00Z', true],
     ['includes the last minute of an overnight window', night, '2026-01-17T05:59:00Z', true],
     ['excludes the end of an overnight window', night, '2026-01-17T06:00:00Z', false],
     ['excludes the morning before an overnight window', night, '2026-01-16T05:00:00Z', false],
     ['includes the first of two windows', both, '2026-01-16T23:00:00Z', true],
     ['includes the second of two windows', both, '2026-01-12T12:30:00Z', true],
-    ['excludes Saturday night', night, '2026-01-17T23:00:00Z', false],
+    ['treats Saturday 23:00 as outside a Friday night window', night, '2026-01-17T23:00:00Z', false],
   ])('%s', (_, hours, time, quiet) => {
     expect(inQuietHours(hours, at(time))).toBe(quiet);
   });
 
-  it('becomes false exactly at the time that findQuietEnd returns', () => {
+  it('finds the exact time at which the current window ends', () => {
     const moment = fc.integer({ min: at('2026-01-01T00:00:00Z'), max: at('2026-12-31T00:00:00Z') });
     fc.assert(
       fc.property(moment, fc.constantFrom(office, night), (now, hours) => {
@@ -85,7 +100,7 @@ describe('inQuietHours', () => {
     );
   });
 
-  it('becomes true at the time that findQuietStart returns', () => {
+  it('finds the time at which the current window started', () => {
     expect(findQuietStart(office, at('2026-01-12T11:30:20Z'))).toBe(at('2026-01-12T07:00:00Z'));
     expect(findQuietStart(office, at('2026-01-12T07:00:00Z'))).toBe(at('2026-01-12T07:00:00Z'));
     expect(findQuietStart(office, at('2026-01-12T06:59:00Z'))).toBeUndefined();
@@ -96,7 +111,7 @@ describe('inQuietHours', () => {
     expect([findQuietStart(always, 0), findQuietEnd(always, 0)]).toEqual([undefined, undefined]);
   });
 
-  it('returns false if the policy has no quiet hours', () => {
+  it('reports no active window if the policy has no quiet hours', () => {
     expect(inQuietHours(policy({}), 0)).toBe(false);
   });
 });

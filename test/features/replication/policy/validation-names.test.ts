@@ -33,11 +33,11 @@ const wrong: [ReplicationPolicyInput, string][] = [
   [{ templates: { include: { vmids: [100, 900] } } }, warning('templates.include', 'template 900')],
 ];
 
-it.each(wrong)('warns about %j: %s', (raw, sentence) => {
+it.each(wrong)('the policy %j produces the warning: %s', (raw, sentence) => {
   expect(find(raw)).toEqual([sentence]);
 });
 
-it.each(wrong)('does not warn about %j if the cluster resources are unknown', (raw) => {
+it.each(wrong)('the policy %j produces no warning if the cluster resources are unknown', (raw) => {
   expect(find(raw, { nodes: [], storages: [], templates: [] })).toEqual([]);
 });
 
@@ -45,6 +45,6 @@ it.each<ReplicationPolicyInput>([
   {},
   { nodes: { include: ['pve*'], exclude: ['pve2'] }, storage: { '*': 'local', pve1: 'tank' } },
   { templates: { include: { names: ['debian-*'], vmids: [100] }, exclude: { names: ['x'], vmids: [900] } } },
-])('finds no unknown names in %j', (raw) => {
+])('the valid policy %j produces no warning about unknown names', (raw) => {
   expect(find(raw)).toEqual([]);
 });

@@ -57,7 +57,7 @@ async function list(path: string): Promise<string[]> {
 
 const both = [`100 ${host}`, `101 ${host}`];
 
-describe('when two clusters share a host', () => {
+describe('when two clusters share a host, the API', () => {
   beforeEach(async () => {
     await scan([lab, createTestCluster('lab')], [edge, createTestCluster('edge')]);
     await scan([lab, createTestCluster('lab')], [edge, createTestCluster('edge')]);
@@ -79,7 +79,7 @@ describe('when two clusters share a host', () => {
   it.each([
     [host, 4],
     ['10.0.0.2', 0],
-  ])('filtering by cluster_ip=%s matches %i rows on every route', async (address, rows) => {
+  ])('filters by cluster_ip=%s and finds %i templates on every REST route', async (address, rows) => {
     const query = `cluster_ip=${address}`;
     expect(await list(`?${query}`)).toHaveLength(rows);
     expect(await list(`/by-name/debian?${query}`)).toHaveLength(rows);
@@ -94,7 +94,7 @@ describe('when two clusters share a host', () => {
   });
 });
 
-describe('when the host of a cluster changes', () => {
+describe('when the host of a cluster changes, the API', () => {
   it('updates the address of all templates, even on offline nodes, and keeps replicas linked', async () => {
     const cluster = createTestCluster('lab');
     await scan([lab, cluster]);
@@ -120,7 +120,7 @@ describe('when the host of a cluster changes', () => {
     });
   });
 
-  it('lets another cluster reuse the old host with the same VMIDs and node names', async () => {
+  it("keeps that cluster's templates separate from those of a new cluster at the old address", async () => {
     const cluster = createTestCluster('lab');
     await scan([lab, cluster]);
     cluster.nodes = [{ name: 'pve1', online: false }, { name: 'pve2' }];
@@ -131,8 +131,8 @@ describe('when the host of a cluster changes', () => {
   });
 });
 
-describe('when the ID of a cluster changes', () => {
-  it('resolves its address to the current cluster ID in preference to previous IDs', async () => {
+describe('when the ID of a cluster changes, the API', () => {
+  it('resolves the cluster address to the current cluster ID in preference to previous IDs', async () => {
     for (const id of ['lab', 'second', 'third']) await scan([{ ...lab, id }, createTestCluster(id)]);
     expect(await list('?cluster_id=third')).toEqual(both);
     expect(await list(`?cluster_ip=${host}`)).toEqual([...both, ...both, ...both]);

@@ -45,7 +45,7 @@ const responseSchema = z.object({
 });
 type Original = z.output<typeof responseSchema>['templates']['nodes'][number];
 
-describe.each(['sqlite', 'postgresql'] as const)('placement queries on %s', (provider) => {
+describe.each(['sqlite', 'postgresql'] as const)('the GraphQL API on %s', (provider) => {
   let server: PostgresServer | undefined;
   let hub: StartedHub;
   beforeAll(async () => {
@@ -58,7 +58,7 @@ describe.each(['sqlite', 'postgresql'] as const)('placement queries on %s', (pro
     await server?.stop();
   });
 
-  test('returns every placement with its template and active step in two requests', async () => {
+  test('returns the full placement matrix, including templates and active steps, within two pages', async () => {
     const found: Original[] = [];
     let after: string | null = null;
     for (let request = 0; request < 2; request += 1) {

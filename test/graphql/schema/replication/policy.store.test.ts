@@ -89,7 +89,7 @@ const full = {
   orphans: 'REMOVE',
 };
 
-test('a stored policy overrides the clusters file until it is reset', async () => {
+test('a stored policy overrides the clusters file until resetReplicationPolicy is called', async () => {
   const inFile = { source: 'CLUSTERS_FILE', storedAt: null, nodes: { exclude: ['pve2'] } };
   const gone = { clusterId: 'gone', replicationPolicy: null };
   const before = { clusters: [gone, { clusterId, replicationPolicy: inFile }] };
@@ -118,7 +118,7 @@ test('a stored policy overrides the clusters file until it is reset', async () =
   expect((await hub.query(read)).data).toEqual(before);
 });
 
-test('replaces the whole policy and treats null fields as omitted', async () => {
+test('setReplicationPolicy replaces the whole policy and treats null fields as omitted', async () => {
   const { data } = await change({}, { mode: 'ON_DEMAND', limits: null, nodes: { include: null } });
   expect(data).toMatchObject({
     setReplicationPolicy: {
@@ -153,7 +153,7 @@ test('a dry run returns the replication plan without storing the new policy', as
   expect(await hub.store.prisma.replicationPolicy.count()).toBe(0);
 });
 
-test('reports every validation error with its field path and stores no policy', async () => {
+test('setReplicationPolicy rejects an invalid policy and reports the field path of every error', async () => {
   const { data, errors } = await change(
     {},
     {

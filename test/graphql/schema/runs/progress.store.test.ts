@@ -65,7 +65,7 @@ async function addCopying(): Promise<number> {
   return run.id;
 }
 
-test('reports the bytes copied, transfer rate and estimated end time of a run, but omits a stale rate', async () => {
+test('reports the progress of a run, and omits the transfer rate once progress updates stop', async () => {
   const id = await addCopying();
   const figures = {
     percent: 25,

@@ -74,7 +74,7 @@ async function addOriginal(vmid: number) {
   return hub.store.prisma.template.create({ data: { name: `original ${vmid}`, vmid, ...location } });
 }
 
-test('emits the current cursor immediately, then reports each direct database write once', async () => {
+test('the activity subscription starts with the current cursor, then emits one event for each database write', async () => {
   const { prisma } = hub.store;
   const stream = watchActivity();
   const first = await readNext(stream);
@@ -89,7 +89,7 @@ test('emits the current cursor immediately, then reports each direct database wr
   await stream.return();
 });
 
-test('emits the affected templates when a step, replica or node changes', async () => {
+test('the activity subscription emits the affected templates when a step, replica or node changes', async () => {
   const { prisma } = hub.store;
   const original = await addOriginal(9100);
   const { id: _id, ...columns } = original;
@@ -122,7 +122,7 @@ test('emits the affected templates when a step, replica or node changes', async 
   await stream.return();
 });
 
-test('resumes from a cursor after a server restart', async () => {
+test('the activity subscription resumes from a cursor after a server restart', async () => {
   const stream = watchActivity();
   const { cursor } = await readNext(stream);
   await stream.return();
@@ -146,7 +146,7 @@ test('resumes from a cursor after a server restart', async () => {
   await last.return();
 });
 
-test('marks an event as incomplete if the cursor is unknown or too many rows changed', async () => {
+test('marks an activity event as incomplete if the cursor is unknown or too many rows changed', async () => {
   const lost = watchActivity({ after: 'unknown cursor' });
   const { cursor, complete } = await readNext(lost);
   expect(complete).toBe(false);
@@ -160,7 +160,7 @@ test('marks an event as incomplete if the cursor is unknown or too many rows cha
   await after.return();
 });
 
-test('sends a caller who is restricted to one cluster only the activity of that cluster', async () => {
+test('a cluster-restricted subscriber receives no activity from other clusters', async () => {
   const { prisma } = hub.store;
   const tokens = createTokenService({ store: hub.store, clock: systemClock });
   const expiresAt = new Date(Date.now() + 60_000);

@@ -174,7 +174,7 @@ test('rejects diagnoseCluster and reports no schedule in offline mode', async ()
   expect(await send(query)).toMatchObject({ data: { server: { mode: 'OFFLINE', ...nothing } } });
 });
 
-test('shows the settings only to hub administrators, and shows all callers their own identity', async () => {
+test('only hub administrators can read the server settings, but every caller can query `viewer`', async () => {
   const send = await boot({ OFFLINE: 'true' });
   const expiresAt = new Date(Date.now() + 60_000);
   const createToken = async (name: string, role: 'ADMIN' | 'OPERATOR', clusterIds?: string[]) => {

@@ -51,7 +51,7 @@ test.each([
   ['template', '(id: "nonsense")', 'not a valid ID. Expected an ID of type Template'],
   ['replicationRun', '', 'Specify the run'],
   ['class', '', 'Specify the class'],
-])('rejects the invalid lookup %s%s', async (field, args, message) => {
+])('rejects the query `%s%s` because its arguments are missing or invalid', async (field, args, message) => {
   const { errors } = await hub.query(`{ ${field}${args} { id } }`);
   expect(errors?.[0]).toMatchObject({
     message: expect.stringContaining(message),

@@ -54,14 +54,14 @@ test('finds a template by its global ID through the `template` and `node` querie
   });
 });
 
-test('finds the nearest template for a scanned node', async () => {
+test('nearestTemplate returns the replica on the requested node', async () => {
   const nodes = ['pve1', 'pve2', 'pve3'].map((name) => ({ name, clusterId: 'cluster1' }));
   await hub.store.prisma.node.createMany({ data: nodes });
   const { data } = await hub.query('{ nearestTemplate(vmid: 111, node: "pve3") { vmid } }');
   expect(data).toEqual({ nearestTemplate: { vmid: 202 } });
 });
 
-test('picks the cluster that contains the node if several clusters have the VMID', async () => {
+test('nearestTemplate uses the node name to choose between clusters that have the same VMID', async () => {
   await hub.store.prisma.node.create({ data: { name: 'only-there', clusterId: 'cluster2' } });
   const where = '{ nearestTemplate(vmid: 111, node: "only-there") { clusterId } }';
   expect(await hub.query(where)).toEqual({ data: { nearestTemplate: { clusterId: 'cluster2' } } });
@@ -80,13 +80,16 @@ test.each([
     /did you mean "cluster1"/,
   ],
   ['stats(clusterId: "lab") { totalTemplates }', 'CLUSTER_NOT_FOUND', /available: cluster1, cluster2/],
-])('rejects the unknown name in %s and suggests valid names', async (field, code, message) => {
-  const { data, errors } = await hub.query(`{ ${field} }`);
-  expect(data ?? {}).not.toHaveProperty('nearestTemplate.vmid');
-  expect(errors).toMatchObject([{ message: expect.stringMatching(message), extensions: { code } }]);
-});
+])(
+  'rejects the unknown cluster or node in the query %s and suggests valid names',
+  async (field, code, message) => {
+    const { data, errors } = await hub.query(`{ ${field} }`);
+    expect(data ?? {}).not.toHaveProperty('nearestTemplate.vmid');
+    expect(errors).toMatchObject([{ message: expect.stringMatching(message), extensions: { code } }]);
+  },
+);
 
-test('returns which nodes have a copy of an original and which copy is nearest', async () => {
+test('nodeDistribution lists the copies of a template, and nearestTemplate finds the copy on a given node', async () => {
   const { data } = await hub.query(`{
     nodeDistribution(vmid: 111) { templateName clusterId otherClusters nodes { node vmid isOriginal } }
     none: nodeDistribution(vmid: 201) { templateName }
@@ -138,7 +141,7 @@ test.each([
     'by a column with duplicate values',
     '[{ field: NODE, direction: DESC }, { field: NAME, direction: ASC }]',
   ],
-])('pages through all templates %s', async (_name, orderBy) => {
+])('pagination returns every template once when sorting %s', async (_name, orderBy) => {
   const document = `query ($after: String) {
     templates(first: 7, after: $after, orderBy: ${orderBy}) { nodes { databaseId } pageInfo { hasNextPage endCursor } }
   }`;
@@ -161,7 +164,7 @@ test('templatesByName returns an original and its copies', async () => {
   expect(data).toEqual({ templatesByName: [4, 5, 6, 24].map((databaseId) => ({ databaseId })) });
 });
 
-test('filters by related objects, including relations without a foreign key', async () => {
+test('filters templates by their source template, class, cluster and node state', async () => {
   const { data, errors } = await hub.query(`{
     bySource: templates(where: { source: { name: { eq: "Windows 11 Pro" } } }) { nodes { databaseId } }
     byClass: templates(where: { class: { name: { startsWith: "python" } } }) { nodes { databaseId } }

@@ -115,7 +115,7 @@ test.each([
   [{ url: 'https://user:word@example.org' }, 'INVALID_INPUT', 'url'],
   [{ secret: 'short' }, 'INVALID_INPUT', 'secret'],
   [{ clusterId: 'nowhere' }, 'CLUSTER_NOT_FOUND', 'clusterId'],
-])('rejects a webhook with %o', async (input, code, field) => {
+])('createWebhook returns a user error for the invalid input %o', async (input, code, field) => {
   expect(await create(input)).toMatchObject({
     webhook: null,
     userErrors: [{ code, field: ['input', field] }],
@@ -159,7 +159,7 @@ const deliveriesDocument = `{
   } }
 }`;
 
-test('lists deliveries newest first and counts them by state', async () => {
+test('lists webhook deliveries newest first and counts them by state', async () => {
   await createId();
   receiver.react = ({ body }) => (body.includes('"poison"') ? 500 : 200);
   const { prisma } = hub.store;
@@ -265,7 +265,7 @@ test('lists the events that a webhook subscribes to and the event that caused ea
   expect((await update({ id, events: [], kinds: [] })).webhook).toMatchObject({ kinds: [] });
 });
 
-test('batches the loading of changes and templates for a list of deliveries', async () => {
+test('loads the changes and templates of webhook deliveries in batches instead of one query per delivery', async () => {
   await createId();
   const { prisma } = hub.store;
   const templates = await prisma.template.findMany({ take: 20, orderBy: { id: 'asc' } });
@@ -300,13 +300,13 @@ test('treats invalid webhook and delivery IDs as not found', async () => {
   }
 });
 
-test('rejects a page of more than 100 deliveries', async () => {
+test('rejects a page size above 100 for webhook deliveries', async () => {
   await createId();
   const { errors } = await hub.query('{ webhooks { deliveries(first: 101) { totalCount } } }');
   expect(errors?.[0]?.extensions['code']).toBe('BAD_USER_INPUT');
 });
 
-test('skips changes that happen while a webhook is disabled', async () => {
+test('a re-enabled webhook skips the changes that happened while it was disabled', async () => {
   const id = await createId();
   await update({ id, active: false });
   const { prisma } = hub.store;
@@ -317,7 +317,7 @@ test('skips changes that happen while a webhook is disabled', async () => {
   expect(webhook?.cursor).toBe(missed.id);
 });
 
-test('rejects invalid input without echoing the secret', async () => {
+test('createWebhook rejects invalid input without echoing the secret', async () => {
   const document =
     'mutation ($input: CreateWebhookInput!) { createWebhook(input: $input) { webhook { id } } }';
   for (const input of [{ secret }, { url: receiver.url, secret, more: 1 }, { url: 5, secret }, [secret]]) {

@@ -73,7 +73,7 @@ describe.each(['sqlite', 'postgresql'] as const)('the SQL planner on %s', (provi
   }
 
   test.each(clientDocuments)(
-    'the planner and the resolvers return the same result for $name',
+    'returns the same result as the resolvers for the query $name',
     async ({ query, variables }) => {
       for (let round = 0; round < 3; round += 1) {
         const placeholders = {
@@ -92,7 +92,7 @@ describe.each(['sqlite', 'postgresql'] as const)('the SQL planner on %s', (provi
   );
 
   test.each(clientDocuments)(
-    'neither the planner nor the resolvers leak an inaccessible cluster in $name',
+    'matches the resolvers when a cluster-restricted caller runs the query $name',
     async ({ query, variables }) => {
       const store = createScopedStore(hub.store, { clusters: ['cluster2'], hub: false });
       const placeholders = {
@@ -109,21 +109,17 @@ describe.each(['sqlite', 'postgresql'] as const)('the SQL planner on %s', (provi
     },
   );
 
-  test(
-    'the planner and the resolvers return identical JSON for random queries',
-    { timeout: 300_000 },
-    async () => {
-      const counts = { planned: 0, fallback: 0, rejected: 0, resolved: 0 };
-      const scoped = createScopedStore(hub.store, { clusters: ['cluster2'], hub: false });
-      await fc.assert(
-        fc.asyncProperty(fc.integer(), async (seed) => {
-          const { source, variables } = generateDocument(schema, samples, createChoice(seed));
-          counts[await comparison.compare(source, variables)] += 1;
-          await comparison.compare(source, variables, scoped);
-        }),
-        { numRuns: Number(process.env['RUNS'] ?? 250), endOnFailure: true },
-      );
-      expect(counts.planned).toBeGreaterThan(counts.fallback);
-    },
-  );
+  test('returns the same JSON as the resolvers for random queries', { timeout: 300_000 }, async () => {
+    const counts = { planned: 0, fallback: 0, rejected: 0, resolved: 0 };
+    const scoped = createScopedStore(hub.store, { clusters: ['cluster2'], hub: false });
+    await fc.assert(
+      fc.asyncProperty(fc.integer(), async (seed) => {
+        const { source, variables } = generateDocument(schema, samples, createChoice(seed));
+        counts[await comparison.compare(source, variables)] += 1;
+        await comparison.compare(source, variables, scoped);
+      }),
+      { numRuns: Number(process.env['RUNS'] ?? 250), endOnFailure: true },
+    );
+    expect(counts.planned).toBeGreaterThan(counts.fallback);
+  });
 });

@@ -49,7 +49,7 @@ test.each([
   ['rejected', node('nonsense', 'Template')],
   ['rejected', '{ templates(first: 101) { totalCount } }'],
   ['rejected', '{ templates(first: -1) { totalCount } }'],
-])('chooses the execution method "%s" for the query %s', async (method, query) => {
+])('the SQL planner\'s outcome is "%s" for the query %s', async (method, query) => {
   expect(await comparison.compare(query)).toBe(method);
 });
 
