@@ -6,7 +6,7 @@ import { readTimeUncached, type GraphqlContext } from '../../context.ts';
 import { parseId } from '../../ids.ts';
 import { computed } from '../../sql/fields.ts';
 import { alsoReads } from '../../sql/table-dependencies.ts';
-import { runTables } from '../../subscriptions/shared-reads.ts';
+import { runTables, type RunState } from '../../subscriptions/shared-reads.ts';
 import { watch } from '../../subscriptions/watch.ts';
 import { builder } from '../builder.ts';
 import { toDate } from '../conversions.ts';
@@ -177,8 +177,12 @@ builder.subscriptionField('replicationRun', (t) =>
   }),
 );
 
-/** Yields the run ID once at the start and again after each change, until the run finishes. */
-async function* watchRun(runId: number, context: GraphqlContext): AsyncGenerator<number> {
+/**
+ * Yields an event at the start and after each change, until the run finishes. Updates are shared `RunState`
+ * objects, so the event executor queries the run once for all subscribers. The first event is the run ID,
+ * which is never shared: a result cached for the current state may have outdated rates and estimates.
+ */
+async function* watchRun(runId: number, context: GraphqlContext): AsyncGenerator<number | RunState> {
   const { clock, signal, prisma } = context;
   const { runStates } = context.server;
   // Run states are shared by all subscribers, so first check that this caller can access the run.
@@ -201,7 +205,7 @@ async function* watchRun(runId: number, context: GraphqlContext): AsyncGenerator
     const { versions, value } = runStates.read(runId);
     revision = versions;
     const state = await value;
-    if (state.fingerprint !== lastFingerprint) yield runId;
+    if (state.fingerprint !== lastFingerprint) yield lastFingerprint === '' ? runId : state;
     lastFingerprint = state.fingerprint;
     if (state.final) return;
   }
