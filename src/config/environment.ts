@@ -164,7 +164,7 @@ function checkStandby(
   issues.push({
     where: 'DATABASE_READ_URL',
     message:
-      'requires PostgreSQL, but DATABASE_URL is a SQLite file; unset it, or set DATABASE_URL=postgresql://… to the primary',
+      'requires PostgreSQL, but DATABASE_URL is a SQLite file; unset DATABASE_READ_URL, or set DATABASE_URL to the URL of the PostgreSQL primary',
   });
 }
 

@@ -27,7 +27,7 @@ export async function readSource(context: StepContext, step: StepRow): Promise<C
   return { address, config, generation: findGeneration(step, address, config) };
 }
 
-/** Reads the guest to clone. Returns undefined if that guest was deleted or has changed. */
+/** Looks up the source guest. Returns undefined if it no longer matches the source that was planned. */
 export async function readSourceIfSame(context: StepContext, step: StepRow): Promise<CopySource | undefined> {
   try {
     return await readSource(context, step);

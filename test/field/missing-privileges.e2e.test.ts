@@ -127,7 +127,7 @@ describe('an account with all required privileges', () => {
 });
 
 describe('an account without storage privileges', () => {
-  it('causes the scan to fail with an explanation', async () => {
+  it('causes the scan to fail with a descriptive error', async () => {
     const lab = await open('n', { change: grantToken({ path: '/vms', role: 'TemplateHub' }) });
     const { code, stderr, stdout } = await lab.hub('scan');
     expect(code).toBe(1);

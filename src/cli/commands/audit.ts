@@ -25,7 +25,7 @@ export function registerAudit(program: Command, context: CliContext): void {
     .option('--limit <number>', 'number of events to show, up to 100', parsePositiveInt, 20)
     .option(
       '--since <duration>',
-      'show only events newer than this, such as 12h or 30d',
+      'maximum age of the events to show, such as 12h or 30d',
       parseDurationArgument,
     )
     .option('--actor <name>', 'filter by token or user name')

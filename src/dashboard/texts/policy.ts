@@ -43,7 +43,7 @@ export const policyFieldTexts: Readonly<Record<keyof PolicyForm, readonly [strin
   fullCloneOnly: ['Nodes without linked clone support'],
   overcommit: [
     'Thin storage overcommit ratio',
-    'Maximum allocation as a multiple of free space. Leave empty to require space only for the data that is actually written.',
+    'Limits the total disk size to this multiple of the free space. If left empty, only the data actually written must fit.',
   ],
   sameName: ['Originals with the same name on different nodes'],
   outdated: ['Outdated replicas'],

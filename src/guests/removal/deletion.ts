@@ -16,7 +16,7 @@ export interface Deletion {
   /** Whether the guest is incomplete. If so, the protection flag that it inherited is cleared. */
   halfMade: boolean;
   /**
-   * The expected identity of the guest when deleting an original, which has no lineage marker. `authorize`
+   * The expected identity of an original to delete. Originals have no lineage marker to check. `authorize`
    * runs after all other checks and returns the guest's current address.
    */
   original?: RetiredOriginal & { authorize(): Promise<GuestAddress> };

@@ -8,11 +8,11 @@ export interface CloneParameters {
   newid: number;
   /** A VM's name or a container's host name. */
   name?: string;
-  /** The clone's description. By default, Proxmox copies the source's description. */
+  /** The clone's description. Defaults to the source's description. Tags are always inherited. */
   description?: string;
   /** Whether to create a full clone. Defaults to false for templates and true for other guests. */
   full?: boolean;
-  /** The node to create the clone on. Requires all of the source's disks to be on shared storage. */
+  /** The node to create the clone on. Requires shared source storage (`TARGET_NEEDS_SHARED`). */
   target?: string;
   /** Target storage. Applies only to full clones. */
   storage?: string;

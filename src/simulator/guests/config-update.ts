@@ -26,7 +26,7 @@ import {
   type GuestAccess,
 } from './privileges.ts';
 
-/** Checks that the caller may modify the affected options. `checkValues` checks their values. */
+/** Checks that the caller may modify the affected options. The new values are validated separately. */
 export function checkChangePrivileges(cluster: Cluster, guest: Guest, change: ConfigChange): void {
   const { identity } = change;
   if (isRootUser(identity)) return;

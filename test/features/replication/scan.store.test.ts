@@ -49,7 +49,7 @@ test('discards the scan of a stalled server if a newer scan was recorded', async
   expect(emitted).toEqual([]);
 });
 
-test('discards the writes of a scan listener once a newer scan is recorded', async () => {
+test('a scan listener can no longer write after a newer scan has been recorded', async () => {
   laboratory = await createLaboratory({
     world: buildWorld({ nodes: 2, local: 1, shared: 0 }),
     scanListeners: createSlowListener(30_000),

@@ -30,7 +30,7 @@ describe('an empty guest list', () => {
     expect(guestsHidden?.message).toContain('hub doctor --cluster lab');
   });
 
-  it('produces an error that lists exactly the missing privileges', () => {
+  it('produces an error that lists exactly which privileges are missing', () => {
     expect(computeVisibility(nothing, {}, 'lab').guestsHidden?.message).toContain(
       'lacks VM.Audit on /vms and below, Sys.Audit on /, Datastore.Audit on /storage and below.',
     );

@@ -11,8 +11,8 @@ const rescanIntervalMs = 60 * 60_000;
 type Guest = RecordedScan['observation']['guests'][number];
 
 /**
- * Returns a scan hook that records the guests cloned from revoked versions. It reads no guests if no version
- * is revoked.
+ * Returns a scan hook that records the guests cloned from revoked versions. The hook reads guests only if a
+ * version is revoked.
  */
 export function createRevokedCloneTracker({
   clock,

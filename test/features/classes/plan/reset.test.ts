@@ -87,7 +87,7 @@ describe('planReset', () => {
     );
   });
 
-  it('changes only the requested students', () => {
+  it('resets only the VMs of the selected students', () => {
     fc.assert(
       fc.property(
         fc.subarray([1, 2, 3, 4, 5, 6, 7], { minLength: 1 }),

@@ -95,7 +95,7 @@ describe('when two clusters share a host, the API', () => {
 });
 
 describe('when the host of a cluster changes, the API', () => {
-  it('updates the address of all templates, even on offline nodes, and keeps replicas linked', async () => {
+  it('reports the new host for every template, even those on offline nodes', async () => {
     const cluster = createTestCluster('lab');
     await scan([lab, cluster]);
     cluster.nodes = [{ name: 'pve1', online: false }, { name: 'pve2' }];
