@@ -274,7 +274,7 @@ describe('configuration validation', () => {
     const standby = 'postgresql://hub:hunter2@standby/hub';
     const [issue, ...others] = findIssues({ DATABASE_READ_URL: standby });
     expect(issue).toMatch(
-      /^DATABASE_READ_URL: requires PostgreSQL.*unset it, or set DATABASE_URL=postgresql/,
+      /^DATABASE_READ_URL: requires PostgreSQL.*unset DATABASE_READ_URL, or set DATABASE_URL to/,
     );
     expect(issue).not.toContain('hunter2');
     expect(others).toEqual([]);
