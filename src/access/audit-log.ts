@@ -104,7 +104,7 @@ function createDenialRecorder({ store, clock, logger }: AuditLogOptions): Omit<A
     try {
       return await work();
     } catch (error) {
-      logger.warn({ err: error }, 'Failed to record a denial in the audit log');
+      logger.warn({ err: error }, 'Failed to record a denied request in the audit log');
       return undefined;
     }
   };

@@ -22,7 +22,7 @@ interface HealthReport {
 const messagesByCode: Readonly<Record<string, string>> = {
   TLS_UNTRUSTED: 'Cluster certificate is not trusted; no requests will be sent',
   UNAUTHENTICATED: 'Cluster authentication failed',
-  SAME_CLUSTER: 'Cluster is configured twice; ignoring this entry',
+  SAME_CLUSTER: 'Cluster is configured twice; ignoring the duplicate entry',
 };
 
 /** Error codes that are not logged for runs, because they are already logged as scan failures. */
@@ -75,7 +75,7 @@ export class HealthLog {
       clusterId,
       code,
       text,
-      recoveryMessage: 'Cluster runs are succeeding again',
+      recoveryMessage: 'Runs on the cluster are succeeding again',
     });
   }
 

@@ -86,7 +86,7 @@ export async function isVmidFree(
 }
 
 export function describeHidden(vmid: number): { code: 'FORBIDDEN'; message: string } {
-  const message = `Guest ${vmid} exists but cannot be read: the account lacks VM.Audit on /vms/${vmid}.`;
+  const message = `Guest ${vmid} exists but cannot be read: the Proxmox account does not have VM.Audit on /vms/${vmid}.`;
   return { code: 'FORBIDDEN', message };
 }
 

@@ -149,6 +149,6 @@ export function requireVmid({ id, vmid }: Pick<StepRow, 'id' | 'vmid'>): number 
   if (vmid !== null) return vmid;
   throw new StepFailure('leave', {
     code: 'INTERNAL',
-    message: `Step ${id} has no VMID in a phase that requires one.`,
+    message: `Step ${id} cannot run its current phase because no VMID has been assigned to the step.`,
   });
 }

@@ -64,7 +64,7 @@ export async function withHeartbeat(
   try {
     await work(workSignal);
   } finally {
-    controller.abort(new Error('The leased work has finished'));
+    controller.abort(new Error('The lease is no longer needed because the job has finished'));
     await heartbeat;
   }
 }

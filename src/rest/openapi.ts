@@ -15,7 +15,7 @@ export interface OpenApiDocument extends JsonObject {
 const schemas = {
   Template: templateRow,
   Templates: z.array(templateRow).describe('Templates sorted by ascending ID.'),
-  NodeMap: nodesResponse.describe('The nodes that hold an original or its replicas.'),
+  NodeMap: nodesResponse.describe('The nodes that host an original template or its replicas.'),
   Channel: channelResponse.describe('The template to clone from.'),
   Stats: statsResponse.describe(
     'Template counts. Each template is counted in only one category, so a replica of a class template counts as a class template.',
@@ -81,11 +81,11 @@ function describePaths(): OpenApiDocument['paths'] {
     }),
     '/api/templates/nodes': describeRead({
       operationId: 'showTemplateNodes',
-      summary: 'List the nodes that hold an original or its replicas.',
+      summary: 'List the nodes that host an original template or its replicas.',
       parameters: describeQuery(nodesParameters, ['vmid']),
       response: 'NodeMap',
       others: {
-        404: describeResponse('Error', 'There is no original with that VMID.'),
+        404: describeResponse('Error', 'No original template has the given VMID.'),
       },
       headers: { Warning: { $ref: '#/components/headers/Warning' } },
     }),
@@ -181,7 +181,7 @@ const securitySchemes = {
   basic: {
     type: 'http',
     scheme: 'basic',
-    description: 'An API token as the password, with any user name.',
+    description: 'HTTP Basic authentication. Send an API token as the password, with any user name.',
   },
 } as const;
 

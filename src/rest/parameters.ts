@@ -30,10 +30,12 @@ export const clusterParameters = z.object({
 export const listParameters = clusterParameters.extend({
   node: text.optional().describe('Filter by node name.'),
   vmid: integer.optional().describe('Filter by VMID.'),
-  is_replica: booleanFlag.optional().describe('True returns only replicas; false excludes them.'),
+  is_replica: booleanFlag
+    .optional()
+    .describe('If true, only replicas are returned. If false, replicas are excluded.'),
   is_class_template: booleanFlag
     .optional()
-    .describe('True returns only class templates; false excludes them.'),
+    .describe('If true, only class templates are returned. If false, class templates are excluded.'),
   class_id: integer.optional().describe('Filter by class ID.'),
 });
 

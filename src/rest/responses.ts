@@ -17,8 +17,14 @@ export const templateRow = z.object({
   cluster_ip: z.string().nullable().describe('Cluster address.'),
   node: z.string().nullable().describe('Node that hosts the template.'),
   is_replica: z.boolean(),
-  source_vmid: z.int().nullable().describe('VMID of the original.'),
-  source_node: z.string().nullable().describe('Node of the original.'),
+  source_vmid: z
+    .int()
+    .nullable()
+    .describe('VMID of the original template from which this template was copied.'),
+  source_node: z
+    .string()
+    .nullable()
+    .describe('Node that hosted the original template when this copy was created.'),
   is_class_template: z.boolean(),
   class_id: z.int().nullable().describe('Database ID of the associated class.'),
   source_cluster_id: z

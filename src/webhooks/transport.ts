@@ -35,7 +35,7 @@ class AddressNotAllowedError extends HubError {
     const subject = address === host ? address : `${host} resolves to ${address}, which`;
     super(
       'ADDRESS_NOT_ALLOWED',
-      `${subject} is a private, loopback, link-local or reserved address, so nothing was sent. To allow it, add it to WEBHOOK_ALLOWED_HOSTS.`,
+      `${subject} is a private, loopback, link-local or reserved address, so nothing was sent. To allow deliveries to this host, add it to WEBHOOK_ALLOWED_HOSTS.`,
     );
   }
 }

@@ -61,7 +61,7 @@ it.each([
   ['nobody', anonymousCaller],
   ['noisy', { ...anonymousCaller, name: 'noisy', tokenId: 1 }],
 ])(
-  'a flood of denied requests from the caller "%s" does not hide the denials of other callers',
+  'the audit log still records denied requests from other callers when the caller "%s" floods the server',
   async (actor, caller) => {
     const audit = createAuditLog({ store, clock, logger });
     for (let index = 0; index < 110; index += 1)

@@ -24,13 +24,13 @@ it('redactInput produces valid JSON of bounded length for input of any size', ()
   expect(redactInput(Array.from({ length: 10_000 }, () => 'abc')).length).toBeLessThan(10_000);
 });
 
-it('truncates the input only if it exceeds 4,000 characters', () => {
+it('redactInput truncates the input only if it exceeds 4,000 characters', () => {
   const lines = (count: number) => Array.from({ length: count }, () => 'x'.repeat(497));
   expect(redactInput([...lines(7), 'y'.repeat(496)])).toHaveLength(4000);
   expect(redactInput([...lines(7), 'y'.repeat(497)])).toMatch(/…"$/);
 });
 
-it('redacts the values of secret fields at any nesting depth', () => {
+it('redactInput redacts the values of secret fields at any nesting depth', () => {
   const key = fc.constantFrom('secret', 'newSecret', 'password', 'token', 'PASSPHRASE');
   fc.assert(
     fc.property(key, fc.array(fc.constantFrom('a', 'b'), { maxLength: 4 }), (name, path) => {
@@ -40,7 +40,7 @@ it('redacts the values of secret fields at any nesting depth', () => {
   );
 });
 
-it('redacts a URL password even if it has special characters or the URL is malformed', () => {
+it('redactInput redacts a URL password even if the password has special characters or the URL is malformed', () => {
   const special = fc.string({
     unit: fc.constantFrom('@', '/', '?', '#', ':', '\\', ' ', 'x'),
     maxLength: 600,
@@ -62,6 +62,6 @@ it.each([
   'https://hunter2/x@example.org',
   'htps://example.org/hunter2',
   'example.org/hunter2',
-])('redacts the credential in the URL %s', (url) => {
+])('redactInput redacts the credential in the URL %s', (url) => {
   expect(redactInput({ url })).not.toContain('hunter2');
 });

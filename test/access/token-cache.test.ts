@@ -33,7 +33,7 @@ const createToken = () =>
     expiresAt: new Date(Date.now() + 60_000),
   });
 
-it('invalidates the cache when another process writes a token, but not on writes to other tables', async () => {
+it('the token cache is invalidated when another process writes a token, but not by writes to other tables', async () => {
   expect(cache.getIfFresh()).toBeUndefined();
   expect((await cache.read()).size).toBe(0);
   expect(cache.getIfFresh()?.size).toBe(0);
@@ -44,7 +44,7 @@ it('invalidates the cache when another process writes a token, but not on writes
   expect((await cache.read()).size).toBe(1);
 });
 
-it('the token cache detects a revocation that happens during an earlier read', async () => {
+it('the token cache detects a token that is revoked while a database read is in progress', async () => {
   const { row } = await createToken();
   const pending = cache.read();
   await createTokenService({ store: other, clock: systemClock }).revoke(row.id);

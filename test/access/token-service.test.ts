@@ -25,7 +25,7 @@ afterEach(async () => {
 
 const later = () => new Date(clock.now() + 1000);
 
-it('stores the role and clusters of a token but never its secret', async () => {
+it('the token service stores the role and clusters of a token but never its secret', async () => {
   const clusterIds = ['lab'];
   const { row, text } = await tokens.create({
     name: ' ci ',
@@ -42,7 +42,7 @@ it('stores the role and clusters of a token but never its secret', async () => {
   }
 });
 
-it('rotates the secret of a token unless the token is revoked', async () => {
+it('the token service rotates the secret of a token unless the token is revoked', async () => {
   const { row, text } = await tokens.create({ name: 'ci', role: 'ADMIN', expiresAt: later() });
   const rotated = await tokens.rotate(row.id);
   expect(parseToken(rotated.text)?.id).toBe(row.id);
@@ -55,7 +55,7 @@ it('rotates the secret of a token unless the token is revoked', async () => {
   expect((await tokens.revoke(row.id)).revokedAt).toEqual(revoked.revokedAt);
 });
 
-it('requires a new expiry time to rotate an expired token', async () => {
+it('the token service requires a new expiry time to rotate an expired token', async () => {
   const { row } = await tokens.create({ name: 'ci', role: 'VIEWER', expiresAt: later() });
   await store.prisma.apiToken.update({ where: { id: row.id }, data: { expiresAt: new Date(clock.now()) } });
   await expect(tokens.rotate(row.id)).rejects.toMatchObject({ code: 'INVALID_INPUT', field: ['expiresAt'] });
@@ -67,12 +67,12 @@ it.each([
   [{ clusterIds: [] }, 'INVALID_INPUT', ['clusterIds']],
   [{ clusterIds: ['lba'] }, 'CLUSTER_NOT_FOUND', ['clusterIds']],
   [{ expiresAt: new Date(0) }, 'INVALID_INPUT', ['expiresAt']],
-])('rejects the token input %j', async (changes, code, field) => {
+])('the token service rejects the invalid input %j', async (changes, code, field) => {
   const input = { name: 'ci', role: 'ADMIN' as const, expiresAt: later(), ...changes };
   await expect(tokens.create(input)).rejects.toMatchObject({ code, field });
   expect(await store.prisma.apiToken.count()).toBe(0);
 });
 
-it('throws TOKEN_NOT_FOUND when revoking an unknown token', async () => {
+it('the token service throws TOKEN_NOT_FOUND when revoking an unknown token', async () => {
   await expect(tokens.revoke(4711)).rejects.toMatchObject({ code: 'TOKEN_NOT_FOUND' });
 });

@@ -131,7 +131,7 @@ it('starting a server with an outdated clusters file removes no clusters or fami
     expect(await readState(hub)).toEqual({ clusters: ['new', 'old'], families: [expected] });
 });
 
-it('hides a family that is no longer configured, and restores its state when it is added back', async () => {
+it('a template family is hidden when removed from the configuration, and restored with its state when added back', async () => {
   const first = await start('new', 'old');
   const expected = await promoteAndRevoke(first);
   await first.reload(configure('old'));
@@ -150,7 +150,7 @@ it('a reload writes the configuration to the database even if the file is unchan
   expect(await readState(hub)).toMatchObject({ clusters: before.clusters, families: [{}] });
 });
 
-it('config sync removes clusters and families that no server has listed for ten minutes, and restores listed clusters', async () => {
+it('config sync retains clusters and families only if a server had them configured within the last ten minutes', async () => {
   const store = await openStore({ url: databaseUrl });
   const minute = 60_000;
   const now = Date.now();

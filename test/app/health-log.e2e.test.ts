@@ -123,7 +123,7 @@ async function scanMore(): Promise<void> {
   off?.();
 }
 
-it('reports a cluster outage and its recovery once each', async () => {
+it('the server reports a cluster outage once and the recovery once', async () => {
   await boot();
   await expect.poll(status, longTimeout).toBe('ONLINE');
   const { host, port } = address();
@@ -151,7 +151,7 @@ it('reports a cluster outage and its recovery once each', async () => {
   });
 });
 
-it('reports a changed cluster certificate only once across repeated scans', async () => {
+it('the server reports a changed cluster certificate only once across repeated scans', async () => {
   await boot({ tls: { mode: 'fingerprint', sha256: 'ab'.repeat(32) } });
   await expect.poll(events, longTimeout).toEqual(['CLUSTER_CERTIFICATE_CHANGED']);
   await scanMore();
@@ -160,14 +160,14 @@ it('reports a changed cluster certificate only once across repeated scans', asyn
   expect(await status()).toBe('UNREACHABLE');
 });
 
-it('reports an authentication failure once without leaking the password', async () => {
+it('the server reports an authentication failure once without leaking the password', async () => {
   await boot({ password: new Secret('swordfish') });
   await expect.poll(events, longTimeout).toEqual(['CLUSTER_AUTH_FAILED']);
   expect(readHealthLog()).toEqual(['warn Cluster authentication failed']);
   expect(log + JSON.stringify(receiver.requests)).not.toContain('swordfish');
 });
 
-it('keeps scanning without warnings after the clock is set back by a day', async () => {
+it('the server keeps scanning without warnings after the clock is set back by a day', async () => {
   let behind = 0;
   await boot({}, { ...fastClock, now: () => fastClock.now() - behind });
   await expect.poll(status, longTimeout).toBe('ONLINE');

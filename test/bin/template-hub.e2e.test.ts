@@ -61,12 +61,15 @@ test('the CLI in a source checkout runs the source files instead of a stale buil
   expect(JSON.parse(node(['hub']).stdout)).toMatchObject({ file: 'src/cli/main.ts' });
 });
 
-test.each(['20.20.2', '22.17.1'])('the CLI rejects Node %s and names the required version', (version) => {
-  const { status, stderr } = node([fakeNodeVersion(version), 'hub', 'serve']);
-  expect(status).toBe(1);
-  expect(stderr).toContain(version);
-  expect(stderr).toContain(manifest.engines.node.replace('>=', ''));
-});
+test.each(['20.20.2', '22.17.1'])(
+  'the CLI refuses to run on Node %s and prints the required version',
+  (version) => {
+    const { status, stderr } = node([fakeNodeVersion(version), 'hub', 'serve']);
+    expect(status).toBe(1);
+    expect(stderr).toContain(version);
+    expect(stderr).toContain(manifest.engines.node.replace('>=', ''));
+  },
+);
 
 test.each(['22.18.0', '24.0.0'])('the CLI accepts Node %s', (version) => {
   expect(node([fakeNodeVersion(version), 'hub']).status).toBe(7);

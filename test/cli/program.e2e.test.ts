@@ -65,7 +65,7 @@ describe('config', () => {
     );
   });
 
-  it('an error names the invalid command-line option, not the environment variable that it overrides', async () => {
+  it('the error for an invalid command-line option refers to the option instead of the equivalent environment variable', async () => {
     const { stderr } = await hub('serve', '--port', 'http', '--log-level', 'loud', '--clusters', 'none.json');
     expect(stderr).toMatch(/^ {2}--port: must be a port/m);
     expect(stderr).toMatch(/^ {2}--log-level: /m);

@@ -63,11 +63,14 @@ it.each([
     'is not recognized',
   ],
   ['the password in the host', 'lab.json', '[{"id": "a", "host": "https://root:hunter2@h"}]', '[0].host'],
-])('does not leak the password from a clusters file with %s', (_name, name, text, expected) => {
-  const messages = readMessages(text, name);
-  expect(messages).toContain(expected);
-  expect(messages).not.toMatch(/hunter2|unter/);
-});
+])(
+  'configuration errors do not leak the password from a clusters file with %s',
+  (_name, name, text, expected) => {
+    const messages = readMessages(text, name);
+    expect(messages).toContain(expected);
+    expect(messages).not.toMatch(/hunter2|unter/);
+  },
+);
 
 it('reports a misspelled key without revealing its value', () => {
   const messages = readMessages('[{"id": "a", "passwort": "hunter2", "host": "h"}]', 'lab.json');

@@ -34,7 +34,7 @@ test('describeSettings lists every setting except CLUSTERS_FILE', () => {
   });
 });
 
-test('shows whether secrets are set without revealing their values', async () => {
+test('describeSettings shows whether secrets are set without revealing their values', async () => {
   const { cert, key } = await createKeyPair();
   writeFileSync(join(folder, 'cert.pem'), cert);
   writeFileSync(join(folder, 'key.pem'), key, { mode: 0o600 });

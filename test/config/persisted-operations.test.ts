@@ -17,7 +17,7 @@ function load(environment: Record<string, string>) {
 }
 
 describe('PERSISTED_OPERATIONS', () => {
-  it('names a file that maps operation IDs to GraphQL documents', () => {
+  it('specifies a file that maps operation IDs to GraphQL documents', () => {
     writeFileSync(join(folder, 'operations.json'), JSON.stringify({ Stats: '{ stats { totalTemplates } }' }));
     const config = load({ PERSISTED_OPERATIONS: 'operations.json', PERSISTED_ONLY: 'true' });
     expect(config.persistedOperations).toEqual({

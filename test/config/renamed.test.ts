@@ -37,7 +37,7 @@ test.each([
   [{ cluster: { replication: { sameName: 'one' } } }, 'merge'],
   [{ link: { atOnce: 3 } }, 'concurrency'],
   [{ link: { entry: 'gateway.test' } }, 'endpoints'],
-])('rejects the obsolete setting %j and names its replacement, %s', (settings, replacement) => {
+])('the obsolete setting %j is rejected with a message that suggests %s instead', (settings, replacement) => {
   expect(() => load(settings)).toThrow(
     expect.objectContaining({ code: 'CONFIG_INVALID', message: expect.stringContaining(replacement) }),
   );

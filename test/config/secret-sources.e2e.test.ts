@@ -59,7 +59,7 @@ it('commands that need only the database read DATABASE_URL_FILE unless --databas
   expect(stdout).toMatch(/^databaseUrl +file:\.\/given\.db$/m);
 });
 
-it('`hub config print` redacts the password in the standby URL, and omits that URL with --database', async () => {
+it('`hub config print` shows the standby database URL with its password redacted, or omits the URL if --database is passed', async () => {
   const environment = {
     DATABASE_URL: 'postgresql://db/hub',
     DATABASE_READ_URL_FILE: write('standby', 'postgresql://hub:hunter2@standby/hub\n'),

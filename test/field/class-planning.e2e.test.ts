@@ -26,20 +26,23 @@ describe('deploying a class to nodes that lack a bridge or snippet', { timeout: 
   it.each([
     [9000, /^ {2}warning: Node pve2 has no bridge or network vmbr1 \(net0\): /m],
     [9001, /^ {2}warning: Node pve2 is missing the file local:snippets\/user\.yaml \(cicustom\): /m],
-  ])('skips the node with a warning if the VMs must start (template %i)', async (vmid, warning) => {
-    field = await openField('j');
-    await openClass(vmid, '--start');
-    const { stdout } = await field.hub('class', 'deploy', '1', '--dry-run');
-    expect(stdout).toMatch(warning);
-    expect(stdout).toMatch(/: no VMs are placed on this node\.$/m);
-    expect(await field.hub('class', 'deploy', '1')).toMatchObject({ code: 0, stderr: '' });
-    expect(students()).toEqual([
-      { node: 'pve1', running: true },
-      { node: 'pve1', running: true },
-    ]);
-  });
+  ])(
+    'skips the affected node with a warning if the class is configured to start its VMs (template %i)',
+    async (vmid, warning) => {
+      field = await openField('j');
+      await openClass(vmid, '--start');
+      const { stdout } = await field.hub('class', 'deploy', '1', '--dry-run');
+      expect(stdout).toMatch(warning);
+      expect(stdout).toMatch(/: no VMs are placed on this node\.$/m);
+      expect(await field.hub('class', 'deploy', '1')).toMatchObject({ code: 0, stderr: '' });
+      expect(students()).toEqual([
+        { node: 'pve1', running: true },
+        { node: 'pve1', running: true },
+      ]);
+    },
+  );
 
-  it('fails if the VMs must start and no node is usable', async () => {
+  it('fails if the class is configured to start its VMs and no node is usable', async () => {
     field = await openField('j');
     await openClass(9000, '--start', '--node', 'pve2');
     const { code, stderr } = await field.hub('class', 'deploy', '1');
@@ -48,7 +51,7 @@ describe('deploying a class to nodes that lack a bridge or snippet', { timeout: 
     expect(field.state().counts.clones).toBe(0);
   });
 
-  it('succeeds with a warning if the VMs do not have to start', async () => {
+  it('succeeds with a warning if the class is not configured to start its VMs', async () => {
     field = await openField('j');
     await openClass(9000);
     const { stdout } = await field.hub('class', 'deploy', '1', '--dry-run');
@@ -81,8 +84,18 @@ describe(
     });
 
     it.each([
-      ['a mapped device without Mapping.Use', 'fg', undefined, /lacks Mapping\.Use on \/mapping\/pci\/gpu/],
-      ['a host device', 'prot', usb, /Template 9000 uses a local device of node pve1 \(usb0\)/],
+      [
+        'a mapped device without Mapping.Use',
+        'fg',
+        undefined,
+        /does not have Mapping\.Use on \/mapping\/pci\/gpu/,
+      ],
+      [
+        'a host device',
+        'prot',
+        usb,
+        /Template 9000 cannot be copied because it uses a local device of node pve1 \(usb0\)/,
+      ],
       ['an ISO image on a removed storage', 'h', undefined, /template 9000: CD drive \w+ contains/],
     ] as const)('fails before cloning if the original has %s', async (_title, world, change, reason) => {
       field = await openField(world, { change });
@@ -96,7 +109,7 @@ describe(
       expect(await field.hubJson('class', 'show', '1')).toMatchObject({ state: 'DRAFT' });
     });
 
-    it("uses the original's own node and rejects other nodes if migration is impossible", async () => {
+    it('can use only the node that hosts the original if migration is impossible', async () => {
       field = await openField('prot', {
         change: (cluster) => ({
           ...cluster,
@@ -113,7 +126,7 @@ describe(
       await field.hub('class', 'create', 'Far', ...far);
       const { code, stderr } = await field.hub('class', 'deploy', '2');
       expect(stderr).toMatch(
-        /cannot use node pve2: Template 9000 uses a local device of node pve1 \(serial0\)/,
+        /cannot use node pve2: Template 9000 cannot be copied because it uses a local device of node pve1 \(serial0\)/,
       );
       expect(code).toBe(1);
     });
@@ -126,7 +139,7 @@ describe('an original without a disk', { timeout: 60_000 }, () => {
     await openClass(9000);
     const { stdout } = await field.hub('class', 'deploy', '1', '--dry-run');
     expect(stdout).toMatch(
-      /^ {2}warning: debian-12 \(9000\) has no disk, so the VMs of the class will have none either\.$/m,
+      /^ {2}warning: debian-12 \(9000\) has no disk, so the VMs of the class will be created without disks\.$/m,
     );
     expect(await field.hub('class', 'deploy', '1')).toMatchObject({ code: 0, stderr: '' });
     expect(students()).toHaveLength(2);

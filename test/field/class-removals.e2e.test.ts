@@ -124,7 +124,7 @@ describe('an HA-managed VM', { timeout: 120_000 }, () => {
     expect(await show()).toMatchObject({ state: 'READY', pendingRemovals: [] });
   });
 
-  it('stays pending removal if its HA status is discovered only from a Proxmox error', async () => {
+  it('remains pending removal if a Proxmox error is the first indication that HA manages the VM', async () => {
     const old = await openClass('ha');
     const reason = `unable to remove VM ${old} - used in HA resources and purge parameter not set.`;
     const fault = { kind: 'refuse', method: 'DELETE', status: 500, reason } as const;
@@ -163,7 +163,7 @@ describe('protected class guests', { timeout: 120_000 }, () => {
     expect(await show()).toMatchObject({ state: 'DELETED', pendingRemovals: [] });
   });
 
-  it('the teacher VM and the base survive class deletion', async () => {
+  it('a protected teacher VM and base template are kept when the class is deleted', async () => {
     await openClass('prot');
     const [teacher] = find('Rust-teacher');
     const base = field.state().guests.find(({ name }) => name?.startsWith('Rust-base'));

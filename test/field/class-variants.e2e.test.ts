@@ -96,7 +96,7 @@ describe.each(kinds)('class cleanup (guest type: $kind)', { timeout: 120_000 }, 
     expect(await show()).toMatchObject({ state: 'READY', pendingRemovals: [] });
   });
 
-  it('removes a guest that a backup had locked in the first run after the lock is released', async () => {
+  it('postpones removing a guest locked by a backup until the first run after the lock is released', async () => {
     const old = await openClass('prot', kind);
     await change(old, { lock: 'backup' });
     expect((await field.hub('class', 'reset', '1', '1', '--yes')).code).toBe(1);
@@ -114,7 +114,7 @@ describe.each(kinds)('class cleanup (guest type: $kind)', { timeout: 120_000 }, 
     ['VM.PowerMgmt', all.replace(' VM.PowerMgmt', '')],
     ['VM.Allocate', all.replace(' VM.Allocate', '')],
   ])(
-    'reports a guest on which the account lacks %s, and removes the guest once the privilege is granted',
+    'reports a guest that cannot be removed without %s, and removes the guest once that privilege is granted',
     async (privilege, rest) => {
       const old = await openClass('prot', kind);
       await change(old);
@@ -142,7 +142,7 @@ describe.each(kinds)('class cleanup (guest type: $kind)', { timeout: 120_000 }, 
     },
   );
 
-  it('keeps tracking a guest on which the account lacks VM.Audit', async () => {
+  it('keeps tracking a guest even if the Proxmox account has no VM.Audit privilege on it', async () => {
     const old = await openClass('prot', kind);
     await restrict(old, 'VM.PowerMgmt');
     const reset = await field.hub('class', 'reset', '1', '1', '--yes');
@@ -156,7 +156,7 @@ describe.each(kinds)('class cleanup (guest type: $kind)', { timeout: 120_000 }, 
     expect(await show()).toMatchObject({ state: 'DELETED', pendingRemovals: [] });
   });
 
-  it('the "replicate remove" command refuses to remove a class base', async () => {
+  it('the "replicate remove" command refuses to remove a class base template', async () => {
     await openClass('prot', kind);
     const base = field.state().guests.find(({ template, vmid }) => template && vmid !== 9000)?.vmid ?? 0;
     for (const more of [['--dry-run'], ['--yes']]) {

@@ -74,7 +74,7 @@ describe('error reporting for failed clone and conversion tasks', { timeout: 120
     expect(run.errorMessage).toBe(`The clone on pve1 failed: clone failed: ${message}`);
   });
 
-  it('names the operation if a template conversion fails', async () => {
+  it('states which operation failed if a guest cannot be converted to a template', async () => {
     const { run } = await runWith({ kind: 'task-fails', type: 'qmtemplate', message: 'unable to rename' });
     expect(run.errorMessage).toBe('The conversion to a template on pve2 failed: unable to rename');
   });

@@ -35,7 +35,8 @@ async function tryAll({ hub, hubJson }: Field) {
   return { scan, plan, run, clusters, codes: [scan.code, plan.code, run.code] };
 }
 
-const noGuestsVisible = /The account sees no guests on cluster lab: it lacks VM\.Audit on \/vms and below/;
+const noGuestsVisible =
+  /No guests are visible to the Proxmox account on cluster lab: the account does not have VM\.Audit on \/vms and below/;
 
 describe('an account that cannot see any guests', { timeout: 60_000 }, () => {
   it.each([
@@ -86,7 +87,7 @@ describe('an account that cannot see any guests', { timeout: 60_000 }, () => {
     ]);
   });
 
-  it('does not cause previously scanned templates to be lost', async () => {
+  it('does not cause the server to discard previously scanned templates', async () => {
     const lab = await open('n', { change: grantToken({ path: '/', role: 'TemplateHub' }) });
     expect((await lab.hub('scan')).code).toBe(0);
     await lab.control({
@@ -131,6 +132,6 @@ describe('an account without storage privileges', () => {
     const lab = await open('n', { change: grantToken({ path: '/vms', role: 'TemplateHub' }) });
     const { code, stderr, stdout } = await lab.hub('scan');
     expect(code).toBe(1);
-    expect(stdout + stderr).toMatch(/Sys\.Audit|sees no storages/);
+    expect(stdout + stderr).toMatch(/Sys\.Audit|No storages are visible/);
   });
 });

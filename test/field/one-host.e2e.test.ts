@@ -35,7 +35,7 @@ describe('clusters on one host with different ports', { timeout: 120_000 }, () =
     expect(stdout.match(/debian-12-replica/g)).toHaveLength(1);
   });
 
-  it("are unaffected by each other's class deployments and deletions", async () => {
+  it('stay isolated from each other when a class is deployed or deleted', async () => {
     await field.hub('class', 'create', 'Rust', '--cluster', 'lab2', '--source', '9000', '--students', '1');
     expect(await field.hub('class', 'deploy', '1')).toMatchObject({ code: 0, stderr: '' });
     expect(guests(0)).toEqual([9000, 100]);

@@ -36,7 +36,9 @@ describe('on a paused cluster', () => {
   it('the "replicate plan" command reports the pause and how to resume', async () => {
     const { code, stderr } = await field.hub('replicate', 'plan');
     expect(code).toBe(1);
-    expect(stderr).toMatch(/^No plan for lab: .*paused\nResume with: hub replicate resume lab /);
+    expect(stderr).toMatch(
+      /^Cannot plan replication for lab: .*paused\nResume with: hub replicate resume lab /,
+    );
   });
 
   it('replication continues after the "replicate resume" command', async () => {

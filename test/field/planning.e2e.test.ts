@@ -93,7 +93,7 @@ describe('replication between different storage types', () => {
 });
 
 describe('replication of templates that depend on host resources', () => {
-  it('keeps a hook script in the replica and warns that the target node lacks the script', async () => {
+  it('keeps the hook script option in the replica and warns that the script is missing on the target node', async () => {
     const lab = await open('c');
     const [line] = await plan(lab);
     expect(line?.warnings).toMatchObject([
@@ -124,7 +124,7 @@ describe('replication of templates that depend on host resources', () => {
   );
 
   it.each([
-    ['f2', /Template 9000 uses a local device of node pve1 \(serial0\)/],
+    ['f2', /Template 9000 cannot be copied because it uses a local device of node pve1 \(serial0\)/],
     ['fg', /Mapping\.Use missing on \/mapping\/pci\/gpu.*template 9000 with its hostpci0/],
     ['g', /Sys\.Console missing on \/: .*template 9000 with its sata0/],
   ])('is reported as blocked by the "doctor" command (fixture: %s)', async (world, expected) => {
@@ -160,7 +160,7 @@ describe('replication of templates that depend on host resources', () => {
     ]);
   });
 
-  it('replicates with a warning if the target lacks a bridge or snippet', async () => {
+  it('succeeds with a warning if a bridge or snippet is missing on the target node', async () => {
     const lab = await open('j');
     const codes = (await plan(lab)).map(({ sourceVmid, warnings }) => [
       sourceVmid,

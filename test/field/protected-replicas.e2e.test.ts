@@ -26,7 +26,7 @@ async function outdate(): Promise<void> {
 }
 
 describe('an outdated replica', () => {
-  it('gets a replacement but is not removed if it is protected', async () => {
+  it('is kept alongside its replacement if Proxmox protection is enabled', async () => {
     await field.control({ do: 'set-guest', vmid: replica, config: { protection: '1' } });
     await outdate();
     const { stdout } = await field.hub('replicate', 'plan');

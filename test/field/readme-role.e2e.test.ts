@@ -73,7 +73,7 @@ describe("the README's commands", () => {
 
 describe('the commands that "doctor" suggests', () => {
   it.each(['n', 'n2'])(
-    'grant the missing privileges in simulator world %s',
+    'grant the missing privileges on the simulated cluster %s',
     { timeout: 90_000 },
     async (name) => {
       const lab = await open(name);

@@ -192,10 +192,13 @@ describe.each([
     },
   );
 
-  test.each(['OR: []', 'AND: [{ OR: [] }]'])('the filter %s matches nothing', async (filter) => {
-    const query = `{ templates(where: { ${filter} }) { totalCount } }`;
-    expect(await run(query, restricted)).toEqual({ data: { templates: { totalCount: 0 } } });
-  });
+  test.each(['OR: []', 'AND: [{ OR: [] }]'])(
+    'the filter %s matches no templates because its OR list is empty',
+    async (filter) => {
+      const query = `{ templates(where: { ${filter} }) { totalCount } }`;
+      expect(await run(query, restricted)).toEqual({ data: { templates: { totalCount: 0 } } });
+    },
+  );
 });
 
 describe('a family that spans clusters', () => {

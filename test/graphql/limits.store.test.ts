@@ -123,7 +123,10 @@ test('the `node` query resolves the global IDs of clusters, classes, class VMs a
 });
 
 const invalidSizes: readonly unknown[] = [{ toString: [] }, { valueOf: 1 }, [], '5', true];
-test.each(invalidSizes.map((first) => ({ first })))('rejects $first as a page size', async ({ first }) => {
-  const document = 'query ($first: Int) { templates(first: $first) { totalCount } }';
-  expect((await hub.query(document, { first })).errors?.[0]?.extensions['code']).toBe('BAD_USER_INPUT');
-});
+test.each(invalidSizes.map((first) => ({ first })))(
+  'rejects the non-integer page size $first',
+  async ({ first }) => {
+    const document = 'query ($first: Int) { templates(first: $first) { totalCount } }';
+    expect((await hub.query(document, { first })).errors?.[0]?.extensions['code']).toBe('BAD_USER_INPUT');
+  },
+);

@@ -51,7 +51,7 @@ describe('selectFullClones', () => {
     ).toBe('pve2');
   });
 
-  it('serializes copies of the same container and replacements of replicas that share an original', () => {
+  it('selects only one step at a time if the steps copy the same container or replace replicas of the same original', () => {
     const two = { ...limits, perSource: 2 };
     const containers = ['pve2', 'pve3'].map((to) => copy('pve1', to, { guestKind: 'lxc' }));
     expect(selectFullClones({ ready: containers, running: [], limits: two })).toHaveLength(1);
@@ -77,7 +77,7 @@ describe('selectFullClones', () => {
       false,
     ],
   ])(
-    'applies the limits of two copies per resource and three per cluster if %s',
+    'respects the limits of two concurrent copies per node or storage and three per cluster when %s',
     (_, running, isSelected) => {
       const some = { perSource: 2, perTarget: 2, perStorage: 2, perCluster: 3 };
       const ready = [copy('pve1', 'pve2')];

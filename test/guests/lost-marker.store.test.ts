@@ -35,7 +35,7 @@ function guests({ simulator }: Laboratory) {
   return simulator.state().clusters[0]?.guests ?? [];
 }
 
-test('restores the lineage marker of a clone that lost its notes, without copying again', async () => {
+test('a copy step restores the lineage marker without cloning again if the notes of the clone were erased', async () => {
   const lab = await replicate(dropNotes(/\/clone$/));
   const replicas = guests(lab).filter(({ vmid }) => vmid >= 100 && vmid < 200);
   expect(replicas).toHaveLength(2);
@@ -102,7 +102,7 @@ test('a copy continues after restoring a lineage marker that was deleted before 
   expect(lab.simulator.state().clusters[0]?.counts.clones).toBe(1);
 });
 
-test('does not modify an unrelated guest that replaced the clone', async () => {
+test('a copy step does not modify an unrelated guest that reuses the VMID of the clone', async () => {
   laboratory = await createLaboratory({ world: buildWorld({ nodes: 2, local: 1, shared: 0 }) });
   const lab = laboratory;
   const server = lab.boot();

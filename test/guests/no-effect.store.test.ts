@@ -45,7 +45,7 @@ test.each([
   ['a conversion', { method: 'POST', path: /\/template$/, type: 'qmtemplate' }, 'is not a template'],
   ['a migration', { method: 'POST', path: /\/migrate$/, type: 'qmigrate' }, 'is still on pve1'],
 ] as const)(
-  'retries with backoff and then rolls back if %s reports success but has no effect',
+  'a step retries with backoff and then rolls back if %s reports success but has no effect',
   async (_, call, missing) => {
     const { steps, calls, warnings, elapsedMs, guests } = await replicateOn(call);
     expect(steps).toMatchObject([{ phase: 'FAILED', errorCode: 'NO_EFFECT', vmid: null }]);
@@ -129,7 +129,7 @@ test.each([
   },
 );
 
-test('limits retries of a removal that reports success but has no effect, and keeps the template row', async () => {
+test('a removal step stops retrying and keeps the template row if the deletion reports success but has no effect', async () => {
   const noOp = createNoOpTasks({ method: 'DELETE', path: /\/qemu\/\d+$/, type: 'qmdestroy' });
   laboratory = await createLaboratory({
     world: buildWorld({ nodes: 2, local: 1, shared: 0 }),

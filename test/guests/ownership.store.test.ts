@@ -84,7 +84,7 @@ describe('a replica whose removal waits for quiet hours to end', { timeout: 120_
   });
 });
 
-test('reports NOT_MANAGED for the removal of a replica that was converted to a VM', async () => {
+test('removing a replica fails with NOT_MANAGED if the replica was converted to a VM', async () => {
   const { lab, server } = await open(buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 }));
   await lab.simulator.control({ do: 'set-guest', cluster: clusterId, vmid: 100, config: { template: null } });
   const request = { clusterId, vmids: [100], trigger: 'COMMAND', dryRun: true } as const;
@@ -94,7 +94,7 @@ test('reports NOT_MANAGED for the removal of a replica that was converted to a V
   });
 });
 
-test('does not remove replicas as orphans while their original is temporarily a VM', async () => {
+test('replicas are not removed as orphans while their original is temporarily converted to a VM', async () => {
   const { lab, server } = await open(buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 }), {
     orphans: 'remove',
   });
@@ -162,7 +162,7 @@ describe('an incomplete copy', () => {
   });
 });
 
-test('does not convert a repurposed replica back to a template after an old database is restored', async () => {
+test('a replica that a user converted to a VM is not converted back to a template after an old database is restored', async () => {
   const { lab, server } = await open(buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 }));
   await lab.drive(server.replicator.stop());
   const { replicationRun, replicationStep } = lab.store.prisma;

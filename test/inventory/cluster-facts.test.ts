@@ -37,7 +37,7 @@ const responses = {
   '/cluster/ha/status/current': [{ type: 'lrm', node: 'pve2', status: 'pve2 (maintenance mode, Fri)' }],
 };
 
-it('readClusterFacts reports an unlisted storage as missing only if the account has permission to see it', async () => {
+it('readClusterFacts reports an unlisted storage as missing only if the account has permission to list that storage', async () => {
   expect(await read(responses)).toEqual({
     bridges: new Map([['pve1', new Set(['vmbr0'])]]),
     files: new Map([['pve1/local', new Set(['local:snippets/a.pl'])]]),

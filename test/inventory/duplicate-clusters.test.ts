@@ -90,7 +90,7 @@ function start(clusters: Record<string, IdentityResponse>) {
   };
 }
 
-it('does not wrap the client of a cluster that skips the duplicate check', () => {
+it('the duplicate cluster guard returns the Proxmox client unchanged if skipDuplicateCheck is set', () => {
   const guard = open({
     a: { authority: 'X' },
     b: { authority: 'X', skipDuplicateCheck: true },
@@ -100,7 +100,7 @@ it('does not wrap the client of a cluster that skips the duplicate check', () =>
   expect(guard.guard(client)).toBe(client);
 });
 
-it('allows only the first entry of a cluster that is configured twice, regardless of request order', async () => {
+it('if a cluster is configured twice, only the first configuration entry can send requests, regardless of request order', async () => {
   const request = start({ a: { authority: 'X' }, b: { authority: 'X' }, c: { authority: 'X' } });
   expect(await Promise.all(['c', 'b', 'a'].map((id) => request(id)))).toEqual([
     'SAME_CLUSTER',
@@ -138,7 +138,7 @@ it('the duplicate cluster check passes connection errors through unchanged', asy
   expect(await request('b')).toBe('TLS_UNTRUSTED');
 });
 
-it('looks up a cluster identity at most once an hour', async () => {
+it('the duplicate cluster check looks up the identity of a cluster at most once an hour', async () => {
   const request = start({ a: { authority: 'X' }, b: { authority: 'Y' } });
   for (let passed = 0; passed < 59; passed += 1) {
     expect(await Promise.all(['a', 'b', 'b'].map((id) => request(id)))).toEqual(['ok', 'ok', 'ok']);
@@ -155,7 +155,7 @@ it('skips the identity lookup if only one cluster is configured', async () => {
   expect(lookups).toEqual([]);
 });
 
-it('waits only once for an unresponsive cluster, and repeats the duplicate check once its identity is known', async () => {
+it("the duplicate cluster check waits only once for an unresponsive cluster and runs again when that cluster's identity is known", async () => {
   const request = start({ a: 'hang', b: { authority: 'X' } });
   const result = request('b');
   await expect.poll(() => clock.sleeping).toBe(1);
@@ -168,7 +168,7 @@ it('waits only once for an unresponsive cluster, and repeats the duplicate check
   expect(await request('b')).toBe('SAME_CLUSTER');
 });
 
-it('detects a duplicate cluster after a restart even if its first entry is unreachable', async () => {
+it('detects a duplicate cluster after a restart even if the host in the first configuration entry is unreachable', async () => {
   const request = start({ a: { authority: 'X' }, b: { authority: 'X' } });
   expect(await request('a')).toBe('ok');
   expect(await start({ a: { code: 'UNREACHABLE' }, b: { authority: 'X' } })('b')).toBe('SAME_CLUSTER');

@@ -152,7 +152,7 @@ test('a step fails if its handler does not define the current phase', async () =
   expect(await resume()).toMatchObject({ outcome: 'FAILED', errorCode: 'INTERNAL' });
 });
 
-test('a registry with a missing handler does not compile', () => {
+test('the step handler registry fails type checking if a handler is missing', () => {
   expectTypeOf<Omit<JobHandlers['steps'], 'REMOVE'>>().not.toExtend<JobHandlers['steps']>();
   expectTypeOf<Omit<JobHandlers['runs'], 'REMOVAL'>>().not.toExtend<JobHandlers['runs']>();
 });

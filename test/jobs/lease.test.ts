@@ -5,7 +5,7 @@ import { createProxmoxClient } from '../../src/proxmox/client.ts';
 import { getVersion } from '../../src/proxmox/endpoints/nodes.ts';
 import { stopTask } from '../../src/proxmox/endpoints/tasks.ts';
 
-test('checks the lease when a write request is sent, not when it is queued', async () => {
+test('the lease is checked when a write request is sent, not when the request is queued', async () => {
   const sent: string[] = [];
   const free = Promise.withResolvers<void>();
   const body = JSON.stringify({ data: { version: '9.0.1', release: '9.0', repoid: 'ab12' } });

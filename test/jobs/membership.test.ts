@@ -40,7 +40,7 @@ test('assigns clusters deterministically and only to servers configured for them
   );
 });
 
-test('a restarted server gets the same clusters', () => {
+test('a server is assigned the same clusters after a restart', () => {
   const clusterIds = names('c', 20);
   const share = (process: number) => {
     const owners = ['a.test/1/x', `b.test/${process}/token${process}`, 'c.test/3/z'];

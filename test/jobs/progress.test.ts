@@ -64,7 +64,7 @@ test('a step that copies no data reports 0% until it is done', () => {
   expect(measureStep(buildStep({ phase: 'DONE' }))).toBe(100);
 });
 
-test('the percentage matches the byte counts in every phase', () => {
+test('the progress percentage of a step matches the ratio of bytesDone to bytesTotal in every phase', () => {
   const phase = fc.constantFrom('CLONING', 'MIGRATING', 'CONVERTING', 'FAILED', 'DONE' as const);
   const bytes = fc.bigInt({ min: 1n, max: 2n ** 50n });
   fc.assert(
@@ -76,7 +76,7 @@ test('the percentage matches the byte counts in every phase', () => {
   );
 });
 
-test('counts the clone as half of the progress if a migration follows', () => {
+test('cloning accounts for half of the progress of a step that also migrates the guest', () => {
   const twice = buildStep({ phase: 'CLONING', bytesTotal: 8n * gibibyte, targetNode: 'pve2' });
   expect(countDone(twice, Number(4n * gibibyte))).toBe(2n * gibibyte);
   expect(countCloned(twice)).toBe(4n * gibibyte);

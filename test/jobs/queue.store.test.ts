@@ -94,7 +94,7 @@ test('a replication run that is retrying a step yields to a class deployment and
   expect(await lab.drive(server.replicator.finished(runId))).toMatchObject({ outcome: 'SUCCEEDED' });
 });
 
-test('two runs in retry backoff do not livelock', async () => {
+test('two runs that are both waiting to retry a step do not block each other indefinitely', async () => {
   const { lab, server } = await open();
   const fault = { kind: 'guest-locked', vmid: 9000, lock: 'backup' } as const;
   await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
@@ -108,7 +108,7 @@ test('two runs in retry backoff do not livelock', async () => {
   ]);
 });
 
-test('a run can proceed unless it is deferred, or it is paused and has no active steps', () => {
+test('isRunnable returns false for a deferred run and for a paused run without active steps', () => {
   const facts = fc.record({ isPaused: fc.boolean(), hasActiveSteps: fc.boolean(), isDeferred: fc.boolean() });
   fc.assert(
     fc.property(facts, (state) => {

@@ -47,7 +47,7 @@ describe('the default address rule', () => {
   );
 });
 
-it('an allowlist entry permits only its own address, network or host name', () => {
+it('an allowlist entry permits only the address, network or host name that it specifies', () => {
   const rule = createAddressRule(['127.0.0.1', '10.1.0.0/16', 'fd00::/64', 'hooks.lan', '::ffff:10.9.9.9']);
   for (const address of ['127.0.0.1', '::ffff:127.0.0.1', '10.1.255.1', 'fd00::5', '10.9.9.9'])
     expect(rule(address, 'x'), address).toBe(true);

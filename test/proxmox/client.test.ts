@@ -141,7 +141,7 @@ describe('the Proxmox client', () => {
 });
 
 describe('the request concurrency limiter', () => {
-  test('allows five requests per cluster and queues the rest', async () => {
+  test('allows five concurrent requests per cluster and queues additional requests', async () => {
     const gate = new Gate();
     const { client, clock } = withToken(gate.pass);
     const all = Promise.all(Array.from({ length: 12 }, () => getVersion(client)));
@@ -200,7 +200,7 @@ describe('the retry policy of the Proxmox client', () => {
     expect(await failed).toMatchObject({ code: 'UNREACHABLE' });
   });
 
-  test('retries a write only if it cannot have reached the server', async () => {
+  test('retries a write request only if the failed attempt definitely did not reach the server', async () => {
     const lost = withToken(async () => unreachable('exchange'), { attempts: 3 });
     expect(await failure(convertToTemplate(lost.client, guest))).toMatchObject({ code: 'OUTCOME_UNKNOWN' });
     expect(lost.requests).toHaveLength(1);
@@ -248,7 +248,7 @@ test.each([
   expect(connect(credentials, undefined).client.isRoot).toBe(isRoot);
 });
 
-test('reports finished requests to the observer, but not aborted requests', async () => {
+test('the client notifies the request observer of finished requests, but not of aborted requests', async () => {
   const reported: ObservedCall[] = [];
   const observe = (call: ObservedCall) => reported.push(call);
   const responses = [okResponse(version), errorResponse(403, 'no'), okResponse('odd')];

@@ -121,7 +121,7 @@ test.each(exits)(
   },
 );
 
-test('accepts a WARNINGS exit status only if it includes a count', () => {
+test('the task exit status WARNINGS counts as success only if it includes the number of warnings', () => {
   expect(['OK', 'WARNINGS: 1', 'WARNINGS: 12', 'WARNINGS: ', 'OK?'].map(getTaskOutcome)).toEqual([
     'ok',
     'warnings',
@@ -146,7 +146,7 @@ describe('classifyTransportError', () => {
     });
   });
 
-  test('allows retrying a write only if it cannot have reached the server', () => {
+  test('marks a write request as retryable only if the request definitely did not reach the server', () => {
     const codes = fc.constantFrom(
       'ECONNREFUSED',
       'ECONNRESET',

@@ -48,7 +48,7 @@ test('a response schema converts null fields to undefined and ignores unknown ke
   expect(row.parse({ pool: 5, count: '7' })).toEqual({ pool: '5', count: 7 });
 });
 
-test('the names schema splits a string at semicolons, commas and whitespace', () => {
+test('the `names` schema splits a string at semicolons, commas and whitespace', () => {
   expect(names.parse('gold;linux, x  y')).toEqual(['gold', 'linux', 'x', 'y']);
   expect(names.parse(undefined)).toEqual([]);
 });

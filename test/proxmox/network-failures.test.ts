@@ -153,7 +153,7 @@ describe('a client that receives an invalid response', () => {
     },
   );
 
-  test('retries a write after HTTP 595, because it did not reach the node', async () => {
+  test('retries a write request after HTTP 595, which means that the request did not reach the target node', async () => {
     const fault: Responder = (_request, response) => sendError(response, 595, 'No route to host');
     const { server, client } = await open(first(fault, (_request, response) => sendData(response, upid)));
     expect(await clone(client)).toBe(upid);

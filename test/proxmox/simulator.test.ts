@@ -151,7 +151,7 @@ describe('a client connected to a faulty cluster', () => {
     expect(await run(listStorageDefinitions(client))).toHaveLength(1);
   });
 
-  test('names an offline node in the error and still reads other nodes', async () => {
+  test('identifies an offline node in the error and can still query the other nodes', async () => {
     const { client, run, injectFault } = open();
     await injectFault({ kind: 'node-off', node: 'pve2' });
     const error = await run(failure(listGuests(client, { kind: 'qemu', node: 'pve2' })));

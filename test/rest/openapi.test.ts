@@ -60,7 +60,7 @@ test('serves the OpenAPI document with an ETag', async () => {
   expect(again.status).toBe(304);
 });
 
-test('documents every route with its parameter types', () => {
+test('the OpenAPI document lists every route with its parameter types', () => {
   const routes = Object.entries(document.paths).map(([path, { get }]) => [
     path,
     Object.fromEntries(get.parameters.map(({ name, schema }) => [name, schema['type']])),

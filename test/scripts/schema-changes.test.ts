@@ -11,7 +11,7 @@ input Where { vmid: Int }
 type Mutation { remove(where: Where): Boolean }
 `;
 
-test('accepts an unchanged schema and compatible additions', () => {
+test('the schema compatibility check accepts an unchanged schema and backward-compatible additions', () => {
   expect(listBreakingChanges(before, before)).toEqual([]);
   const more = before
     .replace('name: String,', 'name: String!, bytes: Int,')
@@ -38,7 +38,7 @@ test.each([
   expect(breaks.join('\n')).toMatch(message);
 });
 
-test('allows removing deprecated schema elements along with the types that nothing else uses', () => {
+test('removing a deprecated schema element and the types that only it used is not a breaking change', () => {
   const after = `
 type Query { templates(first: Int): [Template!]! }
 type Template implements Node { id: ID!, name: String, state: State! }
@@ -50,7 +50,7 @@ type Mutation { remove(where: Where): Boolean }
   expect(listBreakingChanges(before, after)).toEqual([]);
 });
 
-test('allows deprecating a field and removing it in a later change', () => {
+test('the schema compatibility check allows a field to be deprecated first and removed later', () => {
   const marked = before.replace('name: String,', 'name: String @deprecated(reason: "x"),');
   expect(listBreakingChanges(before, marked)).toEqual([]);
   expect(listBreakingChanges(marked, before.replace('name: String,', ''))).toEqual([]);

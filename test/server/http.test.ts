@@ -64,7 +64,7 @@ describe('a server without authentication', () => {
     expect(crossSite.headers.get('access-control-allow-origin')).toBeNull();
   });
 
-  test('responds consistently to a query sent by GET, HEAD and POST', async () => {
+  test('returns the same content and cache headers whether a GraphQL query is sent by GET, HEAD or POST', async () => {
     const query = 'query ($first: Int) { templates(first: $first) { nodes { name vmid } } }';
     const variables = { first: 3 };
     const search = new URLSearchParams({ query, variables: JSON.stringify(variables) });
@@ -172,7 +172,7 @@ describe('a server without authentication', () => {
     expect(again.status).toBe(304);
   });
 
-  test('sends a Warning header if a VMID matches originals in several clusters', async () => {
+  test('sends a Warning header if a VMID matches original templates in several clusters', async () => {
     const response = await fetch(`${hub.url}/api/templates/nodes?vmid=111`);
     expect(response.headers.get('warning')).toBe(
       '299 - "VMID 111 also exists in these clusters: cluster2. Specify cluster_id to select one."',

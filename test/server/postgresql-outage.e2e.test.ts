@@ -25,7 +25,7 @@ const read = async (path: string) => {
 };
 
 it(
-  'reports a database outage on /readyz, leaks no stack traces, and recovers',
+  'the server reports a database outage on /readyz without exposing stack traces, and recovers when the outage ends',
   { timeout: 60_000 },
   async () => {
     expect(await read('/readyz')).toMatchObject({ status: 200 });

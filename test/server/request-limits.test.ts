@@ -72,7 +72,7 @@ describe('a server with rate limits', () => {
       .toMatchObject([{ actor: 'busy', action: 'requests', code: 'TOO_MANY_REQUESTS', count: 3 }]);
   });
 
-  it('limits unauthenticated callers by address without affecting valid tokens', async () => {
+  it('limits unauthenticated callers by IP address without affecting callers that have a valid token', async () => {
     const [busy] = await start({ requests: 2, mutations: 0 });
     const statuses: number[] = [];
     for (const token of [undefined, 'thub_9_wrong', undefined])
@@ -103,7 +103,7 @@ describe('a server with rate limits', () => {
   });
 
   it.each(['application/json', 'application/graphql-response+json'])(
-    'counts each mutation field separately and still serves queries after the mutation limit is reached (Accept: %s)',
+    'counts each mutation field toward the mutation limit without blocking queries (Accept: %s)',
     async (accept) => {
       const [busy, quiet] = await start({ requests: 0, mutations: 4 });
       const send = async (query: string, token: string | undefined) => {

@@ -96,7 +96,7 @@ describe('a server that reads from a standby database', () => {
     expect(reads.onStandby).toBeGreaterThan(5);
   });
 
-  it('sees its own writes immediately and other writes within a second despite replication lag', async () => {
+  it('returns data that it wrote immediately, and data written elsewhere within a second, even if the standby lags', async () => {
     await executeOnStandby("ALTER SYSTEM SET recovery_min_apply_delay = '200ms'");
     await executeOnStandby('SELECT pg_reload_conf()');
     for (let round = 0; round < 50; round += 1) {
@@ -139,7 +139,7 @@ describe('a server that reads from a standby database', () => {
   );
 
   it(
-    'survives a standby outage, reports it once, and uses the standby again after recovery',
+    'reports a standby outage once and reads from the standby again when the outage ends',
     { timeout: 60_000 },
     async () => {
       const before = statuses.length;

@@ -31,7 +31,7 @@ async function getStatus(row: string): Promise<unknown> {
 }
 
 describe('node faults', () => {
-  test('a powered-off node drops connections and causes HTTP 595, and its guests show as unknown after 300 s', async () => {
+  test('requests to a powered-off node are dropped or fail with HTTP 595, and its guests get the status "unknown" after 300 s', async () => {
     await lab.control({ do: 'set-guest', vmid: 100, node: 'pve2' });
     await lab.fault({ kind: 'node-off', node: 'pve2' });
     expect((await lab.send('GET', '/api2/json/version', { node: 'pve2' })).failure).toBe('ECONNRESET');
@@ -70,7 +70,7 @@ describe('node faults', () => {
     expect((await lab.send('GET', '/api2/json/nodes/pve2/qemu', { node: 'pve2' })).status).toBe(200);
   });
 
-  test('a hung daemon causes a 596 response but still completes the clone', async () => {
+  test('a clone request to a hung daemon returns HTTP 596, but the clone still completes', async () => {
     await lab.fault({ kind: 'daemon-hung', node: 'pve1', times: 1 });
     const response = await lab.send('POST', clonePath, { body: full });
     expect([response.status, response.reason]).toEqual([596, 'Connection timed out']);
@@ -116,7 +116,7 @@ describe('the simulator', () => {
     expect(shared.exit).toBe("clone failed: cfs-lock 'storage-tank' error: got lock request timeout");
   });
 
-  test('times out two of seven concurrent clones on the storage lock if volume creation is slow', async () => {
+  test('fails two of seven concurrent clones with a storage lock timeout if volume creation is slow', async () => {
     await lab.fault({ kind: 'slow-volumes', ms: 2000 });
     const clones = Array.from({ length: 7 }, (_, index) =>
       lab.call('POST', '/nodes/pve1/qemu/9000/clone', { body: { newid: String(200 + index) } }),
@@ -167,7 +167,7 @@ describe('the simulator', () => {
     expect(lab.guest(100)).toMatchObject({ node: 'pve2', lock: 'migrate' });
   });
 
-  test('rejects cloning a template while a backup locks it', async () => {
+  test('refuses to clone a template that is locked by a backup', async () => {
     await lab.fault({ kind: 'guest-locked', vmid: 9000 });
     const response = await lab.send('POST', clonePath, { body: full });
     expect([response.status, response.reason]).toEqual([500, 'VM is locked (backup)']);

@@ -234,7 +234,7 @@ describe('the VM configuration API', () => {
     expect(read(lab)).toBe(' ');
   });
 
-  test('rejects a boot order that names a missing device', async () => {
+  test('rejects a boot order that refers to a missing device', async () => {
     const lab = new Lab();
     expect((await put(lab, { boot: 'order=scsi0;net0' })).reason).toBe(
       "invalid bootorder: device 'net0' does not exist'",
@@ -318,7 +318,7 @@ describe('the asynchronous configuration API', () => {
     expect((await post(lab, { sshkeys: 'nonsense' })).reason).toBe('SSH public key validation error');
   });
 
-  test('waits for the result if background_delay is set', async () => {
+  test('waits for the update to finish before responding if `background_delay` is set', async () => {
     const lab = new Lab();
     expect((await post(lab, { cores: '2', background_delay: '5' })).data).toBeNull();
     expect((await post(lab, { scsi1: 'local:100/vm-100-disk-7.raw', background_delay: '5' })).reason).toBe(
@@ -399,7 +399,7 @@ describe('the disk API', () => {
     expect(await resize('scsi7', '+1G')).toBe("disk 'scsi7' does not exist");
   });
 
-  test('keeps a detached disk as unused until it is deleted', async () => {
+  test('keeps a detached disk as an unused volume until the volume is deleted', async () => {
     const lab = new Lab();
     const remove = (key: string) => lab.call('PUT', '/nodes/pve1/qemu/100/config', { body: { delete: key } });
     await remove('scsi0');

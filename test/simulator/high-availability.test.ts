@@ -45,7 +45,7 @@ describe('the HA resource API', () => {
     expect((await lab.call('GET', '/cluster/ha/resources')).data).toEqual([]);
   });
 
-  test('reports an ignored resource as unmanaged but still blocks its deletion', async () => {
+  test('reports a guest in the HA state "ignored" as unmanaged but still prevents deleting the guest', async () => {
     const lab = createLab('8.4.21', 'ignored');
     expect((await lab.call('GET', '/nodes/pve1/qemu/100/status/current')).data).toMatchObject({
       ha: { managed: 0 },

@@ -98,7 +98,7 @@ describe('the simulator, given a user name that contains an @', () => {
     expect((await lab.call('GET', '/cluster/status', { headers })).status).toBe(200);
   });
 
-  test('accepts the name in the user, token, realm and ACL endpoints', async () => {
+  test('accepts the user name in the user, token, realm and ACL endpoints', async () => {
     const lab = createLab();
     expect((await lab.call('GET', `/access/users/${user}/token/hub`)).data).toMatchObject({ privsep: 1 });
     expect((await lab.call('GET', '/access/domains')).data).toContainEqual({

@@ -11,7 +11,7 @@ async function onlineFrom(lab: Lab, node: string): Promise<string[]> {
 }
 
 describe('a partitioned cluster', () => {
-  test('shows only same-side nodes as online and accepts writes only on the majority side', async () => {
+  test('reports nodes on the other side of the partition as offline and accepts writes only on the majority side', async () => {
     const lab = new Lab(createCluster({ nodes }));
     await lab.fault({ kind: 'partition', nodes: ['pve1'] });
     expect(await onlineFrom(lab, 'pve1')).toEqual(['pve1']);
@@ -78,7 +78,7 @@ describe('a partitioned cluster', () => {
     expect(moved.log.join('\n')).toContain("Can't connect to destination address using public key");
   });
 
-  test('cannot be simulated if the partition fault names an unknown node', async () => {
+  test('cannot be simulated if the injected partition fault refers to an unknown node', async () => {
     const lab = new Lab(createCluster({ nodes }));
     await expect(lab.fault({ kind: 'partition', nodes: ['pve9'] })).rejects.toThrow("has no node 'pve9'");
   });

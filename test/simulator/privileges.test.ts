@@ -72,7 +72,7 @@ describe('API token authorization', () => {
   ];
   const headers = { authorization: 'PVEAPIToken=root@pam!sep=sep-secret' };
 
-  test('limits a privilege-separated token to its own ACL entries', async () => {
+  test('grants a privilege-separated token only the privileges from ACL entries for that token', async () => {
     const lab = new Lab(
       createCluster({
         tokens,
@@ -89,7 +89,7 @@ describe('API token authorization', () => {
     );
   });
 
-  test('denies root-only options to a token of root@pam', async () => {
+  test('does not let an API token use root-only options, even if the token belongs to root@pam', async () => {
     const lab = new Lab();
     const { errors } = await lab.call('DELETE', '/nodes/pve1/qemu/100?skiplock=1');
     expect(errors).toEqual({ skiplock: 'Only root may use this option.' });

@@ -90,7 +90,7 @@ describe('a remote migration', () => {
     ['configured', 'source-stopped', { exit: 'migration problems', north: 'migrate', south: 'migrate' }],
     ['deleting', 'source-stopped', { exit: 'OK', north: 'gone', south: 'free', tunnel: 'OK' }],
   ])(
-    'leaves the expected guests and locks if interrupted in the "%s" phase by the "%s" fault',
+    'leaves the source and target guests in the expected state if the "%s" phase is interrupted by the "%s" fault',
     async (at, by, expected) => {
       expect(await breakAt(at, by)).toMatchObject(expected);
     },

@@ -68,7 +68,7 @@ describe('remote migration', () => {
     expect(progress.split('\r')[5]).toMatch(/^\d+ bytes \(\d+ MB, \d+ MiB\) copied, 5 s, 105 MB\/s$/);
   });
 
-  test('migrates a template unless it has linked clones', async () => {
+  test('migrates a template only if the template has no linked clones', async () => {
     const path = '/nodes/north1/qemu/9000/remote_migrate';
     const linked = await sites.run('POST', '/nodes/north1/qemu/9000/clone', { body: { newid: '701' } });
     expect(linked.exit).toBe('OK');

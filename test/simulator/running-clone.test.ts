@@ -105,7 +105,7 @@ describe('a full clone of a running VM', () => {
     );
   });
 
-  test('copies a snapshot without drive mirroring', async () => {
+  test('does not use drive mirroring if the clone is created from a snapshot', async () => {
     const lab = createLab([disk('scsi0', 0)]);
     await lab.control({ do: 'snapshot-guest', vmid: 100, name: 's1' });
     const { log } = await lab.run('POST', path, { body: { newid: '101', snapname: 's1' } });

@@ -26,7 +26,7 @@ const snippet = {
 };
 
 describe('the VM start task', () => {
-  test('names a missing bridge only in the task log on Proxmox VE 8.4', async () => {
+  test('reports the name of a missing bridge only in the task log on Proxmox VE 8.4', async () => {
     const { exit, log } = await start({ net0: 'virtio=BC:24:11:00:00:09,bridge=vmbr1' });
     expect(exit).toBe('start failed: QEMU exited with code 1');
     expect(log).toEqual([

@@ -97,7 +97,7 @@ describe('the task list API', () => {
     expect(await request('archive')).toEqual([{ type: 'qmclone', user: 'root@pam', tokenid: 'full' }]);
   });
 
-  test('reports an unknown task before checking privileges', async () => {
+  test('returns "no such task" instead of a permission error if an unprivileged user tries to stop an unknown task', async () => {
     const lab = new Lab();
     const headers = await lab.login('low@pve', 'low-secret');
     const unknownUpid = 'UPID:pve1:00000001:00000001:6B03594A:qmclone:9000:root@pam:';

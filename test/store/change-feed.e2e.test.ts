@@ -98,7 +98,7 @@ describe.each(Object.entries(providers))('the change feed on %s', (_name, create
     expect(await readEntries()).toEqual([`Template ${id} lab`, ...delayed]);
   });
 
-  test('returns undefined if the limit is exceeded or the cursor is invalid', async () => {
+  test('returns undefined if there are more changes than the requested limit or if the cursor is invalid', async () => {
     await store.prisma.template.updateMany({ data: { name: 'both' } });
     expect(await readEntries(1)).toBeUndefined();
     const until = cursor;

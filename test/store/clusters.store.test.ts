@@ -22,7 +22,7 @@ it('a cluster that is removed from the configuration is marked as unconfigured a
   expect(await store.prisma.template.count({ where: { clusterId: 'lab' } })).toBe(1);
 });
 
-it('assigns imported templates to the cluster with the same host', async () => {
+it('imported templates are assigned to the configured cluster that has the same host', async () => {
   await store.prisma.template.create({ data: { name: 'a', vmid: 100, clusterIp: lab.host } });
   await store.prisma.template.create({ data: { name: 'b', vmid: 100, clusterIp: '127.0.0.9' } });
   await recordConfiguredClusters(store, [lab]);
@@ -55,13 +55,13 @@ it("recordConfiguredClusters stores 1,500 clusters without hitting SQLite's para
   expect(await store.prisma.cluster.count({ where: { configured: true } })).toBe(1_499);
 });
 
-it('updates the name and port of an existing cluster', async () => {
+it('recordConfiguredClusters updates the name and port of an existing cluster', async () => {
   await recordConfiguredClusters(store, [lab]);
   await recordConfiguredClusters(store, [{ ...lab, name: 'New', port: 443 }]);
   expect(await store.prisma.cluster.findMany()).toMatchObject([{ name: 'New', port: 443, configured: true }]);
 });
 
-it('does not rewrite unchanged clusters, and assigns templates to the first cluster if several share a host', async () => {
+it('recordConfiguredClusters skips unchanged clusters and assigns templates to the first cluster if several clusters share a host', async () => {
   const clusters = [lab, { ...lab, id: 'other', port: 443 }];
   await recordConfiguredClusters(store, clusters);
   const before = await store.prisma.cluster.findMany();

@@ -178,7 +178,7 @@ it('pruning keeps expired events until they are delivered to webhooks', async ()
   expect(await hubEvent.findMany()).toEqual([unqueued]);
 });
 
-it('removes pruned rows from the change feed without hiding later writes', async () => {
+it('pruning removes deleted rows from the change feed, which still reports later writes', async () => {
   const start = await store.changes.findEnd();
   await addStep({});
   const beforePruning = await store.changes.findEnd();
@@ -216,7 +216,7 @@ it('the history pruner runs hourly and continues after a failure', async () => {
   expect(logger.warn).toHaveBeenCalledOnce();
 });
 
-it('an idle server prunes the history and the audit log, each with its own retention period', async () => {
+it('an idle server prunes the history and the audit log using separate retention periods', async () => {
   await addRun();
   await addAuditEvent(300 * hour);
   const recent = await addAuditEvent(100 * hour);

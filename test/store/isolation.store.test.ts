@@ -39,16 +39,16 @@ async function duringRollback<Result>(work: () => Promise<Result>): Promise<Resu
   return result;
 }
 
-it('keeps a write when a concurrent transaction rolls back', async () => {
+it('a write is not lost when a concurrent transaction rolls back', async () => {
   await duringRollback(() => store.prisma.cluster.create(cluster('acknowledged')));
   expect(await store.prisma.cluster.findMany()).toMatchObject([{ id: 'acknowledged' }]);
 });
 
-it('hides uncommitted rows from Prisma queries', async () => {
+it('Prisma queries do not return uncommitted rows from a concurrent transaction', async () => {
   expect(await duringRollback(() => store.prisma.cluster.findMany())).toEqual([]);
 });
 
-it('hides uncommitted rows from raw SQL queries', async () => {
+it('raw SQL queries do not return uncommitted rows from a concurrent transaction', async () => {
   const statement = prepareStatement(sql`SELECT id FROM clusters LIMIT ${5}`, store.provider);
   const read = () => store.prisma.$queryRawUnsafe(statement.text, ...statement.bind([]));
   expect(await duringRollback(read)).toEqual([]);

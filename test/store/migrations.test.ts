@@ -12,11 +12,11 @@ describe('selectPendingMigrations', () => {
     expect(selectPendingMigrations(all, [{ name: '1', checksum: 'sum-1' }])).toEqual([migration('2')]);
   });
 
-  it('rejects a database from a newer version', () => {
+  it('rejects a database that was migrated by a newer version of Template Hub', () => {
     expect(() => selectPendingMigrations([], [{ name: '9', checksum: 'x' }])).toThrow(/unknown migration/);
   });
 
-  it('rejects an applied migration with a different checksum', () => {
+  it('rejects a migration whose checksum has changed since it was applied', () => {
     expect(() => selectPendingMigrations([migration('1')], [{ name: '1', checksum: 'other' }])).toThrow(
       /checksum/,
     );
@@ -30,7 +30,7 @@ describe('the migrations', () => {
     expect(names('postgresql')).toEqual(names('sqlite'));
   });
 
-  it('are up to date with the models', () => {
+  it('are up to date with the Prisma models', () => {
     const models = readdirSync(join(prisma, 'models'))
       .sort()
       .map((file) => readFileSync(join(prisma, 'models', file), 'utf8'))

@@ -15,7 +15,7 @@ afterAll(async () => {
   await postgres.stop();
 });
 
-test('delivers notifications to other processes, including after a reconnect', async () => {
+test('database notifications reach other processes, even after a reconnect', async () => {
   const [sender, listener] = stores;
   const received: string[] = [];
   const stop = listener?.notifications.listen((payload) => received.push(payload));

@@ -32,7 +32,7 @@ it('creates the database, its WAL and its directories with owner-only permission
   await store.close();
 });
 
-it('restricts an existing world-readable database and its WAL to their owner', async () => {
+it('opening a world-readable database makes the database file and its WAL accessible only to their owner', async () => {
   const older = await openStore({ url: 'file:./hub.db', folder });
   const files = readdirSync(folder);
   for (const file of files) chmodSync(join(folder, file), 0o644);

@@ -12,7 +12,7 @@ afterAll(() => remove());
 
 const lease = { name: 'taken', owner: 'test', expiresAt: new Date(0) };
 
-it('tries a transaction up to five times if it violates a unique constraint', async () => {
+it('the store attempts a transaction up to five times if the transaction violates a unique constraint', async () => {
   let tries = 0;
   const take = (until: number) =>
     store.transaction(async (database) => {

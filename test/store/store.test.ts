@@ -25,7 +25,7 @@ async function open(): Promise<Store> {
 }
 
 describe('a store on SQLite', () => {
-  it('creates the directory and applies migrations only on the first open', async () => {
+  it('creates the database directory and applies migrations only when the database is first opened', async () => {
     const first = await open();
     expect(first.appliedMigrations.length).toBeGreaterThan(0);
     expect((await open()).appliedMigrations).toEqual([]);
@@ -51,7 +51,7 @@ describe('a store on SQLite', () => {
     expect(isUnchanged(['replication_steps/still'], moved, revision.current())).toBe(false);
   });
 
-  it('does not change the revision for uncommitted writes', async () => {
+  it('does not change the database revision for uncommitted writes', async () => {
     const { revision, transaction } = await open();
     const before = revision.current();
     const failing = transaction(async ({ lease }) => {
@@ -97,7 +97,7 @@ describe('a store on SQLite', () => {
     expect(await store.prisma.template.count()).toBe(0);
   });
 
-  it('tracks which tables any connection writes to, even after the database is reopened', async () => {
+  it('detects table changes made by any connection, even after the database is reopened', async () => {
     const [store, other] = [await open(), await open()];
     const before = store.revision.current();
     await other.prisma.template.create({ data: { name: 'a', vmid: 100 } });
@@ -119,7 +119,7 @@ describe('a store on SQLite', () => {
     expect(isUnchanged(['nodes'], before, revision.current())).toBe(false);
   });
 
-  it('changes the revision on committed writes from any connection, but not on reads', async () => {
+  it('changes the database revision when any connection commits a write, but not on reads', async () => {
     const [store, other] = [await open(), await open()];
     const before = store.revision.current();
     await store.prisma.template.count();

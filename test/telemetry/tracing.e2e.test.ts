@@ -59,7 +59,7 @@ it(
 );
 
 it(
-  "the server continues a client's trace and exports no health probes, request inputs or tokens",
+  "the server continues a client's trace and omits health probes, request inputs and tokens from exported spans",
   longTimeout,
   async () => {
     const apiToken = 'a-token-that-no-trace-may-ever-tell';

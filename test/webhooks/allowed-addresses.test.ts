@@ -49,7 +49,7 @@ describe('the webhook sender', () => {
 
   const url = () => `http://rebound.example.org:${port()}/`;
 
-  it('resolves a name only once per connection to prevent DNS rebinding', async () => {
+  it('resolves a hostname only once per connection to prevent DNS rebinding', async () => {
     const rebinding = createResolver(['8.8.8.8'], ['127.0.0.1']);
     const checked: string[] = [];
     const rule = (address: string) => {
@@ -62,7 +62,7 @@ describe('the webhook sender', () => {
     expect(rebinding.lookups).toEqual(['rebound.example.org']);
   });
 
-  it('resolves and checks the name again for every connection', async () => {
+  it('resolves and checks the hostname again for every connection', async () => {
     const rebinding = createResolver(['127.0.0.1'], ['127.0.0.1'], ['10.0.0.1']);
     const send = createWebhookTransport(createAddressRule(['127.0.0.1']), rebinding.lookUp);
     expect(await send({ ...request, url: url() })).toEqual({ status: 204 });
@@ -72,13 +72,13 @@ describe('the webhook sender', () => {
     expect(receiver.requests).toHaveLength(2);
   });
 
-  it('rejects a name that resolves to both a public and a private address', async () => {
+  it('rejects a hostname that resolves to both a public and a private address', async () => {
     const { lookUp } = createResolver(['8.8.8.8', '127.0.0.1']);
     const send = createWebhookTransport(createAddressRule([]), lookUp);
     await expect(send({ ...request, url: url() })).rejects.toThrow('resolves to 127.0.0.1');
   });
 
-  it('allows any address for a name in WEBHOOK_ALLOWED_HOSTS', async () => {
+  it('allows a hostname listed in WEBHOOK_ALLOWED_HOSTS to resolve to any address', async () => {
     const send = createWebhookTransport(
       createAddressRule(['Rebound.example.org']),
       createResolver(['127.0.0.1']).lookUp,

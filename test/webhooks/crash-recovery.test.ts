@@ -65,7 +65,7 @@ async function killAt(point: number) {
   return { sent, changes, killed };
 }
 
-test('delivers all changes in order with at most one duplicate if a server crashes at any point', async () => {
+test('a webhook receives all changes in order, with at most one duplicate, no matter when the server crashes', async () => {
   let point = 1;
   for (let died = true; died; point += 1) {
     const { sent, changes, killed } = await killAt(point);

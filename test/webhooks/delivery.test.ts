@@ -228,7 +228,7 @@ test('never writes the webhook secret to logs or stored errors', async () => {
   expect(outbox.log() + JSON.stringify(await outbox.deliveries())).not.toContain(secret);
 });
 
-test('keeps a webhook enabled if an HTTP 410 response comes from its previous URL', async () => {
+test('a webhook stays enabled if its URL is changed during a delivery and the old URL responds with HTTP 410', async () => {
   const fresh = await startReceiver();
   const { id } = await outbox.createWebhook(receiver.url);
   const changes = await outbox.addChanges({}, {});

@@ -26,7 +26,7 @@ const addEvent = (kind: 'RUN_FAILED' | 'CLUSTER_UNREACHABLE', clusterId = 'lab')
     data: { at: new Date(outbox.clock.now()), kind, clusterId, code: 'X' },
   });
 
-test("delivers a run's template changes before its RUN_FINISHED event", async () => {
+test("a webhook receives the template changes of a run before that run's RUN_FINISHED event", async () => {
   const laboratory = await createLaboratory({ world: buildWorld({ nodes: 2, local: 1, shared: 0 }) });
   const { store, clock, random } = laboratory;
   await createWebhookService({ store, clock, send: sendToLoopback }).create({ url: receiver.url, secret });
@@ -75,7 +75,7 @@ test('a webhook without filters receives all new template changes and events', a
   expect(receiver.requests.map(({ event }) => event)).toEqual(['DISCOVERED', 'CLUSTER_UNREACHABLE']);
 });
 
-test('marks a delivery as failed if its event was deleted', async () => {
+test('a webhook delivery is marked as failed if the event to be sent was deleted', async () => {
   await outbox.createWebhook(receiver.url);
   await addEvent('RUN_FAILED');
   receiver.react = () => 500;

@@ -25,7 +25,7 @@ test('a webhook filter matches template changes by kind and cluster, and an empt
   );
 });
 
-test('a webhook matches only the change kinds and events it subscribes to, or everything if both lists are empty', () => {
+test('a webhook matches only its subscribed change kinds and events, or matches everything if neither is specified', () => {
   fc.assert(
     fc.property(fc.array(kind), fc.array(eventKind), kind, eventKind, (kinds, events, change, event) => {
       const webhook = { kinds: serializeKinds(kinds), events: serializeKinds(events), clusterId: null };

@@ -20,7 +20,7 @@ afterEach(async () => {
 
 const intervals = { claimMs: 3_600_000 };
 
-test('two servers send each change once and never call the same receiver concurrently', async () => {
+test('two servers that share a database deliver each change only once and never call the same receiver concurrently', async () => {
   let inFlight = 0;
   let peak = 0;
   receiver.react = async () => {
@@ -46,7 +46,7 @@ test('two servers send each change once and never call the same receiver concurr
   expect(deliveries).toHaveLength(15);
 });
 
-test('lets only one server claim a delivery if several try at once', async () => {
+test('only one server claims a webhook delivery if several servers try concurrently', async () => {
   const { store, clock } = outbox;
   const { id: webhookId } = await outbox.createWebhook(receiver.url);
   await outbox.addChanges({}, {});

@@ -75,7 +75,7 @@ async function readEncrypted(): Promise<string[]> {
   return rows.map((row) => row.secret);
 }
 
-it('encrypts a new secret and stores the key in an owner-only file next to the database', async () => {
+it('the server encrypts a new webhook secret and stores the encryption key in an owner-only file next to the database', async () => {
   await createDatabase();
   const { code, stdout } = await hub(['webhook', 'create', receiver.url, '--json'], {
     WEBHOOK_SECRET: secret,
@@ -89,7 +89,7 @@ it('encrypts a new secret and stores the key in an owner-only file next to the d
   expect(receiver.requests.length).toBe(1);
 });
 
-it('encrypts plaintext secrets at startup and leaves no trace in the database file or WAL', async () => {
+it('the server encrypts plaintext webhook secrets at startup and leaves no plaintext in the database file or WAL', async () => {
   const store = await openStore({ url: 'file:./hub.db', folder: temp.folder });
   const { webhook } = store.prisma;
   await webhook.create({ data: { url: receiver.url, secret } });
@@ -130,7 +130,7 @@ it('`hub secret rotate` requires SECRET_KEY_PREVIOUS to switch to a new SECRET_K
   expect([secret, key, otherKey].flatMap(findIn)).toEqual([]);
 });
 
-it('starts with a warning and sends no webhooks if the secret key is wrong', async () => {
+it('the server starts with a warning and sends no webhooks if the secret key is wrong', async () => {
   await createDatabase();
   await hub(['webhook', 'create', receiver.url], { WEBHOOK_SECRET: secret, SECRET_KEY: key });
   expect(await startAndStop({ SECRET_KEY: otherKey })).toMatch(

@@ -32,7 +32,7 @@ export function registerTemplate(program: Command, context: CliContext): void {
   addApiOptions(list).action((options: ListOptions) => printList(options, context));
   const show = group
     .command('show')
-    .description('show details of the templates with a VMID')
+    .description('show details of every template with the given VMID')
     .argument('<vmid>', 'VMID', parseVmidArgument)
     .option('--cluster <id>', 'filter by cluster');
   addApiOptions(show).action((vmid: number, options: ListOptions) => printTemplate(vmid, options, context));

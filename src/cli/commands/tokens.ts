@@ -119,7 +119,11 @@ export function registerToken(program: Command, context: CliContext): void {
     .command('rotate')
     .description("replace a token's secret and print the new one")
     .argument('<token>', 'token ID', parsePositiveInt)
-    .option('--expires <duration>', 'new lifetime from now (default: unchanged)', parseDurationArgument);
+    .option(
+      '--expires <duration>',
+      'new token lifetime, counted from now (default: unchanged)',
+      parseDurationArgument,
+    );
   addApiOptions(rotate).action((id: number, options: Omit<TokenOptions, 'role'>) =>
     rotateToken(id, options, context),
   );

@@ -11,7 +11,7 @@ export const changeTexts = {
   sentences: {
     DISCOVERED: (location) => `was discovered${on(location)}`,
     UNTRACKED_FOUND: (location) => `was found as an untracked replica${on(location)}`,
-    MOVED: ({ fromNode, node }) => `moved from ${fromNode ?? 'another node'} to ${node ?? 'another'}`,
+    MOVED: ({ fromNode, node }) => `moved from ${fromNode ?? 'another node'} to ${node ?? 'another node'}`,
     ORPHANED: (location) => `was orphaned${on(location)}`,
     OUTDATED: (location) => `is outdated${on(location)}`,
     REBUILT: (location) => `was rebuilt${on(location)}`,

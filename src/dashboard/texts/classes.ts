@@ -69,7 +69,7 @@ export const classFieldTexts: Readonly<Record<keyof ClassForm, readonly [string,
   'vmids.first': ['First VMID'],
   'vmids.last': [
     'Last VMID',
-    'Leave both empty to use the first free blocks of 100 VMIDs, starting at 10000.',
+    'Leave both VMID fields empty to use the first free blocks of 100 VMIDs, starting at 10000.',
   ],
 };
 

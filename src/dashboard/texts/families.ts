@@ -50,7 +50,8 @@ export const familyTexts = {
     revoke: (version: string) => `Revoke ${version}`,
   },
   rollbackHint: 'The channel will point to its previous version, skipping revoked versions.',
-  revokeHint: 'This version will no longer be served, even if a channel points to it. This cannot be undone.',
+  revokeHint:
+    'Template lookups will no longer return this version, even if a channel points to it. This cannot be undone.',
   fields: {
     channel: ['Channel', 'The channel is created if it does not exist.'],
     reason: ['Reason'],

@@ -27,8 +27,11 @@ export const policyFieldTexts: Readonly<Record<keyof PolicyForm, readonly [strin
   'tags.add': ['Tags to add'],
   'tags.remove': ['Tags to omit'],
   'vmidRange.first': ['First VMID'],
-  'vmidRange.last': ['Last VMID', 'Leave both empty to use the cluster’s VMID range.'],
-  bandwidthLimit: ['Bandwidth per copy (KiB/s)', 'Leave empty to use the Proxmox limits.'],
+  'vmidRange.last': ['Last VMID', 'Leave both VMID fields empty to use the cluster’s VMID range.'],
+  bandwidthLimit: [
+    'Bandwidth per copy (KiB/s)',
+    'Leave empty to use the bandwidth limits configured in Proxmox.',
+  ],
   'limits.perCluster': ['Per cluster'],
   'limits.perSource': ['Per source node'],
   'limits.perTarget': ['Per target node'],

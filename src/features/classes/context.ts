@@ -51,7 +51,7 @@ export async function findDeployableClass(
 ): Promise<DeployableClass> {
   const classRow = await findClass(database, classId);
   if (classRow.state === 'DELETED' || classRow.state === 'DELETING') {
-    throw new ClassError('CLASS_DELETED', `Class "${classRow.name}" was deleted; create a new one.`, {
+    throw new ClassError('CLASS_DELETED', `Class "${classRow.name}" was deleted. Create a new class.`, {
       field: ['classId'],
     });
   }

@@ -31,7 +31,7 @@ const key = z.string().min(1).max(200).optional();
 
 const range = z
   .strictObject({ first: vmidSchema, last: vmidSchema })
-  .refine(({ first, last }) => first <= last, 'first must not be greater than last');
+  .refine(({ first, last }) => first <= last, 'the first VMID must not be greater than the last VMID');
 
 const pattern = nonEmpty.superRefine((text, context) => {
   const issue = validateNamePattern(text);

@@ -33,7 +33,7 @@ export async function findOriginal(
     throw new ClassError('SOURCE_NOT_FOUND', message, { field });
   }
   if (!found.isClassTemplate) return { ...found, node: found.node };
-  const message = `Template ${vmid} is a class base and cannot be used as a source. Choose its original instead.`;
+  const message = `Template ${vmid} is the base template of a class and cannot be used as a source. Choose the original template instead.`;
   throw new ClassError('CLASS_TEMPLATE_AS_SOURCE', message, { field });
 }
 

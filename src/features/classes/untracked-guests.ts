@@ -105,7 +105,7 @@ const actionDescriptions = {
   ADOPT: 'adopted as the missing VM of its class',
   REAPPEARED: 'reappeared after removal and was left unchanged',
   REMOVE: 'no longer needed and marked for removal',
-  REPORT: 'unknown to this database and left unchanged',
+  REPORT: 'not recorded in this database and left unchanged',
 } as const;
 
 async function readFacts(

@@ -178,7 +178,7 @@ export function checkCertificate(
   if (end - now >= expiryWarningMs)
     return [{ level: 'ok', subject: 'certificate', message: `valid until ${day}` }];
   const verb = end > now ? 'expires' : 'expired';
-  const message = `${verb} on ${day}: Proxmox VE renews its own certificate in the two weeks before it expires, but you must renew a custom certificate yourself`;
+  const message = `${verb} on ${day}: Proxmox VE automatically renews its default certificate in the two weeks before expiry, but you must renew a custom certificate yourself`;
   const commands = tls.mode === 'fingerprint' ? [`hub cluster pin ${id}   # after the renewal`] : [];
   return [{ level: 'warn', subject: 'certificate', message, commands }];
 }

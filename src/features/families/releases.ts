@@ -194,7 +194,7 @@ export async function revokeVersion(
   if (reason.trim() === '')
     throw new FamilyError(
       'INVALID_INPUT',
-      'A reason is required. It is shown to clients that request the revoked version.',
+      'A reason is required to revoke a version. The reason is shown to clients that request the revoked version.',
       ['reason'],
     );
   const at = new Date(clock.now());

@@ -97,7 +97,7 @@ async function storePolicy(
 export async function resetPolicy(engine: ReplicationRuntime, clusterId: string): Promise<EffectivePolicy> {
   const cluster = getCluster(engine, clusterId);
   const { count } = await engine.store.prisma.replicationPolicy.deleteMany({ where: { clusterId } });
-  if (count > 0) engine.logger.info({ clusterId }, 'Stored replication policy deleted');
+  if (count > 0) engine.logger.info({ clusterId }, 'Deleted the stored replication policy');
   requestPlanRefresh(engine, cluster);
   const effective = (await readPolicies(engine, [clusterId])).get(clusterId);
   if (effective !== undefined) return effective;

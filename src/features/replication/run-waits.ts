@@ -144,7 +144,7 @@ function isLater(notBefore: Date | null, now: number): boolean {
 /** Detects a run whose server stopped before finishing it. */
 function findDeadServer({ run, worker, now }: RunWaitFacts): RunWait | undefined {
   if (run.status !== 'RUNNING' || (worker !== undefined && worker.expiresAt > now)) return undefined;
-  const message = `No server is working on cluster ${run.clusterId}. To resume the run, start a server with: hub serve`;
+  const message = `No server is processing runs for cluster ${run.clusterId}. To resume the run, start a server with: hub serve`;
   return { reason: 'NO_SERVER', since: worker?.expiresAt || undefined, message };
 }
 
@@ -178,11 +178,11 @@ function findQueue({ run, before, configured, worker, now }: RunWaitFacts): RunW
     return { reason: 'OTHER_RUN', since, message };
   }
   if (configured === false) {
-    const message = `Cluster ${clusterId} is not in this server's clusters file. The run is waiting for a server that is configured for it`;
+    const message = `Cluster ${clusterId} is not in this server's clusters file. The run is waiting for a server that is configured for that cluster`;
     return { reason: 'NOT_CONFIGURED', since: run.createdAt.getTime(), message };
   }
   if (worker === undefined || worker.own || worker.expiresAt <= now) return undefined;
-  const message = `Server ${worker.name} is working on ${clusterId}. If it has stopped, this server will take over at ${describeTime(worker.expiresAt)}`;
+  const message = `Server ${worker.name} is processing runs for ${clusterId}. If that server has stopped, this server will take over at ${describeTime(worker.expiresAt)}`;
   return { reason: 'OTHER_SERVER', until: worker.expiresAt, message };
 }
 

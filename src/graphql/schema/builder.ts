@@ -114,7 +114,7 @@ builder.queryType({ description: 'Read operations.' });
 builder.mutationType({
   authScopes: { operator: true },
   description:
-    'Write operations. Each takes one input object and reports correctable errors in `userErrors`.',
+    'Write operations. Each mutation takes one input object. Errors that the client can correct are returned in `userErrors`.',
 });
 builder.subscriptionType({
   description: 'Live updates over server-sent events. The current state is sent first.',

@@ -15,7 +15,7 @@ export const TemplateState = builder.enumType(stored.TemplateState, {
   description: 'Last known state of a template.',
   values: {
     PRESENT: { description: 'The template was found the last time its location was scanned.' },
-    MISSING: { description: 'A complete scan no longer found the template.' },
+    MISSING: { description: 'The template is no longer in Proxmox, according to a complete scan.' },
     OUTDATED: {
       description: 'The template is a replica whose source has changed since the replica was created.',
     },
@@ -69,7 +69,7 @@ export const RunTrigger = builder.enumType(stored.RunTrigger, {
   description: 'The event that started a run.',
   values: {
     BOOT: { description: 'Server startup.' },
-    TIMER: { description: 'The replication interval or schedule.' },
+    TIMER: { description: 'The run was started automatically by the replication interval or cron schedule.' },
     MUTATION: { description: 'A GraphQL mutation.' },
     COMMAND: { description: 'A CLI command.' },
   },
@@ -141,11 +141,16 @@ export const ChangeKind = builder.enumType(stored.ChangeKind, {
     REAPPEARED: { description: 'A missing template was found again.' },
     REPLICATED: { description: 'A run created the replica.' },
     REBUILT: { description: "The template's content was replaced." },
-    OUTDATED: { description: "The replica's source has a newer generation." },
+    OUTDATED: {
+      description: 'The replica became outdated because the content of its source template changed.',
+    },
     ORPHANED: { description: "The replica's source no longer exists." },
     REGISTERED: { description: 'The template was registered as the base template of a class.' },
     REMOVED: { description: 'Template Hub removed the template.' },
-    UNTRACKED_FOUND: { description: 'An untracked guest with a Template Hub marker was found.' },
+    UNTRACKED_FOUND: {
+      description:
+        'A guest was found that is marked as created by Template Hub but is not recorded in the database.',
+    },
   },
 });
 
@@ -161,7 +166,8 @@ export const HubEventKind = builder.enumType(stored.HubEventKind, {
     CLUSTER_AUTH_FAILED: { description: 'A cluster rejected the credentials.' },
     CLUSTER_RECOVERED: { description: 'A cluster is reachable again.' },
     RUN_FINISHED: {
-      description: 'A run succeeded or was cancelled. Not emitted for automatic runs that had no work.',
+      description:
+        'A run succeeded or was cancelled. This event is not emitted for automatic runs that had nothing to do.',
     },
     RUN_FAILED: { description: 'A run failed completely or partially.' },
     VERSION_DISCOVERED: { description: 'A family has a new version.' },
@@ -178,7 +184,10 @@ export const ClassState = builder.enumType(stored.ClassState, {
     DRAFT: { description: 'The class has no VMs yet.' },
     DEPLOYING: { description: 'The class VMs are being created.' },
     READY: { description: 'All class VMs exist.' },
-    DEGRADED: { description: 'VMs are missing, or guests are still pending removal.' },
+    DEGRADED: {
+      description:
+        'Some VMs of the class are missing, or some of its guests are still waiting to be removed.',
+    },
     DELETING: { description: 'The class VMs are being removed.' },
     DELETED: { description: 'The class VMs were removed.' },
   },
@@ -225,7 +234,7 @@ export const LeftoverGuestState = builder.enumType(stored.LeftoverGuestState, {
     PENDING_REMOVAL: { description: 'The guest will be removed as soon as nothing blocks its removal.' },
     UNKNOWN: {
       description:
-        'The guest has a Template Hub marker, but the database has no record of its creation. Template Hub reports the guest and never modifies it.',
+        'The guest is marked as created by Template Hub, but the database has no record of its creation. Template Hub reports the guest and never modifies it.',
     },
   },
 });

@@ -12,7 +12,7 @@ export const idempotencyKeyDescription =
 
 /** Returns the description of a destructive mutation's `confirm` field. */
 export function confirmDescription(subject: string): string {
-  return `The name of ${subject}, as confirmation. Required to remove more than ${maxUnconfirmedRemovals} guests.`;
+  return `The name of ${subject}, entered to confirm the removal. Required if more than ${maxUnconfirmedRemovals} guests would be removed.`;
 }
 
 /** Removes null properties, so that the service applies its defaults. */

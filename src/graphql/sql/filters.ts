@@ -147,7 +147,9 @@ export function validateFilter(where: Where, fields: FilterFields): void {
     parts += 1;
     if (level > maxDepth) rejectFilter(`A filter can be nested at most ${maxDepth} levels deep.`);
     if (parts > maxParts)
-      rejectFilter(`A filter can have at most ${maxParts} parts. Use "in", or split the query.`);
+      rejectFilter(
+        `A filter can have at most ${maxParts} condition groups. Use the "in" operator, or split the query.`,
+      );
     for (const inner of listGroups(part, next.fields)) queue.push({ ...inner, level: level + 1 });
   }
 }

@@ -104,7 +104,7 @@ function toCallFailure(error: unknown): unknown {
 
 function failAbsent(result: TaskResult): never {
   if (isSuccess(result)) {
-    const message = `Task ${result.upid} succeeded, but its guest has since been deleted.`;
+    const message = `Task ${result.upid} succeeded, but the guest that it created has since been deleted.`;
     throw new StepFailure('restart', { code: 'GUEST_VANISHED', message });
   }
   const reason = describeTaskFailure(result);

@@ -39,7 +39,7 @@ function findLocalDevice({ vmid, guest, node, migrates, facts }: HostBlockerInpu
   if (!device) return undefined;
   const { key, rootOnly } = device;
   const mappable = rootOnly ? ', or replace it with a mapped device' : '';
-  const message = `Template ${vmid} uses a local device of node ${node} (${key}), which cannot be copied. Remove it (qm set ${vmid} --delete ${key})${mappable}`;
+  const message = `Template ${vmid} cannot be copied because it uses a local device of node ${node} (${key}). Remove the device (qm set ${vmid} --delete ${key})${mappable}`;
   return { code: 'SOURCE_USES_HOST_DEVICES', message };
 }
 
@@ -51,7 +51,7 @@ function findMissingPrivilege({ vmid, guest, facts }: HostBlockerInput): Reason 
   );
   if (!missing) return undefined;
   const { key, description, path, privilege } = missing;
-  const message = `Cannot clone template ${vmid}: ${key} is ${description}, and the account lacks ${privilege} on ${path}. Grant the privilege (hub doctor shows the command) or remove ${key} from the template`;
+  const message = `Cannot clone template ${vmid}: ${key} is ${description}, and the Proxmox account does not have ${privilege} on ${path}. Grant the privilege (hub doctor shows the command) or remove ${key} from the template`;
   return { code: 'PRIVILEGE_MISSING', message };
 }
 
@@ -61,7 +61,7 @@ function findMissingMapping({ vmid, guest, target, migrates, facts }: HostBlocke
     ({ mapping }) => mapping !== undefined && facts.mappings.get(mapping)?.has(target) === false,
   );
   if (!missing) return undefined;
-  const message = `Node ${target} has no device for mapping ${missing.mapping}, which template ${vmid} uses as ${missing.key}. Add one under Datacenter > Resource Mappings`;
+  const message = `Node ${target} has no device for mapping ${missing.mapping}, which template ${vmid} uses as ${missing.key}. Add a device for this node under Datacenter > Resource Mappings`;
   return { code: 'SOURCE_USES_HOST_DEVICES', message };
 }
 

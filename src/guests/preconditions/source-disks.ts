@@ -77,6 +77,6 @@ function describeHostDisk({ drive }: Disk, node: string): Reason {
 }
 
 function describeUnavailableStorage(storage: string, node: string): Reason {
-  const message = `Source storage ${storage} is unavailable on node ${node}, or the account lacks Datastore.Audit on it`;
+  const message = `Source storage ${storage} is unavailable on node ${node}, or the Proxmox account does not have Datastore.Audit on that storage`;
   return { code: 'STORAGE_UNAVAILABLE', message };
 }

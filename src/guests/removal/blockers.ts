@@ -222,7 +222,7 @@ function findPrivilegeBlocker({
   const { vmid, node } = address;
   const privileges = missingPrivileges.join(' and ');
   const state = running ? ' (running)' : '';
-  const message = `Cannot remove guest ${vmid} on ${node}${state}: the account lacks ${privileges} on /vms/${vmid}.`;
+  const message = `Cannot remove guest ${vmid} on ${node}${state}: the Proxmox account does not have ${privileges} on /vms/${vmid}.`;
   return { code: 'FORBIDDEN', message };
 }
 

@@ -102,7 +102,7 @@ async function readVisibility(
     return computeVisibility(resources, permissions, client.clusterId);
   } catch (error) {
     const { code, message } = toScanFailure(error, signal);
-    const reason = `and its permissions could not be read: ${message}`;
+    const reason = `and the account's permissions could not be read: ${message}`;
     return guests.length === 0
       ? { guestsHidden: { code, message: `${describeEmptyList('guests', client.clusterId)}, ${reason}` } }
       : {};
@@ -120,7 +120,7 @@ export function computeVisibility(
   );
   const advice = `Run "hub doctor --cluster ${clusterId}" for the commands that grant these privileges`;
   const formatMessage = (resource: string) =>
-    `${describeEmptyList(resource, clusterId)}: it lacks ${missing.map(describePrivilege).join(', ')}. ${advice}`;
+    `${describeEmptyList(resource, clusterId)}: the account does not have ${missing.map(describePrivilege).join(', ')}. ${advice}`;
   if (guests.length === 0 && missing.includes(guestAudit))
     return { guestsHidden: { code: 'NO_GUESTS_VISIBLE', message: formatMessage('guests') } };
   if (storages.length === 0 && missing.includes(storageAudit))
@@ -134,7 +134,7 @@ function isGranted({ path, privilege, below }: AuditPrivilege, permissions: Perm
 }
 
 function describeEmptyList(resource: string, clusterId: string): string {
-  return `The account sees no ${resource} on cluster ${clusterId}`;
+  return `No ${resource} are visible to the Proxmox account on cluster ${clusterId}`;
 }
 
 function describePrivilege({ path, privilege, below }: AuditPrivilege): string {

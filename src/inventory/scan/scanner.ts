@@ -235,6 +235,6 @@ function describeIncompleteList(unconfirmed: readonly number[]): ScanFailure | u
   if (unconfirmed.length === 0) return undefined;
   return {
     code: 'GUEST_LIST_INCOMPLETE',
-    message: `Tracked templates ${unconfirmed.join(', ')} are not listed, but their VMIDs are still in use. Grant the account VM.Audit on /vms`,
+    message: `Tracked templates ${unconfirmed.join(', ')} are missing from the Proxmox guest list, but their VMIDs are still in use. Grant the account VM.Audit on /vms`,
   };
 }

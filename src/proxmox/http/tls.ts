@@ -146,7 +146,8 @@ function waitForHandshake(socket: TLSSocket, timeoutMs: number): Promise<void> {
       socket.destroy();
       reject(new TransportError({ phase: 'connect', code, message }));
     };
-    const onTimeout = () => fail('ETIMEDOUT', `no TLS connection within ${timeoutMs / 1000} s`);
+    const onTimeout = () =>
+      fail('ETIMEDOUT', `the TLS connection was not established within ${timeoutMs / 1000} s`);
     const onError = (error: NodeJS.ErrnoException) => fail(error.code ?? 'ECONNRESET', error.message);
     const onClose = () => fail('ECONNRESET', 'the server closed the connection during the TLS handshake');
     socket.setTimeout(timeoutMs, onTimeout);

@@ -23,11 +23,11 @@ export function checkLocalRequest(headers: IncomingHttpHeaders, isBehindProxy: b
 }
 
 const proxiedMessage =
-  'Access through a proxy requires authentication, but this server has no token. Run "hub token create <name> --role admin" on the server, or set API_TOKEN.';
+  'Access through a proxy requires authentication, but no API token is configured. Run "hub token create <name> --role admin" on the server, or set API_TOKEN.';
 const untrustedHostMessage =
-  'Authentication is not configured, so this host name is not allowed. Connect to localhost or an IP address, or create a token.';
+  'Authentication is not configured, so requests to this host name are not allowed. Connect to localhost or an IP address, or create a token to enable authentication.';
 const untrustedOriginMessage =
-  'Authentication is not configured, so cross-site requests are not allowed. Create a token.';
+  'Authentication is not configured, so cross-site requests are not allowed. Create a token to enable authentication.';
 
 /** Checks for localhost or an IP literal, neither of which is vulnerable to DNS rebinding. */
 function isIpOrLocalhost(host: string): boolean {

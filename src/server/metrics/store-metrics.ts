@@ -134,7 +134,7 @@ const storeGauges: readonly StoreGauge[] = [
   },
   {
     name: 'replica_lag_seconds',
-    help: 'Longest time in seconds that any currently outdated replica has been outdated.',
+    help: 'Seconds since a replica became outdated, as the maximum over the replicas that are still outdated.',
     labels: ['cluster'],
     read: ({ lags }) => lags,
   },
@@ -152,7 +152,7 @@ const storeGauges: readonly StoreGauge[] = [
   },
   {
     name: 'copied_bytes',
-    help: 'Bytes copied by the stored runs. Decreases when history is pruned.',
+    help: 'Total bytes copied by the runs recorded in the database. The value decreases when old runs are pruned.',
     labels: ['cluster'],
     read: ({ copied }) => copied,
   },

@@ -135,7 +135,7 @@ export async function callbackRoute(app: FastifyInstance, options: CallbackOptio
 }
 
 const tooManyClustersMessage =
-  'Your account lists too many clusters to fit in a session cookie. Use an API token.';
+  'Cannot sign in because the list of clusters that you can access is too large for a session cookie. Use an API token.';
 const invalidLoginReply = replyError(
   400,
   'The login has expired or was started in another browser. Open /auth/login to try again.',

@@ -165,7 +165,7 @@ async function readStandbyInstance(client: pg.ClientBase, databaseId: string): P
   if (found.database !== databaseId)
     throw new InvalidStandbyError(
       'a different database than DATABASE_URL',
-      'Point it to the same database on a standby of the DATABASE_URL server.',
+      'Set DATABASE_READ_URL to the same database on a standby of the DATABASE_URL server.',
     );
   return found.started;
 }

@@ -18,7 +18,7 @@ const kindsOf = (changed: Partial<ComparableResponse>) =>
   compareResponses(baseResponse, { ...baseResponse, ...changed }, {}).map((difference) => difference.kind);
 
 describe('compareResponses', () => {
-  it('ignores numbers in messages and the order and case of headers', () => {
+  it('ignores header order, header case and any numbers within messages', () => {
     const replayed = {
       ...baseResponse,
       reason: 'VM 102 is running - destroy failed',

@@ -44,13 +44,13 @@ const log = { request: `GET /nodes/pve1/tasks/${encodeURIComponent(upid)}/log` }
 const config = (vmid: number) => ({ request: `GET /nodes/pve1/qemu/${vmid}/config` });
 
 describe('markConsequences', () => {
-  it('does not mark the first difference or an unrelated difference as a consequence', () => {
+  it('does not attribute a response mismatch to an earlier request if there is no related earlier mismatch', () => {
     expect(
       follow({ ...clone, where: ['reason'] }, { ...config(102), where: ['data.name'] }, { ...config(101) }),
     ).toEqual([undefined, undefined, undefined]);
   });
 
-  it('attributes differences in a task and its new guest to the mismatched request that started the task', () => {
+  it('attributes mismatches in a task and the guest it creates to an earlier mismatch in the request that started the task', () => {
     expect(
       follow(
         { ...clone, where: ['reason'] },
@@ -61,7 +61,7 @@ describe('markConsequences', () => {
     ).toEqual([undefined, 0, 0, 0]);
   });
 
-  it('treats differences in a clone, but not in its source, as consequences of a mismatched clone task', () => {
+  it('attributes a mismatch in a cloned guest, but not in the source guest, to an earlier mismatch in the clone task', () => {
     expect(
       follow(
         clone,
@@ -72,7 +72,7 @@ describe('markConsequences', () => {
     ).toEqual([undefined, undefined, 1, undefined]);
   });
 
-  it('marks a list response as a consequence only if all its differences concern affected guests', () => {
+  it('attributes a mismatched guest list to an earlier mismatch only if that mismatch affected every guest that differs', () => {
     const list = { request: 'GET /cluster/resources?type=vm' };
     const cause = { ...clone, where: ['reason'] };
     expect(follow(cause, { ...list, where: ['data[id=qemu/101].name'] })).toEqual([undefined, 0]);
@@ -82,7 +82,7 @@ describe('markConsequences', () => {
     ]);
   });
 
-  it('marks a repeated request as a consequence if it has the same differences as before', () => {
+  it('attributes the mismatch of a repeated request to the first request if the same fields differ', () => {
     const query = { ...config(101), where: ['data.name'] };
     expect(follow(query, query, { ...query, where: ['data.cores'] })).toEqual([undefined, 0, undefined]);
   });

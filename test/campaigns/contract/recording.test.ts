@@ -93,7 +93,7 @@ describe('parseRecording, given a request with an auth field', () => {
     ['jane@example.com@entra!hub', { kind: 'token', user: 'jane@example.com@entra', id: 'hub' }],
     [null, { kind: 'anonymous' }],
     ['none', { kind: 'anonymous' }],
-  ])('derives the caller from the auth value "%s"', (auth, caller) => {
+  ])('determines the calling user from the auth field value "%s"', (auth, caller) => {
     expect(read(named(auth))?.caller).toEqual(caller);
   });
 

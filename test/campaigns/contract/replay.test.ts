@@ -130,7 +130,7 @@ describe('replaySeries', () => {
     expect(fake.sent[1]?.headers['cookie']).toBe(`PVEAuthCookie=${encodeURIComponent(ownTicket)}`);
   });
 
-  it('logs in to replace a valid ticket whose login was not recorded, but sends an invalid ticket unchanged', async () => {
+  it('replaces a valid ticket by logging in if the recording has no login, but sends an invalid ticket unchanged', async () => {
     const rejected = { Cookie: `PVEAuthCookie=PVE:root@pam:${HEX}::AAAA` };
     const plan = createPlan([
       { request: { headers: { Cookie: `PVEAuthCookie=${recordedTicket}` } }, data: {} },
@@ -195,7 +195,7 @@ describe('replaySeries', () => {
     expect(fake.steps.map((step) => step.do)).toEqual(['set-user', 'set-token']);
   });
 
-  it('continues past a slow response and compares it when it arrives', async () => {
+  it('sends the next requests while a slow response is pending, and compares that response when it arrives', async () => {
     const plan = createPlan([
       { request: clone(101), data: 'late' },
       { request: {}, data: null },
@@ -214,7 +214,7 @@ describe('replaySeries', () => {
     expect((last?.at ?? 0) - (first?.at ?? 0)).toBeLessThan(2000);
   });
 
-  it('waits for a slow response before querying its task', async () => {
+  it('waits for the response to a slow request before querying the task that the request started', async () => {
     const plan = createPlan([
       { request: clone(101), data: recordedUpid(1) },
       { request: statusOf(recordedUpid(1)), data: {} },

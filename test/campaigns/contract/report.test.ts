@@ -41,7 +41,7 @@ describe('the contract test report', () => {
     expect([meetsThreshold(pve9), meetsThreshold([...pve8, ...pve9])]).toEqual([true, false]);
   });
 
-  it('reports differences caused by an earlier exchange', () => {
+  it('reports differences that result from a mismatch in an earlier request', () => {
     const [first, second] = results('8.4.21', 0, 2);
     if (first === undefined || second === undefined) throw new TypeError('no results');
     const following = { ...second, follows: first.exchange };

@@ -82,7 +82,7 @@ describe('parseSetups', () => {
 });
 
 describe('buildWorld', () => {
-  it('lets later layers add, replace and remove entries', () => {
+  it('lets later setup layers add, replace and remove entries of the simulated cluster state', () => {
     const [cluster] = buildWorld(pickLayers(parseOne(text), ['machine', 'guests'])).clusters;
     expect(cluster?.users).toMatchObject([{ id: 'a@pve', comment: 'new' }]);
     expect(cluster?.guests).toMatchObject([{ vmid: 101 }]);
@@ -97,7 +97,7 @@ describe('buildWorld', () => {
     ]);
   });
 
-  it('rejects an unknown layer and an invalid world', () => {
+  it('rejects an unknown setup layer or an invalid simulated cluster state', () => {
     expect(() => pickLayers(parseOne(text), ['nosuch'])).toThrow("no layer 'nosuch'");
     expect(() => buildWorld([{ name: null, nodes: [] }])).toThrow('nodes');
   });
@@ -173,7 +173,7 @@ describe('planSeries', () => {
     expect(guestsOf(createSeries('other', creates), [setup])).toEqual([]);
   });
 
-  it('omits resources from the initial state if the series creates them itself', () => {
+  it('omits resources from the initial simulator state if the recorded requests create them', () => {
     const clones = { method: 'POST', path: '/api2/json/nodes/pve1/qemu/9000/clone', body: '{"newid": 101}' };
     expect(guestsOf(createSeries('other', clones), [setup])).toEqual([]);
     const users = { method: 'POST', path: '/api2/json/access/users', body: 'userid=a%40pve&password=p' };
@@ -181,7 +181,7 @@ describe('planSeries', () => {
     expect(cluster?.users.map((user) => user.id)).toEqual(['b@pve']);
   });
 
-  it('reuses the setup steps of another series whose requests have the same notes', () => {
+  it('reuses the setup steps of another recorded series if the requests of both series have the same annotations', () => {
     const similar = parseOne(withSeries('{ start: [machine], after: { try: [{ pause: 7 }] } }'));
     expect(planSeries(createSeries('other', {}), new SetupCatalog([similar])).steps.after.get(0)).toEqual([
       { pause: 7 },
@@ -198,7 +198,7 @@ describe('planSeries', () => {
     ]);
   });
 
-  it('builds a world for every series of the built-in setups', async () => {
+  it('builds an initial simulator state for every recorded series listed in the built-in setups', async () => {
     const catalog = new SetupCatalog(await readOwnSetups());
     for (const own of catalog.all) {
       for (const { start } of [...Object.values(own.series), { start: [...own.base, ...own.later] }]) {

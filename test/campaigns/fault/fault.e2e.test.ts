@@ -9,7 +9,7 @@ import { runTwoServers } from './support/run-two-servers.ts';
 
 const nothing = { duplicates: 0, orphans: 0, lost: 0, foreignDeleted: 0 };
 
-test('replication completes and leaves no stray guests despite a crash and a 20% response failure rate', async () => {
+test('replication completes and leaves no untracked clones despite a crash and a 20% response failure rate', async () => {
   const plan = await planRuns({ scenario: 'replication', runs: 330, seed: 11, share: 0.2 });
   const inProcess = plan.runs.filter(({ kind }) => kind === 'in-process');
   // Test every tenth kill point. `npm run fault` tests all of them.

@@ -143,7 +143,7 @@ describe('hub cluster pin', () => {
     writeEntries({ fingerprint: 'ab'.repeat(32) });
     const changed = await hub('cluster', 'pin', 'lab');
     expect(changed.code).toBe(1);
-    expect(changed.stderr).toMatch(/If it was renewed, run: hub cluster pin lab --replace/);
+    expect(changed.stderr).toMatch(/If the certificate was renewed, run: hub cluster pin lab --replace/);
     expect((await hub('cluster', 'pin', 'lab', '--replace')).code).toBe(0);
   });
 });

@@ -48,7 +48,7 @@ afterAll(async () => {
 
 const hub = (...args: string[]) => runHubInProcess(args, temp);
 
-test('`hub template resolve` returns the latest version by default and reflects promotions', async () => {
+test('`hub template resolve` returns the latest version by default, or the version promoted to the requested channel', async () => {
   expect((await hub('scan')).code).toBe(0);
   const resolve = (name: string) => hub('template', 'resolve', name, '--node', 'pve1');
   expect(await resolve('debian')).toMatchObject({ code: 0, stdout: '9002\n' });

@@ -40,7 +40,9 @@ describe('hub import', () => {
     expect(stderr).toBe('');
     expect(code).toBe(0);
     expect(stdout).toContain(': 2 clusters, 36 templates, 2 classes, 3 VMs\n');
-    expect(stdout).toContain('templates 18: created_by_id 999 refers to an unknown user; set to null');
+    expect(stdout).toContain(
+      'templates 18: created_by_id 999 refers to an unknown user and was imported as null',
+    );
     const { stdout: list } = await hub('template', 'list', '--cluster', 'cluster2', '--json');
     expect(JSON.parse(list)).toHaveLength(8);
   });

@@ -24,7 +24,7 @@ function listVolumes(vmid: number | null) {
 }
 
 describe('class base creation', () => {
-  it('needs no migration if the nodes already have replicas of the original', async () => {
+  it('requires no migration if the nodes already have replicas of the original template', async () => {
     classroom = await openClassroom({ nodes: 3 });
     const [replication] = await classroom.drive(classroom.replicator.request({ trigger: 'COMMAND' }));
     await classroom.drive(classroom.replicator.finished(replication?.id ?? 0));
@@ -34,7 +34,7 @@ describe('class base creation', () => {
     expect(counts()).toMatchObject({ fullClones: 2 + 3, migrations: 2, linkedClones: 4 });
   });
 
-  it('migrates bases to the requested nodes', async () => {
+  it('migrates the base templates to the requested nodes', async () => {
     classroom = await openClassroom({ nodes: 3 });
     const id = await deploy({ nodes: ['pve2', 'pve3'] });
     const machines = await classroom.store.prisma.classMachine.findMany({

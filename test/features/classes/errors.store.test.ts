@@ -81,7 +81,7 @@ describe('class request validation', () => {
     expect(classroom.simulator.state().clusters[0]?.counts.clones).toBe(0);
   });
 
-  it('rejects a class whose VMID range overlaps another range or whose source is a class base', async () => {
+  it('rejects a class if its VMID range overlaps that of another class or its source is the base template of a class', async () => {
     classroom = await openClassroom({ nodes: 1 });
     const { id } = await create({ vmids: { first: 500, last: 520 } });
     expect(await captureRejection(create({ vmids: { first: 510, last: 530 } }))).toBe('VMID_RANGE_TAKEN');
@@ -90,7 +90,7 @@ describe('class request validation', () => {
     expect(await captureRejection(create({ sourceVmid: base.vmid }))).toBe('CLASS_TEMPLATE_AS_SOURCE');
   });
 
-  it('rejects attaching an unknown guest or a template', async () => {
+  it('refuses to attach an unknown guest or a template to a class', async () => {
     classroom = await openClassroom({ nodes: 1 });
     const { id: classId } = await create();
     expect(await captureRejection(classroom.classes.attachMachine({ classId, vmid: 4711 }))).toBe(

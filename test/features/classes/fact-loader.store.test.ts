@@ -60,7 +60,7 @@ it.each([
   },
 );
 
-it('a class base is loaded only if it exists on a known node, and is unmanaged unless a step created it', async () => {
+it('a base template is loaded only if it exists on a known node, and counts as managed only if Template Hub created it', async () => {
   const bases = await readBases(store.prisma, { id: createdClassId, clusterId });
   expect(bases.map(({ vmid }) => vmid)).toEqual([103]);
   expect(await findManagedBaseVmids(store.prisma, createdClassId)).toEqual(new Set());
@@ -83,7 +83,7 @@ describe('the class source loader', () => {
       return { status: 200, reason: 'OK', body: JSON.stringify({ data }) };
     }).client;
 
-  it('reads the configuration and the replicas of the current generation', async () => {
+  it('reads the configuration of the original template and finds its up-to-date replicas', async () => {
     const read = () => readSource(store.prisma, connect(config), { clusterId, vmid: 100 });
     const { generation } = await read();
     const current = { where: { vmid: { in: [106, 108] } }, data: { sourceGeneration: generation } };
@@ -129,7 +129,7 @@ describe('the class source loader', () => {
     });
   });
 
-  it('reports an unknown generation when a class base substitutes for the deleted original', async () => {
+  it('reports the generation as unknown if the original template was deleted and a base template is used instead', async () => {
     const [base] = await readBases(store.prisma, { id: createdClassId, clusterId });
     if (!base) throw new Error('expected a class base');
     const mixed = { digest: 'd', scsi0: 'thin:base-1-disk-0', scsi1: 'thin:vm-1-disk-1' };

@@ -37,6 +37,6 @@ it.each([
     { writeMarker: false, dryRun: false },
   ],
   ['attachMachine', attachMachineSchema, { classId: 1, vmid: 300 }, { role: 'STUDENT' }],
-])('applies the input defaults of %s', (_title, schema, input, defaults) => {
+])('the input schema of %s fills in default values for omitted fields', (_title, schema, input, defaults) => {
   expect(schema.parse(input)).toEqual({ ...input, ...defaults });
 });

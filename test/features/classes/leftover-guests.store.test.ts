@@ -68,7 +68,7 @@ async function addStep(runId: number, more: object = {}): Promise<void> {
 
 const readLeftovers = () => store.prisma.leftoverGuest.findMany({ orderBy: { vmid: 'asc' } });
 
-it('marks a class VM for removal and uses the VMID as the name of an unnamed VM', async () => {
+it('toPendingRemoval converts a class VM to a removal record, using the VMID as the name if the VM has no name', async () => {
   await addMachine({ node: null, baseVmid: 100 });
   const [machine] = await store.prisma.classMachine.findMany();
   if (!machine) throw new TypeError('expected a class VM');
@@ -91,7 +91,7 @@ describe('removal failure tracking', () => {
     ['CLASS_DELETE', { kind: 'CLASS_STUDENT' }, 0, 1],
     ['CLASS_DELETE', { classId: null }, 0, 1],
   ])(
-    'a %s run with step %j leaves %i leftover records and %i class VMs',
+    'after a %s run whose step has the fields %j, the database contains %i leftover guests and %i class VMs',
     async (kind, step, pending, machines) => {
       await addMachine();
       const run = await addRun(kind);
@@ -107,7 +107,7 @@ describe('removal failure tracking', () => {
     ['CLASS_RESET', 1, 0],
     ['CLASS_RESET', 0, 1],
   ])(
-    'a %s run that fails to remove a base with %i linked clones leaves %i leftover records',
+    'if a %s run fails to remove a base template that has %i linked clones, %i leftover guests are recorded',
     async (kind, machines, pending) => {
       if (machines > 0) await addMachine({ vmid: 201, baseVmid: 200 });
       const run = await addRun(kind);
@@ -172,7 +172,7 @@ describe('findCandidates', () => {
     return found.map(({ vmid }) => vmid);
   };
 
-  it('includes guests whose VMID is in the range of a class or in the same block of 100 as a class base', async () => {
+  it('includes guests in the VMID range of a class or in the same block of 100 VMIDs as a class base template', async () => {
     const vmids = [499, 500, 599, 600, 699, 700, 799, 800, 850];
     expect(await find(...vmids.map((vmid) => guest(vmid)))).toEqual([500, 599, 700, 799]);
   });

@@ -84,7 +84,7 @@ describe('two classes with the same original and similar names', () => {
 });
 
 describe('class deployment', () => {
-  it('creates VMs that have the class marker and an initial snapshot and do not start at boot', async () => {
+  it('creates each VM with the class marker, an initial snapshot and start at boot disabled', async () => {
     const found = await open('Linux', 3);
     const machines = classroom
       .guests()
@@ -130,7 +130,7 @@ describe('class deployment', () => {
 });
 
 describe('resetStudent', () => {
-  it('replaces a running VM with a new linked clone and leaves the others unchanged', async () => {
+  it('replaces a running student VM with a new linked clone and leaves the other student VMs unchanged', async () => {
     const found = await open('Linux', 3);
     const [first, second] = await listStudents(found);
     await classroom.simulator.control({ do: 'set-guest', vmid: first?.vmid ?? 0, running: true });
@@ -167,7 +167,7 @@ describe('resetStudent', () => {
     expect(await readState(found)).toBe('READY');
   });
 
-  it('rolls out a new base and removes the old base once it has no linked clones', async () => {
+  it('creates a new base template and removes the old base template once no linked clones depend on it', async () => {
     const found = await open('Linux', 2);
     const nodes = new Set((await listStudents(found)).map(({ node }) => node));
     const uuid = 'uuid=00000000-0000-4000-8000-ffffffffffff';
@@ -230,7 +230,7 @@ describe('a class whose original was deleted', () => {
 });
 
 describe('deleteClass', () => {
-  it('keeps attached guests, and keeps bases that have unmanaged linked clones', async () => {
+  it('keeps manually attached guests and any base template that has unmanaged linked clones', async () => {
     const found = await open('Linux', 3);
     const attached = await classroom.drive(
       classroom.classes.attachMachine({ classId: found.id, vmid: unmanagedVmid, assignedTo: 'eve' }),

@@ -64,7 +64,7 @@ async function restore(vmid: number, description: string): Promise<void> {
 }
 
 describe('the VMID of a destroyed student VM', () => {
-  it('can be reused for another student, whose VM survives a reset of the previous owner', async () => {
+  it("can be reused for a second student's VM, which is not removed when the first student is reset", async () => {
     const lost = await findVmid(1);
     await destroy(lost);
     await reset(2);
@@ -82,7 +82,7 @@ describe('the VMID of a destroyed student VM', () => {
     expect(classroom.guests().map(({ vmid }) => vmid)).toEqual([original, unmanagedVmid]);
   });
 
-  it('is assigned according to the lineage marker if two database rows claim it', async () => {
+  it('is assigned according to the lineage marker of the guest if two database rows have that VMID', async () => {
     const [lost, second] = [await findVmid(1), await findVmid(2)];
     await destroy(lost);
     // Earlier versions could leave two rows with the same VMID.
@@ -123,7 +123,7 @@ describe('a VM restored from a backup after a reset', () => {
   const descriptionOf = (vmid: number) =>
     classroom.guests().find((guest) => guest.vmid === vmid)?.config['description'] ?? '';
 
-  it('is reported and survives replication runs and class deletion', async () => {
+  it('is reported as untracked and is not removed by replication runs or class deletion', async () => {
     const old = await findVmid(2);
     const description = descriptionOf(old);
     await reset(2);
@@ -169,7 +169,7 @@ describe('attaching a guest', () => {
     expect(guestExists(old)).toBe(true);
   });
 
-  it('a protected VM that was replaced by a reset is kept with its base on class deletion, even if not attached', async () => {
+  it('is not required for class deletion to keep a protected VM that a reset replaced, along with its base template', async () => {
     const old = await resetProtected();
     const { plan } = await classroom.drive(
       classroom.classes.deleteClass({ classId, dryRun: true, trigger: 'MUTATION' }),
@@ -190,7 +190,7 @@ describe('attaching a guest', () => {
     });
   });
 
-  it('protects the guest when an earlier removal run is retried', async () => {
+  it('prevents the guest from being removed when an earlier failed removal is retried', async () => {
     const old = await resetProtected();
     const failed = await classroom.store.prisma.replicationStep.findFirstOrThrow({
       where: { kind: 'REMOVE', phase: 'FAILED', vmid: old },
@@ -214,7 +214,7 @@ describe('attaching a guest', () => {
     await expect(attach(old)).rejects.toMatchObject({ code: 'CLASS_BUSY', field: ['vmid'] });
   });
 
-  it('an attached student VM that is destroyed is replaced by exactly one managed VM', async () => {
+  it('as a student VM and then destroying it causes the next deployment to create exactly one replacement VM', async () => {
     await attach(unmanagedVmid);
     await destroy(unmanagedVmid);
     await classroom.finish(classroom.classes.addStudents({ classId, count: 1, trigger: 'MUTATION' }));
@@ -226,7 +226,7 @@ describe('attaching a guest', () => {
     expect(await students()).toEqual(five);
   });
 
-  it('an attached teacher VM that is destroyed is replaced by exactly one managed VM', async () => {
+  it('as the teacher VM and then destroying it causes the next deployment to create exactly one replacement VM', async () => {
     await classroom.drive(classroom.classes.attachMachine({ classId, vmid: unmanagedVmid, role: 'TEACHER' }));
     await destroy(unmanagedVmid);
     const { settings } = await classroom.store.prisma.class.findUniqueOrThrow({ where: { id: classId } });

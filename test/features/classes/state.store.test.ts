@@ -126,7 +126,12 @@ describe('syncMachines', () => {
     ['updates the node of a migrated VM', {}, 'PRESENT', 'pve2'],
     ['marks a reappeared VM as present', { node: 'pve2', state: 'MISSING' }, 'PRESENT', 'pve2'],
     ['marks a VM as missing if its VMID is free', { vmid: 900 }, 'MISSING', 'pve1'],
-    ['keeps an unlisted VM if its VMID is in use', { vmid: 201 }, 'PRESENT', 'pve1'],
+    [
+      'keeps a VM that is absent from the guest list if its VMID is still in use',
+      { vmid: 201 },
+      'PRESENT',
+      'pve1',
+    ],
     ['ignores a planned VM', { vmid: null, state: 'PLANNED', node: null }, 'PLANNED', null],
     ['ignores a VM without a cluster', { clusterId: null }, 'PRESENT', 'pve1'],
   ])('%s', async (_, machine, state, node) => {

@@ -34,7 +34,7 @@ function changes(lab: Classroom) {
 }
 
 describe('a scan that finds an untracked guest with a lineage marker', () => {
-  it('marks a replaced VM for removal by the next run', async () => {
+  it('schedules the guest for removal in the next run if another VM has replaced it', async () => {
     const { lab, classId, vmid } = await openClass();
     // Earlier versions overwrote the row on reset and lost track of the old VM.
     await lab.finish(lab.classes.resetStudent({ classId, numbers: [1], trigger: 'MUTATION' }));
@@ -59,7 +59,7 @@ describe('a scan that finds an untracked guest with a lineage marker', () => {
     expect(await readLeftovers(lab)).toEqual([]);
   });
 
-  it('adopts a VM that is missing from its class', async () => {
+  it('adds the guest to its class if the class is missing that VM', async () => {
     const { lab, classId, vmid } = await openClass();
     await lab.store.prisma.classMachine.updateMany({
       where: { classId, role: 'STUDENT' },
@@ -72,7 +72,7 @@ describe('a scan that finds an untracked guest with a lineage marker', () => {
     expect(await changes(lab)).toMatchObject([{ vmid, detail: expect.stringContaining('adopted') }]);
   });
 
-  it('reports the guest in a later scan if unmarked guests use up the inspection limit of the first scan', async () => {
+  it('reports the guest in a later scan if the first scan reaches its inspection limit on unmarked guests', async () => {
     const { lab, classId } = await openClass();
     const vmid = 10_070;
     for (let unmarked = vmid - 60; unmarked < vmid; unmarked += 1)

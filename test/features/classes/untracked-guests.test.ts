@@ -10,25 +10,29 @@ const found = { id: 5, state: 'READY' } as const;
 const slot = { vmid: null, state: 'PLANNED' } as const;
 
 it.each<[string, string, Partial<UntrackedGuest>]>([
-  ['ADOPT', 'the class lacks this student VM', {}],
-  ['ADOPT', 'the class lacks this teacher VM', { step: { ...step, kind: 'CLASS_TEACHER' } }],
+  ['ADOPT', 'the guest is a student VM that is missing from its class', {}],
+  [
+    'ADOPT',
+    'the guest is a teacher VM that is missing from its class',
+    { step: { ...step, kind: 'CLASS_TEACHER' } },
+  ],
   ['ADOPT', 'the assigned VM is missing', { slot: { vmid: 102, state: 'MISSING' } }],
   ['REMOVE', 'another VM replaced the guest', { slot: { vmid: 102, state: 'PRESENT' } }],
   ['REMOVE', 'the class has no row for the guest', { slot: undefined }],
   ['REMOVE', 'the creation step failed', { step: { ...step, phase: 'FAILED' } }],
   ['REMOVE', 'the class is deleted', { found: { id: 5, state: 'DELETED' } }],
   ['REMOVE', 'the class is being deleted', { found: { id: 5, state: 'DELETING' } }],
-  ['REMOVE', 'the guest is a base', { step: { ...step, kind: 'CLASS_BASE' } }],
+  ['REMOVE', 'the guest is a class base template', { step: { ...step, kind: 'CLASS_BASE' } }],
   ['REAPPEARED', 'the guest was removed earlier', { removed: true, slot: { vmid: 102, state: 'PRESENT' } }],
   [
     'REAPPEARED',
     'the guest was removed with its class',
     { removed: true, found: { id: 5, state: 'DELETED' } },
   ],
-  ['ADOPT', 'the guest was removed but its class lacks a VM', { removed: true }],
+  ['ADOPT', 'the guest was removed but its class still needs the VM', { removed: true }],
   ['REPORT', 'no known step created the guest', { step: undefined }],
   ['REPORT', 'the class is unknown', { found: undefined }],
   ['REPORT', 'the guest was not created for a class', { step: { ...step, kind: 'REPLICA' } }],
-])('chooses the action %s for an untracked guest if %s', (decision, _, more) => {
+])('decideUntrackedGuestAction returns %s if %s', (decision, _, more) => {
   expect(decideUntrackedGuestAction({ marker, step, found, slot, ...more })).toBe(decision);
 });

@@ -57,7 +57,7 @@ test('a saveFamily dry run lists the members and saves nothing', async () => {
   expect(wrong.data).toEqual({ saveFamily: { members: null, userErrors } });
 });
 
-test('lists versions and points the "latest" channel to the newest fully replicated version', async () => {
+test('the API lists the versions of a family, with "latest" pointing to the newest fully replicated version', async () => {
   await hub.query(saveDocument, { input: { rules } });
   const { data } = await hub.query(
     '{ family(name: "alpine") { managedByConfig warnings channels { name version } versions { name state originals { vmid } } moves { channel actor toVersion } } }',
@@ -96,7 +96,7 @@ test.each([
   },
 );
 
-test('requires a cluster or node to resolve a template', async () => {
+test('resolving a template fails if neither a cluster nor a node is specified', async () => {
   const { errors } = await hub.query('{ resolveTemplate(family: "alpine") { vmid } }');
   expect(errors?.[0]?.extensions).toMatchObject({ code: 'BAD_USER_INPUT' });
   expect((await get('alpine/channels/latest')).status).toBe(400);
@@ -138,7 +138,7 @@ test('the channel route returns JSON or a plain VMID and reflects promotions and
   });
 });
 
-test('does not resolve a template on a cluster that was removed from the configuration', async () => {
+test('the API does not resolve a template on a cluster that was removed from the configuration', async () => {
   const document =
     '{ resolveTemplate(family: "alpine", channel: "1.0", clusterId: "cluster1", node: "pve1") { vmid reasonCode } }';
   const before = await hub.query(document);

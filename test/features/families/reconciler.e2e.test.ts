@@ -209,7 +209,7 @@ describe.each(['sqlite', 'postgresql'])('family reconciliation on %s', (provider
   });
 
   it.each([{ versions: 1 }, { days: 30 }])(
-    'restores a version that the retention rule %j retired when the only newer version is revoked',
+    'restores a retired version if the only newer version is revoked (retention rule: %j)',
     async (keep) => {
       await addTemplate(100, 'ubuntu-1', { generation: 'a', state: 'PRESENT' });
       await addReplica(101, 100);

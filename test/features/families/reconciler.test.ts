@@ -17,7 +17,7 @@ beforeEach(async () => {
 });
 afterEach(() => remove());
 
-test('families become stale when a template is added, but not after a scan that finds no changes', async () => {
+test('families need reconciliation after a template is added, but not after a scan that finds no changes', async () => {
   expect(await isStale()).toBe(false);
   await store.prisma.cluster.update({ where: { id: 'lab' }, data: { lastScanAt: new Date() } });
   expect(await isStale()).toBe(false);
@@ -26,7 +26,7 @@ test('families become stale when a template is added, but not after a scan that 
   expect(await isStale()).toBe(false);
 });
 
-test('families become stale after ten minutes so that time-based rules are reevaluated', async () => {
+test('families need reconciliation after ten minutes so that time-based rules are reevaluated', async () => {
   await clock.advance(9 * 60_000);
   expect(await isStale()).toBe(false);
   await clock.advance(60_000);

@@ -66,7 +66,7 @@ async function plan() {
   };
 }
 
-test('removes retired originals after the grace period unless they are protected or in use', async () => {
+test('retired originals are removed after the grace period unless they are protected or in use', async () => {
   const removeAfter = laboratory.clock.now() + 7 * day;
   await runReplication();
   const { keep, remove } = await plan();
@@ -139,7 +139,7 @@ const lateChanges: Record<string, () => Promise<unknown>> = {
 };
 
 test.each(Object.entries(lateChanges))(
-  'keeps an original if conditions change after its removal was planned: %s',
+  'an original is kept if conditions change after its removal was planned: %s',
   async (name, applyChange) => {
     await runReplication();
     await laboratory.clock.advance(8 * day);

@@ -8,11 +8,11 @@ it.each([
   ['debian-', undefined],
   [`debian-${'1'.repeat(248)}`, '1'.repeat(248)],
   [`debian-${'1'.repeat(249)}`, undefined],
-])('parses the template name "%.20s" as version %.20s', (name, version) => {
+])('a version pattern parses the template name "%.20s" as version %.20s', (name, version) => {
   expect(createVersionReader('debian-(?<version>.*)')(name)).toBe(version);
 });
 
-it('accepts a version pattern with multiple and nested quantifiers', () => {
+it('a version pattern may contain multiple and nested quantifiers', () => {
   const pattern = String.raw`ubuntu-\d{4}-kube-(?<version>v\d+(?:\.\d+)+)`;
   expect(validateVersionPattern(pattern)).toBeUndefined();
   expect(createVersionReader(pattern)('ubuntu-2404-kube-v1.33.4')).toBe('v1.33.4');
@@ -24,11 +24,11 @@ it.each([
   '(?=a)(?<version>.+)',
   String.raw`(?<version>.)\1`,
   'a)|(?<version>.+)(?:',
-])('rejects the invalid version pattern %s', (pattern) => {
+])('the invalid version pattern %s is rejected', (pattern) => {
   expect(validateVersionPattern(pattern)).toBeDefined();
   expect(createVersionReader(pattern)('aa')).toBeUndefined();
 });
 
-it('does not hang on a pattern that causes catastrophic backtracking in other regex engines', () => {
+it('version matching does not hang on a pattern that causes catastrophic backtracking in other regex engines', () => {
   expect(createVersionReader(`${'.?'.repeat(60)}(?<version>!)`)('a'.repeat(28))).toBeUndefined();
 });

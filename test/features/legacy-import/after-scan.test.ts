@@ -46,7 +46,7 @@ describe.each(['import', 'scan'] as const)('a legacy import combined with a scan
   };
   const ubuntu = `(1, 'ubuntu', 100, '10.0.0.1', 'pve1', 0, NULL, 0, NULL, '2025-11-20')`;
 
-  it('does not give the old lineage to a guest that reuses a VMID', async () => {
+  it('does not record an unrelated guest as a replica if it reuses the VMID of a legacy replica', async () => {
     const config = { meta: 'creation-qemu=9.0.2,ctime=1700000001' };
     cluster.guests = [
       fakeTemplate(100, 'pve1', { name: 'ubuntu' }),
@@ -71,7 +71,7 @@ describe.each(['import', 'scan'] as const)('a legacy import combined with a scan
     );
   });
 
-  it('preserves the lineage of a replica', async () => {
+  it('preserves the relationship between a replica and its original', async () => {
     const name = 'ubuntu-replica-pve2';
     cluster.guests = [fakeTemplate(100, 'pve1', { name: 'ubuntu' }), fakeTemplate(101, 'pve2', { name })];
     await work(`INSERT INTO templates VALUES ${ubuntu},
@@ -83,7 +83,7 @@ describe.each(['import', 'scan'] as const)('a legacy import combined with a scan
     });
   });
 
-  it('keeps a base with its imported class even if the legacy class ID is in use', async () => {
+  it('assigns a base template to its imported class even if another class already has the legacy class ID', async () => {
     cluster.guests = [fakeTemplate(101, 'pve2', { name: 'python-basetemplate' })];
     const { id } = await fixture.store.prisma.class.create({ data: { name: 'Rust' } });
     await work(`INSERT INTO classes VALUES (${id}, 'Python', '2025-11-20');

@@ -135,7 +135,11 @@ describe('importing lab_portal.db', () => {
       { table: 'users', reason: expect.stringMatching(/^3 rows: accounts and passwords/) },
     ]);
     expect(report.repaired).toEqual([
-      { table: 'templates', id: 18, reason: 'created_by_id 999 refers to an unknown user; set to null' },
+      {
+        table: 'templates',
+        id: 18,
+        reason: 'created_by_id 999 refers to an unknown user and was imported as null',
+      },
     ]);
   });
 
@@ -158,7 +162,7 @@ describe('importing lab_portal.db', () => {
     expect(await fixture.store.prisma.template.count({ where: { clusterId: null } })).toBe(0);
   });
 
-  it('adds lineage to a row created by a scan', async () => {
+  it('adds the imported lineage to a template row that a scan has already created', async () => {
     const replica = {
       name: 'ubuntu-22.04-template-replica-pve2',
       vmid: 201,

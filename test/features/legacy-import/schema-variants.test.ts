@@ -223,7 +223,7 @@ describe('importing the latest legacy schema with a populated clusters table', (
     expect(report.repaired.map((note) => note.reason)).toEqual(
       expect.arrayContaining([
         'class Rust was assigned the new ID 5',
-        'the join token is already used by another class; set to null',
+        'the join token is already used by another class, so this class was imported without a join token',
       ]),
     );
     const { classes, machines } = await dumpStore(fixture.store);

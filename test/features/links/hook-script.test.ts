@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { listGuests, northToSouth, openSites, pick, readSites } from './support/two-sites.ts';
 
-test('blocks the transfer of a template that has a hook script before any clone is created', async () => {
+test('the transfer of a template that has a hook script is blocked before any clone is created', async () => {
   const world = await readSites();
   for (const guest of world.clusters[0]?.guests ?? [])
     if (guest.vmid === 9000) guest.config = { ...guest.config, hookscript: 'local:snippets/hook.sh' };

@@ -62,7 +62,7 @@ test('a link schedule starts one run per scheduled time but does not delay manua
 
 const weekly = northToSouth({ templates: pick('debian-12'), schedule: '0 3 * * 0', timezone: 'UTC' });
 
-test('a scheduled transfer is not lost if the server crashes while recording the scheduled time', async () => {
+test('a scheduled transfer is not lost if the server crashes while recording that the schedule was triggered', async () => {
   const trial = await openSites({ links: [weekly] });
   laboratory = trial;
   const first = trial.boot();
@@ -83,7 +83,7 @@ test('a scheduled transfer is not lost if the server crashes while recording the
   laboratory = undefined;
 }, 120_000);
 
-test('a scheduled transfer stays due until a backup releases its lock on the template', async () => {
+test('a scheduled transfer remains pending until a backup releases its lock on the template', async () => {
   const open = await openSites({ links: [weekly] });
   laboratory = open;
   const lock = (value: string | null) =>

@@ -21,7 +21,7 @@ function templates(open: Laboratory): (string | undefined)[] {
     .sort();
 }
 
-test('transfers each original exactly once despite restarts and database loss', async () => {
+test('a link transfers each original exactly once despite server restarts and database loss', async () => {
   laboratory = await openSites();
   const before = listGuests(laboratory, 'north').map(({ vmid }) => vmid);
   await laboratory.settle(laboratory.boot());
@@ -47,7 +47,7 @@ test('transfers each original exactly once despite restarts and database loss', 
   expect(arrivals(laboratory)).toBe(3);
 }, 120_000);
 
-test('does not create a duplicate if the database is lost during cloning or migration', async () => {
+test('a transfer creates no duplicate if the database is lost during cloning or migration', async () => {
   for (const phase of ['CLONING', 'MIGRATING'] as const) {
     const open = await openSites({ links: [northToSouth({ templates: pick('debian-12') })] });
     laboratory = open;

@@ -27,7 +27,7 @@ const rebuilt = {
   meta: 'creation-qemu=9.0.2,ctime=1750000000',
 };
 
-test('replaces the replicas of a rebuilt original', async () => {
+test('replicas are replaced when their original is rebuilt', async () => {
   await withLaboratory({ nodes: 2, local: 0, shared: 1 }, async (laboratory, server) => {
     const { prisma } = laboratory.store;
     const old = await prisma.template.findFirstOrThrow({ where: { isReplica: true } });
@@ -42,7 +42,7 @@ test('replaces the replicas of a rebuilt original', async () => {
   });
 });
 
-test('replaces replicas after the original was converted to a VM and back, even if its generation is unchanged', async () => {
+test('replicas are replaced after the original is converted to a VM and back, even if its generation is unchanged', async () => {
   await withLaboratory({ nodes: 2, local: 0, shared: 1 }, async (laboratory, server) => {
     const old = await laboratory.store.prisma.template.findFirstOrThrow({ where: { isReplica: true } });
     const setFlag = (template: '1' | null) =>
@@ -94,7 +94,7 @@ test('an outdated replica that has linked clones is kept after its replacement i
   });
 });
 
-test('leaves an offline node unchanged and replicates to it once it is back online', async () => {
+test('replication skips an offline node until the node is back online', async () => {
   await withLaboratory({ nodes: 3, local: 0, shared: 1 }, async (laboratory, server) => {
     const { prisma } = laboratory.store;
     const off = await laboratory.simulator.control({

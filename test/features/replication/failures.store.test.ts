@@ -20,7 +20,7 @@ function guestsOn(lab: Laboratory, node: string) {
   return lab.simulator.state().clusters[0]?.guests.filter((guest) => guest.node === node) ?? [];
 }
 
-test('replicates containers from local and shared storage', async () => {
+test('container templates are replicated from both local and shared storage', async () => {
   const world = buildWorld({ nodes: 2, local: 0, shared: 0 });
   const [cluster] = world.clusters;
   const content = ['images', 'rootdir'];
@@ -46,7 +46,7 @@ test('replicates containers from local and shared storage', async () => {
   );
 });
 
-test('reports the unlock command after a clone task is killed, and retries only once the guest is removed', async () => {
+test('if a clone task is killed, replication reports the unlock command and retries only after the guest is removed', async () => {
   const lab = await open(buildWorld({ nodes: 2, local: 0, shared: 1 }));
   const fault = { kind: 'worker-killed', type: 'qmclone', afterMs: 1000, times: 1 } as const;
   await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
@@ -66,7 +66,7 @@ test('reports the unlock command after a clone task is killed, and retries only 
   expect(guestsOn(lab, 'pve2').map(({ template }) => template)).toEqual([true]);
 });
 
-test('chooses another VMID if a different client takes the allocated VMID first', async () => {
+test('replication chooses another VMID if a different client takes the allocated VMID first', async () => {
   const lab = await open(buildWorld({ nodes: 2, local: 0, shared: 1 }));
   const fault = { kind: 'vmid-taken', where: 'other-node', times: 1 } as const;
   await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
@@ -78,7 +78,7 @@ test('chooses another VMID if a different client takes the allocated VMID first'
   expect(step?.vmid).not.toBe(100);
 });
 
-test('fails the step and the run on a permission error', async () => {
+test('a permission error causes both the step and the run to fail', async () => {
   const lab = await open(buildWorld({ nodes: 2, local: 0, shared: 1 }));
   const fault = {
     kind: 'refuse',
@@ -95,7 +95,7 @@ test('fails the step and the run on a permission error', async () => {
   expect(run).toMatchObject({ outcome: 'FAILED', errorCode: 'FORBIDDEN' });
 });
 
-test('starts no steps while the cluster has no quorum, and replicates in the next run', async () => {
+test('replication is postponed to a later run while the cluster has no quorum', async () => {
   const lab = await open(buildWorld({ nodes: 2, local: 0, shared: 1 }));
   const { fault } = await lab.simulator.control({
     do: 'fault-on',
@@ -110,7 +110,7 @@ test('starts no steps while the cluster has no quorum, and replicates in the nex
   expect(await runOnce(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
 });
 
-test('does not report a running migration as a stale lock after a crash and database loss', async () => {
+test('a running migration is not reported as a stale lock after a server crash and database loss', async () => {
   const lab = await open(buildWorld({ nodes: 2, local: 1, shared: 0, bytes: 8 * 2 ** 30 }));
   const first = lab.boot();
   const migrating = new Promise<void>((resolve) => {

@@ -46,7 +46,7 @@ function readState(): { nodes: string[]; clones: number } {
 }
 const replicated = { nodes: ['pve2', 'pve2', 'pve3', 'pve3'], clones: 2 };
 
-test('replicates within the majority partition if the node at the first address has lost quorum', async () => {
+test('replication continues on the nodes that have quorum if the node at the first configured address loses quorum', async () => {
   await open();
   await injectFault({ kind: 'partition', nodes: ['pve1'] });
   await laboratory.settle(laboratory.boot());
@@ -55,7 +55,7 @@ test('replicates within the majority partition if the node at the first address 
   expect(nodes.map(({ state }) => state)).toEqual(['OFFLINE', 'ONLINE', 'ONLINE']);
 });
 
-test('polls a clone task through the second address if the node at the first address loses quorum', async () => {
+test('a clone task is polled through the second configured address if the node at the first address loses quorum', async () => {
   await open();
   const server = laboratory.boot();
   await laboratory.drive(server.replicator.start());

@@ -13,7 +13,7 @@ import { silentLogger } from './support/laboratory.ts';
 import { createRandom } from './support/random.ts';
 import { buildWorld, clusterId, password, user } from './support/small-world.ts';
 
-test('fails over to the second address during a clone without creating duplicates', async () => {
+test('replication fails over to the second cluster address during a clone without creating duplicates', async () => {
   const [clock, random] = [createScaledClock(20), createRandom(1)];
   const world = buildWorld({ nodes: 3, local: 1, shared: 0, bytes: 8 * 1024 ** 3 });
   const { simulator, addresses, close } = await startSimulator({ world, clock, random });

@@ -66,7 +66,7 @@ async function readPlacements(vmid: number): Promise<string[]> {
 /** Returns the revision of the placement decision table. */
 const countWrites = () => laboratory.store.revision.current().get('plan_verdicts');
 
-test('reports placements that are excluded or on shared storage, and does not rewrite unchanged decisions', async () => {
+test('the placement statuses EXCLUDED and SHARED are stored once and are not rewritten by the next run', async () => {
   await boot({ nodes: { exclude: ['pve4'] }, sharedStorage: 'skip' });
   expect(await readPlacements(9000)).toEqual(['PRESENT', 'PRESENT', 'PRESENT', 'EXCLUDED EXCLUDED_NODE']);
   const shared = 'SHARED SHARED_STORAGE';
@@ -84,7 +84,7 @@ test('reports placements that are excluded or on shared storage, and does not re
   expect(countWrites()).toBe(before);
 });
 
-test('updates placements after a policy change without starting a run', async () => {
+test('a policy change updates the placements without starting a run', async () => {
   await boot({ nodes: { exclude: ['*'] } });
   const excluded = 'EXCLUDED EXCLUDED_NODE';
   expect(await readPlacements(9000)).toEqual(['PRESENT', excluded, excluded, excluded]);
@@ -137,7 +137,7 @@ const replicate = `mutation ($input: ReplicateInput!) {
   }
 }`;
 
-test('replicates only the requested template and node pairs', async () => {
+test('a request for specific placements replicates only the listed template and node pairs', async () => {
   await boot({ mode: 'ON_DEMAND' });
   const placements = [
     { vmid: 9000, node: 'pve2' },
@@ -168,7 +168,7 @@ test('replicates only the requested template and node pairs', async () => {
   });
 });
 
-test('queued requests for specific placements share a run, but a request with VMID and node lists gets its own', async () => {
+test('queued requests for specific placements share a run, but a request with VMID and node lists gets a separate run', async () => {
   await boot({ mode: 'ON_DEMAND' });
   await laboratory.drive(server.replicator.pause(clusterId));
   const request = async (scope: object) => {
@@ -204,7 +204,7 @@ test.each([
   },
 );
 
-test('rejects a request for placements that lacks a valid cluster ID or also has a node list', async () => {
+test('a request for specific placements is rejected if it has no valid cluster ID or also includes a node list', async () => {
   await boot({ mode: 'ON_DEMAND' });
   const placements = [{ vmid: 9000, node: 'pve2' }];
   const expectUserError = async (input: object, code: string, field: string) =>

@@ -105,14 +105,14 @@ describe('a migration that fails with an unrecognized error', () => {
   });
 });
 
-test('retries a migration once if Proxmox gives no reason for the failure', async () => {
+test('a failed migration is retried once if Proxmox gives no reason for the failure', async () => {
   const { lab, server } = await open();
   await breakMigrations(lab, 'migration aborted');
   expect(await startupRun(lab, server)).toMatchObject({ outcome: 'FAILED' });
   expect(counts(lab)).toEqual({ clones: 1, migrations: 2 });
 });
 
-test('retries after a transient storage lock timeout', async () => {
+test('a copy is retried after a transient storage lock timeout', async () => {
   const { lab, server } = await open();
   const fault = { kind: 'task-fails', type: 'qmclone', message: lockMessage, times: 3 } as const;
   await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
@@ -125,7 +125,7 @@ test.each([
   [2, 'SUCCEEDED'],
   [3, 'FAILED'],
 ])(
-  'a run whose request fails %i times with the same unrecognized error ends as %s',
+  'if a clone request fails %i times with the same unrecognized error, the outcome of the run is %s',
   async (times, outcome) => {
     const { lab, server } = await open();
     const result = { status: 500, reason: 'the stars are wrong' } as const;
@@ -137,7 +137,7 @@ test.each([
   },
 );
 
-test('retries a copy to a full storage once space is available', async () => {
+test('a copy that failed because the storage was full is retried once space is available', async () => {
   const { lab, server } = await open();
   const fault = { kind: 'copy-fails', node: 'pve1' } as const;
   await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
@@ -180,7 +180,7 @@ test('the startup run copies nothing in ON_DEMAND mode', async () => {
   expect(counts(lab)).toEqual({ clones: 0, migrations: 0 });
 });
 
-test('replicates to a node only after the node leaves maintenance mode', async () => {
+test('a node in maintenance mode receives replicas only after the maintenance ends', async () => {
   const world = buildWorld({ nodes: 2, local: 1, shared: 0 });
   const [cluster] = world.clusters;
   const [, second] = cluster?.nodes ?? [];

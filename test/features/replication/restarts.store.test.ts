@@ -6,7 +6,7 @@ function countClones({ simulator }: Laboratory): number {
   return simulator.state().clusters[0]?.counts.clones ?? 0;
 }
 
-test('clones nothing across twenty restarts, even if the database is deleted', async () => {
+test('restarting the server twenty times creates no additional clones, even if the database is deleted', async () => {
   const laboratory = await createLaboratory({ world: buildWorld({ nodes: 3, local: 1, shared: 1 }) });
   const readLineage = async () => {
     const rows = await laboratory.store.prisma.template.findMany({ orderBy: { vmid: 'asc' } });
@@ -31,7 +31,7 @@ test('clones nothing across twenty restarts, even if the database is deleted', a
   }
 });
 
-test('leaves the Proxmox task running on shutdown and resumes tracking it after a restart', async () => {
+test('the server leaves a Proxmox task running on shutdown and resumes tracking the task after a restart', async () => {
   const laboratory = await createLaboratory({ world: buildWorld({ nodes: 2, local: 0, shared: 1 }) });
   try {
     const first = laboratory.boot();
@@ -52,7 +52,7 @@ test('leaves the Proxmox task running on shutdown and resumes tracking it after 
   }
 });
 
-test('finishes an incomplete replica after the database is lost', async () => {
+test('the server finishes creating an incomplete replica after the database is lost', async () => {
   const laboratory = await createLaboratory({ world: buildWorld({ nodes: 2, local: 1, shared: 0 }) });
   try {
     const first = laboratory.boot();

@@ -6,7 +6,7 @@ import { buildWorld, clusterId } from './support/small-world.ts';
 let laboratory: Laboratory | undefined;
 afterEach(() => laboratory?.close());
 
-test('recreates the replicas of a container that was restored from a backup', async () => {
+test('replicas are recreated after their original container is restored from a backup', async () => {
   const container = {
     vmid: 9001,
     node: 'pve1',

@@ -49,7 +49,7 @@ async function listReplicas({ store }: Laboratory): Promise<string[]> {
   return rows.map(({ name, state }) => `${name} ${state}`).sort();
 }
 
-test('a new replica does not reuse the source VMID of an orphaned replica', async () => {
+test('the VMID of a deleted original is not assigned to a new replica while an orphaned replica refers to that VMID', async () => {
   const lab = await open();
   await lab.simulator.control({ do: 'remove-guest', vmid: 100 });
   await lab.simulator.control({ do: 'add-guest', guest: template(9001, 'rocky-9') });
@@ -59,7 +59,7 @@ test('a new replica does not reuse the source VMID of an orphaned replica', asyn
   ]);
 });
 
-test('a replica stays orphaned if a replica of another template reuses its source VMID', async () => {
+test('an orphaned replica stays orphaned if the VMID of its original is reused by a replica of another template', async () => {
   const lab = await open();
   await lab.simulator.control({ do: 'add-guest', guest: template(9001, 'rocky-9') });
   const description = formatMarker({
@@ -83,7 +83,7 @@ test('a replica stays orphaned if a replica of another template reuses its sourc
 });
 
 test.each(['between two scans', 'after a scan found it free', 'after the database was lost'])(
-  'the last copy is kept if an unrelated template takes the source VMID %s',
+  'the last replica of a deleted original is kept if an unrelated template reuses the source VMID %s',
   async (when) => {
     const lab = await open();
     await lab.simulator.control({ do: 'remove-guest', vmid: 100 });
@@ -98,14 +98,14 @@ test.each(['between two scans', 'after a scan found it free', 'after the databas
   },
 );
 
-test('the orphan policy applies if the source VMID was reused', async () => {
+test('the orphan policy applies to a replica if an unrelated template reuses the VMID of its original', async () => {
   const lab = await open({ orphans: 'remove', outdated: 'keep' });
   await rebuild(lab, 'windows');
   await run(lab);
   expect(await listReplicas(lab)).toEqual(['windows-replica PRESENT']);
 });
 
-test('a replica is replaced if a successor from the same family reuses its source VMID', async () => {
+test('a replica is replaced if the VMID of its original is reused by a newer version from the same family', async () => {
   const lab = await open({ namePattern: 'copy-<name>' });
   await saveFamily(lab, 'debian');
   await rebuild(lab, 'debian-2');
@@ -117,7 +117,7 @@ test.each([
   ['windows', ['debian-12', 'windows']],
   ['debian-13', ['debian-13']],
 ])(
-  'if %s reuses the VMID of a transferred original, the target cluster has the templates %j',
+  'if a template named %s reuses the VMID of a transferred original, the target cluster ends up with %j',
   async (name, expected) => {
     const { exclude } = pick(name);
     const links = [northToSouth({ templates: { include: { ...exclude, vmids: [9000] }, exclude } })];

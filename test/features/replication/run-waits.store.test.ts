@@ -57,7 +57,7 @@ test('a run reports the wait reason OTHER_RUN while queued, and NO_SERVER after 
   expect((await readRunWaits({ store, clock }, ids)).get(ids[0] ?? 0)).toMatchObject({ reason: 'NO_SERVER' });
 });
 
-test('reports RETRY_BACKOFF while the scan of an unreachable cluster is retried', async () => {
+test('a run reports the wait reason RETRY_BACKOFF while the scan of an unreachable cluster is being retried', async () => {
   const lab = await open({});
   for (const node of ['pve1', 'pve2'])
     await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault: { kind: 'node-off', node } });

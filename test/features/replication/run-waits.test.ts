@@ -26,7 +26,7 @@ function findWait(facts: Partial<RunWaitFacts>) {
   return findRunWait({ now, run: queued, policy: plain, configured: true, steps: [], ...facts });
 }
 
-test('reports no wait reason for a run that is finished, active, about to start or being cancelled', () => {
+test('a run has no wait reason if it is finished, active, about to start or being cancelled', () => {
   expect(findWait({})).toBeUndefined();
   expect(findWait({ run: buildRun({ status: 'FINISHED' }), pause: {} })).toBeUndefined();
   expect(
@@ -36,7 +36,7 @@ test('reports no wait reason for a run that is finished, active, about to start 
   expect(findWait({ run: running, worker: theirs })).toBeUndefined();
 });
 
-test('reports when a pause began and how to resume', () => {
+test('a paused run reports when the pause began and how to resume replication', () => {
   const since = now - 90 * minute;
   expect(findWait({ pause: { since } })).toEqual({
     reason: 'PAUSED',
@@ -50,7 +50,7 @@ test('reports when a pause began and how to resume', () => {
   expect(findWait({ policy: { ...plain, paused: true } })).toMatchObject({ reason: 'PAUSED' });
 });
 
-test('a pause does not delay active steps or class runs', () => {
+test('pausing replication does not delay steps in progress or runs that manage a class', () => {
   const step = buildStep({ phase: 'MIGRATING' });
   expect(findWait({ run: running, worker: ours, pause: {}, steps: [step] })).toBeUndefined();
   const planned = buildStep({ phase: 'PLANNED' });
@@ -60,7 +60,7 @@ test('a pause does not delay active steps or class runs', () => {
   expect(findWait({ run: buildRun({ ...queued, kind: 'CLASS_DEPLOY' }), pause: {} })).toBeUndefined();
 });
 
-test('reports the start and end of quiet hours in the policy time zone', () => {
+test('a run delayed by quiet hours reports their start and end in the time zone of the policy', () => {
   expect(findWait({ policy: quiet })).toEqual({
     reason: 'QUIET_HOURS',
     since: Date.UTC(2026, 10, 27, 18),
@@ -71,7 +71,7 @@ test('reports the start and end of quiet hours in the policy time zone', () => {
   expect(findWait({ policy: { ...quiet, quietHours: [] } })).toBeUndefined();
 });
 
-test('reports that a run is waiting for another run or server, or that its cluster is not configured', () => {
+test('a waiting run reports whether the cause is another run, another server or an unconfigured cluster', () => {
   const before = buildRun({ id: 20, startedAt: new Date(now - 5 * minute) });
   expect(findWait({ before })).toEqual({
     reason: 'OTHER_RUN',
@@ -83,7 +83,7 @@ test('reports that a run is waiting for another run or server, or that its clust
     reason: 'OTHER_SERVER',
     until: now + minute,
     message:
-      'Server hub2 (process 7) is working on lab. If it has stopped, this server will take over at 27 Nov 2026, 20:27 UTC',
+      'Server hub2 (process 7) is processing runs for lab. If that server has stopped, this server will take over at 27 Nov 2026, 20:27 UTC',
   });
   expect(findWait({ worker: { ...theirs, expiresAt: now } })).toBeUndefined();
   expect(findWait({ worker: ours })).toBeUndefined();
@@ -100,7 +100,7 @@ test('a run reports the wait reason NO_SERVER if the cluster lease is expired or
   expect(findWait({ run: running })).toMatchObject({ reason: 'NO_SERVER', since: undefined });
 });
 
-test('reports the next retry time and the last error', () => {
+test('a run that is waiting for a retry reports the next retry time and the last error', () => {
   const wait = { phase: 'PLANNED', errorMessage: 'VM is locked (backup)' } as const;
   const steps = [
     buildStep({ ...wait, notBefore: new Date(now + 3 * minute) }),

@@ -25,7 +25,7 @@ function createSlowListener(ms: number): (clock: Clock) => ReplicationHooks['sca
   ];
 }
 
-test('discards the scan of a stalled server if a newer scan was recorded', async () => {
+test('the scan result from a stalled server is discarded if a newer scan has been recorded', async () => {
   let first: LabServer | undefined;
   laboratory = await createLaboratory({
     world: buildWorld({ nodes: 2, local: 1, shared: 0 }),
@@ -49,7 +49,7 @@ test('discards the scan of a stalled server if a newer scan was recorded', async
   expect(emitted).toEqual([]);
 });
 
-test('a scan listener can no longer write after a newer scan has been recorded', async () => {
+test('a listener that is processing a scan cannot write to the database once a newer scan has been recorded', async () => {
   laboratory = await createLaboratory({
     world: buildWorld({ nodes: 2, local: 1, shared: 0 }),
     scanListeners: createSlowListener(30_000),

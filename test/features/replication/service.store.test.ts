@@ -37,7 +37,7 @@ test('a dry run returns the plan and clones nothing', async () => {
   expect(laboratory.simulator.state().clusters[0]?.counts.clones).toBe(0);
 });
 
-test('merges requests into a queued run and returns the same run for the same idempotency key', async () => {
+test('a replication request reuses an existing run if that run is still queued or has the same idempotency key', async () => {
   await laboratory.drive(server.replicator.pause(clusterId));
   const first = await replicate({ vmids: [9000], idempotencyKey: 'a' });
   const joined = await replicate({ vmids: [9500], idempotencyKey: 'b' });
@@ -94,7 +94,7 @@ test('a run cancelled at the end of a migration leaves no locked guest and can b
   });
 });
 
-test('rejects unknown runs and clusters, and refuses to cancel or retry a successful run', async () => {
+test('the service rejects unknown runs and clusters, and refuses to cancel or retry a successful run', async () => {
   const { replicator } = server;
   await expect(laboratory.drive(replicator.cancel(4711))).rejects.toMatchObject({ code: 'RUN_NOT_FOUND' });
   await expect(
@@ -108,7 +108,7 @@ test('rejects unknown runs and clusters, and refuses to cancel or retry a succes
   });
 });
 
-test('a removal request deletes replicas but refuses originals and replicas with linked clones', async () => {
+test('a removal request deletes replicas, but never an original or a replica that has linked clones', async () => {
   const { replicator } = server;
   const run = await replicate({ vmids: [9500] });
   await laboratory.drive(replicator.finished(run.id));
@@ -136,7 +136,7 @@ test('a removal request deletes replicas but refuses originals and replicas with
   expect(await laboratory.store.prisma.template.count({ where: { vmid } })).toBe(0);
 });
 
-test('keeps a protected replica and reports it in a dry run', async () => {
+test('a protected replica is not removed, and a dry run of the removal reports the protection', async () => {
   const { replicator } = server;
   const run = await replicate({ vmids: [9500] });
   await laboratory.drive(replicator.finished(run.id));
@@ -158,7 +158,7 @@ test('keeps a protected replica and reports it in a dry run', async () => {
   expect(guests().find((guest) => guest.vmid === vmid)?.config['protection']).toBe('1');
 });
 
-test('requires the cluster ID as confirmation for a bulk removal', async () => {
+test('removing replicas in bulk requires the cluster ID as confirmation', async () => {
   const { replicator } = server;
   const ids = [101, 102, 103, 104, 105, 106];
   await laboratory.store.prisma.template.createMany({
@@ -180,7 +180,7 @@ test('requires the cluster ID as confirmation for a bulk removal', async () => {
   expect(confirmed?.run?.stepsTotal).toBe(6);
 });
 
-test('a paused run yields to other runs and resumes where it stopped', async () => {
+test('a paused run lets other runs proceed and later resumes where it stopped', async () => {
   const { replicator } = server;
   const seen = (test: (step: StepRow) => boolean) =>
     new Promise<void>((resolve) => replicator.events.on('step', (step) => test(step) && resolve()));

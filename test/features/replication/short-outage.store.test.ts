@@ -59,7 +59,7 @@ async function waitForStep(
 
 const isDone = ({ phase }: Step) => phase === 'DONE';
 
-test('keeps scheduling other steps during a long copy after a database error', async () => {
+test('after a database error, a run continues to start other steps while a long copy is in progress', async () => {
   failing.add('replicationStep.findMany');
   for (const vmid of [9501, 9502]) await waitForStep(vmid, isDone);
   expect(failing.size).toBe(0);
@@ -67,14 +67,14 @@ test('keeps scheduling other steps during a long copy after a database error', a
   expect(await waitForStep(large, isDone)).toMatchObject({ attempts: 0 });
 });
 
-test('keeps recording progress after a database error', async () => {
+test('after a database error, a run continues to record its progress', async () => {
   const { bytesDone } = await waitForStep(large, () => true);
   failing.add('transaction');
   await waitForStep(large, () => failing.size === 0);
   await waitForStep(large, (step) => step.bytesDone > bytesDone, 300);
 });
 
-test('detects a cancellation by another server after a database error', async () => {
+test('after a database error, a run still detects that another server has cancelled it', async () => {
   failing.add('replicationRun.findUnique');
   await waitForStep(large, () => failing.size === 0);
   const { prisma } = laboratory.store;
@@ -84,7 +84,7 @@ test('detects a cancellation by another server after a database error', async ()
   });
 });
 
-test('a server that starts during a database outage resumes work afterwards', async () => {
+test('a server that starts during a database outage resumes work once the database is available', async () => {
   await laboratory.drive(server.replicator.stop());
   const next = laboratory.boot();
   isUnavailable = true;

@@ -63,7 +63,7 @@ test('an idle server starts runs according to a newly saved schedule', async () 
   expect(runs[0]).toMatchObject({ trigger: 'TIMER' });
 });
 
-test('saving a policy that is not paused does not resume a paused cluster', async () => {
+test('a paused cluster stays paused when a policy that does not pause replication is saved', async () => {
   const { replicator } = server;
   await laboratory.drive(replicator.pause(clusterId));
   const change = { clusterId, policy: {}, dryRun: true };
@@ -71,7 +71,7 @@ test('saving a policy that is not paused does not resume a paused cluster', asyn
   expect(tried).toMatchObject({ policy: { paused: false }, plan: { errorCode: 'PAUSED' } });
 });
 
-test('rejects an invalid new policy and ignores an invalid stored policy', async () => {
+test('an invalid policy is rejected when saved and ignored when read from the database', async () => {
   const { prisma } = laboratory.store;
   await expect(
     laboratory.drive(server.replicator.setPolicy({ clusterId, policy: { nodez: {} } })),

@@ -78,7 +78,7 @@ test('responds to a query over server-sent events with one result, then ends the
   expect(results).toEqual([{ data: { stats: { totalTemplates: 36 } } }]);
 });
 
-test('templateChanged emits each matching change once, starting after the given change ID', async () => {
+test('the templateChanged subscription emits each matching change once, starting after the given change ID', async () => {
   const change = (vmid: number, kind: 'DISCOVERED' | 'MOVED') =>
     hub.store.prisma.templateChange.create({
       data: { at: new Date(0), kind, vmid, name: 'changed', clusterId: 'cluster1' },

@@ -171,7 +171,7 @@ describe('response cache dependencies', () => {
   });
 });
 
-test('template lists and stats do not depend on the replication tables', () => {
+test('exclude the replication tables for template list and stats queries', () => {
   const list = parse(
     '{ templates(first: 10) { totalCount nodes { name cluster { name } replicas { vmid } } } }',
   );

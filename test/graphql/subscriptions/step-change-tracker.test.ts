@@ -22,7 +22,7 @@ test('StepChangeTracker reports a new step in two consecutive polls, then omits 
   expect(memory.compare('d', 'e')(cloning)).toBe(true);
 });
 
-test('reports a step change to subscribers whose cursor is behind or unknown', () => {
+test('StepChangeTracker reports a step change to a subscriber whose cursor is outdated or unknown', () => {
   const memory = new StepChangeTracker();
   for (const [after, until] of ['ab', 'bc', 'cd']) memory.compare(after, until ?? '')(planned);
   // This subscriber read the step before the others saw it in the CLONING phase.

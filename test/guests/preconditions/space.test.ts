@@ -45,7 +45,7 @@ function plan(
 const big = { total: 1000, used: 0 };
 
 describe('a thin disk of 200 GiB', () => {
-  it('fits into a 100 GiB pool, with a warning, if it holds 5 GiB of data', () => {
+  it('is accepted on a 100 GiB pool with a warning if the disk contains only 5 GiB of data', () => {
     const { method, warnings } = plan({
       size: 200,
       sourcePool: { total: 100, used: 5 },
@@ -62,7 +62,7 @@ describe('a thin disk of 200 GiB', () => {
     expect(fits(101)).toBeUndefined();
   });
 
-  it('fits into a smaller pool only if the policy allows enough overcommit when the disk usage is unknown', () => {
+  it('with unknown usage is accepted on a smaller pool only if the overcommit factor is high enough', () => {
     const pools = { size: 200, sourcePool: { total: 1000, used: 500 }, targetPool: { total: 100, used: 0 } };
     expect(plan(pools).reason?.code).toBe('NO_SPACE');
     expect(plan(pools).reason?.message).toContain('overcommit');
@@ -134,7 +134,7 @@ describe('the storage space ledger', () => {
     );
   });
 
-  it('by default accepts only reservations that fit in the worst case', () => {
+  it('by default accepts only reservations whose worst-case disk usage fits in the free space', () => {
     const storages = [
       storage('pve1/thin', { type: 'lvmthin', total: 300, available: 200 }),
       storage('pve2/thin', { type: 'lvmthin', total: 900, available: 850 }),

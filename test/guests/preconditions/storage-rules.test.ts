@@ -41,7 +41,7 @@ it.each([
   ['tank:base-100-disk-0', 'zfspool', 'raw'],
   ['thin:subvol-100-disk-0', 'lvmthin', 'raw'],
   [undefined, 'dir', 'raw'],
-])('volume %s on %s has format %s', (volume, type, format) => {
+])('determines that the volume %s on %s storage has the format %s', (volume, type, format) => {
   expect(getVolumeFormat({ volume }, type)).toBe(format);
 });
 

@@ -41,7 +41,7 @@ describe('findDeletionBlocker', () => {
     expect(blocker?.message).toMatch(pattern);
   });
 
-  it('always blocks a guest with protection, HA, replication jobs or linked clones', () => {
+  it('always blocks the deletion of a guest that is protected, is managed by HA, or has replication jobs or linked clones', () => {
     const facts = fc.record({
       isProtected: fc.boolean(),
       haManaged: fc.boolean(),
@@ -59,13 +59,13 @@ describe('findDeletionBlocker', () => {
     );
   });
 
-  it('suggests container commands for containers', () => {
+  it('suggests container-specific commands if the blocked guest is a container', () => {
     const address = { kind: 'lxc', node: 'pve1', vmid: 200 } as const;
     expect(findDeletionBlocker(buildFacts({ address, isProtected: true }))?.message).toContain('pct set 200');
     expect(findDeletionBlocker(buildFacts({ address, haManaged: true }))?.message).toContain('remove ct:200');
   });
 
-  it('reports protection before transient blockers', () => {
+  it('reports the protection flag in preference to a temporary blocker', () => {
     const all = { isProtected: true, haManaged: true, lock: { name: 'backup', held: true } };
     expect(findDeletionBlocker(buildFacts({ ...all, missingPrivileges: ['VM.Allocate'] }))?.code).toBe(
       'PROTECTED',

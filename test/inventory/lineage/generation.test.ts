@@ -22,7 +22,7 @@ function fingerprint(changes: Options = {}, kind: 'qemu' | 'lxc' = 'qemu'): stri
 }
 
 describe('fingerprintGeneration', () => {
-  it('produces hashes that stay compatible with existing markers', () => {
+  it('produces hashes that are compatible with existing lineage markers', () => {
     const container = { rootfs: 'thin:base-200-disk-0', net0: 'name=eth0', net1: 'hwaddr=AA,name=eth1' };
     const generation = fingerprintGeneration('lxc', { options: container, disks: parseDisks(container) });
     expect([fingerprint(), generation]).toEqual(['5a71b48619e06d0a', 'e5e038e88961dc56']);

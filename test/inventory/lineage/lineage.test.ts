@@ -16,7 +16,7 @@ function resolve(...rows: LineageRow[]) {
 }
 
 describe('resolveLineage', () => {
-  it('resolves every replica to the root of its chain', () => {
+  it('resolves every replica in a chain of copies to the original template', () => {
     const lineages = resolve(
       row(100),
       row(101, { isReplica: true, sourceVmid: 100, sourceGeneration: 'g' }),
@@ -30,7 +30,7 @@ describe('resolveLineage', () => {
     });
   });
 
-  it('stops following a chain of replicas at a class base', () => {
+  it('stops following source references when it reaches the base template of a class', () => {
     const lineages = resolve(
       row(100),
       row(101, { isReplica: true, isClassTemplate: true, sourceVmid: 100, classId: 5 }),
@@ -45,7 +45,7 @@ describe('resolveLineage', () => {
     expect(lineages.get(100)).toEqual({ role: 'original', marked: false });
   });
 
-  it('treats a replica as an original if it has no source or names itself as its source', () => {
+  it('treats a replica as an original if its source reference is missing or points to the replica itself', () => {
     const lineages = resolve(row(100, { isReplica: true, sourceVmid: 100 }), row(101, { isReplica: true }));
     expect([...lineages.values()].map(({ role }) => role)).toEqual(['original', 'original']);
   });
@@ -71,7 +71,7 @@ describe('resolveLineage', () => {
     expect([...lineages.values()].map(({ role }) => role)).toEqual(['original', ...Array(4).fill('replica')]);
   });
 
-  it('terminates for arbitrary rows', () => {
+  it('never loops forever on randomly generated template rows', () => {
     const any = fc.record({
       vmid: fc.integer({ min: 100, max: 106 }),
       isReplica: fc.boolean(),
@@ -86,7 +86,7 @@ describe('resolveLineage', () => {
     );
   });
 
-  it('recognizes legacy replicas by name if the row has no lineage', () => {
+  it('recognizes a legacy replica by name if its database row has no lineage information', () => {
     const lineages = resolve(row(100, { name: 'a' }), row(101, { name: 'a-replica-pve2' }));
     expect(lineages.get(101)).toMatchObject({ role: 'replica', sourceVmid: 100, marked: false });
   });

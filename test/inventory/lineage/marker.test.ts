@@ -55,7 +55,7 @@ describe('the lineage marker', () => {
     );
   });
 
-  it('does not apply to a clone that inherited it', () => {
+  it('is ignored on a clone that inherited the marker from its source', () => {
     fc.assert(
       fc.property(marker, vmid, (value, other) => {
         fc.pre(other !== value.vmid);

@@ -205,7 +205,7 @@ describe('recordObservation', () => {
     expect(await row(204)).toMatchObject({ isClassTemplate: true, classId: null });
   });
 
-  it('detaches manually registered base templates from a deleted class, but not bases that Template Hub created', async () => {
+  it('detaches a base template from a deleted class only if the template was registered manually', async () => {
     await store.prisma.class.create({ data: { id: 6, name: 'last term', state: 'DELETED' } });
     const base = { kind: 'class-base', classId: 6 } as const;
     cluster.guests.push(replica(201, 'pve2', { ...base, token: 'registered' }), replica(202, 'pve2', base));
@@ -314,7 +314,7 @@ describe('recordObservation, given an incomplete or stale scan', () => {
     });
   });
 
-  it('leaves all templates unchanged if the account cannot see any guests', async () => {
+  it('leaves all templates unchanged if no guests are visible to the account', async () => {
     await scan();
     const before = await rows();
     for (const guest of cluster.guests) guest.hidden = true;

@@ -59,7 +59,7 @@ describe('a replica', () => {
     expect(updates).toEqual([{ id: 2, columns: { node: 'pve2', state: 'OUTDATED' } }]);
   });
 
-  it('stays linked to a newer transferred copy whose node is offline', () => {
+  it('uses a newer transferred copy as its source even if the node of that copy is offline', () => {
     const passage = { from: 'north', to: 'lab', via: 105, at: 1 };
     const former = template({ vmid: 700, node: 'pve1', marker: { kind: 'arrival', source: 9000, passage } });
     const later = template({ vmid: 701, name: former.name, node: 'pve2', more: { seen: false } });
@@ -68,7 +68,7 @@ describe('a replica', () => {
     expect(creates).toMatchObject([{ vmid: 700, isReplica: true, sourceVmid: 701 }]);
   });
 
-  it('has no source generation if it was transferred without one', () => {
+  it('has a null sourceGeneration if its transfer marker specifies no generation', () => {
     const passage = { from: 'north', to: 'lab', via: 105, at: 1 };
     const marker = { kind: 'arrival', source: 9000, generation: '0'.repeat(16), passage } as const;
     const arrived = template({ vmid: 100, node: 'pve1', marker });
@@ -76,7 +76,7 @@ describe('a replica', () => {
     expect(written).toMatchObject({ sourceClusterId: 'north', sourceVmid: 9000, sourceGeneration: null });
   });
 
-  it('keeps its recorded source node if the scan does not see the source', () => {
+  it('keeps its recorded source node if the source template is absent from the scan', () => {
     const { creates } = reconcile([original, replica()], []);
     expect(creates[1]).toMatchObject({ sourceVmid: 100, sourceNode: 'pve1', sourceGeneration: generation });
     const row = { vmid: 101, sourceNode: 'pve3' };
@@ -222,10 +222,13 @@ describe('a template row', () => {
     [at(now), true],
     [at(now + 1), false],
     [{ ...at(now + 1), imported: true }, true],
-  ])('is skipped if it is newer than the scan and not imported (%j, updated: %s)', (row, isWritten) => {
-    expect(reconcile([original], [templateRow(row)]).verified).toEqual(isWritten ? [1] : []);
-    expect(reconcile([], [templateRow(row)], { gone: [100] }).changes).toHaveLength(isWritten ? 1 : 0);
-  });
+  ])(
+    'is not updated if it was verified after the scan started, unless it was imported (row: %j, updated: %s)',
+    (row, isWritten) => {
+      expect(reconcile([original], [templateRow(row)]).verified).toEqual(isWritten ? [1] : []);
+      expect(reconcile([], [templateRow(row)], { gone: [100] }).changes).toHaveLength(isWritten ? 1 : 0);
+    },
+  );
 
   it('is marked as missing only once, and gets a reopenedAt time unless it is a duplicate row', () => {
     const markGone = (row: Partial<TemplateRow>) =>

@@ -23,7 +23,7 @@ describe('an empty guest list', () => {
     ['Sys.Audit only', { '/': { 'Sys.Audit': true } }],
     ['privileges on a pool only', { '/pool/hub': { 'VM.Audit': true } }],
     ['VM.Audit without propagation', { ...all, '/vms': { 'VM.Audit': false } }],
-  ])('is reported as hidden for an account with %s', (_what, permissions) => {
+  ])('is reported as NO_GUESTS_VISIBLE for an account with %s', (_what, permissions) => {
     const { guestsHidden } = computeVisibility(nothing, permissions, 'lab');
     expect(guestsHidden?.code).toBe('NO_GUESTS_VISIBLE');
     expect(guestsHidden?.message).toContain('VM.Audit on /vms and below');
@@ -32,11 +32,11 @@ describe('an empty guest list', () => {
 
   it('produces an error that lists exactly which privileges are missing', () => {
     expect(computeVisibility(nothing, {}, 'lab').guestsHidden?.message).toContain(
-      'lacks VM.Audit on /vms and below, Sys.Audit on /, Datastore.Audit on /storage and below.',
+      'does not have VM.Audit on /vms and below, Sys.Audit on /, Datastore.Audit on /storage and below.',
     );
     const some = { '/': { 'Sys.Audit': false }, '/storage': { 'Datastore.Audit': true } };
     const message = computeVisibility(nothing, some, 'lab').guestsHidden?.message;
-    expect(message).toContain('lacks VM.Audit on /vms and below.');
+    expect(message).toContain('does not have VM.Audit on /vms and below.');
   });
 });
 
@@ -47,7 +47,7 @@ describe('the visibility check with a non-empty guest list', () => {
     );
   });
 
-  it('reports an empty storage list as hidden if the account lacks Datastore.Audit', () => {
+  it('reports the storages as hidden if the storage list is empty and the account does not have Datastore.Audit', () => {
     const seen = { guests: [{ ...guest, tags: [] }], storages: [] };
     expect(computeVisibility(seen, {}, 'lab').storagesHidden).toMatchObject({ code: 'NO_STORAGES_VISIBLE' });
     expect(computeVisibility(seen, all, 'lab')).toEqual({});
@@ -72,7 +72,7 @@ describe('a scan', () => {
     expect(cluster.takeCalls()).toContain('/access/permissions');
   });
 
-  it('is marked as incomplete on every node if the account cannot see guests', async () => {
+  it('is marked as incomplete on every node if the account has no permission to list guests', async () => {
     const cluster = new FakeCluster();
     cluster.permissions = {};
     const seen = await observe(cluster);

@@ -28,7 +28,7 @@ function observe(...known: number[]) {
 }
 
 describe('observeCluster', () => {
-  it('scans with three cluster requests, one request per template and one per node', async () => {
+  it('sends three cluster-wide requests, plus one request per template and one per node', async () => {
     const seen = await observe();
     expect(cluster.takeCalls()).toEqual(
       [...lists, ...versions, '/nodes/pve1/qemu/100/config', '/nodes/pve2/qemu/101/config'].sort(),
@@ -125,7 +125,7 @@ describe('observeCluster', () => {
     expect((await observe(100)).templates[0]?.details?.generation).not.toBe(before);
   });
 
-  it('ignores a lineage marker that names a different VMID', async () => {
+  it('ignores a lineage marker that was written for a different VMID', async () => {
     const marker = {
       kind: 'replica',
       vmid: 101,
@@ -155,7 +155,7 @@ describe('observeCluster', () => {
 });
 
 describe('an incomplete scan', () => {
-  it('reports no templates as gone if the cluster is unreachable', async () => {
+  it('reports no templates as deleted if the cluster is unreachable', async () => {
     cluster.faults.set('/', 'UNREACHABLE');
     const seen = await observe(100);
     expect(seen).toMatchObject({
@@ -173,7 +173,7 @@ describe('an incomplete scan', () => {
     expect(seen.templates).toHaveLength(2);
   });
 
-  it('keeps the templates of an offline node, with or without statistics', async () => {
+  it('keeps the templates of an offline node whether or not Proxmox still reports statistics', async () => {
     await observe();
     cluster.nodes[0] = { name: 'pve1', online: false };
     for (const stale of [undefined, { template: undefined, name: undefined, status: 'unknown' }]) {
@@ -198,7 +198,7 @@ describe('an incomplete scan', () => {
     expect(seen).toMatchObject({ gone: [], complete: false });
   });
 
-  it('does not report templates as deleted if the account cannot see them', async () => {
+  it('does not report templates as deleted if they are not visible to the account', async () => {
     for (const guest of cluster.guests) guest.hidden = true;
     const seen = await observe(100, 101);
     expect(seen).toMatchObject({
@@ -211,7 +211,7 @@ describe('an incomplete scan', () => {
     expect(cluster.takeCalls()).toEqual([...requested, ...lists, ...versions].sort());
   });
 
-  it('checks only a few VMIDs of unlisted templates and leaves the rest to later scans', async () => {
+  it('checks only a few VMIDs per scan if many templates are absent from the guest list', async () => {
     const hidden = [300, 301, 302, 303, 304];
     for (const vmid of hidden) cluster.guests.push(fakeTemplate(vmid, 'pve3', { hidden: true }));
     const countProbes = (calls: string[]) => calls.filter((call) => call.includes('nextid')).length;
@@ -270,7 +270,7 @@ describe('the scanner', () => {
     expect(await observe(100, 101)).toMatchObject({ gone: [100], complete: true });
   });
 
-  it("reports the source template in a replica's marker as deleted if no guest has that VMID", async () => {
+  it("reports a replica's source template as deleted if no guest has the source VMID from the lineage marker", async () => {
     const marker = {
       kind: 'replica',
       vmid: 101,

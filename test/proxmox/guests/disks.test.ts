@@ -122,7 +122,7 @@ test.each([
   [false, { scsi0: 'local-lvm:base-2000-disk-0' }],
   [false, { ide2: 'none,media=cdrom' }],
   [false, {}],
-])('hasOwnBase returns %s for guest 200 with %j', (expected, config) => {
+])('hasOwnBase returns %s for VMID 200 with the disk configuration %j', (expected, config) => {
   expect(hasOwnBase(parseDisks(config), 200)).toBe(expected);
 });
 

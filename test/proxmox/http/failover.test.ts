@@ -78,7 +78,7 @@ test('fails over from an unreachable node and keeps using the fallback node', as
   expect((await send(get)).body).toBe('pve1');
 });
 
-test('rechecks a failed node every minute and returns to it once it has quorum', async () => {
+test('rechecks a failed node every minute and switches back when that node has quorum', async () => {
   const { takeRequests, send, failure, clock } = createNodes({ pve1: 'refuses' });
   await send(get);
   failure.set('pve1', 'partitioned');
@@ -120,14 +120,14 @@ test('fails over to the next node if a cluster status response reports no quorum
   expect((await send(status)).body).toMatch(/"quorate":0/);
 });
 
-test('resends a write to the next node if the first node rejects it for lack of quorum', async () => {
+test('resends a write request to the next node if the first node responds with a "no quorum" error', async () => {
   const { send, failure } = createNodes({ pve1: 'partitioned', pve2: 'refuses' });
   expect((await send(post)).body).toBe('pve3');
   failure.set('pve3', 'partitioned');
   expect((await send(post)).reason).toContain('no quorum');
 });
 
-test('retries a read, but not a write, on one other node after a proxy failure', async () => {
+test('after a proxy failure, the client retries a read request once on another node but does not retry a write request', async () => {
   const { takeRequests, send, failure } = createNodes({ pve1: 'cut off' });
   expect((await send(get)).body).toBe('pve2');
   expect((await send(post)).status).toBe(595);
@@ -142,7 +142,7 @@ test('retries a read, but not a write, on one other node after a proxy failure',
   ]);
 });
 
-test('tries the first node and one rotating fallback node per request while all nodes are unreachable', async () => {
+test('while all nodes are unreachable, each request tries the first node and one fallback node in round-robin order', async () => {
   const { takeRequests, send, failure, clock } = createNodes({
     pve1: 'refuses',
     pve2: 'refuses',
@@ -159,7 +159,7 @@ test('tries the first node and one rotating fallback node per request while all 
   expect((await send(login)).body).toBe('pve3');
 });
 
-test('does not fail over if beforeSending throws', async () => {
+test('the client does not fail over to another node if the beforeSending hook throws', async () => {
   const { takeRequests, send } = createNodes({ pve1: 'refuses' });
   const beforeSending = () => {
     throw new Error('the lease is lost');

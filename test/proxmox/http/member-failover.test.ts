@@ -50,12 +50,12 @@ test('fails over to a discovered node whose certificate is signed by the cluster
   expect(await loseFirst()).toBe('pve2');
 });
 
-test("trusts a discovered node for failover if the pinned node reported that node's fingerprint", async () => {
+test("trusts a discovered failover node if a node with a pinned certificate reported the discovered node's fingerprint", async () => {
   await open([], ({ fingerprint }) => ({ mode: 'fingerprint', sha256: fingerprint }));
   expect(await loseFirst({ fingerprints: true })).toBe('pve2');
 });
 
-test('does not discover failover nodes if the configured node advertises an address other than the one the client uses', async () => {
+test('does not discover failover nodes if the address that a node advertises differs from its configured address', async () => {
   await open(['127.0.0.21'], ({ ca }) => ({ mode: 'ca', ca }));
   await expect(loseFirst()).rejects.toMatchObject({ code: 'UNREACHABLE' });
 });

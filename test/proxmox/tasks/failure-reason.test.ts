@@ -167,13 +167,16 @@ const recordedFailures = recorded.flatMap(({ note, response }) => {
   return end === undefined ? [] : [{ note, log, end }];
 });
 
-test.each(recordedFailures)('finds a specific reason for the recorded failure $note', ({ log, end }) => {
-  const reason = findFailureReason(end, log);
-  expect(reason).not.toMatch(
-    /^migration aborted|check log|exit code \d+$|^\d{4}-|TASK ERROR|ERROR:|line \d+\.$/,
-  );
-  expect(reason).not.toBe('');
-});
+test.each(recordedFailures)(
+  'findFailureReason extracts a specific reason from the recorded task log $note',
+  ({ log, end }) => {
+    const reason = findFailureReason(end, log);
+    expect(reason).not.toMatch(
+      /^migration aborted|check log|exit code \d+$|^\d{4}-|TASK ERROR|ERROR:|line \d+\.$/,
+    );
+    expect(reason).not.toBe('');
+  },
+);
 
 const noise = fc.constantFrom(
   '',

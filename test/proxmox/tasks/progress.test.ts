@@ -17,7 +17,7 @@ test.each([
   expect(createProgressReader().read(line)).toEqual(expected);
 });
 
-test('computes the progress of a recorded migration from the disk size in the task log', () => {
+test('the progress reader uses the disk size in the task log to compute the progress of a migration', () => {
   expect(readLog(recordedMigration())).toEqual([
     { transferred: 567283712, total: GiB, percent: 52.83 },
     { transferred: GiB, total: GiB, percent: 100 },
@@ -25,7 +25,7 @@ test('computes the progress of a recorded migration from the disk size in the ta
   ]);
 });
 
-test('reports the total size only on completion if the migration log does not state it in advance', () => {
+test('the progress reader reports the total size only at the end if the migration log does not announce the size', () => {
   const log = [
     '567283712 bytes (567 MB) copied, 3 s',
     '1+0 records in',
@@ -53,7 +53,7 @@ test('the progress reader ignores log lines that contain no progress output', ()
   fc.assert(fc.property(fc.string(), (line) => createProgressReader().read(line) === undefined));
 });
 
-test('keeps progress between 0 and 100 percent', () => {
+test('the progress reader always reports a percentage between 0 and 100', () => {
   const figure = fc.nat(4 * GiB);
   fc.assert(
     fc.property(figure, figure, fc.boolean(), (size, copied, ended) => {

@@ -60,7 +60,7 @@ it('the audit entry of a mutation records the actor, client address, action, out
   expect(others).toEqual([]);
 });
 
-it('records token creation and revocation without the token secret', async () => {
+it('the audit log records token creation and revocation but omits the token secret', async () => {
   const hub = await start();
   const input = { name: 'ci', role: 'VIEWER', expiresAt: '2999-01-01T00:00:00Z' };
   const create = 'mutation ($input: CreateTokenInput!) { createToken(input: $input) { token } }';
@@ -148,7 +148,7 @@ it('does not run a mutation if its audit event cannot be written', async () => {
   expect(await hub.store.prisma.replicationRun.count()).toBe(0);
 });
 
-it('keeps idempotency keys separate per caller and records the original key in the audit log', async () => {
+it('callers who send the same idempotency key get separate runs, and the audit log records the key as sent', async () => {
   const hub = await start();
   const [first, second] = [await createToken(hub, 'OPERATOR'), await createToken(hub, 'OPERATOR')];
   const replicate =

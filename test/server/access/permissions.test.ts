@@ -118,7 +118,7 @@ async function repeatRequest<Result>(work: () => Promise<Result>): Promise<Resul
   return [await work(), await work(), await work()];
 }
 
-test.each(listRows('Query'))('enforces the documented permissions of $action', async (row) => {
+test.each(listRows('Query'))('the query $action enforces its documented permissions', async (row) => {
   const write = queries[fieldOf(row)];
   for (const caller of callers) {
     const expected = expectedAccess(caller, row);
@@ -137,7 +137,7 @@ test.each(listRows('Query'))('enforces the documented permissions of $action', a
 
 const payload = z.object({ payload: z.object({ userErrors: z.array(z.object({ code: z.string() })) }) });
 
-test.each(listRows('Mutation'))('enforces the documented permissions of $action', async (row) => {
+test.each(listRows('Mutation'))('the mutation $action enforces its documented permissions', async (row) => {
   const field = fieldOf(row);
   const type = `${field.charAt(0).toUpperCase()}${field.slice(1)}Input`;
   const document = `mutation ($input: ${type}!) { payload: ${field}(input: $input) { userErrors { code } } }`;
@@ -157,19 +157,22 @@ test.each(listRows('Mutation'))('enforces the documented permissions of $action'
   }
 });
 
-test.each(listRows('Subscription'))('enforces the documented permissions of $action', async (row) => {
-  for (const caller of callers) {
-    const expected = expectedAccess(caller, row);
-    for (const fixture of [fixtures.cluster1, fixtures.cluster2]) {
-      const query = subscriptions[fieldOf(row)]?.(fixture);
-      const { status, text } = await firstEvents(caller, query ?? '');
-      if (expected === 'unknown') expect(status, caller.name).toBe(401);
-      else if (expected === 'all') expect(text, caller.name).toMatch(fixture.clusterId);
-      else expect(text, caller.name).not.toMatch(/cluster1/);
-      if (expected === 'scoped' && fixture === fixtures.cluster2) expect(text).toMatch(/cluster2/);
+test.each(listRows('Subscription'))(
+  'the subscription $action enforces its documented permissions',
+  async (row) => {
+    for (const caller of callers) {
+      const expected = expectedAccess(caller, row);
+      for (const fixture of [fixtures.cluster1, fixtures.cluster2]) {
+        const query = subscriptions[fieldOf(row)]?.(fixture);
+        const { status, text } = await firstEvents(caller, query ?? '');
+        if (expected === 'unknown') expect(status, caller.name).toBe(401);
+        else if (expected === 'all') expect(text, caller.name).toMatch(fixture.clusterId);
+        else expect(text, caller.name).not.toMatch(/cluster1/);
+        if (expected === 'scoped' && fixture === fixtures.cluster2) expect(text).toMatch(/cluster2/);
+      }
     }
-  }
-});
+  },
+);
 
 /** Returns the status of a subscription and the events of its first 150 ms. */
 async function firstEvents(caller: TestCaller, query: string) {
@@ -197,7 +200,7 @@ async function firstEvents(caller: TestCaller, query: string) {
   return { status: response.status, text };
 }
 
-test.each(listRows('/'))('enforces the documented permissions of $action', async (row) => {
+test.each(listRows('/'))('the route $action enforces its documented permissions', async (row) => {
   for (const caller of callers) {
     const expected = expectedAccess(caller, row);
     const path = routes[row.action]?.(fixtures.cluster2) ?? '';

@@ -180,7 +180,7 @@ it('accepts the new key and rejects the old one after the issuer rotates its key
   await own.close();
 });
 
-it('during an OIDC issuer outage, the server logs one warning and still accepts API tokens, then recovers', async () => {
+it('the server logs one warning and keeps accepting API tokens until an unavailable OIDC issuer recovers', async () => {
   const gone = await startIssuer();
   await gone.close();
   const lines: string[] = [];

@@ -56,7 +56,7 @@ test('sends no ETag with an error response', async () => {
   expect(response.headers.get('etag')).toBeNull();
 });
 
-test('returns a response without caching it if the cache was cleared during computation', async () => {
+test('a response is returned but not cached if the cache was cleared while the response was being computed', async () => {
   const versions = { get: () => 1 };
   const cache = createResponseCache({
     revision: { current: () => versions },

@@ -46,7 +46,7 @@ describe.each([
     });
   });
 
-  test('accepts or rejects a non-persisted operation according to that setting', async () => {
+  test('rejects a non-persisted operation only if PERSISTED_ONLY is enabled', async () => {
     expect(await post({ query: documents.get('count') })).toEqual(expected);
     const other = await post({ query: '{ stats { totalTemplates } }' });
     if (only) expect(other).toMatchObject({ errors: [{ extensions: { code: 'PERSISTED_QUERY_ONLY' } }] });

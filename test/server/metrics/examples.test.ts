@@ -102,7 +102,7 @@ describe.each([
   ['alert rules file', readAlerts()],
 ])('the example %s', (_name, expressions) => {
   it.each(expressions)(
-    'uses only exported metrics and labels in "%s" (expression: %s)',
+    'refers only to metrics and labels that the server exports (entry "%s", expression: %s)',
     (_title, expression) => {
       const metrics = [...expression.matchAll(/\b(?:template_hub|nodejs|process)_[a-z0-9_]+/g)].map(
         ([name]) => name,
@@ -153,7 +153,7 @@ it.each([
   ['/healthy', 'page'],
   ['/metrics', 'metrics'],
   ['/graphiql', 'page'],
-])('labels the metrics of the route %s with the class "%s"', (route, expected) => {
+])('classifyRoute maps the route %s to the metric label "%s"', (route, expected) => {
   expect(classifyRoute(route)).toBe(expected);
 });
 
@@ -171,6 +171,6 @@ it.each([
   ['GET', '/nodes/pve1/qemu/9000/config', 'guest'],
   ['POST', '/nodes/pve1/qemu/9000/clone', 'change'],
   ['GET', '/nodes/pve1/storage', 'node'],
-])('labels the metrics of the Proxmox request "%s %s" with the class "%s"', (method, path, expected) => {
+])('the Proxmox request "%s %s" is counted under the metric label "%s"', (method, path, expected) => {
   expect(classifyRequest(method, path)).toBe(expected);
 });

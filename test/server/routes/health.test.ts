@@ -23,7 +23,7 @@ it('serves a minimal /livez and /readyz to anyone, but requires a token for /hea
   expect((await get(hub, '/metrics')).status).toBe(401);
 });
 
-it('reports a degraded status if a cluster is unreachable, and names the cluster in /health', async () => {
+it('/health reports a degraded status and the affected cluster if a cluster is unreachable', async () => {
   const hub = await startHub({ services: { replicator: new FakeReplicator() } });
   hubs.push(hub);
   const statusSince = new Date('2026-01-01T00:00:00.000Z');
@@ -90,9 +90,12 @@ describe('computeClusterHealth', () => {
     [{ status: 'NEVER_SCANNED' as const, lastScanAt: null }, 0, 'degraded'],
     [{ status: 'UNREACHABLE' as const }, 0, 'degraded'],
     [{ status: 'DEGRADED' as const }, 0, 'degraded'],
-  ])('rates a cluster with the properties %j at time %i ms as "%s"', (facts, now, expected) => {
-    expect(computeClusterHealth([{ ...cluster, ...facts }], { now, scanInterval: 300_000 })).toBe(expected);
-  });
+  ])(
+    'given a cluster with the properties %j at time %i ms, returns the status "%s"',
+    (facts, now, expected) => {
+      expect(computeClusterHealth([{ ...cluster, ...facts }], { now, scanInterval: 300_000 })).toBe(expected);
+    },
+  );
 
   it('ignores the age of the last scan if scheduled scans are disabled', () => {
     expect(computeClusterHealth([cluster], { now: 1e12, scanInterval: 0 })).toBe('ok');

@@ -76,7 +76,7 @@ function usePostgresqlToolError(tool: 'pg_dump' | 'pg_restore', url: string, fil
       ? `pg_dump --format=custom --file=${file} ${quotedUrl}`
       : `pg_restore --clean --if-exists --no-owner --exit-on-error \\\n    --single-transaction --dbname=${quotedUrl} ${file}`;
   const advice = tool === 'pg_dump' ? 'servers can keep running' : 'stop every server first';
-  const message = `Use ${tool} for a PostgreSQL database; ${advice}:\n  ${command}\nIt reads the password from PGPASSWORD or ~/.pgpass.`;
+  const message = `Use ${tool} for a PostgreSQL database; ${advice}:\n  ${command}\nThis command reads the password from PGPASSWORD or ~/.pgpass.`;
   return new CommandFailed('STORE_POSTGRESQL', message);
 }
 

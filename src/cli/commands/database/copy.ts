@@ -40,7 +40,7 @@ async function copy(options: DbCopyOptions, context: CliContext): Promise<void> 
   for (const location of [source, target]) await assertNotInUse(location, context);
   if (await isSameDatabase(source, target))
     throw new UsageError(
-      'Cannot copy a database onto itself. Name a different database with --from or --to.',
+      'Cannot copy a database onto itself. Specify a different database with --from or --to.',
     );
   const from = await open(source, { mustExist: true });
   try {

@@ -128,7 +128,7 @@ export function registerPause(group: Command, verb: keyof typeof pauseCommands, 
   const command = group
     .command(verb)
     .description(description)
-    .argument('[cluster]', 'cluster ID (required if there are several)');
+    .argument('[cluster]', 'cluster ID (required if there are multiple clusters)');
   addApiOptions(command).action(async (requestedId: string | undefined, options: ApiOptions) => {
     const cluster = await withApi(options, { ...context, needsClusters: true }, async (api) => {
       const { clusterId } = await selectCluster(api, requestedId);

@@ -50,7 +50,7 @@ function describePlanError({ clusterId, errorCode, errorMessage }: PlanView): st
     errorCode === 'PAUSED'
       ? `\nResume with: hub replicate resume ${clusterId} (if paused by policy, see: hub replicate policy ${clusterId})`
       : '';
-  return `No plan for ${clusterId}: ${errorMessage ?? errorCode ?? ''}${advice}`;
+  return `Cannot plan replication for ${clusterId}: ${errorMessage ?? errorCode ?? ''}${advice}`;
 }
 
 /** The plan fields printed by `hub replicate plan --json`. */

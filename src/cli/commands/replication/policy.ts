@@ -183,7 +183,10 @@ function printPolicyResult(
   }
   writeBlocks(context, [...describePlan(plan, false), 'Nothing was saved (--dry-run).']);
   if (plan.errorCode !== null)
-    throw new CommandFailed(plan.errorCode, `No plan for ${clusterId}: ${plan.errorMessage ?? ''}`);
+    throw new CommandFailed(
+      plan.errorCode,
+      `Cannot plan replication for ${clusterId}: ${plan.errorMessage ?? ''}`,
+    );
 }
 
 /**

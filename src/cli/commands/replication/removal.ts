@@ -79,7 +79,7 @@ export function registerRemove(group: Command, context: CliContext): void {
     .command('remove')
     .description('remove managed replicas (never originals)')
     .argument('<vmid...>', 'VMIDs of the replicas', collectVmids)
-    .option('--cluster <id>', 'cluster ID (required if there are several)')
+    .option('--cluster <id>', 'cluster ID (required if there are multiple clusters)')
     .option('--dry-run', 'show what would be removed or kept')
     .option('--yes', 'skip confirmation (required without a terminal)');
   addApiOptions(addWatchOptions(command)).action((vmids: number[], options: RemoveOptions) =>

@@ -87,9 +87,13 @@ async function findRange(
   const nodeCount = nodes.length || (await database.node.count({ where: { clusterId } }));
   const range = vmids ?? chooseRange({ size: computeRangeSize(students, nodeCount), taken, ranges: others });
   if (range !== undefined) return range;
-  throw new ClassError('VMID_RANGE_TAKEN', 'Cannot find a free VMID range. Specify one explicitly.', {
-    field: ['vmids'],
-  });
+  throw new ClassError(
+    'VMID_RANGE_TAKEN',
+    'Cannot find a free VMID range for the class. Specify a range explicitly.',
+    {
+      field: ['vmids'],
+    },
+  );
 }
 
 async function readRanges(

@@ -73,7 +73,7 @@ async function validateRegistration(
   const storedClassId = existingRow?.isClassTemplate === true ? existingRow.classId : null;
   const currentClassId = confirmed?.marker?.classId ?? storedClassId ?? classId;
   if (currentClassId !== classId) {
-    const message = `Template ${vmid} is already a base of class ${currentClassId}.`;
+    const message = `Template ${vmid} is already a base template of class ${currentClassId}.`;
     throw new ClassError('BELONGS_TO_ANOTHER_CLASS', message, { field: ['vmid'] });
   }
   const original = await findOriginal(prisma, { clusterId, vmid: sourceVmid });

@@ -29,7 +29,7 @@ export type Removals = Pick<GuestPlan, 'remove' | 'attempt' | 'keep'>;
 const messages: Readonly<Partial<Record<RetainReason, string>>> = {
   NOT_MANAGED: 'Template Hub did not create the guest for this class',
   NO_LONGER_MANAGED: 'the guest with this VMID is no longer managed by Template Hub',
-  STILL_IN_USE: 'linked clones still depend on this base',
+  STILL_IN_USE: 'linked clones still depend on this base template',
   ALREADY_GONE: 'the guest no longer exists',
   NODE_OFFLINE: 'the node is unreachable; the guest will be removed when the node is back online',
 };

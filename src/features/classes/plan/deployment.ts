@@ -170,7 +170,7 @@ export function listWarnings(
 
 function listDiskWarnings({ source: { drives, name, vmid } }: ClassFacts): string[] {
   if (drives.some(({ use }) => use === 'DISK')) return [];
-  return [`${name} (${vmid}) has no disk, so the VMs of the class will have none either.`];
+  return [`${name} (${vmid}) has no disk, so the VMs of the class will be created without disks.`];
 }
 
 /** Warns about nodes that lack a resource required by the guest configuration. */
@@ -223,6 +223,6 @@ function listGenerationWarnings(facts: ClassFacts, create: readonly PlannedGuest
   const old = facts.bases.filter((base) => !isCurrentBase(facts, base));
   if (old.length === 0 || !create.some(({ role }) => role === 'BASE')) return [];
   return [
-    `The original was rebuilt after the class was deployed, so the new bases will differ from the existing ones (${old.map(({ vmid }) => vmid).join(', ')}).`,
+    `The original was rebuilt after the class was deployed, so the new base templates will differ from the existing base templates (${old.map(({ vmid }) => vmid).join(', ')}).`,
   ];
 }

@@ -135,7 +135,7 @@ function findGracePeriodBlocker(
 ): DeferralReason | undefined {
   if (removeAfter.getTime() <= now) return undefined;
   const day = removeAfter.toISOString().slice(0, 10);
-  const message = `Original ${vmid} will be removed on ${day} because family ${family} has retired version ${version}. To keep it, point a channel to ${version}.`;
+  const message = `Original ${vmid} will be removed on ${day} because family ${family} has retired version ${version}. To keep the template, point a channel to ${version}.`;
   return { code: 'IN_GRACE_PERIOD', message };
 }
 

@@ -70,7 +70,10 @@ export function validateChannelMove({ channel, version, force, now }: Move): Mov
       message: `Cannot point a channel to version ${name} because it was revoked.`,
     };
   if (state === 'GONE')
-    return { code: 'VERSION_GONE', message: `Version ${name} has no remaining originals.` };
+    return {
+      code: 'VERSION_GONE',
+      message: `Cannot point a channel to version ${name} because its original templates no longer exist.`,
+    };
   if (state === 'READY' || force) return undefined;
   const problem = state === 'RETIRED' ? 'was retired' : 'has not been replicated to all target nodes yet';
   return {

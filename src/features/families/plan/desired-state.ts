@@ -109,7 +109,7 @@ function describeInvalidPattern({ version: { from, pattern = '' } }: FamilySpec)
   const error = from === 'CREATED' ? undefined : validateVersionPattern(pattern);
   if (error === undefined) return [];
   return [
-    `version.pattern ${error}. The family has no versions and retires nothing until the pattern is corrected`,
+    `version.pattern ${error}. Until the pattern is corrected, no versions of this family are detected or retired`,
   ];
 }
 

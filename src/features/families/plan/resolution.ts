@@ -68,7 +68,7 @@ export function resolveTemplate(request: ResolutionRequest, facts: ResolutionFac
   if (instance) return { family, version, instance, reasonCode: null, reason: null };
   const others = facts.instances.filter(({ clusterId }) => facts.clusterIds.includes(clusterId));
   const where = others.map(({ node, vmid }) => `${node} (${vmid})`).join(', ');
-  const elsewhere = where === '' ? 'no node in that cluster has it' : `it is available on ${where}`;
+  const elsewhere = where === '' ? 'no node in that cluster has this version' : `it is available on ${where}`;
   const [reasonCode, location] =
     typeof request.node === 'string'
       ? (['NOT_ON_NODE', `node ${request.node}`] as const)

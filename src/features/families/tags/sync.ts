@@ -119,7 +119,7 @@ async function reportFailure(
   { code, message: cause, retryAt }: TagFailure,
 ): Promise<void> {
   const { vmid, name } = guest.row;
-  const message = `Failed to update the tags of ${name} (${vmid} in ${clusterId}), will retry: ${cause}`;
+  const message = `Failed to update the tags of ${name} (${vmid} in ${clusterId}); the update will be retried: ${cause}`;
   logger.warn({ clusterId, vmid, code }, message);
   const failures = (guest.note?.failures ?? 0) + 1;
   const failure = { failures, errorCode: code, errorMessage: message, retryAt, family: guest.family ?? null };

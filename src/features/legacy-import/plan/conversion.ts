@@ -76,7 +76,7 @@ function reportUnknownClusters(templates: readonly TemplateDraft[], notes: Impor
     (template) => template.clusterIp ?? 'an empty address',
   );
   for (const [host, rows] of unknown) {
-    const reason = `${rows.length} rows refer to ${host}, which matches no configured cluster; imported without a cluster`;
+    const reason = `${rows.length} rows refer to ${host}, which matches no configured cluster; these rows were imported without a cluster`;
     notes.repaired.push({ table: 'templates', reason });
   }
 }
@@ -239,7 +239,8 @@ function findUser(
   const id = readInteger(value);
   if (id === undefined) return null;
   const name = users.get(id);
-  if (name === undefined) reportRepair(`created_by_id ${id} refers to an unknown user; set to null`);
+  if (name === undefined)
+    reportRepair(`created_by_id ${id} refers to an unknown user and was imported as null`);
   return name ?? null;
 }
 

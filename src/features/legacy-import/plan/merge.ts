@@ -128,7 +128,8 @@ function buildClassRow(
   const { legacyId, ...data } = draft;
   const isTaken = data.joinToken !== null && tokens.has(data.joinToken);
   if (isTaken) {
-    const reason = 'the join token is already used by another class; set to null';
+    const reason =
+      'the join token is already used by another class, so this class was imported without a join token';
     notes.repaired.push({ table: 'classes', id: legacyId, reason });
   }
   tokens.add(data.joinToken);

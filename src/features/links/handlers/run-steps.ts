@@ -106,7 +106,7 @@ async function planStepsForLink(
     const { from, to } = link;
     context.logger.warn(
       { from, to, code: error.code },
-      `Skipping the link in this run: ${describeError(error)}`,
+      `Skipping transfers over this link in the current run: ${describeError(error)}`,
     );
     return { steps: [] };
   }

@@ -125,18 +125,24 @@ function findExclusion(
   if (matchesSelector(exclude, template))
     return { code: 'EXCLUDED_TEMPLATE', message: `The link excludes template ${vmid}` };
   if (include && !matchesSelector(include, template))
-    return { code: 'NOT_SELECTED', message: `Template ${vmid} does not match the link's templates.include` };
+    return {
+      code: 'NOT_SELECTED',
+      message: `Template ${vmid} does not match the link's templates.include setting`,
+    };
   if (retired?.has(vmid))
     return {
       code: 'VERSION_RETIRED',
       message: `Template ${vmid} is not transferred because its version was retired`,
     };
   if (hasCopy && link.outdated === 'keep')
-    return { code: 'OUTDATED_KEPT', message: 'The link keeps copies of older generations (outdated: keep)' };
+    return {
+      code: 'OUTDATED_KEPT',
+      message: 'The outdated copy is not replaced because the link is configured with "outdated: keep"',
+    };
   if (isRequested(request, { source: { vmid }, node: '' })) return undefined;
   return {
     code: 'NOT_REQUESTED',
-    message: 'The template needs a transfer but is not included in this request',
+    message: 'The template needs to be transferred, but it was not selected in this replication request',
   };
 }
 
@@ -170,11 +176,11 @@ function findLinkBlocker(input: LinkPlanInput, existing: ClusterModel): LinkReas
   const unlistedNode = existing.nodes.find(({ state, listed }) => state === 'ONLINE' && !listed);
   if (unread ?? unlistedNode) {
     const subject = unread ? `template ${unread.vmid} on ${unread.node}` : `node ${unlistedNode?.name}`;
-    const message = `Transfers to cluster ${link.to} are blocked because ${subject} cannot be read, so existing copies might be missed`;
+    const message = `Transfers to cluster ${link.to} are blocked because ${subject} cannot be read, so Template Hub cannot determine which copies already exist`;
     return { code: 'TARGET_NOT_LISTED', message };
   }
   if (leftovers.length >= maxLeftovers) {
-    const message = `Transfers to cluster ${link.to} are blocked because several failed transfers left guests behind, which must be removed as root. ${leftovers.join(' ')}`;
+    const message = `Transfers to cluster ${link.to} are blocked because several failed transfers left guests behind. Remove these guests as root. ${leftovers.join(' ')}`;
     return { code: 'LEFTOVERS', message };
   }
   const reachable = target.endpoints.filter(({ node }) => node !== undefined);

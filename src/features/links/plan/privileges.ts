@@ -65,7 +65,7 @@ export function findMissingPrivileges(
 export function describeMissingPrivileges(missing: readonly RequiredPrivilege[], to: string): string {
   const list = missing.map(({ path, privilege }) => `${privilege} on ${path}`).join(', ');
   const privileges = [...new Set(missing.map(({ privilege }) => privilege))].sort().join(' ');
-  return `The link's token lacks privileges in cluster ${to}: ${list}; run on one of its nodes: pveum role modify TemplateHubLink -privs "${privileges}" -append 1`;
+  return `The link's token is missing privileges in cluster ${to}: ${list}. To grant them, run this command on a node of that cluster: pveum role modify TemplateHubLink -privs "${privileges}" -append 1`;
 }
 
 export interface LinkEndpointStatus {

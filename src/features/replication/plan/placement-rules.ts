@@ -56,7 +56,8 @@ export function evaluatePlacement(
   if (reason) return { placement: { ...placement, reason } };
   if (input.policy.outdated === 'replace')
     return { placement, candidate: { source, node: node.name, outdated } };
-  const message = 'The policy keeps outdated replicas (outdated: keep)';
+  const message =
+    'The outdated replica is not replaced because the policy is configured with "outdated: keep"';
   return { placement: { ...placement, reason: { code: 'OUTDATED_KEPT', message } } };
 }
 
@@ -195,12 +196,12 @@ function findSameNameExclusion({ source, node, others, policy }: SameNameInput):
   if (policy.sameName !== 'merge') return undefined;
   const onNode = others.find((other) => other.node === node);
   if (onNode) {
-    const message = `Template ${onNode.vmid} on node ${node} has the same name and counts as the same template (sameName: merge)`;
+    const message = `No replica is needed because template ${onNode.vmid} on node ${node} has the same name and is treated as the same template (sameName: merge)`;
     return { code: 'SAME_NAME', message };
   }
   const first = others.find(({ vmid }) => vmid < source.vmid);
   if (first === undefined) return undefined;
-  const message = `Template ${first.vmid} has the same name and is replicated instead (sameName: merge)`;
+  const message = `This template is skipped because template ${first.vmid} has the same name and is replicated instead (sameName: merge)`;
   return { code: 'SAME_NAME', message };
 }
 

@@ -84,7 +84,8 @@ function planPlacement(
 ): { placement: PlannedPlacement; step?: PlannedStep } {
   if (!candidate || !isObserved(candidate.source)) return { placement };
   if (!isRequested(input.request, candidate)) {
-    const message = 'The policy requires this replica, but the request covers only other templates or nodes';
+    const message =
+      'The policy requires this replica, but its template or target node was not selected in this replication request';
     return { placement: { ...placement, reason: { code: 'NOT_REQUESTED', message } } };
   }
   const draft = draftStep({

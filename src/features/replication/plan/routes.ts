@@ -194,7 +194,7 @@ function findConvertingRoute(
   // Prefer a storage with the same name, which needs no mapping, then the one with the most free space.
   const via = candidates.find(({ name }) => name === storage.name) ?? candidates[0];
   if (!via) {
-    const message = `No storage on node ${source.node} can migrate disks to storage ${storage.name} (${storage.type}) on node ${target}. Add a storage of the same type to both nodes`;
+    const message = `Disks cannot be migrated from any storage on node ${source.node} to storage ${storage.name} (${storage.type}) on node ${target}. Add a storage of the same type to both nodes`;
     return blockedBy('FORMAT_NOT_CONVERTIBLE', message);
   }
   const renamed = via.name !== storage.name;

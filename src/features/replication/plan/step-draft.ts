@@ -208,7 +208,7 @@ function listHostWarnings(
     })),
     ...local.map(({ key }): Warning => ({
       code: 'HOST_DEVICE',
-      message: `${key} is a host device, so the replica will use the hardware of its own node`,
+      message: `${key} is a host device, so the replica will use the corresponding device on the target node`,
     })),
     ...listDiskWarnings(copy),
   ];

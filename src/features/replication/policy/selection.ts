@@ -45,7 +45,7 @@ export function findTemplateExclusion(
   if (policy.mode !== 'ON_DEMAND' || isRequested) return undefined;
   return {
     code: 'ON_DEMAND',
-    message: 'The policy replicates only on demand. Use the replicate mutation to request a copy',
+    message: 'The policy is set to on-demand replication. Use the replicate mutation to request a copy',
   };
 }
 

@@ -98,7 +98,7 @@ builder.mutationFields((t) => ({
     type: RotatePayload,
     args: inputArgument(RotateTokenInput, 'The token to rotate.'),
     description:
-      "Replaces a token's secret and invalidates the previous one. The new secret cannot be retrieved later.",
+      "Replaces a token's secret and invalidates the previous secret. The new secret cannot be retrieved later.",
     resolve: (_parent, { input: { id, expiresAt } }, context) =>
       runMutation(async () =>
         requireTokens(context).rotate(parseId('ApiToken', id), { expiresAt: expiresAt ?? undefined }),

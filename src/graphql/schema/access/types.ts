@@ -17,7 +17,8 @@ export const AccessRole = builder.enumType(stored.AccessRole, {
     VIEWER: { description: 'Has read-only access.' },
     OPERATOR: { description: 'Can read data, scan clusters, replicate templates and deploy classes.' },
     ADMIN: {
-      description: 'Has operator access, and can remove guests and manage policies, tokens and webhooks.',
+      description:
+        'Can do everything that OPERATOR can, and can also remove guests and manage policies, tokens and webhooks.',
     },
   },
 });
@@ -146,11 +147,12 @@ const AuditEventRef = builder.prismaNode('AuditEvent', {
     role: t.expose('role', {
       type: AccessRole,
       nullable: true,
-      description: "The caller's role at the time.",
+      description: "The caller's role when the action was requested.",
     }),
     clientAddress: t.exposeString('clientAddress', {
       nullable: true,
-      description: 'Client address. Null for a CLI command that opened the database directly.',
+      description:
+        'Network address of the client. Null if the action came from a CLI command that accessed the database directly.',
     }),
     action: t.exposeString('action', {
       description:

@@ -98,7 +98,7 @@ const CreateClassInput = builder.inputType('CreateClassInput', {
     tags: t.stringList({ description: 'Proxmox tags for the class VMs.' }),
     namePattern: t.string({
       description:
-        'Name pattern for student VMs. Supports `<class>`, `<teacher>`, `<n>`, `<nn>` and `<nnn>`.',
+        'Name pattern for student VMs. Use `<class>` for the class name, `<teacher>` for the teacher name, and `<n>`, `<nn>` or `<nnn>` for the student number.',
     }),
     vmids: t.field({
       type: VmidRangeInput,
@@ -194,7 +194,7 @@ builder.mutationFields((t) => ({
     type: DeployClassPayload,
     args: inputArgument(DeployClassInput, 'The class to deploy.'),
     description:
-      'Creates the missing guests of a class: base templates, the teacher VM, and student VMs as linked clones. Call it again to repair a degraded class.',
+      'Creates the missing guests of a class: base templates, the teacher VM and student VMs. Student VMs are linked clones by default. Call this mutation again to repair a degraded class.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => requireService(context, 'classes').deployClass(readRunInput(input, context))),
   }),
@@ -218,7 +218,7 @@ const ResetStudentInput = builder.inputType('ResetStudentInput', {
     refreshBase: t.boolean({
       defaultValue: false,
       description:
-        'Whether to clone from the current generation of the original template. A new base template is created if needed.',
+        'Whether to create the new VMs from the current contents of the original template. A new base template is created if needed.',
     }),
     confirm: t.string({ description: confirmDescription('the class') }),
     ...classRunFields(t),
@@ -240,7 +240,7 @@ const DeleteClassPayload = defineClassPayload('DeleteClassPayload');
 builder.mutationFields((t) => ({
   resetStudent: t.field({
     type: ResetStudentPayload,
-    args: inputArgument(ResetStudentInput, 'The students to reset.'),
+    args: inputArgument(ResetStudentInput, 'The student VMs to reset.'),
     description:
       'Replaces the selected student VMs with fresh clones. Each old VM is removed only after its replacement exists.',
     resolve: (_parent, { input }, context) =>
@@ -309,7 +309,7 @@ const RegisterClassTemplateInput = builder.inputType('RegisterClassTemplateInput
     writeMarker: t.boolean({
       defaultValue: false,
       description:
-        "Whether to also write a lineage marker to the template's description in Proxmox, so that a lost database can be rebuilt.",
+        "Whether to also record the template's origin (the lineage marker) in its Proxmox description, so that the Template Hub database can be rebuilt if it is lost.",
     }),
     dryRun: t.boolean({
       defaultValue: false,

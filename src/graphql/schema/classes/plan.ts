@@ -19,9 +19,9 @@ const ClassGuestRole = builder.enumType('ClassGuestRole', {
 const ClassTransfer = builder.enumType('ClassTransfer', {
   description: 'Method used to place a guest on its target node.',
   values: {
-    SAME_NODE: { description: 'Clone locally on the target node.' },
-    TARGET: { description: 'Clone directly to the target node over shared storage.' },
-    MIGRATE: { description: 'Clone on another node, then migrate.' },
+    SAME_NODE: { description: 'The guest is cloned from a template on the target node.' },
+    TARGET: { description: 'The guest is cloned directly to the target node over shared storage.' },
+    MIGRATE: { description: 'The guest is cloned on another node and then migrated to the target node.' },
   } as const,
 });
 
@@ -30,9 +30,10 @@ const ClassKeepReason = builder.enumType('ClassKeepReason', {
   values: {
     NOT_MANAGED: { description: 'Template Hub did not create the guest.' },
     NO_LONGER_MANAGED: {
-      description: 'The guest has lost its class marker, or was converted to or from a template.',
+      description:
+        "The marker that identifies the guest's class is missing from its Proxmox description, or the guest was converted to or from a template.",
     },
-    STILL_IN_USE: { description: 'Another guest depends on this guest and is not being removed.' },
+    STILL_IN_USE: { description: 'This guest is required by another guest that is not being removed.' },
     ALREADY_GONE: { description: 'The guest no longer exists.' },
     NODE_OFFLINE: { description: "The guest's node is offline." },
     PROTECTED: { description: 'The guest has protection enabled.' },
@@ -46,7 +47,7 @@ const ClassKeepReason = builder.enumType('ClassKeepReason', {
 });
 
 const PlannedClassGuest = builder.objectRef<PlannedGuest>('PlannedClassGuest').implement({
-  description: 'A guest that a class plan creates.',
+  description: 'A guest that will be created when the class plan is applied.',
   fields: (t) => ({
     role: t.expose('role', { type: ClassGuestRole, description: 'Role of the guest in the class.' }),
     number: t.exposeInt('number', { nullable: true, description: 'Student number, starting at 1.' }),
@@ -68,7 +69,7 @@ const PlannedClassGuest = builder.objectRef<PlannedGuest>('PlannedClassGuest').i
 });
 
 const PlannedClassRemoval = builder.objectRef<PlannedGuestRemoval>('PlannedClassRemoval').implement({
-  description: 'A guest that a class plan removes.',
+  description: 'A guest that will be removed when the class plan is applied.',
   fields: (t) => ({
     role: t.expose('role', { type: ClassGuestRole, description: 'Role of the guest in the class.' }),
     number: t.exposeInt('number', { nullable: true, description: 'Student number, starting at 1.' }),
@@ -120,7 +121,8 @@ export const ClassPlanRef = builder.objectRef<ClassPlan>('ClassPlan').implement(
     }),
     rollBack: t.expose('rollBack', {
       type: [IncompleteGuestRef],
-      description: 'Partially created guests from earlier runs that this plan rolls back.',
+      description:
+        'Guests that earlier runs created only partially. These guests are rolled back when the plan is applied.',
     }),
     warnings: t.exposeStringList('warnings', { description: 'Warnings that do not block the plan.' }),
   }),

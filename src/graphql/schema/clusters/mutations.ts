@@ -52,7 +52,7 @@ builder.mutationFields((t) => ({
     type: ScanPayload,
     args: inputArgument(ScanInput, 'The cluster to scan.'),
     description:
-      "Scans a cluster and updates the inventory without replicating. Scan failures are reported in the cluster's error fields.",
+      "Scans a cluster and updates the inventory without starting replication. Scan failures are reported in the cluster's error fields.",
     resolve: (_parent, { input }, context) =>
       runMutation(async () => {
         await requireService(context, 'replicator').scan(input.clusterId);

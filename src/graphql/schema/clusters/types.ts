@@ -86,7 +86,8 @@ export const ClusterRef = builder.prismaNode('Cluster', {
     }),
     pausedBy: t.exposeString('pausedBy', {
       nullable: true,
-      description: 'Who paused replication. Null if not paused or unknown.',
+      description:
+        'Name of the caller who paused replication. Null if replication is not paused or the caller is unknown.',
     }),
     pveName: t.exposeString('pveName', {
       nullable: true,
@@ -101,7 +102,7 @@ export const ClusterRef = builder.prismaNode('Cluster', {
       type: 'DateTime',
       nullable: true,
       description:
-        'When the most recently seen TLS certificate expires. Null until a scan reaches the cluster.',
+        'Expiry time of the TLS certificate that the cluster last presented. Null until a scan has connected to the cluster.',
     }),
     status: t.expose('status', { type: ClusterStatus, description: 'Cluster health at the last scan.' }),
     statusSince: t.expose('statusSince', {
@@ -139,7 +140,7 @@ builder.prismaObjectFields('Cluster', (t) => ({
   leftoverGuests: t.relation('leftoverGuests', {
     ...related('leftoverGuests', { orderBy: { vmid: 'asc' } }),
     description:
-      'Guests that have a Template Hub marker but are no longer tracked as a template or class VM.',
+      'Guests that are marked as created by Template Hub but are no longer tracked as a template or class VM.',
   }),
   replicationPolicy: t.field({
     type: ReplicationPolicyRef,

@@ -27,7 +27,7 @@ const ChannelMovedRef = builder.objectRef<ChannelMoveResult>('ChannelTarget').im
     channel: t.exposeString('channel', { description: 'Name of the channel.' }),
     fromVersion: t.exposeString('from', {
       nullable: true,
-      description: 'The previous version, if any.',
+      description: 'The version that the channel pointed to before the move, if any.',
     }),
     toVersion: t.exposeString('to', { description: 'The new version.' }),
   }),
@@ -95,7 +95,7 @@ const RevocationRef = builder.objectRef<RevocationResult>('VersionRevocation').i
     from: t.expose('from', { type: 'DateTime', description: 'When the revocation takes effect.' }),
     channels: t.exposeStringList('channels', {
       description:
-        'Channels that still point to the version. They fail to resolve until they are moved manually.',
+        'Channels that still point to the revoked version. `resolveTemplate` returns no template for these channels until they are moved to another version manually.',
     }),
     classIds: t.exposeIntList('classIds', {
       description: 'Database IDs of the classes created from the version.',
@@ -117,7 +117,7 @@ builder.mutationFields((t) => ({
   promoteVersion: t.field({
     authScopes: { hubOperator: true },
     type: PromotePayload,
-    args: inputArgument(PromoteInput, 'The version and channel.'),
+    args: inputArgument(PromoteInput, 'The version to promote and the channel that will point to it.'),
     description: 'Points a channel to a version. The `latest` channel is managed automatically.',
     resolve: (_parent, { input }, context) =>
       runMutation(() =>
@@ -170,7 +170,8 @@ const SaveFamilyInput = builder.inputType('SaveFamilyInput', {
         'The family definition as JSON, in the format of the clusters file. The definition must include the family name.',
     }),
     dryRun: t.boolean({
-      description: 'Whether to return the matching originals without saving the family. Default false.',
+      description:
+        'If true, returns the original templates that match the rules without saving the family. Default false.',
     }),
   }),
 });
@@ -186,7 +187,7 @@ const RemoveFamilyInput = builder.inputType('RemoveFamilyInput', {
 });
 
 const FamilyMemberRef = builder.objectRef<FamilyMember>('FamilyMember').implement({
-  description: 'An original that belongs to a family.',
+  description: 'An original template that belongs to a family.',
   fields: (t) => ({
     clusterId: t.exposeString('clusterId', { description: 'Cluster ID.' }),
     vmid: t.exposeInt('vmid', { description: 'Proxmox VMID.' }),
@@ -229,7 +230,7 @@ builder.mutationFields((t) => ({
     type: SaveFamilyPayload,
     args: inputArgument(SaveFamilyInput, 'The family to save.'),
     description:
-      'Creates a family or replaces the family with the same name. A dry run previews its members.',
+      'Creates a family, or replaces an existing family with the same name. A dry run lists the templates that would belong to the family.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>
         requireFamilies(context).save({ family: readJson(input.rules), dryRun: input.dryRun ?? false }),
@@ -239,7 +240,8 @@ builder.mutationFields((t) => ({
     authScopes: { hubAdmin: true },
     type: RemoveFamilyPayload,
     args: inputArgument(RemoveFamilyInput, 'The family to remove.'),
-    description: 'Removes a family with its versions, channels and history. Its templates are kept.',
+    description:
+      'Removes a family, including its versions, channels and history. The templates in the family are not deleted.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>
         requireFamilies(context).remove({ name: input.name, dryRun: input.dryRun ?? false }),

@@ -60,7 +60,7 @@ const ResolutionReason = builder.enumType('ResolutionReason', {
     CLUSTER_NOT_FOUND: { description: 'The cluster does not exist.' },
     NODE_NOT_FOUND: { description: 'The node does not exist.' },
     NODE_AMBIGUOUS: { description: 'Several clusters have a node with the requested name.' },
-    NOT_IN_CLUSTER: { description: 'The version is not in the cluster.' },
+    NOT_IN_CLUSTER: { description: 'The cluster has no template of the requested version.' },
     NOT_ON_NODE: { description: 'The node has no up-to-date copy of the version.' },
   } as const,
 });

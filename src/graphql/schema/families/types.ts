@@ -15,11 +15,11 @@ import { builder } from '../builder.ts';
 const FamilyVersionState = builder.enumType('FamilyVersionState', {
   description: 'Lifecycle state of a version.',
   values: {
-    REPLICATING: { description: 'The version is not yet on all required nodes.' },
-    READY: { description: 'The version is on all required nodes.' },
-    RETIRED: { description: 'A retention rule retired the version. It is no longer replicated.' },
+    REPLICATING: { description: 'The version has not yet been replicated to all required nodes.' },
+    READY: { description: 'The version is available on all required nodes.' },
+    RETIRED: { description: 'The version was retired by a retention rule and is no longer replicated.' },
     REVOKED: { description: 'The version was revoked, so `resolveTemplate` no longer returns it.' },
-    GONE: { description: 'No original of the version exists anymore.' },
+    GONE: { description: 'The original templates of this version no longer exist.' },
   } as const,
 });
 
@@ -50,7 +50,8 @@ const VersionCloneRef = builder.objectRef<VersionClone>('VersionClone').implemen
 });
 
 const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').implement({
-  description: 'A version of a family, with its originals across all clusters.',
+  description:
+    'A version of a template family, including the original templates of that version in all clusters.',
   fields: (t) => ({
     name: t.exposeString('name', {
       description: 'Name of the version, derived from the originals that belong to it.',
@@ -84,7 +85,10 @@ const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').impleme
       nullable: true,
       description: 'Reason for the revocation.',
     }),
-    revokedBy: t.exposeString('revokedBy', { nullable: true, description: 'Who revoked the version.' }),
+    revokedBy: t.exposeString('revokedBy', {
+      nullable: true,
+      description: 'Name of the user or client that revoked the version.',
+    }),
     clones: t.field({
       type: [VersionCloneRef],
       description:
@@ -94,7 +98,8 @@ const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').impleme
     originals: t.prismaField({
       type: ['Template'],
       complexity: { field: 1, multiplier: 4 },
-      description: "The version's originals, excluding missing templates.",
+      description:
+        'The original templates of this version, excluding templates that are no longer found in Proxmox.',
       resolve: (query, { id }, _args, { prisma }) =>
         prisma.template.findMany({
           ...query,
@@ -109,13 +114,16 @@ const FamilyChannelRef = builder.objectRef<ChannelView>('FamilyChannel').impleme
   description: 'A named pointer to one version of a family, such as `latest`.',
   fields: (t) => ({
     name: t.exposeString('name', {
-      description: 'Channel name. `latest` follows the newest version automatically.',
+      description: 'Name of the channel. The `latest` channel automatically points to the newest version.',
     }),
     version: t.exposeString('version', {
       nullable: true,
       description: 'The version that the channel points to, if any.',
     }),
-    movedAt: t.expose('movedAt', { type: 'DateTime', description: 'When the channel last moved.' }),
+    movedAt: t.expose('movedAt', {
+      type: 'DateTime',
+      description: 'When the channel was last moved to a different version.',
+    }),
   }),
 });
 
@@ -123,18 +131,22 @@ const ChannelMoveRef = builder.objectRef<ChannelMove>('ChannelMove').implement({
   description: "An entry in a channel's history.",
   fields: (t) => ({
     channel: t.exposeString('channel', { description: 'Name of the channel.' }),
-    at: t.expose('at', { type: 'DateTime', description: 'When the channel moved.' }),
+    at: t.expose('at', {
+      type: 'DateTime',
+      description: 'When the channel was moved to a different version.',
+    }),
     actor: t.exposeString('actor', {
       nullable: true,
-      description: 'Who moved the channel. Null for an automatic move.',
+      description:
+        'Name of the user or client that moved the channel. Null if the channel was moved automatically.',
     }),
     fromVersion: t.exposeString('fromVersion', {
       nullable: true,
-      description: 'The previous version, if any.',
+      description: 'The version that the channel pointed to before the move, if any.',
     }),
     toVersion: t.exposeString('toVersion', {
       nullable: true,
-      description: 'The new version, if any.',
+      description: 'The version that the channel pointed to after the move, if any.',
     }),
     reason: t.exposeString('reason', { nullable: true, description: 'Reason for the move, if provided.' }),
   }),

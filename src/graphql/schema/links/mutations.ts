@@ -21,14 +21,15 @@ const NameMappingInput = builder.inputType('NameMappingInput', {
     source: t.string({
       required: true,
       description:
-        'Storage or bridge name in the source cluster. `*` matches any name that has no mapping of its own.',
+        'Storage or bridge name in the source cluster. `*` matches any name that is not mapped explicitly.',
     }),
     target: t.string({ required: true, description: 'Storage or bridge name in the target cluster.' }),
   }),
 });
 
 const LinkRulesInput = builder.inputType('LinkRulesInput', {
-  description: 'The complete rules of a link. Omitted fields are reset to their defaults.',
+  description:
+    'The complete set of transfer rules for a link between two clusters. Omitted fields are reset to their defaults.',
   fields: (t) => ({
     paused: t.boolean({ description: 'Whether transfers are paused. Default false.' }),
     templates: t.field({
@@ -38,12 +39,12 @@ const LinkRulesInput = builder.inputType('LinkRulesInput', {
     storage: t.field({
       type: [NameMappingInput],
       description:
-        'Storage mappings. An unmapped storage uses the storage of the same name in the target cluster.',
+        'Mappings from source storages to target storages. Disks on an unmapped storage are copied to the storage with the same name in the target cluster.',
     }),
     bridge: t.field({
       type: [NameMappingInput],
       description:
-        'Network bridge mappings. An unmapped bridge uses the bridge of the same name in the target cluster.',
+        'Mappings from source network bridges to target bridges. If a bridge is not mapped, the copy is connected to the bridge with the same name in the target cluster.',
     }),
     bandwidthLimit: t.int({
       description: 'Bandwidth limit per copy, in KiB/s. Defaults to the Proxmox limits.',
@@ -153,7 +154,7 @@ builder.mutationFields((t) => ({
   setLinkRules: t.field({
     authScopes: { admin: true },
     type: SetLinkRulesPayload,
-    args: inputArgument(SetLinkRulesInput, 'The link and its rules.'),
+    args: inputArgument(SetLinkRulesInput, 'The link to update and its new transfer rules.'),
     description:
       "Overrides the transfer rules of a link. The link's token and endpoints still come from the clusters file. The new rules take effect in the next run and persist across restarts.",
     resolve: (_parent, { input }, context) => setRules(input, context),
@@ -162,7 +163,8 @@ builder.mutationFields((t) => ({
     authScopes: { admin: true },
     type: ResetLinkRulesPayload,
     args: inputArgument(ResetLinkRulesInput, 'The link to reset.'),
-    description: 'Removes the stored rules of a link and restores those from the clusters file.',
+    description:
+      'Removes the rules saved by `setLinkRules`, so that the link uses the rules in the clusters file again.',
     resolve: (_parent, { input: { fromClusterId: from, toClusterId: to } }, context) =>
       runMutation(async () => requireService(context, 'links').reset({ from, to })),
   }),

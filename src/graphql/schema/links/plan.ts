@@ -10,19 +10,22 @@ import { runMutation, requireService, definePayload } from '../payloads.ts';
 import { PlanState, ReplicationPlanWarning } from '../replication/plan.ts';
 
 const LinkPlanLine = builder.objectRef<LinkPlacement>('LinkPlanLine').implement({
-  description: 'The transfer plan for one original.',
+  description: 'The plan for transferring one original template to the target cluster.',
   fields: (t) => ({
     sourceVmid: t.exposeInt('sourceVmid', { description: 'VMID of the original.' }),
     sourceName: t.exposeString('sourceName', { description: 'Name of the original.' }),
     state: t.expose('status', {
       type: PlanState,
-      description: 'State of the original in the target cluster.',
+      description: 'Replication state of the original template in the target cluster.',
     }),
     vmid: t.exposeInt('vmid', {
       nullable: true,
       description: 'VMID of the existing or planned copy.',
     }),
-    node: t.exposeString('node', { nullable: true, description: 'Node of the existing or planned copy.' }),
+    node: t.exposeString('node', {
+      nullable: true,
+      description: 'Node in the target cluster that hosts or will host the copy.',
+    }),
     bytes: t.field({
       type: 'BigInt',
       nullable: true,
@@ -31,7 +34,7 @@ const LinkPlanLine = builder.objectRef<LinkPlacement>('LinkPlanLine').implement(
     }),
     reasonCode: t.string({
       nullable: true,
-      description: 'Machine-readable code for the reason behind `state`.',
+      description: 'Machine-readable code that explains the value of `state`.',
       resolve: ({ reason }) => reason?.code,
     }),
     reason: t.string({
@@ -115,7 +118,7 @@ const PlanLinksInput = builder.inputType('PlanLinksInput', {
 builder.mutationField('planLinks', (t) =>
   t.field({
     type: PlanLinksPayload,
-    args: inputArgument(PlanLinksInput, 'The links to plan.'),
+    args: inputArgument(PlanLinksInput, 'The links for which to preview transfers.'),
     description:
       'Previews the transfers of the next run and reports anything that blocks them. Checks privileges, storages, bridges and free space in both clusters without copying anything.',
     resolve: (_parent, { input }, context) =>

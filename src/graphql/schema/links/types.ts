@@ -11,7 +11,7 @@ const NameMapping = builder
     fields: (t) => ({
       source: t.exposeString('source', {
         description:
-          'Storage or bridge name in the source cluster. `*` matches any name that has no mapping of its own.',
+          'Storage or bridge name in the source cluster. `*` matches any name that is not mapped explicitly.',
       }),
       target: t.exposeString('target', { description: 'Storage or bridge name in the target cluster.' }),
     }),
@@ -34,12 +34,14 @@ export const LinkRef = builder.objectRef<Link>('ClusterLink').implement({
     }),
     storage: t.field({
       type: [NameMapping],
-      description: 'Storage mappings. Unmapped storages use the same name in the target cluster.',
+      description:
+        'Mappings from source storages to target storages. Disks on an unmapped storage are copied to the storage with the same name in the target cluster.',
       resolve: ({ storage }) => listMappings(storage),
     }),
     bridge: t.field({
       type: [NameMapping],
-      description: 'Network bridge mappings. Unmapped bridges use the same name in the target cluster.',
+      description:
+        'Mappings from source network bridges to target bridges. If a bridge is not mapped, the copy is connected to the bridge with the same name in the target cluster.',
       resolve: ({ bridge }) => listMappings(bridge),
     }),
     endpoints: t.stringList({

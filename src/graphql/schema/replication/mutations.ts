@@ -13,7 +13,8 @@ interface ReplicateResult {
 }
 
 const ReplicatePayload = definePayload<ReplicateResult>('ReplicatePayload', {
-  description: 'The requested runs, or the plans in a dry run.',
+  description:
+    'Result of `replicate`. Contains the replication runs or, if `dryRun` is true, the replication plans.',
   fields: (t) => ({
     runs: t.field({
       type: [ReplicationRunRef],
@@ -37,7 +38,7 @@ const ReplicatePayload = definePayload<ReplicateResult>('ReplicatePayload', {
 });
 
 const PlacementInput = builder.inputType('PlacementInput', {
-  description: 'An original and its target node.',
+  description: 'An original template and the node to replicate it to.',
   fields: (t) => ({
     vmid: t.int({ required: true, description: 'VMID of the original.' }),
     node: t.string({ required: true, description: 'Name of the node.' }),
@@ -48,12 +49,14 @@ const ReplicateInput = builder.inputType('ReplicateInput', {
   description: 'Input for `replicate`. An empty input creates all missing replicas.',
   fields: (t) => ({
     clusterId: t.string({ description: 'Cluster ID. Defaults to all configured clusters.' }),
-    vmids: t.intList({ description: 'VMIDs of the originals to replicate. Defaults to all.' }),
+    vmids: t.intList({
+      description: 'VMIDs of the original templates to replicate. Defaults to all originals.',
+    }),
     nodes: t.stringList({ description: 'Target nodes. Defaults to all.' }),
     placements: t.field({
       type: [PlacementInput],
       description:
-        'The placements to replicate, each given as an original and a node. Requires `clusterId` and cannot be combined with `vmids` or `nodes`.',
+        'The specific replicas to create, each given as an original template and a target node. Requires `clusterId` and cannot be combined with `vmids` or `nodes`.',
     }),
     retry: t.boolean({
       defaultValue: false,
@@ -71,7 +74,7 @@ const ReplicateInput = builder.inputType('ReplicateInput', {
 builder.mutationField('replicate', (t) =>
   t.field({
     type: ReplicatePayload,
-    args: inputArgument(ReplicateInput, 'The originals and target nodes.'),
+    args: inputArgument(ReplicateInput, 'The original templates to replicate and the nodes to copy them to.'),
     description:
       'Creates missing replicas in the background and returns immediately. Subscribe to `replicationRun` for progress.',
     resolve: (_parent, { input }, context) => runMutation(() => replicate(input, context)),

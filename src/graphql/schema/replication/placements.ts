@@ -7,9 +7,10 @@ import { builder } from '../builder.ts';
 import { requireCluster } from '../clusters/arguments.ts';
 
 const PlacementStatus = builder.enumType('PlacementStatus', {
-  description: 'Status of an original on a node, based on the last scan, the last plan and subsequent runs.',
+  description:
+    'Replication status of an original template on a node. The status is derived from the last scan, the last replication plan and any runs since then.',
   values: {
-    PRESENT: { description: 'Synced: the node has the original or an up-to-date replica.' },
+    PRESENT: { description: 'The node has the original template or an up-to-date replica.' },
     SHARED: {
       description:
         'No replica is needed: the node can access the disks on shared storage, and the policy keeps a single copy.',
@@ -18,17 +19,20 @@ const PlacementStatus = builder.enumType('PlacementStatus', {
       description:
         'Creation of the replica is planned, but the step is queued, paused or waiting for a retry.',
     },
-    IN_PROGRESS: { description: 'Copying: the replica is being created.' },
+    IN_PROGRESS: { description: 'The replica is being created.' },
     MISSING: {
       description: 'A required replica is missing, and nothing is known to prevent its creation.',
     },
-    OUTDATED: { description: 'The node has a replica of an older generation.' },
+    OUTDATED: {
+      description:
+        'The replica on the node is outdated because the original template changed after it was copied.',
+    },
     FAILED: { description: 'The last attempt to create the replica failed.' },
     BLOCKED: {
       description:
         'A required replica cannot be created, for example because the node is offline or out of space.',
     },
-    EXCLUDED: { description: 'The replication policy excludes this placement.' },
+    EXCLUDED: { description: 'The replication policy excludes this combination of template and node.' },
     UNKNOWN: {
       description:
         'The status is unknown because the last scan could not reach the cluster or node. The placement still lists the template that was last seen there.',
@@ -42,12 +46,14 @@ const PlacementStatus = builder.enumType('PlacementStatus', {
 
 const PlacementRef = builder.objectRef<Placement>('Placement').implement({
   description:
-    'The recorded status of an original on one node. Use a dry run of `replicate` for a live check.',
+    'The last recorded replication status of an original template on one node. To check the current status in Proxmox, call `replicate` with `dryRun`.',
   extensions: plainType,
   fields: (t) => ({
     node: t.exposeString('node', { description: 'Name of the node.' }),
     status: t.expose('status', { type: PlacementStatus, description: 'Placement status.' }),
-    original: t.exposeBoolean('original', { description: 'Whether the node holds the original itself.' }),
+    original: t.exposeBoolean('original', {
+      description: 'Whether this is the node that hosts the original template.',
+    }),
     vmid: t.exposeInt('vmid', {
       nullable: true,
       description:
@@ -55,7 +61,7 @@ const PlacementRef = builder.objectRef<Placement>('Placement').implement({
     }),
     reasonCode: t.exposeString('reasonCode', {
       nullable: true,
-      description: 'Machine-readable code for the reason behind `status`.',
+      description: 'Machine-readable code that explains the value of `status`.',
     }),
     reason: t.exposeString('reason', {
       nullable: true,
@@ -76,7 +82,8 @@ builder.objectFields(PlacementRef, (t) => ({
   step: t.prismaField({
     type: 'ReplicationStep',
     nullable: true,
-    description: 'The latest copy step for this placement, if it is pending, running or failed.',
+    description:
+      'The most recent step that copies the template to this node. Null unless that step is pending, is running or has failed.',
     resolve: (query, { stepId: id }, _args, { loaders }) =>
       id === null ? null : loaders.steps.load({ id, query }),
   }),
@@ -99,7 +106,8 @@ builder.prismaObjectField('Template', 'placements', (t) =>
 );
 
 const PlacementCountRef = builder.objectRef<PlacementCount>('PlacementCount').implement({
-  description: 'The number of placements in a cluster that have a particular status.',
+  description:
+    'The number of placements (combinations of a template and a node) with a particular status in one cluster.',
   extensions: plainType,
   fields: (t) => ({
     clusterId: t.exposeString('clusterId', { description: 'Cluster ID, as defined in the clusters file.' }),

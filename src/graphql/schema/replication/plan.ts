@@ -13,7 +13,9 @@ const RemovalCause = builder.enumType('RemovalCause', {
   values: {
     REPLACED: { description: 'A newer replica exists or is planned on the same node.' },
     ORPHANED: { description: 'The original no longer exists, and the policy removes orphaned replicas.' },
-    RETIRED: { description: "The family's retention rule retired the replica's version." },
+    RETIRED: {
+      description: 'The replica belongs to a version that was retired by the retention rule of its family.',
+    },
     RETIRED_ORIGINAL: {
       description:
         'The original belongs to a retired version, and the family is configured to remove such originals.',
@@ -51,22 +53,27 @@ export const DeferredRemovalRef = builder.objectRef<DeferredRemoval>('DeferredRe
     reasonCode: t.exposeString('reasonCode', {
       description: 'Code for the condition that blocks removal, such as PROTECTED.',
     }),
-    reason: t.exposeString('reason', { description: 'Why the removal is blocked and how to resolve this.' }),
+    reason: t.exposeString('reason', {
+      description: 'Message that explains why the removal is blocked and how to unblock it.',
+    }),
   }),
 });
 
 export const PlanState = builder.enumType('PlanState', {
-  description: 'State of an original on a node, according to a plan.',
+  description: 'Replication state of an original template on a node, as determined by a replication plan.',
   values: {
-    PRESENT: { description: 'Synced: the node has the original or a replica.' },
+    PRESENT: { description: 'The node has the original template or a replica.' },
     PLANNED: { description: 'A replica will be created.' },
-    IN_PROGRESS: { description: 'Copying: the replica is being created.' },
-    OUTDATED: { description: 'The node has a replica of an older generation.' },
+    IN_PROGRESS: { description: 'The replica is being created.' },
+    OUTDATED: {
+      description:
+        'The replica on the node is outdated because the original template changed after it was copied.',
+    },
     FAILED: {
       description: 'The last attempt failed, and a retry would fail for the same reason.',
     },
     BLOCKED: { description: 'A required replica cannot currently be created. No attempt was made.' },
-    EXCLUDED: { description: 'The replication policy excludes this placement.' },
+    EXCLUDED: { description: 'The replication policy excludes this combination of template and node.' },
   } as const,
 });
 
@@ -81,12 +88,15 @@ export const ReplicationPlanWarning = builder
   });
 
 const ReplicationPlanLine = builder.objectRef<PlanLine>('ReplicationPlanLine').implement({
-  description: 'The plan for one original on one node.',
+  description: 'The plan for replicating one original template to one node.',
   fields: (t) => ({
     clusterId: t.exposeString('clusterId', { description: 'Cluster ID, as defined in the clusters file.' }),
     sourceVmid: t.exposeInt('sourceVmid', { description: 'VMID of the original.' }),
     sourceName: t.exposeString('sourceName', { description: 'Name of the original.' }),
-    sourceNode: t.exposeString('sourceNode', { nullable: true, description: 'Node of the original.' }),
+    sourceNode: t.exposeString('sourceNode', {
+      nullable: true,
+      description: 'Node that hosts the original template.',
+    }),
     guestKind: t.expose('guestKind', {
       type: GuestKind,
       description: 'Whether the original is a VM or a container.',
@@ -103,7 +113,7 @@ const ReplicationPlanLine = builder.objectRef<PlanLine>('ReplicationPlanLine').i
     }),
     targetStorage: t.exposeString('targetStorage', {
       nullable: true,
-      description: 'Storage of the new disks.',
+      description: 'Storage on which the disks of the replica will be created.',
     }),
     cloneSourceVmid: t.exposeInt('cloneSourceVmid', {
       nullable: true,
@@ -112,7 +122,7 @@ const ReplicationPlanLine = builder.objectRef<PlanLine>('ReplicationPlanLine').i
     bytes: t.expose('bytes', { type: 'BigInt', nullable: true, description: 'Bytes to be copied.' }),
     reasonCode: t.exposeString('reasonCode', {
       nullable: true,
-      description: 'Machine-readable code for the reason behind `state`.',
+      description: 'Machine-readable code that explains the value of `state`.',
     }),
     reason: t.exposeString('reason', {
       nullable: true,

@@ -119,7 +119,7 @@ builder.mutationFields((t) => ({
   setReplicationPolicy: t.field({
     authScopes: { admin: true },
     type: SetReplicationPolicyPayload,
-    args: inputArgument(SetReplicationPolicyInput, 'The cluster and its policy.'),
+    args: inputArgument(SetReplicationPolicyInput, 'The cluster to update and its new replication policy.'),
     description:
       "Sets the replication policy of a cluster, overriding the cluster's entire `replication` section in the clusters file. The policy takes effect the next time a run is planned and persists across restarts.",
     resolve: (_parent, { input }, context) => setPolicy(input, context),

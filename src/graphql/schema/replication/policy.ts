@@ -53,7 +53,7 @@ const SameNameRule = defineOptionEnum<ReplicationPolicy['sameName']>('SameNameRu
 export const OutdatedRule = defineOptionEnum<ReplicationPolicy['outdated']>('OutdatedRule', {
   description: 'How to handle outdated replicas.',
   values: {
-    replace: 'Create a new replica, then remove the outdated one.',
+    replace: 'Create a new replica, then remove the outdated replica.',
     keep: 'Keep outdated replicas unchanged.',
   },
 });
@@ -125,7 +125,7 @@ const ReplicaTags = defineOptionTypes('ReplicaTags', shape.tags.unwrap(), {
   fields: {
     copy: { description: "Whether replicas inherit the original's tags." },
     add: { description: 'Additional tags to set on replicas.' },
-    remove: { description: 'Tags of the original to omit from replicas.' },
+    remove: { description: 'Tags that replicas do not inherit from the original template.' },
   },
 });
 
@@ -168,8 +168,8 @@ export const policyFields = {
   pool: {
     description:
       'Resource pool for new replicas. Required if the Proxmox account has privileges only on a pool.',
-    outputNote: 'Null means no pool.',
-    inputNote: 'Defaults to no pool.',
+    outputNote: 'If null, replicas are not added to a pool.',
+    inputNote: 'By default, replicas are not added to a pool.',
   },
   namePattern: {
     description: 'Name pattern for replicas. Supports the placeholders `<name>`, `<node>` and `<vmid>`.',
@@ -227,7 +227,7 @@ const storageMapping = z.object({ node: z.string(), storage: z.string() });
 const StorageMapping = defineOptionTypes('StorageMapping', storageMapping, {
   description: 'The target storage for replica disks on a node.',
   fields: {
-    node: { description: 'Name of the node. `*` matches any node that has no mapping of its own.' },
+    node: { description: 'Name of the node. `*` matches any node that is not mapped explicitly.' },
     storage: { description: 'ID of the storage.' },
   },
 });

@@ -49,7 +49,7 @@ builder.prismaObjectFields('ReplicationRun', (t) => ({
   bytesPerSecond: t.float({
     nullable: true,
     description:
-      'Combined rate of all copies. Null if no copy is running or no progress was reported for 30 seconds.',
+      'Combined transfer rate of all running copy operations. Null if nothing is being copied or no progress was reported for 30 seconds.',
     ...computed<RateRow & Pick<ReplicationRun, 'status'>, number | null>(
       { ...rateColumns, status: true },
       (run, now) => (run.status === 'RUNNING' ? measureRate(run, now()) : undefined) ?? null,
@@ -108,7 +108,10 @@ const RunWaitReasonRef = builder.enumType('RunWaitReason', {
     PAUSED: { description: 'Replication on the cluster is paused, manually or by policy.' },
     QUIET_HOURS: { description: "The cluster's quiet hours are in effect." },
     OTHER_RUN: { description: 'Another run is active. A cluster executes one run at a time.' },
-    OTHER_SERVER: { description: "Another server holds the cluster's lease." },
+    OTHER_SERVER: {
+      description:
+        'Another Template Hub server holds the lease (an exclusive, time-limited lock) required to execute runs on the cluster.',
+    },
     NO_SERVER: { description: 'The run has started, but no server currently manages its cluster.' },
     NOT_CONFIGURED: { description: 'The cluster is not configured on this server.' },
     RETRY_BACKOFF: { description: 'The remaining steps failed and will be retried after a delay.' },
@@ -144,7 +147,8 @@ builder.prismaObjectField('ReplicationRun', 'waitingFor', (t) =>
     nullable: true,
     extensions: alsoReads('Cluster', 'Lease', 'ReplicationPolicy', 'ReplicationRun', 'ReplicationStep'),
     select: { id: true, status: true },
-    description: 'Why the run is waiting. Null if it is finished, active or about to start.',
+    description:
+      'The reason why the run is waiting. Null if the run has finished, is executing or is about to start.',
     resolve: ({ id, status }, _args, context) => {
       if (status === 'FINISHED') return null;
       readTimeUncached(context);

@@ -12,7 +12,11 @@ export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
   extensions: { model: 'ReplicationRun' },
   nullable: true,
   description: 'A background job that replicates templates or performs a class operation on one cluster.',
-  id: { field: 'id', description: 'Global ID, for use with `node` and `replicationRun`.' },
+  id: {
+    field: 'id',
+    description:
+      'Global ID of the run. Pass this ID to the `node` or `replicationRun` field to look up the run.',
+  },
   select: {},
   findUnique: (id) => ({ id: parseRowId(id) }),
   fields: (t) => ({
@@ -152,7 +156,10 @@ builder.prismaNode('ReplicationStep', {
       extensions: describeField({ kind: 'column', column: 'sourceVmid', none: 0 }),
       resolve: ({ sourceVmid }) => (sourceVmid === 0 ? null : sourceVmid),
     }),
-    sourceNode: t.exposeString('sourceNode', { nullable: true, description: 'Node of the original.' }),
+    sourceNode: t.exposeString('sourceNode', {
+      nullable: true,
+      description: 'Node that hosts the original template.',
+    }),
     cloneSourceVmid: t.exposeInt('cloneSourceVmid', {
       nullable: true,
       description: 'VMID of the guest used as the clone source.',
@@ -169,7 +176,10 @@ builder.prismaNode('ReplicationStep', {
     method: t.exposeString('method', {
       description: 'Copy method, such as SHARED_TARGET or LOCAL_MIGRATE.',
     }),
-    upid: t.exposeString('upid', { nullable: true, description: 'UPID of the running Proxmox task.' }),
+    upid: t.exposeString('upid', {
+      nullable: true,
+      description: 'ID (UPID) of the Proxmox task that is currently running for this step.',
+    }),
     attempts: t.exposeInt('attempts', { description: 'Number of attempts so far.' }),
     notBefore: t.expose('notBefore', {
       type: 'DateTime',
@@ -217,7 +227,7 @@ builder.prismaObjectFields('ReplicationStep', (t) => ({
   }),
   remoteVmid: t.int({
     ...crossClusterField('ReplicationStep', 'remoteVmid'),
-    description: 'VMID that a cross-cluster transfer uses in the target cluster.',
+    description: 'VMID of the copy that a cross-cluster transfer creates in the target cluster.',
   }),
   remoteUpid: t.string({
     ...crossClusterField('ReplicationStep', 'remoteUpid'),

@@ -26,7 +26,7 @@ const ActivityRef = builder.objectRef<Activity>('Activity').implement({
     }),
     complete: t.exposeBoolean('complete', {
       description:
-        'Whether this message lists all changes. If false, the client must reload its data. This happens if the `after` cursor is missing or expired, or if there were too many changes.',
+        'Whether this message lists all changes. False if the `after` cursor is missing or expired, or if there were too many changes to list. If false, the client must reload its data.',
     }),
     at: t.expose('at', { type: 'DateTime', description: 'Server time at which the changes were read.' }),
     clusters: t.prismaField({
@@ -44,7 +44,7 @@ const ActivityRef = builder.objectRef<Activity>('Activity').implement({
     templates: t.prismaField({
       type: ['Template'],
       description:
-        'Templates that changed. Also includes originals whose placements may have changed as a side effect, for example of a node or policy change. Copy progress is reported in `steps`.',
+        'Templates that changed. Also includes original templates whose `placements` may have been affected by another change, such as a node or policy update. Copy progress is reported in `steps`.',
       resolve: (query, { templateIds }, _args, { prisma }) =>
         readByIds(templateIds, (rows) => prisma.template.findMany({ ...query, ...rows })),
     }),

@@ -32,7 +32,7 @@ const ServerSetting = builder.objectRef<SettingView>('ServerSetting').implement(
     name: t.exposeString('name', { description: 'Name of the environment variable.' }),
     value: t.exposeString('value', {
       description:
-        'Value of the setting, or `not set`. The value of a secret is replaced with the word `set`.',
+        'Value of the setting, or the string `not set` if the setting has no value. Secret values are hidden and reported as `set`.',
     }),
   }),
 });
@@ -137,7 +137,7 @@ function requireSettings(settings: readonly SettingView[] | undefined): SettingV
 }
 
 const ServerInstanceRef = builder.objectRef<ServerInstance>('ServerInstance').implement({
-  description: 'A server instance that manages clusters in this database.',
+  description: 'A Template Hub server instance that uses this database and manages clusters.',
   fields: (t) => ({
     host: t.string({
       description: 'Host name.',
@@ -167,7 +167,7 @@ builder.queryField('servers', (t) =>
     type: [ServerInstanceRef],
     extensions: alsoReads('Server'),
     description:
-      'Lists the server instances that share this database, oldest first. A crashed instance disappears after 25 seconds.',
+      'Lists the server instances that share this database, oldest first. A crashed instance is dropped from the list after 25 seconds.',
     resolve: (_parent, _args, context) => readServers(context.prisma, readTimeUncached(context)),
   }),
 );

@@ -28,7 +28,10 @@ export const TemplateChangeRef = builder.prismaNode('TemplateChange', {
     }),
     vmid: t.exposeInt('vmid', { description: 'VMID of the template.' }),
     name: t.exposeString('name', { description: 'Name of the template after the change.' }),
-    node: t.exposeString('node', { nullable: true, description: 'Node of the template after the change.' }),
+    node: t.exposeString('node', {
+      nullable: true,
+      description: 'Node that hosted the template after the change.',
+    }),
     fromNode: t.exposeString('fromNode', {
       nullable: true,
       description: 'Previous node, if the template moved.',

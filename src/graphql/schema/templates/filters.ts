@@ -71,7 +71,11 @@ export const templateFilter: FilterFields = {
     BooleanFilter,
     'Whether the template is a class base template.',
   ),
-  sourceVmid: columnFilter('sourceVmid', IntFilter, 'VMID of the original.'),
+  sourceVmid: columnFilter(
+    'sourceVmid',
+    IntFilter,
+    'VMID of the original template from which this template was copied.',
+  ),
   sourceNode: columnFilter(
     'sourceNode',
     StringFilter,
@@ -82,14 +86,18 @@ export const templateFilter: FilterFields = {
   onSharedStorage: columnFilter('onSharedStorage', BooleanFilter, 'Whether all disks are on shared storage.'),
   createdAt: columnFilter('createdAt', DateTimeFilter, 'When the template was first recorded.'),
   lastVerifiedAt: columnFilter('lastVerifiedAt', DateTimeFilter, 'When a scan last found the template.'),
-  missingSince: columnFilter('missingSince', DateTimeFilter, 'When the template went missing.'),
+  missingSince: columnFilter(
+    'missingSince',
+    DateTimeFilter,
+    'When a scan first found that the template no longer exists in Proxmox.',
+  ),
   cluster: relationFilter('cluster', ClusterWhere, {
     fields: clusterFilter,
     description: "Filter by the template's cluster.",
   }),
   class: relationFilter('class', ClassWhere, {
     fields: classFilter,
-    description: "Filter by the template's class.",
+    description: 'Filter by the class that the template belongs to.',
   }),
   source: {
     description: 'Filter replicas by their original.',

@@ -66,7 +66,8 @@ builder.queryFields((t) => ({
         ...alsoReads('Cluster', 'Class', 'Node'),
         ...describeRoot({ kind: 'page', list: templateList }),
       },
-      description: 'Lists templates. Missing templates are included unless `where` excludes them.',
+      description:
+        'Lists templates. Templates that no longer exist in Proxmox are included unless `where` excludes them.',
       resolve: (_parent, args, context, info) =>
         resolvePage(templateList, { args, context, info }, (rows) => context.prisma.template.findMany(rows)),
     },
@@ -112,7 +113,7 @@ builder.queryFields((t) => ({
 }));
 
 const NodeInstance = builder.objectRef<Instance>('NodeInstance').implement({
-  description: 'An original or a replica on a node.',
+  description: 'An original template or one of its replicas, together with the node that hosts it.',
   extensions: plainType,
   fields: (t) => ({
     node: t.exposeString('node', {
@@ -139,7 +140,7 @@ const NodeInstance = builder.objectRef<Instance>('NodeInstance').implement({
 });
 
 const NodeDistribution = builder.objectRef<CrossClusterDistribution>('NodeDistribution').implement({
-  description: 'The nodes that hold an original or its replicas.',
+  description: 'The nodes that host an original template or its replicas.',
   extensions: plainType,
   fields: (t) => ({
     templateVmid: t.int({ description: 'VMID of the original.', resolve: ({ original }) => original.vmid }),
@@ -160,7 +161,8 @@ const NodeDistribution = builder.objectRef<CrossClusterDistribution>('NodeDistri
     original: t.expose('original', { type: TemplateRef, description: 'The original.' }),
     nodes: t.expose('instances', {
       type: [NodeInstance],
-      description: 'The original, then its replicas sorted by database ID. Excludes class templates.',
+      description:
+        'The original template, followed by its replicas in order of database ID. Class templates are excluded.',
     }),
     remoteCopies: t.expose('remoteCopies', {
       type: [TemplateRef],
@@ -183,7 +185,7 @@ builder.queryField('nodeDistribution', (t) =>
       ...clusterArguments,
     },
     description:
-      'Returns the nodes that hold an original or its replicas, or null if the original is not found. If the VMID exists in several clusters, the original with the oldest database record is used.',
+      'Returns the nodes that host an original template or its replicas, or null if the original is not found. If the VMID exists in several clusters, the original with the oldest database record is used.',
     extensions: { ...alsoReads('Template', 'Cluster'), ...describeRoot(distribution) },
     resolve: (_parent, args, { store }) => resolveAggregate(distribution, args, store),
   }),

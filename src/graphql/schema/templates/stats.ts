@@ -32,7 +32,8 @@ const descriptions = {
 };
 
 const NodeCount = builder.objectRef<NodeCountShape>('NodeCount').implement({
-  description: 'Number and total size of the templates on all nodes that have a given name.',
+  description:
+    'Number and total size of the templates on a node. Nodes with the same name in different clusters are combined.',
   extensions: plainType,
   fields: (t) => ({
     node: t.exposeString('node', {

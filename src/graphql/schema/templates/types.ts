@@ -40,7 +40,7 @@ export const TemplateRef = builder.prismaNode('Template', {
     }),
     sourceVmid: t.int({
       ...crossClusterField('Template', 'sourceVmid'),
-      description: 'VMID of the original.',
+      description: 'VMID of the original template from which this template was copied.',
     }),
     sourceNode: t.string({
       ...crossClusterField('Template', 'sourceNode'),
@@ -62,7 +62,8 @@ export const TemplateRef = builder.prismaNode('Template', {
     }),
     sourceGeneration: t.string({
       ...crossClusterField('Template', 'sourceGeneration'),
-      description: 'Generation of the source when this replica was created.',
+      description:
+        'Content fingerprint (`generation`) that the source template had when this replica was created.',
     }),
     imported: t.exposeBoolean('imported', {
       description:

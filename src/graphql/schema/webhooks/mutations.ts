@@ -15,9 +15,10 @@ const webhookFields = {
   url: 'HTTP or HTTPS URL that receives the deliveries. The URL must not contain credentials or exceed 2000 characters.',
   secret:
     'Signing secret of 16 to 200 characters, preferably in the Standard Webhooks format `whsec_<base64>`. The API never returns the secret.',
-  kinds: 'Template changes to deliver. If both `kinds` and `events` are empty, everything is delivered.',
+  kinds:
+    'Kinds of template changes to deliver. If both `kinds` and `events` are empty, all changes and events are delivered.',
   events:
-    'Types of events to deliver, other than template changes. If both `kinds` and `events` are empty, everything is delivered.',
+    'Types of events to deliver, other than template changes. If both `kinds` and `events` are empty, all changes and events are delivered.',
   clusterId:
     'ID of the cluster that deliveries are restricted to. By default, a new webhook receives events from all clusters.',
 } as const;

@@ -44,7 +44,10 @@ const HubEventRef = builder.prismaObject('HubEvent', {
     message: t.exposeString('message', { nullable: true, description: 'Human-readable reason.' }),
     family: t.exposeString('family', { nullable: true, description: 'Name of the affected family.' }),
     version: t.exposeString('version', { nullable: true, description: 'Name of the affected version.' }),
-    channel: t.exposeString('channel', { nullable: true, description: 'The channel that was moved.' }),
+    channel: t.exposeString('channel', {
+      nullable: true,
+      description: 'Name of the release channel that was moved to a different version.',
+    }),
   }),
 });
 
@@ -145,13 +148,14 @@ export const WebhookRef = builder.prismaNode('Webhook', {
       type: [ChangeKind],
       select: { kinds: true },
       description:
-        'Template changes to deliver. If both `kinds` and `events` are empty, everything is delivered.',
+        'Kinds of template changes to deliver. If both `kinds` and `events` are empty, all changes and events are delivered.',
       resolve: ({ kinds }) => splitList(kinds).filter(isKind),
     }),
     events: t.field({
       type: [HubEventKind],
       select: { events: true },
-      description: 'Events to deliver. If both `kinds` and `events` are empty, everything is delivered.',
+      description:
+        'Types of events to deliver. If both `kinds` and `events` are empty, all changes and events are delivered.',
       resolve: ({ events }) => splitList(events).filter(isEventKind),
     }),
     clusterId: t.exposeString('clusterId', {

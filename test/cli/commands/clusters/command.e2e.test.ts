@@ -82,7 +82,9 @@ describe('a cluster whose replication is paused', () => {
     const args = ['replicate', 'plan', '--clusters', 'paused.json', '--database', 'file:./paused.db'];
     const result = await hub(...args);
     expect(result).toMatchObject({ code: 1, stdout: expect.stringMatching(/^beta: 2 to copy/m) });
-    expect(result.stderr).toMatch(/^No plan for alpha: Replication of cluster alpha is paused$/m);
+    expect(result.stderr).toMatch(
+      /^Cannot plan replication for alpha: Replication of cluster alpha is paused$/m,
+    );
     const { stderr } = await hub(...args, '--json');
     expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'PAUSED' } });
   });

@@ -16,7 +16,7 @@ function pinIn(text: string, id = 'lab'): string {
   return readFileSync(file, 'utf8');
 }
 
-it('adds the fingerprint to a YAML file and preserves comments', () => {
+it('writeFingerprint adds the fingerprint to a YAML file and preserves comments', () => {
   expect(
     pinIn('# ours\nclusters:\n  - id: lab # main\n    host: pve1\n  - id: other\n    host: pve2\n'),
   ).toBe(
@@ -24,7 +24,7 @@ it('adds the fingerprint to a YAML file and preserves comments', () => {
   );
 });
 
-it('writeFingerprint replaces the fingerprint in a JSON file and writes valid JSON', () => {
+it('writeFingerprint replaces the fingerprint in a JSON file and keeps the JSON valid', () => {
   const entries = [
     { id: 'lab', host: 'pve1', fingerprint: 'old' },
     { id: 'other', host: 'pve2' },

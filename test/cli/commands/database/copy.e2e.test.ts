@@ -70,7 +70,7 @@ it('`hub db copy` copies all rows from SQLite to PostgreSQL and back, and advanc
   expect(id).toBe(last + 1);
 });
 
-it('overwrites a non-empty target database only with --force', async () => {
+it('`hub db copy` overwrites a non-empty target database only with --force', async () => {
   const rejected = await copy(first, target);
   expect(rejected).toMatchObject({ code: 1, stdout: '' });
   expect(rejected.stderr).toContain('nothing was changed');
@@ -78,12 +78,12 @@ it('overwrites a non-empty target database only with --force', async () => {
   expect(await readAll(target)).toEqual(await readAll(first));
 });
 
-it('refuses to copy a PostgreSQL database onto itself through a different address', async () => {
+it('`hub db copy` refuses to copy a PostgreSQL database onto itself through a different address', async () => {
   const alias = target.replace('127.0.0.1', 'localhost');
   expect(await copy(target, alias, '--force')).toMatchObject({ code: 2, stdout: '' });
 });
 
-it('refuses to copy a SQLite file onto itself through a different path', async () => {
+it('`hub db copy` refuses to copy a SQLite file onto itself through a different path', async () => {
   const alias = join(temp.folder, 'alias.db');
   symlinkSync('first.db', alias);
   expect(await copy(first, `file:${alias}`, '--force')).toMatchObject({ code: 2, stdout: '' });
@@ -184,7 +184,7 @@ it.each([
   [['--to', 'postgresql://hub:secret@127.0.0.1/hub'], 'must not contain a password'],
   [['--from', 'data/hub.db', '--to', 'file:b.db'], 'must be file:<path>'],
   [['--from', 'file:nowhere.db', '--to', 'file:b.db'], 'nowhere.db does not exist'],
-])('rejects the arguments %j with the error "%s"', async (args, message) => {
+])('`hub db copy` rejects the arguments %j with the error "%s"', async (args, message) => {
   const rejected = await runHubInProcess(['db', 'copy', ...args], { folder: temp.folder });
   expect(rejected.code).not.toBe(0);
   expect(rejected.stderr).toContain(message);

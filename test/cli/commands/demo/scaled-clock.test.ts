@@ -14,7 +14,7 @@ it('a scaled clock advances faster and sleeps for less time than its base clock'
   expect(fast.now()).toBe(61_000);
 });
 
-it('applies a change of clock speed to pending sleep() calls', async () => {
+it('a scaled clock applies a speed change to pending sleep() calls', async () => {
   const clock = new ManualClock(0);
   const fast = createScaledClock(clock, 10);
   const sleeping = fast.sleep(60_000);

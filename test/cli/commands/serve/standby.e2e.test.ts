@@ -45,7 +45,7 @@ it(
   },
 );
 
-it('rejects DATABASE_READ_URL with a SQLite database', async () => {
+it('the server rejects DATABASE_READ_URL if the database is SQLite', async () => {
   const withSqlite = { ...environment, DATABASE_URL: 'file:./hub.db' };
   const { code, stderr } = await runHubInProcess(['serve'], { folder: temp.folder, environment: withSqlite });
   expect(code).not.toBe(0);

@@ -14,7 +14,7 @@ const beta = createCluster(
 );
 
 describe('describeCoverage', () => {
-  test('reports a healthy state if every cluster is online and every placement is covered', () => {
+  test('reports a healthy state if every cluster is online and every template is on all required nodes', () => {
     const counts = countIn('lab', ['PRESENT', 12], ['SHARED', 3], ['EXCLUDED', 4]);
     expect(describeCoverage({ counts, clusters: [lab] })).toEqual({
       sentence: 'All 15 placements are covered.',
@@ -28,7 +28,7 @@ describe('describeCoverage', () => {
     [createCluster({ clusterId: 'half', status: 'DEGRADED', quorate: false }), 'half has no quorum'],
     [createCluster({ clusterId: 'part', status: 'DEGRADED' }), 'part was only partially scanned'],
     [beta, 'beta3 is offline'],
-  ])('reports an unhealthy state and names the problem of cluster $0.clusterId', (cluster, problem) => {
+  ])('reports an unhealthy state and describes the problem with cluster $0.clusterId', (cluster, problem) => {
     const counts = countIn('lab', ['PRESENT', 15]);
     expect(describeCoverage({ counts, clusters: [lab, cluster] })).toEqual({
       sentence: `All 15 known placements are covered; ${problem}.`,

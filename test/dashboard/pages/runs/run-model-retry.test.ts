@@ -5,7 +5,7 @@ import { createRun, createStep } from '../../support/rows.ts';
 
 const isOperator = (role: string) => role === 'OPERATOR';
 
-test('allows a retry only if the run finished with failed steps and the user has the required role', () => {
+test('canRetry returns true only if the run finished with failed steps and the user has the required role', () => {
   const finished = { status: 'FINISHED', steps: [createStep({ phase: 'FAILED' })] } as const;
   expect(canRetry({ ...finished, kind: 'REPLICATION' }, isOperator)).toBe(true);
   expect(canRetry({ ...finished, kind: 'REMOVAL' }, isOperator)).toBe(false);
@@ -15,7 +15,7 @@ test('allows a retry only if the run finished with failed steps and the user has
   ).toBe(false);
 });
 
-test('filters runs by URL parameters and ignores unknown values', () => {
+test('the run list reads its filter from URL parameters and ignores unknown values', () => {
   const filter = readRunFilter({ cluster: 'lab', kind: 'toString', status: 'QUEUED' });
   expect(filter).toEqual({ cluster: 'lab', kind: undefined, status: 'QUEUED' });
   expect(matchesRun(createRun({ status: 'QUEUED' }), filter)).toBe(true);

@@ -16,7 +16,7 @@ test('patchRun updates the cached progress of a run and its steps without a refe
   expect(run?.steps.map(({ percent }) => percent)).toEqual([0, 60]);
 });
 
-test('refetches the run when a new step appears', () => {
+test('patchRun requests a refetch of the run when a new step appears', () => {
   expect(patchRun(cached, createActivity({ steps: [createStep({ databaseId: 3 })] }))).toBeUndefined();
 });
 

@@ -3,7 +3,7 @@ import { arrangeLanes } from '../../../../src/dashboard/pages/runs/timeline.tsx'
 
 const at = (seconds: number) => new Date(seconds * 1000).toISOString();
 
-test('arranges steps in one lane per node, with overlapping steps on separate lines', () => {
+test('the run timeline arranges steps in one lane per node, with overlapping steps on separate lines', () => {
   const steps = [
     { targetNode: 'lab10', startedAt: at(0), finishedAt: at(50) },
     { targetNode: 'lab2', startedAt: at(20), finishedAt: null },

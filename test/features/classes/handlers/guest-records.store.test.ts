@@ -54,7 +54,7 @@ describe('class VM tracking', () => {
     ['CLASS_STUDENT', 'STUDENT', 200],
     ['CLASS_TEACHER', 'TEACHER', null],
   ] as const)(
-    'records the VM created by a %s step with role %s and base VMID %s',
+    'after a %s step, records the new VM with role %s and base VMID %s',
     async (kind, role, baseVmid) => {
       await recordClassMachine(store.prisma, await addStep({ kind }), now);
       expect(await machines()).toMatchObject([
@@ -73,7 +73,7 @@ describe('class VM tracking', () => {
     expect(await machines()).toEqual([]);
   });
 
-  it('treats only unmanaged VMs as attached', async () => {
+  it('reports a VM as manually attached to a class only if Template Hub does not manage the VM', async () => {
     const step = await addStep({ kind: 'REMOVE' });
     await recordClassMachine(store.prisma, await addStep({}), now);
     expect(await isAttached(store.prisma, step)).toBe(false);
@@ -84,7 +84,7 @@ describe('class VM tracking', () => {
   });
 });
 
-it('recording a base clears stale rows with its VMID and increments the generation if the original changed', async () => {
+it('recordClassBase clears stale records of the same VMID, and increments the class generation if the original template changed', async () => {
   const generation = async () =>
     (await store.prisma.class.findUniqueOrThrow({ where: { id: classId } })).generation;
   await recordClassMachine(store.prisma, await addStep({}), now);
@@ -108,7 +108,10 @@ it('recording a base clears stale rows with its VMID and increments the generati
 it.each([
   ['REPLICATION', 'READY'],
   ['REMOVAL', 'DEGRADED'],
-] as const)('a cluster-wide %s run leaves a complete class in state %s', async (kind, state) => {
-  await finishClassRun(store.prisma, await addRun(kind), now);
-  expect(await store.prisma.class.findUniqueOrThrow({ where: { id: classId } })).toMatchObject({ state });
-});
+] as const)(
+  'finishClassRun, given a cluster-wide %s run, leaves a fully deployed class in state %s',
+  async (kind, state) => {
+    await finishClassRun(store.prisma, await addRun(kind), now);
+    expect(await store.prisma.class.findUniqueOrThrow({ where: { id: classId } })).toMatchObject({ state });
+  },
+);

@@ -46,7 +46,7 @@ describe('toClassStepSpecs', () => {
   const plan = planDeployment(facts, { students: 4, teacher: true });
   const specs = toSpecs(plan);
 
-  it('creates bases as full clones that are converted to templates', () => {
+  it('creates base templates by making full clones and converting them to templates', () => {
     const [base] = findCreateSpec(specs, 'CLASS_BASE');
     expect(base).toMatchObject({
       sourceVmid: 9000,
@@ -92,7 +92,7 @@ describe('toClassStepSpecs', () => {
       expect(spec.recipe.remove).toEqual(['onboot', 'startup']);
   });
 
-  it('clones directly to the target node on shared storage and omits the node from the storage key', () => {
+  it('clones directly to the target node and identifies the storage by name alone if the storage is shared', () => {
     const shared = toSpecs(planDeployment(shareStorage(facts), { students: 4, teacher: true }));
     const students = findCreateSpec(shared, 'CLASS_STUDENT');
     expect(students.every(({ recipe }) => recipe.storages?.join() === 'ceph')).toBe(true);
@@ -101,7 +101,7 @@ describe('toClassStepSpecs', () => {
     ).not.toContain(false);
   });
 
-  it('produces valid steps with unique tokens that depend only on earlier steps', () => {
+  it('produces valid, uniquely identified steps, each of which depends only on earlier steps', () => {
     const before = new Set<string>();
     for (const { token, recipe, kind } of specs) {
       if (kind !== 'REMOVE') expect(cloneOptionsSchema.safeParse(recipe).success).toBe(true);

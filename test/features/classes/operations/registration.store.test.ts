@@ -64,7 +64,7 @@ describe('registerClassTemplate', () => {
     expect(row).toMatchObject({ isClassTemplate: true, classId: id, sourceVmid: original });
   });
 
-  it('registers a base that is used to clone student VMs and survives class deletion', async () => {
+  it('registers a base template that is used to clone student VMs and is kept when the class is deleted', async () => {
     const { id } = await open();
     await register(id, { writeMarker: true });
     await classroom.finish(classroom.classes.deployClass({ classId: id, students: 4, trigger: 'COMMAND' }));
@@ -85,26 +85,33 @@ describe('registerClassTemplate', () => {
   });
 
   it.each([
-    ['a marked template remains a base without a class', true, { isClassTemplate: true, classId: null }],
     [
-      'an unmarked template becomes an original again',
+      'a template with a lineage marker remains a base template but belongs to no class',
+      true,
+      { isClassTemplate: true, classId: null },
+    ],
+    [
+      'a template without a lineage marker becomes an original again',
       false,
       { isClassTemplate: false, isReplica: false, sourceVmid: null, classId: null },
     ],
-  ])('releases the base when the class is deleted: %s', async (_title, writeMarker, expected) => {
-    const { id } = await open();
-    await register(id, { writeMarker });
-    await classroom.finish(classroom.classes.deployClass({ classId: id, trigger: 'COMMAND' }));
-    await classroom.finish(classroom.classes.deleteClass({ classId: id, trigger: 'COMMAND' }));
-    const find = () => classroom.store.prisma.template.findFirstOrThrow({ where: { vmid: base } });
-    // The next scan restores the lineage from the marker.
-    const released = { isClassTemplate: false, isReplica: false, sourceVmid: null, classId: null };
-    expect(await find()).toMatchObject({ state: 'PRESENT', ...released });
-    await classroom.drive(classroom.replicator.scan(clusterId));
-    expect(await find()).toMatchObject({ state: 'PRESENT', ...expected });
-  });
+  ])(
+    'unregisters the base template when the class is deleted, so that %s',
+    async (_title, writeMarker, expected) => {
+      const { id } = await open();
+      await register(id, { writeMarker });
+      await classroom.finish(classroom.classes.deployClass({ classId: id, trigger: 'COMMAND' }));
+      await classroom.finish(classroom.classes.deleteClass({ classId: id, trigger: 'COMMAND' }));
+      const find = () => classroom.store.prisma.template.findFirstOrThrow({ where: { vmid: base } });
+      // The next scan restores the lineage from the marker.
+      const released = { isClassTemplate: false, isReplica: false, sourceVmid: null, classId: null };
+      expect(await find()).toMatchObject({ state: 'PRESENT', ...released });
+      await classroom.drive(classroom.replicator.scan(clusterId));
+      expect(await find()).toMatchObject({ state: 'PRESENT', ...expected });
+    },
+  );
 
-  it('releases the base when a class that was never deployed is deleted', async () => {
+  it('unregisters the base template if the class is deleted without ever being deployed', async () => {
     const { id } = await open();
     await register(id);
     await classroom.drive(classroom.classes.deleteClass({ classId: id, trigger: 'COMMAND' }));
@@ -129,7 +136,7 @@ describe('registerClassTemplate', () => {
     await expect(register(id, change)).rejects.toMatchObject({ code });
   });
 
-  it('rejects a base of another class', async () => {
+  it('rejects a base template that belongs to another class', async () => {
     const { id } = await open();
     await register(id);
     const input = { name: 'Other', clusterId, sourceVmid: original } as const;
@@ -137,7 +144,7 @@ describe('registerClassTemplate', () => {
     await expect(register(other.id)).rejects.toMatchObject({ code: 'BELONGS_TO_ANOTHER_CLASS' });
   });
 
-  it('skips verification in offline mode, whereas deleteClass fails with OFFLINE', async () => {
+  it('registers a template without checking Proxmox in offline mode, although deleteClass fails with OFFLINE', async () => {
     const { id } = await open();
     const { store, clock } = classroom;
     const offline = createClassService({

@@ -31,7 +31,7 @@ describe('planBases on local storage', () => {
     });
   });
 
-  it('reuses existing bases, preferring the current generation', () => {
+  it('reuses existing base templates, preferring those cloned from the current generation of the original', () => {
     const bases = [base(1, 'pve1', 'old'), base(2, 'pve1'), base(3, 'pve2', 'old')];
     expect(plan(createClassFacts({ bases }), ['pve1', 'pve2', 'pve3'])).toEqual({
       chosen: { pve1: 2, pve2: 3, pve3: 'base-pve3' },
@@ -39,7 +39,7 @@ describe('planBases on local storage', () => {
     });
   });
 
-  it('reuses a base during a refresh only if its generation is current or unknown', () => {
+  it('reuses a base template during a refresh only if its generation matches the original or is unknown', () => {
     const bases = [base(1, 'pve1', 'old'), { ...base(2, 'pve2'), sourceGeneration: undefined }];
     const facts = createClassFacts({ bases });
     expect(plan(facts, ['pve1', 'pve2'], true).chosen).toEqual({ pve1: 'base-pve1', pve2: 2 });
@@ -68,7 +68,7 @@ describe('planBases on shared storage', () => {
     });
   });
 
-  it('prefers a base of the current generation, then a base on the same node', () => {
+  it('prefers an up-to-date base template, then a base template on the same node', () => {
     const bases = [base(1, 'pve1'), base(2, 'pve2'), base(3, 'pve3', 'old')];
     const facts = shareStorage(createClassFacts({ bases }));
     expect(plan(facts, ['pve1', 'pve2', 'pve3']).chosen).toEqual({ pve1: 1, pve2: 2, pve3: 1 });

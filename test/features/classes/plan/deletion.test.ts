@@ -45,7 +45,7 @@ const guests: fc.Arbitrary<ClassGuest[]> = fc
   });
 
 describe('planDeletion', () => {
-  it('removes VMs before their base', () => {
+  it('removes VMs before the base template that they were cloned from', () => {
     const plan = planDeletion({
       guestKind: 'qemu',
       guests: [base, createGuest({ vmid: 300, role: 'TEACHER' }), ...students],
@@ -69,7 +69,7 @@ describe('planDeletion', () => {
     });
   });
 
-  it('keeps an attached guest and its base', () => {
+  it('keeps a manually attached guest and its base template', () => {
     const attached = createGuest({ vmid: 301, managed: false, baseVmid: 200 });
     const plan = planDeletion({ guestKind: 'qemu', guests: [base, attached, students[1] ?? base] });
     expect(plan.remove.map(({ vmid }) => vmid)).toEqual([302]);
@@ -79,7 +79,7 @@ describe('planDeletion', () => {
     ]);
   });
 
-  it('keeps and reports a guest that reuses a managed VMID', () => {
+  it('keeps and reports an unrelated guest that reuses the VMID of a managed guest', () => {
     const plan = planDeletion({ guestKind: 'qemu', guests: [createGuest({ vmid: 301, status: 'OTHER' })] });
     expect(plan).toMatchObject({ remove: [], keep: [{ vmid: 301, reason: 'NO_LONGER_MANAGED' }] });
   });
@@ -118,7 +118,7 @@ describe('planDeletion', () => {
     );
   });
 
-  it('removes a base only after all its linked clones', () => {
+  it('removes a base template only after removing all its linked clones', () => {
     fc.assert(
       fc.property(guests, (inputs) => {
         const { remove } = planDeletion({ guestKind: 'qemu', guests: inputs });

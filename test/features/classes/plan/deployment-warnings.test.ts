@@ -31,7 +31,7 @@ it('warns if the template has no disk', () => {
   const { source } = createClassFacts();
   const drives = [{ drive: 'ide2', use: 'CD', storage: 'local-lvm' }] as const;
   expect(warn(createClassFacts({ source: { ...source, drives } }))).toEqual([
-    'debian (9000) has no disk, so the VMs of the class will have none either.',
+    'debian (9000) has no disk, so the VMs of the class will be created without disks.',
   ]);
 });
 
@@ -47,8 +47,8 @@ describe('listWarnings for a node that cannot start VMs', () => {
 
   it.each([
     ['warns if the node gets student VMs', {}, [guest('STUDENT', 'pve1')], used],
-    ['warns if the node gets the teacher VM', {}, [guest('TEACHER', 'pve1')], used],
-    ['does not warn if the node gets only a base', {}, [guest('BASE', 'pve1')], []],
+    ['warns if the teacher VM is placed on the node', {}, [guest('TEACHER', 'pve1')], used],
+    ['does not warn if only a base template is placed on the node', {}, [guest('BASE', 'pve1')], []],
     ['does not warn if the VMs are on other nodes', {}, [guest('STUDENT', 'pve2')], []],
     [
       'warns that the node is skipped if the VMs must start',
@@ -119,6 +119,7 @@ it.each([
     const bases = [{ vmid: 10_001, node: 'pve1', name: 'base', sourceGeneration, removable: true }];
     const warnings = warn(createClassFacts({ bases }), [guest(role, 'pve1')]);
     expect(warnings).toHaveLength(count);
-    for (const warning of warnings) expect(warning).toContain('will differ from the existing ones (10001)');
+    for (const warning of warnings)
+      expect(warning).toContain('will differ from the existing base templates (10001)');
   },
 );

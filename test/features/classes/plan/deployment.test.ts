@@ -64,7 +64,7 @@ describe('planDeployment for 30 students on 3 nodes', () => {
     expect(plan.warnings).toEqual([]);
   });
 
-  it('creates one base and clones it directly to the target nodes if the storage is shared', () => {
+  it('creates one base template and clones student VMs directly to the target nodes if the storage is shared', () => {
     const plan = planDeployment(shareStorage(createClassFacts()), complete);
     expect(plan.create.filter(({ role }) => role === 'BASE')).toMatchObject([
       { node: 'pve1', transfer: 'SAME_NODE', full: true },
@@ -77,7 +77,7 @@ describe('planDeployment for 30 students on 3 nodes', () => {
     expect(countByNode(plan)).toEqual([10, 10, 10]);
   });
 
-  it('clones the base from a replica that is already on the node', () => {
+  it('creates the base template from a local replica if the node already has a replica', () => {
     const facts = createClassFacts();
     const replica = { vmid: 9101, node: 'pve2', generation: 'x' };
     const plan = planDeployment({ ...facts, source: { ...facts.source, replicas: [replica] } }, complete);

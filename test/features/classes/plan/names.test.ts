@@ -27,9 +27,12 @@ describe('formatStudentName', () => {
     ['pc<n>.<class>', '-- C++ --', 1, 'pc1.C'],
     ['<class>-<n>', 'web--2024', 1, 'web--2024-1'],
     ['<class>-<n>', '中文', 2, 'class-2'],
-  ])('formats pattern %s for class %s as a host name', (pattern, className, number, name) => {
-    expect(formatStudentName(pattern, { class: className, teacher: 'ada', number })).toBe(name);
-  });
+  ])(
+    'expands the name pattern %s for the class %s into a valid host name',
+    (pattern, className, number, name) => {
+      expect(formatStudentName(pattern, { class: className, teacher: 'ada', number })).toBe(name);
+    },
+  );
 
   it('truncates a long name to exactly the maximum length', () => {
     const name = formatStudentName('<class>-<n>', { class: 'x'.repeat(100), number: 1 });

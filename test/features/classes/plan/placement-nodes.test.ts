@@ -34,22 +34,27 @@ describe('findUsableNodes', () => {
       {},
       true,
     ],
-    ['rejects a node with a migration blocker', { migrationBlocker: 'a device' }, {}, false],
+    ['rejects a node that VMs cannot be migrated to', { migrationBlocker: 'a device' }, {}, false],
     [
-      'ignores a migration blocker if the node has a base',
+      'accepts a node that has a base template even if migration is impossible',
       { migrationBlocker: 'a device' },
       { bases: [base] },
       true,
     ],
     [
-      'ignores a migration blocker if the node has a replica',
+      'accepts a node that has a replica even if migration is impossible',
       { migrationBlocker: 'a device' },
       { source: { ...source, replicas: [{ vmid: 9001, node: 'pve2', generation }] } },
       true,
     ],
-    ['ignores a start blocker if the VMs are not started', { startBlockers: ['no vmbr1'] }, {}, true],
     [
-      'rejects a node with a start blocker if the VMs must start',
+      'accepts a node on which VMs cannot start if the class does not start its VMs',
+      { startBlockers: ['no vmbr1'] },
+      {},
+      true,
+    ],
+    [
+      'rejects a node on which VMs cannot start if the class starts its VMs',
       { startBlockers: ['no vmbr1'] },
       { spec: { ...spec, start: true } },
       false,
@@ -65,14 +70,14 @@ describe('findUsableNodes', () => {
       );
   });
 
-  it('ignores migration blockers on shared storage', () => {
+  it('accepts nodes that VMs cannot be migrated to if the template is on shared storage', () => {
     const facts = shareStorage(createClassFacts());
     const nodes = facts.nodes.map((item) => ({ ...item, migrationBlocker: 'a device' }));
     expect(find({ ...facts, nodes })).toEqual(['pve1', 'pve2', 'pve3']);
   });
 });
 
-it('findUsableNodes explains its failure if a requested node is unknown or no node is usable', () => {
+it('findUsableNodes throws a descriptive error if a requested node does not exist or no node is usable', () => {
   expect(() => find(createClassFacts({ spec: { ...spec, nodes: ['pve9'] } }))).toThrow(
     'node pve9 does not exist',
   );
@@ -80,7 +85,7 @@ it('findUsableNodes explains its failure if a requested node is unknown or no no
   expect(() => find(createClassFacts({ nodes }))).toThrow(/node pve1 is not online; node pve2 is not online/);
 });
 
-it('uses only nodes with access to a base if the original was deleted', () => {
+it('findUsableNodes returns only nodes that can access a class base template if the original was deleted', () => {
   const gone = { source: { ...source, gone: true }, bases: [base] };
   expect(find(createClassFacts(gone))).toEqual(['pve2']);
   const bases = [base, { ...base, vmid: 10_002, node: 'pve3' }];

@@ -30,7 +30,7 @@ describe('placeStudents', () => {
     expect(count(nodes, placeStudents({ nodes, count: 30, memory: gib }).nodes)).toEqual([10, 10, 10]);
   });
 
-  it('prefers the node with more free memory if nodes have equally many students', () => {
+  it('prefers the node with more free memory if the nodes have the same number of students', () => {
     const nodes = [
       { node: 'a', freeMemory: 4 * gib, students: 0 },
       { node: 'b', freeMemory: 8 * gib, students: 0 },
@@ -75,7 +75,7 @@ describe('placeStudents', () => {
     );
   });
 
-  it('never increases an existing imbalance', () => {
+  it('never makes an uneven distribution of students across nodes more uneven', () => {
     fc.assert(
       fc.property(capacities, fc.nat(60), (inputs, wanted) => {
         const nodes = inputs.map((capacity) => ({ ...capacity, freeMemory: undefined }));

@@ -24,7 +24,7 @@ describe('planReset', () => {
     expect(plan.remove).toMatchObject([{ vmid: old?.vmid, after: ['student-2'] }]);
   });
 
-  it('moves each reset student to the new generation and removes the old base once no VM uses it', () => {
+  it('recreates student VMs from the rebuilt original and removes the old base template once no VM uses it', () => {
     let facts = rebuild(deploy(3, createClassFacts({ nodes: [createNodeFacts('pve1')] })));
     const [oldBase] = facts.bases;
     for (const number of [1, 2, 3]) {
@@ -37,7 +37,7 @@ describe('planReset', () => {
     expect(facts.students.every(({ baseVmid }) => baseVmid === facts.bases[0]?.vmid)).toBe(true);
   });
 
-  it('keeps registered bases and bases of an unknown generation', () => {
+  it('keeps base templates that were registered manually or whose generation is unknown', () => {
     const base = { vmid: 1, node: 'pve1', name: 'base', sourceGeneration: 'old', removable: true };
     const facts = createClassFacts({
       bases: [
@@ -49,7 +49,7 @@ describe('planReset', () => {
     expect(findOlderBases(facts).map(({ vmid }) => vmid)).toEqual([1]);
   });
 
-  it('keeps all older bases while the base of any VM is unknown', () => {
+  it('keeps all older base templates if any VM was cloned from an unknown base template', () => {
     const deployed = rebuild(deploy(3, createClassFacts({ nodes: [createNodeFacts('pve1')] })));
     const students = deployed.students.map((student) =>
       student.number === 2 ? { ...student, baseVmid: undefined } : { ...student, baseVmid: 4711 },

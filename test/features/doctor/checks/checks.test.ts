@@ -23,7 +23,7 @@ describe('checkClocks', () => {
     expect(checkClocks(new Map([['pve1', { ahead }]]))[0]?.level).toBe(level);
   });
 
-  it('names the node and the direction of the skew', () => {
+  it('reports the affected node and whether its clock is ahead or behind', () => {
     const times = new Map([
       ['pve1', { ahead: -90, speed: 1 }],
       ['pve2', undefined],
@@ -118,7 +118,7 @@ describe('checkVmids', () => {
     [{ first: 100, last: 149 }, [100], 'warn', 'only 49 of VMIDs 100 to 149 are free'],
     [{ first: 100, last: 101 }, [100, 101], 'fail', /^VMIDs 100 to 101 are all in use/],
   ])(
-    'gives the VMID range %j the expected status when VMIDs %j are in use (status: %s)',
+    'checks the VMID range %j when VMIDs %j are in use (expected status: %s)',
     (range, taken, level, message) => {
       expect(checkVmids(range, taken)).toMatchObject({ level, message: expect.stringMatching(message) });
     },

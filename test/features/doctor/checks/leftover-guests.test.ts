@@ -12,7 +12,7 @@ const guest = {
   reason: null,
 };
 
-test('reports a pending removal with its class, reason and retry command', () => {
+test('doctor reports a guest that is pending removal, including the class, the reason and a retry command', () => {
   const held = { ...guest, reasonCode: 'LOCKED', reason: 'It is locked (backup).' };
   expect(checkLeftoverGuests('lab', [held, { ...guest, number: null }])).toEqual([
     {
@@ -31,7 +31,7 @@ test('reports a pending removal with its class, reason and retry command', () =>
   ]);
 });
 
-test('reports an unknown guest without suggesting a removal command', () => {
+test('doctor reports an unknown guest without suggesting a removal command', () => {
   const unknown = { ...guest, state: 'UNKNOWN', classId: null, reason: 'Attach it, or remove it by hand.' };
   expect(checkLeftoverGuests('lab', [unknown])).toEqual([
     {

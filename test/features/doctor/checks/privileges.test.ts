@@ -63,7 +63,7 @@ describe('listRequirements', () => {
     );
   });
 
-  it("limits guest privileges to the policy's pool and the originals", () => {
+  it('requires guest privileges only on the originals and the replica pool if the policy specifies a pool', () => {
     const pooled = listRequirements({ ...demand, pool: 'copies', templates: [{ vmid: 9000 }] });
     const guests = pooled.filter(({ optional, path }) => !optional && /^\/(vms|pool)/.test(path));
     expect(guests).toMatchObject([
@@ -82,7 +82,7 @@ describe('checkPrivileges', () => {
     ]);
   });
 
-  it('reports a missing privilege and the commands that grant it to the token and, if needed, the user', () => {
+  it('reports a missing privilege and suggests grant commands for the token and, if necessary, its user', () => {
     const lacking = without('SDN.Use');
     const [check, ...others] = runCheck(lacking, lacking);
     expect(others).toEqual([]);
@@ -104,7 +104,7 @@ describe('checkPrivileges', () => {
     expect(runCheck(lacking, without())[0]?.commands?.join()).not.toContain('-user');
   });
 
-  it('suggests the standard role if the user has no other privileges', () => {
+  it('suggests the standard TemplateHub role if the user has no privileges outside that role', () => {
     const held = hold(rolePrivileges.filter((item) => item !== 'SDN.Use'));
     expect(runCheck(held, held)[0]?.commands).toContain(
       "pveum acl modify /sdn/zones/localnetwork -user 'hub@pve' -role TemplateHub",
@@ -151,7 +151,7 @@ describe('checkPrivileges', () => {
     );
   });
 
-  it('only warns about optional privileges', () => {
+  it('warns instead of failing if an optional privilege is missing', () => {
     const checks = runCheck(without('VM.PowerMgmt', 'Pool.Audit'));
     expect(checks.map((check) => check.level)).toEqual(['ok', 'warn', 'warn']);
   });

@@ -35,7 +35,7 @@ it('checkPlacements reports each blocker and warning once, unless another check 
   expect(checkPlacements([place])).toMatchObject([{ level: 'ok' }]);
 });
 
-it('truncates a long list of findings and refers the user to the replication plan', () => {
+it('doctor truncates a long list of findings and refers the user to the replication plan', () => {
   const many = Array.from({ length: 14 }, (_, index) => impossible('NO_STORAGE', `no storage ${index}`));
   const checks = checkPlacements(many);
   expect(checks).toHaveLength(11);

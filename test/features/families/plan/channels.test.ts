@@ -21,7 +21,7 @@ const ready: VersionFacts = {
 };
 
 describe('findLatest', () => {
-  it('never moves to an older version unless the current one is revoked or missing', () => {
+  it('does not select an older version unless the current latest version is revoked or missing', () => {
     fc.assert(
       fc.property(order, fc.array(versions, { maxLength: 6 }), (by, moments) => {
         const ordered = { ...family, version: { ...family.version, order: by } };
@@ -41,7 +41,7 @@ describe('findLatest', () => {
     );
   });
 
-  it('waits until a version has been READY for latestAfterMinutes', () => {
+  it('selects a version only after it has been READY for the time set in latestAfterMinutes', () => {
     const delayed = { ...family, latestAfterMinutes: 60 };
     const known = [{ ...ready, readySince: new Date(today) }];
     const find = (now: number) => findLatest({ family: delayed, versions: known, current: undefined, now });

@@ -71,7 +71,7 @@ describe('version pattern validation', () => {
     familySchema.safeParse({ name: 'a', originals: { names: ['*'] }, version: { pattern } }).error?.issues[0]
       ?.message;
 
-  it('requires a version group and RE2 syntax', () => {
+  it('requires a pattern in RE2 syntax with a capture group for the version', () => {
     expect(validate('ubuntu-24\\.04-(?<version>\\d+(?:\\.\\d+)?)')).toBeUndefined();
     expect(validate('ubuntu-(.+)')).toBe('must contain the named group "(?<version>…)"');
     expect(validate('(?<version>(a+)+)x')).toBeUndefined();

@@ -7,12 +7,12 @@ const pointer = { isChannel: true, version: '1', revokedFrom: new Date(1000), re
 const facts: ResolutionFacts = { pointer, clusterIds: ['lab'], instances: [instance] };
 const request = { family: 'x', channel: 'stable', node: 'pve1' };
 
-test('resolves a version until its revocation takes effect', () => {
+test('template resolution returns a revoked version until the revocation takes effect', () => {
   expect(resolveTemplate(request, facts, 999).instance).toEqual(instance);
   expect(resolveTemplate(request, facts, 1000)).toMatchObject({ instance: null, reasonCode: 'REVOKED' });
 });
 
-test('prefers the original to replicas and ignores other clusters', () => {
+test('template resolution prefers the original to its replicas and ignores other clusters', () => {
   const original = { ...instance, id: 2, vmid: 200, isReplica: false };
   const foreign = { ...original, id: 3, clusterId: 'office' };
   const both = { ...facts, instances: [instance, original, foreign] };
@@ -21,7 +21,7 @@ test('prefers the original to replicas and ignores other clusters', () => {
   expect(resolveTemplate({ ...request, clusterId: 'lab' }, elsewhere, 0).reasonCode).toBe('NOT_ON_NODE');
 });
 
-test('returns CHANNEL_EMPTY for a channel without a version', () => {
+test('template resolution returns CHANNEL_EMPTY if the channel does not point to a version', () => {
   const empty = { ...facts, pointer: { ...pointer, version: null } };
   expect(resolveTemplate(request, empty, 0).reasonCode).toBe('CHANNEL_EMPTY');
 });

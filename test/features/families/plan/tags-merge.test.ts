@@ -32,7 +32,7 @@ const rows = fc.uniqueArray(fc.record({ name: fc.stringMatching(/^[a-z][a-z0-9]{
 });
 
 describe('mergeTags', () => {
-  it('merges each tag independently and ignores case', () => {
+  it('decides separately for each tag whether to add, keep or remove it, ignoring case', () => {
     fc.assert(
       fc.property(rows, fc.boolean(), (tags, isUpperCase) => {
         const pick = (column: 0 | 1 | 2 | 3 | 4) =>

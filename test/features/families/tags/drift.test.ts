@@ -40,7 +40,7 @@ beforeAll(async () => {
 });
 afterAll(() => close());
 
-test('assigns channel tags only to originals and their current replicas', async () => {
+test('channel tags are assigned only to originals and their up-to-date replicas', async () => {
   const stable = ['channel-stable'];
   const tags = { family: 'ubuntu', own: stable, byVersion: new Map([[versionId, stable]]) };
   const { guests, gone } = await readTagState(store.prisma, 'lab', (id) =>

@@ -190,7 +190,7 @@ describe('the channel tag reconciler', { timeout: 90_000 }, () => {
     const [failure] = await readTagErrors();
     expect(failure).toMatchObject({ vmid: 9000, errorCode: 'LOCKED', failures: 1, family: 'template' });
     expect(failure?.errorMessage).toMatch(
-      /^Failed to update the tags of template-9000 \(9000 in lab\), will retry.*locked/,
+      /^Failed to update the tags of template-9000 \(9000 in lab\); the update will be retried.*locked/,
     );
 
     const tries = () => changes.filter((vmid) => vmid === '9000').length;
@@ -262,7 +262,7 @@ describe('the channel tag reconciler', { timeout: 90_000 }, () => {
     }
   });
 
-  it('writes no tags after resuming from a suspension if another server has taken over', async () => {
+  it('writes no tags if another server took over while this server was suspended', async () => {
     await promote('9000');
     const late = await suspendReconcile(40_000);
     const other = laboratory.boot();
@@ -301,7 +301,7 @@ describe('the replica tag reconciler', { timeout: 90_000 }, () => {
     expect(changes).toEqual([]);
   });
 
-  it('updates the tags of existing replicas, follows tag changes on the original and keeps manual edits', async () => {
+  it('keeps the tags of existing replicas in sync with the original while preserving manual edits', async () => {
     const copies = async () => {
       const { '9000 on pve2': first, '9000 on pve3': second, '9001 on pve1': other } = await readTags();
       return [first, second, other];

@@ -44,7 +44,7 @@ test("a step adopts an untracked clone found on the step's target node or source
   ).toEqual(['pve2']);
 });
 
-test('treats an untracked clone as surplus if it is outdated, is a duplicate or is on an unrelated node', () => {
+test('an untracked clone is treated as surplus if it is outdated, is a duplicate or is on an unrelated node', () => {
   const steps = [planned('pve2')];
   const untrackedClones = [
     untracked('pve1', 'ffffffffffffffff'),

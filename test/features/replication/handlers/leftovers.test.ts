@@ -20,7 +20,7 @@ function planWith(status: PlannedPlacementStatus): Plan {
   };
 }
 
-test('keeps a failed step and blocks its placement if the account cannot see the guest', () => {
+test('reopenStep keeps a failed step and prevents a new copy if the guest is not visible to the Proxmox account', () => {
   expect(
     reopenStep({ step: failed, inspection: { state: 'hidden' } }, { runId: 2, plan: planWith('EXCLUDED') }),
   ).toMatchObject({
@@ -29,7 +29,7 @@ test('keeps a failed step and blocks its placement if the account cannot see the
   });
 });
 
-test('releases the VMID of a failed step if its guest no longer exists', () => {
+test('reopenStep releases the VMID of a failed step if the cloned guest no longer exists', () => {
   const plan = planWith('EXCLUDED');
   expect(reopenStep({ step: failed, inspection: { state: 'absent' } }, { runId: 2, plan })).toMatchObject({
     change: { vmid: null },
@@ -37,7 +37,7 @@ test('releases the VMID of a failed step if its guest no longer exists', () => {
   });
 });
 
-test('keeps a failed step and blocks its placement if the node is unreachable', () => {
+test('reopenStep keeps a failed step and prevents a new copy if the node is unreachable', () => {
   expect(
     reopenStep({ step: failed, inspection: undefined }, { runId: 2, plan: planWith('PLANNED') }),
   ).toMatchObject({
@@ -46,7 +46,7 @@ test('keeps a failed step and blocks its placement if the node is unreachable', 
   });
 });
 
-test('marks a failed step as done if its guest was converted to a template anyway', () => {
+test('reopenStep marks a failed step as done if the guest was converted to a template despite the failure', () => {
   const inspection = buildPresentGuest({ template: '1' });
   expect(reopenStep({ step: failed, inspection }, { runId: 2, plan: planWith('PRESENT') })).toMatchObject({
     change: { phase: 'DONE' },
@@ -54,7 +54,7 @@ test('marks a failed step as done if its guest was converted to a template anywa
   });
 });
 
-test('rolls back a failed step if the new run no longer needs its guest', () => {
+test('reopenStep rolls back a failed step if the cloned guest is no longer needed', () => {
   const { change, active } = reopenStep(
     { step: failed, inspection: buildPresentGuest() },
     { runId: 2, plan: planWith('PRESENT') },
@@ -63,7 +63,7 @@ test('rolls back a failed step if the new run no longer needs its guest', () => 
   expect(change).toMatchObject({ runId: 2, phase: 'ROLLING_BACK' });
 });
 
-test('leaves a failed step unchanged while its placement is blocked', () => {
+test('reopenStep leaves a failed step unchanged while its placement is blocked', () => {
   expect(
     reopenStep({ step: failed, inspection: buildPresentGuest() }, { runId: 2, plan: planWith('BLOCKED') }),
   ).toMatchObject({
@@ -72,7 +72,7 @@ test('leaves a failed step unchanged while its placement is blocked', () => {
   });
 });
 
-test('preserves cleanup advice when a step is reopened', () => {
+test('reopenStep preserves the manual cleanup instructions of a failed step', () => {
   const advice = 'run "pvesm free data:100/x" on pve1';
   const parameters = formatCloneState({ ...readCloneState(failed), verdict: 'FAIL', advice });
   const { change } = reopenStep(
@@ -83,7 +83,7 @@ test('preserves cleanup advice when a step is reopened', () => {
   expect(readCloneState({ parameters: written })).toMatchObject({ verdict: 'CANCEL', rounds: 0, advice });
 });
 
-test('a guest that the account cannot see does not block an explicit retry', () => {
+test('reopenStep allows an explicit retry even if the guest is not visible to the Proxmox account', () => {
   const order = { runId: 2, plan: planWith('PLANNED'), request: { retry: true } };
   expect(reopenStep({ step: failed, inspection: { state: 'hidden' } }, order)).toMatchObject({
     change: {},

@@ -68,7 +68,7 @@ describe('a replica step', () => {
     });
   });
 
-  it('ejects the CD drives and removes the options that the plan lists', () => {
+  it('ejects CD media and removes guest options as specified in the plan', () => {
     check(({ prepare }, row) => {
       const drives = Object.fromEntries(
         prepare.detach.map((drive) => [drive, 'local:iso/x.iso,media=cdrom']),

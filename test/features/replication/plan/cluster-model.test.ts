@@ -10,7 +10,7 @@ describe('multiple rows with the same VMID', () => {
     row(201, { name: 'late' }),
   ];
 
-  it('are merged into one template, and the row that has a source wins regardless of row order', () => {
+  it('are merged into one template, preferring the row that has a source VMID regardless of row order', () => {
     const shuffled = fc.shuffledSubarray(rows, { minLength: 3 });
     fc.assert(
       fc.property(shuffled, (some) => {
@@ -41,7 +41,7 @@ it.each([
   },
 );
 
-it('includes templates that the scan did not see, unless they are marked missing or confirmed deleted', () => {
+it('the cluster model includes templates absent from the scan unless they are marked missing or confirmed deleted', () => {
   const rows = [row(201), row(202, { state: 'MISSING' }), row(203), row(204, { state: 'ORPHANED' })];
   const model = buildClusterModel(input({ ...cluster(), gone: [203] }, { rows }));
   expect(model.sources.map(({ vmid, seen }) => [vmid, seen])).toEqual([
@@ -50,7 +50,7 @@ it('includes templates that the scan did not see, unless they are marked missing
   ]);
 });
 
-it('does not count removals as copies in progress', () => {
+it('the cluster model does not count removal steps as copies in progress', () => {
   const step = { sourceVmid: 100, targetNode: 'pve2', vmid: 300 };
   const running = [
     { ...step, kind: 'REPLICA' },

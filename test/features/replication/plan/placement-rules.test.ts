@@ -31,7 +31,7 @@ it.each([
   [{ nodes: ['pve2'] }, false],
   [{ vmids: [101], nodes: ['pve1'] }, false],
   [{ vmids: [100], nodes: ['pve2'] }, false],
-])('checks whether request %j covers template 100 on pve1 (expected: %s)', (request, covered) => {
+])('the request %j is matched against template 100 on pve1 (expected match: %s)', (request, covered) => {
   expect(isRequested(request, { source: { vmid: 100 }, node: 'pve1' })).toBe(covered);
 });
 
@@ -76,7 +76,7 @@ describe('a template on shared storage', () => {
   });
 });
 
-it('a template that the scan could not read is blocked, and the reason includes its node if known', () => {
+it('replication of an unreadable template is blocked with a reason that includes the node name, if known', () => {
   const rows = [row(100, { node: null }), row(101, { node: 'pve1' })];
   const observation = observe({ nodes: [node('pve1'), node('pve2')] });
   const { placements } = planReplication(input(observation, { rows, policy: { sharedStorage: 'skip' } }));
@@ -87,7 +87,7 @@ it('a template that the scan could not read is blocked, and the reason includes 
   ]);
 });
 
-it('reports why a cluster is unreachable if the cause is known', () => {
+it('the plan reports why a cluster is unreachable if the cause is known', () => {
   const blockerMessage = (overrides: object) =>
     planReplication(input(observe({ reachable: false, ...overrides }))).blocker?.message;
   expect([blockerMessage({}), blockerMessage({ failure })]).toEqual([
@@ -96,7 +96,7 @@ it('reports why a cluster is unreachable if the cause is known', () => {
   ]);
 });
 
-it('blocks a template that is locked according to either the guest list or its configuration', () => {
+it('replication of a template is blocked if either the guest list or the template configuration shows a lock', () => {
   const source = template({ vmid: 100, node: 'pve1' });
   const details = source.details && { ...source.details, lock: 'clone' };
   expect(place({ more: { lock: 'backup' } })).toBe('SOURCE_LOCKED');

@@ -22,7 +22,7 @@ const pairOf = ({ sourceVmid, targetNode }: PlannedStep) => `${sourceVmid}/${tar
 const toPair = ({ sourceVmid, targetNode }: PlannedStep) => `${sourceVmid} ${targetNode}`;
 
 describe('planReplication', () => {
-  it('replicates only originals and class bases', () => {
+  it('replicates only originals and class base templates', () => {
     check((planned) => {
       const replicas = new Set([
         ...planned.observation.templates
@@ -78,7 +78,7 @@ describe('planReplication', () => {
     });
   });
 
-  it('uses only online nodes and observed templates', () => {
+  it('uses only nodes that are online and templates that the scan found', () => {
     check((planned) => {
       const plan = planReplication(planned);
       const { nodes, templates } = planned.observation;
@@ -159,7 +159,7 @@ describe('planReplication', () => {
     });
   });
 
-  it('avoids copies that Proxmox would reject, but does not block a copy because information is missing', () => {
+  it('blocks copies that Proxmox is known to reject, but allows a copy if the relevant information is unavailable', () => {
     check((planned) => {
       const { facts = unknownFacts, observation } = planned;
       for (const step of planReplication(planned).steps) {

@@ -20,7 +20,7 @@ function steps(planned: PlanInput): string[] {
 }
 
 describe('planReplication', () => {
-  it('plans every template for every node by default', () => {
+  it('planReplication replicates every template to every node by default', () => {
     expect(placements(input(cluster(template({ vmid: 100, node: 'pve1' }))))).toEqual([
       '100@pve1 PRESENT',
       '100@pve2 PLANNED LOCAL_MIGRATE',
@@ -28,7 +28,7 @@ describe('planReplication', () => {
     ]);
   });
 
-  it('populates every field of a step', () => {
+  it('planReplication populates every field of a step', () => {
     const source = template({ vmid: 100, node: 'pve1', name: 'debian' });
     const [step] = planReplication(input(cluster(source), { policy: { bandwidthLimit: 5000 } })).steps;
     expect(step).toEqual({
@@ -63,7 +63,7 @@ describe('planReplication', () => {
     });
   });
 
-  it('orders the largest copies first', () => {
+  it('planReplication schedules the largest copies first', () => {
     const sized = (vmid: number, size: string) =>
       template({
         vmid,
@@ -78,7 +78,7 @@ describe('planReplication', () => {
     ]);
   });
 
-  it('recognizes a replica by lineage marker, database row or legacy name', () => {
+  it('planReplication recognizes a replica by its lineage marker, database row or legacy name', () => {
     const observation = cluster(
       template({ vmid: 100, node: 'pve1', name: 'a' }),
       template({ vmid: 201, node: 'pve2', marker: { source: 100 } }),
@@ -90,7 +90,7 @@ describe('planReplication', () => {
     expect(steps(input(observation, { rows }))).toEqual(['110→pve3']);
   });
 
-  it('does not replicate replica chains created by the legacy application', () => {
+  it('planReplication does not copy the replicas of replicas that the legacy application created', () => {
     const observation = cluster(
       template({ vmid: 100, node: 'pve1', name: 'a' }),
       template({ vmid: 101, node: 'pve2', name: 'a-replica-pve2' }),
@@ -99,7 +99,7 @@ describe('planReplication', () => {
     expect(planReplication(input(observation)).steps).toEqual([]);
   });
 
-  it('assumes that a recorded replica still exists even if the scan did not see it', () => {
+  it('planReplication assumes that a recorded replica still exists even if it is absent from the scan', () => {
     const observation = cluster(template({ vmid: 100, node: 'pve1' }));
     const rows = [
       row(201, { isReplica: true, sourceVmid: 100, node: 'pve2' }),
@@ -110,7 +110,7 @@ describe('planReplication', () => {
     expect(steps(input({ ...observation, gone: [201] }, { rows }))).toEqual(['100→pve2', '100→pve3']);
   });
 
-  it('does not plan a copy that is already in progress', () => {
+  it('planReplication skips a copy that is already in progress', () => {
     const running = [{ kind: 'REPLICA', sourceVmid: 100, targetNode: 'pve2', vmid: 300 }];
     const planned = input(cluster(template({ vmid: 100, node: 'pve1' })), { running });
     expect(placements(planned)[1]).toBe('100@pve2 IN_PROGRESS');
@@ -118,7 +118,7 @@ describe('planReplication', () => {
     expect(steps(planned)).toEqual(['100→pve3']);
   });
 
-  it('plans no steps if the cluster lacks quorum, is paused or is unreachable', () => {
+  it('planReplication returns no steps if the cluster has no quorum, is paused or is unreachable', () => {
     const observation = cluster(template({ vmid: 100, node: 'pve1' }));
     const plans = [
       input({ ...observation, quorate: false }),
@@ -132,7 +132,7 @@ describe('planReplication', () => {
     ]);
   });
 
-  it('reports why a node or source is blocked', () => {
+  it('planReplication reports why a target node or source template is blocked', () => {
     const observation = cluster(
       template({ vmid: 100, node: 'pve1' }),
       template({ vmid: 101, node: 'pve1', more: { lock: 'backup' } }),
@@ -162,7 +162,7 @@ describe('planReplication', () => {
     ]);
   });
 
-  it('accounts for the space reserved by earlier steps', () => {
+  it('planReplication accounts for the storage space reserved by earlier steps', () => {
     const observation = cluster(template({ vmid: 100, node: 'pve1' }), template({ vmid: 101, node: 'pve1' }));
     for (const item of observation.storages) if (item.node === 'pve2') item.available = 15 * gibibyte;
     expect(placements(input(observation)).filter((item) => item.includes('pve2'))).toEqual([
@@ -436,7 +436,7 @@ describe('an original whose version was retired', () => {
     expect(planned.placements.map(describePlacement)).toContain('100@pve3 EXCLUDED VERSION_RETIRED');
   });
 
-  it('is kept, as are replicas without a lineage marker', () => {
+  it('is not removed, and neither are its replicas that have no lineage marker', () => {
     expect(planReplication(input(cluster(source, plain), { rows, retired })).removals).toEqual([]);
   });
 
@@ -446,7 +446,7 @@ describe('an original whose version was retired', () => {
   });
 });
 
-it('removes an original that is pending removal unless its node is offline or it has replicas', () => {
+it('an original that is pending removal is removed only if its node is online and it has no replicas', () => {
   const source = template({ vmid: 100, node: 'pve1' });
   const about = { generation: 'a', family: 'x', version: '1', tags: '', removeAfter: new Date(0) };
   const pendingRemovals = [{ ...about, vmid: 100, name: 't100' }];

@@ -49,7 +49,7 @@ describe('a template on shared storage', () => {
     });
   });
 
-  it('uses another storage if the target node cannot access the shared one (Proxmox does not check this)', () => {
+  it('is copied to another storage if the target node cannot access the shared storage', () => {
     const { step } = plan([san('pve1'), local('pve1'), local('pve2')], source(onSan));
     expect(step).toMatchObject({
       method: 'CONVERTING_CLONE',
@@ -69,7 +69,7 @@ describe('a template on shared storage', () => {
     });
   });
 
-  it('is copied to local storage through a local storage on the source node', () => {
+  it('is cloned to local storage on the source node and then migrated if the target storage is local', () => {
     const { step } = plan([san('pve1'), san('pve2'), local('pve1'), thin('pve2')], source(onSan), {
       storage: { pve2: 'thin' },
     });
@@ -93,7 +93,7 @@ describe('a template on local storage', () => {
     });
   });
 
-  it('is copied even if a disk has no size', () => {
+  it('is copied even if the size of a disk is unknown', () => {
     const config = { scsi0: 'local:100/base-100-disk-0.qcow2' };
     expect(plan([local('pve1'), local('pve2')], source(config)).step).toMatchObject({
       method: 'LOCAL_MIGRATE',
@@ -271,7 +271,7 @@ describe('the route planner', () => {
 });
 
 describe('containers', () => {
-  it('can be cloned from local to shared storage directly on the target node', () => {
+  it('can be cloned from local storage directly to the target node if the target storage is shared', () => {
     const container = source({ rootfs: 'local:100/base-100-disk-0.raw,size=4G' }, 'lxc');
     const storages = [local('pve1'), local('pve2'), san('pve1'), san('pve2')];
     const { step } = plan(storages, container, { storage: { '*': 'san' } });
@@ -282,7 +282,7 @@ describe('containers', () => {
     });
   });
 
-  it('require a storage with rootdir content', () => {
+  it('require a storage that allows the "rootdir" content type', () => {
     const container = source({ rootfs: 'local:100/base-100-disk-0.raw,size=4G' }, 'lxc');
     const { reason } = plan([local('pve1'), storage('pve2/local', { content: ['images'] })], container);
     expect(reason?.code).toBe('NO_STORAGE');

@@ -24,7 +24,7 @@ describe('originals with the same name', () => {
     expect(warning?.message).toMatch(/100 on pve1, 101 on pve2.*sameName: merge/);
   });
 
-  it('count as one template if sameName is "merge", so only nodes without that name get a replica', () => {
+  it('count as one template if sameName is "merge", so only nodes without a template of that name get a replica', () => {
     const { steps, placements } = plan({ sameName: 'merge' });
     expect(steps).toEqual(['100→pve3']);
     const unwanted = placements.filter(({ reason }) => reason?.code === 'SAME_NAME');
@@ -69,7 +69,7 @@ describe('originals with the same name', () => {
     expect(placements.flatMap(({ warnings = [] }) => warnings)).toEqual([]);
   });
 
-  it('are not confused with a replica of that name', () => {
+  it('are not confused with a replica that also has the same name', () => {
     const generation = byHand[0]?.details?.generation;
     const replica = template({
       vmid: 102,

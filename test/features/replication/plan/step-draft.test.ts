@@ -58,14 +58,14 @@ describe('a host device', () => {
     expect(plan({ config: { ...onLocal, [key]: value } }).step).toBeDefined();
   });
 
-  it('causes only a warning on shared storage if it prevents migration but not cloning', () => {
+  it('causes only a warning if the template is on shared storage and the device prevents only migration', () => {
     const { step, warnings } = plan({ config: { ...onSan, serial0: '/dev/ttyS0' }, storages: san });
     expect(step?.method).toBe('SHARED_TARGET');
     expect(warnings).toContain('HOST_DEVICE');
     expect(plan({ config: { ...onSan, usb0: '046d:c52b' }, storages: san }).step).toBeUndefined();
   });
 
-  it('can be cloned by root on shared storage but cannot be migrated', () => {
+  it('allows root to clone the template on shared storage, but not to migrate the clone', () => {
     const config = { ...onSan, usb0: '046d:c52b' };
     expect(plan({ config, storages: san, facts: { isRoot: true } }).step).toBeDefined();
     const moved = plan({ config: { ...onLocal, usb0: '046d:c52b' }, facts: { isRoot: true } });
@@ -92,7 +92,7 @@ describe('a mapped device', () => {
     expect(plan({ config: { ...onLocal, [key]: value } }).step).toBeDefined();
   });
 
-  it('is migrated only to nodes that define the mapping', () => {
+  it('restricts migration to the nodes for which the mapping is defined', () => {
     const privileges = grant('/mapping/pci/gpu', 'Mapping.Use');
     expect(plan({ config, facts: { ...privileges, ...mappings('pve1', 'pve2') } }).step).toBeDefined();
     const { reason } = plan({ config, facts: { ...privileges, ...mappings('pve1') } });
@@ -112,7 +112,7 @@ describe('a mapped device', () => {
 
 describe('a CD drive', () => {
   it.each(['cdrom', '/dev/sr0'])(
-    'passed through from the host (%s) requires Sys.Console and is ejected',
+    'requires the Sys.Console privilege and is ejected if it is passed through from the host (%s)',
     (drive) => {
       const config = { ...onLocal, sata0: `${drive},media=cdrom` };
       expect(plan({ config, facts: grant('/', 'Sys.Audit') }).reason?.code).toBe('PRIVILEGE_MISSING');
@@ -122,7 +122,7 @@ describe('a CD drive', () => {
     },
   );
 
-  it('is emptied with a warning if it holds a local ISO, and causes no warning if it is already empty', () => {
+  it('is ejected with a warning if it contains a local ISO image, but causes no warning if it is empty', () => {
     const iso = plan({ config: { ...onLocal, ide2: 'local:iso/debian.iso,media=cdrom' } });
     expect(iso.step?.prepare.detach).toEqual(['ide2']);
     expect(iso.warnings).toEqual(['ISO_EJECTED']);
@@ -165,7 +165,7 @@ describe('the check for resources that a guest needs to start', () => {
     },
   );
 
-  it('removes a hook script that the target node lacks if the account is root', () => {
+  it('removes a hook script that is missing on the target node if the Proxmox account is root', () => {
     const config = { ...onLocal, hookscript: 'local:snippets/hook.pl' };
     const files = new Map([['pve2/local', new Set<string>()]]);
     const byRoot = plan({ config, facts: { isRoot: true, files } });
@@ -174,7 +174,7 @@ describe('the check for resources that a guest needs to start', () => {
     expect(plan({ config, facts: { isRoot: true } }).step?.prepare.remove).toEqual([]);
   });
 
-  it('warns about snippets on a storage that the target lacks', () => {
+  it('warns if a snippet is on a storage that does not exist on the target node', () => {
     const only = [...local, storage('pve1/scripts', { content: ['snippets'] })];
     const config = { ...onLocal, cicustom: 'user=scripts:snippets/a.yaml,meta=scripts:snippets/b.yaml' };
     expect(plan({ config, storages: only }).warnings).toEqual(['SNIPPET_MISSING', 'SNIPPET_MISSING']);
@@ -185,7 +185,7 @@ it('warns about a template without disks', () => {
   expect(plan({ config: { ide2: 'none,media=cdrom' } })).toMatchObject({ warnings: ['NO_DISK'] });
 });
 
-it('blocks new copies to a node in maintenance and keeps its replicas', () => {
+it('a node in maintenance mode receives no new copies but keeps its existing replicas', () => {
   const source = template({ vmid: 100, node: 'pve1' });
   const replica = template({
     vmid: 101,

@@ -67,7 +67,7 @@ describe('findNodeExclusion', () => {
   });
 });
 
-it('a node-specific storage overrides the wildcard storage', () => {
+it('the storage configured for a specific node overrides the storage configured for all nodes ("*")', () => {
   const { storage } = policy({ storage: { pve1: 'fast', '*': 'slow' } });
   expect(['pve1', 'pve2'].map((node) => getTargetStorage(policy({ storage }), node))).toEqual([
     'fast',

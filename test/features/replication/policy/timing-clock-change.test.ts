@@ -26,7 +26,7 @@ it.each([
   [{ schedule: '0 3 * * *', timezone: 'UTC' }, now + day, true],
   [{ schedule: '0 3 * * *', timezone: 'UTC' }, now - 1, false],
 ])(
-  'a run becomes due early only if the clock was set back (policy: %j)',
+  'a run is due ahead of schedule only if the system clock was set back (policy: %j)',
   (policy, lastStartedAt, expected) => {
     const next = findNextRunTime(
       { timezone: 'UTC', ...policy },

@@ -26,7 +26,7 @@ describe('findNextRunTime', () => {
     expect(isDue(nightly, { lastStartedAt: undefined, now: 0, intervalMs: hour })).toBe(true);
   });
 
-  it('follows the schedule in its time zone', () => {
+  it('evaluates the schedule in the configured time zone', () => {
     const lastStartedAt = at('2026-01-10T12:00:00Z');
     expect(findNextCronTime(nightly, lastStartedAt)).toBe(at('2026-01-11T01:00:00Z'));
     expect(isDue(nightly, { lastStartedAt, now: at('2026-01-11T00:59:59Z'), intervalMs: hour })).toBe(false);

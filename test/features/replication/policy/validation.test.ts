@@ -5,11 +5,11 @@ import {
   InvalidPolicyError,
 } from '../../../../src/features/replication/policy/validation.ts';
 
-it('fills in policy defaults', () => {
+it('policy validation fills in default values', () => {
   expect(validatePolicy({ paused: true })).toEqual({ ...defaultPolicy, paused: true });
 });
 
-it('reports every validation issue with its path', () => {
+it('policy validation reports every issue with the path of the invalid field', () => {
   const check = (raw: unknown) => () => validatePolicy(raw);
   expect(check({ limits: { perCluster: 0 }, mode: 'SOME' })).toThrow(InvalidPolicyError);
   expect(check({ limits: { perCluster: 0 }, mode: 'SOME' })).toThrow(/mode: .*limits\.perCluster: /);

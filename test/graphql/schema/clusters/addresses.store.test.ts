@@ -79,19 +79,22 @@ describe('when two clusters share a host, the API', () => {
   it.each([
     [host, 4],
     ['10.0.0.2', 0],
-  ])('filters by cluster_ip=%s and finds %i templates on every REST route', async (address, rows) => {
-    const query = `cluster_ip=${address}`;
-    expect(await list(`?${query}`)).toHaveLength(rows);
-    expect(await list(`/by-name/debian?${query}`)).toHaveLength(rows);
-    expect((await get(`/stats?${query}`)).body).toMatchObject({ total_templates: rows });
-    const nodes = await get(`/nodes?vmid=100&${query}`);
-    expect(nodes.body).toMatchObject(
-      rows === 0
-        ? { error: 'Original template not found' }
-        : { cluster_ip: host, nodes: { pve1: { vmid: 100 }, pve2: { vmid: 101 } } },
-    );
-    expect(nodes.warning).toEqual(rows === 4 ? expect.stringMatching(/clusters: edge\./) : null);
-  });
+  ])(
+    'applies the filter cluster_ip=%s on every REST route (matching templates: %i)',
+    async (address, rows) => {
+      const query = `cluster_ip=${address}`;
+      expect(await list(`?${query}`)).toHaveLength(rows);
+      expect(await list(`/by-name/debian?${query}`)).toHaveLength(rows);
+      expect((await get(`/stats?${query}`)).body).toMatchObject({ total_templates: rows });
+      const nodes = await get(`/nodes?vmid=100&${query}`);
+      expect(nodes.body).toMatchObject(
+        rows === 0
+          ? { error: 'Original template not found' }
+          : { cluster_ip: host, nodes: { pve1: { vmid: 100 }, pve2: { vmid: 101 } } },
+      );
+      expect(nodes.warning).toEqual(rows === 4 ? expect.stringMatching(/clusters: edge\./) : null);
+    },
+  );
 });
 
 describe('when the host of a cluster changes, the API', () => {

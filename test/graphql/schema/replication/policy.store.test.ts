@@ -194,7 +194,7 @@ test('setReplicationPolicy rejects an invalid policy and reports the field path 
   expect(await hub.store.prisma.replicationPolicy.count()).toBe(0);
 });
 
-test('returns the first result for a repeated idempotency key without storing the policy again', async () => {
+test('setReplicationPolicy returns the original result and does not store the policy again if the idempotency key is reused', async () => {
   const idempotencyKey = 'ticket-4711';
   const first = await change({ idempotencyKey }, { mode: 'ON_DEMAND' });
   await hub.query(reset, { clusterId });

@@ -113,7 +113,7 @@ test('nodeDistribution lists the copies of a template, and nearestTemplate finds
   });
 });
 
-test('counts each template in exactly one stats category', async () => {
+test('the `stats` query counts each template in exactly one category', async () => {
   const { data } = await hub.query(`{
     stats { totalTemplates originalTemplates replicaTemplates classTemplates missingTemplates templatesByCluster { clusterId count } templatesByState { state count } }
   }`);

@@ -92,7 +92,7 @@ describe.each(['sqlite', 'postgresql'] as const)('the SQL planner on %s', (provi
   );
 
   test.each(clientDocuments)(
-    'matches the resolvers when a cluster-restricted caller runs the query $name',
+    'returns the same result as the resolvers when a cluster-restricted caller runs the query $name',
     async ({ query, variables }) => {
       const store = createScopedStore(hub.store, { clusters: ['cluster2'], hub: false });
       const placeholders = {
