@@ -44,9 +44,9 @@ export interface AuditLog {
     work: () => Promise<Result>,
     toResult: (settled: { readonly result: Result } | { readonly error: unknown }) => AuditResult,
   ): Promise<Result>;
-  /** Records a denial. Identical denials from one address within a minute are counted in one row. */
+  /** Records a denied request. Identical denials from one address within a minute share an audit log row. */
   recordDenial(denial: AuditDenial): void;
-  /** Waits for pending writes. */
+  /** Waits until all pending audit events have been written to the database. */
   flush(): Promise<void>;
 }
 
@@ -77,7 +77,7 @@ export function createAuditLog(options: AuditLogOptions): AuditLog {
   };
 }
 
-/** Period during which identical denials are counted in one row. */
+/** Period during which identical denied requests are combined into one audit log row. */
 const denialWindowMs = 60_000;
 /**
  * Maximum number of detailed rows per caller in each window. Further denials are counted in one row per error
@@ -89,7 +89,7 @@ const flushIntervalMs = 1000;
 
 interface DenialCounter {
   count: number;
-  /** The count last written to the database. */
+  /** The number of denied requests that was last saved in the audit log row. */
   written: number;
   /** Resolves to the row ID, or undefined if the insert failed. */
   readonly row: Promise<number | undefined>;

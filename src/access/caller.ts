@@ -19,13 +19,13 @@ export interface Caller {
 /** The identity of a client that authenticates with `API_TOKEN`. */
 export const bootstrapAdmin: Caller = { name: 'API_TOKEN', role: 'ADMIN', clusters: null, tokenId: null };
 
-/** The identity of every client if the server is loopback-only and has no authentication. */
+/** The identity given to all clients if the server listens only on loopback and authentication is off. */
 export const localAdmin: Caller = { name: 'anyone', role: 'ADMIN', clusters: null, tokenId: null };
 
 /** The identity used by the server itself and by CLI commands that open the database directly. */
 export const systemCaller: Caller = { name: 'command line', role: 'ADMIN', clusters: null, tokenId: null };
 
-/** Returns the name to attribute an action to, or undefined if authentication is not configured. */
+/** Returns the caller's name for recording who performed an action, or undefined if authentication is off. */
 export function getActorName(caller: Caller): string | undefined {
   return caller === localAdmin ? undefined : caller.name;
 }

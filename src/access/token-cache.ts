@@ -8,7 +8,7 @@ import { parseTokenClusters, type StoredToken } from './token.ts';
 /** All API tokens, including revoked ones. */
 export type TokensById = ReadonlyMap<number, StoredToken>;
 
-/** Caches API tokens until their table changes. */
+/** Caches API tokens in memory until the token table in the database changes. */
 export interface TokenCache {
   /** Returns the cached tokens, or undefined if they must be reloaded. */
   getIfFresh(): TokensById | undefined;
@@ -19,7 +19,7 @@ export interface TokenCache {
   read(): Promise<TokensById>;
   /** Updates the token's last-used time, at most once a minute. */
   recordUse(id: number): void;
-  /** Waits for pending writes. */
+  /** Waits until all pending last-used times have been written to the database. */
   flush(): Promise<void>;
 }
 

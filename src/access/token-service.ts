@@ -128,7 +128,7 @@ export const createTokenSchema = z.strictObject({
 
 export type CreateTokenInput = z.input<typeof createTokenSchema>;
 
-/** @throws {AccessError} `INVALID_INPUT` with the first validation issue. */
+/** Validates the input for a new token. @throws {AccessError} `INVALID_INPUT` with the first issue. */
 function parseTokenInput(input: CreateTokenInput): z.output<typeof createTokenSchema> {
   return parseInput(
     createTokenSchema,
@@ -137,7 +137,7 @@ function parseTokenInput(input: CreateTokenInput): z.output<typeof createTokenSc
   );
 }
 
-/** @throws {AccessError} `INVALID_INPUT` if the expiry time is not in the future. */
+/** Checks that a token's expiry time is in the future. @throws {AccessError} `INVALID_INPUT` otherwise. */
 function validateExpiry(expiresAt: Date, now: number): void {
   if (expiresAt.getTime() > now) return;
   const message = `expiresAt: must be in the future, but is ${expiresAt.toISOString()}`;

@@ -47,7 +47,7 @@ export interface ClusterServices {
   readonly replicator: Replicator | undefined;
   readonly classes: ClassService;
   readonly doctor: Doctor | undefined;
-  /** Reconciles versions and tags after a family changes. Has no effect until `start` is called. */
+  /** Updates template versions and tags after a family changes. Has no effect until `start` is called. */
   reconcileFamilies(): void;
   readonly links: LinkService | undefined;
   start(): Promise<void>;

@@ -53,7 +53,7 @@ export async function runConfigSync(
     } catch (error) {
       dependencies.logger.warn(
         { err: error },
-        'Failed to sync clusters and families with the clusters file; will retry',
+        'Failed to update the clusters and families in the database from the clusters file; will retry',
       );
     }
     await dependencies.clock.sleep(syncIntervalMs, signal).catch(() => undefined);

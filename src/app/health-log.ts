@@ -2,7 +2,7 @@ import type { ClusterScanned, JobEvents, RunRow } from '../jobs/index.ts';
 import type { Clock } from '../lib/clock.ts';
 import type { Log } from '../lib/log.ts';
 
-/** A logged failure that is not yet resolved. */
+/** A scan or run failure that has been logged and from which the cluster has not yet recovered. */
 interface ActiveFailure {
   readonly code: string;
   /** When the failure began, in epoch milliseconds. */

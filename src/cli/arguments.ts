@@ -4,9 +4,9 @@ import { parseDuration } from '../config/fields.ts';
 /** Adds the `--cluster`, `--vmid` and `--node` filter options to a command. */
 export function addRequestOptions(command: Command): Command {
   return command
-    .option('--cluster <id>', 'limit to this cluster')
-    .option('--vmid <number...>', 'limit to originals with these VMIDs', collectVmids)
-    .option('--node <name...>', 'limit to these target nodes');
+    .option('--cluster <id>', 'include only the cluster with this ID')
+    .option('--vmid <number...>', 'include only the original templates with these VMIDs', collectVmids)
+    .option('--node <name...>', 'include only these target nodes');
 }
 
 /** Accumulates the values of a variadic VMID argument. */

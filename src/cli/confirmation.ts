@@ -32,7 +32,10 @@ export async function confirmByName(
     writeLine(stderr, `This will ${action}.`);
     const input = await terminal.question(`Type "${name}" to confirm: `, { signal });
     if (names.includes(input.trim())) return;
-    throw new CommandFailed('NOT_CONFIRMED', 'The name does not match. Nothing was changed.');
+    throw new CommandFailed(
+      'NOT_CONFIRMED',
+      'The name you typed does not match the name in the prompt. Nothing was changed.',
+    );
   } finally {
     terminal.close();
   }

@@ -68,7 +68,7 @@ export function overrideEnvironment(environment: Environment, options: SettingOp
   };
 }
 
-/** Overrides that disable the standby for `--database`, because the standby mirrors DATABASE_URL. */
+/** Unsets the standby URL when `--database` is used, because the standby is a copy of DATABASE_URL. */
 const withoutStandby = { DATABASE_READ_URL: undefined, DATABASE_READ_URL_FILE: undefined };
 
 /**

@@ -64,7 +64,7 @@ export const clusterEntrySchema = z.object({
   verify_ssl: lenientBoolean.default(true),
   fingerprint: fingerprintSchema.optional(),
   ca_file: nonEmptyString.optional(),
-  /** Whether to skip duplicate detection. Needed for a cloned cluster that looks like its source. */
+  /** Whether to skip duplicate detection, which can mistake a cloned cluster for its source cluster. */
   skip_duplicate_check: lenientBoolean.default(false),
   replication: z.unknown().optional(),
 });

@@ -85,7 +85,7 @@ function renameHosts(entry: unknown, where: string, issues: ConfigIssue[]): unkn
   if (!('host' in rest)) return { ...rest, host: hosts };
   issues.push({
     where,
-    message: 'is an alias of "host", which is also set; use only one of them',
+    message: 'is an alias of "host", which is also set; remove either "host" or "hosts"',
   });
   return rest;
 }
@@ -136,7 +136,7 @@ function parseJsonText(text: string): ParseResult {
   }
 }
 
-/** Reports duplicate keys in YAML or JSON text, where the last value would otherwise silently win. */
+/** Reports duplicate keys in YAML or JSON text, because parsing silently keeps only the last value. */
 function findDuplicateKeys(text: string, file: string): ConfigIssue[] {
   const { errors, lineOf } = readYaml(text);
   return errors
@@ -149,7 +149,7 @@ function findDuplicateKeys(text: string, file: string): ConfigIssue[] {
     });
 }
 
-/** Converts a YAML document to plain values. Returns an error if an alias is undefined or overused. */
+/** Converts a YAML document to plain values. Returns an error for undefined or too many aliases. */
 function readContent(document: Document): ParseResult {
   try {
     return { content: document.toJS() };

@@ -20,7 +20,7 @@ import { readTextFile } from './text-file.ts';
 
 const maxCertificateBytes = 1_000_000;
 
-/** Maximum edit distance at which an unknown key counts as a typo and is safe to print. */
+/** Maximum edit distance from a valid key at which an unknown key is considered a typo and safe to print. */
 const maxTypoDistance = 2;
 
 export interface ClusterEntryContext {

@@ -56,7 +56,7 @@ export interface PersistedOperations {
 export const defaultLimits = {
   streams: { each: 1000, all: 2000 },
   connections: 10_000,
-  /** Rate limits, sized for 20 dashboard tabs and a fleet of build agents. */
+  /** Default per-minute rate limits, high enough for 20 dashboard tabs and many CI build agents. */
   perMinute: { requests: 6000, mutations: 120 },
 } as const;
 
@@ -117,7 +117,7 @@ export interface Config {
   readonly trustProxy: readonly string[];
   /** Private addresses, networks and host names that are allowed as webhook targets. */
   readonly webhookAllow: readonly string[];
-  /** World-readable files that contain secrets. */
+  /** Paths of files that contain secrets but are readable by every local user. */
   readonly openFiles?: readonly string[];
   /** Non-fatal problems to log at startup. */
   readonly warnings: readonly string[];

@@ -32,7 +32,7 @@ const environmentSchema = z.object({
     ),
   DATABASE_READ_URL: optionalString().refine(
     (url) => url === undefined || isPostgresqlUrl(url),
-    'must be the postgresql://… URL of a standby',
+    'must be the postgresql://… URL of a standby database server',
   ),
   OFFLINE: booleanField(false),
   REPLICATE_AT_START: booleanField(true),

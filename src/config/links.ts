@@ -41,7 +41,7 @@ interface LinksContext {
   readonly file: string;
   readonly environment: Environment;
   readonly clusters: readonly ClusterConfig[];
-  /** Whether validation has already found issues, in which case `clusters` may be incomplete. */
+  /** Whether earlier validation found configuration errors, in which case `clusters` may be incomplete. */
   readonly hasEarlierIssues: boolean;
   /** Schema for each link's template selection, schedule and limits. */
   readonly rules: z.ZodObject | undefined;

@@ -160,7 +160,7 @@ function readPersistedOperations(settings: Settings, context: LoadContext): Pers
   } catch (error) {
     const reason =
       error instanceof z.ZodError
-        ? 'expected a JSON object that maps IDs to documents'
+        ? 'expected a JSON object that maps operation IDs to GraphQL documents'
         : describeError(error);
     context.issues.push({ where: 'PERSISTED_OPERATIONS', message: `cannot load ${file}: ${reason}` });
     return undefined;

@@ -6,7 +6,7 @@ import { Secret } from './secret.ts';
 
 /** OpenID Connect settings: the trusted issuer and the mapping from claims to permissions. */
 export interface OidcConfig {
-  /** Issuer URL for discovery. Must use HTTPS, except on loopback. */
+  /** The issuer URL used for OIDC discovery. HTTPS is required unless the host is a loopback address. */
   readonly issuer: string;
   /** The audiences accepted in bearer tokens. An empty list rejects all OIDC bearer tokens. */
   readonly audience: readonly string[];
@@ -96,7 +96,7 @@ function commaListField(): z.ZodType<readonly string[]> {
   );
 }
 
-/** Returns whether an issuer URL uses HTTPS or loopback. Remote HTTP would allow forged identities. */
+/** Returns whether an issuer URL uses HTTPS or a loopback host, so responses cannot be forged in transit. */
 function isSafeIssuer(text: string): boolean {
   const url = URL.parse(text);
   if (!url || url.search !== '' || url.hash !== '' || url.username !== '') return false;

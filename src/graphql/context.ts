@@ -20,7 +20,7 @@ export interface ContextOptions {
   readonly clientAddress: string | null;
   /** The audit log. If omitted, actions are not audited. */
   readonly audit?: AuditLog;
-  /** Whether to skip the page size and cost limits. Only for trusted queries. */
+  /** Whether to skip the page size and cost limits. Enable this option only for trusted queries. */
   readonly unlimited: boolean;
   /** The origin (mutation or CLI command) to record on any run that this request starts. */
   readonly trigger: ManualTrigger;

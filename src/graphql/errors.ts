@@ -15,7 +15,7 @@ export type RequestErrorCode =
   | 'OPERATION_TOO_COMPLEX'
   | 'REQUEST_TIMEOUT';
 
-/** An expected request failure. Its message is sent to the client unmasked. */
+/** An expected request failure, whose message is sent to the client unchanged. */
 export class RequestError extends GraphQLError {
   constructor(code: RequestErrorCode, message: string) {
     super(message, { extensions: { code } });

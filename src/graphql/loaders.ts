@@ -35,7 +35,7 @@ export interface Loaders {
   readonly replicas: DataLoader<LoaderKey, Template[]>;
   readonly templates: DataLoader<LoaderKey, Template | null>;
   readonly steps: DataLoader<LoaderKey<StepQuery>, ReplicationStep | null>;
-  /** Loads the placements of an original by template ID. */
+  /** Loads the replication status of an original template on each node, by template ID. */
   readonly placements: DataLoader<number, Placement[]>;
   readonly change: DataLoader<number, TemplateChange | null>;
   readonly event: DataLoader<number, HubEvent | null>;
@@ -140,7 +140,7 @@ function createQueryLoader<Query extends object, Value>(
   }, missing);
 }
 
-/** The join from a replica to its original. As in the REST API, the lowest matching ID is used. */
+/** Joins a replica to its original. If several rows match, the lowest ID is used, as in the REST API. */
 export const sourceLink: LinkRead = {
   kind: 'link',
   model: 'Template',

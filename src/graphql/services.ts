@@ -31,7 +31,7 @@ export type ReplicationService = Pick<
   | 'setPolicy'
 >;
 
-/** The services available to resolvers. Those that need Proxmox are absent in offline mode. */
+/** The services available to resolvers. Services that need Proxmox are undefined in offline mode. */
 export interface Services {
   readonly replicator?: ReplicationService;
   readonly classes?: ClassService;
@@ -103,7 +103,7 @@ function guardReplicator(inner: ReplicationService, guard: AccessGuard): Replica
   };
 }
 
-/** Wraps the link service so that a link is usable only with access to both of its clusters. */
+/** Wraps the link service so that callers must have access to a link's source and target clusters. */
 function guardLinks(inner: LinkService, { clusters }: Caller, guard: AccessGuard): LinkService {
   const isVisible = ({ from, to }: Pick<Link, 'from' | 'to'>) =>
     clusters === null || (clusters.includes(from) && clusters.includes(to));
@@ -170,7 +170,7 @@ export interface AccessGuard {
 
 const destructiveRunKinds = new Set(['REMOVAL', 'CLASS_DELETE']);
 
-/** Creates the guard. `store` must already be restricted to the caller's access scope. */
+/** Creates the access checks for a caller. `store` must already be limited to data the caller may read. */
 function createAccessGuard({ caller, store }: { caller: Caller; store: Store }): AccessGuard {
   const { clusters } = caller;
   const requireCluster = (clusterId: string) => {

@@ -12,7 +12,7 @@ import { requireVmid } from './step-state.ts';
 export interface CopySource {
   address: GuestAddress;
   config: GuestConfig;
-  /** The source generation to record in the copy's lineage marker. */
+  /** Identifies the content version of the source guest. Recorded in the copy's lineage marker. */
   generation: string;
 }
 
@@ -27,7 +27,7 @@ export async function readSource(context: StepContext, step: StepRow): Promise<C
   return { address, config, generation: findGeneration(step, address, config) };
 }
 
-/** Looks up the source guest. Returns undefined if it no longer matches the source that was planned. */
+/** Looks up the source guest. Returns undefined if the guest is no longer the same as at planning time. */
 export async function readSourceIfSame(context: StepContext, step: StepRow): Promise<CopySource | undefined> {
   try {
     return await readSource(context, step);

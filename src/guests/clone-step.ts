@@ -28,7 +28,7 @@ function avoidId(step: StepRow, { code, message }: StepFailure): { vmid: null; p
 /** Phases after the clone has completed. Restarting from these phases repeats the whole copy. */
 const copied: readonly StepPhase[] = ['PREPARING', 'MIGRATING', 'CONVERTING', 'STARTING'];
 
-/** Counts a restart toward the step's restart limit if a completed copy is discarded. */
+/** Increments the step's restart count if restarting would discard a completed clone. */
 function nextRound(step: StepRow): { rounds: number; change: { parameters?: string } } {
   if (!copied.includes(step.phase)) return { rounds: 0, change: {} };
   const state = readCloneState(step);

@@ -49,7 +49,7 @@ function listResources({ cloneSourceNode, targetNode, storages }: Schedulable): 
   return [`from ${cloneSourceNode}`, `to ${targetNode}`, ...storages.map((key) => `on ${key}`)];
 }
 
-/** Sums the pending bytes for each node and storage. */
+/** Sums the bytes that remain to be copied for each node and storage. */
 function measureLoad(steps: readonly Schedulable[]): Map<string, number> {
   const load = new Map<string, number>();
   for (const step of steps) {
@@ -97,7 +97,7 @@ function comparePlacements(a: Schedulable, b: Schedulable): number {
  */
 const maxLinkedClonesPerStorage = 4;
 
-/** Selects the linked clones to start now. They copy no data, so only locks limit their concurrency. */
+/** Selects the linked clones to create now. They copy no data, so only Proxmox locks limit concurrency. */
 export function selectLinkedClones<Step extends Schedulable>({
   ready,
   running,

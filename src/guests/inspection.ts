@@ -10,7 +10,7 @@ export interface PresentGuest {
   state: 'present';
   address: GuestAddress;
   config: GuestConfig;
-  /** The guest's own lineage marker. Markers inherited through cloning are ignored. */
+  /** The lineage marker written for this guest. A marker copied from the clone source is ignored. */
   marker?: Marker;
   /**
    * Whether this is the placeholder that Proxmox creates when a clone starts, without name, disks or marker.

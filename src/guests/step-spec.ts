@@ -18,7 +18,7 @@ export interface CloneStepSpec {
    */
   token: string;
   guestKind?: GuestKind;
-  /** VMID of the original or class base, or 0 if `recipe.sourceStep` creates the source. */
+  /** VMID of the source template, or 0 if an earlier step (`recipe.sourceStep`) has yet to create it. */
   sourceVmid: number;
   sourceNode?: string;
   sourceGeneration?: string;
@@ -33,7 +33,7 @@ export interface CloneStepSpec {
   /** The VMID of the new guest. By default, a VMID is allocated from `recipe.vmids`. */
   vmid?: number;
   classId?: number;
-  /** The destination of a TRANSFER. */
+  /** The cluster, node and VMID to which a TRANSFER step copies the guest. */
   remote?: { readonly clusterId: string; readonly node: string; readonly vmid: number };
   /** VMID of the guest to remove once the new guest is ready. */
   replacesVmid?: number;
@@ -69,7 +69,7 @@ export interface RemovalTarget
   guestKind: GuestAddress['kind'];
 }
 
-/** Builds the spec of a step that removes a replica or a retired original. */
+/** Builds the spec of a step that removes a replica or the original template of a retired version. */
 export function toRemoveStepSpec(
   { guestKind, vmid, node, name, sourceVmid, made, original }: RemovalTarget,
   token: string,

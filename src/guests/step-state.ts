@@ -16,7 +16,7 @@ export const cloneOptionsSchema = z.object({
   cloneStorage: z.string().optional(),
   cloneFormat: z.enum(['raw', 'qcow2', 'vmdk']).optional(),
   pool: z.string().optional(),
-  /** Storage on the target node, or a mapping such as `a:b,c:d`. */
+  /** The storage to migrate the disks to, or a list of `source:target` storage pairs such as `a:b,c:d`. */
   migrateStorage: z.string().optional(),
   /** Bandwidth limit in KiB/s. Applies to both the clone and the migration. */
   bandwidthLimit: z.int().positive().optional(),
@@ -35,9 +35,9 @@ export const cloneOptionsSchema = z.object({
   start: z.boolean().default(false),
   /** VMID range to allocate from. By default, allocation starts at Proxmox's `nextid`. */
   vmids: z.object({ first: vmidSchema, last: vmidSchema }).optional(),
-  /** Keys of the storages that the copy reads and writes (see `getStorageKey`), for concurrency limits. */
+  /** Keys (see `getStorageKey`) of the storages used by the copy. Used to limit concurrency per storage. */
   storages: z.array(z.string()).default([]),
-  /** Tokens of steps of the same run that must be DONE before this one begins. */
+  /** The tokens that identify this step's prerequisites: steps in the same run that must be DONE first. */
   after: z.array(z.string()).default([]),
   /** Options of a cross-cluster transfer. Storage and bridge mappings have the form `a:b,c:d`. */
   crossing: z
@@ -54,7 +54,7 @@ export const cloneOptionsSchema = z.object({
   sourceStep: z.string().optional(),
 });
 
-/** Options for removing a managed guest or a retired original. */
+/** Options for removing a guest created by Template Hub or the original template of a retired version. */
 export const removeOptionsSchema = z.object({
   /** Whether to stop a running guest instead of failing. */
   stop: z.boolean().default(false),
@@ -62,7 +62,7 @@ export const removeOptionsSchema = z.object({
   classId: z.int().optional(),
   /** The token that the lineage marker must contain. Guards against VMID reuse. */
   made: z.string().optional(),
-  /** Whether the guest is incomplete. If so, the protection flag that it inherited is cleared. */
+  /** Whether the guest was only partially created. If so, its inherited protection flag is cleared. */
   halfMade: z.boolean().default(false),
   /** The expected identity of the original to remove. `generation` comes from `fingerprintGeneration`. */
   original: z
@@ -76,7 +76,7 @@ export type CloneOptionsInput = z.input<typeof cloneOptionsSchema>;
 export type RemoveOptions = z.output<typeof removeOptionsSchema>;
 export type RemoveOptionsInput = z.input<typeof removeOptionsSchema>;
 
-/** The identity of an original at the time its removal was scheduled. */
+/** The properties that identified an original template when its removal was scheduled. */
 export type RetiredOriginal = Readonly<NonNullable<RemoveOptions['original']>>;
 
 const cloneStateSchema = z.object({
@@ -94,7 +94,7 @@ const cloneStateSchema = z.object({
 
 const removeStateSchema = z.object({
   recipe: removeOptionsSchema,
-  /** Warnings about volumes left behind. */
+  /** Warnings about disk volumes that remain on storage after the guest is deleted. */
   advice: z.string().optional(),
 });
 
@@ -135,7 +135,7 @@ export function formatInitialState(recipe: CloneOptions | RemoveOptions): string
   return JSON.stringify({ recipe });
 }
 
-/** Returns the next phase, skipping those that the options do not require. */
+/** Returns the next phase of a clone step, skipping phases that the clone options make unnecessary. */
 export function nextPhase(
   after: 'MIGRATING' | 'CONVERTING',
   { convert, snapshot, start }: Pick<CloneOptions, 'convert' | 'snapshot' | 'start'>,

@@ -61,7 +61,7 @@ const taskNames: readonly (readonly [string, string])[] = [
 /** Maximum length of a failure reason in an error message. `detail` keeps the full text. */
 const maxReasonLength = 300;
 
-/** Describes a task that failed or has an unknown outcome, with the end of its log as the detail. */
+/** Builds the error for a task that failed or has an unknown outcome. Includes the task's last log lines. */
 export function describeTaskFailure(result: TaskResult): FailureReason<ProxmoxErrorCode> {
   const { upid, outcome, exitStatus, logTail, failure } = result;
   const reason = truncate(findFailureReason(exitStatus, logTail));
@@ -156,7 +156,7 @@ export async function hasRunningTask(
 
 const destroyTypes: ReadonlySet<string> = new Set(['qmdestroy', 'vzdestroy']);
 
-/** The times of a guest's successful starts and template conversions, in epoch seconds and unsorted. */
+/** When a guest was started and when it was converted to a template, as unsorted Unix times in seconds. */
 export interface TaskHistory {
   starts: readonly number[];
   conversions: readonly number[];
@@ -165,7 +165,8 @@ export interface TaskHistory {
 /**
  * Reads a guest's task history from its node, ignoring deleted guests that had the same VMID.
  *
- * @param search.since - Epoch seconds. Defaults to all history that the node retains.
+ * @param search.since - Earliest task start time to include, in epoch seconds. If omitted, the node's entire
+ *   task history is searched.
  * @throws {ProxmoxError} If the node is unreachable.
  */
 export async function readTaskHistory(

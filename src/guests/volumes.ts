@@ -83,7 +83,7 @@ export function addVolumeAdvice<State extends { advice?: string }>(
   return { ...state, advice: addAdvice(state.advice, text) };
 }
 
-/** Appends `text` to a step's advice, unless the advice already contains that text. */
+/** Appends `text` to the warnings that a step reports to the user, unless the text is already included. */
 export function addAdvice(advice: string | undefined, text: string): string {
   if (advice === undefined) return text;
   return advice.includes(text) ? advice : `${advice} ${text}`;

@@ -15,7 +15,7 @@ import type { ObservedStorage } from './observation.ts';
 export interface ClusterFacts {
   /** Bridge and SDN network names by node. */
   bridges: ReadonlyMap<string, ReadonlySet<string>>;
-  /** Volume IDs of snippet files by `node/storage`. */
+  /** The volume IDs of the snippet files on each storage, keyed by `node/storage`. */
   files: ReadonlyMap<string, ReadonlySet<string>>;
   /** Storages that are confirmed not to exist. */
   missingStorages: ReadonlySet<string>;
@@ -116,7 +116,7 @@ async function readPrivileges(client: ProxmoxClient, path: string, signal?: Abor
   return Object.keys(permissions[path] ?? {});
 }
 
-/** Finds referenced storages that do not exist, as opposed to being hidden from the account. */
+/** Finds storages that guests refer to but that do not exist. Excludes storages that may only be hidden. */
 async function findMissingStorages(
   request: FactsRequest,
   { storages }: FactQueries,
@@ -155,7 +155,7 @@ export interface FactQueries {
   files: string[];
   /** Storages that a guest references but that the scan did not find on any node. */
   storages: string[];
-  /** Resource mappings, such as `pci/gpu`. */
+  /** Names of the Proxmox resource mappings to look up, such as `pci/gpu`. */
   mappings: string[];
   /** ACL paths on which the account's privileges must be checked. */
   paths: string[];

@@ -25,7 +25,7 @@ export interface DuplicateClusterGuardOptions {
   readonly clock: Clock;
 }
 
-/** How long a cluster's identity is cached, in case its address is reassigned to another cluster. */
+/** How long a cluster's identity is cached. The cache expires because addresses can be reassigned. */
 const identityMaxAgeMs = 3_600_000;
 /**
  * How long the result of a duplicate check is cached. The result expires because another cluster may have
@@ -87,7 +87,9 @@ export class DuplicateClusterGuard {
 
   /** Aborts pending identity lookups. */
   close(): void {
-    this.#closing.abort(new Error('The cluster connections are closing'));
+    this.#closing.abort(
+      new Error('The operation was aborted because the cluster connections are being closed'),
+    );
   }
 
   /** Finds an earlier configuration entry that points to the same cluster as `client`. */

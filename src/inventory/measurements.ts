@@ -55,7 +55,7 @@ export function parseMeasurement(measure: unknown): Measurement {
   return measurementSchema.parse(measure ?? {});
 }
 
-/** Looks up a resource in its cluster's stored measurements. */
+/** Returns the stored usage figures of a node or storage. */
 export function findMeasurement(measures: unknown, measured: MeasuredResource): Measurement {
   return parseMeasurement(asRecord(measures)[formatMeasurementKey(measured)]);
 }

@@ -14,7 +14,7 @@ export type ObservedNodeState = 'ONLINE' | 'OFFLINE' | 'UNKNOWN';
 
 export interface ObservedNode {
   name: string;
-  /** The node's state. UNKNOWN means that it is a cluster member but reports no statistics. */
+  /** The node's state. UNKNOWN means that the node is a cluster member but reports no statistics. */
   state: ObservedNodeState;
   /** Proxmox VE version, cached for up to an hour. */
   version?: string;
@@ -70,11 +70,11 @@ export interface TemplateDetails {
   digest: string;
   /** A hash that changes when the template is rebuilt (see `fingerprintGeneration`). */
   generation: string;
-  /** The full description, including markers. */
+  /** The template's full description in Proxmox, including any lineage markers. */
   description: string;
-  /** The guest's own lineage marker. Inherited markers are ignored. */
+  /** The lineage marker written for this guest. Markers inherited from a clone source are ignored. */
   marker?: Marker;
-  /** All drives: disks, EFI, TPM, cloud-init, CD and unused ones. */
+  /** All of the template's drives, including EFI, TPM, cloud-init, CD-ROM and unused drives. */
   disks: Disk[];
   /** Total size of the disks that a full clone copies. */
   diskBytes: number;
@@ -117,15 +117,15 @@ export interface ClusterObservation {
   reachable: boolean;
   failure?: ScanFailure;
   /**
-   * A failure indicating that the account sees no guests, possibly because it lacks privileges. While this is
-   * set, no work starts on the cluster.
+   * Set if Proxmox returned no guests and missing account privileges may be the cause. No work starts on the
+   * cluster while this failure is present.
    */
   guestsHidden?: ScanFailure;
   /** Whether the cluster has quorum; undefined if the cluster status could not be read. */
   quorate?: boolean;
   /** Proxmox VE version of the responding node. */
   version?: string;
-  /** Expiry of the server certificate, in epoch milliseconds. */
+  /** When the TLS certificate of the Proxmox API expires, in epoch milliseconds. */
   certificateEnd?: number;
   /** The cluster name in Proxmox; undefined on a standalone node. */
   pveName?: string;
@@ -138,7 +138,7 @@ export interface ClusterObservation {
    * regular guest. Absence from the Proxmox resource list is not enough to confirm this.
    */
   gone: number[];
-  /** Whether all nodes and tracked templates are accounted for. */
+  /** Whether the scan listed the templates on every node and determined the state of all known templates. */
   complete: boolean;
 }
 

@@ -5,7 +5,7 @@ import type { Database } from '../store/database.ts';
 
 export type TemplateRow = Template;
 
-/** Identifies a cluster's rows: by ID, or by host for legacy rows. */
+/** Selects a cluster's template rows by cluster ID or, for imported legacy rows, by host address. */
 export interface ClusterKey {
   id: string;
   host: string;
@@ -23,7 +23,7 @@ function whereInCluster({ id, host }: ClusterKey) {
   return { OR: [{ clusterId: id }, { clusterId: null, clusterIp: host }] };
 }
 
-/** Reads the VMIDs that a scan must account for: all templates not marked MISSING. */
+/** Reads the templates whose existence a scan must check, which are all templates not marked MISSING. */
 export async function readTrackedTemplates(
   database: Pick<Database, 'template'>,
   cluster: ClusterKey,

@@ -15,7 +15,7 @@ export type JobErrorCode =
   | 'INVALID_RUN_REQUEST'
   | 'SHUTTING_DOWN';
 
-/** A request that the job engine rejected. */
+/** The error thrown when the job engine rejects a request. */
 export class JobError extends HubError {
   declare readonly code: JobErrorCode;
   /**

@@ -18,7 +18,7 @@ export interface ClusterScanned {
   errorMessage?: string;
 }
 
-/** Payloads by event name. Run and step events carry the row as it was just stored. */
+/** Maps each event name to its payload type. Run and step events contain the updated database row. */
 export interface JobEventMap {
   run: [RunRow];
   step: [StepRow];

@@ -34,11 +34,11 @@ export interface StepHandler {
   readonly uninterruptible: readonly StepPhase[];
   /** Whether the step creates a guest and must therefore be rolled back after a permanent failure. */
   readonly createsGuest: boolean;
-  /** Returns the group whose limits apply to the step in its current phase. */
+  /** Returns the concurrency group whose limits apply to the step in its current phase. */
   concurrencyGroup(step: StepRow): ConcurrencyGroup;
   /** Returns whether the step may start alongside the other active steps of the same kind. */
   canStart?(step: StepRow, active: readonly StepRow[]): boolean;
-  /** Whether the step is only waiting for a long task. If so, other runs may use the cluster. */
+  /** Returns whether the step is just waiting for a long Proxmox task, so that other runs can proceed. */
   isDetached?(step: StepRow): boolean;
   /** Resets the handler's state before a failed step returns to PLANNED. The step fails if `rounds` exceeds the limit. */
   restart?(step: StepRow, failure: StepFailure): { rounds: number; change: StepChange };
@@ -72,7 +72,7 @@ export interface RunHandler {
   plan?(context: RunContext, run: RunRow): Promise<PlanFailure | undefined>;
   /** Adds follow-up steps after earlier steps have completed. Returns the number of steps added. */
   followUp?(context: RunContext, run: RunRow): Promise<number>;
-  /** Queues a retry. By default, the failed and cancelled steps move to a new run. */
+  /** Queues a retry of the run. If this method is omitted, failed and cancelled steps move to a new run. */
   retry?(run: RunRow, trigger: ManualTrigger): Promise<RunRow>;
   /** Called inside the transaction that marks the run as finished. Must be idempotent. */
   onFinished?(database: Database, run: RunRow): Promise<void>;
@@ -113,7 +113,7 @@ export interface PlanFailure {
   final?: boolean;
 }
 
-/** The columns that record a permanent rejection, so that later runs do not repeat the copy. */
+/** Step columns that record that Proxmox permanently rejected a copy, so that later runs do not retry it. */
 export interface RejectionRecord {
   refusedAt?: Date;
   basis?: string;

@@ -3,10 +3,10 @@ import type { Store } from '../store/store.ts';
 import { acquireLease, guardClient, guardStore, LeaseLostError, type Lease } from './lease.ts';
 import { getCluster, type JobRuntime } from './runtime.ts';
 
-/** A request for a dedicated lease, for background work that executes alongside a cluster's runs. */
+/** Options for acquiring a separate lease for background work that executes alongside a cluster's runs. */
 export interface LeaseRequest {
   clusterId: string;
-  /** One word that names the work. Each purpose has its own lease per cluster. */
+  /** A one-word label for the background work. A cluster has a separate lease for each label. */
   purpose: string;
   signal: AbortSignal;
 }

@@ -77,7 +77,7 @@ export function createJournal(options: { store: Store; lease: Lease; events: Job
   };
 }
 
-/** Returns whether the step's phase or task changes, which invalidates its transfer rate. */
+/** Returns whether an update changes the step's phase or task, making the stored transfer rate obsolete. */
 function endsCopy({ phase, upid }: StepChange): boolean {
   return phase !== undefined || upid !== undefined;
 }

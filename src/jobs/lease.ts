@@ -115,7 +115,7 @@ export async function acquireLease(options: LeaseOptions): Promise<Lease | undef
   return count === 1 ? new Lease(options, fence, expiresAt.getTime()) : undefined;
 }
 
-/** Inserts the lease row. If several servers race, the unique constraint picks the winner. */
+/** Inserts the lease row. If several servers try at once, a unique constraint lets only one succeed. */
 async function createLease(options: LeaseOptions, expiresAt: Date): Promise<Lease | undefined> {
   const { store, name, owner } = options;
   try {
@@ -129,7 +129,7 @@ async function createLease(options: LeaseOptions, expiresAt: Date): Promise<Leas
 
 /**
  * Wraps a store so that its transactions fail once the lease is lost. Writes outside transactions are not
- * fenced.
+ * checked against the lease.
  */
 export function guardStore(store: Store, lease: Pick<Lease, 'guard'>): Store {
   return {

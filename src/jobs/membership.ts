@@ -130,7 +130,7 @@ function createMembership(options: MembershipOptions): Membership {
     const level = servers.length > 1 ? 'info' : 'debug';
     logger[level](
       { servers: servers.length, clusters: [...holds] },
-      'The clusters assigned to this server changed',
+      'The set of clusters assigned to this server has changed',
     );
     options.onAssigned(added);
   };

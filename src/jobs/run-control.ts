@@ -6,8 +6,8 @@ import { announceRuns, getRun, type JobRuntime } from './runtime.ts';
 import { updateRollbackState } from './step-state.ts';
 
 /**
- * Requests cancellation and returns without waiting. The run's worker stops the Proxmox tasks, rolls back
- * incomplete guests and finishes the run, even if it was still queued.
+ * Requests cancellation and returns without waiting. The run's worker stops the Proxmox tasks, deletes
+ * partially created guests and finishes the run, even if it was still queued.
  *
  * @throws {JobError} `RUN_NOT_FOUND`, `RUN_FINISHED`
  */

@@ -43,12 +43,12 @@ export async function executeRun(context: RunContext, run: RunRow): Promise<RunR
 function requeue({ engine, journal }: RunContext, run: RunRow): Promise<RunRow> {
   engine.logger.info(
     { runId: run.id, clusterId: run.clusterId },
-    'Run requeued because it is paused or waiting',
+    'Returned the run to the queue because it is paused or cannot proceed yet',
   );
   return journal.writeRun(run, { status: 'QUEUED' });
 }
 
-/** Plans the run, unless it already has steps or its handler has no `plan` method. */
+/** Creates the run's steps, unless they already exist or the run handler has no `plan` method. */
 async function planWithRetries(
   context: RunContext,
   run: RunRow,

@@ -93,7 +93,7 @@ async function cancel(context: StepContext, id: number, handler: StepHandler): P
 
 const maxOfflineRollbackAttempts = 3;
 
-/** Records a failure and moves the step to the phase that the failure's action requires. */
+/** Records a step failure, then retries, rolls back or fails the step as specified by `failure.action`. */
 async function recover(
   context: StepContext,
   step: StepRow,
@@ -158,7 +158,7 @@ async function describeRejection(
   return handler.describeRejection?.(context, step) ?? { refusedAt: new Date(context.clock.now()) };
 }
 
-/** Moves the step to ROLLING_BACK and stores whether it retries, fails or is cancelled afterwards. */
+/** Moves the step to ROLLING_BACK and records whether to retry, fail or cancel the step afterwards. */
 function beginRollback(
   { journal }: StepContext,
   step: StepRow,

@@ -37,7 +37,7 @@ export type StepFailureCode = OwnFailureCode | ProxmoxErrorCode;
 
 export interface FailureReason<Code = StepFailureCode> {
   code: Code;
-  /** A one-sentence summary. */
+  /** A one-sentence summary of the failure. */
   message: string;
   /** Diagnostic output, such as the end of the task log. */
   detail?: string;
@@ -83,7 +83,7 @@ const transientCodes: ReadonlySet<ProxmoxErrorCode> = new Set([
   'TASK_NOT_FOUND',
 ]);
 
-/** Codes that are transient or permanent depending on the Proxmox message. */
+/** Error codes for which the Proxmox error message determines whether a retry may succeed. */
 const messageDependentCodes: ReadonlySet<ProxmoxErrorCode> = new Set([
   'STORAGE_UNAVAILABLE',
   'MIGRATION_ABORTED',

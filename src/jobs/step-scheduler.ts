@@ -69,11 +69,11 @@ async function hasWaitingRun({ engine, cluster }: RunContext, { id }: RunRow): P
 
 interface RemainingWork {
   state: 'NONE' | 'ACTIVE' | 'BACKING_OFF' | 'PAUSED' | 'DETACHED';
-  /** Time of the earliest pending retry in epoch milliseconds, or Infinity. */
+  /** Time of the earliest pending retry in epoch milliseconds, or Infinity if no retry is pending. */
   nextRetryAt: number;
 }
 
-/** Starts every step that is ready and classifies the remaining work. */
+/** Starts every step that is ready and returns a summary of the work that remains in the run. */
 async function startReadySteps(execution: Execution): Promise<RemainingWork> {
   const { context, run, active, cancelled } = execution;
   const { engine } = context;

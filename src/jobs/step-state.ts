@@ -28,7 +28,7 @@ export function readRollbackState(step: Pick<StepRow, 'parameters'>): RollbackSt
   return rollbackStateSchema.parse(JSON.parse(step.parameters));
 }
 
-/** Returns the step's `parameters` with the change applied. */
+/** Merges `change` into the step's rollback state and returns the updated `parameters` JSON. */
 export function updateRollbackState(step: StepRow, change: Partial<RollbackState>): string {
   return JSON.stringify({ ...readRollbackState(step), ...change });
 }
@@ -45,7 +45,7 @@ export function readPredecessors({ parameters = '{}' }: { parameters?: string })
   return sourceStep === undefined ? after : [...after, sourceStep];
 }
 
-/** Returns the error message of the first predecessor that did not succeed, if any. */
+/** Returns the error message of the first prerequisite step that did not succeed, if any. */
 export async function findPredecessorError(
   { store }: StepContext,
   step: StepRow,
@@ -58,7 +58,7 @@ export async function findPredecessorError(
   return found.find((row) => row.token === failed)?.errorMessage ?? 'the step did not complete';
 }
 
-/** Returns the columns to write when a step leaves PLANNED. */
+/** Returns the column values that mark a step as started when it leaves the PLANNED phase. */
 export function startedColumns(context: StepContext, step: StepRow): { startedAt: Date; notBefore: null } {
   return { startedAt: step.startedAt ?? new Date(context.clock.now()), notBefore: null };
 }

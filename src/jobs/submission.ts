@@ -12,7 +12,7 @@ import { updateRollbackState, readPredecessors } from './step-state.ts';
 
 export type StepData = Prisma.ReplicationStepUncheckedCreateInput;
 
-/** The columns of a step to queue. `sourceVmid` is 0 if the step has no source guest. */
+/** The values needed to insert a new step row. `sourceVmid` is 0 if the step has no source guest. */
 export type NewStep = Omit<StepData, 'runId' | 'clusterId'>;
 
 /** A run whose steps the caller has already planned. */
@@ -25,9 +25,9 @@ export interface RunSpec<Step = NewStep> {
   /** The original request, which is stored with the run as JSON. */
   request?: Readonly<Record<string, unknown>>;
   steps: readonly Step[];
-  /** IDs of steps from earlier runs whose leftover guests this run must remove. */
+  /** IDs of earlier steps that left partially created guests behind. This run deletes those guests. */
   rollBack?: readonly number[];
-  /** Writes related rows in the transaction that creates the run. */
+  /** Called inside the transaction that creates the run, so that the caller can write related rows. */
   onCreated?(database: Database): Promise<void>;
 }
 

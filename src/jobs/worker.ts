@@ -52,14 +52,14 @@ async function runWorker(engine: Engine, cluster: EngineCluster, signal: AbortSi
       const pause = computeBackoff(failures, step.backOff, random);
       logger.error(
         { err: error, clusterId: cluster.id, pause },
-        'Cluster worker failed; resuming after a delay',
+        'The worker that executes runs for this cluster failed; retrying after a delay',
       );
       await engine.clock.sleep(pause, signal).catch(() => undefined);
     }
   }
 }
 
-/** Executes the next run. Returns false if there is none or another server holds the lease. */
+/** Executes the cluster's next run. Returns false if no run is ready or another server holds the lease. */
 async function processNextRun(engine: Engine, cluster: EngineCluster, signal: AbortSignal): Promise<boolean> {
   const isIdle = !cluster.hasNewPolicy && (await findNextRun(engine, cluster)) === undefined;
   if (isIdle) return false;

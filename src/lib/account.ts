@@ -18,7 +18,7 @@ const userPattern = new RegExp(`^${user}$`);
 const tokenIdPattern = new RegExp(`^(${user})!(${tokenName})$`);
 const tokenPattern = new RegExp(String.raw`^(?:PVEAPIToken[=\s])?(${user})!(${tokenName})(?:=|\s)(\S+)$`);
 
-/** Checks for a Proxmox user ID of the form `name@realm`. */
+/** Returns whether a string is a Proxmox user ID of the form `name@realm`. */
 export function isProxmoxUser(text: string): boolean {
   return userPattern.test(text);
 }

@@ -7,7 +7,7 @@ export interface Backoff {
   readonly maxMs: number;
   /** Factor by which the delay grows after each failure. Default: 2. */
   readonly factor?: number;
-  /** Range of the random multiplier. Default: 0.5 to 1. */
+  /** Range of the random factor by which each delay is multiplied. Default: 0.5 to 1. */
   readonly jitter?: readonly [min: number, max: number];
 }
 

@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 
 /** An injectable time source, which keeps tests deterministic and fast. */
 export interface Clock {
-  /** Milliseconds since the epoch, UTC. */
+  /** Returns the current time in milliseconds since the Unix epoch. */
   now(): number;
   /** Resolves after `ms` milliseconds. Rejects with the abort reason if `signal` aborts first. */
   sleep(ms: number, signal?: AbortSignal): Promise<void>;

@@ -38,7 +38,7 @@ export function formatEndpoint({ host, port }: Endpoint): string {
   return port === undefined ? name : `${name}:${port}`;
 }
 
-/** Rejects out-of-range ports and hosts that are not valid in a URL. */
+/** Returns the endpoint, or undefined if its port is out of range or its host is not valid in a URL. */
 function validateEndpoint(endpoint: Endpoint): Endpoint | undefined {
   const { host, port } = endpoint;
   const isPort = port === undefined || (port >= 1 && port <= 65_535);

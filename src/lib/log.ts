@@ -1,4 +1,4 @@
-/** The logger methods that a module needs. A pino logger provides all of them. */
+/** A logger that has a method for each of the given log levels. Any pino logger satisfies this type. */
 export type Log<Level extends 'debug' | 'info' | 'warn' | 'error'> = Record<
   Level,
   (fields: object, message: string) => void

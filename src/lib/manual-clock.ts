@@ -29,7 +29,7 @@ export class ManualClock implements Clock {
     return this.#sleepers.length;
   }
 
-  /** The earliest pending deadline in epoch milliseconds, if any. */
+  /** The time at which the next pending `sleep` call is due, in epoch milliseconds, if any. */
   get nextWake(): number | undefined {
     return this.#sleepers[0]?.at;
   }
@@ -71,7 +71,7 @@ export class ManualClock implements Clock {
     await settle();
   }
 
-  /** Advances to the next deadline. Returns false if no sleep is pending. */
+  /** Advances time until the next `sleep` call is due. Returns false if no call is pending. */
   async advanceToNext(): Promise<boolean> {
     const next = this.nextWake;
     if (next === undefined) return false;

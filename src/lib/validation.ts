@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 
-/** The first validation issue of an input. Never includes input values. */
+/** The first problem found while validating an input. Never includes the input values. */
 export interface InputIssue {
   /** The field's path followed by the problem, such as `nodes.0: must not be empty`. */
   readonly message: string;

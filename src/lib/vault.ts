@@ -13,7 +13,7 @@ export interface Vault {
   decrypt(ciphertext: string): string;
   /** Checks whether a value is encrypted with the current key. */
   isCurrent(ciphertext: string): boolean;
-  /** Derives a vault with independent keys. Uses an ephemeral key if this vault has no key source. */
+  /** Derives a vault with separate keys for `purpose`. Without a key source, uses an in-memory key. */
   forPurpose(purpose: string): Vault;
   /** Generates a new current key. Undefined if keys are managed externally. */
   readonly rotate?: () => void;
@@ -23,7 +23,7 @@ export interface Vault {
 class SecretKeyError extends HubError {}
 
 export interface KeySource {
-  /** Returns key material, current key first. If `create` is set and no key exists, generates one. */
+  /** Returns the keys, current key first. Generates a key if `create` is set and no key exists. */
   read(need: { readonly create: boolean }): readonly string[];
   readonly rotate?: () => void;
 }
@@ -134,7 +134,7 @@ function rotateKeyFile(database: string): void {
   renameSync(temporaryFile, file);
 }
 
-/** Creates the key file atomically. If several processes race, the first one wins. */
+/** Creates the key file atomically. If several processes try at once, the first file created is kept. */
 function createKeyFile(database: string): void {
   const temporaryFile = writeTemporaryKeyFile(database, [generateKey()]);
   try {

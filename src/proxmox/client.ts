@@ -31,7 +31,7 @@ export interface ProxmoxClientOptions {
   /** Limits concurrent requests across all clusters. */
   limiter?: Limiter;
   timeouts?: Partial<ClientTimeouts>;
-  /** Total attempts for a retryable request. Default: 3. */
+  /** Maximum number of attempts for a retryable request, including the first attempt. Default: 3. */
   attempts?: number;
   /** A transport to use instead of HTTPS, such as an in-process simulator. */
   transport?: Transport;
@@ -43,14 +43,14 @@ export interface ProxmoxClientOptions {
  */
 export interface ProxmoxClient {
   readonly clusterId: string;
-  /** Whether this is a `root@pam` password login. Some operations reject even root API tokens. */
+  /** Whether the client logs in as `root@pam` with a password, which some Proxmox operations require. */
   readonly isRoot: boolean;
   readonly clock: Clock;
   readonly random: Random;
   call<Result>(call: Call<Result>): Promise<Result>;
   /**
-   * Returns the expiry of the latest server certificate in epoch milliseconds, or undefined before the first
-   * connection.
+   * Returns the expiry time, in epoch milliseconds, of the certificate that Proxmox presented on the most
+   * recent connection. Returns undefined before the first connection.
    */
   certificateEnd(): number | undefined;
   /** Closes the client's connections. */

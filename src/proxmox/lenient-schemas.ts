@@ -1,6 +1,6 @@
 import { z, type ZodType } from 'zod';
 
-/** Accepts a number or a numeric string, because Perl may serialize a number either way. */
+/** Schema for a number or a numeric string. Proxmox may serialize a number either way. */
 export const number = z
   .union([z.number(), z.string().regex(/^\s*-?\d+(\.\d+)?([eE][-+]?\d+)?\s*$/)])
   .transform(Number)
@@ -51,5 +51,5 @@ export function listOf<Value>(row: ZodType<Value>) {
     .transform((rows) => rows ?? []);
 }
 
-/** Discards the response data. */
+/** Schema that accepts any response data and discards it. */
 export const nothing = z.unknown().transform(() => undefined);

@@ -182,7 +182,7 @@ export class AuthBackoff {
     this.#until = 0;
   }
 
-  /** Throws `UNAUTHENTICATED` during the backoff period. */
+  /** Throws `UNAUTHENTICATED` while requests are suspended after an authentication failure. */
   check(method: HttpMethod, path: string): void {
     if (this.#until <= this.#clock.now()) return;
     throw new ProxmoxError({

@@ -16,7 +16,7 @@ const schemas = {
   Template: templateRow,
   Templates: z.array(templateRow).describe('Templates sorted by ascending ID.'),
   NodeMap: nodesResponse.describe('The nodes that host an original template or its replicas.'),
-  Channel: channelResponse.describe('The template to clone from.'),
+  Channel: channelResponse.describe('The template to clone for the requested family and channel.'),
   Stats: statsResponse.describe(
     'Template counts. Each template is counted in only one category, so a replica of a class template counts as a class template.',
   ),
@@ -46,19 +46,20 @@ function describePaths(): OpenApiDocument['paths'] {
   return {
     '/api/families/{family}/channels/{channel}': describeRead({
       operationId: 'resolveTemplate',
-      summary: 'Get the template to clone on a node. Returns only the VMID if text/plain is requested.',
+      summary:
+        'Find the template to clone for a given family, channel and node. Returns only the VMID if text/plain is requested.',
       parameters: [
-        describePathParameter('family', 'Name of the family.'),
-        describePathParameter('channel', 'Channel name or version.'),
+        describePathParameter('family', 'Name of the template family.'),
+        describePathParameter('channel', 'Name of a channel, or a specific version of the template family.'),
         ...describeQuery(channelParameters),
       ],
       response: 'Channel',
       others: {
         404: describeResponse(
           'Error',
-          'The family, channel or node does not exist, or the version is not on the node.',
+          'The family, channel or node does not exist, or the requested template version is not available on the node.',
         ),
-        410: describeResponse('Error', 'The version was revoked.'),
+        410: describeResponse('Error', 'The requested template version has been revoked.'),
       },
     }),
     '/api/templates': describeRead({
@@ -69,7 +70,7 @@ function describePaths(): OpenApiDocument['paths'] {
     }),
     '/api/templates/by-name/{name}': describeRead({
       operationId: 'listTemplatesByName',
-      summary: 'List the templates with a given name and their replicas.',
+      summary: 'List the templates that have a given name, together with their replicas.',
       parameters: [
         describePathParameter(
           'name',
@@ -193,7 +194,7 @@ const headers = {
   },
   Warning: {
     description:
-      'Lists other clusters that have an original with this VMID, if the request did not specify a cluster.',
+      'If the request did not specify a cluster, this header lists the other clusters that have an original template with the same VMID.',
     schema: { type: 'string' },
   },
 } as const;

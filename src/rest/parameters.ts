@@ -49,7 +49,7 @@ export const channelParameters = z.object({
 
 /** Parameters of GET /api/templates/nodes. */
 export const nodesParameters = clusterParameters.extend({
-  vmid: integer.optional().describe('VMID of the original.'),
+  vmid: integer.optional().describe('VMID of the original template.'),
 });
 
 /** An invalid request parameter. The message is returned with HTTP 400. */

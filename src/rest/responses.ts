@@ -31,7 +31,9 @@ export const templateRow = z.object({
     .string()
     .optional()
     .describe('ID of the cluster that `source_vmid` refers to. Present only on copies from another cluster.'),
-  last_verified_at: legacyTime.nullable().describe('When a scan last found the template.'),
+  last_verified_at: legacyTime
+    .nullable()
+    .describe('Time of the most recent cluster scan that found the template.'),
 });
 
 /** Response body of /api/templates/nodes. */
@@ -64,7 +66,7 @@ export const errorResponse = z.object({
   code: z.string().optional().describe('Machine-readable error code, if available.'),
 });
 
-/** The key used for templates without a node. */
+/** The node name used in responses for templates whose node is unknown. */
 const unknownNode = 'unknown';
 
 /** GraphQL result of `documents.nodes`. */
@@ -156,7 +158,7 @@ function formatLegacyTime(at: string): string {
 
 const pageInfoSchema = z.object({ hasNextPage: z.boolean(), endCursor: z.string().nullable() });
 
-/** Comma-separated JSON rows in the legacy format. */
+/** One page of templates, serialized as comma-separated JSON objects in the legacy REST format. */
 export interface SerializedRows {
   readonly text: string;
   /** Cursor of the next page, or null on the last page. */
@@ -181,7 +183,8 @@ export function extractPage(json: string): SerializedRows {
 /** Extracts the rows from the JSON result of `documents.byName`. */
 export function extractList(json: string): string {
   const head = '{"data":{"templatesByName":[';
-  if (!json.startsWith(head)) throw new TypeError('Unexpected GraphQL response format for the by-name query');
+  if (!json.startsWith(head))
+    throw new TypeError('Unexpected GraphQL response format when looking up templates by name');
   return rewriteRows(json.slice(head.length, -']}}'.length));
 }
 
@@ -202,7 +205,7 @@ function rewriteRows(rows: string): string {
 /** Response body of /api/families/{family}/channels/{channel}. */
 export const channelResponse = z.object({
   family: z.string(),
-  version: z.string().describe('The version that the channel points to.'),
+  version: z.string().describe('The template version that the channel points to.'),
   vmid: z.int().describe('VMID of the template to clone from.'),
   name: z.string(),
   node: z.string().describe('Node that hosts the template.'),
@@ -227,12 +230,12 @@ const channelResult = z.object({
   }),
 });
 
-/** The resolved template, or an HTTP status and error. */
+/** The result of a channel lookup: the matching template, or an HTTP status and error message. */
 export type ChannelLookup =
   | { readonly found: z.output<typeof channelResponse> }
   | { readonly status: number; readonly error: string; readonly code: string };
 
-/** HTTP status by reason code. All other reasons map to 404. */
+/** Maps the reason for a failed channel lookup to an HTTP status. Unlisted reasons result in 404. */
 const statusByReason: Readonly<Record<string, number>> = { REVOKED: 410, NODE_AMBIGUOUS: 400 };
 
 /** Parses the JSON result of `documents.channel`. */
@@ -243,7 +246,8 @@ export function readChannel(json: string): ChannelLookup {
   const code = reasonCode ?? 'NOT_ON_NODE';
   return {
     status: statusByReason[code] ?? 404,
-    error: reason ?? 'The template no longer exists. Retry the request.',
+    error:
+      reason ?? 'The selected template was deleted while the request was being processed. Retry the request.',
     code,
   };
 }

@@ -50,7 +50,7 @@ export interface RestRoute {
   handle(request: RestRequest): Promise<RestResponse>;
 }
 
-/** The four legacy routes and the channel route. */
+/** The REST routes: four from the legacy API and one that looks up the template of a release channel. */
 export type RestRoutes = Readonly<Record<'list' | 'nodes' | 'stats' | 'byName' | 'channel', RestRoute>>;
 
 /** Creates the REST routes, each backed by a GraphQL document. */
@@ -110,7 +110,7 @@ function jsonResponse(
   return { status, json: JSON.stringify(value), ...(headers && { headers }) };
 }
 
-/** Rows per chunk. Longer lists are streamed to avoid blocking other requests. */
+/** Number of templates per response chunk. Longer lists are streamed to avoid blocking other requests. */
 const batchSize = 1000;
 
 async function listTemplates(run: RunDocument, request: RestRequest): Promise<RestResponse> {
@@ -161,7 +161,7 @@ async function showNodes(run: RunDocument, request: RestRequest): Promise<RestRe
   return jsonResponse(200, toNodesResponse(found), ambiguityWarning(found));
 }
 
-/** Returns template counts. Unlike GraphQL, the legacy contract returns zeros for an unknown cluster. */
+/** Returns template counts. For compatibility with the legacy API, an unknown cluster has zero counts. */
 async function showStats(run: RunDocument, request: RestRequest): Promise<RestResponse> {
   try {
     return jsonResponse(200, statsResult.parse(JSON.parse(await run(readCluster(request), request))));
@@ -202,7 +202,7 @@ function decodeName(encoded: string): string {
   }
 }
 
-/** Builds a Warning header that lists other clusters with an original of the same VMID. */
+/** Builds a Warning header listing the other clusters that have an original template with the same VMID. */
 function ambiguityWarning({
   templateVmid,
   otherClusters,

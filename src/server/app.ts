@@ -187,7 +187,7 @@ export function replaceCertificate({ server }: FastifyInstance, { cert, key }: S
 
 const maxScopedStores = 100;
 
-/** Creates a memoized function that returns a database handle restricted to a caller's scope. */
+/** Creates a memoized function that returns a database handle limited to the data a caller may access. */
 function createScopedStoreCache(store: Store): (caller: Caller) => Store {
   const cache = new LRUCache<string, Store>({ max: maxScopedStores });
   return (caller) => {

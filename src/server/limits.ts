@@ -84,7 +84,7 @@ export function createStreamLimiter({ each, all }: StreamLimits): StreamLimiter 
   };
 }
 
-/** Returns a caller's rate limit key: the token ID if there is one, or else the name and address. */
+/** Returns a caller's rate limit key: the token ID if available, or else the caller's name and IP address. */
 export function rateLimitKey(
   { name, tokenId }: Pick<Caller, 'name' | 'tokenId'>,
   clientAddress: string | null,

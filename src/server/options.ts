@@ -37,7 +37,7 @@ export interface ServerSettings {
   readonly sqlPlanner?: boolean;
   /** Operations that clients can execute by ID. */
   readonly persistedOperations?: PersistedOperations;
-  /** Response cache size. 0 disables the cache. Default 8 MB. */
+  /** Maximum size of the response cache, in bytes. A value of 0 disables the cache. Default: 8 MB. */
   readonly cacheBytes?: number;
   /** The configuration shown to administrators, with secrets redacted. */
   readonly shown?: readonly SettingView[];
@@ -53,6 +53,6 @@ export interface HubServerOptions {
   readonly clock: Clock;
   /** Shared Prometheus registry. Defaults to a new registry. */
   readonly registry?: Registry;
-  /** Request tracing. Disabled by default. */
+  /** The tracer that records spans for requests. If omitted, tracing is disabled. */
   readonly tracing?: Tracing;
 }

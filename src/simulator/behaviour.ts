@@ -1,6 +1,6 @@
 /** The behaviour that differs between Proxmox VE versions. */
 export interface Behaviour {
-  /** The full version, such as `8.4.21`. */
+  /** The full Proxmox VE version, such as `8.4.21`. */
   readonly version: string;
   /** The major and minor version, such as `8.4`. */
   readonly release: string;

@@ -26,7 +26,7 @@ export const faultSchema = z.discriminatedUnion('kind', [
     reason: z.string().default('No route to host'),
     afterMs: z.int().default(0),
   }),
-  /** Makes requests to the node time out with HTTP 596 after 30 s, although they are executed. */
+  /** Makes requests to the node time out with HTTP 596 after 30 s. The requests are still executed. */
   z.object({
     kind: z.literal('daemon-hung'),
     node: z.string(),
@@ -109,7 +109,7 @@ export const faultSchema = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('cut-connection'), when: z.enum(['before', 'after']), ...requests }),
   /** Executes requests immediately but delays the responses by `ms`. */
   z.object({ kind: z.literal('slow-answers'), ms: z.int(), ...requests }),
-  /** Rejects matching requests with this response, without executing them. */
+  /** Returns the configured error response for matching requests instead of executing them. */
   z.object({
     kind: z.literal('refuse'),
     status: z.int(),

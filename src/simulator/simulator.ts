@@ -31,7 +31,7 @@ export type { SimulatorAddress } from './http/listener.ts';
 export type { SimulatorRequest, SimulatorResponse } from './http/message.ts';
 
 export interface SimulatorOptions {
-  /** The initial state, which is validated on creation. */
+  /** The initial state of the simulated clusters. It is validated when the simulator is created. */
   readonly world: WorldInput;
   /** The source of all simulated time. Use `drive` to advance a ManualClock. */
   readonly clock: Clock;

@@ -18,7 +18,7 @@ export type FeedEntryKind = (typeof feedEntryKinds)[number];
 /** Identifies an entity that was inserted, updated or deleted. */
 export interface FeedEntry {
   readonly kind: FeedEntryKind;
-  /** The row ID as a string, or the cluster ID for `Placements`. */
+  /** The ID of the changed row as a string. For a `Placements` entry, this is the cluster ID. */
   readonly key: string;
   /** The ID of the entity's cluster, or null if the entity belongs to no cluster. */
   readonly clusterId: string | null;
@@ -41,7 +41,7 @@ export interface FeedRange {
  * `feedTriggers`). Cursors are strings that remain valid across restarts.
  */
 export interface ChangeFeed {
-  /** Returns the latest cursor, which equals `previous` if nothing has been written since. */
+  /** Returns the cursor at the end of the change feed, or `previous` if there are no newer writes. */
   findEnd(previous?: string): Promise<string>;
   /**
    * Lists the entities that changed within the range, without duplicates. Returns undefined if the limit is
@@ -54,7 +54,7 @@ export interface ChangeFeed {
 export interface FeedTrigger {
   readonly kind: FeedEntryKind;
   readonly table: string;
-  /** Column that holds the entry's key. */
+  /** The column whose value identifies the changed entity in the change feed. */
   readonly key: string;
   /** Column that holds the cluster ID, if any. */
   readonly cluster?: string;

@@ -5,7 +5,7 @@ import { isUniqueViolation } from './errors.ts';
 import { sql, type Sql } from './sql/sql.ts';
 import type { Store } from './store.ts';
 
-/** The stored part of a cluster's configuration. Credentials are never stored. */
+/** The cluster settings that are saved in the database. Credentials are never saved. */
 export interface ConfiguredCluster extends ClusterEndpoints {
   readonly id: string;
   readonly name: string;

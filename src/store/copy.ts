@@ -9,7 +9,7 @@ import type { Store } from './store.ts';
 export interface StoreCopyOptions {
   readonly from: Store;
   readonly to: Store;
-  /** Whether to overwrite existing data in the target. */
+  /** Whether to overwrite existing data in the target database. */
   readonly force: boolean;
   /** A final check that runs before the commit. If the promise rejects, the copy is rolled back. */
   confirm(): Promise<void>;

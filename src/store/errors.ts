@@ -7,7 +7,7 @@ import { parseDatabaseUrl } from './database-url.ts';
 /** The operation that failed, as worded in the message "The database cannot be opened/used". */
 export type DatabaseAction = 'opened' | 'used';
 
-/** A database failure. The message names the database, the cause and the remedy. */
+/** A database failure. The message states which database failed, why, and how to fix the problem. */
 export class DatabaseError extends HubError {}
 
 /** Returns the `code` of a system, SQLite or PostgreSQL error, or an empty string. */

@@ -6,7 +6,7 @@ import type { Database } from './database.ts';
 import { raw, sql } from './sql/sql.ts';
 import type { Store } from './store.ts';
 
-/** Retention periods in milliseconds. 0 keeps the rows forever. */
+/** How long history records are kept, in milliseconds. A value of 0 keeps the records forever. */
 export interface HistoryRetention {
   /** The retention period for finished runs (including their steps) and for template changes. */
   readonly historyMs: number;
@@ -19,7 +19,7 @@ export interface HistoryPrunerOptions extends HistoryRetention {
   readonly logger: { warn(fields: object, message: string): void };
 }
 
-/** Prunes history at startup and then hourly. Several servers may run a pruner on one database. */
+/** Deletes expired history records at startup and then hourly. Safe to run on several servers at once. */
 export interface HistoryPruner {
   start(): void;
   /** Stops pruning. Resolves once the current batch of deletions has finished. */
@@ -124,7 +124,7 @@ async function findPrunableRuns(database: Database, clusterId: string, cutoff: D
   return expired.map(({ id }) => id).filter((id) => !needed.has(id) && id !== latest._max.id);
 }
 
-/** Returns the keys of all guests in the database, including missing templates, which may reappear. */
+/** Returns the keys of all recorded guests, including templates that are currently missing from Proxmox. */
 async function readRecordedGuests(database: Database, clusterIds: string[]): Promise<Set<string>> {
   const query = {
     where: { clusterId: { in: clusterIds } },

@@ -21,7 +21,7 @@ export interface IdempotentRequest {
   readonly now: number;
 }
 
-/** The stored result, or a conflict if the key was used with different input. */
+/** The result stored for an idempotency key, or a conflict if the key was used with different input. */
 export type IdempotencyLookup = { readonly result: string } | { readonly conflict: true };
 
 export function isValidIdempotencyKey(key: string): boolean {

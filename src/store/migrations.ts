@@ -82,7 +82,7 @@ export function selectPendingMigrations(
   return migrations.filter((migration) => !done.has(migration.name));
 }
 
-/** A schema mismatch that arose after the database was opened. */
+/** A difference between the applied and the expected migrations, found after the database was opened. */
 export interface MigrationMismatch {
   /**
    * The cause of the mismatch: a newer version migrated the database (`newer`), or the database was replaced
@@ -95,7 +95,7 @@ export interface MigrationMismatch {
 export const selectAppliedMigrationsSql =
   'SELECT migration_name AS name, checksum FROM _prisma_migrations WHERE finished_at IS NOT NULL';
 
-/** Validates the rows of `selectAppliedMigrationsSql`. */
+/** Validates the rows returned by the `selectAppliedMigrationsSql` query. */
 export const appliedMigrationsSchema = z.array(z.object({ name: z.string(), checksum: z.string() }));
 
 /**
@@ -123,7 +123,10 @@ function compareMigrations(
   try {
     const [first] = selectPendingMigrations(migrations, applied);
     if (first === undefined) return undefined;
-    return { kind: 'wrong', reason: `Migration ${first.name} is not applied. Restart the server.` };
+    return {
+      kind: 'wrong',
+      reason: `Database migration ${first.name} is not applied. Restart the server to apply it.`,
+    };
   } catch (error) {
     if (!(error instanceof MigrationError)) throw error;
     return { kind: error.code === 'MIGRATION_UNKNOWN' ? 'newer' : 'wrong', reason: error.message };

@@ -12,7 +12,7 @@ const conflictCauseSchema = z.object({
   kind: z.enum(['TransactionWriteConflict', 'UniqueConstraintViolation']),
 });
 
-/** Matches a conflict from a failed statement (wrapped by Prisma) or a failed commit (not wrapped). */
+/** Matches transaction conflict errors. Prisma wraps these errors for statements, but not for commits. */
 const conflictErrorSchema = z.union([
   z.object({ meta: z.object({ driverAdapterError: z.object({ cause: conflictCauseSchema }) }) }),
   z.object({ cause: conflictCauseSchema }),

@@ -13,7 +13,7 @@ export interface TableVersions {
 export interface Revision {
   /** Returns the current table versions, which reflect the committed writes of all processes. */
   current(): TableVersions;
-  /** Signals a local write, for backends that detect writes asynchronously. */
+  /** Reports that this process wrote to the database. Needed by backends that detect writes with a delay. */
   bump(): void;
   close(): Promise<void>;
 }
@@ -23,7 +23,7 @@ export function isUnchanged(tables: readonly string[], before: TableVersions, no
   return before === now || tables.every((table) => before.get(table) === now.get(table));
 }
 
-/** Maps the Prisma names of the frequently updated copy progress columns to their SQL names. */
+/** Maps Prisma field names to SQL column names for the columns that record the progress of a copy. */
 const progressColumns: ReadonlyMap<string, string> = new Map([
   ['bytesDone', 'bytes_done'],
   ['bytesPerSecond', 'bytes_per_second'],
@@ -50,7 +50,7 @@ export function nonProgressKey<Name extends string>(name: Name): `${Name}${typeo
   return `${name}${nonProgressSuffix}`;
 }
 
-/** Parses a version key into a model name and a flag for ignoring progress updates. */
+/** Parses a write counter's key. Returns the model name and whether the counter ignores progress updates. */
 export function parseVersionKey(name: string): { model: string; ignoresProgress: boolean } {
   const ignoresProgress = name.endsWith(nonProgressSuffix);
   return { model: ignoresProgress ? name.slice(0, -nonProgressSuffix.length) : name, ignoresProgress };

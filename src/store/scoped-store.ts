@@ -35,7 +35,9 @@ function createScopedClient(prisma: PrismaClient, context: ScopeContext): Prisma
       $allModels: {
         $allOperations: async ({ model, operation, args, query }) => {
           if (!readOperations.has(operation))
-            throw new TypeError(`Cannot run ${operation} on a read-only scoped store`);
+            throw new TypeError(
+              `Cannot run ${operation}: a store that is restricted to a caller's access scope is read-only`,
+            );
           const narrowed = applyRowFilter(args, getRowFilter(model, context));
           // A caller with access to all clusters may read every related row.
           if (context.scope.clusters === null) return query(narrowed);

@@ -30,9 +30,9 @@ export interface Store {
   readonly scope?: AccessScope;
   /** Names of the migrations applied when the database was opened. */
   readonly appliedMigrations: readonly string[];
-  /** Table versions, used for cache invalidation. */
+  /** Per-table write counters, used to invalidate cached responses. */
   readonly revision: Pick<Revision, 'current'>;
-  /** Row-level changes, used by subscriptions. */
+  /** The feed of inserted, updated and deleted rows, used by GraphQL subscriptions. */
   readonly changes: ChangeFeed;
   /** Cross-process notifications. A no-op on SQLite. */
   readonly notifications: Notifications;
@@ -175,6 +175,6 @@ function selectKeySource(location: DatabaseLocation, keys: readonly string[] = [
 
 function requireFile(location: DatabaseLocation): void {
   if (location.provider !== 'sqlite' || existsSync(location.file)) return;
-  const message = `The database ${location.file} does not exist.\nCheck DATABASE_URL or --database, or create it with: hub scan`;
+  const message = `The database ${location.file} does not exist.\nCheck DATABASE_URL or --database, or create the database by running: hub scan`;
   throw new DatabaseError('DATABASE_MISSING', message);
 }

@@ -26,7 +26,7 @@ export const cliCommandNames = [
   'completion',
 ] as const;
 
-/** Options for command hints. `ownCommand` is the command that runs the CLI (default: `hub`). */
+/** Options for CLI commands suggested in messages. `ownCommand` is the CLI invocation (default: `hub`). */
 export interface CommandHintOptions {
   readonly ownCommand?: string;
 }

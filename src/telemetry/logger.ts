@@ -31,7 +31,7 @@ export interface LogOutput extends NodeJS.WritableStream, CommandHintOptions {
   hasColors?(): boolean;
 }
 
-/** Keys whose values are redacted, at the top level and up to two levels deep. */
+/** Property names whose values are redacted in log entries, including in objects nested up to two levels. */
 const secretKeys = [
   'password',
   'token',

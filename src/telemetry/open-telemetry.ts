@@ -22,7 +22,7 @@ import manifest from '../../package.json' with { type: 'json' };
 import type { Log } from '../lib/log.ts';
 import type { SpanOptions, SpanSubject, Tracing } from './tracing.ts';
 
-/** Default export timeout, short enough for the process to shut down within 10 seconds. */
+/** The default timeout for exporting spans. It is short so that shutdown finishes within 10 seconds. */
 const exportTimeoutMs = 3000;
 
 /** The active trace context and the attributes that child spans inherit. */
@@ -104,7 +104,7 @@ function getErrorType(error: unknown): string {
   return 'code' in error && typeof error.code === 'string' ? error.code : error.name;
 }
 
-/** Logs when exports start failing and when they recover. OpenTelemetry is silent by default. */
+/** Wraps a span exporter to log failures and recoveries, which OpenTelemetry does not log by default. */
 function logExportFailures(exporter: SpanExporter, logger: Log<'info' | 'warn'>): SpanExporter {
   let isFailing = false;
   return {

@@ -1,4 +1,4 @@
-/** The resources that a span concerns. Child spans inherit these values unless they override them. */
+/** The IDs of the resources involved in a traced operation. Child spans inherit these IDs by default. */
 export interface SpanSubject {
   readonly run?: number;
   readonly step?: number;

@@ -23,13 +23,13 @@ export interface DeliveryContext {
   readonly retry: WebhookRetryPolicy;
   readonly send: WebhookTransport;
   readonly logger: Log<'debug' | 'warn'>;
-  /** Timeout per attempt. */
+  /** The timeout for each webhook delivery attempt, in milliseconds. */
   readonly timeLimitMs: number;
   /** How long a server has the exclusive right to send a delivery after claiming it. */
   readonly claimMs: number;
 }
 
-/** Sends a webhook's due deliveries sequentially, oldest first. */
+/** Sends the deliveries that are due for a webhook, one at a time and oldest first. */
 export async function deliverInOrder(
   context: DeliveryContext,
   webhookId: number,
@@ -57,7 +57,8 @@ async function deliver(
   const { id, webhookId, attempts, webhook } = delivery;
   const message = await readMessage(store, delivery);
   if (message === undefined) {
-    const lastError = 'The change or event no longer exists in the database.';
+    const lastError =
+      'The webhook was not sent because the template change or event to deliver no longer exists in the database.';
     const data = { failedAt: new Date(clock.now()), lastError };
     await store.prisma.webhookDelivery.updateMany({ where: { id, deliveredAt: null }, data });
     return;

@@ -65,7 +65,7 @@ function enqueueBatch(
 }
 
 interface WebhookFilter {
-  /** Comma-separated change kinds. If `kinds` and `events` are both empty, every kind matches. */
+  /** The comma-separated change kinds to deliver. If this and `events` are empty, all kinds are delivered. */
   readonly kinds: string;
   readonly events: string;
   readonly clusterId: string | null;
@@ -117,11 +117,11 @@ interface SourceRow {
 
 /** A table whose rows are delivered to webhooks in ID order. */
 export interface DeliverySource {
-  /** The webhook column that holds the ID of the last processed row. */
+  /** The column of the webhook table that stores the ID of the last change or event processed. */
   readonly cursor: 'cursor' | 'eventCursor';
-  /** Reads the next batch after the webhook's cursor. */
+  /** Reads the next batch of changes or events that have not been processed for the webhook. */
   readNext(database: Database, webhook: Webhook): Promise<readonly SourceRow[]>;
-  /** Returns the foreign keys that link a delivery to the source row with the given ID. */
+  /** Returns the foreign keys that link a delivery to the template change or event with the given ID. */
   toDeliveryKeys(id: number): { readonly changeId: number; readonly eventId: number };
 }
 
@@ -150,7 +150,7 @@ const eventSource: DeliverySource = {
   toDeliveryKeys: (eventId) => ({ changeId: 0, eventId }),
 };
 
-/** Delivery sources in queueing order, so that a run's changes arrive before its "finished" event. */
+/** The tables that deliveries are queued from. Changes come first so that they precede RUN_FINISHED. */
 const deliverySources: readonly DeliverySource[] = [changeSource, eventSource];
 
 /**
@@ -170,7 +170,7 @@ export async function readLatestChangeId({
   return (await templateChange.aggregate({ _max: { id: true } }))._max.id ?? 0;
 }
 
-/** Returns the cursors for a webhook that should receive only future changes and events. */
+/** Returns the IDs of the latest change and event. A webhook that starts at these IDs skips the history. */
 export async function readLatestCursors(
   database: Pick<Database, 'templateChange' | 'hubEvent'>,
 ): Promise<{ readonly cursor: number; readonly eventCursor: number }> {

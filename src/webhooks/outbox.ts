@@ -65,7 +65,7 @@ export function whereClaimed({ id, attempts, webhook }: ClaimedDelivery): Prisma
   return { id, attempts, deliveredAt: null, failedAt: null, webhook: { url, secret } };
 }
 
-/** Releases a claim, so that the delivery can be retried immediately. */
+/** Releases this server's reservation of a webhook delivery, so that any server can retry it immediately. */
 export async function releaseClaim({ prisma }: Store, delivery: ClaimedDelivery): Promise<void> {
   await prisma.webhookDelivery.updateMany({ where: whereClaimed(delivery), data: { notBefore: null } });
 }
@@ -86,7 +86,11 @@ export async function deactivateWebhook(database: Database, id: number, now: Dat
   await database.webhook.updateMany({ where: { id }, data: { active: false } });
   await database.webhookDelivery.updateMany({
     where: { webhookId: id, deliveredAt: null, failedAt: null },
-    data: { failedAt: now, notBefore: null, lastError: 'Cancelled because the webhook was deactivated.' },
+    data: {
+      failedAt: now,
+      notBefore: null,
+      lastError: 'The delivery was cancelled because the webhook was deactivated.',
+    },
   });
 }
 

@@ -51,4 +51,4 @@ export async function encryptWebhookSecretsAtStartup(
 const unreadableWarning =
   'Cannot decrypt webhook secrets that were encrypted with a different key. Set SECRET_KEY_PREVIOUS to that key, or set new secrets on the webhooks';
 const plaintextWarning =
-  'An older version stored webhook secrets in plaintext. To encrypt them, set the same SECRET_KEY (openssl rand -hex 32) on every server';
+  'An older version of Template Hub stored webhook secrets in plaintext. To encrypt them, generate a key with "openssl rand -hex 32" and set SECRET_KEY to that key on every server';

@@ -8,7 +8,7 @@ import { findDueWebhooks, pruneDeliveries } from './outbox.ts';
 import type { WebhookTransport } from './transport.ts';
 
 export interface WebhookIntervals {
-  /** Interval between polls for changes and due deliveries. Default 2 s. */
+  /** The interval between database polls for new changes and pending deliveries. Defaults to 2 seconds. */
   readonly pollMs?: number;
   /** Timeout for one delivery attempt, including reading the response. Defaults to 10 seconds. */
   readonly timeLimitMs?: number;
@@ -36,7 +36,7 @@ export interface WebhookSender {
   start(): void;
   /** Stops the sender. Deliveries in progress are aborted and retried when a sender next starts. */
   stop(): Promise<void>;
-  /** Triggers an immediate poll. */
+  /** Checks for pending webhook deliveries immediately instead of waiting for the next poll. */
   wake(): void;
 }
 
@@ -82,9 +82,9 @@ export function createWebhookSender(options: WebhookSenderOptions): WebhookSende
 class Dispatcher {
   readonly #context: DeliveryContext;
   readonly #signal: AbortSignal;
-  /** Called when a concurrency slot becomes free. */
+  /** Called when sending to a webhook has finished, so that sending to another webhook can start. */
   readonly #onFree: () => void;
-  /** Active delivery loops by webhook ID. */
+  /** The promises of the send operations in progress, keyed by webhook ID. */
   readonly #inFlight = new Map<number, Promise<void>>();
   #nextPrune = 0;
 

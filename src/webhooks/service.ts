@@ -55,7 +55,7 @@ export function createWebhookService(options: WebhookServiceOptions): WebhookSer
 }
 
 export interface CreateWebhookRequest extends CreateWebhookInput {
-  /** Deduplication key. A request with the same key and input returns the existing webhook. */
+  /** The idempotency key. Repeating a request with the same key and input returns the existing webhook. */
   readonly idempotencyKey?: string;
 }
 

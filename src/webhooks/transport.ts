@@ -11,7 +11,7 @@ export interface WebhookRequest {
   readonly url: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
-  /** Timeout for the request and the complete response. */
+  /** The time limit for sending the request and receiving the complete response, in milliseconds. */
   readonly timeLimitMs: number;
   readonly signal: AbortSignal;
 }

@@ -25,7 +25,7 @@ afterEach(async () => {
 
 const request = { caller: systemCaller, clientAddress: null, action: 'scanCluster', input: {} };
 
-it('the audit log merges identical denials within a minute into one entry with a count', async () => {
+it('the audit log combines identical denied requests that occur within a minute into one entry with a count', async () => {
   const audit = createAuditLog({ store, clock, logger });
   const denial = { clientAddress: '10.0.0.9', action: 'GET /', code: 'UNAUTHENTICATED' };
   const deny = (times: number) => {

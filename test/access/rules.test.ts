@@ -94,7 +94,7 @@ describe('roles', () => {
     expect(isHubAdmin({ role: 'OPERATOR', clusters: null })).toBe(false);
   });
 
-  it('two callers share a scope key only if their role and clusters are equal', () => {
+  it('accessScopeKey returns the same key for two callers only if they have the same role and clusters', () => {
     const scope = fc.record({
       role: fc.constantFrom(...roles),
       clusters: fc.option(fc.uniqueArray(fc.constantFrom('a', 'b', 'a,b', '"', 'c'))),
@@ -125,6 +125,6 @@ test.each([
   },
 );
 
-it('reports no actor name for a local caller without a token', () => {
+it('getActorName returns undefined for a local caller without a token', () => {
   expect([localAdmin, bootstrapAdmin].map(getActorName)).toEqual([undefined, 'API_TOKEN']);
 });

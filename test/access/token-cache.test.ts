@@ -52,7 +52,7 @@ it('the token cache detects a token that is revoked while a database read is in 
   expect(later.get(row.id)?.revokedAt).toBeInstanceOf(Date);
 });
 
-it('records the last use of a token at most once a minute, unless the clock moves backwards', async () => {
+it("the token cache saves a token's last-used time at most once a minute, unless the clock moves backwards", async () => {
   const { row } = await createToken();
   const logger = { warn: () => undefined };
   let now = 0;
@@ -72,7 +72,7 @@ it('records the last use of a token at most once a minute, unless the clock move
   expect(await useAt(0)).toBe(0);
 });
 
-it('logs a warning instead of throwing if the last use of a token cannot be recorded', async () => {
+it("the token cache logs a warning instead of throwing if it cannot save a token's last-used time", async () => {
   await store.prisma.$executeRawUnsafe('DROP TABLE api_tokens');
   cache.recordUse(1);
   await cache.flush();

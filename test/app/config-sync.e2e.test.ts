@@ -141,7 +141,7 @@ it('a template family is hidden when removed from the configuration, and restore
   expect(await readState(first)).toEqual({ clusters: ['new', 'old'], families: [expected] });
 });
 
-it('a reload writes the configuration to the database even if the file is unchanged', async () => {
+it('reloading the configuration saves it to the database even if the clusters file is unchanged', async () => {
   const hub = await start('new', 'old');
   const before = await readState(hub);
   await hub.store.prisma.cluster.updateMany({ data: { configured: false } });
@@ -150,7 +150,7 @@ it('a reload writes the configuration to the database even if the file is unchan
   expect(await readState(hub)).toMatchObject({ clusters: before.clusters, families: [{}] });
 });
 
-it('config sync retains clusters and families only if a server had them configured within the last ten minutes', async () => {
+it("config sync keeps a stopped server's clusters and families marked as configured for ten minutes", async () => {
   const store = await openStore({ url: databaseUrl });
   const minute = 60_000;
   const now = Date.now();

@@ -90,7 +90,7 @@ const read = ({ store }: TemplateHub, id: string) =>
     },
   });
 
-it('if two configuration entries point to the same cluster, the server uses the first and reports the second as a duplicate', async () => {
+it('the server reports a configuration entry as a duplicate if an earlier entry points to the same cluster', async () => {
   const port = await startCluster();
   const proxy: TcpProxy = await startTcpProxy(port);
   const first = await boot(proxy.port, port);

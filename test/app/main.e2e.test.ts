@@ -77,7 +77,7 @@ describe.each(databases)('the application on $provider', { timeout: 120_000 }, (
   });
 });
 
-it('an open subscription reflects a reloaded configuration', async () => {
+it('an open GraphQL subscription receives the new replication policy after the configuration is reloaded', async () => {
   const databaseUrl = `file:${join(folder, 'hub.db')}`;
   const clusters = describeClusters();
   const { hub, url } = await boot({ databaseUrl, clusters });

@@ -35,16 +35,16 @@ function runExample(index: number): Promise<string> {
   });
 }
 
-it('the query example returns the expected row counts', async () => {
+it('the query example in the library reference returns the expected row counts', async () => {
   // Templates on pve1; originals; replicas of 111 in cluster1 (including a class base); templates of class 1.
   expect(await runExample(0)).toBe('12 25 3 2');
 });
 
-it('the embedded server example serves statistics', async () => {
+it('the embedded server example in the library reference serves statistics', async () => {
   expect(await runExample(1)).toMatch(/total_templates: 36/);
 });
 
-it('the import example imports the legacy database', async () => {
+it('the import example in the library reference imports a legacy database', async () => {
   expect(await runExample(2)).toBe('{ clusters: 1, templates: 36, classes: 2, machines: 3 }');
 });
 

@@ -98,7 +98,7 @@ describe('GraphiQL in Chromium', () => {
   });
 });
 
-test('serves a self-contained GraphiQL page with the example tabs', async () => {
+test('the server serves a self-contained GraphiQL page with the example tabs', async () => {
   const page = await fetch(`${hub.url}/graphql`, { headers: { accept: 'text/html' } });
   const html = await page.text();
   expect(html).not.toMatch(/<(?:script|link|img|iframe)\b[^>]*(?:src|href)="(?:https?:)?\/\//);

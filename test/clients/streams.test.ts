@@ -27,7 +27,7 @@ async function watchRun(id: string, limit: number): Promise<ProgressData['replic
   return states;
 }
 
-test('the server sends a reconnecting client the current state instead of missed events', async () => {
+test('the server sends the current state, rather than the missed events, to a client that reconnects', async () => {
   const { databaseId, id } = await hub.startRun();
   expect(await watchRun(id, 1)).toMatchObject([{ status: 'QUEUED', stepsDone: 0 }]);
   await hub.replicator.advance(databaseId);
@@ -42,7 +42,7 @@ const updates = 250;
 const steps = 200;
 const stepText = 'x'.repeat(1000);
 
-test('the server disconnects a client instead of buffering events if the client stops reading', async () => {
+test('the server disconnects a client that stops reading, instead of buffering events for it', async () => {
   const { databaseId, id } = await hub.startRun();
   await hub.store.prisma.replicationStep.createMany({
     data: Array.from({ length: steps }, (_, index) => ({

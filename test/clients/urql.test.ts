@@ -48,7 +48,7 @@ test.each([
   expect(data?.stats).toMatchObject({ totalTemplates: 36, originalTemplates: 25 });
 });
 
-test('urql fetches all Relay pages', async () => {
+test('urql fetches every page of a Relay connection', async () => {
   const seen: string[] = [];
   let after: string | null = null;
   let total = 0;
@@ -64,7 +64,7 @@ test('urql fetches all Relay pages', async () => {
   expect(new Set(seen).size).toBe(total);
 });
 
-test('urql receives the user errors of a mutation as data', async () => {
+test('urql receives the userErrors of a mutation in the response data', async () => {
   const input = { clusterId: 'nowhere' };
   const { data, error } = await client.mutation<PauseData>(pauseDocument, { input });
   expect(error).toBeUndefined();

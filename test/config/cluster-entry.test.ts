@@ -43,11 +43,14 @@ describe('the cluster entry parser', () => {
     [{ host: 'pve1:443' }, 'pve1', 443],
     [{ host: 'pve1', port: 443 }, 'pve1', 443],
     [{ host: 'pve1:443', port: '443' }, 'pve1', 443],
-  ])('parses %j identically in loadConfig and loadStoreConfig', (entry, host, port) => {
-    write([{ id: 'lab', token, ...entry }]);
-    expect(load().clusters).toMatchObject([{ host, port }]);
-    expect(loadStoreConfig({ environment: {}, folder }).clusters).toMatchObject([{ host, port }]);
-  });
+  ])(
+    'returns the same result for %j whether it is called by loadConfig or loadStoreConfig',
+    (entry, host, port) => {
+      write([{ id: 'lab', token, ...entry }]);
+      expect(load().clusters).toMatchObject([{ host, port }]);
+      expect(loadStoreConfig({ environment: {}, folder }).clusters).toMatchObject([{ host, port }]);
+    },
+  );
 
   it('uses the first host in a list as the primary and the rest as fallbacks', () => {
     const alternatives = [
@@ -114,12 +117,12 @@ describe('loadConfig', () => {
   });
 });
 
-it('accepts a token whose user name contains an @', () => {
+it('loadConfig accepts a token whose user name contains an @', () => {
   write([{ id: 'lab', host: 'pve1', token: 'jane.doe@example.com@entra!hub=1-2' }]);
   expect(load().clusters[0]?.token?.reveal()).toBe('jane.doe@example.com@entra!hub=1-2');
 });
 
-it('normalizes a fingerprint or a list of fingerprints', () => {
+it('loadConfig normalizes a fingerprint or a list of fingerprints', () => {
   const [one, two] = ['AB', 'CD'].map((byte) => Array(32).fill(byte).join(':'));
   write([{ id: 'lab', token, host: 'pve1', fingerprint: [one?.toLowerCase(), two?.replaceAll(':', '')] }]);
   expect(load().clusters[0]?.tls).toEqual({ mode: 'fingerprint', sha256: [one, two] });

@@ -72,7 +72,7 @@ it.each([
   },
 );
 
-it('reports a misspelled key without revealing its value', () => {
+it('the configuration loader reports a misspelled key without revealing its value', () => {
   const messages = readMessages('[{"id": "a", "passwort": "hunter2", "host": "h"}]', 'lab.json');
   expect(messages).toMatch(/\[0\]\.passwort is not recognized and was ignored; did you mean "password"\?/);
   expect(messages).not.toMatch(/hunter2/);
@@ -93,7 +93,7 @@ const typo = fc.record({
   ),
 });
 
-it('never leaks a secret from a randomly corrupted clusters file', () => {
+it('the configuration loader never leaks a secret from a randomly corrupted clusters file', () => {
   fc.assert(
     fc.property(
       secret,

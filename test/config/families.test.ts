@@ -16,7 +16,7 @@ function load(families: unknown) {
 
 const family = { name: 'x', originals: { names: ['x-*'] }, version: { pattern: 'x-(?<version>.+)' } };
 
-test('reads families from the clusters file', () => {
+test('the configuration loader reads families from the clusters file', () => {
   expect(load([family])).toEqual([family]);
   expect(load(undefined)).toEqual([]);
 });
@@ -29,7 +29,7 @@ test.each([
     /families\[0\]\.version\.pattern: must contain the named group/,
   ],
   [[family, family], /families\[1\]\.name: duplicate family name x/],
-])('rejects the invalid family configuration %j', (families, message) => {
+])('the configuration loader rejects the invalid family configuration %j', (families, message) => {
   const output = (() => {
     try {
       return JSON.stringify(load(families));

@@ -13,15 +13,15 @@ it.each([
   ['0', 0],
   ['off', 0],
   ['Never', 0],
-])('parses the duration %s', (text, milliseconds) => {
+])('parseDuration parses the duration %s', (text, milliseconds) => {
   expect(parseDuration(text)).toBe(milliseconds);
 });
 
-it.each(['', '-5', '5 m', 'm', '5x', '1.5h', '5m '])('rejects the duration "%s"', (text) => {
+it.each(['', '-5', '5 m', 'm', '5x', '1.5h', '5m '])('parseDuration rejects the duration "%s"', (text) => {
   expect(parseDuration(text)).toBeUndefined();
 });
 
-it('parses any combination of hours, minutes and seconds', () => {
+it('parseDuration parses any combination of hours, minutes and seconds', () => {
   const part = fc.nat({ max: 1000 });
   fc.assert(
     fc.property(part, part, part, (hours, minutes, seconds) => {
@@ -43,6 +43,6 @@ it.each([
   ['postgresql://hub:1/pw@db/hub', 'postgresql://***'],
   ['postgresql://hub:1?pw@db/hub', 'postgresql://***'],
   ['postgresql://hub:1#pw@db/hub', 'postgresql://***'],
-])('redacts the password in %s', (url, shown) => {
+])('redactUrl hides any password in the URL %s', (url, shown) => {
   expect(redactUrl(url)).toBe(shown);
 });

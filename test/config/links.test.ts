@@ -81,15 +81,18 @@ test.each([
   [[{ ...link, to: 'several' }], /links\[0\]\.fingerprint: is required because cluster several has several/],
   [[{ from: 'lab', to: 'edge' }], /links\[0\]\.token: is missing/],
   [[link, link], /links\[1\]: duplicate link lab → edge/],
-])('rejects the invalid link configuration %j without leaking the token', (links, message) => {
-  const output = (() => {
-    try {
-      return JSON.stringify(load(links));
-    } catch (error) {
-      if (error instanceof ConfigError) return error.message;
-      throw error;
-    }
-  })();
-  expect(output).toMatch(message);
-  expect(output).not.toContain('top-secret');
-});
+])(
+  'the configuration loader rejects the invalid link configuration %j without leaking the token',
+  (links, message) => {
+    const output = (() => {
+      try {
+        return JSON.stringify(load(links));
+      } catch (error) {
+        if (error instanceof ConfigError) return error.message;
+        throw error;
+      }
+    })();
+    expect(output).toMatch(message);
+    expect(output).not.toContain('top-secret');
+  },
+);

@@ -166,7 +166,7 @@ describe('loadConfig with PVE_* variables', () => {
     ]);
   });
 
-  it('identifies the invalid variable in errors', () => {
+  it('includes the name of the invalid variable in the error', () => {
     expect(findIssues({ PVE_HOST: 'https://10.0.0.9:8006', PVE_ADMIN_USER: 'root' })).toEqual([
       expect.stringMatching(/^PVE_HOST: must be host\[:port\] .* without https/),
       expect.stringMatching(/^PVE_ADMIN_USER: must include a realm/),
@@ -279,7 +279,7 @@ describe('configuration validation', () => {
     expect(issue).not.toContain('hunter2');
     expect(others).toEqual([]);
     expect(findIssues({ DATABASE_READ_URL: 'mysql://a', DATABASE_URL: 'postgresql://db/hub' })).toEqual([
-      'DATABASE_READ_URL: must be the postgresql://… URL of a standby',
+      'DATABASE_READ_URL: must be the postgresql://… URL of a standby database server',
     ]);
     const environment = { DATABASE_READ_URL: standby, DATABASE_URL: 'postgresql://db/hub' };
     expect(load(environment).databaseReadUrl).toBe(standby);
@@ -311,7 +311,7 @@ describe('API token validation', () => {
   });
 });
 
-it('redacts secrets when the configuration is serialized or inspected', () => {
+it('secrets are redacted when the configuration is serialized or inspected', () => {
   writeClusters([{ ...legacy, password: 'hunter2', token: 'hub@pve!main=hunter3' }]);
   const config = load({ API_TOKEN: 'hunter4-and-as-long-as-it-has-to-be' });
   for (const shown of [JSON.stringify(config), inspect(config, { depth: 9 }), String(config.apiToken)]) {

@@ -17,11 +17,11 @@ function findIssues(environment: Record<string, string>): string[] {
   return [];
 }
 
-it('disables OIDC if no issuer is set', () => {
+it('the configuration loader disables OIDC if no issuer is set', () => {
   expect(load({}).signOn).toBeUndefined();
 });
 
-it('parses the OIDC settings, including group names with spaces', () => {
+it('the configuration loader parses the OIDC settings, including group names with spaces', () => {
   const { signOn } = load({
     ...validSettings,
     OIDC_AUDIENCE: 'urn:hub',
@@ -40,7 +40,7 @@ it('parses the OIDC settings, including group names with spaces', () => {
   expect(JSON.stringify(signOn)).not.toContain('hidden');
 });
 
-it('allows a non-loopback HOST with OIDC configured', () => {
+it('the configuration loader allows a non-loopback HOST with OIDC configured', () => {
   expect(findIssues({ ...validSettings, HOST: '0.0.0.0' })).toEqual([]);
 });
 
@@ -51,12 +51,12 @@ it.each([
   [{ ...validSettings, OIDC_CLIENT_ID: '' }, /^OIDC_CLIENT_ID: is required .* set OIDC_AUDIENCE/],
   [{ ...validSettings, OIDC_ADMINS: '' }, /^OIDC_ADMINS: no roles are mapped/],
   [{ ...validSettings, OIDC_SCOPE: 'profile' }, /^OIDC_SCOPE: must include "openid"/],
-])('rejects the OIDC settings %j', (environment, issue) => {
+])('loadConfig rejects the invalid OIDC settings %j', (environment, issue) => {
   expect(findIssues(environment)).toEqual([expect.stringMatching(issue)]);
 });
 
 it.each(['http://localhost:8080/realms/lab', 'http://127.0.0.1:9', 'http://[::1]:9'])(
-  'accepts the plain HTTP issuer %s because it is a loopback address',
+  'the configuration loader accepts the plain HTTP issuer %s because it is a loopback address',
   (url) => {
     expect(findIssues({ ...validSettings, OIDC_ISSUER: url })).toEqual([]);
   },

@@ -33,12 +33,12 @@ describe('PERSISTED_OPERATIONS', () => {
   it('must point to an existing, well-formed file', () => {
     writeFileSync(join(folder, 'operations.json'), '["{ a }"]');
     expect(() => load({ PERSISTED_OPERATIONS: 'operations.json' })).toThrow(
-      /JSON object that maps IDs to documents/,
+      /JSON object that maps operation IDs to GraphQL documents/,
     );
     expect(() => load({ PERSISTED_OPERATIONS: 'missing.json' })).toThrow(/cannot load missing\.json/);
   });
 
-  it('is required by PERSISTED_ONLY', () => {
+  it('is required if PERSISTED_ONLY is enabled', () => {
     expect(() => load({ PERSISTED_ONLY: 'true' })).toThrow(/requires PERSISTED_OPERATIONS/);
   });
 });

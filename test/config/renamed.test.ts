@@ -43,12 +43,12 @@ test.each([
   );
 });
 
-test('rejects a systemd credential that uses the old name of a renamed setting', () => {
+test('the configuration loader rejects a systemd credential that uses the old name of a renamed setting', () => {
   writeFileSync(join(folder, 'secret_key_former'), 'key');
   expect(() => load({ environment: { CREDENTIALS_DIRECTORY: folder } })).toThrow('SECRET_KEY_PREVIOUS');
 });
 
-test('accepts the new names of renamed settings', () => {
+test('the configuration loader accepts the new names of renamed settings', () => {
   const config = load({
     environment: { MAX_CONNECTIONS: '7' },
     cluster: { skip_duplicate_check: true, replication: { sameName: 'merge' } },

@@ -70,7 +70,7 @@ it('`hub config print` shows the standby database URL with its password redacted
   expect(await print('--database', 'file:./given.db')).toMatch(/^(?![^]*databaseReadUrl)[^]*given\.db/);
 });
 
-it('looks up cluster credentials by ID in variables, files and systemd credentials', () => {
+it('the secret loader looks up cluster credentials by ID in variables, files and systemd credentials', () => {
   const entries = ['lab-1', 'lab.2', 'three', 'own'].map((id, index) => ({
     id,
     host: `10.0.0.${index}`,
@@ -97,7 +97,7 @@ it('looks up cluster credentials by ID in variables, files and systemd credentia
   expect(warnings).toEqual(['PVE_TOKEN_GONE was ignored because it matches no cluster ID']);
 });
 
-it('reads the webhook secret and the CLI API token from files', () => {
+it('the secret loader reads the webhook secret and the CLI API token from files', () => {
   const environment = {
     WEBHOOK_SECRET_FILE: write('hook', 'shared secret'),
     API_TOKEN_FILE: write('token', token),
@@ -127,13 +127,16 @@ it.each([
     () => ({ API_TOKEN_FILE: write('weak', 'weak-secret') }),
     /API_TOKEN: is too weak/,
   ],
-])('reports an error without leaking the secret when given %s', (_name, createEnvironment, message) => {
-  const environment = createEnvironment();
-  expect(() => load(environment)).toThrow(message);
-  expect(() => load(environment)).not.toThrow(/weak-secret|a-token-of/);
-});
+])(
+  'the secret loader reports an error without leaking the secret when given %s',
+  (_name, createEnvironment, message) => {
+    const environment = createEnvironment();
+    expect(() => load(environment)).toThrow(message);
+    expect(() => load(environment)).not.toThrow(/weak-secret|a-token-of/);
+  },
+);
 
-it('warns about a world-readable secret file', () => {
+it('the secret loader warns about a world-readable secret file', () => {
   mkdirSync(join(folder, 'open'));
   chmodSync(folder, 0o755);
   chmodSync(join(folder, 'open'), 0o755);

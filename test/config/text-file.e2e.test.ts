@@ -58,7 +58,7 @@ describe.each(pathSettings)('the file loader for the %s setting', (_name, name) 
   });
 });
 
-it('ignores a byte order mark in the clusters file', () => {
+it('the configuration loader ignores a byte order mark in the clusters file', () => {
   const entries = [
     { id: 'lab', name: 'Lab', host: 'pve1', password: 'a', user: 'root@pam', verify_ssl: true },
   ];
@@ -66,6 +66,6 @@ it('ignores a byte order mark in the clusters file', () => {
   expect(loadConfig({ environment: {}, folder }).clusters).toMatchObject([{ id: 'lab' }]);
 });
 
-it('rejects a device file such as /dev/zero', () => {
+it('readTextFile rejects a device file such as /dev/zero', () => {
   expect(() => readTextFile('/dev/zero')).toThrow('a pipe, socket or device');
 });

@@ -89,7 +89,7 @@ describe('the dashboard with large clusters and unusual names', { timeout: 120_0
 });
 
 describe('a template matrix that is taller than the viewport', { timeout: 60_000 }, () => {
-  test('renders cells only for rows that are visible or have keyboard focus', async () => {
+  test('renders the cells of a row only if the row is visible or has keyboard focus', async () => {
     const guests = Array.from({ length: 90 }, (_, index) =>
       buildTemplate(9000 + index, 'pve1', { storage: 'data', bytes: 2 ** 30 }),
     );

@@ -55,7 +55,7 @@ describe('family page', { timeout: 120_000 }, () => {
     await version('9000 in alpha').getByText('candidate').waitFor({ timeout: 5000 });
   });
 
-  test('revokes a version so that requests for the channel that points to it return HTTP 410', async () => {
+  test('revokes a version, after which requests for its channel return HTTP 410', async () => {
     await version('9000 in alpha').getByRole('button', { name: 'Revoke' }).click();
     await sheet().getByLabel('Reason').fill('a key was left in it');
     await sheet().getByRole('button', { name: 'Revoke' }).click();

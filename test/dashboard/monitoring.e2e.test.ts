@@ -31,7 +31,7 @@ describe('template matrix', { timeout: 120_000 }, () => {
     expect(await page.evaluate(() => Reflect.get(window, 'isFirst'))).toBe(true);
   });
 
-  test('shows why a placement is blocked', async () => {
+  test('shows why a template cannot be copied to a node', async () => {
     await cell('rocky-9 on beta3: Blocked').click();
     await expect.poll(() => page.getByRole('dialog').innerText()).toContain('beta3 is offline');
     await page.keyboard.press('Escape');

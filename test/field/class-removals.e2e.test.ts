@@ -81,7 +81,7 @@ describe('resetting a running VM without VM.PowerMgmt', { timeout: 120_000 }, ()
     expect(await show()).toMatchObject({ state: 'READY', pendingRemovals: [] });
   });
 
-  it('keeps a deleted class DEGRADED until its last guest is removed', async () => {
+  it('leaves the class in the DEGRADED state after deletion until all guests of the class are removed', async () => {
     const old = await openClass('pm');
     await run(old);
     await field.hub('class', 'reset', '1', '1', '--yes');
@@ -124,7 +124,7 @@ describe('an HA-managed VM', { timeout: 120_000 }, () => {
     expect(await show()).toMatchObject({ state: 'READY', pendingRemovals: [] });
   });
 
-  it('remains pending removal if a Proxmox error is the first indication that HA manages the VM', async () => {
+  it('remains pending removal if its HA status is discovered only when Proxmox returns an error', async () => {
     const old = await openClass('ha');
     const reason = `unable to remove VM ${old} - used in HA resources and purge parameter not set.`;
     const fault = { kind: 'refuse', method: 'DELETE', status: 500, reason } as const;
@@ -185,7 +185,7 @@ describe('protected class guests', { timeout: 120_000 }, () => {
 });
 
 describe('a VM locked by a backup', { timeout: 120_000 }, () => {
-  it('is reported, then removed by the first run after the backup', async () => {
+  it('is reported as locked and is removed by the first run after the backup finishes', async () => {
     const old = await openClass('prot');
     await run(old, { lock: 'backup' });
     expect((await field.hub('class', 'reset', '1', '1', '--dry-run')).stdout).toMatch(/LOCKED: .*\(backup\)/);

@@ -121,7 +121,7 @@ describe('the "replicate policy set" command', () => {
     expect((await field.hub('replicate', 'plan')).stdout).not.toContain("policy's");
   });
 
-  it('also warns about unknown names in a dry run', async () => {
+  it('warns in a dry run if the policy refers to resources that do not exist', async () => {
     const args = ['nodes.include=[pve-2]', '--dry-run'];
     const { stdout } = await field.hub('replicate', 'policy', 'set', 'lab', ...args);
     expect(stdout).toMatch(

@@ -28,7 +28,7 @@ describe('clusters on one host with different ports', { timeout: 120_000 }, () =
     expect(rows).toHaveLength(4);
   });
 
-  it('are distinguished in template lookups', async () => {
+  it('are treated as separate clusters when templates are looked up', async () => {
     const { stdout, stderr } = await field.hub('template', 'nodes', '9000');
     expect(stdout).toMatch(/in lab\n/);
     expect(stderr).toMatch(/Other clusters also have an original with VMID 9000: lab2/);

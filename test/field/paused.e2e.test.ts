@@ -50,7 +50,7 @@ describe('on a paused cluster', () => {
 });
 
 describe('a run without steps', () => {
-  it('reports that there was nothing to do and lists blocked placements', async () => {
+  it('reports that there was nothing to do and lists the replicas that cannot be created', async () => {
     const { code, stdout } = await field.hub('replicate', 'run');
     expect(code).toBe(0);
     expect(stdout).toMatch(
@@ -73,7 +73,7 @@ describe('the "replicate remove" command', () => {
     });
   });
 
-  it('rejects originals and unknown VMIDs', async () => {
+  it('rejects a VMID that is unknown or belongs to an original template', async () => {
     expect((await field.hub('replicate', 'remove', '9000', '--yes')).stderr).toMatch(/is an original/);
     expect((await field.hub('replicate', 'remove', '777', '--yes')).stderr).toMatch(
       /Template 777 was not found/,

@@ -72,7 +72,7 @@ async function listSteps({ hubJson }: Field, run: number) {
 }
 
 describe('replication between different storage types', () => {
-  it('converts a qcow2 disk to raw for an LVM-thin target exactly once', async () => {
+  it('copies a qcow2 template to LVM-thin storage only once across three runs', async () => {
     const lab = await open('r4b');
     expect(await runThrice(lab)).toEqual([0, 0, 0]);
     expect(countCopies(lab)).toEqual({ clones: 1, migrations: 1 });
@@ -199,7 +199,7 @@ describe('the replication planner', () => {
     expect(replicas(lab)).toMatchObject([{ node: 'pve2', template: true }]);
   });
 
-  it('blocks a replica that exceeds the overcommit limit', async () => {
+  it('does not plan a replica that would exceed the storage overcommit limit', async () => {
     const lab = await open('th', { policy: { overcommit: 1 } });
     expect(await plan(lab)).toMatchObject([{ state: 'BLOCKED', reasonCode: 'NO_SPACE' }]);
     expect(await runThrice(lab)).toEqual([0, 0, 0]);

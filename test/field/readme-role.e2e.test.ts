@@ -97,7 +97,7 @@ describe('the commands that "doctor" suggests', () => {
 });
 
 describe('the clock check of the "doctor" command', () => {
-  it('accepts the accelerated clock of a simulator', async () => {
+  it('does not report clock skew for a simulated cluster whose clock runs faster than real time', async () => {
     const lab = await open('n2', { simulatorSpeed: 50 });
     await new Promise((resolve) => setTimeout(resolve, 500));
     const { stdout } = await lab.hub('doctor');

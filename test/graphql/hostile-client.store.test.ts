@@ -10,25 +10,28 @@ beforeAll(async () => {
 });
 afterAll(() => hub.close());
 
-test('counts every repetition of a field toward the query cost', async () => {
+test('every repetition of a field counts toward the query cost', async () => {
   const select = (times: number) =>
     hub.query(`{ templates(first: 50) { nodes { ${'vmid '.repeat(times)} } } }`);
   expect((await select(1)).errors).toBeUndefined();
   expect((await select(240)).errors?.[0]?.message).toMatch(/cost of 120\d\d exceeds the limit of 5000/);
 });
 
-test('caches the result of parsing and validating a GraphQL document, even if the document is invalid', () => {
+test('the server caches the result of parsing and validating a GraphQL document, even if the document is invalid', () => {
   const prepare = createPreparer({ schema: createSchema(), introspection: true });
   for (const document of ['{ templatez { vmid } }', '{ templates', '{ templates { nodes { vmid } } }'])
     expect(prepare(document)).toBe(prepare(document));
 });
 
-test.each(['', ' ', '#', '\ufeff'])('rejects the empty document %j with a client error', async (query) => {
-  for (const time of ['first', 'second']) {
-    const { errors } = await hub.query(query, { v0: 1 });
-    expect(errors?.[0]?.extensions['code'], time).toMatch(/^(BAD_REQUEST|GRAPHQL_PARSE_FAILED)$/);
-  }
-});
+test.each(['', ' ', '#', '\ufeff'])(
+  'the server rejects the empty GraphQL document %j with a client error',
+  async (query) => {
+    for (const time of ['first', 'second']) {
+      const { errors } = await hub.query(query, { v0: 1 });
+      expect(errors?.[0]?.extensions['code'], time).toMatch(/^(BAD_REQUEST|GRAPHQL_PARSE_FAILED)$/);
+    }
+  },
+);
 
 const byName =
   'query ($after: String) { templates(first: 2, after: $after, orderBy: [{ field: NAME, direction: ASC }]) { nodes { vmid } } }';
@@ -94,7 +97,7 @@ test.each([
   ],
   ['in a global ID', `{ node(id: "${encode('Cluster:\0')}") { id } }`],
   ['in a mutation', 'mutation { scanCluster(input: { clusterId: "\\u0000" }) { userErrors { message } } }'],
-])('rejects a NUL character %s', async (_where, document) => {
+])('the GraphQL API rejects a NUL character %s', async (_where, document) => {
   const { errors } = await hub.query(document);
   expect(errors).toMatchObject([
     {
@@ -111,7 +114,7 @@ test.each([
   '/api/templates/stats?cluster_id=%00',
   '/api/families/%00/channels/stable?node=pve1',
   '/api/families/debian/channels/%00?node=pve1',
-])('rejects the NUL character in %s with HTTP 400', async (path) => {
+])('the REST API responds with HTTP 400 to the URL %s, which contains a NUL character', async (path) => {
   const response = await fetch(hub.url + path);
   expect(response.status).toBe(400);
   expect(await response.json()).toEqual({ error: expect.stringContaining('NUL') });
@@ -120,7 +123,7 @@ test.each([
 test.each([
   ['the year 0', '0000-01-01T00:00:00.000Z'],
   ['a NUL character', '\0'],
-])('rejects a cursor whose timestamp contains %s', async (_name, time) => {
+])('the API rejects a pagination cursor whose timestamp contains %s', async (_name, time) => {
   const document =
     'query ($after: String) { templates(after: $after, orderBy: [{ field: CREATED_AT, direction: ASC }]) { totalCount } }';
   const after = encode(`createdAt ${JSON.stringify([time, 5])}`);

@@ -40,12 +40,15 @@ test.each([
   ['a malformed cursor', '{ templates(after: "nonsense") { nodes { vmid } } }', 'BAD_USER_INPUT'],
   ['a malformed ID', '{ template(id: "nonsense") { vmid } }', 'BAD_USER_INPUT'],
   ['an ID of the wrong type', '{ template(id: "Q2x1c3RlcjpjbHVzdGVyMQ==") { vmid } }', 'BAD_USER_INPUT'],
-])('returns the expected error code, if any, for a query with %s', async (_name, document, code) => {
-  const { errors } = await hub.query(document);
-  expect(errors?.[0]?.extensions['code']).toBe(code);
-});
+])(
+  'the API returns the expected error code, or no error, for a query with %s',
+  async (_name, document, code) => {
+    const { errors } = await hub.query(document);
+    expect(errors?.[0]?.extensions['code']).toBe(code);
+  },
+);
 
-test('includes variable values in the query cost', async () => {
+test('the query cost estimate takes variable values into account', async () => {
   const document =
     'query ($first: Int) { templates(first: $first) { nodes { replicas { replicas { vmid name } } } } }';
   expect((await hub.query(document, { first: 5 })).errors).toBeUndefined();
@@ -54,7 +57,7 @@ test('includes variable values in the query cost', async () => {
   );
 });
 
-test('includes the X-Query-Cost header for executed queries, cache hits and queries rejected as too complex', async () => {
+test('the server sends the X-Query-Cost header for executed queries, cache hits and queries rejected as too complex', async () => {
   const readCost = async (query: string) => {
     const response = await fetch(`${hub.url}/graphql?query=${encodeURIComponent(query)}`);
     return response.headers.get('x-query-cost');
@@ -68,13 +71,13 @@ test('includes the X-Query-Cost header for executed queries, cache hits and quer
   expect(await readCost('{ nothing }')).toBeNull();
 });
 
-test('rejects a filter list of more than 1,000 values', async () => {
+test('the API rejects a filter that contains a list of more than 1,000 values', async () => {
   const document = 'query ($vmids: [Int!]) { templates(where: { vmid: { in: $vmids } }) { totalCount } }';
   const { errors } = await hub.query(document, { vmids: Array.from({ length: 1001 }, (_, index) => index) });
   expect(errors?.[0]?.extensions['code']).toBe('BAD_USER_INPUT');
 });
 
-test('rejects a filter with too many conditions or too many nesting levels', async () => {
+test('the API rejects a filter with too many conditions or too many nesting levels', async () => {
   const document = 'query ($where: TemplateWhere) { templates(where: $where) { totalCount } }';
   const wide = { OR: Array.from({ length: 51 }, (_, vmid) => ({ vmid: { eq: vmid } })) };
   const deep = Array.from({ length: 51 }).reduce<object>((inner) => ({ NOT: inner }), {});
@@ -83,7 +86,7 @@ test('rejects a filter with too many conditions or too many nesting levels', asy
   }
 });
 
-test('hides the schema and field suggestions if introspection is disabled', async () => {
+test('the API neither exposes the schema nor suggests field names if introspection is disabled', async () => {
   const closed = await startHub({ empty: true, settings: { introspection: false } });
   try {
     const schema = await closed.query('{ __schema { types { name } } }');
@@ -102,7 +105,7 @@ test.each([
   'Cluster:nowhere',
   'ClusterNode:4711',
   'ReplicationRun:4711',
-])('returns null for the unknown node ID %s', async (id) => {
+])('the `node` query returns null for the unknown ID %s', async (id) => {
   const { data, errors } = await hub.query('query ($id: ID!) { node(id: $id) { id } }', {
     id: Buffer.from(id).toString('base64'),
   });
@@ -124,7 +127,7 @@ test('the `node` query resolves the global IDs of clusters, classes, class VMs a
 
 const invalidSizes: readonly unknown[] = [{ toString: [] }, { valueOf: 1 }, [], '5', true];
 test.each(invalidSizes.map((first) => ({ first })))(
-  'rejects the non-integer page size $first',
+  'the API rejects the non-integer page size $first',
   async ({ first }) => {
     const document = 'query ($first: Int) { templates(first: $first) { totalCount } }';
     expect((await hub.query(document, { first })).errors?.[0]?.extensions['code']).toBe('BAD_USER_INPUT');

@@ -26,7 +26,7 @@ afterAll(async () => {
   await server.stop();
 });
 
-test('returns the expected REST responses on PostgreSQL', async () => {
+test('the REST API returns the expected responses when the database is PostgreSQL', async () => {
   for (const { path, status, body } of cases) {
     const response = await fetch(postgresql.url + path);
     expect({ path, status: response.status, body: await response.json() }).toEqual({ path, status, body });
@@ -102,7 +102,7 @@ async function readPages(hub: StartedHub, orderBy: unknown): Promise<unknown[]> 
   return found;
 }
 
-test('emits template changes in ID order even if they commit out of order', async () => {
+test('a subscription emits template changes in ID order even if their transactions commit out of order', async () => {
   const { store, url } = postgresql;
   const data = { at: new Date(0), kind: 'DISCOVERED', clusterId: 'cluster1', name: 'changed' } as const;
   const { id: after } = await store.prisma.templateChange.create({ data: { ...data, vmid: 899 } });

@@ -7,7 +7,7 @@ function step(id: number, storages: string[], guestKind: 'QEMU' | 'LXC' = 'QEMU'
   return toSchedulable(buildStep({ id, guestKind }, { full: false, storages }));
 }
 
-test('allows at most four concurrent linked clones per storage', () => {
+test('the scheduler allows at most four concurrent linked clone operations per storage', () => {
   const storage = fc.constantFrom('nas', 'pve1/data', 'pve2/data');
   const list = fc.array(fc.array(storage, { minLength: 1, maxLength: 2 }), { maxLength: 20 });
   fc.assert(
@@ -26,7 +26,7 @@ test('allows at most four concurrent linked clones per storage', () => {
   );
 });
 
-test('creates linked clones of the same container one at a time', () => {
+test('the scheduler creates linked clones of the same container one at a time', () => {
   const ready = [step(1, ['a'], 'LXC'), step(2, ['b'], 'LXC')];
   expect(selectLinkedClones({ ready, running: [] }).map(({ row }) => row.id)).toEqual([1]);
 });

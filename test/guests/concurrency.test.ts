@@ -51,7 +51,7 @@ describe('selectFullClones', () => {
     ).toBe('pve2');
   });
 
-  it('selects only one step at a time if the steps copy the same container or replace replicas of the same original', () => {
+  it('does not run steps concurrently if they copy the same container or replace replicas of the same template', () => {
     const two = { ...limits, perSource: 2 };
     const containers = ['pve2', 'pve3'].map((to) => copy('pve1', to, { guestKind: 'lxc' }));
     expect(selectFullClones({ ready: containers, running: [], limits: two })).toHaveLength(1);
@@ -122,7 +122,7 @@ describe('selectFullClones', () => {
     expect(chosen).toHaveLength(isSelected ? 1 : 0);
   });
 
-  it('respects every concurrency limit, including the steps that are already running', () => {
+  it('counts running steps toward every concurrency limit', () => {
     fc.assert(
       fc.property(fc.array(anyCopy, { maxLength: 20 }), someLimits, (ready, some) => {
         const running = selectFullClones({ ready: ready.slice(0, 5), running: [], limits: some });

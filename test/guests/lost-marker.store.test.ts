@@ -48,7 +48,7 @@ test('a copy step restores the lineage marker without cloning again if the notes
   expect(steps.map(({ phase }) => phase)).toEqual(['DONE', 'DONE']);
 });
 
-test('restores the lineage marker on containers and on clones that inherited the source notes', async () => {
+test('a copy step restores the lineage marker on containers and on clones that inherited the notes of their source', async () => {
   const world = buildWorld({ nodes: 2, local: 1, shared: 0 });
   const [cluster] = world.clusters;
   const [template] = cluster?.guests ?? [];

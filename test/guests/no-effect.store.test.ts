@@ -58,7 +58,7 @@ test.each([
   },
 );
 
-test('limits retries of a clone task that reports success but has no effect', async () => {
+test('a step eventually stops retrying a clone task that reports success but has no effect', async () => {
   const { steps, calls, elapsedMs } = await replicateOn({
     method: 'POST',
     path: /\/clone$/,
@@ -69,7 +69,7 @@ test('limits retries of a clone task that reports success but has no effect', as
   expect(elapsedMs).toBeGreaterThan(60_000);
 });
 
-test('limits retries of a container conversion that has no effect and returns no task ID', async () => {
+test('a step eventually stops retrying a container conversion that has no effect and returns no task ID', async () => {
   const world = buildWorld({ nodes: 2, local: 0, shared: 0 });
   const content = ['images', 'rootdir'];
   world.clusters[0]?.storages?.push({ id: 'thin', type: 'lvmthin', content });
@@ -99,7 +99,7 @@ test.each([
     'has no snapshot fresh',
   ],
 ] as const)(
-  'limits retries of %s that reports success but has no effect',
+  'a step eventually stops retrying %s that reports success but has no effect',
   async (_, recipe, call, missing) => {
     const noOp = createNoOpTasks(call);
     laboratory = await createLaboratory({

@@ -162,7 +162,7 @@ describe('an incomplete copy', () => {
   });
 });
 
-test('a replica that a user converted to a VM is not converted back to a template after an old database is restored', async () => {
+test('restoring an old database does not undo the manual conversion of a replica to a VM', async () => {
   const { lab, server } = await open(buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 }));
   await lab.drive(server.replicator.stop());
   const { replicationRun, replicationStep } = lab.store.prisma;
@@ -194,7 +194,7 @@ test('a removal step from a restored database does not remove a newer copy with 
   expect(find(lab, 100)?.config).toEqual(config);
 });
 
-test('keeps a replica that a user started as a VM and converted back to a template', async () => {
+test('a replica is not deleted after a user runs it as a VM and converts it back to a template', async () => {
   const { lab, server } = await open(buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 }));
   const client = server.clients.get(clusterId);
   await change(lab, 100, { template: null, name: 'golden' });

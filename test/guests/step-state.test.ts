@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { formatCloneState, readFailureCode, readCloneState } from '../../src/guests/step-state.ts';
 
-test('reports the error code of the initial failure if the rollback also fails', () => {
+test('readFailureCode returns the error code of the initial failure if the rollback also fails', () => {
   const state = readCloneState({ parameters: '{"recipe":{}}' });
   const because = { errorCode: 'STORAGE_FULL', errorMessage: 'no space left' };
   const overrides = { errorCode: 'GUEST_LOCKED' };

@@ -100,7 +100,7 @@ it('the duplicate cluster guard returns the Proxmox client unchanged if skipDupl
   expect(guard.guard(client)).toBe(client);
 });
 
-it('if a cluster is configured twice, only the first configuration entry can send requests, regardless of request order', async () => {
+it('a cluster that is configured twice can be accessed only through the entry that is listed first in the configuration', async () => {
   const request = start({ a: { authority: 'X' }, b: { authority: 'X' }, c: { authority: 'X' } });
   expect(await Promise.all(['c', 'b', 'a'].map((id) => request(id)))).toEqual([
     'SAME_CLUSTER',
@@ -114,12 +114,12 @@ it('the error for a duplicate cluster explains how to merge the configuration en
   await expect(getVersion(guard.guard(connect('b')))).rejects.toThrow('host: [a.example, b.example]');
 });
 
-it('treats clusters with the same CA but different addresses as distinct', async () => {
+it('the duplicate cluster check treats clusters with the same CA but different addresses as distinct', async () => {
   const request = start({ a: { authority: 'X' }, b: { authority: 'X', ip: '10.0.0.9' } });
   expect(await Promise.all(['a', 'b'].map((id) => request(id)))).toEqual(['ok', 'ok']);
 });
 
-it('allows requests to a duplicate cluster if skipDuplicateCheck is set', async () => {
+it('requests to a duplicate cluster are allowed if skipDuplicateCheck is set', async () => {
   const request = start({
     a: { authority: 'X' },
     b: { authority: 'X', skipDuplicateCheck: true },
@@ -128,7 +128,7 @@ it('allows requests to a duplicate cluster if skipDuplicateCheck is set', async 
   expect(await Promise.all(['a', 'b', 'c'].map((id) => request(id)))).toEqual(['ok', 'ok', 'SAME_CLUSTER']);
 });
 
-it('allows requests to a cluster whose identity cannot be read', async () => {
+it('the duplicate cluster check allows requests to a cluster whose identity cannot be read', async () => {
   const request = start({ a: { code: 'FORBIDDEN' }, b: { code: 'NOT_IMPLEMENTED' }, c: { authority: 'X' } });
   expect(await Promise.all(['a', 'b', 'c'].map((id) => request(id)))).toEqual(['ok', 'ok', 'ok']);
 });
@@ -150,12 +150,12 @@ it('the duplicate cluster check looks up the identity of a cluster at most once 
   expect(await request('b')).toBe('SAME_CLUSTER');
 });
 
-it('skips the identity lookup if only one cluster is configured', async () => {
+it('the duplicate cluster check skips the identity lookup if only one cluster is configured', async () => {
   expect(await start({ a: { authority: 'X' } })('a')).toBe('ok');
   expect(lookups).toEqual([]);
 });
 
-it("the duplicate cluster check waits only once for an unresponsive cluster and runs again when that cluster's identity is known", async () => {
+it('the duplicate cluster check does not wait again for an unresponsive cluster, but compares its identity once that is known', async () => {
   const request = start({ a: 'hang', b: { authority: 'X' } });
   const result = request('b');
   await expect.poll(() => clock.sleeping).toBe(1);
@@ -168,14 +168,14 @@ it("the duplicate cluster check waits only once for an unresponsive cluster and 
   expect(await request('b')).toBe('SAME_CLUSTER');
 });
 
-it('detects a duplicate cluster after a restart even if the host in the first configuration entry is unreachable', async () => {
+it('a duplicate cluster is detected after a restart even if the cluster that it duplicates is unreachable', async () => {
   const request = start({ a: { authority: 'X' }, b: { authority: 'X' } });
   expect(await request('a')).toBe('ok');
   expect(await start({ a: { code: 'UNREACHABLE' }, b: { authority: 'X' } })('b')).toBe('SAME_CLUSTER');
 });
 
 it.each<IdentityResponse>([{ code: 'TIMEOUT' }, { authority: 'X', ip: null }])(
-  'uses the stored cluster identity if the first lookup after a restart has the incomplete result %o',
+  'the duplicate cluster check falls back to the stored identity if a lookup after a restart returns the incomplete result %o',
   async (incomplete) => {
     const request = start({ a: { authority: 'X' }, b: { authority: 'X' } });
     expect(await Promise.all(['a', 'b'].map((id) => request(id)))).toEqual(['ok', 'SAME_CLUSTER']);
@@ -183,7 +183,7 @@ it.each<IdentityResponse>([{ code: 'TIMEOUT' }, { authority: 'X', ip: null }])(
   },
 );
 
-it('retries an incomplete identity lookup after a minute', async () => {
+it('the duplicate cluster check retries an incomplete identity lookup after a minute', async () => {
   const request = start({ a: { authority: 'X' }, b: { authority: 'X', ip: null } });
   expect(await Promise.all(['a', 'b'].map((id) => request(id)))).toEqual(['ok', 'ok']);
   responses = { ...responses, b: { authority: 'X' } };
@@ -191,7 +191,7 @@ it('retries an incomplete identity lookup after a minute', async () => {
   expect(await request('b')).toBe('SAME_CLUSTER');
 });
 
-it('stops waiting for cluster identity lookups when the request is aborted', async () => {
+it('the duplicate cluster check stops waiting for identity lookups when the request is aborted', async () => {
   const controller = new AbortController();
   const result = start({ a: 'hang', b: 'hang' })('b', controller.signal);
   controller.abort(new Error('the server stops'));

@@ -91,7 +91,7 @@ describe('scanning a simulated cluster', () => {
     });
   });
 
-  it('preserves templates throughout a node outage', async () => {
+  it('keeps the template records throughout a node outage', async () => {
     await scan();
     const [before] = await rows();
     await lab.simulator.control({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve1' } });
@@ -109,7 +109,7 @@ describe('scanning a simulated cluster', () => {
     ).toBe(0);
   });
 
-  it('preserves templates if the account has no privileges', async () => {
+  it('keeps the template records if the Proxmox account has no privileges', async () => {
     await scan();
     const before = await rows();
     const guestsHidden = {

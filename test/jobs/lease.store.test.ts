@@ -16,12 +16,12 @@ function acquire(owner: string) {
   return acquireLease({ store, clock, name: 'replication/lab', owner, leaseMs: 1000 });
 }
 
-test('grants a lease to exactly one concurrent caller', async () => {
+test('exactly one of several concurrent callers acquires a lease', async () => {
   const leases = await Promise.all(['a', 'b', 'c', 'd'].map((owner) => acquire(owner)));
   expect(leases.filter((lease) => lease !== undefined)).toHaveLength(1);
 });
 
-test('allows a lease to be taken over only after it expires, then rejects writes by the previous holder', async () => {
+test('a lease can be taken over only after it expires, and the previous holder can then no longer write', async () => {
   const first = await acquire('a');
   await laboratory.clock.advance(700);
   await first?.renew();
@@ -50,7 +50,7 @@ test('the lease of a dead process on this host is available immediately', async 
   expect(await acquire('b')).toBeDefined();
 });
 
-test('does not take over the lease of another container or host with the same hostname', async () => {
+test('an unexpired lease cannot be taken over from another container or host that has the same hostname', async () => {
   const { hostname } = await import('node:os');
   await acquire(`${hostname()}/${2 ** 22 + 1}/there/elsewhere`);
   expect(await acquire('b')).toBeUndefined();

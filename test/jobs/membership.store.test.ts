@@ -44,7 +44,7 @@ async function areScanned(withinMs: number): Promise<boolean> {
   );
 }
 
-test('reassigns clusters within 35 s of a server crash and immediately after a shutdown', async () => {
+test('clusters are reassigned within 35 s of a server crash and immediately after a graceful shutdown', async () => {
   const servers = [await start(), await start(), await start()];
   expect(await readShares()).toEqual([2, 2, 2]);
   await laboratory.drive(servers[0]?.replicator.settled() ?? Promise.resolve());
@@ -64,7 +64,7 @@ test('reassigns clusters within 35 s of a server crash and immediately after a s
   expect(await readShares()).toEqual([]);
 });
 
-test('drops a queued scan if its cluster is reassigned to another server', async () => {
+test('a server drops a queued scan if the cluster is reassigned to another server', async () => {
   await laboratory.close();
   const [clusters, concurrency] = [24, 8];
   let reads = 0;
@@ -88,7 +88,7 @@ test('drops a queued scan if its cluster is reassigned to another server', async
   expect(reads).toBeLessThanOrEqual(clusters + concurrency);
 });
 
-test('assigns no clusters to a process that has not registered as a server', async () => {
+test('no clusters are assigned to a process that has not registered as a server', async () => {
   const { replicator } = laboratory.boot();
   await laboratory.drive(replicator.start());
   expect(await readShares()).toEqual([]);

@@ -9,7 +9,7 @@ function countShares(shared: ReadonlyMap<string, string>, owners: readonly strin
   return owners.map((owner) => [...shared.values()].filter((holder) => holder === owner).length);
 }
 
-test('assigns every cluster to exactly one server and spreads the clusters evenly', () => {
+test('assignClusters distributes clusters evenly, assigning each cluster to exactly one server', () => {
   fc.assert(
     fc.property(several(40), several(8), (clusters, servers) => {
       const [clusterIds, owners] = [names('c', clusters), names('s', servers)];
@@ -21,7 +21,7 @@ test('assigns every cluster to exactly one server and spreads the clusters evenl
   );
 });
 
-test('assigns clusters deterministically and only to servers configured for them', () => {
+test('assignClusters deterministically assigns each cluster to a server whose configuration includes that cluster', () => {
   const ids = names('c', 12);
   const candidates = fc
     .array(fc.subarray(ids), { maxLength: 6 })

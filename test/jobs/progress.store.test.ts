@@ -45,7 +45,7 @@ function follow(
   replicator.events.on('run', (run) => void seen.runs.push(run));
 }
 
-test('reports consistent progress throughout a run', async () => {
+test('the reported progress stays consistent throughout a run', async () => {
   const { planned, steps, runs, times } = await watch();
   const ids = [...new Set(steps.map(({ id }) => id))];
   expect(ids).toHaveLength(3);
@@ -84,7 +84,7 @@ test('reports consistent progress throughout a run', async () => {
     if (index > 0) expect(at - (moments[index - 1] ?? 0)).toBeGreaterThanOrEqual(1000);
 });
 
-test('the totals of a run match its steps after every commit', async () => {
+test('the totals of a run equal the sums over its steps after every database commit', async () => {
   laboratory = await createLaboratory({ world: buildWorld({ nodes: 2, local: 2, shared: 1, bytes }) });
   const { store } = laboratory;
   const server = laboratory.boot();

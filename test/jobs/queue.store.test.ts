@@ -72,7 +72,7 @@ test('a run that is retrying a step does not delay the deployment of another cla
   expect(await lab.drive(server.replicator.finished(first.id))).toMatchObject({ outcome: 'SUCCEEDED' });
 });
 
-test('a replication run that is retrying a step yields to a class deployment and then resumes', async () => {
+test('a replication run that is waiting to retry a step lets a class deployment run first and then resumes', async () => {
   const { lab, server } = await open();
   const fault = {
     kind: 'refuse',

@@ -11,7 +11,7 @@ test.each<[StepPhase[], boolean, string]>([
   [['FAILED'], false, 'FAILED'],
   [['DONE', 'CANCELLED'], true, 'CANCELLED'],
 ])(
-  'the outcome of a run follows from its step phases %j (cancelled: %s, expected outcome: %s)',
+  'the outcome of a run is computed from the step phases %j (cancelled: %s, expected outcome: %s)',
   (phases, cancelled, outcome) => {
     expect(
       computeOutcome(

@@ -10,12 +10,12 @@ it.each([
   `SHA256:${notation}`,
   `sha-256 ${'AB'.repeat(32)}`,
   ` ${notation.replaceAll(':', ' ')}\n`,
-])('normalizes the fingerprint %j', (written) => {
+])('parseFingerprint normalizes the fingerprint %j', (written) => {
   expect(parseFingerprint(written)).toBe(notation);
 });
 
 it.each(['', 'AB', 'AB'.repeat(31), 'AB'.repeat(33), 'XY'.repeat(32)])(
-  'rejects the invalid fingerprint %j',
+  'parseFingerprint rejects the invalid fingerprint %j',
   (written) => {
     expect(parseFingerprint(written)).toBeUndefined();
   },

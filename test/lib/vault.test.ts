@@ -8,7 +8,7 @@ import { createVault, openKeyFile } from '../../src/lib/vault.ts';
 const first = { read: () => ['the first key'] };
 const second = { read: () => ['the second key', 'the first key'] };
 
-it('encrypting a secret is reversible and produces a different ciphertext each time', () => {
+it('the vault produces a different ciphertext each time it encrypts a secret and can decrypt the result', () => {
   const vault = createVault(first);
   fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (secret) => {
@@ -19,7 +19,7 @@ it('encrypting a secret is reversible and produces a different ciphertext each t
   );
 });
 
-it('rejects a ciphertext that was modified at any position', () => {
+it('the vault rejects a ciphertext that was modified at any position', () => {
   const vault = createVault(first);
   const encrypted = vault.encrypt('a secret of the tests');
   fc.assert(
@@ -42,7 +42,7 @@ it('after a key rotation, the vault encrypts with the new key and still decrypts
   expect(() => createVault(first).decrypt(vault.encrypt('a secret'))).toThrow(/SECRET_KEY/);
 });
 
-it('creates an owner-only key file on first use and keeps the previous key after a rotation', () => {
+it('the key file is created on first use with owner-only permissions and retains the previous key after a rotation', () => {
   const folder = mkdtempSync(join(tmpdir(), 'hub-key-'));
   const [database, file] = [join(folder, 'hub.db'), join(folder, 'hub.db.key')];
   writeFileSync(database, '');

@@ -55,7 +55,7 @@ describe('ticket authentication', () => {
     expect(logins()).toEqual(['password', 'password']);
   });
 
-  test('logs in again if renewal is rejected', async () => {
+  test('logs in again if Proxmox refuses to renew the ticket', async () => {
     const { client, clock, logins } = withPassword({
       onLogin: (password) => (password === 'PVE:t1' ? unauthorized : undefined),
     });
@@ -74,7 +74,7 @@ describe('ticket authentication', () => {
     expect(requests).toHaveLength(4);
   });
 
-  test('fails if the new ticket is also rejected', async () => {
+  test('fails with UNAUTHENTICATED if a request is still rejected after a second login', async () => {
     const { client, logins } = withPassword({ onRequest: () => unauthorized });
     expect(await failure(getVersion(client))).toMatchObject({ code: 'UNAUTHENTICATED', status: 401 });
     expect(logins()).toHaveLength(2);
@@ -96,7 +96,7 @@ describe('ticket authentication', () => {
     expect(error.message).toContain('API token');
   });
 
-  test('continues a shared login after the first caller aborts', async () => {
+  test('completes a login that several requests are waiting for even if the first request is aborted', async () => {
     const { client, logins, clock } = withPassword({ slowLogin: true });
     const controller = new AbortController();
     const aborted = getVersion(client, { signal: controller.signal });
@@ -111,7 +111,7 @@ describe('ticket authentication', () => {
 
 describe('the Proxmox client', () => {
   test.each(['password', 'token'] as const)(
-    'backs off before authenticating again after Proxmox rejects its %s',
+    'waits before authenticating again after Proxmox rejects the configured %s',
     async (kind) => {
       const { client, clock, requests } =
         kind === 'token'
@@ -219,7 +219,7 @@ describe('the retry policy of the Proxmox client', () => {
     }
   });
 
-  test('retries listing the guests if the request failed because a guest was deleted', async () => {
+  test('retries a guest list request that failed because a guest was deleted during the listing', async () => {
     const gone = errorResponse(500, "Configuration file 'nodes/pve1/qemu-server/100.conf' does not exist");
     let count = 0;
     const { client, clock } = withToken(async () => ((count += 1) === 1 ? gone : okResponse([])), {
@@ -230,7 +230,7 @@ describe('the retry policy of the Proxmox client', () => {
     expect(await rows).toEqual([]);
   });
 
-  test('stops retrying on abort', async () => {
+  test('stops retrying when the request is aborted', async () => {
     const controller = new AbortController();
     const { client, clock } = withToken(async () => unreachable('connect'), { attempts: 9 });
     const call = getVersion(client, { signal: controller.signal });
@@ -262,7 +262,7 @@ test('the client notifies the request observer of finished requests, but not of 
   expect(reported[0]).toEqual({ clusterId: 'lab', method: 'GET', path: '/version', code: 'OK', seconds: 0 });
 });
 
-test('adds the UPID to the tracing span if a request starts a task', async () => {
+test('the Proxmox client adds the UPID to the tracing span if a request starts a task', async () => {
   const reported: unknown[] = [];
   const tracing: Tracing = {
     isEnabled: true,
@@ -282,13 +282,13 @@ test.each([
   [200, '<html></html>', 'MALFORMED_RESPONSE'],
   [302, '{"data":{"version":"8.4.21","release":"8.4","repoid":"ab"}}', 'MALFORMED_RESPONSE'],
   [400, '{"data":{"version":"8.4.21","release":"8.4","repoid":"ab"}}', 'PARAMETER'],
-])('maps HTTP %i with body %s to the error code %s', async (status, body, code) => {
+])('the Proxmox client maps HTTP %i with body %s to the error code %s', async (status, body, code) => {
   const { client } = withToken(async () => ({ status, reason: '', body }));
   if (code === undefined) expect(await getVersion(client)).toEqual(version);
   else expect(await failure(getVersion(client))).toMatchObject({ code });
 });
 
-test('uses the injected clock to time out a request to an unresponsive server', async () => {
+test('the Proxmox client uses the injected clock to time out a request to an unresponsive server', async () => {
   const { client, clock } = withToken(() => new Promise(() => {}), { timeouts: { responseMs: 30_000 } });
   const failed = failure(getVersion(client));
   await advanceClock(clock, 30_000);
@@ -296,7 +296,7 @@ test('uses the injected clock to time out a request to an unresponsive server', 
   expect(clock.sleeping).toBe(0);
 });
 
-test('cancels the timeout once the response arrives', async () => {
+test('the Proxmox client cancels the timeout timer of a request when the response arrives', async () => {
   const { client, clock } = withToken(async () => okResponse(version));
   await getVersion(client);
   expect(clock.sleeping).toBe(0);

@@ -32,7 +32,7 @@ describe('guest response parsing', () => {
     expect(config).toMatchObject({ lock: undefined, parent: undefined });
   });
 
-  test('preserves a non-empty lock', async () => {
+  test('preserves the value of a non-empty lock field', async () => {
     expect((await getGuestConfig(respondWith({ digest: 'd', lock: 'backup' }).client, guest)).lock).toBe(
       'backup',
     );
@@ -63,7 +63,7 @@ describe('task response handling', () => {
     expect(status).toMatchObject({ node: 'pve2', type: 'qmmove', id: '7', user: 'a@pve', startTime: 5 });
   });
 
-  test('stops polling immediately on a malformed status', async () => {
+  test('stops polling a task as soon as a status response is malformed', async () => {
     const { client, clock } = respondWith({ state: 'busy' });
     const before = clock.now();
     await expect(waitForTask(client, { upid })).rejects.toMatchObject({

@@ -100,7 +100,7 @@ test.each(Object.entries(calls))(
   },
 );
 
-test('the schema check detects invalid requests', () => {
+test('the test helper that validates requests against the Proxmox API schema detects invalid requests', () => {
   const request = {
     method: 'POST',
     path: '/api2/json/nodes/a/lxc/200/clone',
@@ -152,7 +152,7 @@ describe('the Proxmox client', () => {
 });
 
 describe('the response parser', () => {
-  test('treats a standalone node as quorate', async () => {
+  test('treats a standalone node as having quorum', async () => {
     const row = { type: 'node', id: 'node/pve3', name: 'pve3', nodeid: 0, local: 1, online: '1', level: '' };
     const { client } = createTestClient(async () => okResponse([row]));
     expect(await getClusterStatus(client)).toEqual({

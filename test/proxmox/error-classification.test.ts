@@ -69,7 +69,7 @@ const errorCases: readonly (readonly [number, string, ProxmoxErrorCode, Retryabl
 ];
 
 test.each(errorCases)(
-  'assigns the expected error code and retry policy to HTTP %i with the message "%s"',
+  'an HTTP %i response with the message "%s" maps to the expected error code and retry policy',
   (status, message, code, retryable) => {
     expect(classifyFailure({ method: 'POST', status, message })).toEqual({ code, retryable });
     const withLocation = `${message} at /usr/share/perl5/PVE/Any.pm line 12.`;
@@ -114,7 +114,7 @@ const exits: readonly (readonly [string, readonly string[], ProxmoxErrorCode])[]
 ];
 
 test.each(exits)(
-  'assigns the expected error code to a task with the exit status "%s" and the log %j',
+  'a failed task with the exit status "%s" and the log %j maps to the expected error code',
   (exitStatus, log, code) => {
     expect(classifyExitStatus(exitStatus, log).code).toBe(code);
     expect(getTaskOutcome(exitStatus)).toBe(code === 'TASK_UNEXPECTED' ? 'unknown' : 'failed');
@@ -166,7 +166,7 @@ describe('classifyTransportError', () => {
   });
 });
 
-test('never classifies a failed read request as OUTCOME_UNKNOWN', () => {
+test('classifyFailure never classifies a failed read request as OUTCOME_UNKNOWN', () => {
   const status = fc.integer({ min: 400, max: 620 });
   fc.assert(
     fc.property(

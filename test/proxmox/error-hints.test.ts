@@ -10,10 +10,10 @@ test.each([
   ['EAI_AGAIN', 'Correct the host'],
   ['ECONNREFUSED', 'node is running'],
   ['ETIMEDOUT', 'node is running'],
-])('suggests a fix for the connection error %s', (code, expected) => {
+])('getConnectionHint suggests a fix for the connection error %s', (code, expected) => {
   expect(getConnectionHint(code, 'lab')?.toLowerCase()).toContain(expected.toLowerCase());
 });
 
-test('gives no hint for a connection reset', () => {
+test('getConnectionHint returns no hint for a connection reset', () => {
   expect(getConnectionHint('ECONNRESET', 'lab')).toBeUndefined();
 });

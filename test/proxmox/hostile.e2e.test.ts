@@ -62,7 +62,7 @@ describe('a client connected to a malicious server', () => {
     });
   });
 
-  test('accepts 100,000 rows and rejects 100,001', async () => {
+  test('accepts a response with 100,000 rows but rejects a response with 100,001 rows', async () => {
     let rows = 100_001;
     const { client } = await open((_request, response) =>
       sendData(

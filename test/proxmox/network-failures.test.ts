@@ -192,7 +192,7 @@ describe('the Proxmox client', () => {
     expect(deleted?.headers).not.toHaveProperty('content-length');
   });
 
-  test('omits the `delete` parameter if no options are removed', async () => {
+  test('omits the `delete` parameter from a configuration update that removes no options', async () => {
     const { server, client } = await open((_request, response) => sendData(response, null));
     await updateGuestConfig(client, guest, { set: { tags: 'a;b' }, remove: [], digest: 'ab' });
     await updateGuestConfig(client, guest, { remove: ['ide2', 'tags'] });

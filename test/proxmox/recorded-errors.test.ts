@@ -103,7 +103,7 @@ test.each(taskEnds.filter(([exitStatus]) => !aborted.test(exitStatus)))(
   },
 );
 
-test('uses the task log to classify each aborted migration in the recordings', () => {
+test('the Proxmox client uses the task log to classify each aborted migration in the recordings', () => {
   const codes = taskEnds
     .filter(([exitStatus]) => aborted.test(exitStatus))
     .map(([exitStatus, found]) => classifyExitStatus(exitStatus, getLog(found)).code);

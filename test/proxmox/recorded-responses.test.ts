@@ -72,12 +72,12 @@ describe.each(['8.4.21', '9.2.11'])('recorded responses from Proxmox VE %s', (ve
   });
 });
 
-test('the recording contains a response for every endpoint under test', () => {
+test('the recorded Proxmox responses cover every endpoint under test', () => {
   const seen = new Set(successful.map((found) => getKey(found).key));
   expect(Object.keys(endpointCalls).filter((key) => !seen.has(key))).toEqual([]);
 });
 
-test('parses the disks and description of a recorded template', async () => {
+test('the Proxmox client parses the disks and description of a recorded template', async () => {
   const found = recorded.find(
     ({ note, request }) => request.path.endsWith('/9000/config') && note.includes('template'),
   );
@@ -102,7 +102,7 @@ test('parses the disks and description of a recorded template', async () => {
   });
 });
 
-test('leaves the template flag undefined for a new guest without statistics', async () => {
+test('the Proxmox client leaves the template flag undefined for a new guest that has no statistics yet', async () => {
   const young = recorded.find(
     ({ response: { body }, request }) =>
       request.path.includes('/cluster/resources') && JSON.stringify(body).includes('"unknown"'),

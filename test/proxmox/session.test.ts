@@ -30,7 +30,7 @@ it('AuthBackoff doubles its delay from 5 minutes up to an hour and starts over a
   expect(measure(backoff, clock)).toBe(5);
 });
 
-it('AuthBackoff counts concurrent authentication failures once and reports the first reason', () => {
+it('AuthBackoff counts concurrent authentication failures as one failure and reports the reason for the first', () => {
   const backoff = new AuthBackoff({ now: () => 0, sleep: () => Promise.resolve() }, 'lab');
   for (const reason of ['first', 'second']) backoff.recordFailure(reason);
   expect(() => backoff.check('GET', '/version')).toThrow(

@@ -172,7 +172,7 @@ describe('the Proxmox client', () => {
     expect(await run(waitForTask(client, { upid }))).toMatchObject({ outcome: 'ok' });
   });
 
-  test('does not resend a rejected password', async () => {
+  test('does not immediately try to log in again with a password that Proxmox rejected', async () => {
     const { client, run, clock } = open({ password: 'wrong' });
     expect(await run(failure(getVersion(client)))).toMatchObject({ code: 'UNAUTHENTICATED', status: 401 });
     const before = clock.now();
@@ -184,7 +184,7 @@ describe('the Proxmox client', () => {
   });
 });
 
-test('connects over HTTPS with a CA or a pinned fingerprint', async () => {
+test('the Proxmox client connects over HTTPS when given either a CA certificate or a pinned fingerprint', async () => {
   const simulator = createSimulator({ world: world('8.4.21'), clock: systemClock, random: Math.random });
   const [address] = await simulator.listen({ host: '127.0.0.1', port: 0 });
   if (address === undefined) throw new Error('The simulator has no listening address');

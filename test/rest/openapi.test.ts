@@ -53,7 +53,7 @@ function readSchema(path: string, status: number): z.ZodType {
   return z.fromJSONSchema(jsonObject.parse(schema));
 }
 
-test('serves the OpenAPI document with an ETag', async () => {
+test('the server serves the OpenAPI document with an ETag', async () => {
   // The ETag is weak if the response is compressed.
   expect(etag).toMatch(/^(?:W\/)?"[\w-]+"$/);
   const again = await fetch(`${hub.url}/openapi.json`, { headers: { 'if-none-match': etag } });

@@ -41,6 +41,6 @@ test.each([
   "export type { B } from './b.ts';",
   "export * from './b.ts';",
   "/* … */ await import('./b.ts');",
-])('detects an import cycle caused by the statement `%s`', (source) => {
+])('the import check detects an import cycle caused by the statement `%s`', (source) => {
   expect(check({ 'lib/a.ts': source, 'lib/b.ts': "import type { A } from './a.ts';" })).toEqual(['CYCLE']);
 });

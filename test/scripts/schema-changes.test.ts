@@ -33,12 +33,12 @@ test.each([
     '',
     /Mutation was removed/,
   ],
-])('%s is a breaking change', (_name, old, now, message) => {
+])('the schema compatibility check reports %s as a breaking change', (_name, old, now, message) => {
   const breaks = listBreakingChanges(before, before.replace(old, now));
   expect(breaks.join('\n')).toMatch(message);
 });
 
-test('removing a deprecated schema element and the types that only it used is not a breaking change', () => {
+test('the schema compatibility check allows removing a deprecated element along with any types that become unused', () => {
   const after = `
 type Query { templates(first: Int): [Template!]! }
 type Template implements Node { id: ID!, name: String, state: State! }

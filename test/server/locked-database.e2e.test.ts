@@ -51,7 +51,7 @@ async function measure(path: string): Promise<number> {
 }
 
 it(
-  'serves health probes and reads while the database is locked for 15 s, then completes pending writes',
+  'the server keeps serving health probes and reads during a 15 s database lock and completes pending writes afterwards',
   { timeout: 60_000 },
   async () => {
     const { released } = await lock();

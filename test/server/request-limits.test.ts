@@ -52,7 +52,7 @@ describe('a server with rate limits', () => {
   const bearer = (token: string | undefined): Record<string, string> =>
     token === undefined ? {} : { authorization: `Bearer ${token}` };
 
-  it('returns 429 and Retry-After only to the caller over the limit, even for cached responses', async () => {
+  it('returns HTTP 429 with Retry-After only to the caller who exceeded the limit, even if the response is cached', async () => {
     const [busy, quiet] = await start({ requests: 5, mutations: 0 });
     const statuses: number[] = [];
     for (let count = 0; count < 7; count += 1)
@@ -91,7 +91,7 @@ describe('a server with rate limits', () => {
     expect(statuses).toEqual([200, 401, 429, 200, 200]);
   });
 
-  it('counts signing in with a token toward the mutation limit', async () => {
+  it('counts a token sign-in toward the mutation rate limit', async () => {
     const [busy, quiet] = await start({ requests: 0, mutations: 2 });
     await hub.query(`mutation { ${remove} }`, {}, bearer(busy));
     const responses: Response[] = [];

@@ -96,7 +96,7 @@ describe('a server that reads from a standby database', () => {
     expect(reads.onStandby).toBeGreaterThan(5);
   });
 
-  it('returns data that it wrote immediately, and data written elsewhere within a second, even if the standby lags', async () => {
+  it("makes its own writes visible immediately and other servers' writes within a second, even if the standby lags", async () => {
     await executeOnStandby("ALTER SYSTEM SET recovery_min_apply_delay = '200ms'");
     await executeOnStandby('SELECT pg_reload_conf()');
     for (let round = 0; round < 50; round += 1) {

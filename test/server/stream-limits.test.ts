@@ -18,14 +18,14 @@ describe('createStreamLimiter', () => {
     expect(limiter.take(anonymous, '10.0.0.3')).toBeDefined();
   });
 
-  it('counts the streams of a token across all client addresses', () => {
+  it('applies one limit to all streams that use the same token, regardless of the client address', () => {
     const limiter = createStreamLimiter({ each: 1, all: 9 });
     expect(limiter.take({ name: 'grafana', tokenId: 1 }, '10.0.0.1')).toBeDefined();
     expect(limiter.take({ name: 'grafana', tokenId: 1 }, '10.0.0.2')).toBeUndefined();
     expect(limiter.take({ name: 'grafana', tokenId: 2 }, '10.0.0.1')).toBeDefined();
   });
 
-  it('never exceeds the limits or leaks a slot, in whatever order streams open and close', () => {
+  it('never exceeds the limits or leaks a slot, regardless of the order in which streams open and close', () => {
     const step = fc.record({ client: fc.integer({ min: 0, max: 3 }), opens: fc.boolean() });
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {

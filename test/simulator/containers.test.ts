@@ -105,7 +105,7 @@ describe('the container API', () => {
     expect(await change('start')).toBe('CT 200 already running');
   });
 
-  test('lists VMIDs as strings in Proxmox VE 7.4 and supports the migration precheck only in 9.x', async () => {
+  test('returns VMIDs as strings on Proxmox VE 7.4, and offers the migration precondition check only on 9.x', async () => {
     const list = async (version: string) =>
       (await createLab('lvmthin', version).call('GET', '/nodes/pve1/lxc')).data;
     expect(await list('7.4-17')).toContainEqual(

@@ -34,7 +34,7 @@ describe('the simulator', () => {
     tpmstate0: 'local:1,version=v2.0',
   };
 
-  test('creates and clones EFI and TPM state disks at a fixed size, ignoring the requested size', async () => {
+  test('EFI and TPM state disks are created and cloned at a fixed size, regardless of the requested size', async () => {
     const lab = createLab();
     const { log } = await create(lab, drives);
     expect(log.filter((line) => line.includes('successfully created'))).toEqual([
@@ -53,7 +53,7 @@ describe('the simulator', () => {
     });
   });
 
-  test('creates a 128 KiB EFI disk by default', async () => {
+  test('a new EFI disk has a default size of 128 KiB', async () => {
     const lab = createLab();
     await create(lab, { efidisk0: 'local:1' });
     expect(lab.guest(150)?.config['efidisk0']).toBe('local:150/vm-150-disk-0.raw,size=128K');
@@ -64,7 +64,7 @@ describe('the simulator', () => {
     ['zfspool', '1M'],
     ['rbd', '1M'],
   ] as const)(
-    'rounds the size of an EFI disk up to the allocation unit of %s storage',
+    'the size of an EFI disk is rounded up to the allocation unit of %s storage',
     async (type, size) => {
       const lab = createLab(type);
       await create(lab, { efidisk0: 'local:1,efitype=4m' });
@@ -74,7 +74,7 @@ describe('the simulator', () => {
 });
 
 describe('the simulator', () => {
-  test('rounds the size of a new disk up to whole KiB and sorts the disk options', async () => {
+  test('a new disk is saved with its size rounded up to whole KiB and its options sorted', async () => {
     const lab = createLab();
     await create(lab, { scsi0: 'local:0.0156,ssd=1,format=qcow2,discard=on' });
     expect(lab.guest(150)?.config['scsi0']).toBe(
@@ -82,7 +82,7 @@ describe('the simulator', () => {
     );
   });
 
-  test('generates the cloud-init ISO at VM start rather than at VM creation', async () => {
+  test('the cloud-init ISO is generated when the VM starts, not when the VM is created', async () => {
     const lab = createLab();
     const created = await create(lab, { ide2: 'local:cloudinit', ciuser: 'x' });
     expect(created.log).toContain(
@@ -93,13 +93,13 @@ describe('the simulator', () => {
     expect(started.log).toEqual(['generating cloud-init ISO', 'TASK OK']);
   });
 
-  test('rejects a second cloud-init drive', async () => {
+  test('the simulator rejects adding a second cloud-init drive to a VM', async () => {
     const lab = createLab();
     const { exit } = await create(lab, { ide0: 'local:cloudinit', ide2: 'local:cloudinit' });
     expect(exit).toBe("unable to create VM 150 - ide2 - cloud-init drive is already attached at 'ide0'");
   });
 
-  test('records the size of an ISO image and rejects a missing image', async () => {
+  test('attaching an ISO image records the image size, or fails if the image does not exist', async () => {
     const lab = createLab();
     await create(lab, { ide2: 'local:iso/x.iso,media=cdrom' });
     expect(lab.guest(150)?.config['ide2']).toBe('local:iso/x.iso,media=cdrom,size=400K');
@@ -154,7 +154,7 @@ describe('the simulator', () => {
 });
 
 describe('the disk resize task', () => {
-  test('logs the LVM output and rejects CD-ROM drives', async () => {
+  test('logs the LVM output when resizing a disk, but fails when resizing a CD-ROM drive', async () => {
     const lab = createLab('lvmthin');
     await create(lab, { scsi0: 'local:1', ide2: 'none,media=cdrom' });
     const resize = (disk: string) =>

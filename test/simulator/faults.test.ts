@@ -116,7 +116,7 @@ describe('the simulator', () => {
     expect(shared.exit).toBe("clone failed: cfs-lock 'storage-tank' error: got lock request timeout");
   });
 
-  test('fails two of seven concurrent clones with a storage lock timeout if volume creation is slow', async () => {
+  test('fails some concurrent clones with a storage lock timeout if volume creation is slow', async () => {
     await lab.fault({ kind: 'slow-volumes', ms: 2000 });
     const clones = Array.from({ length: 7 }, (_, index) =>
       lab.call('POST', '/nodes/pve1/qemu/9000/clone', { body: { newid: String(200 + index) } }),
@@ -157,7 +157,7 @@ describe('the simulator', () => {
     expect(lab.guest(101)).toBeDefined();
   });
 
-  test('leaves the guest on the source after an early migration failure, and locked on the target after a late failure', async () => {
+  test('leaves the guest on the source node if a migration fails early, or locked on the target node if it fails late', async () => {
     const migrate = () => lab.run('POST', '/nodes/pve1/qemu/100/migrate', { body: { target: 'pve2' } });
     await lab.fault({ kind: 'migration-breaks', when: 'early', times: 1 });
     expect((await migrate()).exit).toBe('migration aborted');

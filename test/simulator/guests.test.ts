@@ -261,7 +261,7 @@ describe('the VM configuration API', () => {
     expect(await read()).toMatchObject({ scsi1: 'tank:100/vm-100-disk-0.raw,size=2G' });
   });
 
-  test('logs the changed options of an asynchronous update', async () => {
+  test('writes the changed options to the task log during an asynchronous update', async () => {
     const lab = new Lab();
     const { exit, log } = await lab.run('POST', '/nodes/pve1/qemu/100/config', {
       body: { cores: '2', name: 'renamed' },
@@ -410,7 +410,7 @@ describe('the disk API', () => {
 });
 
 describe('the VM creation API', () => {
-  test('creates the disks, MAC address and boot order, and starts the VM on request', async () => {
+  test('creates a VM with disks, a MAC address and a boot order, and starts the VM if requested', async () => {
     const lab = new Lab();
     const body = {
       vmid: '150',

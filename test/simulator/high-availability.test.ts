@@ -103,7 +103,7 @@ describe('the HA resource API', () => {
     expect((await lab.call('GET', '/cluster/ha/resources/vm:100')).reason).toBe("no such resource 'vm:100'");
   });
 
-  test('saves HA and maintenance state in a simulator snapshot', async () => {
+  test('includes guest HA states and node maintenance mode when the simulator state is exported', async () => {
     const lab = createLab();
     await lab.control({ do: 'set-guest', vmid: 9000, ha: 'disabled' });
     await lab.control({ do: 'set-guest', vmid: 100, ha: null });

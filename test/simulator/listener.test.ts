@@ -22,7 +22,7 @@ describe("the simulator's HTTPS server", () => {
     expect(lab.address.fingerprint).toMatch(/^(?:[0-9A-F]{2}:){31}[0-9A-F]{2}$/);
   });
 
-  test('serves the state, snapshot and control routes', async () => {
+  test('serves the routes for inspecting, exporting and controlling the simulator', async () => {
     const state = await lab.send('GET', '/simulator/state');
     expect(JSON.parse(state.body)).toMatchObject({ clusters: [{ id: 'lab', counts: { clones: 0 } }] });
     const snapshot = await lab.send('GET', '/simulator/snapshot');
@@ -43,18 +43,24 @@ describe('the simulator', () => {
     ['classroom', ['classroom']],
     ['two-sites', ['north', 'south']],
     ['32-nodes', ['large']],
-  ])('loads the built-in world "%s" and serves its clusters', async (name, clusters) => {
-    started = await startSimulator({ world: await readWorld(findWorld(name)) });
-    expect(started.addresses.map((address) => address.cluster)).toEqual(clusters);
-    expect(started.simulator.state().clusters.every((cluster) => cluster.guests.length > 0)).toBe(true);
-  });
+  ])(
+    'loads the built-in world definition "%s" and serves the clusters that it defines',
+    async (name, clusters) => {
+      started = await startSimulator({ world: await readWorld(findWorld(name)) });
+      expect(started.addresses.map((address) => address.cluster)).toEqual(clusters);
+      expect(started.simulator.state().clusters.every((cluster) => cluster.guests.length > 0)).toBe(true);
+    },
+  );
 
-  test.each(fieldWorlds)('serves the field test world %s with one address per node', async (file) => {
-    started = await startSimulator({ world: await readWorld(new URL(file, fieldFolder)) });
-    const hosts = started.addresses.flatMap(({ node, host }) => (node === undefined ? [] : [host]));
-    expect(hosts).toEqual(['127.0.0.11', '127.0.0.12']);
-    expect(started.simulator.state().clusters[0]?.guests.some((guest) => guest.template)).toBe(true);
-  });
+  test.each(fieldWorlds)(
+    'gives each node a separate address when it loads the field test world definition %s',
+    async (file) => {
+      started = await startSimulator({ world: await readWorld(new URL(file, fieldFolder)) });
+      const hosts = started.addresses.flatMap(({ node, host }) => (node === undefined ? [] : [host]));
+      expect(hosts).toEqual(['127.0.0.11', '127.0.0.12']);
+      expect(started.simulator.state().clusters[0]?.guests.some((guest) => guest.template)).toBe(true);
+    },
+  );
 
   test('reports the location of errors in an invalid world file', () => {
     const text = 'clusters: [{ id: a, name: a, nodes: [{ name: pve1, memory: much }] }]';

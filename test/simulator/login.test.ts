@@ -28,7 +28,7 @@ describe('the authentication API', () => {
     expect((await lab.call('POST', '/access/ticket', { body, headers: {} })).status).toBe(401);
   });
 
-  test('verifies privileges without issuing a ticket if the `path` and `privs` parameters are set', async () => {
+  test('verifies privileges instead of issuing a ticket when the request includes `path` and `privs`', async () => {
     const lab = new Lab();
     const body = { username: 'low@pve', password: 'low-secret', path: '/vms', privs: 'VM.Audit' };
     const request = (changes: object) =>

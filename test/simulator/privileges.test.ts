@@ -72,7 +72,7 @@ describe('API token authorization', () => {
   ];
   const headers = { authorization: 'PVEAPIToken=root@pam!sep=sep-secret' };
 
-  test('grants a privilege-separated token only the privileges from ACL entries for that token', async () => {
+  test('limits a privilege-separated token to the privileges that are granted to the token itself', async () => {
     const lab = new Lab(
       createCluster({
         tokens,
@@ -97,7 +97,7 @@ describe('API token authorization', () => {
     expect(locked.reason).toBe("only root can set 'lock' config");
   });
 
-  test('requires node privileges to view or stop the tasks of another token', async () => {
+  test('requires privileges on the node to view or stop tasks that were started with another token', async () => {
     const lab = new Lab(createCluster({ tokens }));
     const { data: upid } = await lab.call('POST', '/nodes/pve1/qemu/100/status/start');
     expect((await lab.call('GET', '/nodes/pve1/tasks?source=all', { headers })).data).toEqual([]);

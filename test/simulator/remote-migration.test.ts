@@ -9,7 +9,7 @@ beforeEach(async () => {
 });
 
 describe('remote migration', () => {
-  test('transfers the configuration and disks and deletes the source', async () => {
+  test('transfers the configuration and disks of a VM, then deletes the source VM', async () => {
     await sites.clone(9000, 700);
     const before = sites.guest('north', 700)?.config;
     const { exit, log } = await sites.run('POST', send, {
@@ -55,7 +55,7 @@ describe('remote migration', () => {
     expect(removal.exit).toBe('VM is locked (migrate)');
   });
 
-  test('shows nothing but a `create` lock on the target guest during the transfer', async () => {
+  test('leaves the target guest configuration empty, except for a `create` lock, during the transfer', async () => {
     await sites.clone(9000, 700);
     const { data } = await sites.call('POST', send, { body: sites.parameters({ bwlimit: '102400' }) });
     await sites.control({ do: 'pause', ms: 20_000 });
@@ -109,7 +109,7 @@ describe('remote migration', () => {
     );
   });
 
-  test("accepts the host, port and fingerprint of the target cluster's HTTPS listener", async () => {
+  test('connects to the target cluster using the host, port and fingerprint of its HTTPS listener', async () => {
     const addresses = await sites.simulator.listen();
     try {
       const south = addresses.find(({ cluster }) => cluster === 'south');
@@ -124,7 +124,7 @@ describe('remote migration', () => {
     }
   });
 
-  test('transfers a container and deletes the source', async () => {
+  test('transfers a container, then deletes the source container', async () => {
     await sites.clone(9100, 703, 'north1', 'lxc');
     const { exit, log } = await sites.run('POST', '/nodes/north1/lxc/703/remote_migrate', {
       body: sites.parameters(),
@@ -246,7 +246,7 @@ describe('remote migration with a restricted target token', () => {
     },
   );
 
-  test('succeeds with exactly the required privileges', async () => {
+  test('succeeds if the token has only the minimum required privileges', async () => {
     await sites.clone(9000, 700);
     await sites.control({
       do: 'set-role',

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { Lab, createCluster } from './support.ts';
 
 describe('the simulated Proxmox API', () => {
-  test('lists a converted guest as a template only after the next status broadcast', async () => {
+  test('lists a converted guest as a template only after its node next broadcasts statistics', async () => {
     const lab = new Lab();
     await lab.run('POST', '/nodes/pve1/qemu/100/template');
     const row = async () => (await lab.call('GET', '/cluster/resources?type=vm')).data;

@@ -38,7 +38,7 @@ describe('a full clone of a running VM', () => {
     ]);
   });
 
-  test('applies the bandwidth limit to the full virtual size, including zeroes', async () => {
+  test('applies the bandwidth limit to the entire virtual disk, including empty blocks', async () => {
     const lab = createLab([disk('scsi0', 0)]);
     const startedAt = lab.clock.now();
     const { log } = await lab.run('POST', path, { body: { newid: '101', bwlimit: String(10 * 1024) } });

@@ -53,7 +53,7 @@ describe('the VM start task', () => {
     expect((await start({ net0 }, { vnets: vnets(['pve2']) })).exit).not.toBe('OK');
   });
 
-  test('fails on a missing cloud-init snippet only if the VM has a cloud-init drive', async () => {
+  test('ignores a missing cloud-init snippet unless the VM has a cloud-init drive', async () => {
     const cicustom = 'user=local:snippets/user.yaml';
     expect((await start({ cicustom, ide2: cloudinit })).exit).toBe(
       "volume 'local:snippets/user.yaml' does not exist",
@@ -78,12 +78,9 @@ describe('the VM start task', () => {
     ['oldnfs:iso/debian.iso', "storage 'oldnfs' does not exist"],
     ['none', 'OK'],
     ['cdrom', 'OK'],
-  ])(
-    'succeeds only if the CD-ROM drive does not refer to a missing image (medium: %s)',
-    async (volume, exit) => {
-      expect((await start({ sata0: `${volume},media=cdrom` })).exit).toBe(exit);
-    },
-  );
+  ])('fails only if the CD-ROM drive refers to a missing image (medium: %s)', async (volume, exit) => {
+    expect((await start({ sata0: `${volume},media=cdrom` })).exit).toBe(exit);
+  });
 
   test('requires mapped and passed-through devices to exist on the node', async () => {
     expect((await start({ hostpci0: 'mapping=gpu' })).exit).toBe("PCI device mapping not found for 'gpu'");
@@ -170,7 +167,7 @@ describe('the simulator', () => {
     },
   );
 
-  test('gives a cloned disk the next free number if its default volume name is taken', async () => {
+  test('uses the next free disk number for a cloned volume if the default volume name is already in use', async () => {
     const lab = new Lab(
       createCluster({
         volumes: [

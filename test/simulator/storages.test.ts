@@ -148,7 +148,7 @@ describe('the simulator', () => {
     ]);
   });
 
-  test('silently replaces an unsupported disk format and counts the copied data as used space', async () => {
+  test('clones a disk in a supported format if the requested format is unsupported, and counts the copy as used space', async () => {
     const lab = createLab('dir', 'lvmthin');
     const before = await lab.call('GET', '/nodes/pve1/storage/second/status');
     expect(before.data).toMatchObject({ used: 0 });

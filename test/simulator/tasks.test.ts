@@ -71,7 +71,7 @@ describe('a request for the log of an unknown task', () => {
 describe('the task list API', () => {
   const rows = z.array(z.object({ type: z.string(), user: z.string(), tokenid: z.string().optional() }));
 
-  test('filters by status and user and applies the limit', async () => {
+  test('filters tasks by status and user, and returns at most `limit` tasks', async () => {
     const lab = new Lab();
     await fork(lab, { newid: '101' });
     await lab.run('POST', '/nodes/pve1/qemu/9000/status/start');

@@ -61,7 +61,7 @@ describe.each(Object.entries(providers))('the change feed on %s', (_name, create
     expect(cursor).toBe(before);
   });
 
-  test('reports deleted rows, and reports a change to a node as a change to its cluster', async () => {
+  test('includes deleted rows, and reports a cluster as changed when one of its nodes changes', async () => {
     const { prisma } = store;
     const { id } = await prisma.template.findFirstOrThrow();
     await prisma.template.delete({ where: { id } });

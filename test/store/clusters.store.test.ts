@@ -30,7 +30,7 @@ it('imported templates are assigned to the configured cluster that has the same 
   expect(rows.map((row) => row.clusterId)).toEqual(['lab', null]);
 });
 
-it('matches imported templates to a cluster by an alternative host, or by host and port', async () => {
+it('imported templates are matched to a cluster by one of its alternative hosts, or by host and port', async () => {
   const alternatives = [{ host: '127.0.0.2', port: 443 }];
   for (const clusterIp of ['127.0.0.1:8006', '127.0.0.2', '127.0.0.2:443', '127.0.0.2:8006'])
     await store.prisma.template.create({ data: { name: clusterIp, vmid: 100, clusterIp } });

@@ -72,7 +72,7 @@ it('a read-only database error is logged with an explanation, and writes resume 
   expect(await write('x')).toMatchObject({ name: 'x' });
 });
 
-it('logs programming errors with their stack trace', async () => {
+it('a programming error is logged with its stack trace', async () => {
   await write('twice');
   const error = await fail(() => write('twice'));
   expect(explainStoreError({ url, folder }, error)).toBeUndefined();

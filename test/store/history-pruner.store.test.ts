@@ -99,7 +99,7 @@ it('pruning keeps a run if one of its steps still has a guest to clean up or rem
   expect(await readRuns()).toEqual(kept);
 });
 
-it('pruning keeps the latest creation and removal steps of each tracked template', async () => {
+it('pruning keeps the most recent steps that created or removed each tracked template', async () => {
   await addTemplate(200);
   await addTemplate(201, { state: 'MISSING' });
   await addTemplate(300, { clusterId: 'remote' });
@@ -115,7 +115,7 @@ it('pruning keeps the latest creation and removal steps of each tracked template
   expect(await readRuns()).toEqual(kept);
 });
 
-it('pruning keeps a permanently rejected copy step until a later copy succeeds', async () => {
+it('pruning keeps the record of a permanently rejected copy until a later copy succeeds', async () => {
   await addTemplate(100);
   const rejected = await addStep({ phase: 'FAILED', refusedAt: old });
   await prune();
@@ -135,7 +135,7 @@ it('pruning keeps the runs of a class until the class is deleted', async () => {
   expect(await readRuns()).toEqual([]);
 });
 
-it('pruning keeps the newest template change and the changes that record when a replica became outdated', async () => {
+it('pruning keeps the newest template history entry and the entries that record when a replica became outdated', async () => {
   const outdated = await addTemplate(200, { state: 'OUTDATED' });
   await addChange();
   await addChange({ templateId: (await addTemplate(201)).id });
@@ -178,7 +178,7 @@ it('pruning keeps expired events until they are delivered to webhooks', async ()
   expect(await hubEvent.findMany()).toEqual([unqueued]);
 });
 
-it('pruning removes deleted rows from the change feed, which still reports later writes', async () => {
+it('the change feed still reports new writes after its entries for deleted rows are pruned', async () => {
   const start = await store.changes.findEnd();
   await addStep({});
   const beforePruning = await store.changes.findEnd();

@@ -26,7 +26,7 @@ it('reusing an idempotency key returns the stored result, or a conflict if the i
   });
 });
 
-it('expires an idempotency key after 30 days', async () => {
+it('an idempotency key expires after 30 days', async () => {
   const next = { ...request, key: 'b', now: request.now + 30 * day };
   await saveIdempotentResult(store.prisma, next, '[2]');
   expect(await findIdempotentResult(store.prisma, request)).toEqual({ result: '[1]' });

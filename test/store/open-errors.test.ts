@@ -72,7 +72,7 @@ describe('openStore on SQLite', () => {
     ['with similar tables', 'lab_portal.db'],
     ['with unrelated tables', 'recipes.db'],
     ['with its own Prisma migrations', 'prisma.db'],
-  ])("does not modify another application's database %s", async (_name, name) => {
+  ])('does not modify a database %s that belongs to another application', async (_name, name) => {
     const read = () => readdirSync(folder).map((file) => [file, readBytes(join(folder, file))]);
     createForeignDatabase(join(folder, 'recipes.db'), 'CREATE TABLE recipes (id INTEGER)');
     createForeignDatabase(
@@ -141,7 +141,7 @@ describe('openStore on PostgreSQL', () => {
     'postgresql://u:a/hunter2@127.0.0.1:1/x?password=hunter2',
     'postgresql://u:5?hunter2@127.0.0.1:1/x',
     'postgresql://u:5#hunter2@127.0.0.1:1/x',
-  ])('does not leak the password in the URL %s through the error or its cause', async (url) => {
+  ])('omits the password from the error and its cause when the database URL is %s', async (url) => {
     const error = await fail(url);
     expect(error).toMatchObject({ message: expect.stringContaining('cannot be opened') });
     expect(inspect(error, { depth: 10 })).not.toContain('hunter2');

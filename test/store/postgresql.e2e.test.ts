@@ -147,7 +147,7 @@ describe('a store on PostgreSQL', () => {
   });
 
   it.each(['', '?pgbouncer=true'])(
-    'changes the table version after a write by any server (URL suffix "%s")',
+    'updates the cache version of a table when any server writes to the table (URL suffix "%s")',
     async (suffix) => {
       const url = (await server.createDatabase(`revision${suffix.length}`)) + suffix;
       const [store, other] = [await openStore({ url }), await openStore({ url })];
@@ -211,7 +211,7 @@ describe('a store on PostgreSQL', () => {
     await close();
   });
 
-  it('does not change the versions of tables that were not written', async () => {
+  it('leaves the cache version of a table unchanged when only other tables are modified', async () => {
     const url = await server.createDatabase('tables');
     const [store, other] = [await openStore({ url }), await openStore({ url })];
     await vi.waitUntil(() => store.revision.current() === store.revision.current(), { timeout: 5_000 });

@@ -22,7 +22,7 @@ function readMode(path: string): string {
   return (statSync(join(folder, path)).mode & 0o777).toString(8);
 }
 
-it('creates the database, its WAL and its directories with owner-only permissions', async () => {
+it('the database file, its WAL and its parent directories are created with owner-only permissions', async () => {
   const store = await openStore({ url: 'file:./new/data/hub.db', folder });
   await store.prisma.lease.create({ data: { name: 'any', owner: 'x', expiresAt: new Date(0) } });
   const files = readdirSync(join(folder, 'new/data'));
@@ -41,7 +41,7 @@ it('opening a world-readable database makes the database file and its WAL access
   await Promise.all([store.close(), older.close()]);
 });
 
-it('warns about a world-readable clusters file unless its directory is private', () => {
+it('loadConfig warns about a world-readable clusters file unless the file is in a private directory', () => {
   const file = join(folder, 'clusters.json');
   const load = () => loadConfig({ environment: {}, folder });
   writeFileSync(file, '[]', { mode: 0o644 });

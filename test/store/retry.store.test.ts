@@ -28,7 +28,7 @@ it('the store attempts a transaction up to five times if the transaction violate
 it.each([
   ['a missing row', () => store.prisma.lease.findUniqueOrThrow({ where: { name: 'nobody' } })],
   ['an application error', () => Promise.reject(new Error('P2034'))],
-])('does not retry a transaction that fails because of %s', async (_why, fail) => {
+])('the store does not retry a transaction that fails because of %s', async (_why, fail) => {
   let tries = 0;
   const work = () => {
     tries += 1;

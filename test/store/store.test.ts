@@ -109,7 +109,7 @@ describe('a store on SQLite', () => {
     expect(isUnchanged(['templates'], after, store.revision.current())).toBe(false);
   });
 
-  it('changes the version of a table on cascading deletes', async () => {
+  it("changes a table's version counter when a cascading delete removes rows from that table", async () => {
     const { prisma, revision } = await open();
     await prisma.cluster.create({
       data: { id: 'lab', name: 'Lab', host: '127.0.0.1', nodes: { create: { name: 'pve1' } } },

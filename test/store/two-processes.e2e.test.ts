@@ -7,7 +7,7 @@ import { openStore } from '../../src/store/store.ts';
 
 const rounds = 60;
 
-it('loses no updates when two processes run read-then-write transactions', async () => {
+it('a SQLite store loses no updates when two processes increment the same counter concurrently', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'hub-two-'));
   const url = `file:${join(folder, 'hub.db')}`;
   const store = await openStore({ url });

@@ -12,13 +12,13 @@ test.each([
   ['hub', 'See: hub doctor'],
   ['template-hub', 'See: template-hub doctor'],
   ['/checkout/bin/template-hub.js', 'See: npm run -s hub -- doctor'],
-])('if the CLI was started as %s, a command hint reads "%s"', (script, expected) => {
+])('if the CLI was started as %s, the command suggested in a message is "%s"', (script, expected) => {
   const reader = { ownCommand: detectCommandName(script) };
   expect(rewriteCommandHints('See: hub doctor', reader)).toBe(expected);
   expect(rewriteCommandHints(expected, reader), 'rewriting is idempotent').toBe(expected);
 });
 
 test.each(['Template Hub scans', 'the hub is closed', 'template-hub scan', './hub scan', 'github class'])(
-  'rewriteCommandHints leaves "%s" unchanged because it is not a command hint',
+  'rewriteCommandHints leaves "%s" unchanged because the text does not suggest a CLI command',
   (text) => expect(rewriteCommandHints(text, { ownCommand: 'other' })).toBe(text),
 );

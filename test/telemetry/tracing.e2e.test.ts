@@ -22,7 +22,7 @@ function listAncestry(span: ReceivedSpan): string[] {
 }
 
 it(
-  'tracing nests Proxmox request spans under their run, step and task, and records those IDs as attributes',
+  'Proxmox request spans are nested under the run, step and task spans and include the run, step and task IDs',
   longTimeout,
   async () => {
     const environment = { OTEL_EXPORTER_OTLP_ENDPOINT: receiver.url, OTEL_SERVICE_NAME: 'my-hub' };
@@ -59,7 +59,7 @@ it(
 );
 
 it(
-  "the server continues a client's trace and omits health probes, request inputs and tokens from exported spans",
+  "the server adds its spans to the client's trace without exporting health probes, request inputs or tokens",
   longTimeout,
   async () => {
     const apiToken = 'a-token-that-no-trace-may-ever-tell';

@@ -10,18 +10,21 @@ test.each([
   ' pässwörd with 🔑 ',
   'whsec_but not base64!',
   'whsec_AAAAAAAAAAB=',
-])('uses the UTF-8 bytes of the stored secret %j as the signing key', async (secret) => {
-  const headers = await captureHeaders({ id: '1', event: 'TEST', body: '{}' }, secret, Date.now());
-  const verifier = new Webhook(`whsec_${Buffer.from(secret).toString('base64')}`);
-  expect(() => verifier.verify('{}', headers)).not.toThrow();
-});
+])(
+  'a webhook request is signed with the UTF-8 bytes of the secret %j, which is not a valid whsec_ secret',
+  async (secret) => {
+    const headers = await captureHeaders({ id: '1', event: 'TEST', body: '{}' }, secret, Date.now());
+    const verifier = new Webhook(`whsec_${Buffer.from(secret).toString('base64')}`);
+    expect(() => verifier.verify('{}', headers)).not.toThrow();
+  },
+);
 
 test.each([
   [`whsec_${'A'.repeat(32)}`, true],
   [`whsec_${'A'.repeat(28)}`, false],
   [`whsec_${'-'.repeat(32)}`, false],
 ])(
-  'accepts a whsec_ secret only if it is valid base64 and long enough (secret: %s, accepted: %s)',
+  'webhook validation accepts a whsec_ secret only if the key is valid base64 of at least 24 bytes (secret: %s, accepted: %s)',
   (secret, isValid) => {
     expect(createWebhookSchema.safeParse({ url: 'https://example.org/', secret }).success).toBe(isValid);
   },

@@ -43,7 +43,7 @@ async function allFinished(): Promise<boolean> {
   return deliveries.length > 0 && deliveries.every((delivery) => delivery.deliveredAt ?? delivery.failedAt);
 }
 
-test('delivers a template change once, as a signed request in the documented format', async () => {
+test('the webhook sender delivers a template change once, as a signed request in the documented format', async () => {
   await outbox.addChanges({ name: 'before the webhook' });
   const webhook = await outbox.createWebhook(receiver.url);
   const [id] = await outbox.addChanges({ kind: 'MOVED', vmid: 900, node: 'pve2', fromNode: 'pve1' });
@@ -69,7 +69,7 @@ test('delivers a template change once, as a signed request in the documented for
   expect(delivery).toMatchObject({ attempts: 1, lastStatus: 204, lastError: null, notBefore: null });
 });
 
-test('delivers changes in order even if they are queued in several batches', async () => {
+test('the webhook sender delivers template changes in order even if they are queued in several batches', async () => {
   await outbox.service.create({ url: receiver.url, secret, kinds: ['REMOVED'] });
   const at = new Date(outbox.clock.now());
   const data = Array.from({ length: 1100 }, (_, index) => ({
@@ -84,7 +84,7 @@ test('delivers changes in order even if they are queued in several batches', asy
   expect(readChanges()).toEqual(Array.from({ length: 11 }, (_, index) => 100 * index + 8));
 });
 
-test("sends only the changes that match the webhook's change kind and cluster filters", async () => {
+test('a webhook receives only the template changes that match its filters for change kind and cluster', async () => {
   const { prisma } = outbox.store;
   await prisma.cluster.create({ data: { id: 'lab', name: 'Lab', host: '127.0.0.2', port: 8006 } });
   const input = { url: receiver.url, secret, kinds: ['MISSING' as const], clusterId: 'lab' };
@@ -98,7 +98,7 @@ test("sends only the changes that match the webhook's change kind and cluster fi
   expect((await prisma.webhook.findUniqueOrThrow({ where: { id } })).cursor).toBe(4);
 });
 
-test('retries a failed delivery before sending later changes', async () => {
+test('the webhook sender retries a failed delivery before sending later changes', async () => {
   receiver.react = (_request, before) => (before < 3 ? 500 : 200);
   await outbox.createWebhook(receiver.url);
   const [first, second] = await outbox.addChanges({}, {});
@@ -110,7 +110,7 @@ test('retries a failed delivery before sending later changes', async () => {
   expect((await outbox.deliveries()).map(({ attempts }) => attempts)).toEqual([4, 1]);
 });
 
-test('delivers all pending changes when an unreachable receiver recovers', async () => {
+test('the webhook sender delivers all pending changes when an unreachable receiver recovers', async () => {
   const { port } = new URL(receiver.url);
   await outbox.createWebhook(receiver.url);
   await receiver.close();
@@ -124,7 +124,7 @@ test('delivers all pending changes when an unreachable receiver recovers', async
   expect(readChanges()).toEqual(changes);
 });
 
-test('retries a delivery that times out', async () => {
+test('the webhook sender retries a delivery that times out', async () => {
   receiver.react = (_request, before) => (before === 0 ? 'hang' : 200);
   await outbox.createWebhook(receiver.url);
   await outbox.addChanges({});
@@ -136,7 +136,7 @@ test('retries a delivery that times out', async () => {
   expect(new Set(readChanges()).size).toBe(1);
 });
 
-test('marks a delivery as failed when its retries are exhausted, then sends the next delivery', async () => {
+test('the webhook sender marks a delivery as failed after the last retry and continues with the next delivery', async () => {
   receiver.react = ({ body }) => (body.includes('"poison"') ? 422 : 200);
   await outbox.createWebhook(receiver.url);
   const [bad, good] = await outbox.addChanges({ name: 'poison' }, {});
@@ -149,7 +149,7 @@ test('marks a delivery as failed when its retries are exhausted, then sends the 
   expect(delivered?.deliveredAt).not.toBeNull();
 });
 
-test('treats a redirect as a failed delivery instead of following it', async () => {
+test('the webhook sender treats an HTTP redirect as a failed delivery', async () => {
   const elsewhere = await startReceiver();
   receiver.react = () => ({ status: 307, location: elsewhere.url });
   await outbox.createWebhook(receiver.url);
@@ -162,7 +162,7 @@ test('treats a redirect as a failed delivery instead of following it', async () 
   await elsewhere.close();
 });
 
-test('disables a webhook whose receiver responds with 410', async () => {
+test('a webhook is disabled when its receiver responds with HTTP 410', async () => {
   receiver.react = () => 410;
   const { id } = await outbox.createWebhook(receiver.url);
   await outbox.addChanges({}, {});
@@ -182,7 +182,7 @@ test('disables a webhook whose receiver responds with 410', async () => {
   ]);
 });
 
-test('a slow receiver does not delay other webhooks', async () => {
+test('a slow webhook receiver does not delay deliveries to other receivers', async () => {
   const other = await startReceiver();
   receiver.react = () => 'hang';
   await outbox.createWebhook(receiver.url);
@@ -193,7 +193,7 @@ test('a slow receiver does not delay other webhooks', async () => {
   await other.close();
 });
 
-test('wake() sends pending webhooks without waiting for the next poll', async () => {
+test('the webhook sender sends pending deliveries before the next scheduled poll when wake() is called', async () => {
   await outbox.createWebhook(receiver.url);
   const sender = outbox.startSender({ intervals: { pollMs: 1e12 } });
   await outbox.clock.advance(1);
@@ -203,7 +203,7 @@ test('wake() sends pending webhooks without waiting for the next poll', async ()
   expect(receiver.requests).toHaveLength(1);
 });
 
-test('deletes finished deliveries after 30 days and retains pending ones', async () => {
+test('finished webhook deliveries are deleted after 30 days, but pending deliveries are kept', async () => {
   const day = 86_400_000;
   receiver.react = ({ body }) => (body.includes('"poison"') ? 500 : 200);
   await outbox.createWebhook(receiver.url);
@@ -218,7 +218,7 @@ test('deletes finished deliveries after 30 days and retains pending ones', async
   expect((await outbox.deliveries())[0]?.deliveredAt).toBeNull();
 });
 
-test('never writes the webhook secret to logs or stored errors', async () => {
+test('the webhook secret never appears in logs or stored error messages', async () => {
   receiver.react = (_request, before) => (before % 2 === 0 ? 500 : 200);
   await outbox.createWebhook(receiver.url);
   await outbox.addChanges({}, {});
@@ -228,7 +228,7 @@ test('never writes the webhook secret to logs or stored errors', async () => {
   expect(outbox.log() + JSON.stringify(await outbox.deliveries())).not.toContain(secret);
 });
 
-test('a webhook stays enabled if its URL is changed during a delivery and the old URL responds with HTTP 410', async () => {
+test('an HTTP 410 response does not disable a webhook whose URL was changed while the request was in progress', async () => {
   const fresh = await startReceiver();
   const { id } = await outbox.createWebhook(receiver.url);
   const changes = await outbox.addChanges({}, {});
@@ -247,7 +247,7 @@ test('a webhook stays enabled if its URL is changed during a delivery and the ol
 });
 
 test.each(['url', 'secret'] as const)(
-  "retries a delivery immediately and resets its attempt count when the webhook's %s is updated",
+  "updating a webhook's %s resets the attempt count of a pending delivery and triggers an immediate retry",
   async (key) => {
     const right = { url: `${receiver.url}/right`, secret: `${secret}, a better one` };
     const isRight = (request: ReceivedRequest) =>

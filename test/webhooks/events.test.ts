@@ -48,7 +48,7 @@ test("a webhook receives the template changes of a run before that run's RUN_FIN
   }
 });
 
-test('delivers each matching event exactly once, even with two senders running', async () => {
+test('a webhook receives each subscribed event exactly once, even if two webhook senders are running', async () => {
   const { service, store, until } = outbox;
   await store.prisma.cluster.create({ data: { id: 'lab', name: 'lab', host: 'lab.test' } });
   await service.create({ url: receiver.url, secret, events: ['RUN_FAILED'], clusterId: 'lab' });

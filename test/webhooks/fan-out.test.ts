@@ -25,7 +25,7 @@ test('a webhook filter matches template changes by kind and cluster, and an empt
   );
 });
 
-test('a webhook matches only its subscribed change kinds and events, or matches everything if neither is specified', () => {
+test('a webhook is limited to the change kinds and events in its filter, unless both lists are empty', () => {
   fc.assert(
     fc.property(fc.array(kind), fc.array(eventKind), kind, eventKind, (kinds, events, change, event) => {
       const webhook = { kinds: serializeKinds(kinds), events: serializeKinds(events), clusterId: null };
@@ -38,6 +38,6 @@ test('a webhook matches only its subscribed change kinds and events, or matches 
   );
 });
 
-test('serializes the change kinds of a webhook as a sorted list without duplicates', () => {
+test('serializeKinds returns the change kinds of a webhook as a sorted list without duplicates', () => {
   expect(serializeKinds(['REMOVED', 'DISCOVERED', 'REMOVED'])).toBe('DISCOVERED,REMOVED');
 });

@@ -31,19 +31,19 @@ test.each([
   ['https://example.org/\u202e', 'control characters'],
   [' https://example.org/', 'whitespace'],
   [`https://example.org/${'a'.repeat(2000)}`, '2000'],
-])('rejects the invalid webhook URL %s', (url, reason) => {
+])('webhook validation rejects the invalid URL %s', (url, reason) => {
   const error = getValidationError({ url, secret });
   expect(error.field).toEqual(['url']);
   expect(error.message).toContain(reason);
 });
 
 test.each(['https://example.org/hook?key=1', 'http://10.0.0.5:8080/', 'http://[::1]:80/hook'])(
-  'accepts the webhook URL %s',
+  'webhook validation accepts the URL %s',
   (url) => expect(parseWebhookInput(createWebhookSchema, { url, secret }).url).toBe(url),
 );
 
 test.each(['', 'short', '0123456789abcde', 'x'.repeat(201)])(
-  'rejects the webhook secret "%s" because of its length and omits the secret from the error',
+  'webhook validation reports that the secret "%s" has an invalid length without including the secret in the error',
   (bad) => {
     const error = getValidationError({ url: 'https://example.org', secret: bad });
     expect(error.field).toEqual(['secret']);

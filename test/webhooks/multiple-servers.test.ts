@@ -57,7 +57,7 @@ test('only one server claims a webhook delivery if several servers try concurren
   expect(claimed.filter((delivery) => delivery !== undefined)).toHaveLength(1);
 });
 
-test('after a server crashes during a delivery, another server resends it with the same ID before any later delivery', async () => {
+test('a webhook delivery interrupted by a server crash is resent by another server with the same ID and in the original order', async () => {
   await outbox.createWebhook(receiver.url);
   const [first, second] = await outbox.addChanges({}, {});
   let die = () => {};

@@ -17,7 +17,7 @@ beforeAll(async () => {
 
 afterAll(() => server.stop());
 
-test('two servers on PostgreSQL send each change once, in order', async () => {
+test('two servers that share a PostgreSQL database deliver each template change to a webhook once and in order', async () => {
   const url = await server.createDatabase('sending');
   const [first, second] = [await openOutbox(url), await openOutbox(url)];
   const receiver = await startReceiver();
@@ -36,7 +36,7 @@ test('two servers on PostgreSQL send each change once, in order', async () => {
   await receiver.close();
 });
 
-test('queues a webhook delivery for every template change, even if the changes commit out of ID order', async () => {
+test('a webhook delivery is queued for every template change, even if PostgreSQL commits the changes out of ID order', async () => {
   const url = await server.createDatabase('late');
   const outbox = await openOutbox(url);
   await outbox.createWebhook('http://127.0.0.1:9/');
@@ -66,7 +66,7 @@ async function isWaitingForLock(url: string): Promise<boolean> {
   return rows.length > 0;
 }
 
-test('rejects a webhook secret instead of storing it in plaintext if SECRET_KEY is not set', async () => {
+test('createWebhook returns SECRET_KEY_MISSING on PostgreSQL if SECRET_KEY is not set', async () => {
   const hub = await startHub({
     databaseUrl: await server.createDatabase('without_key'),
     empty: true,

@@ -18,7 +18,10 @@ export interface ApiOptions extends SettingOptions {
 /** Adds the options shared by all API commands, such as `--server`, `--database` and `--json`. */
 export function addApiOptions(command: Command): Command {
   command
-    .option('--server <url>', 'use a running server instead of the database (authenticates with API_TOKEN)')
+    .option(
+      '--server <url>',
+      'send the command to a running server instead of opening the database (authenticates with API_TOKEN)',
+    )
     .option('--plain-http', 'allow sending the token to a remote host without HTTPS');
   return addStoreOptions(command).option('--json', 'print JSON');
 }

@@ -105,7 +105,7 @@ async function readJson(response: Response, endpoint: string): Promise<unknown> 
 
 const authErrorSchema = z.object({ error: z.string() });
 
-/** Creates the error for HTTP 429. The server's message says when to retry. */
+/** Creates the error for HTTP 429, including the server's message about when to retry. */
 function rateLimitError(body: unknown, endpoint: string): CommandFailed {
   const { error, errors } = rateLimitSchema.parse(body);
   const reason = error ?? errors?.[0]?.message ?? 'try again later';

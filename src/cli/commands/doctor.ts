@@ -34,7 +34,7 @@ export function registerDoctor(program: Command, context: CliContext): void {
   const command = program
     .command('doctor')
     .description('diagnose problems and suggest fixes')
-    .option('--cluster <id>', 'limit to this cluster')
+    .option('--cluster <id>', 'check only the cluster with this ID')
     .option('--json', 'print JSON');
   addStoreOptions(command).action((options: DoctorOptions) => runDoctor(options, context));
 }

@@ -30,11 +30,11 @@ export function registerFamily(program: Command, context: CliContext): void {
     .command('save')
     .description('create or update a family')
     .argument('<file>', 'JSON family definition, as in the clusters file')
-    .option('--dry-run', 'show the matching templates without saving');
+    .option('--dry-run', 'show the matching templates without saving the family');
   addApiOptions(save).action((file: string, options: SaveOptions) => saveFamily(file, options, context));
   const remove = group
     .command('remove')
-    .description('remove a family, keeping its templates')
+    .description('remove a template family without deleting its templates')
     .argument('<family>', 'family name');
   addApiOptions(remove).action((name: string, options: ApiOptions) => removeFamily(name, options, context));
   registerChannelCommands(group, context);
@@ -100,7 +100,7 @@ async function saveFamily(file: string, options: SaveOptions, context: CliContex
   ]);
   writeBlocks(context, [
     found.length === 0
-      ? 'No originals match this family.'
+      ? 'No original templates match this family.'
       : createTable(['version', 'name', 'vmid', 'cluster'], rows),
     ...(removesOriginalsSchema.safeParse(JSON.parse(input.rules)).success ? [removalNote] : []),
     ...(options.dryRun ? ['Nothing was saved (--dry-run).'] : []),
@@ -145,7 +145,7 @@ interface MoveOptions extends ApiOptions {
 function registerChannelCommands(group: Command, context: CliContext): void {
   const promote = group
     .command('promote')
-    .description('point a channel to a version')
+    .description('point a release channel, such as stable, to a template version')
     .argument('<family>', 'family name')
     .argument('<version>', 'version to promote')
     .argument('<channel>', 'channel name, such as stable')
@@ -156,7 +156,7 @@ function registerChannelCommands(group: Command, context: CliContext): void {
   });
   const rollback = group
     .command('rollback')
-    .description('revert a channel to its previous version')
+    .description('point a release channel back to its previous template version')
     .argument('<family>', 'family name')
     .argument('<channel>', 'channel name');
   addMoveOptions(rollback).action((family: string, channel: string, options: MoveOptions) => {
@@ -165,7 +165,7 @@ function registerChannelCommands(group: Command, context: CliContext): void {
   });
   const revoke = group
     .command('revoke')
-    .description('revoke a version so that lookups no longer return it')
+    .description('revoke a template version so that "hub template resolve" no longer returns it')
     .argument('<family>', 'family name')
     .argument('<version>', 'version to revoke');
   addMoveOptions(revoke).action((family: string, version: string, options: MoveOptions) =>

@@ -16,13 +16,23 @@ interface PlanOptions extends LinkPlanOptions {
 export function registerLink(program: Command, context: CliContext): void {
   const group = program.command('link').description('inspect cross-cluster replication links');
   addApiOptions(
-    group.command('list').description('list links with their copies and active transfers'),
+    group
+      .command('list')
+      .description('list cross-cluster links with their copied templates and active transfers'),
   ).action((options: ApiOptions) => printLinks(options, context));
-  addLinkFilterOptions(group.command('plan').description('show planned and blocked transfers'))
-    .option('--all', 'include synced and excluded templates')
+  addLinkFilterOptions(
+    group
+      .command('plan')
+      .description(
+        'show which templates would be transferred between clusters and which transfers are blocked',
+      ),
+  )
+    .option('--all', 'also list templates that are already synced or are excluded from the link')
     .action((options: PlanOptions) => printPlans(options, context));
   addLinkFilterOptions(
-    group.command('check').description('check endpoints, privileges and storages without copying'),
+    group
+      .command('check')
+      .description("check each link's endpoints, privileges and storages without copying templates"),
   ).action((options: PlanOptions) => checkLinks(options, context));
 }
 

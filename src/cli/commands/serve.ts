@@ -56,7 +56,7 @@ async function serve(options: SettingOptions, context: CliContext): Promise<void
   }
 }
 
-/** Interval between checks for a renewed certificate. */
+/** Interval between checks for changes to the server's TLS certificate files. */
 const filePollIntervalMs = 5000;
 
 /** Watches files for changes and returns a function that stops watching. */

@@ -19,7 +19,9 @@ interface ListOptions extends ApiOptions {
 }
 
 export function registerTemplate(program: Command, context: CliContext): void {
-  const group = program.command('template').description('list, inspect and resolve templates');
+  const group = program
+    .command('template')
+    .description('list and inspect templates, or look up the VMID to clone from');
   const list = group
     .command('list')
     .description('list templates')
@@ -38,7 +40,7 @@ export function registerTemplate(program: Command, context: CliContext): void {
   addApiOptions(show).action((vmid: number, options: ListOptions) => printTemplate(vmid, options, context));
   const nodes = group
     .command('nodes')
-    .description('list the nodes that have an original or its replicas')
+    .description('list the nodes that store an original template or one of its replicas')
     .argument('<vmid>', "the original's VMID", parseVmidArgument)
     .option('--cluster <id>', 'filter by cluster');
   addApiOptions(nodes).action((vmid: number, options: ListOptions) => printNodes(vmid, options, context));
@@ -56,7 +58,7 @@ async function printList(options: ListOptions, context: CliContext): Promise<voi
   writeBlocks(context, describeTemplates(templates));
 }
 
-/** Fetches the matching templates. Throws if the filter names an unknown cluster or node. */
+/** Fetches the matching templates. Throws if the filter refers to an unknown cluster or node. */
 async function findTemplates(options: ListOptions, context: CliContext): Promise<TemplateView[]> {
   return withApi(options, context, async (api) => {
     const templates = await listTemplates(api, buildFilter(options));
@@ -116,7 +118,8 @@ async function printNodes(vmid: number, options: ListOptions, context: CliContex
     return found;
   });
   const distribution = result.nodeDistribution;
-  if (!distribution) throw new CommandFailed('TEMPLATE_NOT_FOUND', `No original found with VMID ${vmid}.`);
+  if (!distribution)
+    throw new CommandFailed('TEMPLATE_NOT_FOUND', `No original template found with VMID ${vmid}.`);
   if (options.json) return writeJson(context.stdout, distribution);
   const where = distribution.clusterId ?? distribution.clusterIp ?? 'no cluster';
   const rows = distribution.nodes.map((entry) => [
@@ -161,7 +164,7 @@ const resolveDocument = graphql(`
 function registerResolve(group: Command, context: CliContext): void {
   const resolve = group
     .command('resolve')
-    .description('print the VMID to clone from')
+    .description('look up a version of a template family and print the VMID to clone from')
     .argument(
       '<family@channel>',
       'family name, optionally followed by @channel or @version (default: @latest)',

@@ -101,8 +101,8 @@ export function registerToken(program: Command, context: CliContext): void {
   const create = group
     .command('create')
     .description('create a token and print its secret')
-    .argument('<name>', "name of the token's owner or purpose")
-    .option('--role <role>', 'viewer, operator or admin', parseRole, 'VIEWER')
+    .argument('<name>', 'name that describes who uses the token or what it is for')
+    .option('--role <role>', 'role to grant: viewer, operator or admin', parseRole, 'VIEWER')
     .option('--cluster <id...>', 'restrict the token to these clusters')
     .option('--expires <duration>', 'lifetime, such as 12h or 30d (default: 90d)', parseDurationArgument)
     .addHelpText('after', createHelp);

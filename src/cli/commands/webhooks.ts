@@ -45,8 +45,8 @@ export function registerWebhook(program: Command, context: CliContext): void {
   const update = addWebhookOptions(group.command('update').description('update a webhook'))
     .argument('<webhook>', 'webhook ID', parsePositiveInt)
     .option('--url <url>', 'new URL')
-    .option('--all-kinds', 'subscribe to all changes and events')
-    .option('--all-clusters', 'subscribe to all clusters')
+    .option('--all-kinds', 'send notifications for all template changes and events')
+    .option('--all-clusters', 'send notifications for all clusters')
     .option('--enable', 'enable the webhook')
     .option('--disable', 'disable the webhook and cancel pending deliveries');
   addApiOptions(update).action((id: number, options: WebhookOptions) => updateWebhook(id, options, context));
@@ -69,9 +69,17 @@ function registerTestAndDelete(group: Command, context: CliContext): void {
 
 function addWebhookOptions(command: Command): Command {
   return command
-    .option('--kind <kind...>', 'template changes to send, such as replicated', collectEnumValues(ChangeKind))
-    .option('--event <kind...>', 'events to send, such as run_failed', collectEnumValues(HubEventKind))
-    .option('--cluster <id>', 'limit to this cluster')
+    .option(
+      '--kind <kind...>',
+      'kinds of template change that trigger the webhook, such as "replicated"',
+      collectEnumValues(ChangeKind),
+    )
+    .option(
+      '--event <kind...>',
+      'events that trigger the webhook, such as run_failed',
+      collectEnumValues(HubEventKind),
+    )
+    .option('--cluster <id>', 'send notifications only for the cluster with this ID')
     .option('--secret-file <path>', 'read the signing secret from this file');
 }
 

@@ -148,7 +148,7 @@ function renderStepBar(step: StepView, width: number): string {
 interface BarContent {
   readonly percent: number;
   readonly title: string;
-  /** Versions of the text beside the bar, longest first. The first version that fits is displayed. */
+  /** Alternative labels for the progress bar, longest first. The first label that fits is displayed. */
   readonly details: readonly string[];
 }
 
@@ -232,7 +232,7 @@ export interface StepTotals {
   readonly ended: number;
   readonly bytesDone: bigint;
   readonly bytesTotal: bigint;
-  /** Combined rate of all active copies. */
+  /** Combined transfer rate of all active copy operations, in bytes per second. */
   readonly bytesPerSecond: number;
 }
 

@@ -31,7 +31,7 @@ function isEmptyCell(cell: Cell): boolean {
 
 /** The width that a table column needs, in characters. */
 export interface ColumnWidths {
-  /** Width of the longest value. */
+  /** Width of the longest value in the column, in characters. */
   readonly natural: number;
   /** Minimum readable width. Equals `natural` for columns that must not wrap. */
   readonly least: number;

@@ -55,7 +55,7 @@ export function ActionButton({ action, children, isPrimary, isDisabled }: Action
   );
 }
 
-/** Mutation errors that the user can correct. */
+/** GraphQL fragment that selects the fields of a mutation error that the user can correct. */
 export const userErrorFields = graphql(`
   fragment UserErrors on UserError {
     code

@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'preact/hooks';
 import { toFieldErrors, type FieldError } from './action.tsx';
 
-/** A plan, or the validation errors that prevented planning. */
+/** The result of a dry run: the planned changes, or the validation errors that prevented planning. */
 export interface PreviewResult<Plan> {
   readonly plan: Plan | null;
   readonly errors: readonly FieldError[];
 }
 
-/** Preview state. The previous result stays available while the next one loads. */
+/** The state of a dry-run preview. The previous result stays available while a new result loads. */
 export interface Preview<Plan> extends PreviewResult<Plan> {
   readonly isLoading: boolean;
 }

@@ -36,7 +36,7 @@ export const planFields = graphql(`
 
 type Plan = FragmentOf<typeof planFields>;
 
-/** Renders a replication plan: copies, blocked placements, removals and warnings. */
+/** Renders a replication plan: the replicas to create or remove, the blocked replicas and any warnings. */
 export function PlanLines({ plan }: { plan: Plan }) {
   const copies = plan.lines.filter(({ method }) => method !== null);
   const blocked = plan.lines.filter(

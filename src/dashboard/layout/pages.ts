@@ -1,6 +1,6 @@
 import { layoutTexts as texts } from '../texts/layout.ts';
 
-/** Top-level pages. Pressing `g` followed by `letter` opens the page. */
+/** The dashboard's top-level pages. Pressing `g` and then a page's `letter` key opens that page. */
 export const pages = [
   { path: '/', name: texts.overview, letter: 'o' },
   { path: '/templates', name: texts.templates, letter: 't' },

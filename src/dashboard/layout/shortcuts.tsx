@@ -34,7 +34,7 @@ function focusSearch(): boolean {
 /** The global dialog that is currently open. */
 export const overlay = signal<'search' | 'keys' | undefined>();
 
-/** Local storage key for turning off single-key shortcuts. Speech input can trigger them by accident. */
+/** Local storage key of the option to disable single-key shortcuts, which speech input can trigger. */
 const storageKey = 'template-hub-no-keys';
 const shortcutsDisabled = signal(localStorage.getItem(storageKey) !== null);
 

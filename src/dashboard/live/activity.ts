@@ -38,7 +38,7 @@ export const activityDocument = graphql(
 /** One batch of changes from the activity stream. */
 export type Activity = ResultOf<typeof activityDocument>['activity'];
 
-/** An entity type that a query can depend on. */
+/** A category of server data. A live query is updated when data in one of its categories changes. */
 export type ActivityKind = 'clusters' | 'templates' | 'runs' | 'changes' | 'classes' | 'families';
 
 /** Returns the entity types that an event affects. A change to a run also affects classes. */

@@ -6,7 +6,7 @@ import type { Activity, ActivityKind } from './activity.ts';
 import { RequestError, send } from './client.ts';
 import { lastResponseAt, isSignedOut } from './connection.ts';
 
-/** Query state. The previous data is retained during a refetch and after an error. */
+/** The state of a live query. The previous data is retained during a refetch and after an error. */
 export interface QueryState<Data> {
   readonly data?: Data;
   /** The error from the most recent fetch, if that fetch failed. */
@@ -134,7 +134,7 @@ export function scheduleRefetchAll(): void {
   for (const query of activeQueries) query.scheduleRefetch();
 }
 
-/** Returns the text of the page's main query, taken to be the longest active one, or an empty string. */
+/** Returns the text of the longest active query (assumed to be the page's main query), or an empty string. */
 export function printMainQuery(): string {
   const documents = [...activeQueries].map((query) => query.printDocument?.() ?? '');
   return documents.reduce((longest, other) => (other.length > longest.length ? other : longest), '');

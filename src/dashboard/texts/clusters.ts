@@ -75,7 +75,7 @@ export const clusterTexts = {
   active: 'Active',
   leftover: {
     title: 'Leftover guests',
-    hint: 'Template Hub created these guests but no longer uses them. A guest marked “Pending removal” is removed as soon as nothing blocks its removal.',
+    hint: 'Template Hub created these guests but no longer uses them. Guests marked “Pending removal” are deleted automatically once nothing prevents their deletion.',
     name: 'Guest',
     node: 'Node',
     role: 'Role',

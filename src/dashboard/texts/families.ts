@@ -23,7 +23,7 @@ export const familyTexts = {
   channelColumns: { name: 'Channel', version: 'Version', moved: 'Updated', actions: 'Actions' },
   noVersion: 'None yet',
   versions: 'Versions',
-  noVersions: 'No originals match this family yet.',
+  noVersions: 'No original templates match this family yet.',
   versionColumns: {
     name: 'Version',
     state: 'State',
@@ -33,7 +33,7 @@ export const familyTexts = {
     firstSeen: 'First seen',
     actions: 'Actions',
   },
-  covered: (covered: number, required: number) => `${covered} of ${required} placements`,
+  covered: (covered: number, required: number) => `${covered} of ${required} required copies`,
   original: (vmid: number, clusterId: string | null) => `${vmid} in ${clusterId}`,
   clones: (count: number) => `Clones (${count})`,
   clone: (vmid: number, name: string, node: string) => `${name} (${vmid} on ${node})`,
@@ -57,16 +57,16 @@ export const familyTexts = {
     reason: ['Reason'],
     force: [
       'Promote even if the version is not ready',
-      'A node cannot clone from this channel until the version has been copied to that node.',
+      'Clients cannot clone this version on a node until the version has been copied to that node.',
     ],
   } satisfies Record<keyof FamilyForm, readonly [string, string?]>,
 };
 
 export const resolveTexts = {
-  title: 'Resolve a template for a node',
+  title: 'Find the template to clone on a node',
   channel: 'Channel or version',
   node: 'Node',
   found: (vmid: number, version: string | null) => `VMID ${vmid}, version ${version}`,
   always: 'Look up the current VMID',
-  now: 'Clone this version on the node',
+  now: 'Clone this version on the selected node',
 };

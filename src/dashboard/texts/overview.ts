@@ -66,7 +66,7 @@ export const clusterCardTexts = {
   noPlacements: 'No templates found yet.',
   nodes: (online: number, all: number) => `${formatNumber(online)} of ${pluralize(all, 'node')} online`,
   unknownNodes: (all: number) => `${pluralize(all, 'node')} (state unknown)`,
-  unknown: (count: number) => `${pluralize(count, 'placement')} in an unknown state`,
+  unknown: (count: number) => `${pluralize(count, 'template placement')} in an unknown state`,
   version: (version: string) => `Proxmox VE ${version}`,
   scanned: 'Last scan',
   never: 'Never',
@@ -81,7 +81,8 @@ export const problemTexts = {
   placements: (count: number, state: string) => `${pluralize(count, 'placement')} ${state.toLowerCase()}`,
   more: (count: number) => `and ${formatNumber(count)} more`,
   placement: (name: string, node: string) => `${name} on ${node}`,
-  truncated: (cached: number) => `Only the first ${formatNumber(cached)} templates were checked.`,
+  truncated: (cached: number) =>
+    `Only the first ${formatNumber(cached)} templates were checked for replication problems.`,
 };
 
 export const firstStepsTexts = {

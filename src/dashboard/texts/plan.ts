@@ -9,7 +9,7 @@ export const planTexts = {
     `${name} on ${node}: ${reason ?? 'reason unknown'}`,
   removes: (count: number) => `${pluralize(count, 'template')} would be removed:`,
   replica: (name: string, node: string, vmid: number) => `${name} (${vmid}) on ${node}`,
-  original: (replica: string) => `${replica}: original of a retired version`,
+  original: (replica: string) => `${replica}: original template of a retired version`,
   keeps: (count: number) => `${pluralize(count, 'template')} would be kept:`,
   more: (count: number) => `${count} more`,
 };

@@ -6,7 +6,7 @@ const patterns = 'Comma-separated. Use * as a wildcard.';
 
 /** Label and hint of each policy field, keyed by input path. */
 export const policyFieldTexts: Readonly<Record<keyof PolicyForm, readonly [string, string?]>> = {
-  paused: ['Do not start new copies', 'The cluster is still scanned.'],
+  paused: ['Do not start new copies', 'Cluster scans continue while replication is paused.'],
   mode: ['Replication mode'],
   'templates.include': ['Templates'],
   'templates.include.names': ['Names', patterns],
@@ -21,7 +21,7 @@ export const policyFieldTexts: Readonly<Record<keyof PolicyForm, readonly [strin
   'nodes.include.names': ['Included nodes', patterns],
   'nodes.exclude': ['Excluded nodes', patterns],
   storage: ['Target storage', 'By default, a storage with the same ID as the source storage is preferred.'],
-  pool: ['Pool', 'Optional pool for new replicas.'],
+  pool: ['Pool', 'The Proxmox resource pool to add new replicas to (optional).'],
   namePattern: ['Replica name pattern', 'Placeholders: <name>, <node> and <vmid> (the source VMID).'],
   tags: ['Replica tags', 'Manual tag changes on a replica are preserved.'],
   'tags.add': ['Tags to add'],
@@ -41,14 +41,14 @@ export const policyFieldTexts: Readonly<Record<keyof PolicyForm, readonly [strin
     'A cron expression such as 0 2 * * *. Defaults to the server’s replication interval.',
   ],
   quietHours: ['Quiet hours', 'No new copies start during quiet hours.'],
-  timezone: ['Time zone', 'Applies to the schedule and quiet hours.'],
+  timezone: ['Time zone', 'The time zone of the replication schedule and quiet hours.'],
   sharedStorage: ['Templates on shared storage'],
   fullCloneOnly: ['Nodes without linked clone support'],
   overcommit: [
     'Thin storage overcommit ratio',
-    'Limits the total disk size to this multiple of the free space. If left empty, only the data actually written must fit.',
+    'On thin-provisioned storage, the total disk size may be at most the free space multiplied by this ratio. If left empty, only the data actually written must fit.',
   ],
-  sameName: ['Originals with the same name on different nodes'],
+  sameName: ['Original templates with the same name on different nodes'],
   outdated: ['Outdated replicas'],
   orphans: ['Orphaned replicas'],
 };
@@ -79,8 +79,8 @@ export const policyChoices = {
   orphans: { KEEP: 'Keep', REMOVE: 'Remove' } satisfies Choices<Policy['orphans']>,
   tags: {
     AS_COPIED: 'Keep the tags copied during cloning',
-    FOLLOW: 'Sync with the original',
-    OWN: 'Use only the added tags',
+    FOLLOW: 'Sync tags with the original template',
+    OWN: 'Use only the tags added by this policy',
   } satisfies Record<TagRule, string>,
   templates: { ALL: 'All', LISTED: 'Templates that match any list below' } satisfies Record<
     IncludeMode,
@@ -122,7 +122,7 @@ export const policyTexts = {
   plan: 'Preview',
   fullPlan: 'Full plan',
   loading: 'Loading preview…',
-  same: 'These changes do not affect the plan.',
+  same: 'These changes do not affect the replication plan.',
   unchanged: 'Edit a field to preview its effect before saving.',
   placements: (count: number) => `${pluralize(count, 'placement')} would change:`,
   removed: (count: number) => `${pluralize(count, 'more replica')} would be removed:`,

@@ -18,7 +18,7 @@ export const runProgressTexts = {
   label: (kind: string, clusterId: string) => `${kind}, ${clusterId}`,
   where: (clusterId: string, run: number) => `${clusterId}, run ${run}`,
   steps: formatSteps,
-  cancelling: 'Cancelling. Incomplete guests are being rolled back.',
+  cancelling: 'Cancelling the run and deleting partially created guests.',
   resumes: 'Resumes',
 };
 
@@ -97,7 +97,7 @@ export const cancelTexts = {
   title: 'Cancel this run',
   start: 'Cancel run',
   description: (left: number) =>
-    `${left > 0 ? `${pluralize(left, 'step')} left. ` : ''}Running tasks will be stopped and incomplete guests rolled back. Completed steps are kept.`,
+    `${left > 0 ? `${pluralize(left, 'step')} left. ` : ''}Running tasks will be stopped and partially created guests will be deleted. Completed steps are not undone.`,
 };
 
 export const retryTexts = {

@@ -62,7 +62,10 @@ export const webhooksTexts = {
   deleteHint: (url: string) => `${url} will no longer receive events. Pending deliveries will be discarded.`,
   fields: {
     url: ['URL', 'An HTTP or HTTPS URL. Private hosts must be listed in WEBHOOK_ALLOWED_HOSTS.'],
-    secret: ['Secret', 'Used to sign deliveries. Copy the secret now; it will not be shown again.'],
+    secret: [
+      'Secret',
+      'This secret is used to sign webhook requests. Copy it now; it will not be shown again.',
+    ],
     clusterId: ['Cluster'],
     events: ['Events', 'Leave both lists empty to receive all events.'],
     kinds: ['Template changes'],

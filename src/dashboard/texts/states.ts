@@ -42,7 +42,7 @@ export const copyMethodLabels: Readonly<Record<string, string>> = {
   REMOVE: 'Removal',
 };
 
-/** Display names for VM `ostype` codes, matching the Proxmox web UI. Container codes need no label. */
+/** Display names for VM `ostype` codes, matching the Proxmox web UI. Container OS types are not listed. */
 export const osLabels: Readonly<Record<string, string>> = {
   l26: 'Linux',
   l24: 'Linux 2.4',

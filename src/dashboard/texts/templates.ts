@@ -105,7 +105,7 @@ export const cloneTexts = {
   title: 'Clone this template',
   node: 'Target node',
   nearest: (vmid: number, node: string | null) =>
-    `The nearest copy is ${vmid} on ${node ?? 'an unknown node'}.`,
+    `The nearest copy is template ${vmid} on ${node ?? 'an unknown node'}.`,
   none: 'No copy of this template is available to clone.',
   tools: {
     shell: 'Node shell',

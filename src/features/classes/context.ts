@@ -29,7 +29,7 @@ export interface ClassServiceOptions {
 /** Number of failed scans after which a cluster is considered unreachable. */
 const maxScanAttempts = 3;
 
-/** A class that has a cluster, an original and a VMID range, and can therefore be deployed. */
+/** A class that has a cluster, a source template and a VMID range, and can therefore be deployed. */
 export interface DeployableClass extends ClassRow {
   clusterId: string;
   sourceVmid: number;
@@ -59,7 +59,7 @@ export async function findDeployableClass(
   if (clusterId !== null && sourceVmid !== null && vmidFirst !== null && vmidLast !== null) {
     return { ...classRow, clusterId, sourceVmid, vmidFirst, vmidLast };
   }
-  const message = `Class "${classRow.name}" was imported without a cluster, original or VMID range, so it cannot be deployed. Create a new class.`;
+  const message = `Class "${classRow.name}" was imported without a cluster, source template or VMID range, so it cannot be deployed. Create a new class.`;
   throw new ClassError('CLASS_NOT_DEPLOYED', message, { field: ['classId'] });
 }
 

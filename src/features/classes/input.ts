@@ -94,7 +94,7 @@ export const registerClassTemplateSchema = z.strictObject({
   classId,
   clusterId: nonEmpty,
   vmid: vmidSchema,
-  /** VMID of the original that the template was cloned from. */
+  /** VMID of the original template from which the base template was cloned. */
   sourceVmid: vmidSchema,
   node,
   /** Whether to write a lineage marker to the template's description, for recovery after database loss. */

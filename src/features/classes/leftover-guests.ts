@@ -134,7 +134,7 @@ function toGuest(row: LeftoverGuestRow, inspection: ClassGuestInspection): Class
   };
 }
 
-/** Records why each retained guest could not be removed. */
+/** Records in the database why each of the given guests could not be removed. */
 export async function recordRemovalBlockers(
   store: Store,
   clusterId: string,

@@ -39,7 +39,7 @@ export async function syncMachines(
 interface IdentityCheck extends Pick<Store, 'prisma'> {
   client: ProxmoxClient;
   row: MachineRow;
-  /** Whether another row of the class has the same VMID. */
+  /** Whether another guest record in the same class has the same VMID. */
   isShared: boolean;
   byVmid: ReadonlyMap<number, GuestResource>;
 }

@@ -28,7 +28,7 @@ export interface ClassService {
   createClass(input: CreateClassInput): Promise<ClassRow>;
   /** Returns the deployment plan for a class without creating the class. */
   previewClass(input: CreateClassInput): Promise<ClassPlan>;
-  /** Creates the missing bases, teacher guest and student guests. Call it again to repair a class. */
+  /** Creates any missing base templates, teacher guest and student guests. Also used to repair a class. */
   deployClass(input: DeployClassInput): Promise<ClassResult>;
   /** Deploys the class with `count` additional students. */
   addStudents(input: AddStudentsInput): Promise<ClassResult>;
@@ -65,7 +65,10 @@ export function createClassService(context: ClassServiceOptions): ClassService {
 function requireOnline(context: ClassServiceOptions): ClassContext {
   const { replicator } = context;
   if (replicator !== undefined) return { ...context, replicator };
-  throw new ClassError('OFFLINE', 'This operation needs Proxmox, but the server is running in offline mode.');
+  throw new ClassError(
+    'OFFLINE',
+    'This operation requires a connection to Proxmox, but the server is running in offline mode.',
+  );
 }
 
 /** Converts Proxmox errors to `ClassError`. These errors can only occur before a run is queued. */

@@ -133,7 +133,7 @@ interface UntrackedGuestRecord {
   clusterId: string;
 }
 
-/** Restores the guest to its class. Returns false if another process filled the guest's row first. */
+/** Adds an untracked guest back to its class. Returns false if another process updated the record first. */
 async function adopt(
   database: Database,
   { guest, facts, clusterId }: UntrackedGuestRecord,
@@ -184,7 +184,7 @@ const roles = {
 /** A guest that carries a lineage marker but has no database row. */
 export interface UntrackedGuest {
   marker: Marker;
-  /** The step that created the guest. Undefined if the marker's token is unknown. */
+  /** The step that created the guest. Undefined if no step matches the guest's lineage marker. */
   step?: Pick<StepRow, 'kind' | 'phase' | 'name' | 'classId'>;
   /** Whether a later step removed the guest. */
   removed?: boolean;

@@ -149,7 +149,11 @@ function checkMembers(result: RequestResult<ClusterStatus>): DoctorCheck[] {
   // The privilege check reports the cause and the fix.
   if ('failure' in result && isProxmoxError(result.failure, 'FORBIDDEN'))
     return [
-      { level: 'warn', subject: 'nodes', message: 'the account is not allowed to read the cluster status' },
+      {
+        level: 'warn',
+        subject: 'nodes',
+        message: 'the Proxmox account is not allowed to read the cluster status',
+      },
     ];
   const { members, quorate } = unwrap(result);
   const offline = members.filter((member) => !member.online).map((member) => member.name);

@@ -60,7 +60,7 @@ function findCluster({ clusters }: DoctorOptions, clusterId: string): ClusterCon
 
 interface DiagnosisResult {
   readonly checks: readonly DoctorCheck[];
-  /** Results for all outgoing links. They must be filtered by each caller's access scope. */
+  /** Diagnostic results for all outgoing links, including links that the caller is not allowed to view. */
   readonly links: readonly LinkDiagnosis[];
   readonly leftovers: readonly DoctorCheck[];
 }

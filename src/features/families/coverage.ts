@@ -14,9 +14,9 @@ import {
 
 /** Template IDs of the originals that are not known to be fully replicated. */
 export interface Coverage {
-  /** Originals that are missing from at least one target node. */
+  /** IDs of the original templates that are missing from at least one target node. */
   readonly lacking: ReadonlySet<number>;
-  /** Originals whose status is unknown on at least one node. */
+  /** IDs of the original templates whose replication status is unknown on at least one node. */
   readonly unknown: ReadonlySet<number>;
 }
 

@@ -10,7 +10,7 @@ import { findFamily, lockFamilies, readFamilies, readOriginals } from './reposit
 import { familySchema, validateVersionPattern, type FamilySpec } from './spec.ts';
 import { writeMembers } from './state-writer.ts';
 
-/** An original that belongs to a family. */
+/** An original template that belongs to a template family. */
 export interface FamilyMember {
   readonly clusterId: string;
   readonly vmid: number;

@@ -17,7 +17,7 @@ import {
   type RemovalNoticeChanges,
 } from './state-writer.ts';
 
-/** Keeps families in sync with the inventory. */
+/** Keeps the versions and channels of each family in sync with the scanned templates. */
 export interface FamilyReconciler {
   /** Requests a reconciliation. If one is already running, another starts when it finishes. */
   trigger(): void;
@@ -60,7 +60,7 @@ export function createFamilyReconciler({ store, clock, logger }: FamilyReconcile
   };
 }
 
-/** Maximum number of changes to inspect. If there are more, families are assumed to be affected. */
+/** Maximum number of database changes to inspect. Above this limit, families are always reconciled. */
 const maxChanges = 1000;
 
 /** The maximum time between reconciliations, so that time-based rules such as retention take effect. */

@@ -17,11 +17,11 @@ export interface FamilyContext {
 export interface RollbackRequest {
   readonly family: string;
   readonly channel: string;
-  /** The reason for the move, recorded in the channel history. */
+  /** The reason for moving the channel, which is recorded in the channel history. */
   readonly reason?: string;
   /** Name of the caller. */
   readonly actor: string;
-  /** Whether to preview the move without applying it. */
+  /** Whether to preview the channel change without applying it. */
   readonly dryRun?: boolean;
 }
 
@@ -109,7 +109,7 @@ export function rollbackChannel(
   });
 }
 
-/** Adds `hasOriginal` to each version. Originals that are being removed do not count. */
+/** Adds a `hasOriginal` flag to each version, ignoring original templates that are being removed. */
 async function readVersionFacts(
   database: Pick<Database, 'template' | 'replicationStep'>,
   versions: StoredFamily['versions'],
@@ -174,7 +174,7 @@ export interface RevocationResult {
   readonly family: string;
   readonly version: string;
   readonly from: Date;
-  /** Channels that still point to the version. They fail to resolve until they are moved manually. */
+  /** Channels that still point to the revoked version. Lookups fail until a user moves these channels. */
   readonly channels: readonly string[];
   /** IDs of the classes created from the version. */
   readonly classIds: readonly number[];

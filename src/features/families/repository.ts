@@ -62,7 +62,7 @@ export function findVersion({ name, versions }: StoredFamily, version: string): 
 export interface StoredOriginal extends Original {
   readonly id: number;
   readonly versionId: number | null;
-  /** Content fingerprint. Null if the configuration could not be read. */
+  /** Fingerprint of the template's contents. Null if its configuration could not be read. */
   readonly generation: string | null;
 }
 

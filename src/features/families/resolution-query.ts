@@ -6,17 +6,17 @@ import { all, sql, type Sql, type SqlValue } from '../../store/sql/sql.ts';
 import type { Store } from '../../store/store.ts';
 import type { VersionInstance, ResolutionFacts, ResolutionRequest } from './plan/resolution.ts';
 
-/** A resolution request whose fields are SQL values or parameter placeholders. */
+/** The arguments of a channel lookup, given as SQL values or parameter placeholders. */
 export type ResolutionValues = { readonly [Name in keyof ResolutionRequest]: SqlValue | null | undefined };
 
-/** One row of the resolution query. */
+/** One result row of the SQL query that finds the template for a channel. */
 export type ResolutionFact =
   | { readonly kind: 'POINTER'; readonly pointer: ResolutionFacts['pointer'] }
   | { readonly kind: 'CLUSTER'; readonly id: string }
   | (FoundInstance & { readonly kind: 'INSTANCE' });
 
 interface FoundInstance extends VersionInstance {
-  /** Whether the request identifies this template's node unambiguously, within a configured cluster. */
+  /** Whether the request matches exactly this template's node, and the node's cluster is configured. */
   readonly isCertain: boolean;
 }
 
@@ -59,12 +59,12 @@ const factSchemas = {
 };
 const factKind = z.enum(['INSTANCE', 'CLUSTER', 'POINTER']);
 
-/** Parses one row of the resolution query. The row is an array whose last element names its kind. */
+/** Parses one result row of a channel lookup. The row is an array whose last element is the row type. */
 export function parseResolutionFact(encoded: unknown): ResolutionFact {
   return factSchemas[factKind.parse(asList(encoded).at(-1))].parse(encoded);
 }
 
-/** Groups the rows of the resolution query by kind. */
+/** Groups the result rows of a channel lookup by row type. */
 export function collectResolutionFacts(
   facts: readonly ResolutionFact[],
 ): ResolutionFacts & { readonly instances: readonly FoundInstance[] } {

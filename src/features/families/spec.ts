@@ -89,7 +89,7 @@ export const familySchema = z.strictObject({
     const message = pattern === undefined ? undefined : validateVersionPattern(pattern);
     if (message !== undefined) context.addIssue({ code: 'custom', path: ['pattern'], message });
   }),
-  /** How long a version must be READY before `latest` moves to it. */
+  /** The number of minutes that a version must be READY before the `latest` channel points to it. */
   latestAfterMinutes: z.int().min(0).max(525_600).default(0),
   /** Controls how channels appear in Proxmox. `tags` adds a tag to the templates of each channel. */
   channels: z.enum(['none', 'tags']).default('none'),

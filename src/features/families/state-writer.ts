@@ -215,13 +215,13 @@ export async function writeMembers(database: Database, members: readonly Members
 }
 
 export interface RemovalNoticeChanges {
-  /** Removal notices that are new or have changed. */
+  /** Scheduled removals of original templates that are new or have changed. */
   readonly added: readonly (RemovalNotice & { readonly templateId: number })[];
   /** Template IDs of the originals that are no longer pending removal. */
   readonly removed: readonly number[];
 }
 
-/** Reads all removal notices, keyed by template ID. */
+/** Reads the scheduled removals of original templates, keyed by template ID. */
 export async function readRemovalNotices(
   database: Pick<Database, 'pendingOriginalRemoval'>,
 ): Promise<ReadonlyMap<number, RemovalNotice>> {

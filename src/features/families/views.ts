@@ -10,7 +10,7 @@ import { parseStoredFamily, type FamilySpec } from './spec.ts';
 
 export interface ChannelView {
   readonly name: string;
-  /** The channel's version. Null if there is none or the caller may not see it. */
+  /** The version that the channel points to. Null if it is unset or not visible to the caller. */
   readonly version: string | null;
   readonly movedAt: Date;
 }

@@ -81,7 +81,7 @@ export function getTable(tables: LegacyTables, name: string): LegacyTable {
 /** Maximum bytes per value and rows per table. */
 const limits = { value: 1_000_000, rows: 1_000_000 };
 
-/** Tables whose rows are read. Other tables are only listed by name. */
+/** The legacy tables whose rows are loaded. For all other tables, only the table name is read. */
 const importedTables: ReadonlySet<string> = new Set([
   'clusters',
   'templates',
@@ -137,7 +137,7 @@ function readTable(database: Database.Database, { name, wr }: TableInfo, file: s
   if (excess !== undefined)
     throw new LegacyFileError(
       'LEGACY_FILE_TOO_LARGE',
-      `${file}: ${excess}. Check that this is the correct file.`,
+      `${file}: ${excess}. Check that this file is the database of the legacy application.`,
     );
   return { columns, rows: statement.all() };
 }

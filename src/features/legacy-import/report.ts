@@ -29,21 +29,21 @@ export interface ReplicaCandidate {
 export interface ImportReport {
   readonly file: string;
   readonly dryRun: boolean;
-  /** Rows added to the database. */
+  /** Counts of the rows that the import added to the database. */
   readonly created: ImportCounts;
   /** Counts of the existing rows to which the import added data, such as lineage. */
   readonly updated: ImportCounts;
-  /** Rows that were already in the database. */
+  /** Counts of the rows that already existed and needed no changes. */
   readonly unchanged: ImportCounts;
   /** Invalid data that was corrected during the import. */
   readonly repaired: readonly ImportNote[];
   /** Data that was not imported, with the reasons. */
   readonly skipped: readonly ImportNote[];
-  /** Untracked legacy replicas to adopt or remove. They are never replicated. */
+  /** Suspected legacy replicas with no recorded original. These templates are never replicated. */
   readonly candidates: readonly ReplicaCandidate[];
 }
 
-/** Collects notes while rows are converted. */
+/** The repairs and skipped rows that are collected for the import report during conversion. */
 export interface ImportNotes {
   readonly repaired: ImportNote[];
   readonly skipped: ImportNote[];

@@ -15,7 +15,7 @@ import type { LinkSide } from './plan/types.ts';
 
 export interface LinksOptions {
   readonly links: readonly Link[];
-  /** Clients that use each cluster's own account, keyed by cluster ID. */
+  /** Proxmox clients by cluster ID. They authenticate with the cluster credentials, not a link token. */
   readonly clients: ReadonlyMap<string, ProxmoxClient>;
   /** Creates a client that authenticates to the target with the link's token. The caller must close it. */
   connect(link: Link, entry: NodeEndpoint): ProxmoxClient;
@@ -71,7 +71,7 @@ export function confirmLinkedCluster(
   return confirmObservation({ client, observation, cache, nodes, sources: [], signal });
 }
 
-/** Combines an observation with the cluster's stored templates and families. */
+/** Combines a cluster's scan result with its templates and families from the database. */
 export async function loadLinkSide(context: LinkContext, observation: ClusterObservation): Promise<LinkSide> {
   const key = await readClusterKey(context, observation.clusterId);
   const findFamily = await context.loadFamilyLookup(key.id);

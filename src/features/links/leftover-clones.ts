@@ -12,7 +12,7 @@ export interface TransferClone extends PresentGuest {
   marker: Marker & { passage: NonNullable<Marker['passage']> };
 }
 
-/** A transfer clone without an active step, because the step failed or the database was lost. */
+/** A clone left by a transfer that is no longer running because it failed or the database was lost. */
 export interface LeftoverClone extends TransferClone {
   /** Whether a Proxmox task is still running for the clone. */
   busy: boolean;

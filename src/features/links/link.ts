@@ -42,9 +42,9 @@ const { paused, templates, bandwidthLimit, schedule, quietHours, timezone, outda
 export const linkRulesSchema = z.strictObject({
   paused,
   templates,
-  /** Maps source storages to target storages. Unmapped names are kept. */
+  /** Maps source storage names to target storage names. An unlisted storage maps to the same name. */
   storage: nameMap,
-  /** Maps source bridges to target bridges. Unmapped names are kept. */
+  /** Maps source bridge names to target bridge names. An unlisted bridge maps to the same name. */
   bridge: nameMap,
   bandwidthLimit,
   /** Maximum number of concurrent transfers. The default of 2 lets cloning and migration overlap. */

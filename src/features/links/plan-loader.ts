@@ -24,7 +24,7 @@ import type { EndpointFacts, LinkPlan, LinkPlanInput, RejectedTransfer } from '.
 import { recordStaleLocks } from './stale-locks.ts';
 
 export interface LinkPlanOptions {
-  /** A current observation of the source cluster. */
+  /** The current state of the source cluster, as read from Proxmox. */
   observation: ClusterObservation;
   request?: PlanRequest;
   signal?: AbortSignal;

@@ -38,7 +38,7 @@ function parseStored(
   return undefined;
 }
 
-/** Returns the unique key of a link's state row. */
+/** Returns the unique key of the database row that stores a link's state. */
 export function toLinkStateKey({ from: fromId, to: toId }: Pick<Link, 'from' | 'to'>): {
   fromId_toId: { fromId: string; toId: string };
 } {
@@ -111,7 +111,7 @@ export async function resetRules(context: LinkContext, key: LinkKey): Promise<Li
     where: { fromId: key.from, toId: key.to, rules: { not: null } },
     data: { rules: null, storedAt: null },
   });
-  if (count > 0) context.logger.info({ ...key }, 'Reset link rules to those in the clusters file');
+  if (count > 0) context.logger.info({ ...key }, 'Reset the link rules to the values in the clusters file');
   return findLink(context, key);
 }
 

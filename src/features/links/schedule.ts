@@ -11,7 +11,7 @@ export interface ScheduleSlot {
   readonly since: number;
 }
 
-/** Blockers that usually clear on their own, for example when a backup or reboot finishes. */
+/** Temporary reasons for a blocked transfer, which usually end when a backup or reboot finishes. */
 const transientReasons: ReadonlySet<LinkReasonCode> = new Set([
   'SOURCE_LOCKED',
   'SOURCE_UNAVAILABLE',
@@ -24,7 +24,7 @@ const transientReasons: ReadonlySet<LinkReasonCode> = new Set([
 /** How long a scheduled transfer keeps waiting for a temporary blocker, such as a lock, to clear. */
 const maxSlotMs = 24 * 60 * 60 * 1000;
 
-/** Returns the period in which the link may now start transfers, or undefined if none is due. */
+/** Returns the link's current transfer window, or undefined if no scheduled transfer is due. */
 export async function findDueSlot(
   { store, clock }: Pick<LinksOptions, 'store' | 'clock'>,
   link: Link,
@@ -37,7 +37,7 @@ export async function findDueSlot(
   return since !== undefined && since <= now ? { since } : undefined;
 }
 
-/** Returns whether a link's scheduled period can end, or must stay open for a blocked template. */
+/** Returns whether a transfer window can close. It stays open while a template is temporarily blocked. */
 export function isSlotComplete(
   { since }: ScheduleSlot,
   { lines }: Pick<LinkPlan, 'lines'>,

@@ -28,14 +28,14 @@ export interface PlacementFacts {
   readonly nodeErrorCode: string | null;
   /** The last observed state of the original or replica on the node, if any. */
   readonly guest: TemplateState | null;
-  /** The phase of the latest step for this placement, if any. */
+  /** The phase of the most recent step for this template and node, if any. */
   readonly phase: StepPhase | null;
-  /** The last plan's explanation for a missing replica, if any. */
+  /** The status that the most recent plan recorded to explain why the replica is missing, if any. */
   readonly verdict: PlacementDecisionStatus | null;
   readonly verdictCode: string | null;
 }
 
-/** The error code recorded for a node if the scan could not see any guests. */
+/** The error code recorded for a node if Proxmox listed no guests during the scan. */
 export const noGuestsVisibleCode = 'NO_GUESTS_VISIBLE';
 /** Error code of a node that has left the cluster. */
 export const formerMemberCode = 'NODE_NOT_A_MEMBER';
@@ -59,12 +59,12 @@ export function computePlacementStatus(facts: PlacementFacts): PlacementStatus {
 
 const finishedPhases: ReadonlySet<StepPhase> = new Set(['DONE', 'FAILED', 'CANCELLED']);
 
-/** Builds the SQL condition for templates that have placements: existing originals and class bases. */
+/** Builds the SQL condition that matches existing original templates and class base templates. */
 export function hasPlacements(original: RowRef): Sql {
   return all([sql`${original.column('isReplica')} = FALSE`, sql`${original.column('state')} <> 'MISSING'`]);
 }
 
-/** Builds the SQL condition for the nodes on which an original has a placement. */
+/** Builds the SQL condition that matches the nodes for which a template has a replication status. */
 export function isPlacementNode(node: RowRef, original: RowRef): Sql {
   return sql`${node.column('clusterId')} = ${original.column('clusterId')}`;
 }

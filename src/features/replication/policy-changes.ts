@@ -47,7 +47,7 @@ function requestPlanRefresh(engine: ReplicationRuntime, cluster: EngineCluster):
   void wakeWorker(engine, cluster.id);
 }
 
-/** Warns about nodes, storages and templates that the policy names but the last scan did not find. */
+/** Warns about nodes, storages and templates that appear in the policy but not in the last scan. */
 async function checkPolicyNames(
   { store: { prisma } }: ReplicationRuntime,
   clusterId: string,
@@ -91,8 +91,9 @@ async function storePolicy(
 }
 
 /**
- * Deletes the stored policy, if any, so that the clusters file applies again. @throws {JobError}
- * `CLUSTER_NOT_FOUND`
+ * Deletes the stored policy, if any, so that the clusters file applies again.
+ *
+ * @throws {JobError} `CLUSTER_NOT_FOUND`
  */
 export async function resetPolicy(engine: ReplicationRuntime, clusterId: string): Promise<EffectivePolicy> {
   const cluster = getCluster(engine, clusterId);
@@ -105,7 +106,9 @@ export async function resetPolicy(engine: ReplicationRuntime, clusterId: string)
 }
 
 /**
- * Pauses a cluster's replication, or resumes it if `pause` is null. @throws {JobError} `CLUSTER_NOT_FOUND`
+ * Pauses a cluster's replication, or resumes it if `pause` is null.
+ *
+ * @throws {JobError} `CLUSTER_NOT_FOUND`
  */
 export async function setPaused(
   engine: JobRuntime,

@@ -109,7 +109,7 @@ export const storedRequestSchema = z.object({
   vmids: z.array(z.int()).optional(),
   nodes: z.array(z.string()).optional(),
   places: z.array(z.object({ vmid: z.int(), node: z.string() })).optional(),
-  /** Whether the request is manual. Manual requests also cover on-demand templates. */
+  /** Whether a user requested the run. Only such runs copy templates in ON_DEMAND mode. */
   asked: z.boolean().default(false),
   /** Whether to retry previously rejected copies. */
   retry: z.boolean().default(false),
@@ -147,7 +147,7 @@ function mergeLists<Item>(
   return a === undefined || b === undefined ? undefined : [...new Set([...a, ...b])];
 }
 
-/** A request scope and the clusters it applies to. */
+/** The templates, nodes and clusters that a replication request applies to. */
 export interface NamedScope extends RequestScope {
   readonly clusters: readonly EngineCluster[];
 }
@@ -159,12 +159,12 @@ interface ClusterNames {
   readonly originals: ReadonlySet<number>;
   /** Maps each replica's VMID to the VMID of its source. */
   readonly replicas: ReadonlyMap<number, number | null>;
-  /** Guests that are not templates. Available only from a scan. */
+  /** VMIDs of the guests that are not templates. Populated only if the data comes from a live scan. */
   readonly guests: ReadonlySet<number>;
   /** Guests that may be templates but are unreadable or on an offline node. */
   readonly unreadable: ReadonlySet<number>;
   readonly nodes: ReadonlySet<string>;
-  /** Whether the scan failed or saw no guests, so these lists may be incomplete. */
+  /** Whether the VMID and node lists may be incomplete because the scan failed or returned no guests. */
   readonly hidden: boolean;
 }
 

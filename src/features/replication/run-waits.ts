@@ -8,7 +8,7 @@ import { findQuietEnd, findQuietStart, inQuietHours } from './policy/timing.ts';
 export interface RunWaitSources {
   store: Pick<Store, 'prisma'>;
   clock: Clock;
-  /** This process's lease owner ID and policies. Omitted if the process executes no runs. */
+  /** The lease owner ID and replication policies of this process. Omitted if it does not execute runs. */
   worker?: {
     owner: string;
     readPolicies(clusterIds: readonly string[]): Promise<ReadonlyMap<string, EffectivePolicy>>;
@@ -97,11 +97,11 @@ export type RunWaitReason =
 /** The reason a run is not progressing. Times are in epoch milliseconds. */
 export interface RunWait {
   reason: RunWaitReason;
-  /** The start of the wait, if recorded. */
+  /** When the run started waiting, if known. */
   since?: number;
-  /** The expected end of the wait, if known. */
+  /** When the run is expected to continue, if known. */
   until?: number;
-  /** An explanation, including the command that ends the wait if there is one. */
+  /** Explains why the run is waiting and, if possible, which command lets it continue. */
   message: string;
 }
 

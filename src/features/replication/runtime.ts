@@ -19,7 +19,7 @@ import type { PendingOriginalRemoval, DeferralReason, PlanRequest } from './plan
 export interface ReplicationIntervals extends JobIntervals {
   /** Interval between automatic runs if the policy has no schedule; 0 disables them. Default 15 minutes. */
   runMs?: number;
-  /** Interval between scans outside of runs. Defaults to 0, which disables these scans. */
+  /** Interval between standalone scans, in milliseconds. Defaults to 0, which disables these scans. */
   scanMs?: number;
 }
 
@@ -42,7 +42,7 @@ export interface ReplicationHooks {
    * template's copies.
    */
   loadFamilyLookup(clusterId: string): Promise<FamilyLookup>;
-  /** Lists the originals that are pending removal, along with any blockers. */
+  /** Lists the original templates scheduled for removal, with any reasons why they must be kept for now. */
   listOriginalRemovals(
     clusterId: string,
   ): Promise<readonly (PendingOriginalRemoval & { blocker?: DeferralReason })[]>;
@@ -91,7 +91,7 @@ export interface PlannerContext {
   clusterId: string;
   random: Random;
   observation: ClusterObservation;
-  /** The scope of a manual run. */
+  /** The templates and nodes that a manually requested run is limited to. */
   request?: PlanRequest;
   signal?: AbortSignal;
 }
@@ -102,7 +102,7 @@ export type PlannedStepSpec = StepSpec & { readonly adoptedIn?: StepPhase };
 /** The steps that a feature adds to a replication run. */
 export interface PlannerResult {
   readonly steps: readonly PlannedStepSpec[];
-  /** Writes related rows in the transaction that creates the steps. */
+  /** Callback that writes additional database rows in the same transaction that creates the steps. */
   onCreated?(database: Database): Promise<void>;
 }
 

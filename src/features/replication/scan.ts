@@ -226,8 +226,8 @@ export async function readRetired(
 }
 
 /**
- * Updates the placement decisions after a policy change, without starting any work. If Proxmox fails, the
- * next run updates them.
+ * Updates the placement decisions after a policy change, without starting any work. If a Proxmox request
+ * fails, the next run updates the decisions instead.
  */
 export async function refreshPlan({
   engine,
@@ -249,7 +249,7 @@ export async function refreshPlan({
   }
 }
 
-/** Stores the plan's reasons for missing replicas, writing only the rows that changed. */
+/** Saves the reason why the plan does not create each missing replica. Writes only rows that changed. */
 export async function savePlanDecisions(
   database: Pick<Database, 'placementDecision'>,
   plan: Plan,

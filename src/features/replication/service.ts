@@ -81,7 +81,7 @@ async function requestAtStart(engine: ReplicationRuntime): Promise<void> {
   } catch (error) {
     engine.logger.error(
       { err: error },
-      'Failed to queue the startup run; request a run manually or wait for the next scheduled run',
+      'Failed to queue a replication run at startup; request a run manually or wait for the next scheduled run',
     );
   }
 }

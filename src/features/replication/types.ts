@@ -15,7 +15,7 @@ import type { DeferralReason, PlannedPlacementStatus, PlanRequest } from './plan
 import type { EffectivePolicy } from './policy/policy.ts';
 import type { RunWait } from './run-waits.ts';
 
-/** A request for replication. Without filters, it covers every placement that the policies select. */
+/** A replication request. Without filters, it covers all templates and nodes that the policies select. */
 export interface ReplicationRequest extends PlanRequest {
   /** The cluster to replicate. Defaults to all configured clusters. */
   clusterId?: string;
@@ -27,7 +27,7 @@ export interface ReplicationRequest extends PlanRequest {
   idempotencyKey?: string;
 }
 
-/** One placement in a plan preview. */
+/** A plan preview entry that describes one template on one target node. */
 export interface PlanLine {
   clusterId: string;
   sourceVmid: number;
@@ -42,7 +42,7 @@ export interface PlanLine {
   /** The copy method, if a copy is planned. */
   method?: string;
   targetStorage?: string;
-  /** The guest that would be cloned. */
+  /** VMID of the guest that would be cloned to create the replica. */
   cloneSourceVmid?: number;
   bytes?: bigint;
   /** The reason no copy is planned. */
@@ -52,7 +52,7 @@ export interface PlanLine {
   warnings: readonly { code: string; message: string }[];
 }
 
-/** A replica or retired original to remove. */
+/** A guest to remove: either a replica or an original template whose version is retired. */
 export interface ReplicaRemoval {
   vmid: number;
   name: string;
@@ -92,7 +92,7 @@ export interface PlanPreview {
 
 export interface ScanReport {
   clusterId: string;
-  /** Whether the scan could read the cluster. If not, the template rows are unchanged. */
+  /** Whether the scan could read the cluster. If false, no template records were updated. */
   reached: boolean;
   templates: number;
   appeared: number;
@@ -103,7 +103,7 @@ export interface ScanReport {
 
 export interface RemovalRequest {
   clusterId: string;
-  /** The replicas to remove. Originals and guests without a lineage marker are rejected. */
+  /** VMIDs of the replicas to remove. Originals and guests not created by Template Hub are rejected. */
   vmids: readonly number[];
   trigger: RunTrigger;
   /** The cluster ID, required as confirmation to remove more than `maxUnconfirmedRemovals` replicas. */
@@ -114,7 +114,7 @@ export interface RemovalRequest {
 }
 
 export interface RemovalResult {
-  /** The queued removal run, or undefined for a dry run. The run also attempts blocked removals. */
+  /** The queued run, which also attempts the removals reported as blocked. Undefined for a dry run. */
   run?: RunRow;
   remove: ReplicaRemoval[];
   keep: DeferredRemoval[];
@@ -136,7 +136,7 @@ export interface PolicyChange {
 export interface PolicyChangeResult extends EffectivePolicy {
   /** The plan that the policy would produce. Set only for a dry run. */
   plan?: PlanPreview;
-  /** Warnings about names in the policy that do not exist in the cluster. */
+  /** Warnings about resources that the policy refers to but that do not exist in the cluster. */
   warnings?: string[];
 }
 
@@ -161,18 +161,18 @@ export interface Replicator {
    * @throws {JobError} `CLUSTER_NOT_FOUND`, `TEMPLATE_NOT_FOUND`, `NODE_NOT_FOUND`, `IDEMPOTENCY_CONFLICT`
    */
   request(request: ReplicationRequest): Promise<RunRow[]>;
-  /** Previews a request without executing it. */
+  /** Returns the plan for a replication request without executing the plan. */
   plan(request: Omit<ReplicationRequest, 'trigger' | 'idempotencyKey'>): Promise<PlanPreview[]>;
   /**
-   * Requests cancellation and returns immediately. The worker stops the tasks and rolls back incomplete
-   * guests.
+   * Requests cancellation and returns immediately. The worker stops the tasks and deletes partially
+   * created guests.
    */
   cancel(runId: number): Promise<RunRow>;
   /** Queues a new run for the failed and cancelled steps of a finished run. */
   retry(runId: number, trigger: ManualTrigger): Promise<RunRow>;
   /**
    * Pauses a cluster's replication. Active steps finish, but no new steps start, even after a server restart.
-   * `by` names the user who requested the pause.
+   * `by` is the name of the user who requested the pause.
    */
   pause(clusterId: string, by?: string): Promise<void>;
   resume(clusterId: string): Promise<void>;
@@ -194,7 +194,7 @@ export interface Replicator {
    * `CLUSTER_NOT_FOUND`
    */
   resetPolicy(clusterId: string): Promise<EffectivePolicy>;
-  /** Queues the removal of managed replicas and reports any blockers. @throws {JobError} */
+  /** Queues the removal of replicas and reports any that cannot be removed yet. @throws {JobError} */
   removeReplicas(request: RemovalRequest): Promise<RemovalResult>;
   /** Queues a run whose steps the caller has planned. @throws {JobError} `INVALID_RUN_REQUEST` */
   submit(spec: RunSpec<StepSpec>): Promise<RunRow>;
@@ -218,9 +218,9 @@ export interface KeepReason {
 
 /** The schedule of automatic scans and runs. Times are in epoch milliseconds. */
 export interface Schedule {
-  /** Scan interval, or 0 if disabled. */
+  /** Time between automatic scans in milliseconds, or 0 if automatic scans are disabled. */
   readonly scanMs: number;
-  /** Run interval for policies without a schedule, or 0 if disabled. */
+  /** Time between runs in milliseconds if the policy has no cron schedule. 0 disables these runs. */
   readonly runMs: number;
   /** When the next scan is due on any of the clusters, or undefined if no scan is scheduled. */
   readonly nextScanAt: number | undefined;

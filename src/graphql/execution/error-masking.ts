@@ -32,7 +32,7 @@ function rewrite(error: GraphQLError, message: string, extensions: Record<string
   return new GraphQLError(message, { nodes: error.nodes, path: error.path, extensions });
 }
 
-/** Redaction options. If `names` is false, type and field names are removed from error messages. */
+/** Options for redacting error messages. If `names` is false, type and field names are removed. */
 export interface RedactionOptions {
   readonly names: boolean;
 }
@@ -46,7 +46,7 @@ export function redactErrorMessage(message: string, { names }: RedactionOptions)
   return names ? short : hideNames(short);
 }
 
-/** Removes suggestions, type names and the names of required fields and arguments. */
+/** Removes suggestions and the names of types, required fields and arguments from an error message. */
 function hideNames(message: string): string {
   return message
     .replaceAll(/ Did you mean [^?]*\?/g, '')

@@ -52,7 +52,7 @@ export interface Executor {
    * are masked and returned in the result.
    */
   execute(operation: PreparedOperation, options: ExecuteOptions): Promise<OperationResult>;
-  /** Starts a subscription and returns its event stream, or an error result if the start fails. */
+  /** Starts a subscription. Returns its event stream, or an error result if it cannot be started. */
   subscribe(
     operation: PreparedOperation,
     options: ExecuteOptions,
@@ -64,7 +64,7 @@ export interface ExecutorOptions {
   readonly introspection: boolean;
   readonly logger: Logger;
   readonly clock: Clock;
-  /** The SQL planner. Without one, all queries are executed by the resolvers. */
+  /** The SQL planner. If omitted, all queries are executed by the resolvers. */
   readonly planner?: Planner;
 }
 
@@ -117,7 +117,7 @@ async function executeOperation(
   return { result: await resolveOperation(operation, request, options), cost };
 }
 
-/** Executes a query with the SQL planner. Returns undefined to fall back to the resolvers. */
+/** Executes a query with the SQL planner. Returns undefined if the resolvers must execute it instead. */
 async function tryPlanner(
   planner: Planner,
   { document }: PreparedOperation,

@@ -18,7 +18,7 @@ import {
 import { RequestError } from '../errors.ts';
 import { redactErrorMessage, type RedactionOptions } from './error-masking.ts';
 
-/** Per-request limits. */
+/** Limits on the size and complexity of a single GraphQL request. */
 export const limits = {
   /** Maximum field nesting depth. */
   depth: 10,

@@ -117,5 +117,6 @@ builder.mutationType({
     'Write operations. Each mutation takes one input object. Errors that the client can correct are returned in `userErrors`.',
 });
 builder.subscriptionType({
-  description: 'Live updates over server-sent events. The current state is sent first.',
+  description:
+    'Subscriptions deliver live updates as server-sent events. The current state is sent first, followed by changes.',
 });

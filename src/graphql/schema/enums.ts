@@ -15,7 +15,9 @@ export const TemplateState = builder.enumType(stored.TemplateState, {
   description: 'Last known state of a template.',
   values: {
     PRESENT: { description: 'The template was found the last time its location was scanned.' },
-    MISSING: { description: 'The template is no longer in Proxmox, according to a complete scan.' },
+    MISSING: {
+      description: 'A complete scan of the cluster found that the template no longer exists in Proxmox.',
+    },
     OUTDATED: {
       description: 'The template is a replica whose source has changed since the replica was created.',
     },
@@ -46,7 +48,8 @@ export const NodeState = builder.enumType(stored.NodeState, {
     ONLINE: { description: 'The node is an active cluster member.' },
     OFFLINE: { description: 'The cluster reports the node as down.' },
     UNKNOWN: {
-      description: 'The cluster has not been scanned or was unreachable at the last scan.',
+      description:
+        'The state of the node is unknown because the cluster has not been scanned or was unreachable at the last scan.',
     },
   },
 });
@@ -58,7 +61,7 @@ export const RunKind = builder.enumType(stored.RunKind, {
     REPLICATION: { description: 'Creates missing replicas.' },
     REMOVAL: { description: 'Removes replicas that are no longer needed.' },
     CLASS_DEPLOY: { description: 'Creates the VMs of a class.' },
-    CLASS_STUDENTS: { description: 'Changes the number of students of a class.' },
+    CLASS_STUDENTS: { description: 'Changes the number of student VMs in a class.' },
     CLASS_RESET: { description: 'Recreates student VMs.' },
     CLASS_DELETE: { description: 'Removes the VMs of a class.' },
   },
@@ -116,14 +119,14 @@ export const StepPhase = builder.enumType(stored.StepPhase, {
   description: 'Execution phase of a step.',
   values: {
     PLANNED: { description: 'The step has not started.' },
-    CLONING: { description: 'Proxmox is cloning the source.' },
+    CLONING: { description: 'Proxmox is cloning the source guest.' },
     PREPARING: { description: 'The clone is being configured.' },
     MIGRATING: { description: 'The clone is migrating to its target node.' },
     CONVERTING: { description: 'The clone is being converted to a template.' },
-    REGISTERING: { description: 'The result is being recorded in the database.' },
+    REGISTERING: { description: 'The result of the step is being recorded in the database.' },
     STARTING: { description: 'The guest is starting.' },
     REMOVING: { description: 'The guest is being removed.' },
-    ROLLING_BACK: { description: 'Partial changes are being rolled back.' },
+    ROLLING_BACK: { description: 'The step is undoing its changes by deleting the partially created guest.' },
     DONE: { description: 'The step succeeded.' },
     FAILED: { description: 'The step failed permanently.' },
     CANCELLED: { description: 'The step was cancelled.' },
@@ -137,14 +140,14 @@ export const ChangeKind = builder.enumType(stored.ChangeKind, {
     DISCOVERED: { description: 'A scan found the template for the first time.' },
     MOVED: { description: 'The template moved to another node.' },
     RENAMED: { description: 'The template was renamed.' },
-    MISSING: { description: 'A complete scan no longer found the template.' },
-    REAPPEARED: { description: 'A missing template was found again.' },
+    MISSING: { description: 'A complete scan of the cluster found that the template no longer exists.' },
+    REAPPEARED: { description: 'A scan found a template that had previously been marked as missing.' },
     REPLICATED: { description: 'A run created the replica.' },
     REBUILT: { description: "The template's content was replaced." },
     OUTDATED: {
       description: 'The replica became outdated because the content of its source template changed.',
     },
-    ORPHANED: { description: "The replica's source no longer exists." },
+    ORPHANED: { description: 'The source template of the replica no longer exists.' },
     REGISTERED: { description: 'The template was registered as the base template of a class.' },
     REMOVED: { description: 'Template Hub removed the template.' },
     UNTRACKED_FOUND: {
@@ -163,17 +166,19 @@ export const HubEventKind = builder.enumType(stored.HubEventKind, {
       description:
         'A cluster presented an untrusted certificate, so Template Hub stopped sending requests to that cluster.',
     },
-    CLUSTER_AUTH_FAILED: { description: 'A cluster rejected the credentials.' },
+    CLUSTER_AUTH_FAILED: {
+      description: 'A cluster rejected the Proxmox credentials that Template Hub uses.',
+    },
     CLUSTER_RECOVERED: { description: 'A cluster is reachable again.' },
     RUN_FINISHED: {
       description:
         'A run succeeded or was cancelled. This event is not emitted for automatic runs that had nothing to do.',
     },
     RUN_FAILED: { description: 'A run failed completely or partially.' },
-    VERSION_DISCOVERED: { description: 'A family has a new version.' },
-    VERSION_READY: { description: 'A version is available on all required nodes.' },
-    VERSION_REVOKED: { description: 'A version was revoked.' },
-    CHANNEL_MOVED: { description: 'A channel was moved to a different version.' },
+    VERSION_DISCOVERED: { description: 'A new version of a template family was discovered.' },
+    VERSION_READY: { description: 'A version of a template family became available on all required nodes.' },
+    VERSION_REVOKED: { description: 'A version of a template family was revoked.' },
+    CHANNEL_MOVED: { description: 'A channel of a template family now points to a different version.' },
   },
 });
 
@@ -217,13 +222,13 @@ export const MachineState = builder.enumType(stored.MachineState, {
 
 export const LeftoverGuestRole = builder.enumType(stored.LeftoverGuestRole, {
   name: 'LeftoverGuestRole',
-  description: 'Purpose for which a leftover guest was created.',
+  description: 'The original purpose of a guest that Template Hub created but no longer uses.',
   values: {
     TEACHER: { description: 'The teacher VM of a class.' },
     BASE: { description: 'A base template of a class.' },
     STUDENT: { description: 'A student VM of a class.' },
     REPLICA: { description: 'A replica.' },
-    TRANSFER: { description: 'An incomplete transfer from another cluster.' },
+    TRANSFER: { description: 'A guest left behind by an incomplete template transfer from another cluster.' },
   },
 });
 

@@ -6,7 +6,7 @@ import { builder } from './builder.ts';
 type Types = typeof builder.$inferSchemaTypes;
 type Values = Readonly<Record<string, unknown>>;
 
-/** GraphQL metadata for an option that cannot be derived from the option's zod schema. */
+/** The part of an option's GraphQL definition that cannot be derived from its zod schema. */
 interface OptionField {
   /** The GraphQL types of the field. Required unless the option is a scalar or a list of scalars. */
   readonly type?: { readonly output: OutputRef; readonly input: InputRef };
@@ -127,7 +127,7 @@ function toScalar(name: string, schema: unknown): 'Boolean' | 'Float' | 'Int' | 
   if (schema instanceof z.ZodBoolean) return 'Boolean';
   if (schema instanceof z.ZodNumber) return z.toJSONSchema(schema).type === 'integer' ? 'Int' : 'Float';
   throw new TypeError(
-    `Cannot derive a GraphQL type for the option "${name}": it is not a scalar. Set its type.`,
+    `Cannot derive a GraphQL type for the option "${name}": it is not a scalar. Specify the GraphQL type of the option explicitly.`,
   );
 }
 

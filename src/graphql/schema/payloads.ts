@@ -15,11 +15,12 @@ const codes = {
   CHANNEL_READ_ONLY: 'The `latest` channel cannot be moved manually.',
   CHANNEL_NOT_FOUND: 'The family has no such channel.',
   BELONGS_TO_ANOTHER_CLASS: 'The guest belongs to another class.',
-  CLASS_BUSY: 'The class has a run in progress.',
+  CLASS_BUSY: 'Another operation on the class is still in progress.',
   CLASS_DELETED: 'The class was deleted.',
   CLASS_NOT_DEPLOYED: 'The class has not been deployed.',
   CLASS_NOT_FOUND: 'The class does not exist.',
-  CLASS_TEMPLATE_AS_SOURCE: 'A class base template cannot be the source of another class.',
+  CLASS_TEMPLATE_AS_SOURCE:
+    'The base template of one class cannot be used as the source template for another class.',
   CLUSTER_NOT_FOUND: 'The cluster does not exist.',
   CLUSTER_UNREACHABLE: 'The cluster is unreachable.',
   CONFIRMATION_NEEDED:
@@ -29,15 +30,15 @@ const codes = {
   GUEST_NOT_FOUND: 'There is no guest with that VMID.',
   IDEMPOTENCY_CONFLICT: 'The idempotency key was already used with a different input.',
   INVALID_INPUT: 'An input value is invalid.',
-  INVALID_RUN_REQUEST: 'The requested run is invalid.',
+  INVALID_RUN_REQUEST: 'The run cannot be queued because the request is invalid.',
   LINKED_CLONES_NOT_POSSIBLE: 'The storage does not support linked clones.',
   NOTHING_TO_ROLL_BACK: 'The channel has no previous version that it can be rolled back to.',
-  NOTHING_TO_RETRY: 'The run has no step that failed or was cancelled.',
+  NOTHING_TO_RETRY: 'There is nothing to retry because the run has no failed or cancelled steps.',
   NOT_A_REPLICA: 'The template is not a replica created by Template Hub.',
   NOT_A_TEMPLATE: 'The guest is not a template.',
   NOT_MANAGED: 'Template Hub did not create the guest.',
   NODE_NOT_FOUND: 'There is no node with that name.',
-  COPY_NOT_POSSIBLE: 'The original cannot be cloned, because Proxmox would reject the request.',
+  COPY_NOT_POSSIBLE: 'The original template cannot be cloned because Proxmox would reject the request.',
   NO_NODE: 'No node can host the guest.',
   NO_QUORUM: 'The cluster has no quorum.',
   OFFLINE: 'This server is in offline mode and does not contact Proxmox.',
@@ -65,7 +66,7 @@ const codes = {
 
 export type UserErrorCode = keyof typeof codes;
 
-/** A correctable error, returned in a mutation payload. */
+/** An error that the client can correct, returned in a mutation payload. */
 export interface UserErrorShape {
   readonly code: UserErrorCode;
   /** Path to the invalid argument, such as `['input', 'clusterId']`. Null for a general error. */
@@ -136,7 +137,7 @@ export function definePayload<Result>(
   return ref;
 }
 
-/** Default input paths for errors that do not specify a field. */
+/** The input field to report for each error code if the error itself does not specify a field. */
 const inputPathsByCode: Partial<Record<UserErrorCode, readonly string[]>> = {
   CLUSTER_NOT_FOUND: ['input', 'clusterId'],
   CLUSTER_UNREACHABLE: ['input', 'clusterId'],

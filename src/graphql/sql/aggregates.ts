@@ -74,7 +74,7 @@ export async function resolveAggregate<Args, Values, Row, Source>(
   return read.aggregate(parseAggregateRows(read, facts, store), values);
 }
 
-/** Parses the `facts` column produced by `collectRows`. */
+/** Parses the rows to aggregate from the JSON array that `collectRows` returns in the `facts` column. */
 export function parseAggregateRows<Row>(
   read: Pick<AggregateRead<never, unknown, Row>, 'parse'>,
   facts: string,

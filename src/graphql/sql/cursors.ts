@@ -35,7 +35,7 @@ function nameOrder(orders: Orders): string {
     .join();
 }
 
-/** Encodes a position as an opaque cursor. */
+/** Encodes a row's position in the sort order as an opaque pagination cursor. */
 export function writeCursor(position: string): string {
   return Buffer.from(position).toString('base64');
 }
@@ -113,7 +113,7 @@ function readBigInt(value: string): bigint | undefined {
   return isStorable(number) ? number : undefined;
 }
 
-/** Builds the condition that matches rows after a position. */
+/** Builds a SQL condition that matches the rows that sort after the given cursor position. */
 export function isAfter(position: Position, orders: Orders, row: RowRef): Sql {
   const alternatives = orders.map((order, columnIndex) => {
     const equalPrefix = orders

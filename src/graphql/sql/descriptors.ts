@@ -12,7 +12,7 @@ export type ColumnValues = Readonly<Record<string, ColumnValue>>;
 export interface ColumnRead {
   readonly kind: 'column';
   readonly column: string;
-  /** A stored value that means "no value". The field returns null instead of this value. */
+  /** A sentinel column value that the GraphQL field returns as null. */
   readonly none?: number;
 }
 
@@ -126,7 +126,7 @@ export interface AggregateRead<Args = never, Values = unknown, Row = unknown, So
    * selection). Row order does not matter.
    */
   select(values: Values, target: SqlTarget, selection: RowSelection): Sql;
-  /** Parses the `facts` column of one row. */
+  /** Parses the values to aggregate from the JSON in a row's `facts` column. */
   parse(values: unknown, target: SqlTarget): Row;
   /**
    * Returns true if the planner must defer to the resolver, for example to report an unknown cluster or node.

@@ -34,7 +34,7 @@ export function related<const Query extends object>(relation: string, query: Que
   return { query, extensions: describeField({ kind: 'relation', relation, query }) };
 }
 
-/** Returns the options of a to-one relation field. */
+/** Returns Pothos options for a to-one relation field. */
 export function belongsTo(relation: string) {
   return { extensions: describeField({ kind: 'relation', relation, query: {} }) };
 }

@@ -15,7 +15,7 @@ const maxCacheSize = 1_000_000;
  * query.
  */
 export interface ActivityFeed {
-  /** Polls immediately, so that a new subscriber sees all committed changes. */
+  /** Checks the database for changes immediately, so that a new subscriber misses no committed change. */
   poll(): Promise<void>;
   /** Calls `notify` after each change. Returns an unsubscribe function. */
   listen(notify: () => void): () => void;
@@ -34,7 +34,7 @@ export function createActivityFeed({ store, clock }: { store: Store; clock: Cloc
     maxSize: maxCacheSize,
     sizeCalculation: (_activity, key) => key.length,
   });
-  /** End cursor of the change feed as of the last poll. */
+  /** The cursor of the newest change in the change feed at the time of the last poll. */
   let end: string | undefined;
   let revision: unknown;
   let isPolling = false;

@@ -28,7 +28,7 @@ export interface ActivityQuery {
   readonly until: string;
   /** The current time, in epoch milliseconds. */
   readonly now: number;
-  /** Returns whether a step's change can affect placements. Progress-only updates cannot. */
+  /** Returns whether a step update can change a template's replication status, not just copy progress. */
   affectsPlacements(step: StepSnapshot): boolean;
 }
 
@@ -120,7 +120,7 @@ interface ChangedRows {
   readonly templates: readonly number[];
   readonly changeIds: readonly number[];
   readonly stepIds: readonly number[];
-  /** Clusters in which any placement may have changed. */
+  /** IDs of the clusters in which the replication status of any template may have changed. */
   readonly clusterIds: readonly string[];
   /** Returns whether a step's change can affect placements. Progress-only updates cannot. */
   affectsPlacements(step: StepSnapshot): boolean;

@@ -1,6 +1,6 @@
 import { LRUCache } from 'lru-cache';
 
-/** The step properties that affect placements. Progress is excluded. */
+/** The step properties that affect the replication status of a template. Copy progress is excluded. */
 export interface StepSnapshot {
   readonly id: number;
   readonly phase: string;
@@ -10,7 +10,7 @@ export interface StepSnapshot {
   readonly errorMessage: string | null;
 }
 
-/** Maximum number of cursors and steps to track. An eviction can only cause a redundant update. */
+/** Maximum number of cursors and steps to track. At worst, evicting an entry causes a redundant update. */
 const maxTrackedEntries = 10_000;
 
 /**

@@ -64,7 +64,7 @@ async function claimVmid(context: StepContext, step: StepRow): Promise<{ vmid: n
   }
 }
 
-/** Filters out volumes that another step has already reported. */
+/** Removes from the list any leftover volumes that another step has already warned about. */
 async function filterUnreported(
   { store, client }: StepContext,
   volumes: readonly UnreferencedVolume[],
@@ -95,14 +95,14 @@ async function resolveSource(context: StepContext, step: StepRow): Promise<Parti
       cloneSourceNode: null,
     };
   }
-  const message = `The source guest was not created: ${sourceStep?.errorMessage ?? 'its step is missing'}`;
+  const message = `The source guest was not created: ${sourceStep?.errorMessage ?? 'the step that creates it does not exist'}`;
   throw new StepFailure('leave', { code: 'SOURCE_STEP_FAILED', message });
 }
 
 const maxVmid = 999_999_999;
 
 export interface VmidChoice {
-  /** The inclusive range to choose a VMID from. By default, it starts at Proxmox's next free VMID. */
+  /** The inclusive range to choose a VMID from. The default range starts at Proxmox's next free VMID. */
   range?: { first: number; last: number };
   /** VMIDs claimed by other steps. */
   claimed: ReadonlySet<number>;
@@ -110,8 +110,8 @@ export interface VmidChoice {
 }
 
 /**
- * Returns the lowest VMID that is neither used nor claimed. Proxmox does not reserve it until the clone
- * request.
+ * Returns the lowest VMID that is neither used nor claimed. Proxmox does not reserve the VMID until it
+ * receives the clone request.
  *
  * @throws {StepFailure} `NO_FREE_VMID`
  */
@@ -128,7 +128,7 @@ export async function pickVmid(client: ProxmoxClient, choice: VmidChoice): Promi
   throw new StepFailure('give-up', { code: 'NO_FREE_VMID', message });
 }
 
-/** Returns the VMIDs held by unfinished steps, leftover guests and incoming transfers. */
+/** Returns the VMIDs reserved by unfinished steps, leftover guests and transfers from other clusters. */
 export async function readClaimedVmids(database: Database, clusterId: string): Promise<Set<number>> {
   const rows = await database.replicationStep.findMany({
     where: {

@@ -124,7 +124,7 @@ function vmidTaken(step: StepRow, inspection: GuestInspection): StepFailure {
   return new StepFailure('new-vmid', { code: 'VMID_TAKEN', message });
 }
 
-/** Advances to PREPARING. Verifies the disks first unless the clone task is known to have succeeded. */
+/** Advances the step to PREPARING. Verifies the cloned disks first unless the task reported success. */
 async function finishClone(
   context: StepContext,
   step: StepRow,

@@ -27,7 +27,7 @@ function arrived(step: StepRow): { phase: StepPhase; bytesDone: bigint } {
   return { phase: nextPhase('MIGRATING', readCloneState(step).recipe), bytesDone: step.bytesTotal };
 }
 
-/** Computes the configuration update that a copy needs, or undefined if it needs none. */
+/** Computes the configuration update for a cloned guest. Returns undefined if no update is needed. */
 export function computeChange(
   config: Pick<GuestConfig, 'options' | 'tags' | 'protection'>,
   options: CloneOptions,

@@ -40,7 +40,7 @@ async function finishMigration(
     const { message } = describeTaskFailure(result);
     context.logger.warn(
       { stepId: step.id, vmid: step.vmid },
-      `Guest reached its target node despite a task error: ${message}`,
+      `The migration task reported an error, but the guest reached its target node: ${message}`,
     );
   }
   const state = readCloneState(step);

@@ -3,7 +3,7 @@ import type { PhaseHandler, StepContext, StepRow } from '../../jobs/index.ts';
 import type { Database } from '../../store/database.ts';
 import { readCloneState, requireVmid } from '../step-state.ts';
 
-/** Records the result of a step, in the transaction that marks it DONE. Must be idempotent. */
+/** Records a step's result in the transaction that marks the step DONE. Must be idempotent. */
 export type ResultWriter = (database: Database, step: StepRow, now: Date) => Promise<void>;
 
 /** Creates the REGISTERING phase, which records the new guest and finishes the step in one transaction. */
@@ -38,7 +38,7 @@ export interface CreatedTemplate {
   readonly detail?: string;
 }
 
-/** Records a template that a step created, so that it is available before the next scan. */
+/** Saves a newly created template in the database, so that clients can find it before the next scan. */
 export async function recordCreatedTemplate(
   database: Database,
   step: StepRow,

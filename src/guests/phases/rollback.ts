@@ -91,7 +91,7 @@ async function removeOwn(context: StepContext, step: StepRow, guest: PresentGues
   return beginDeletion(context, step, { guest, stop: true, halfMade });
 }
 
-/** Waits for a running task to release its lock. Fails if the lock is stale. */
+/** Waits for a running task to unlock the guest. Fails if no running task can release the lock. */
 async function awaitLock(context: StepContext, step: StepRow): Promise<void> {
   if (await hasRunningTask(context, cloneTaskFilter(step)))
     return context.clock.sleep(context.settings.guestPollMs, context.signal);
@@ -99,7 +99,7 @@ async function awaitLock(context: StepContext, step: StepRow): Promise<void> {
   await awaitUnlock(context, step, { types: lockingTaskTypes, nodes, vmid: requireVmid(step) });
 }
 
-/** Restarts, fails or cancels the step once there is nothing left to remove. */
+/** Restarts, fails or cancels the step once the rollback has no guest left to delete. */
 function finishRollback(context: StepContext, step: StepRow, state: CloneState): Promise<StepRow> {
   const { settings, clock, random, journal } = context;
   const reset = { vmid: null, upid: null, bytesDone: 0n, attempts: 0 };

@@ -35,7 +35,7 @@ export async function startPhase(context: StepContext, step: StepRow): Promise<S
   return journal.writeStep(step, { phase: 'REGISTERING', upid: null, attempts: 0 });
 }
 
-/** Returns whether the result is that of a successful start task. */
+/** Returns whether the task result shows that the guest was started successfully. */
 function wasStarted(result: TaskResult | undefined): boolean {
   return result !== undefined && isSuccess(result) && parseUpid(result.upid).type.endsWith('start');
 }

@@ -43,7 +43,7 @@ function findLocalDevice({ vmid, guest, node, migrates, facts }: HostBlockerInpu
   return { code: 'SOURCE_USES_HOST_DEVICES', message };
 }
 
-/** Finds a privilege that cloning requires and that the account is known to lack. */
+/** Finds a privilege that is required for cloning but has not been granted to the Proxmox account. */
 function findMissingPrivilege({ vmid, guest, facts }: HostBlockerInput): Reason | undefined {
   if (facts.isRoot) return undefined;
   const missing = listClonePrivileges(guest).find(
@@ -84,7 +84,7 @@ export function findNodeBlocker(node: ObservedNode, { facts }: { facts?: Cluster
     };
   }
   if (facts?.maintenance.has(node.name)) {
-    const message = `Node ${node.name} is in HA maintenance mode and receives no copies until maintenance ends`;
+    const message = `Node ${node.name} is in HA maintenance mode, so nothing is copied to it until maintenance ends`;
     return { code: 'NODE_IN_MAINTENANCE', message };
   }
   if (node.listed) return undefined;
@@ -114,7 +114,7 @@ export function findPrivilegeBlocker(
   const where = paths.toReversed().join(' and on ');
   const otherwise =
     pool === undefined ? ', or change the policy to use a pool on which the account has this privilege' : '';
-  const message = `The account cannot create guests: ${allocatePrivilege} is missing on ${where}. Grant the privilege (hub doctor shows the command)${otherwise}`;
+  const message = `The Proxmox account cannot create guests: ${allocatePrivilege} is missing on ${where}. Grant the privilege (hub doctor shows the command)${otherwise}`;
   return { code: 'PRIVILEGE_MISSING', message };
 }
 

@@ -39,7 +39,7 @@ export async function findDependentBlocker(
   return { code: 'BEING_COPIED', message: `Cannot remove original ${vmid} while it is being copied.` };
 }
 
-/** Builds the blocker for an original whose copies must be removed first. */
+/** Builds the explanation that an original template cannot be removed until its copies are removed. */
 export function describeDependentCopies(
   vmid: number,
   copies: readonly { readonly vmid: number }[],

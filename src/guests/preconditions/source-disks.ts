@@ -11,11 +11,11 @@ export interface CopiedDisk {
   drive: string;
   storage: ObservedStorage;
   format: VolumeFormat;
-  /** Size in bytes. */
+  /** Size of the disk, in bytes. */
   size: number;
 }
 
-/** The drives of a source guest and the storages that hold them on the guest's node. */
+/** The drives of a source guest and the storages on which those drives are located. */
 export interface CopySource {
   kind: GuestKind;
   node: string;

@@ -23,7 +23,7 @@ export interface SpaceDemand {
 
 /** Tracks the free space of each storage as a plan adds copies. */
 export interface SpaceLedger {
-  /** Reserves the space and returns any overcommit warnings, or returns the reason the copy does not fit. */
+  /** Reserves storage space for a copy. Returns any overcommit warnings, or the reason it does not fit. */
   reserve(demand: SpaceDemand): { reason: Reason } | { warnings: Warning[] };
   /** Returns the free bytes minus the reservations. Negative if the storage is overcommitted. */
   getUnreservedBytes(key: string): number | undefined;
@@ -32,7 +32,7 @@ export interface SpaceLedger {
 interface StorageBalance {
   free: number;
   thin: boolean;
-  /** Reserved virtual bytes, grouped by source storage and target node. */
+  /** Total virtual disk size of the planned copies in bytes, grouped by source storage and target node. */
   reserved: ReadonlyMap<string, { bytes: number; from: string }>;
 }
 
@@ -84,7 +84,7 @@ interface SpaceCheckInput {
   uses: readonly SpaceUse[];
   code: SpaceCode;
   balance: StorageBalance;
-  /** Used bytes by storage key. */
+  /** Used space of each storage in bytes, indexed by storage key. */
   used: ReadonlyMap<string, number>;
   overcommit?: number;
 }

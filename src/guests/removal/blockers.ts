@@ -15,7 +15,7 @@ export interface RemovalCheck {
   guest: PresentGuest;
   /** Whether a running guest may be stopped. */
   stop: boolean;
-  /** Whether the guest is incomplete. If so, the protection flag that it inherited is ignored. */
+  /** Whether the guest was only partially created. If so, its inherited protection flag is ignored. */
   halfMade?: boolean;
   /** Whether to skip the check for linked clones. */
   ignoreClones?: boolean;
@@ -54,7 +54,7 @@ async function readFacts(search: RemovalCheck): Promise<RemovalFacts> {
   };
 }
 
-/** Returns the required privileges that the account lacks on the guest. */
+/** Returns the privileges that are required to remove the guest but are not granted to the account. */
 async function findMissingPrivileges(
   { client, guest, signal }: RemovalCheck,
   needed: readonly string[],
@@ -95,7 +95,7 @@ async function ignoreUnsupported<Result>(request: Promise<Result>): Promise<Resu
   }
 }
 
-/** The reason an original cannot be removed. */
+/** The reason why an original template cannot be removed. */
 export interface OriginalBlocker {
   code: DeletionBlocker['code'] | 'NOT_MANAGED' | 'CLONES_UNKNOWN';
   message: string;
@@ -119,7 +119,7 @@ export async function checkOriginalRemoval(search: OriginalSearch): Promise<Orig
   return { code: 'CLONES_UNKNOWN', message };
 }
 
-/** Verifies that the guest is still the original scheduled for removal. Returns a blocker if not. */
+/** Returns a reason to block the removal if the guest is no longer the template that was selected for it. */
 export function checkOriginalIdentity(
   { address, config, marker }: Pick<PresentGuest, 'address' | 'config' | 'marker'>,
   { name, generation }: OriginalSearch['original'],
@@ -130,7 +130,7 @@ export function checkOriginalIdentity(
     config.name === name &&
     fingerprintGeneration(address.kind, config) === generation;
   if (isSame) return undefined;
-  const message = `Cannot remove guest ${address.vmid}: it is no longer the original ${name} that was scheduled for removal.`;
+  const message = `Cannot remove guest ${address.vmid}: its VMID no longer belongs to the original template ${name} that was scheduled for removal.`;
   return { code: 'NOT_MANAGED', message };
 }
 
@@ -226,7 +226,7 @@ function findPrivilegeBlocker({
   return { code: 'FORBIDDEN', message };
 }
 
-/** Returns a blocker if the guest is locked. A stale lock remains until root clears it. */
+/** Reports a lock that prevents the guest's removal. Only root can clear a stale lock. */
 function findLock({ address, lock }: RemovalFacts): DeletionBlocker | undefined {
   if (lock === undefined) return undefined;
   const { vmid, node, kind } = address;

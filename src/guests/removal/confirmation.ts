@@ -9,7 +9,7 @@ export interface RemovalConfirmation {
   confirm: string | undefined;
 }
 
-/** Returns an error message if the confirmation is wrong, or required but missing. */
+/** Returns an error message if `confirm` does not match `name`, or if a required confirmation is missing. */
 export function findConfirmationError({ count, name, confirm }: RemovalConfirmation): string | undefined {
   if (confirm === name || (confirm === undefined && count <= maxUnconfirmedRemovals)) return undefined;
   if (confirm === undefined)

@@ -13,7 +13,7 @@ export interface Deletion {
   guest: PresentGuest;
   /** Whether to stop the guest if it is running. */
   stop: boolean;
-  /** Whether the guest is incomplete. If so, the protection flag that it inherited is cleared. */
+  /** Whether the guest was only partially created. If so, its inherited protection flag is cleared. */
   halfMade: boolean;
   /**
    * The expected identity of an original to delete. Originals have no lineage marker to check. `authorize`

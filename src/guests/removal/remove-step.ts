@@ -193,7 +193,7 @@ async function checkMarker(context: StepContext, step: StepRow, guest: PresentGu
   if (repurposed) throw new StepFailure('leave', repurposed);
 }
 
-/** Returns whether the step that created a guest was queued after the removal. */
+/** Returns whether the guest was created by a step that was queued later than the removal step. */
 async function isNewerCopy(database: Database, removal: StepRow, token: string): Promise<boolean> {
   return (await database.replicationStep.count({ where: { token, id: { gt: removal.id } } })) > 0;
 }

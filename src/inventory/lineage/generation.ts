@@ -42,8 +42,8 @@ export function readBuildTime(options: Readonly<Record<string, string>>): number
 }
 
 /**
- * Lists a container's MAC addresses. They survive migration and substitute for the UUID and creation time
- * that containers lack.
+ * Lists a container's MAC addresses. Containers have no UUID or creation time, so they are identified by
+ * their MAC addresses, which do not change during migration.
  */
 function listMacAddresses(options: Readonly<Record<string, string>>): string[] {
   return Object.keys(options)

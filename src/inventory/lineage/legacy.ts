@@ -47,7 +47,7 @@ function stripSuffixes(name: string, suffixes: readonly string[]): string {
   return suffix === undefined ? name : stripSuffixes(name.slice(0, -suffix.length), suffixes);
 }
 
-/** A row from the legacy application, which identified guests only by VMID and never deleted rows. */
+/** A template row imported from the legacy application, which tracked guests by VMID and kept stale rows. */
 export interface ImportedRow {
   readonly isReplica: boolean;
   readonly name: string;

@@ -30,10 +30,10 @@ export interface Lineage {
   role: 'original' | 'replica' | 'class-base';
   /** VMID of the original or class base that this template was ultimately copied from. */
   sourceVmid?: number;
-  /** The source's generation at the time of copying, if known. */
+  /** The generation hash that the source template had when it was copied, if known. */
   sourceGeneration?: string;
   classId?: number;
-  /** Whether the guest has its own lineage marker. */
+  /** Whether the guest has a lineage marker that was written for it rather than inherited by cloning. */
   marked: boolean;
   /** Whether the marker was added to an existing guest that Template Hub did not create. */
   registered?: boolean;
@@ -42,7 +42,7 @@ export interface Lineage {
    * original in this cluster.
    */
   origin?: RemoteOrigin;
-  /** Whether a newer transfer has superseded this copy, which then counts as a replica of the newer one. */
+  /** Whether a newer transferred copy exists. If so, this copy is treated as a replica of the newer copy. */
   renewed?: boolean;
   /** Whether `sourceVmid` now belongs to an unrelated template, which makes this copy an orphan. */
   sourceReused?: boolean;
@@ -253,7 +253,7 @@ function supersedeTransferredCopies(index: LineageIndex): Map<number, Lineage> {
   return renewed;
 }
 
-/** Resolves a chain of replicas to its root source. The legacy application created such chains. */
+/** Traces a replica of a replica back to the first source. The legacy application created such chains. */
 function flattenChain(lineage: Lineage, lineages: ReadonlyMap<number, Lineage>): Lineage {
   const visited = new Set<number>();
   let source = lineage.sourceVmid;
@@ -288,7 +288,7 @@ export interface TemplateIdentity {
   readonly clusterId?: string;
 }
 
-/** Returns the name of the family in which a template has a valid version, if any. */
+/** Returns the name of a template's family, or undefined if it is not a valid version of any family. */
 export type FamilyLookup = (template: TemplateIdentity) => string | undefined;
 
 /**

@@ -16,7 +16,7 @@ export interface MarkerTransfer {
   to: string;
   /** VMID of the temporary clone in the source cluster. */
   via: number;
-  /** Start of the transfer, in epoch seconds. The newest copy of an original supersedes the others. */
+  /** When the transfer started, in epoch seconds. Used to determine which copy of a template is newest. */
   at: number;
 }
 
@@ -64,14 +64,14 @@ function formatTransfer({ from, to, via, at }: MarkerTransfer): string {
   return `from=${from} to=${to} via=${via} at=${at}`;
 }
 
-/** Returns the guest's own marker from its description, ignoring corrupt and inherited markers. */
+/** Parses the lineage marker for `vmid` from a guest description. Ignores corrupt and inherited markers. */
 export function parseMarker(description: string | undefined, vmid: number): Marker | undefined {
   return findMarkers(description).findLast((marker) => marker.vmid === vmid);
 }
 
 /**
- * Returns the marker that identifies a guest as the temporary clone of a transfer. The marker must name the
- * guest's VMID as `via` and its cluster as `from`.
+ * Returns the marker that identifies a guest as the temporary clone of a transfer. In that marker, `via` must
+ * equal the guest's VMID and `from` must equal the ID of the guest's cluster.
  */
 export function parseTransitMarker(
   description: string | undefined,
@@ -83,7 +83,7 @@ export function parseTransitMarker(
   return found && { ...found, kind: 'transit' };
 }
 
-/** Returns all valid markers in a description, including inherited markers, which reveal the clone source. */
+/** Returns all valid lineage markers in a guest description, including those inherited by cloning. */
 export function findMarkers(description = ''): Marker[] {
   return description.split(/\r?\n/).flatMap((line) => parseLine(line.trim()));
 }

@@ -61,7 +61,7 @@ export async function recordCluster(
   return { event: kind && { at: new Date(now), kind, clusterId: id, code, message } };
 }
 
-/** How far in the future a stored scan time may be before it is attributed to an incorrect clock. */
+/** A stored scan time more than this far in the future is assumed to come from an incorrect clock. */
 const maxClockSkewMs = 300_000;
 
 /**
@@ -118,7 +118,7 @@ type NodeColumns = ReturnType<typeof toNodeColumns>;
 const formerMemberColumns: Partial<NodeColumns> = {
   state: 'UNKNOWN',
   lastErrorCode: 'NODE_NOT_A_MEMBER',
-  lastErrorMessage: 'No longer a member of the cluster',
+  lastErrorMessage: 'The node is no longer a member of the cluster',
 };
 
 function toNodeColumns({ state, version, cpus, memoryTotal, guests, listed, failure }: ObservedNode) {

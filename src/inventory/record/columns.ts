@@ -3,7 +3,7 @@ import type { Lineage } from '../lineage/lineage.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
 import { toRowKind, type TemplateRow } from '../template-rows.ts';
 
-/** Columns that a scan writes. */
+/** The columns of a `Template` row that are set from scan results. */
 export type ScannedColumns = Pick<
   TemplateRow,
   | 'name'
@@ -42,14 +42,14 @@ export interface RowContext {
   host: string;
   /** IDs of all classes in the database, used to detect markers that refer to an unknown class. */
   classIds: ReadonlySet<number>;
-  /** IDs of classes that are not deleted. Deleting a class releases its registered templates. */
+  /** IDs of the classes that have not been deleted. Registered templates are detached from other classes. */
   activeClassIds: ReadonlySet<number>;
   /** IDs of all clusters in the database, used to detect markers that refer to an unknown cluster. */
   clusterIds: ReadonlySet<string>;
   templatesByVmid: ReadonlyMap<number, ObservedTemplate>;
 }
 
-/** Maps an observed template to columns. Omits unknown values so that the stored values are kept. */
+/** Converts a scanned template to column values. Omits unknown values so that stored values are kept. */
 export function toTemplateColumns(
   template: ObservedTemplate,
   { row, lineage, state }: { row: TemplateRow | undefined; lineage: Lineage; state: TemplateRow['state'] },

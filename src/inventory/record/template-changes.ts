@@ -27,7 +27,7 @@ export interface TemplateChanges {
 }
 
 export interface ReconcileInput extends Omit<RowContext, 'templatesByVmid'> {
-  /** The cluster's rows, sorted by ID. */
+  /** The cluster's existing `Template` rows, sorted by ID. */
   rows: readonly TemplateRow[];
   findFamily?: FamilyLookup;
 }
@@ -89,7 +89,7 @@ function isNewer({ lastVerifiedAt, imported }: TemplateRow, at: number): boolean
 }
 
 /**
- * Chooses one of several legacy rows that have the same VMID. Prefers the row that names the template's
+ * Chooses one of several legacy rows that have the same VMID. Prefers the row that matches the template's
  * current node, then the oldest row.
  */
 function choosePrimaryRow(
@@ -244,7 +244,7 @@ function markRowMissing(row: TemplateRow, { observation, result, isDuplicate }: 
   // A template that reappears may have been edited, restored or rebuilt undetectably, so its copies must be
   // refreshed.
   const reopenedAt = isDuplicate ? undefined : missingSince;
-  const detail = isDuplicate && 'duplicate of another row';
+  const detail = isDuplicate && 'duplicate of another template record';
   result.updates.push({
     id: row.id,
     columns: { state: 'MISSING', missingSince, clusterId, reopenedAt },

@@ -3,7 +3,7 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import type { TemplateDetails } from '../observation.ts';
 
-/** The resource list fields that indicate a configuration change. */
+/** The fields of a guest's resource list entry that are compared to detect configuration changes. */
 export type ListedGuest = Pick<
   GuestResource,
   'kind' | 'vmid' | 'node' | 'name' | 'template' | 'tags' | 'lock' | 'cores' | 'memory' | 'diskSize'
@@ -12,7 +12,7 @@ export type ListedGuest = Pick<
 /** Per-cluster state kept between scans, so that only new or changed guests are read. */
 export interface TemplateCache {
   guests: GuestCache;
-  /** VMIDs confirmed free. They are not probed again until a guest has used them. */
+  /** VMIDs that Proxmox confirmed as unused. A VMID is not checked again until a guest has used it. */
   free: Set<number>;
   /** VMIDs that are in use but absent from the cluster's resource list. */
   taken: Set<number>;
@@ -69,7 +69,7 @@ export class GuestCache {
     if (this.#open().has(vmid)) this.#openForWrite().delete(vmid);
   }
 
-  /** Compresses the cache until the next access. */
+  /** Compresses the cache. The next access decompresses it automatically. */
   pack(): void {
     if (!this.#guests) return;
     this.#packed ??= deflateRawSync(serialize(this.#guests), { level: 1 });

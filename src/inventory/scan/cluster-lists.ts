@@ -13,7 +13,7 @@ export interface ClusterLists {
   /** The resource list; undefined if the cluster is unreachable (see `failure`). */
   resources?: ClusterResources;
   version?: string;
-  /** Expiry of the server certificate, in epoch milliseconds. */
+  /** When the TLS certificate of the Proxmox API expires, in epoch milliseconds. */
   certificateEnd?: number;
   failure?: ScanFailure;
   visibility?: Visibility;

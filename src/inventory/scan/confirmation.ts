@@ -15,7 +15,7 @@ export interface ConfirmOptions {
   client: ProxmoxClient;
   observation: ClusterObservation;
   cache: TemplateCache;
-  /** Target nodes of the plan. */
+  /** Names of the nodes on which the replication plan will create replicas. */
   nodes: readonly string[];
   /** VMIDs of the source templates, whose configurations are reread. */
   sources: readonly number[];
@@ -102,7 +102,7 @@ function toGuest({ vmid, kind, node, name, template, status, lock, tags }: LiveR
   return { vmid, kind, node, name, template, running: status === 'running', lock, tags };
 }
 
-/** Replaces a node's guests with live data and removes those guests from their previous nodes. */
+/** Updates a node's guest list in a scan result. Guests that migrated are removed from their old nodes. */
 function replaceNode(observation: ClusterObservation, live: LiveNode): ClusterObservation {
   const vmids = new Set(live.guests.map(({ vmid }) => vmid));
   const isUnaffected = (guest: { node: string; vmid: number }) =>

@@ -117,7 +117,7 @@ export function toTemplateDetails(
   };
 }
 
-/** Maximum number of VMIDs to probe per scan. The rest stay unconfirmed until the next scan. */
+/** Maximum number of VMIDs that one scan checks for availability. The rest are left for the next scan. */
 const maxProbesPerScan = 50;
 /**
  * The number of in-use but unlisted VMIDs after which a scan stops probing. Finding this many shows that

@@ -108,7 +108,7 @@ async function observeGuests(
   });
 }
 
-/** Lists the source VMIDs in markers, excluding sources in other clusters. */
+/** Lists the source VMIDs recorded in the guests' lineage markers, except for sources in other clusters. */
 function listMarkerSources(read: readonly GuestReadResult[]): number[] {
   const markers = read.flatMap(({ read }) => read?.details?.marker ?? []);
   return markers.flatMap(({ source, passage }) => (passage === undefined ? source : []));
@@ -133,19 +133,19 @@ export interface ScanData {
   lists: ClusterLists;
   resources: ClusterResources;
   nodes: readonly ObservedNode[];
-  /** Read results for the guests on online nodes that may be templates. */
+  /** The results of reading the configuration of each possible template on an online node. */
   guestReads: readonly GuestReadResult[];
   /** Templates on nodes that are not online. */
   unseen: readonly GuestResource[];
   /** VMIDs of the tracked templates. */
   known: ReadonlySet<number>;
   free: readonly number[];
-  /** VMIDs of tracked templates that are neither listed nor confirmed gone. */
+  /** VMIDs of known templates that Proxmox no longer lists but whose deletion has not been confirmed. */
   unconfirmed: readonly number[];
   cache: TemplateCache;
 }
 
-/** Builds an observation from raw scan data. */
+/** Builds the result of a cluster scan from the raw data that the scan collected. */
 export function assembleObservation(collected: ScanData): ClusterObservation {
   const { clusterId, at, lists, resources, guestReads, unseen, cache, unconfirmed } = collected;
   const { guestsHidden, storagesHidden } = lists.visibility ?? {};

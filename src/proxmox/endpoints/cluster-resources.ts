@@ -21,11 +21,11 @@ export interface GuestResource {
   lock?: string;
   pool?: string;
   cores?: number;
-  /** Memory in bytes. */
+  /** The guest's configured memory, in bytes. */
   memory?: number;
   /** Boot disk size, in bytes. */
   diskSize?: number;
-  /** Uptime in seconds. */
+  /** Time since the guest was started, in seconds. */
   uptime?: number;
 }
 
@@ -42,11 +42,11 @@ export interface NodeResource {
   /** Used and total memory, in bytes. */
   memoryUsed?: number;
   memory?: number;
-  /** Uptime in seconds. */
+  /** Time since the node booted, in seconds. */
   uptime?: number;
 }
 
-/** A storage on one node. */
+/** The status of a storage on one node, as listed in `/cluster/resources`. */
 export interface StorageResource {
   storage: string;
   node: string;

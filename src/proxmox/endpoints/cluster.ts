@@ -39,7 +39,7 @@ const statusResponse = z.array(statusRow).transform((rows): ClusterStatus => {
   return { name: cluster?.name, quorate: cluster?.quorate ?? true, members };
 });
 
-/** Fetches quorum and membership. Requires Sys.Audit on /. */
+/** Fetches the cluster's quorum status and member nodes. Requires the Sys.Audit privilege on `/`. */
 export function getClusterStatus(client: ProxmoxClient, options?: CallOptions): Promise<ClusterStatus> {
   return client.call(get('/cluster/status', statusResponse, options));
 }
@@ -77,7 +77,7 @@ export function listNodesInMaintenance(client: ProxmoxClient, options?: CallOpti
   return client.call(get('/cluster/ha/status/current', haStatusResponse, options));
 }
 
-/** A resource mapping and the nodes that provide it. */
+/** A cluster-wide name for a host device or directory, and the nodes that provide that resource. */
 export interface Mapping {
   id: string;
   nodes: string[];

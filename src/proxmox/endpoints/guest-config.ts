@@ -20,7 +20,7 @@ export interface GuestConfig {
   ostype?: string;
   cores?: number;
   sockets?: number;
-  /** Memory in MiB. */
+  /** The guest's configured memory, in MiB. */
   memory?: number;
   /** Name of the snapshot on which the guest's current state is based. */
   parent?: string;
@@ -29,7 +29,7 @@ export interface GuestConfig {
   /** The VM's UUID, which Proxmox regenerates for every clone. Containers have none. */
   uuid?: string;
   disks: Disk[];
-  /** All scalar options, as strings. */
+  /** All scalar options in the guest configuration, converted to strings. */
   options: Readonly<Record<string, string>>;
 }
 
@@ -72,7 +72,7 @@ export function getGuestConfig(
 
 export interface GuestConfigChange {
   set?: Readonly<Record<string, ParameterValue>>;
-  /** Option keys to delete. */
+  /** Names of the options to remove from the guest configuration. */
   remove?: readonly string[];
   /** Expected digest. The update fails with `DIGEST_MISMATCH` if the configuration has changed. */
   digest?: string;

@@ -12,7 +12,7 @@ export interface CloneParameters {
   description?: string;
   /** Whether to create a full clone. Defaults to false for templates and true for other guests. */
   full?: boolean;
-  /** The node to create the clone on. Requires shared source storage (`TARGET_NEEDS_SHARED`). */
+  /** The node to create the clone on. Fails with `TARGET_NEEDS_SHARED` if the source storage is local. */
   target?: string;
   /** Target storage. Applies only to full clones. */
   storage?: string;
@@ -36,7 +36,7 @@ export interface MigrateParameters {
   restart?: boolean;
 }
 
-/** Starts a clone on the source's node. Returns the UPID, whose ID field is the source VMID. */
+/** Starts cloning a guest on its current node. Returns the task's UPID, which contains the source VMID. */
 export function cloneGuest(
   client: ProxmoxClient,
   guest: GuestAddress,
@@ -155,7 +155,7 @@ export interface RemoteMigration {
   endpoint: RemoteEndpoint;
   /** VMID in the target cluster. */
   vmid: number;
-  /** Storage mapping such as `a:b,c:d`. Must cover the storage of every disk. */
+  /** Maps source storages to target storages, as in `a:b,c:d`. Must include the storage of every disk. */
   storage: string;
   /** Maps source bridges to target bridges. Required for all VMs, even those without a network device. */
   bridge?: string;
@@ -196,7 +196,7 @@ function formatRemote({ host, port, token, fingerprint }: RemoteEndpoint): strin
   return [...parts, ...(fingerprint ? [`fingerprint=${fingerprint}`] : [])].join(',');
 }
 
-/** Extracts the target task's UPID from the log of a remote migration. */
+/** Extracts the UPID of the task on the target cluster from the log of a cross-cluster migration. */
 export function findTunnelTask(log: readonly string[]): string | undefined {
   return log.flatMap((line) => /started tunnel worker '(UPID:[^']+)'/.exec(line)?.[1] ?? [])[0];
 }

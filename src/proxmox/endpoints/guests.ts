@@ -4,7 +4,7 @@ import { guestPath, type GuestAddress, type GuestKind } from '../guests/address.
 import { buildPath, get, type CallOptions } from '../http/call.ts';
 import { integer, listOf, maybe, maybeFlag, maybeNonEmpty, names, number } from '../lenient-schemas.ts';
 
-/** Live guest data reported by its node. */
+/** The current status of a guest, as reported by the node that hosts the guest. */
 export interface GuestRow {
   vmid: number;
   name?: string;
@@ -13,11 +13,11 @@ export interface GuestRow {
   tags: string[];
   lock?: string;
   cores?: number;
-  /** Memory in bytes. */
+  /** The guest's configured memory, in bytes. */
   memory?: number;
   /** Boot disk size, in bytes. */
   diskSize?: number;
-  /** Uptime in seconds. */
+  /** Time since the guest was started, in seconds. */
   uptime?: number;
 }
 

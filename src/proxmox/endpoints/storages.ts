@@ -18,7 +18,7 @@ export interface StorageVolume {
   volume: string;
   content?: string;
   format?: string;
-  /** Size in bytes. */
+  /** Size of the volume, in bytes. */
   size?: number;
   vmid?: number;
   /** Base volume of a linked clone. The format depends on the storage type. */

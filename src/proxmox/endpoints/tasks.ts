@@ -9,7 +9,7 @@ interface TaskOrigin {
   upid: string;
   node: string;
   type: string;
-  /** The ID of the task's subject, usually a VMID. Clone tasks carry the VMID of the source guest. */
+  /** ID of the resource that the task acts on, usually a VMID. For a clone task, the source VMID. */
   id?: string;
   /** The user or API token that started the task. */
   user: string;
@@ -42,7 +42,7 @@ export interface TaskFilter {
   limit?: number;
 }
 
-/** Fields shared by task lists and task status. Proxmox-compatible servers may omit some. */
+/** Fields common to task list and task status responses. Proxmox-compatible servers may omit some fields. */
 const common = {
   node: maybeNonEmpty,
   type: maybeNonEmpty,

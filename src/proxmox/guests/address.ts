@@ -3,7 +3,7 @@ import { buildPath } from '../http/call.ts';
 /** The guest type in API paths: `qemu` for VMs, `lxc` for containers. */
 export type GuestKind = 'qemu' | 'lxc';
 
-/** A guest's location. `node` must be its current node. */
+/** Identifies a guest in API requests. `node` must be the node that currently hosts the guest. */
 export interface GuestAddress {
   kind: GuestKind;
   node: string;

@@ -17,7 +17,7 @@ export interface Disk {
   cloudinit: boolean;
   /** Whether the volume belongs to the guest but is not attached to it. */
   unused: boolean;
-  /** Whether this is a base volume, which can back linked clones. */
+  /** Whether the disk is a template's base volume, from which linked clones can be created. */
   base: boolean;
   /** Raw drive options, including the size. */
   options: Readonly<Record<string, string>>;
@@ -27,7 +27,7 @@ const driveKey = /^(?:ide|sata|scsi|virtio|efidisk|tpmstate|unused|mp)\d+$|^root
 const cloudinitVolume = /(?:^|[:/])vm-\d+-cloudinit(?:\.\w+)?$/;
 const baseVolume = /(?:^|[:/])(?:base|basevol)-\d+-[^/]*$/;
 
-/** Checks whether a configuration key names a drive or mount point. */
+/** Checks whether a configuration key refers to a drive or mount point. */
 export function isDriveKey(key: string): boolean {
   return driveKey.test(key);
 }
@@ -40,7 +40,7 @@ export function parseDisks(config: Readonly<Record<string, string>>): Disk[] {
     .map(([drive, value]) => parseDisk(drive, value));
 }
 
-/** Returns whether any disk is a base volume that belongs to `vmid` rather than to its clone source. */
+/** Returns whether any disk is a base volume owned by guest `vmid` rather than by its source template. */
 export function hasOwnBase(disks: readonly Disk[], vmid: number): boolean {
   const own = new RegExp(`[:/](?:base|basevol)-${vmid}-[^/]*$`);
   return disks.some(({ volume = '' }) => own.test(volume));

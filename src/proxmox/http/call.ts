@@ -25,7 +25,7 @@ export interface Call<Result> extends CallOptions {
   secrets?: readonly string[];
   /** Validates and normalizes the response's `data` field. */
   schema: ZodType<Result>;
-  /** Called immediately before sending. Throw to cancel the request. */
+  /** Called immediately before the request is sent. If the callback throws, the request is cancelled. */
   beforeSending?: () => void;
   /** Error codes to retry in addition to connection errors. */
   retryOn?: readonly ProxmoxErrorCode[];

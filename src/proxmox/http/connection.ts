@@ -19,7 +19,7 @@ export interface ProxmoxCredentials {
   token?: string;
 }
 
-/** A cluster's address and credentials. `host` can be any of its nodes. */
+/** A cluster's address and credentials. `host` can be the address of any node in the cluster. */
 export interface ProxmoxConnection extends ProxmoxCredentials {
   clusterId: string;
   host: string;

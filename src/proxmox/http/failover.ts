@@ -87,12 +87,12 @@ function shouldFailOver(request: TransportRequest, response: TransportResponse):
   return lacksQuorum(request, response) || (isProxyFailure(response) && isIdempotent(request));
 }
 
-/** Returns the healthiest node, preferring earlier nodes on a tie. */
+/** Returns the healthiest node. If several nodes are equally healthy, returns the first in the set. */
 function findBest(nodes: ReadonlySet<FailoverNode>): FailoverNode | undefined {
   return [...nodes].toSorted((a, b) => a.rank - b.rank)[0];
 }
 
-/** Merges several transport errors into one that has all their messages and the first error's code. */
+/** Merges transport errors into a single error with all their messages and the first error's code. */
 function summarize(failures: readonly TransportError[]): TransportError {
   const message = failures.map((failure) => failure.message).join('; ');
   const { phase = 'connect', code = 'UNREACHABLE' } = failures[0] ?? {};
@@ -100,7 +100,7 @@ function summarize(failures: readonly TransportError[]): TransportError {
 }
 
 export interface NodeTransport {
-  /** Address for use in messages, such as `pve1:8006`. */
+  /** The node's host and port as shown in error messages, such as `pve1:8006`. */
   readonly endpoint: string;
   readonly transport: Transport;
 }
@@ -112,7 +112,7 @@ export interface NodeTransport {
 const healthStates = ['HEALTHY', 'DEGRADED', 'UNREACHABLE'] as const;
 type NodeHealth = (typeof healthStates)[number];
 
-/** How long to wait for one node. Proxmox itself aborts requests after 30 s. */
+/** How long to wait for a node to respond before failing over. Proxmox aborts requests after 30 s. */
 const nodeTimeoutMs = 35_000;
 /** Minimum interval between background quorum checks of a node. */
 const recheckIntervalMs = 60_000;
@@ -225,13 +225,13 @@ function isIdempotent({ method, path }: TransportRequest): boolean {
   return method === 'GET' || path === '/api2/json/access/ticket';
 }
 
-/** Checks whether the node reported a loss of quorum, in which case it executed nothing. */
+/** Checks whether a response reports a loss of quorum, which means that the request changed nothing. */
 function lacksQuorum({ path }: TransportRequest, { status, reason, body }: TransportResponse): boolean {
   if (status >= 500) return /no quorum/i.test(`${reason} ${body}`);
   return path === statusPath && /"quorate":\s*"?0/.test(body);
 }
 
-/** Checks whether the node failed to forward the request to its target node. */
+/** Checks whether the contacted node failed to forward the request to the node that should handle it. */
 function isProxyFailure({ status }: TransportResponse): boolean {
   return status === 595;
 }

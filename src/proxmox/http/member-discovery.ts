@@ -18,14 +18,14 @@ export interface MemberDiscoveryOptions {
   readonly open: (ip: string, tls: TlsTrust) => NodeConnection;
 }
 
-/** How often to refresh the member list. Members and their certificates rarely change. */
+/** How often to refresh the list of cluster nodes. Nodes and their certificates rarely change. */
 const refreshIntervalMs = 3_600_000;
 
 /** Discovers additional failover nodes from the cluster's member list. */
 export class MemberDiscovery {
   readonly #options: MemberDiscoveryOptions;
   #members = new Map<string, { readonly connection: NodeConnection; readonly node: FailoverNode }>();
-  /** IP addresses already covered by configured endpoints. */
+  /** IP addresses of the configured nodes, which discovery must not add a second time. */
   readonly #reached = new Set<string | undefined>();
   #refreshedAt = 0;
 
@@ -75,7 +75,7 @@ export class MemberDiscovery {
     for (const { connection } of this.#members.values()) connection.close();
   }
 
-  /** Replaces the member list, keeping the connections of unchanged members. */
+  /** Replaces the list of discovered nodes, reusing the connections to nodes that have not changed. */
   #replace(members: readonly Member[], fingerprints: ReadonlyMap<string, string> = new Map()): void {
     const before = this.#members;
     this.#members = new Map(

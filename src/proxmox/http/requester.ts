@@ -220,7 +220,7 @@ export function describeCallSpan(clusterId: string, method: string, path: string
   };
 }
 
-/** Maps a path segment to the placeholder for the segment that follows it. */
+/** Maps a collection name in an API path to the placeholder that replaces the resource ID after it. */
 const routePlaceholders: Readonly<Record<string, string>> = {
   nodes: '{node}',
   qemu: '{vmid}',

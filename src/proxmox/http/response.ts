@@ -42,7 +42,7 @@ function flatten(errors: Readonly<Record<string, string>>): string {
     .join(', ');
 }
 
-/** Returns a plain-text body, ignoring JSON and the HTML error pages of proxies. */
+/** Returns the body if it is plain text, or an empty string if it is JSON or an HTML error page. */
 function plainText(body: string): string {
   const text = body.trim();
   return text.startsWith('{') || text.startsWith('<') ? '' : text;
@@ -91,7 +91,7 @@ export const responseLimits = {
   values: 4_000_000,
   /** Maximum number of characters to parse from an error response. */
   failureCharacters: 65_536,
-  /** Maximum length of a server message in an error. */
+  /** Maximum number of characters of a Proxmox message to include in an error. */
   messageCharacters: 2000,
 } as const;
 

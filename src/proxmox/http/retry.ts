@@ -7,7 +7,7 @@ export interface RetryOptions {
   signal?: AbortSignal;
   /** Total attempts, including the first. */
   attempts: number;
-  /** Returns true if the error should be retried. */
+  /** Returns whether the operation should be retried after the given error. */
   repeatable: (error: unknown) => boolean;
 }
 

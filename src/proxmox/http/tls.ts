@@ -175,7 +175,7 @@ export function checkFingerprint(certificate: PeerCertificate, pinned: string | 
   });
 }
 
-/** Returns the SNI name, which must be empty for an IP address. */
+/** Returns the server name for the TLS handshake (SNI), or an empty string if `host` is an IP address. */
 export function getServerName(host: string): string {
   return isIP(host) === 0 ? host : '';
 }

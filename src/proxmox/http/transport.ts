@@ -12,13 +12,13 @@ export interface TransportRequest {
   /** The form-encoded body of a POST or PUT request. */
   body?: string;
   signal?: AbortSignal;
-  /** Called before the request is sent to each node. Throw to cancel the request. */
+  /** Called before each attempt to send the request to a node. Throwing cancels the request. */
   beforeSending?: () => void;
 }
 
 export interface TransportResponse {
   status: number;
-  /** The reason phrase of the status line; Proxmox puts its message there. */
+  /** The reason phrase of the HTTP status line, which Proxmox uses for its error message. */
   reason: string;
   body: string;
   /** The server's IP address, if known. */

@@ -13,15 +13,15 @@ const vaguePatterns: readonly RegExp[] = [
   /broken pipe/i,
 ];
 
-/** Generic prefixes that precede the actual reason. */
+/** Matches generic prefixes that precede the actual cause in a task's error message. */
 const wrapperPrefix =
   /^(?:(?:clone|copy|migration|storage migration|rsync|restore) failed(?::| -) |storage migration for '[^']*' to storage '[^']*' failed - |problem found while scanning volumes - |disk-import: |error - )+/i;
 
-/** Keywords that suggest a failure. */
+/** Matches keywords that suggest that a task log line describes a failure. */
 const failurePattern =
   /\b(?:errors?|fail(?:ed|ure|s)?|can't|cannot|could not|unable|denied|refused|no such|not (?:found|exist|available|supported|enough|allowed|defined|online|permitted|a valid)|does not|doesn't|already (?:exists|running)|invalid|unsupported|insufficient|timed? ?out|no space|out of space|missing|unreachable|no route|lost|unknown|mismatch|in use|locked|killed|interrupted|referenced by)\b/i;
 
-/** Warnings to ignore even if they contain a failure keyword. */
+/** Matches warning lines in a task log, which are ignored even if they contain a failure keyword. */
 const harmless = /^(?:perl: )?warn(?:ing)?\b|^use of uninitialized value|: warning: /i;
 
 /** Relevance of a log line, highest first: task summary, explicit error, failure keyword, anything else. */
@@ -101,7 +101,7 @@ function parseLogLine(line: string): LogLine {
 const progress = /\d+ bytes \([^)]*\) (?:copied|transferred), [\d.]+ s, [\d.]+ [kMGT]?B\/s/g;
 const date = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d /;
 const sourceLocation = / at \/usr\/\S+ line \d+(?:, <\w+> line \d+)?\.?/g;
-/** Matches tunnel commands, which are stripped because they contain a whole guest configuration. */
+/** Matches migration tunnel commands, which contain a whole guest configuration and must be stripped. */
 const tunnelled = /tunnel command '\{.*\}' failed - (?:failed to handle '[^']*' command - )?/;
 const maxCommandLength = 60;
 

@@ -126,7 +126,7 @@ class LogReader {
     this.#options = options;
   }
 
-  /** Reads new lines if there is a progress listener. */
+  /** Reads new lines from the task log if an `onProgress` callback was provided. */
   async follow(): Promise<void> {
     if (this.#options.onProgress) await this.#readPage();
   }
@@ -138,7 +138,7 @@ class LogReader {
     return this.#tail;
   }
 
-  /** Reads one page and returns its line count. Ignores Proxmox errors because the log is optional. */
+  /** Reads one page of the task log and returns its line count. Proxmox errors are ignored. */
   async #readPage(): Promise<number> {
     const { upid, signal } = this.#options;
     try {

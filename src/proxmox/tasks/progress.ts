@@ -2,7 +2,7 @@
 export interface TaskProgress {
   /** Number of bytes copied so far from the current disk. */
   transferred: number;
-  /** Size of the current disk in bytes, if logged. */
+  /** Size of the disk that is being copied, in bytes, if the task log reports the size. */
   total?: number;
   /** The percentage of the current disk that has been copied, if the disk's size is known. */
   percent?: number;

@@ -5,13 +5,13 @@ import { HubError } from '../../lib/hub-error.ts';
 export interface Upid {
   node: string;
   pid: number;
-  /** Start of the process in ticks since the node booted. */
+  /** Start time of the task's worker process, in clock ticks since the node booted. */
   processStart: number;
   /** The task's start time, in epoch seconds. */
   startTime: number;
   /** The task type, such as `qmclone`, `qmigrate`, `qmtemplate` or `qmdestroy`. */
   type: string;
-  /** The ID of the task's subject, usually a VMID (the source VMID for a clone). May be empty. */
+  /** ID of the resource that the task acts on, usually a VMID (the source of a clone). May be empty. */
   id: string;
   /** The user or token ID, such as `root@pam!hub`. */
   user: string;

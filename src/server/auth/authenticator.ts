@@ -14,7 +14,7 @@ export type AuthResult = { readonly caller: Caller } | { readonly denied: Reply;
 
 export type AuthRequest = Pick<FastifyRequest, 'headers' | 'method' | 'url' | 'host' | 'protocol'>;
 
-/** Authenticates a request. Returns a promise only if it needs the database or the OIDC issuer. */
+/** Authenticates a request. Runs synchronously unless the database or OIDC issuer must be queried. */
 export type Authenticator = (request: AuthRequest) => AuthResult | Promise<AuthResult>;
 
 export interface AuthenticatorOptions {

@@ -39,7 +39,7 @@ const algorithms = 'RS256 RS384 RS512 PS256 PS384 PS512 ES256 ES384 ES512 EdDSA 
 /** Allowed clock skew, in seconds. */
 const clockTolerance = 5;
 
-/** Limits of the JWT cache. A cached token is accepted for `ttl` ms even if its key is withdrawn. */
+/** Limits of the JWT cache. A cached token stays valid for `ttl` ms even if its signing key is removed. */
 const jwtCacheOptions = { max: 1000, ttl: 60_000 };
 
 /** Checks whether a string looks like a JWT, without verifying it. */

@@ -29,7 +29,7 @@ const untrustedHostMessage =
 const untrustedOriginMessage =
   'Authentication is not configured, so cross-site requests are not allowed. Create a token to enable authentication.';
 
-/** Checks for localhost or an IP literal, neither of which is vulnerable to DNS rebinding. */
+/** Checks whether `host` is localhost or an IP address. Neither is vulnerable to DNS rebinding. */
 function isIpOrLocalhost(host: string): boolean {
   const name = withoutPort(host);
   return isLocalhostName(name) || /^(?:\d+\.){3}\d+$/.test(name) || /^\[[\da-f:.]+\]$/.test(name);

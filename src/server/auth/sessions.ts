@@ -30,7 +30,7 @@ export interface ResponseCookie {
   readonly options: CookieSerializeOptions;
 }
 
-/** Browser sessions. The encrypted cookie contains the session; the database stores only revocations. */
+/** Manages browser sessions. Sessions are stored in encrypted cookies, and revocations in the database. */
 export interface SessionService {
   /**
    * Returns the request's session, or undefined if the session is missing, expired or revoked. Throws if the
@@ -109,7 +109,7 @@ export function createCookie(
   return { name: cookieName(request, kind), value, options };
 }
 
-/** Returns the cookie name. Over HTTPS, a `__Host-` prefix stops other hosts from setting it. */
+/** Returns the cookie name. Over HTTPS, a `__Host-` prefix prevents other hosts from setting the cookie. */
 function cookieName({ protocol }: CookieRequest, kind: CookieKind): string {
   return `${protocol === 'https' ? '__Host-' : ''}template-hub-${kind}`;
 }

@@ -16,7 +16,7 @@ export interface StreamGuard {
 
 const checkIntervalMs = 1000;
 
-/** Creates a guard that polls only while streams are open. */
+/** Creates a guard that periodically revalidates the credentials of open streams. */
 export function createStreamGuard({
   clock,
   authenticate,

@@ -13,7 +13,7 @@ import { computeEtag, type Reply } from '../response/reply.ts';
 import { serializeReply, type SerializedReply } from '../response/writer.ts';
 
 interface CacheKeyParts {
-  /** Identifies the caller's permissions. */
+  /** A key that is identical for all callers who have the same permissions. */
   readonly scopeKey: string;
   readonly method: string;
   readonly url: string;
@@ -52,7 +52,7 @@ export interface CacheableReply extends Reply {
 }
 
 export interface ResponseCacheOptions {
-  /** Provides the table versions. `current` is called on every request, so it must be fast. */
+  /** Provides a change counter for each table. `current` runs on every request, so it must be fast. */
   readonly revision: { current(): TableVersions };
   readonly tables: Tables;
   /** Total size limit for responses and keys. 0 disables the cache. */
@@ -62,7 +62,7 @@ export interface ResponseCacheOptions {
 interface CacheEntry {
   readonly response: CachedResponse;
   readonly tables: readonly string[];
-  /** Table versions at which the entry was last validated. */
+  /** The change counters of the database tables when this entry was last confirmed to be up to date. */
   versions: TableVersions;
 }
 
@@ -146,9 +146,9 @@ export interface ResponseVariant {
 }
 
 export interface CachedResponse {
-  /** Returns the variant that suits an `Accept-Encoding` header. Compressed variants are cached. */
+  /** Returns the response in an encoding that `Accept-Encoding` allows. Compressed bodies are cached. */
   getVariant(accepted: string | string[] | undefined): ResponseVariant;
-  /** Estimated size of all variants, in bytes. */
+  /** Estimated total size of the response in all content encodings, in bytes. */
   readonly size: number;
 }
 
@@ -186,7 +186,7 @@ function variantBytes({ serialized }: ResponseVariant): number {
   return serialized.body?.length ?? 0;
 }
 
-/** A bounded set of recently added keys. Old keys are evicted `size` at a time. */
+/** A bounded set of recently added keys. The oldest keys are evicted in batches of `size`. */
 export class RecentKeys {
   readonly #size: number;
   #recent = new Set<string>();

@@ -104,7 +104,7 @@ export function useExecutor(executor: Executor, mutations: RateLimiter): Plugin<
   };
 }
 
-/** Serializes each result once for all subscribers that receive it. */
+/** Serializes each subscription result only once and shares the JSON among all subscribers. */
 async function* serializeOnce(
   results: AsyncIterable<ExecutionResult>,
   serialized: WeakMap<ExecutionResult, string>,

@@ -28,7 +28,11 @@ export function createPersistedOperationPlugins(persisted: PersistedOperations |
     extractPersistedOperationId: (params, request, context) =>
       readDocumentId(params, request) ?? defaultExtractPersistedOperationId(params, request, context),
     customErrors: {
-      keyNotFound: () => badRequestError(400, 'The request has no operation. Send "query" or "documentId".'),
+      keyNotFound: () =>
+        badRequestError(
+          400,
+          'The request does not specify a GraphQL operation. Send "query" or "documentId".',
+        ),
       notFound: {
         message: 'No persisted operation has this ID.',
         extensions: { code: 'PERSISTED_QUERY_NOT_FOUND', http },

@@ -22,7 +22,7 @@ export function useJsonOnly(): Plugin {
   };
 }
 
-/** Parses a request body. Replaces Yoga's parser, which mistakes a `then` key for a promise. */
+/** Parses a request body. Replaces Yoga's parser, which treats an object with a `then` key as a promise. */
 function parseParams(text: string): GraphQLParams {
   const params = parseJson(text);
   if (typeof params !== 'object' || params === null)

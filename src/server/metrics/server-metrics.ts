@@ -21,7 +21,7 @@ export function createServerMetrics(registry: Registry, refresh: () => Promise<v
   const processMetrics = getProcessRegistry();
   const build = new Gauge({
     name: 'template_hub_build_info',
-    help: 'Template Hub and Node.js versions, as labels. The value is always 1.',
+    help: 'Reports the Template Hub and Node.js versions in its labels. The value is always 1.',
     labelNames: ['version', 'node'],
     registers: [registry],
   });

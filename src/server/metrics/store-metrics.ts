@@ -63,11 +63,11 @@ export interface StoreGauge {
   readonly name: string;
   readonly help: string;
   readonly labels: readonly string[];
-  /** Computes the samples at `now` (epoch milliseconds). */
+  /** Computes the metric's samples from the statistics. `now` is the current time in epoch milliseconds. */
   read(statistics: StoreStatistics, now: number): readonly MetricSample[];
 }
 
-/** Produces one sample per cluster, omitting unknown values. */
+/** Produces one metric sample per cluster, skipping clusters for which the value is unknown. */
 function perCluster(
   read: (cluster: ClusterScanState, now: number) => number | undefined,
 ): StoreGauge['read'] {
@@ -96,7 +96,7 @@ const storeGauges: readonly StoreGauge[] = [
   },
   {
     name: 'cluster_status',
-    help: 'Cluster status after the last scan, as a label. The value is always 1.',
+    help: 'Reports the status of the cluster after its last scan in a label. The value is always 1.',
     labels: ['cluster', 'status'],
     read: ({ clusters }) => clusters.map(({ id, status }) => ({ labels: { cluster: id, status }, value: 1 })),
   },
@@ -134,7 +134,7 @@ const storeGauges: readonly StoreGauge[] = [
   },
   {
     name: 'replica_lag_seconds',
-    help: 'Seconds since a replica became outdated, as the maximum over the replicas that are still outdated.',
+    help: 'The longest time, in seconds, that any currently outdated replica has been out of date.',
     labels: ['cluster'],
     read: ({ lags }) => lags,
   },
@@ -158,7 +158,7 @@ const storeGauges: readonly StoreGauge[] = [
   },
   {
     name: 'leases',
-    help: 'Active leases across all servers that share the database.',
+    help: 'Number of active leases across all servers that share the database.',
     labels: [],
     read: ({ leases }) => [{ labels: {}, value: leases }],
   },

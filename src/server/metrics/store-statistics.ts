@@ -21,7 +21,7 @@ export interface StoreStatistics {
   readonly copied: readonly MetricSample[];
   readonly leases: number;
   readonly webhooks: readonly MetricSample[];
-  /** Maximum replica lag per cluster, in seconds. 0 if no replica is outdated. */
+  /** For each cluster, the longest time that a replica has been outdated, in seconds (0 if none is). */
   readonly lags: readonly MetricSample[];
 }
 
@@ -106,7 +106,7 @@ async function readOutdatedReplicas(prisma: Store['prisma']): Promise<OutdatedRe
   }));
 }
 
-/** Returns the longest lag among a cluster's outdated replicas, or 0 if it has none. */
+/** Returns the longest time in seconds that a replica in the cluster has been outdated, or 0 if none is. */
 function replicaLagSeconds(outdated: readonly OutdatedReplica[], cluster: string, now: number): number {
   const since = outdated
     .filter(({ clusterId }) => clusterId === cluster)

@@ -6,7 +6,7 @@ import type { FastifyInstance } from 'fastify';
 import { assetsPath, dashboardPages } from '../paths.ts';
 import { addReadOnlyRoute } from './methods.ts';
 
-/** Restricts the dashboard to same-origin assets and requests. */
+/** The Content Security Policy that restricts the dashboard to same-origin assets and requests. */
 const contentSecurityPolicy = {
   defaultSrc: ["'none'"],
   scriptSrc: ["'self'"],

@@ -49,7 +49,7 @@ export async function graphiqlRoute(
 
 const compress = promisify(gzip);
 
-/** Maximum number of cached GraphiQL pages (9 MB each). The example queries differ between callers. */
+/** Maximum number of cached GraphiQL pages (9 MB each). Pages vary because examples depend on the caller. */
 const maxCachedPages = 3;
 
 interface Page {

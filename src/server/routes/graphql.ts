@@ -58,7 +58,7 @@ export async function graphqlRoute(app: FastifyInstance, options: GraphqlRouteOp
 
 const graphiqlRedirect: Reply = { status: 302, headers: { location: '/graphiql', vary: 'Accept' }, body: '' };
 
-/** Disposes of an unsent stream. Reads one chunk first, since Yoga cleans up only started streams. */
+/** Disposes of an unsent stream. Reads one chunk first, because Yoga cannot clean up an unread stream. */
 async function discardStream({ body, end }: EventStream): Promise<void> {
   end();
   const chunks = body[Symbol.asyncIterator]();

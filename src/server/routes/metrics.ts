@@ -10,7 +10,7 @@ export async function metricsRoute(
 ): Promise<void> {
   addReadOnlyRoute(app, '/metrics', async ({ caller }) => {
     if (caller.clusters !== null)
-      return replyError(403, 'Metrics require a token with access to all clusters.');
+      return replyError(403, 'Reading metrics requires a token with access to all clusters.');
     const { type, text } = await metrics.render();
     return { status: 200, headers: { 'content-type': type, 'cache-control': 'no-store' }, body: text };
   });

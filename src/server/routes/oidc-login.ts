@@ -31,7 +31,7 @@ export const pendingLoginSchema = z.strictObject({
   verifier: z.string(),
   /** Local path to redirect to after login. */
   to: z.string(),
-  /** Expiry time in epoch milliseconds. */
+  /** The time at which the pending login expires, in epoch milliseconds. */
   until: z.number(),
 });
 export type PendingLogin = z.output<typeof pendingLoginSchema>;
@@ -46,7 +46,7 @@ export interface LoginOptions {
   readonly clock: Clock;
 }
 
-/** Registers /auth/login, which redirects to the issuer. The `to` parameter is the path to return to. */
+/** Registers /auth/login, which redirects to the OIDC issuer. `to` is the path to open after login. */
 export async function loginRoute(app: FastifyInstance, options: LoginOptions): Promise<void> {
   const { oidc, logins, scope, clock } = options;
   addReadOnlyRoute(app, '/auth/login', async (request, reply) => {
@@ -175,7 +175,7 @@ async function exchangeCode(
       idTokenExpected: true,
     });
     const claims = tokens.claims();
-    if (!claims) throw new TypeError('The issuer returned no ID token');
+    if (!claims) throw new TypeError('The OIDC issuer did not return an ID token');
     if (client.serverMetadata().userinfo_endpoint === undefined) return { claims };
     return { claims: { ...claims, ...(await fetchUserInfo(client, tokens.access_token, claims.sub)) } };
   } catch (error) {
@@ -190,7 +190,7 @@ async function exchangeCode(
 }
 
 const defaultReturnPath = '/';
-/** Maximum length of the return path, chosen to fit into the login cookie. */
+/** Maximum length of the post-login redirect path, which must fit into the login cookie. */
 const maxReturnPathLength = 2000;
 
 /**

@@ -63,7 +63,7 @@ function authenticationError({ behaviour }: Cluster, reason: string): HttpError 
   return new HttpError(401, behaviour.specificAuthErrors ? reason : 'Authentication failed!');
 }
 
-/** Decodes a value that may be URL-encoded or raw. A lone % is preserved. */
+/** Decodes a value if it is URL-encoded. A `%` that does not start an escape sequence is preserved. */
 function decodeOnce(text: string): string {
   return text.replace(/%([0-9A-Fa-f]{2})/g, (_, hex: string) =>
     String.fromCharCode(Number.parseInt(hex, 16)),

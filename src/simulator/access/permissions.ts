@@ -65,7 +65,7 @@ export class Permissions {
     return privileges;
   }
 
-  /** Resolves roles from the root down. Matching entries at each level replace the inherited roles. */
+  /** Finds the roles that apply at an ACL path. Entries on deeper paths replace inherited roles. */
   #findRoles(id: string, type: 'user' | 'token', path: string): Map<string, boolean> {
     const parts = path.split('/').filter((part) => part !== '');
     const groups = type === 'user' ? (this.#access.users.get(id)?.groups ?? []) : [];

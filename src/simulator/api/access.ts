@@ -75,7 +75,7 @@ function describeCapabilities(cluster: Cluster, identity: Identity): object {
   );
 }
 
-/** Handles `GET /access/permissions`. Administrators may query other users. */
+/** Handles `GET /access/permissions`. Administrators may request the permissions of other users. */
 function listOwnPermissions({ cluster, identity, parameters }: ApiCall): object {
   const userId = parameters.text('userid');
   const parsed = parseTokenId(userId ?? '');

@@ -83,7 +83,7 @@ export class Parameters {
     return this.#values.get(name);
   }
 
-  /** Returns a parameter that the schema marks as required. */
+  /** Returns the value of a required parameter. */
   require(name: string): string {
     return this.#values.get(name) ?? '';
   }

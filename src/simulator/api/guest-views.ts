@@ -17,7 +17,7 @@ export function listGuests({ cluster, identity, node }: ApiCall, type: Guest['ty
     .filter((guest) => cluster.permissions.has(identity, `/vms/${guest.vmid}`, 'VM.Audit'));
 }
 
-/** Builds a row of the node's guest list from the current guest configuration. */
+/** Builds a guest's entry in the node's guest list, using the guest's current configuration. */
 export function describeLiveGuest(cluster: Cluster, guest: Guest): Record<string, unknown> {
   const { maxcpu, diskread, diskwrite, ...metrics } = measureGuest(cluster, guest, cluster.clock.now());
   const lock = guest.config.get('lock');
@@ -64,7 +64,7 @@ function describeConsole({ config }: Guest, { major }: Cluster['behaviour']): ob
   };
 }
 
-/** Returns the host memory and pressure fields added in Proxmox VE 9.0. */
+/** Returns the guest's host memory usage and pressure stall metrics, added in Proxmox VE 9.0. */
 function describeHostShare(guest: Guest, memhost: number): object {
   const pressures = ['cpu', 'io', 'memory'].flatMap((resource) => [
     `pressure${resource}some`,

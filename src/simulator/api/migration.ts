@@ -61,7 +61,7 @@ export function readStorageMap({ cluster, identity, parameters }: ApiCall, guest
   return map;
 }
 
-/** Handles `GET …/qemu/{vmid}/migrate`, which reports migration blockers from configuration alone. */
+/** Handles `GET …/qemu/{vmid}/migrate`, which checks the configuration for obstacles to migration. */
 export function precheckMigration({ cluster, node, parameters }: ApiCall): object {
   cluster.requireQuorum(node);
   const guest = requireGuest(cluster, 'qemu', { node, vmid: parameters.requireInteger('vmid') });
@@ -96,7 +96,7 @@ function describeNodes(checked: ReadonlyMap<string, object>): object {
   };
 }
 
-/** Returns the storages and mapped devices that the guest needs but the node is not configured for. */
+/** Returns the guest's storages and mapped devices that are not configured on the given node. */
 function describeBlockers(cluster: Cluster, guest: Guest, node: string): object {
   const storages = listUnavailable(cluster, guest, node);
   const devices = listMissingMappings(cluster, guest.config, node);

@@ -14,7 +14,7 @@ export const poolHandlers: Handlers = {
   'DELETE /pools/{poolid}': deletePool,
 };
 
-/** Lists the pools visible to the caller, or only the pool named by `poolid` (visible or not). */
+/** Lists the pools that the caller may view. If `poolid` is set, returns that pool without this check. */
 function listPools(call: ApiCall): object[] {
   const { cluster, identity, parameters } = call;
   if (parameters.has('poolid')) return [describePool(call, requirePool(call))];

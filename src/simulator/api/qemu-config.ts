@@ -14,7 +14,7 @@ import { findRule } from './validation.ts';
 
 type Options = Endpoint['parameters'];
 
-/** Options that can be deleted even if they are not parameters of the endpoint. */
+/** VM options that a request may delete even though the endpoint schema does not list them. */
 const rootOnly: ReadonlySet<string> = new Set([
   'lock',
   'parent',
@@ -50,7 +50,7 @@ export async function updateAsync(call: ApiCall, options: Options): Promise<stri
   return null;
 }
 
-/** Starts a `qmconfig` task. Before Proxmox VE 9.2, the VM's file lock is acquired beforehand. */
+/** Starts a `qmconfig` task. Versions older than Proxmox VE 9.2 acquire the VM's file lock first. */
 async function forkUpdate(call: ApiCall, guest: Guest, change: ConfigChange): Promise<string> {
   const task = { type: 'qmconfig', id: guest.vmid };
   const apply = async (inner: StorageCall): Promise<void> => {

@@ -82,7 +82,7 @@ function listPoolRows({ cluster, identity, contacted }: ApiCall): object[] {
     });
 }
 
-/** Sums the resource usage of running guests. Returns no fields if none is running. */
+/** Sums the resource usage of running guests. Returns an empty object if no guest is running. */
 function sumUse(guests: readonly GuestStatistics[]): object {
   const running = guests.filter(({ uptime }) => uptime > 0);
   if (running.length === 0) return {};

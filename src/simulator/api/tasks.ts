@@ -162,7 +162,7 @@ function pageLog(log: readonly string[], start: number, limit: number): ApiResul
   return new ApiResult(lines, { total: log.length });
 }
 
-/** Builds the log response for an unknown task: one error line, in an array since Proxmox VE 9.0. */
+/** Builds the one-line error log for an unknown task. Proxmox VE 9.0 and later wrap it in an array. */
 function describeNoLog({ cluster }: ApiCall): ApiResult {
   const line = { n: 1, t: 'unable to open file - No such file or directory' };
   return new ApiResult(cluster.behaviour.listsNoLog ? [line] : line, { total: 1 });

@@ -206,7 +206,7 @@ function readBoolean(text: string): string {
 const text = { type: 'string', optional: true } as const;
 const encoded = { ...text, pattern: '[A-Za-z0-9+\\/]+={0,2}' } as const;
 
-/** Property string formats that the bundled schema names but does not define. */
+/** Property string formats that the bundled API schema refers to but does not define. */
 const propertyFormats: Readonly<Record<string, Readonly<Record<string, Property>>>> = {
   'pve-qm-ipconfig': {
     ip: { ...text, format: 'pve-ipv4-config' },

@@ -27,11 +27,11 @@ export const controlStepSchema = z.discriminatedUnion('do', [
   z.object({ do: z.literal('pause'), ms: z.number().nonnegative() }),
   /** Waits until the task finishes. */
   z.object({ do: z.literal('wait-task'), cluster, upid: z.string() }),
-  /** Waits for the running tasks of all clusters. */
+  /** Waits until the running tasks of all clusters have finished. */
   z.object({ do: z.literal('wait-all-tasks') }),
   /** Broadcasts statistics immediately instead of at the next 10 s interval. */
   z.object({ do: z.literal('broadcast'), cluster }),
-  /** Sets the amount of data on a guest's disk, which determines how much a copy transfers. */
+  /** Sets the amount of data on a guest's disk, and therefore the amount transferred when it is copied. */
   z.object({
     do: z.literal('write-data'),
     cluster,
@@ -89,7 +89,7 @@ export const controlStepSchema = z.discriminatedUnion('do', [
     name: z.string(),
     node: z.string().optional(),
   }),
-  /** Records a finished task. */
+  /** Adds a finished task to the cluster's task history. */
   z.object({ do: z.literal('add-task'), cluster, task: taskSchema }),
   /** Simulates SIGKILL: the task ends with `unexpected status` and does not clean up. */
   z.object({ do: z.literal('kill-worker'), cluster, upid: z.string() }),
@@ -114,7 +114,7 @@ export const controlStepSchema = z.discriminatedUnion('do', [
 ]);
 
 export type ControlStep = z.output<typeof controlStepSchema>;
-/** A control step before defaults are applied. */
+/** A command that changes the simulator's state, before default values are applied. */
 export type ControlStepInput = z.input<typeof controlStepSchema>;
 
 /** The result of a control step: the fault ID, UPID or token secret that the step generated. */

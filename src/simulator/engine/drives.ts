@@ -36,7 +36,7 @@ export function formatDrive(drive: Drive): string {
   return [drive.volume, ...options.toSorted()].join(',');
 }
 
-/** Returns a copy of the drive with a new volume and options. An undefined value removes an option. */
+/** Copies a drive, changing its volume and options. Options set to undefined are removed. */
 export function changeDrive(
   drive: Drive,
   volume: string,

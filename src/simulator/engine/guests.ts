@@ -10,11 +10,11 @@ export interface Guest {
   readonly type: GuestType;
   node: string;
   readonly config: GuestConfig;
-  /** Changes deferred until the guest stops. An undefined value removes the option. */
+  /** Option changes to apply when the guest stops. Options set to undefined will be removed. */
   readonly pending: Map<string, string | undefined>;
   readonly snapshots: Map<string, WorldSnapshot>;
   running: boolean;
-  /** Start time in epoch seconds, or 0 if stopped. */
+  /** The time at which the guest started, in epoch seconds, or 0 if the guest is stopped. */
   startedAt: number;
   pid: number;
   /** The requested HA state, or undefined if the guest is not an HA resource. */

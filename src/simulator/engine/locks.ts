@@ -34,7 +34,7 @@ export class LockTable {
     this.#clock = clock;
   }
 
-  /** Acquires the lock, or returns undefined after `timeout`. */
+  /** Acquires the named lock. Returns undefined if the wait times out. */
   async acquire(name: string, wait: LockWait): Promise<Release | undefined> {
     const mode = wait.mode ?? 'exclusive';
     const entry = this.#entry(name);

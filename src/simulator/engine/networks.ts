@@ -22,7 +22,7 @@ export function listVnets(cluster: Cluster, node: string): Cluster['world']['vne
   return cluster.world.vnets.filter(({ nodes }) => nodes?.includes(node) ?? true);
 }
 
-/** Lists all zones, starting with the implicit local zone. */
+/** Lists all SDN zones, starting with the built-in `localnetwork` zone. */
 export function listZones(cluster: Cluster): string[] {
   return [...new Set([localZone, ...cluster.world.vnets.map(({ zone }) => zone)])];
 }

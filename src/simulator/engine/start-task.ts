@@ -15,7 +15,7 @@ export interface TaskRequest {
   run(worker: Worker): Promise<void>;
 }
 
-/** Starts a worker task. Matching injected faults make the task fail or kill its worker. */
+/** Starts a worker task. If an injected fault applies to the task, the task fails or is killed. */
 export async function startTask(cluster: Cluster, request: TaskRequest): Promise<Task> {
   const { clock, faults } = cluster;
   await clock.sleep(forkTime);

@@ -13,14 +13,14 @@ export class Statistics {
   readonly guests = new Map<number, GuestStatistics>();
   /** The time of each node's last broadcast. */
   readonly nodes = new Map<string, number>();
-  /** The time at which each node last sent a broadcast that every other node received. */
+  /** For each node, the time of its most recent statistics broadcast that reached all other nodes. */
   readonly received = new Map<string, number>();
-  /** Nodes that have reported at least one guest. Only these nodes report `memhost`. */
+  /** Nodes that have broadcast guest statistics. Only these nodes report the `memhost` field. */
   readonly guestNodes = new Set<string>();
   /** A counter that is incremented on every statistics broadcast. */
   generation = 0;
   nextTick: number;
-  /** The cached JSON rows of `/cluster/resources`. `stamp` identifies the cached state. */
+  /** The cached JSON rows of `/cluster/resources`. `stamp` is used to detect whether they are stale. */
   rows: { readonly stamp: string; readonly texts: Map<string, string> } = { stamp: '', texts: new Map() };
 
   constructor(now: number) {

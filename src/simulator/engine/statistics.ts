@@ -67,7 +67,7 @@ function reachesAllNodes({ faults, nodes }: Cluster, node: string): boolean {
   return [...nodes.keys()].every((other) => findPartition(faults, node, other) === undefined);
 }
 
-/** Returns a guest's statistics as seen from the node `viewer`, unless they have expired. */
+/** Returns the guest statistics available to the node `viewer`, or undefined if they have expired. */
 export function findStatistics(
   cluster: Cluster,
   { vmid, viewer }: { readonly vmid: number; readonly viewer: string },

@@ -6,7 +6,7 @@ export interface Task {
   readonly upid: string;
   readonly parts: UpidParts;
   readonly log: string[];
-  /** The start time in epoch milliseconds. */
+  /** The time at which the task started, in epoch milliseconds. */
   readonly startedAt: number;
   endedAt?: number;
   /** The task's result: `OK`, `WARNINGS: n` or an error. Undefined for a running or killed task. */
@@ -49,7 +49,7 @@ export class TaskRegistry {
     return this.#archive.filter((task) => node === undefined || task.parts.node === node).toReversed();
   }
 
-  /** Returns whether this task's completion is the most recent task event on its node. */
+  /** Returns true if the task has finished and no other task has started or finished on its node since. */
   endedLast(task: Task): boolean {
     return this.#lastEvents.get(task.parts.node) === task;
   }
@@ -106,7 +106,7 @@ interface SpawnOptions {
   run(worker: Worker): Promise<void>;
 }
 
-/** Starts a task, running it synchronously until its first await. Errors become the exit status. */
+/** Starts a task and runs it up to its first await. If the task throws, the error is its exit status. */
 export function spawnTask({ clock, registry, parts, run }: SpawnOptions): Task {
   const abort = new AbortController();
   const ended = Promise.withResolvers<void>();

@@ -14,7 +14,7 @@ export interface Volume {
   data: number;
   /** The name of the base volume, if this is a linked clone. */
   readonly parent: string | undefined;
-  /** The creation time in epoch seconds. */
+  /** The time at which the volume was created, in epoch seconds. */
   readonly createdAt: number;
 }
 

@@ -22,7 +22,7 @@ export interface CloneRequest {
   readonly format?: string | undefined;
   /** The target node, or undefined to create the clone on the source node. */
   readonly target?: string | undefined;
-  /** Bandwidth limit in KiB/s. */
+  /** The bandwidth limit for copying the disks, in KiB/s. */
   readonly bwlimit?: number | undefined;
 }
 

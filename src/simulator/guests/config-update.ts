@@ -87,7 +87,7 @@ async function prepareValue(call: StorageCall, guest: Guest, { key, value }: Lin
   return value;
 }
 
-/** Checks that the caller may replace the old option values. Requires the guest's file lock. */
+/** Checks that the caller may replace the current option values. The guest's file lock must be held. */
 export function checkValues(cluster: Cluster, guest: Guest, change: ConfigChange): void {
   if (guest.type === 'lxc') return checkContainerVolumes(guest, change);
   const access = { cluster, identity: change.identity, vmid: guest.vmid };

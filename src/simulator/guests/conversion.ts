@@ -16,7 +16,7 @@ export function checkConversion(guest: Guest, disk: string | undefined): void {
   if (guest.running) throw serverError(`you can't convert a VM to template if VM is running`);
 }
 
-/** Converts a VM to a template (the `qmtemplate` task). The template flag is set first. */
+/** Runs the `qmtemplate` task, which marks a VM as a template and then converts its disks. */
 export async function convertVm(call: StorageCall, guest: Guest, disk: string | undefined): Promise<void> {
   await withGuestLock(call, { type: 'qemu', vmid: guest.vmid }, async () => {
     checkConversion(guest, disk);
@@ -26,7 +26,7 @@ export async function convertVm(call: StorageCall, guest: Guest, disk: string | 
   });
 }
 
-/** Sets the template flag and converts the volumes, silently skipping storages without template support. */
+/** Marks the guest as a template and converts its disks to base volumes if their storage supports it. */
 async function convertDisks(call: StorageCall, guest: Guest, disk?: string): Promise<void> {
   const { cluster } = call;
   cluster.guests.change(guest, ({ config }) => config.set('template', '1'));
@@ -37,7 +37,7 @@ async function convertDisks(call: StorageCall, guest: Guest, disk?: string): Pro
   }
 }
 
-/** Converts a drive to a base volume if supported, and returns its new option value. */
+/** Converts a drive to a base volume if its storage allows, and returns the new drive configuration. */
 async function convertDrive(call: StorageCall, drive: Drive): Promise<string> {
   const { cluster, node } = call;
   if (isCdrom(drive) || !supportsFeature(cluster, drive, { feature: 'template' })) return formatDrive(drive);

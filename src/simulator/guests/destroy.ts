@@ -98,7 +98,7 @@ async function removeUnreferenced(call: StorageCall, guest: Guest): Promise<void
   }
 }
 
-/** Unregisters a guest and its statistics, leaving ACL entries and pool membership. */
+/** Removes a guest and its statistics from the cluster, but keeps its ACL entries and pool membership. */
 export function removeGuest(cluster: Cluster, guest: Guest): void {
   cluster.guests.remove(guest.vmid);
   cluster.statistics.guests.delete(guest.vmid);

@@ -52,7 +52,7 @@ export async function attachDrive(call: StorageCall, guest: Guest, drive: Drive)
   return formatDrive(changeDrive(drive, drive.volume, { size: formatSize(volume.size) }));
 }
 
-/** Detaches a drive and keeps its volume as `unusedN`. Cloud-init and already unused volumes are freed. */
+/** Detaches a drive, keeping its volume as `unusedN`. A cloud-init or `unusedN` volume is deleted instead. */
 export async function detachDrive(call: StorageCall, guest: Guest, key: string): Promise<void> {
   const line = guest.config.get(key);
   if (line === undefined || !(isDriveKey(key) || key.startsWith('unused'))) return;

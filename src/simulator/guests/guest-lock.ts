@@ -12,7 +12,7 @@ export interface GuestLock {
   readonly timeout?: number;
 }
 
-/** Default timeout for a guest's lock, in milliseconds. Clone operations wait only one second. */
+/** Default time to wait for a guest's file lock, in milliseconds. Clones wait only one second. */
 export const defaultLockWait = 10_000;
 export const cloneLockWait = 1_000;
 

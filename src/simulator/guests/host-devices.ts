@@ -8,7 +8,7 @@ export interface HostDevice {
   /** The configuration key, such as `usb0`, `hostpci1` or `virtiofs0`. */
   readonly key: string;
   readonly kind: 'usb' | 'hostpci' | 'virtiofs' | 'serial' | 'parallel';
-  /** The host address, if any, such as `046d:c52b`, `0000:01:00` or `/dev/ttyS0`. */
+  /** The device's ID or path on the host, if any, such as `046d:c52b`, `0000:01:00` or `/dev/ttyS0`. */
   readonly host: string | undefined;
   readonly mapping: { readonly type: MappingType; readonly id: string } | undefined;
   /** Whether the device is emulated by QEMU and therefore available on every node. */
@@ -63,7 +63,7 @@ export function hasMapping(
 
 /** The devices of a guest that depend on host hardware and may prevent migration. */
 export interface LocalResources {
-  /** All devices that Proxmox reports as local. */
+  /** The guest's devices that Proxmox reports as local to the current node. */
   readonly local: readonly string[];
   /** The local devices that block migration because they have no resource mapping. */
   readonly blocking: readonly string[];

@@ -50,7 +50,7 @@ export async function sendImage(
   log.writeTotals(bytes, cluster.clock.now() - started, describeSent);
 }
 
-/** Returns the transfer size in bytes. ZFS sends only written data; others send the whole image. */
+/** Returns the number of bytes to transfer: only the written data for ZFS, otherwise the whole image. */
 export function measureStream(
   cluster: Cluster,
   { volume, from }: Pick<LocalVolume, 'volume' | 'from'>,

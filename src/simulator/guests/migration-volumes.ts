@@ -44,7 +44,7 @@ function mapStorage(map: StorageMap, storage: string): string {
   return map.pairs.get(storage) ?? fallback;
 }
 
-/** Throws if a mapped storage is unavailable on the target node or lacks the required content type. */
+/** Throws if a target storage is unavailable on the target node or does not allow the content type. */
 export function checkTargetStorages(
   cluster: Cluster,
   guest: Guest,

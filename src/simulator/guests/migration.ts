@@ -162,7 +162,7 @@ export interface Migration {
 /** Milliseconds needed to connect to the target node. */
 const connectTime = 500;
 
-/** Checks the lock, local devices, target storages and connectivity before anything is changed. */
+/** Checks the guest's lock, local devices, target storages and connectivity before a migration starts. */
 async function prepareMigration(call: StorageCall, migration: Migration, log: MigrationLog): Promise<void> {
   const { cluster, worker } = call;
   const { guest, target, map } = migration;

@@ -41,7 +41,7 @@ export async function stopGuest(call: StorageCall, guest: Guest): Promise<void> 
   });
 }
 
-/** Shuts down a guest, waiting up to `timeout` seconds. A VM with empty disks never responds. */
+/** Shuts down a guest, waiting up to `timeout` seconds. A VM with empty disks ignores the request. */
 export async function shutDownGuest(
   call: StorageCall,
   guest: Guest,
@@ -74,7 +74,7 @@ function hasSystem(cluster: Cluster, guest: Guest): boolean {
     .some((volume) => volume !== undefined && volume.data > 0);
 }
 
-/** Throws if the node lacks a resource that the guest needs. The order of checks matches Proxmox. */
+/** Throws if a resource needed to start the guest is missing. Checks run in the same order as in Proxmox. */
 function checkStart(call: StorageCall, guest: Guest): void {
   if (guest.type === 'lxc') return checkContainerStart(call, guest);
   checkSnippets(call, guest);

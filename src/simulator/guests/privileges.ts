@@ -7,7 +7,7 @@ import { parseProperties } from '../engine/property-string.ts';
 import { parameterError, permissionError, serverError } from '../errors.ts';
 import { type HostDevice, listHostDevices, parseHostDevice } from './host-devices.ts';
 
-/** Throws a 403 if the identity lacks the privilege on the path. */
+/** Throws an HTTP 403 error unless the user or token has the privilege on the ACL path. */
 export function requirePrivilege(
   cluster: Cluster,
   identity: Identity,
@@ -40,7 +40,7 @@ export function requireGuestPrivilege(
   requireAnyPrivilege(cluster, identity, `/vms/${vmid}`, privileges);
 }
 
-/** Throws a 403 unless the identity has at least one of the privileges on the path. */
+/** Throws an HTTP 403 error unless the user or token has one of the privileges on the ACL path. */
 export function requireAnyPrivilege(
   cluster: Cluster,
   identity: Identity,
@@ -51,7 +51,7 @@ export function requireAnyPrivilege(
   throw permissionError(`${path}, ${privileges.join('|')}`);
 }
 
-/** Requires SDN.Use on the bridge of each NIC (Proxmox VE 8.0 and later). */
+/** Checks that the caller has SDN.Use on the bridge of each NIC (Proxmox VE 8.0 and later). */
 export function requireBridges(
   cluster: Cluster,
   identity: Identity,
@@ -156,7 +156,7 @@ export function checkDevicePrivileges(access: GuestAccess, key: string, value: s
   if (/^rng\d+$/.test(key)) checkRandomness(access, value);
 }
 
-/** Restricts physical serial ports to root. `verb` names the operation in the error message. */
+/** Allows only root to configure physical serial ports. `verb` is the action shown in the error message. */
 export function checkSerialPrivileges(
   access: GuestAccess,
   { key, values, verb }: { readonly key: string; readonly values: readonly string[]; readonly verb: string },

@@ -134,7 +134,7 @@ function renderResponse(
   return Buffer.concat([Buffer.from(head, 'latin1'), encoded ?? Buffer.from(body)]);
 }
 
-/** The header order of pveproxy: general, response, then entity headers. */
+/** The order in which pveproxy sends headers: general headers, response headers, then entity headers. */
 const headerOrder = [
   'Cache-Control',
   'Connection',

@@ -55,7 +55,7 @@ export interface SimulatorBackend {
   handle(request: SimulatorRequest): Promise<SimulatorResponse>;
   /** Executes a control step, which changes state without going through the Proxmox API. */
   control(step: ControlStepInput): Promise<ControlReport>;
-  /** Returns the current internal state. */
+  /** Returns the simulator's current internal state. */
   state(): SimulatorState;
   /** Exports the current state as a world definition that another simulator can load. */
   snapshot(): World;

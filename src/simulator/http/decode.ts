@@ -18,7 +18,7 @@ export interface Address {
   readonly format: string | undefined;
   /** The decoded path segments that follow `/api2/<format>`. */
   readonly segments: readonly string[];
-  /** The path used in error messages. */
+  /** The request path as it appears in error messages. */
   readonly path: string;
   readonly query: URLSearchParams;
 }

@@ -20,7 +20,7 @@ export class ApiResult {
 
 const jsonType = ['Content-Type', 'application/json;charset=UTF-8'] as const;
 
-/** Builds a 200 response. */
+/** Wraps the result of an API handler in an HTTP 200 response. */
 export function wrapResult(result: unknown, format: Format, now: number): SimulatorResponse {
   if (result instanceof Download) return wrapDownload(result, now);
   const apiResult = result instanceof ApiResult ? result : new ApiResult(result ?? null);

@@ -10,11 +10,11 @@ import type { SimulatorBackend } from './control-routes.ts';
 export interface ListenOptions {
   /** The address to listen on. Defaults to 127.0.0.1. */
   readonly host?: string;
-  /** The port of the first cluster. Further clusters use consecutive ports. 0 selects free ports. */
+  /** The first cluster's port. Other clusters use the following ports. Use 0 to pick any free ports. */
   readonly port?: number;
 }
 
-/** The address of a cluster or node listener. */
+/** The address at which a simulated cluster or node accepts HTTPS connections. */
 export interface SimulatorAddress {
   readonly cluster: string;
   /** The node that the listener serves, or undefined for a cluster-wide listener. */
@@ -40,7 +40,7 @@ interface ListenTarget {
   readonly port: number;
 }
 
-/** Opens the listeners of all clusters. */
+/** Starts the HTTPS servers of all simulated clusters. */
 export async function listenAll(
   simulator: SimulatorBackend,
   clusters: readonly Cluster[],

@@ -1,6 +1,6 @@
-/** A request received over a socket or in-process. */
+/** An HTTP request to the simulator, received over a socket or through a direct function call. */
 export interface SimulatorRequest {
-  /** The cluster ID. Defaults to the first cluster. */
+  /** The ID of the cluster that receives the request. Defaults to the first simulated cluster. */
   readonly cluster?: string | undefined;
   /** The node that receives the request. Defaults to the first running node. */
   readonly node?: string | undefined;

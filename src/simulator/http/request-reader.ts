@@ -5,7 +5,7 @@ import { ConnectionDropped, HttpError } from '../errors.ts';
 export interface RequestHead {
   readonly method: string;
   readonly target: string;
-  /** The protocol, such as `HTTP/1.1`, which the response echoes. */
+  /** The request's HTTP version, such as `HTTP/1.1`. The response uses the same version. */
   readonly protocol: string;
   readonly minorVersion: number;
   /** The request headers, keyed by lowercase name. */

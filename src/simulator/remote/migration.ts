@@ -30,9 +30,9 @@ import { sendVolume, type VolumeTransfer } from './volume-transfer.ts';
 export interface RemoteMigration {
   readonly guest: Guest;
   readonly client: RemoteClient;
-  /** The target node. */
+  /** The node in the target cluster that receives the guest. */
   readonly target: string;
-  /** The VMID on the target cluster. */
+  /** The VMID that the guest will have on the target cluster. */
   readonly vmid: number;
   readonly storages: IdMap;
   readonly bridges: IdMap;
@@ -68,7 +68,7 @@ async function run(call: StorageCall, migration: RemoteMigration): Promise<void>
   await finishRemotely(call, migration, { connection, log });
 }
 
-/** Sends the guest. On failure, unlocks the source and attempts to clean up the target. */
+/** Transfers the guest. On failure, unlocks the source guest and tries to delete the partial copy. */
 async function sendOrRollBack(
   call: StorageCall,
   migration: RemoteMigration,
@@ -101,7 +101,7 @@ async function sendOrRollBack(
 /** The tunnel protocol version used by all supported Proxmox versions. */
 const tunnelVersion = 2;
 
-/** Milliseconds that a tunnel waits for its client. */
+/** How long a migration tunnel waits for the source node to connect, in milliseconds. */
 const acceptTimeout = 300_000;
 
 const openedSchema = z.object({ upid: z.string() });
@@ -142,7 +142,7 @@ async function connectTunnel(
   return connection;
 }
 
-/** Waits for the accept timeout, then closes a tunnel that no client connected to. */
+/** Closes an unused migration tunnel after the time allowed for a client to connect has passed. */
 async function abandon({ cluster }: StorageCall, tunnel: Tunnel | undefined): Promise<void> {
   await cluster.clock.sleep(acceptTimeout);
   tunnel?.disconnect();
@@ -165,7 +165,7 @@ function listTargetBridges({ guest, bridges }: RemoteMigration): string[] {
   return [...new Set(used.map((bridge) => mapId(bridges, bridge)))];
 }
 
-/** Completes a migration. A failure here leaves the guest on the target and the source locked. */
+/** Completes a remote migration. If this fails, both guests remain and the source guest stays locked. */
 async function finishRemotely(
   call: StorageCall,
   { guest, deletes }: RemoteMigration,
@@ -270,11 +270,11 @@ async function rollBack(connection: TunnelClient, log: MigrationLog): Promise<vo
 export interface TransferContext {
   readonly connection: TunnelClient;
   readonly log: MigrationLog;
-  /** The IDs of the volumes sent so far: the target ID if complete, otherwise the source ID. */
+  /** The volumes sent so far. Completed transfers use the target volume ID; others use the source ID. */
   readonly sent: string[];
 }
 
-/** Sends all volumes, then the configuration. */
+/** Transfers the guest's volumes and then its configuration to the target cluster. */
 async function sendGuest(
   call: StorageCall,
   migration: RemoteMigration,
@@ -307,7 +307,7 @@ async function sendGuest(
   );
 }
 
-/** Sends a volume. For containers, errors are prefixed with the volume ID. */
+/** Transfers a volume to the target cluster. For containers, error messages start with the volume ID. */
 async function transferVolume(
   call: StorageCall,
   transfer: VolumeTransfer,

@@ -18,7 +18,7 @@ const closingTime = 1_000;
 const retryPause = 500;
 
 export interface TunnelEndpoints {
-  /** The source VMID. */
+  /** The VMID of the migrating guest on the source cluster. */
   readonly vmid: number;
   readonly network: Network;
   readonly tunnel: Tunnel;
@@ -96,7 +96,7 @@ export class TunnelClient {
     );
   }
 
-  /** Sends `quit`, first running `cleanUp` on the target to remove imported data. */
+  /** Runs `cleanUp` on the target cluster to remove imported data, then sends the `quit` command. */
   async quit(cleanUp?: (call: StorageCall) => Promise<void>): Promise<void> {
     if (this.isBroken) throw serverError('writing to tunnel failed: broken pipe');
     await this.send('quit', { cleanup: cleanUp ? 1 : 0 }, async (call) => {

@@ -16,7 +16,7 @@ export type TunnelCommand =
   | 'unlock'
   | 'quit';
 
-/** The incoming guest and the identity that opened the tunnel. */
+/** The guest being received through a migration tunnel, and the user or token that opened the tunnel. */
 export interface TunnelGuest {
   readonly vmid: number;
   readonly type: GuestType;
@@ -31,7 +31,7 @@ export class Tunnel {
   readonly guest: TunnelGuest;
   /** The volumes imported so far, which are freed on rollback. */
   readonly volumes: Volume[] = [];
-  /** The expected lock of the incoming guest, or undefined once it is unlocked. */
+  /** The configuration lock that the incoming guest should have, or undefined after it is unlocked. */
   lock: 'create' | 'migrate' | undefined = 'create';
   readonly #disconnected = Promise.withResolvers<void>();
   #call: StorageCall | undefined;
@@ -60,7 +60,7 @@ export class Tunnel {
     return this.#call;
   }
 
-  /** Executes a command and formats any error as Proxmox reports it to the source. */
+  /** Executes a tunnel command. Errors are formatted as Proxmox reports them to the source cluster. */
   async handle<T>(command: TunnelCommand, work: (call: StorageCall) => T | Promise<T>): Promise<T> {
     const call = this.requireOpen();
     call.worker.log(`received command '${command}'`);
@@ -80,7 +80,7 @@ export class Tunnel {
       throw serverError('Encountered wrong lock - aborting mtunnel command handling.');
   }
 
-  /** Enters exit mode, in which the worker only waits for the source to disconnect. */
+  /** Ends command processing. The tunnel worker then waits for the source cluster to disconnect. */
   quit(): void {
     this.#call?.worker.log('switching to exit-mode, waiting for client to disconnect');
     this.#isQuitting = true;

@@ -108,7 +108,7 @@ export interface StreamResult {
 
 /** Milliseconds before a stalled connection is dropped. */
 const silenceLimit = 900_000;
-/** Milliseconds simulated per transfer step. */
+/** The simulated duration of each step of a volume transfer, in milliseconds. */
 const stepTime = 500;
 
 /** Streams an image into the target volume `copy`, logging `dd` progress every second. */
@@ -169,7 +169,7 @@ async function waitForConnection({ worker }: StorageCall, connection: TunnelClie
   connection.tunnel.requireOpen();
 }
 
-/** Lists the network and storage channels that a stream uses on one node. */
+/** Lists the network and storage resources whose bandwidth a volume transfer uses on a node. */
 function listChannels(cluster: Cluster, node: string, storage: Storage): Channel[] {
   const { bandwidth } = cluster.requireNode(node);
   return [{ name: `network:${node}`, bandwidth }, ...describeChannels(node, storage, storage)];

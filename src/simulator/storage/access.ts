@@ -40,7 +40,7 @@ export interface Space {
   readonly available: number;
 }
 
-/** Computes storage usage on a node as the configured baseline plus the simulated volumes. */
+/** Computes a storage's usage on a node by adding its simulated volumes to its configured `used` value. */
 export function measureSpace(cluster: Cluster, storage: Storage, node: string): Space {
   const volumes = cluster.volumes.listOn(storage.id, storage.shared ? undefined : node);
   const isThick = storage.type === 'lvm';

@@ -21,7 +21,7 @@ export interface VolumeSpec {
   readonly name?: string;
 }
 
-/** Creates an empty volume under the storage lock. */
+/** Creates an empty volume while holding the storage lock. */
 export async function allocateVolume(call: StorageCall, spec: VolumeSpec): Promise<Volume> {
   const storage = requireActive(call.cluster, spec.storage, call.node);
   return withStorageLock(call, storage, async () => {
@@ -54,7 +54,7 @@ export async function linkVolume(call: StorageCall, base: Volume, vmid: number):
   });
 }
 
-/** Frees a volume under its storage's lock. */
+/** Deletes a volume while holding the storage lock. */
 export async function freeVolume(call: StorageCall, volume: Volume): Promise<void> {
   const storage = requireActive(call.cluster, volume.storage, call.node);
   await withStorageLock(call, storage, async () => {

@@ -65,7 +65,7 @@ export function copyFirmware(call: StorageCall, { source, target }: ImageCopy): 
   target.data = measureData(cluster, source);
 }
 
-/** Returns the active `copy-fails` fault for the call's node, if any. */
+/** Returns the injected `copy-fails` fault for the node that runs the operation, if such a fault exists. */
 export function findCopyFault({ cluster, node }: StorageCall) {
   return cluster.faults.find('copy-fails', (fault) => fault.node === undefined || fault.node === node);
 }
@@ -121,7 +121,7 @@ async function copyChunks(
   await worker.sleep(Math.max(0, due - cluster.clock.now()));
 }
 
-/** Lists the bandwidth channels used by a copy between two storages on a node. */
+/** Lists the resources whose bandwidth is used by a copy between two storages on a node. */
 export function describeChannels(node: string, from: Storage, to: Storage): Channel[] {
   const describe = (storage: Storage): Channel => ({
     name: `storage:${storage.shared ? '' : node}:${storage.id}`,
@@ -136,7 +136,7 @@ export function describeProgress(size: number, percent: number): string {
   return `transferred ${renderBytes(moved)} of ${renderBytes(size)} (${percent.toFixed(2)}%)`;
 }
 
-/** Logs the progress lines of an instant copy of `size` bytes. */
+/** Writes progress lines to the task log for a copy of `size` bytes that takes no simulated time. */
 export function logCopied(worker: Worker, size: number): void {
   for (const percent of [0, 100, 100]) worker.log(describeProgress(size, percent));
 }

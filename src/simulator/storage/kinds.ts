@@ -17,7 +17,7 @@ export interface StorageKind {
   readonly links: 'overlay' | 'nested' | 'plain' | 'none';
   /** Whether the storage can detect that a base volume has linked clones. */
   readonly reportsClones: boolean;
-  /** Whether the full size is allocated on creation. */
+  /** Whether the storage allocates a volume's full size when the volume is created (thick provisioning). */
   readonly thick: boolean;
   /** The allocation unit in bytes. Volume sizes are rounded up to a multiple of this unit. */
   readonly granularity: number;
@@ -118,7 +118,7 @@ export function roundSize(type: StorageType, bytes: number): number {
   return Math.ceil(bytes / granularity) * granularity;
 }
 
-/** Checks whether the storage type supports a feature for a volume's format and state. */
+/** Checks whether a storage type supports a feature for a volume with the given format and state. */
 export function hasFeature(
   kind: StorageKind,
   feature: Feature,

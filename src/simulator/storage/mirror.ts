@@ -25,7 +25,7 @@ export class MirrorJobs {
     this.#call = call;
   }
 
-  /** Mirrors a drive until it is ready, logging progress every second. Cancels all jobs on failure. */
+  /** Mirrors a drive until the copy is in sync, logging progress. On failure, cancels all mirror jobs. */
   async copy(mirror: Mirror): Promise<void> {
     const unit = this.#call.cluster.behaviour.limitUnit;
     const limit = mirror.limit === undefined ? '' : ` with bandwidth limit: ${mirror.limit / 1024} ${unit}/s`;

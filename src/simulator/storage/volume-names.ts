@@ -5,7 +5,7 @@ import { findKind } from './kinds.ts';
 export interface VolumeName {
   /** The name of the base volume, if this is a linked clone. */
   readonly parent: string | undefined;
-  /** The last segment, such as `vm-101-disk-0.qcow2`. */
+  /** The last path segment of the volume name, such as `vm-101-disk-0.qcow2`. */
   readonly file: string;
   readonly vmid: number;
   readonly isBase: boolean;

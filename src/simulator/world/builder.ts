@@ -16,7 +16,7 @@ import {
   type WorldVolume,
 } from './schema.ts';
 
-/** Creates the runtime state of a cluster from its world definition. */
+/** Creates the runtime state of a simulated cluster from the cluster's definition. */
 export function buildCluster(
   world: WorldCluster,
   { clock, random }: { clock: Clock; random: Random },

@@ -47,11 +47,11 @@ const versionSchema = z.string().regex(/^[789]\.\d+([.-]\d+)?$/);
 
 export const nodeSchema = z.object({
   name: nameSchema,
-  /** The Corosync node ID. Defaults to the 1-based position in the list. */
+  /** The Corosync node ID. Defaults to the node's 1-based position in the cluster's node list. */
   id: z.int().positive().optional(),
   /** The IP address reported by the API. */
   ip: z.string().default('10.0.0.1'),
-  /** The loopback address of the node's listener. If omitted, the node uses the cluster's listener. */
+  /** The loopback address on which this node serves the API. Defaults to the cluster's address. */
   host: z.string().optional(),
   /** The node's SHA-256 certificate fingerprint when the simulator runs without an HTTPS server. */
   fingerprint: z.string().optional(),
@@ -84,7 +84,7 @@ export const storageSchema = z.object({
   nodes: z.array(z.string()).optional(),
   disabled: z.boolean().default(false),
   total: bytesSchema.default(500 * 1024 ** 3),
-  /** The baseline usage in bytes, excluding the simulated volumes. */
+  /** The number of bytes in use on the storage, not counting the simulated volumes. */
   used: bytesSchema.default(0),
   /** Bytes reserved by the file system, which count as neither used nor available. */
   reserved: bytesSchema.default(0),
@@ -128,11 +128,11 @@ export const guestSchema = z.object({
   name: z.string().optional(),
   template: z.boolean().default(false),
   running: z.boolean().default(false),
-  /** Start time in epoch seconds, used to compute `uptime`. */
+  /** The time at which the guest was started, in epoch seconds. Used to compute `uptime`. */
   startedAt: z.int().optional(),
-  /** The configuration options. `description` contains unescaped newlines. */
+  /** The guest's configuration options. Newlines in the `description` option are not escaped. */
   config: z.record(z.string(), z.string()).default({}),
-  /** Changes deferred until the guest stops. Null removes an option. */
+  /** Configuration changes that take effect when the guest stops. A null value removes the option. */
   pending: z.record(z.string(), z.string().nullable()).optional(),
   disks: z.array(diskSchema).default([]),
   snapshots: z.array(snapshotSchema).default([]),
@@ -167,7 +167,7 @@ export const userSchema = z.object({
   id: z.string().refine(isProxmoxUser, 'must be name@realm'),
   password: z.string().optional(),
   enabled: z.boolean().default(true),
-  /** Expiry time in epoch seconds, or 0 for no expiry. */
+  /** The time at which the user account expires, in epoch seconds. 0 means that it never expires. */
   expire: z.int().default(0),
   groups: z.array(z.string()).default([]),
   firstname: z.string().optional(),
@@ -225,7 +225,7 @@ export const taskSchema = z.object({
   type: z.string(),
   id: z.string().default(''),
   user: z.string().default('root@pam'),
-  /** The start time in epoch seconds. */
+  /** The time at which the task started, in epoch seconds. */
   startTime: z.int(),
   endTime: z.int(),
   /** The task's result: `OK`, `WARNINGS: n` or an error message. Defaults to `unexpected status`. */
@@ -234,7 +234,7 @@ export const taskSchema = z.object({
 });
 
 export const clusterSchema = z.object({
-  /** The ID that selects this cluster in simulator requests and control steps. */
+  /** The ID used to select this cluster when calling or controlling the simulator. */
   id: nameSchema,
   /** The Corosync cluster name, or null for a standalone node. */
   name: z.string().nullable(),
@@ -261,7 +261,7 @@ export const clusterSchema = z.object({
   guests: z.array(guestSchema).default([]),
   volumes: z.array(volumeSchema).default([]),
   tasks: z.array(taskSchema).default([]),
-  /** The VMIDs of guests whose status is `unknown` until the next statistics broadcast. */
+  /** The VMIDs of guests that are reported as `unknown` until their node next publishes guest statistics. */
   unseen: z.array(vmidSchema).default([]),
 });
 
@@ -282,10 +282,10 @@ export type WorldAcl = z.output<typeof aclSchema>;
 export type WorldTask = z.output<typeof taskSchema>;
 export type WorldCluster = z.output<typeof clusterSchema>;
 export type World = z.output<typeof worldSchema>;
-/** A world before defaults are applied and sizes are parsed. */
+/** A definition of the simulator's initial state, before defaults are applied and sizes are parsed. */
 export type WorldInput = z.input<typeof worldSchema>;
 
-/** Reads and validates a YAML or JSON world file. */
+/** Reads and validates a YAML or JSON file that defines the simulator's initial state. */
 export async function readWorld(path: string | URL): Promise<World> {
   return parseWorld(await readFile(path, 'utf8'), String(path));
 }
@@ -307,7 +307,7 @@ export function parseWorld(text: string, name: string): World {
   throw new ControlError(`${name} is not a valid simulator world:\n${z.prettifyError(world.error)}`);
 }
 
-/** Returns the URL of a bundled world: `demo`, `small`, `classroom`, `two-sites` or `32-nodes`. */
+/** Returns the URL of a bundled simulator setup: `demo`, `small`, `classroom`, `two-sites` or `32-nodes`. */
 export function findWorld(name: string): URL {
   return new URL(`../worlds/${name}.yaml`, import.meta.url);
 }

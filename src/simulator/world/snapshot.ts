@@ -1,7 +1,7 @@
 import type { Cluster } from '../engine/cluster.ts';
 import type { WorldCluster } from './schema.ts';
 
-/** Exports a cluster as an expanded world definition. Running tasks cannot be resumed and are omitted. */
+/** Exports a simulated cluster's state for reloading. Running tasks cannot be resumed and are omitted. */
 export function snapshotCluster(cluster: Cluster): WorldCluster {
   const { access } = cluster;
   const offline = new Set(

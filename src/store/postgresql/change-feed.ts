@@ -123,7 +123,7 @@ export async function dropChangeTracking(client: pg.Client): Promise<void> {
   await client.query('DROP TABLE IF EXISTS changed_rows');
 }
 
-/** Builds triggers that send the name of each modified table to all servers on commit. */
+/** Builds triggers that notify all servers of the modified tables when a transaction commits. */
 function buildNotifyTriggers(tables: readonly string[]): string[] {
   const notifyFunction = `CREATE OR REPLACE FUNCTION noted_tables() RETURNS trigger LANGUAGE plpgsql AS $$
     BEGIN PERFORM pg_notify('${notifyChannel}', '${writePrefix}' || coalesce(TG_ARGV[0], TG_TABLE_NAME)); RETURN NULL; END $$;`;

@@ -5,7 +5,7 @@ import { parseUnambiguousUrl } from '../../lib/url-redaction.ts';
 /** Session timeouts in milliseconds, which stop a hung server from holding locks indefinitely. */
 const sessionTimeouts = { statement_timeout: 60_000, idle_in_transaction_session_timeout: 10_000 };
 
-/** Extra time to wait after PostgreSQL's own timeouts before a silent connection is considered dead. */
+/** Time added to the session timeouts before an unresponsive connection is considered dead. */
 const graceMs = 15_000;
 
 /** Returns whether the URL has `pgbouncer=true`, which indicates PgBouncer in transaction mode. */

@@ -5,7 +5,7 @@ export interface InterruptibleSleep {
   wake(): void;
 }
 
-/** Creates an interruptible timer that supports one sleeper at a time. */
+/** Creates a timer that can be ended early. Only one `sleep` call may be pending at a time. */
 export function createInterruptibleSleep(): InterruptibleSleep {
   let wake = (): void => undefined;
   return {

@@ -25,13 +25,13 @@ const socketTimeoutMs = 2_000;
  * meanwhile.
  */
 const echoTimeoutMs = 1_500;
-/** The delay before a failed NOTIFY test is repeated. The failure may be due to temporary load. */
+/** The delay before testing LISTEN/NOTIFY again after a test notification failed to arrive. */
 const listenRetryMs = 60_000;
 
 /** The query that verifies that the connection is alive and still listening. */
 export const heartbeatQuery = 'SELECT pg_listening_channels()';
 
-/** Payload of the test notification. It is not passed to listeners. */
+/** The payload of the notification that tests whether NOTIFY works. Listeners never receive this payload. */
 const echoPayload = 'echo';
 
 /** Receives NOTIFY messages from all servers on a dedicated connection, and reconnects automatically. */
@@ -51,7 +51,7 @@ export interface NotifyListener {
   close(): Promise<void>;
 }
 
-/** Starts listening in the background. Calls `warn` once if notifications do not arrive. */
+/** Listens for PostgreSQL notifications in the background. Calls `warn` once if NOTIFY does not work. */
 export function openNotifyListener(
   url: string,
   warn: (message: string) => void = () => undefined,
@@ -157,7 +157,7 @@ async function abortAfterEchoTimeout(timeout: AbortController): Promise<void> {
  */
 async function assertListening(client: pg.Client): Promise<void> {
   const { rows } = await client.query(heartbeatQuery);
-  if (rows.length === 0) throw new Error('The PostgreSQL session is no longer listening');
+  if (rows.length === 0) throw new Error('The PostgreSQL session is no longer listening for notifications');
 }
 
 /**
@@ -206,13 +206,13 @@ export function createPostgresqlRevision(source: NotifyListener): Pick<Revision,
     bump: source.expectWrite,
   };
 
-  /** Captures the current versions. Both counters only increase, so their sum changes with every write. */
+  /** Takes a snapshot of the table versions. Each version is the sum of two counters that only increase. */
   function captureVersions(): TableVersions {
     const [seen, every] = [new Map(counts), all];
     return { get: (table) => every + (seen.get(table) ?? 0) };
   }
 
-  /** Returns table versions that differ from all others, which forces a cache miss. */
+  /** Returns table versions that never equal those of another snapshot, so that cache lookups miss. */
   function createUnknown(): TableVersions {
     unknown -= 1;
     const number = unknown;

@@ -43,7 +43,7 @@ export async function migratePostgresql(
   }
 }
 
-/** Connects with the regular client settings, so that PgBouncer incompatibilities surface at startup. */
+/** Connects to PostgreSQL with the usual settings, so that PgBouncer problems are detected at startup. */
 async function connect(url: string, signal: AbortSignal | undefined): Promise<pg.Client> {
   const socket = new Socket();
   const stream = () => socket;

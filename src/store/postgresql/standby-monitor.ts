@@ -26,7 +26,7 @@ export interface StandbyMonitor {
 }
 
 export interface StandbyMonitorOptions {
-  /** URL of the primary. */
+  /** The connection URL of the primary PostgreSQL server. */
   readonly url: string;
   readonly standbyUrl: string;
   readonly listener: Pick<NotifyListener, 'listen' | 'isUpToDate'>;
@@ -68,7 +68,9 @@ export function startStandbyMonitor({
     isHealthy: () => isHealthy !== false,
     verifyConnection: async (client) => {
       if (!watched || (await readStandbyInstance(client, watched.database)) !== watched.instance)
-        throw new Error('Connected to a PostgreSQL server other than the monitored standby');
+        throw new Error(
+          'The connection reached a different PostgreSQL instance than the monitored standby; the standby may have been restarted or replaced',
+        );
     },
     close: () => {
       stopListening();
@@ -132,7 +134,7 @@ const standbyStatusSchema = z.tuple([
 /** Selects an ID that is unique to a database and is the same on all of its standbys. */
 const databaseIdSql = `(SELECT system_identifier FROM pg_control_system())::text || '/' ||
   (SELECT oid FROM pg_database WHERE datname = current_database())::text AS database`;
-/** SQL for the server's start time, used to detect restarts. A crash can rewind a standby. */
+/** SQL for PostgreSQL's start time. Used to detect restarts, after which a standby may have older data. */
 const startTimeSql = `extract(epoch FROM pg_postmaster_start_time())::text AS started`;
 
 /**
@@ -160,7 +162,7 @@ async function readStandbyInstance(client: pg.ClientBase, databaseId: string): P
   if (!found.follows)
     throw new InvalidStandbyError(
       'a server that is not a standby',
-      'Use a standby of the DATABASE_URL server, or unset DATABASE_READ_URL.',
+      'Set DATABASE_READ_URL to a standby of the DATABASE_URL server, or leave DATABASE_READ_URL unset.',
     );
   if (found.database !== databaseId)
     throw new InvalidStandbyError(
@@ -187,9 +189,9 @@ class InvalidStandbyError extends HubError {
 }
 
 const laggingMessage =
-  'The standby at DATABASE_READ_URL is more than 5 s behind.\nCheck its log and whether WAL replay is paused.';
+  'The standby at DATABASE_READ_URL is more than 5 s behind the primary.\nCheck the PostgreSQL log on the standby, and make sure that WAL replay is not paused.';
 
-/** Describes a standby failure and its remedy, without the password. */
+/** Returns a message that explains a standby failure and how to fix it. Omits the database password. */
 function explainStandbyError(url: string, error: unknown): string {
   if (error instanceof InvalidStandbyError) return error.message;
   return explainPostgresqlError(url, error, 'used').message.replaceAll('DATABASE_URL', 'DATABASE_READ_URL');

@@ -11,7 +11,7 @@ export interface AccessScope {
 /** The rows of a table that a caller may read: all, none, or those whose `column` is in `values`. */
 export type TableScope = 'all' | 'none' | { readonly column: string; readonly values: readonly string[] };
 
-/** The model that is a global resource despite having a `clusterId`, which only filters events. */
+/** Webhooks are global resources. Their `clusterId` column filters events and does not control access. */
 const hubOwnedModel = 'Webhook';
 
 /**

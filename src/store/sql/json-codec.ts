@@ -29,7 +29,7 @@ export const isoTimestampFormat = raw(`'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"'`);
 /** A column value as returned by the Prisma client. */
 export type ColumnValue = string | number | boolean | bigint | Date | null;
 
-/** Decodes one element of a parsed `encodeColumns` array. */
+/** Converts an element of the JSON array produced by `encodeColumns` back to a column value. */
 export function decodeColumn({ type }: Pick<Column, 'type'>, encoded: unknown): ColumnValue {
   if (encoded === null) return null;
   const value = asScalar(encoded);

@@ -25,12 +25,12 @@ export class RowRef {
     this.alias = alias;
   }
 
-  /** Creates a reference to another table in the same statement. Its alias extends this alias. */
+  /** Creates a reference to another table in the statement, with an alias derived from this table's alias. */
   sibling(model: string): RowRef {
     return new RowRef(this.target, model, `${this.alias}${model.charAt(0).toLowerCase()}`);
   }
 
-  /** Returns the target and join condition of a Prisma relation. */
+  /** Returns the related table and the join condition for a Prisma relation. */
   follow(relation: string): { other: RowRef; condition: Sql } {
     const { model, from, to } = this.describeRelation(relation);
     const other = this.sibling(model);
@@ -41,7 +41,7 @@ export class RowRef {
   describeRelation(name: string): Relation {
     const relation = this.table.relations.get(name);
     if (relation) return relation;
-    throw new TypeError(`${this.table.model} has no relation ${name}`);
+    throw new TypeError(`Prisma model ${this.table.model} has no relation named ${name}`);
   }
 
   /** Returns the qualified column for a Prisma field name. */
@@ -65,7 +65,7 @@ export class RowRef {
   describe(name: string): Column {
     const column = this.table.columns.get(name);
     if (column) return column;
-    throw new TypeError(`${this.table.model} has no column ${name}`);
+    throw new TypeError(`Prisma model ${this.table.model} has no column named ${name}`);
   }
 
   /** The table expression for a FROM clause, limited to the rows that the caller may access. */

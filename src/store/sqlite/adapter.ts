@@ -204,7 +204,7 @@ interface CachedStatement {
 
 /** The capacity of the statement cache. Each statement uses tens of kilobytes of native memory. */
 const maxCachedStatements = 100;
-/** The maximum length of a cached statement. Longer statements rarely repeat. */
+/** The maximum length of SQL text to cache. Longer statements are rarely executed more than once. */
 const maxCachedLength = 50_000;
 
 /** Opens a read-only connection with a statement cache, and runs the `setup` SQL. */

@@ -22,7 +22,7 @@ export interface BackupOptions {
   readonly database: string;
   /** Path of the backup to create. */
   readonly file: string;
-  /** Whether to overwrite an existing file. */
+  /** Whether to overwrite the backup file if it already exists. */
   readonly force: boolean;
 }
 
@@ -60,7 +60,7 @@ function validateBackupTarget({ database, file, force }: BackupOptions): void {
 }
 
 export interface RestoreOptions {
-  /** Path of the backup, which is not modified. */
+  /** The path of the backup file to restore. The file is only read. */
   readonly file: string;
   /** Path of the SQLite database to replace. */
   readonly database: string;
@@ -70,7 +70,7 @@ export interface RestoreOptions {
 
 export interface RestoreResult extends BackupContents {
   readonly bytes: number;
-  /** The path that the replaced database was moved to, if a database existed. */
+  /** The new path of the previous database file. Undefined if there was no database before the restore. */
   readonly kept?: string;
 }
 

@@ -13,7 +13,7 @@ import { nonProgressKey, buildNonProgressConditions, type TriggerCondition } fro
 
 const feedEndSchema = z.tuple([z.object({ feed: z.string(), position: z.string() })]);
 
-/** Creates the SQLite change feed. A cursor holds the feed ID and a position: `0a1b2c.57`. */
+/** Creates the SQLite change feed. Each cursor consists of the feed ID and a position, as in `0a1b2c.57`. */
 export function createSqliteFeed(prisma: PrismaClient): ChangeFeed {
   return {
     findEnd: async () => {

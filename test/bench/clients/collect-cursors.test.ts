@@ -27,16 +27,19 @@ test.each([
     `{ ...A } fragment A on Query { ... on Query { ...B } } fragment B on Query { ${list} }`,
   ],
   ['several fields', `{ __typename total ...A } fragment A on Query { page: ${list} }`],
-])('collects pagination cursors if the root selection of the query is %s', async (name, selection) => {
-  vi.stubGlobal('fetch', async (_url: string, { body }: { body: string }) => {
-    const { query, variables } = requestSchema.parse(JSON.parse(body));
-    return Response.json(await graphql({ schema, rootValue, source: query, variableValues: variables }));
-  });
-  const query = `query ($cursor: String, $count: Boolean!) ${selection}`;
-  const variables = { cursor: '$CURSOR', count: true };
-  const values = await collectCursors(
-    { name, screen: 'list_page2', query, variables, extra: {}, headers: {} },
-    'http://127.0.0.1',
-  );
-  expect([0, 1].map((iteration) => values['$CURSOR']?.(iteration))).toEqual(['1', '2']);
-});
+])(
+  'the benchmark client collects pagination cursors if the root selection of the query is %s',
+  async (name, selection) => {
+    vi.stubGlobal('fetch', async (_url: string, { body }: { body: string }) => {
+      const { query, variables } = requestSchema.parse(JSON.parse(body));
+      return Response.json(await graphql({ schema, rootValue, source: query, variableValues: variables }));
+    });
+    const query = `query ($cursor: String, $count: Boolean!) ${selection}`;
+    const variables = { cursor: '$CURSOR', count: true };
+    const values = await collectCursors(
+      { name, screen: 'list_page2', query, variables, extra: {}, headers: {} },
+      'http://127.0.0.1',
+    );
+    expect([0, 1].map((iteration) => values['$CURSOR']?.(iteration))).toEqual(['1', '2']);
+  },
+);

@@ -44,13 +44,13 @@ const log = { request: `GET /nodes/pve1/tasks/${encodeURIComponent(upid)}/log` }
 const config = (vmid: number) => ({ request: `GET /nodes/pve1/qemu/${vmid}/config` });
 
 describe('markConsequences', () => {
-  it('does not attribute a response mismatch to an earlier request if there is no related earlier mismatch', () => {
+  it('treats a response mismatch as independent if no related request had a mismatch before it', () => {
     expect(
       follow({ ...clone, where: ['reason'] }, { ...config(102), where: ['data.name'] }, { ...config(101) }),
     ).toEqual([undefined, undefined, undefined]);
   });
 
-  it('attributes mismatches in a task and the guest it creates to an earlier mismatch in the request that started the task', () => {
+  it('marks mismatches in a task and its new guest as consequences of a mismatch in the request that started the task', () => {
     expect(
       follow(
         { ...clone, where: ['reason'] },
@@ -61,7 +61,7 @@ describe('markConsequences', () => {
     ).toEqual([undefined, 0, 0, 0]);
   });
 
-  it('attributes a mismatch in a cloned guest, but not in the source guest, to an earlier mismatch in the clone task', () => {
+  it('treats a mismatch in a clone task as the cause of later mismatches in the clone, but not in the source guest', () => {
     expect(
       follow(
         clone,
@@ -72,7 +72,7 @@ describe('markConsequences', () => {
     ).toEqual([undefined, undefined, 1, undefined]);
   });
 
-  it('attributes a mismatched guest list to an earlier mismatch only if that mismatch affected every guest that differs', () => {
+  it('marks a guest list mismatch as a consequence only if an earlier mismatch affected every guest that differs', () => {
     const list = { request: 'GET /cluster/resources?type=vm' };
     const cause = { ...clone, where: ['reason'] };
     expect(follow(cause, { ...list, where: ['data[id=qemu/101].name'] })).toEqual([undefined, 0]);
@@ -82,7 +82,7 @@ describe('markConsequences', () => {
     ]);
   });
 
-  it('attributes the mismatch of a repeated request to the first request if the same fields differ', () => {
+  it('marks a mismatch as a consequence if an earlier identical request differed in the same fields', () => {
     const query = { ...config(101), where: ['data.name'] };
     expect(follow(query, query, { ...query, where: ['data.cores'] })).toEqual([undefined, 0, undefined]);
   });

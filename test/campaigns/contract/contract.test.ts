@@ -42,7 +42,7 @@ describe.each(Object.keys(ALLOWED_DIFFERENCES))('simulator contract with Proxmox
     );
   });
 
-  it('the replay skips only unsupported endpoints', () => {
+  it('recorded requests are skipped only if the simulator does not support their endpoint', () => {
     const outside = results.filter((result) => result.outcome === 'outside');
     const paths = outside.map(({ exchange }) =>
       exchange.request.path.replace(/^.*\/(qemu|tasks)\/[^/]+\//, ''),
@@ -50,7 +50,7 @@ describe.each(Object.keys(ALLOWED_DIFFERENCES))('simulator contract with Proxmox
     expect(new Set(paths).difference(new Set(OUTSIDE))).toEqual(new Set());
   });
 
-  it('every setup step runs without warnings', () => {
+  it('every step that prepares the simulator state runs without warnings', () => {
     expect(warnings).toEqual([]);
   });
 });

@@ -28,7 +28,7 @@ describe('maskText', () => {
     );
   });
 
-  it('masks all numbers identically', () => {
+  it('returns the same text for messages that differ only in a number', () => {
     fc.assert(
       fc.property(fc.nat(), fc.nat(), (item, other) => {
         expect(maskText(`VM ${item} is locked`)).toBe(maskText(`VM ${other} is locked`));

@@ -33,11 +33,11 @@ describe('parseRecording', () => {
     ]);
   });
 
-  it('splits a series by Proxmox version', () => {
+  it('puts requests recorded on different Proxmox versions into separate series', () => {
     expect(parseRecording([line('a'), line('a', { pve: '9.2.11' })].join('\n')).series).toHaveLength(2);
   });
 
-  it('does not split a series that contains a remote migration', () => {
+  it('keeps requests from different Proxmox versions in one series if the series contains a remote migration', () => {
     const request = { method: 'POST', path: '/nodes/pve1/qemu/100/remote_migrate', headers: {}, body: '' };
     const lines = [line('a', { request }), line('a', { pve: '9.2.11' }), line('b', { pve: '9.2.11' })];
     const { series } = parseRecording(lines.join('\n'));
@@ -111,7 +111,7 @@ describe('parseRecording, given a request with an auth field', () => {
     expect(read(named('root@pam!full', { response: rejected }))?.response).toMatchObject({ raw_body: '' });
   });
 
-  it('rejects an invalid caller', () => {
+  it('reports an error if the auth field does not identify a valid caller', () => {
     const { unread } = parseRecording(named('the administrator'));
     expect(unread).toEqual([
       { row: 1, error: expect.stringContaining("'the administrator' is not a valid caller") },
@@ -163,7 +163,7 @@ describe('Timeline', () => {
       .join('\n'),
   ).series;
 
-  it('starts a series at its first timestamp', () => {
+  it('uses the first recorded timestamp as the start time of a request series', () => {
     expect(series && readStart(series)).toBe(0x6b035940 * 1000);
   });
 

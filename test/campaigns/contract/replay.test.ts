@@ -115,7 +115,7 @@ const statusOf = (upid: string): Partial<Exchange['request']> => ({
 });
 
 describe('replaySeries', () => {
-  it("replaces a recorded ticket with the simulator's ticket", async () => {
+  it('replaces a recorded authentication ticket with the ticket issued by the simulator', async () => {
     const login = { ticket: recordedTicket, CSRFPreventionToken: `${HEX}:recorded-recorded-recorded` };
     const cookie = `PVEAuthCookie=${encodeURIComponent(recordedTicket)}`;
     const plan = createPlan([
@@ -130,7 +130,7 @@ describe('replaySeries', () => {
     expect(fake.sent[1]?.headers['cookie']).toBe(`PVEAuthCookie=${encodeURIComponent(ownTicket)}`);
   });
 
-  it('replaces a valid ticket by logging in if the recording has no login, but sends an invalid ticket unchanged', async () => {
+  it('logs in to the simulator to replace a recorded authentication ticket only if that ticket was valid', async () => {
     const rejected = { Cookie: `PVEAuthCookie=PVE:root@pam:${HEX}::AAAA` };
     const plan = createPlan([
       { request: { headers: { Cookie: `PVEAuthCookie=${recordedTicket}` } }, data: {} },
@@ -238,7 +238,7 @@ describe('replaySeries', () => {
     expect(fake.sent[1]?.path).toContain(encodeURIComponent(ownUpid(1)));
   });
 
-  it('counts unsupported endpoints and their task queries as out of scope', async () => {
+  it('counts requests to unsupported endpoints, and queries for the tasks they started, as out of scope', async () => {
     const resize = { method: 'PUT', path: '/api2/json/nodes/pve1/qemu/102/resize' };
     const plan = createPlan([
       { request: resize, data: recordedUpid(1) },
@@ -271,7 +271,7 @@ describe('replaySeries', () => {
     expect(warnings).toHaveLength(1);
   });
 
-  it('maps the request that won a race in the recording to the request that wins it in the replay', async () => {
+  it('remaps UPIDs and VMIDs if a different concurrent request wins a race in the replay than in the recording', async () => {
     const plan = createPlan(
       [
         { request: clone(101), data: recordedUpid(1) },

@@ -52,7 +52,7 @@ const guestsOf = (series: Series, setups: readonly Setup[]) =>
   );
 
 describe('parseSetups', () => {
-  it('parses setup steps and request bursts and fills in defaults', () => {
+  it('parses setup steps and groups of concurrent requests, filling in default values', () => {
     const setup = parseOne(withSeries('{ start: [machine], after: { 3: [{ pause: 1.5 }, { kill: try }] } }'));
     expect(setup.series['known']?.after[3]).toEqual([{ pause: 1.5 }, { kill: 'try' }]);
     expect(setup.series['known']?.together).toEqual([]);
@@ -132,7 +132,7 @@ describe('SetupCatalog', () => {
   };
   const vmids = (series: ReturnType<typeof plan>) => series.world.clusters[0]?.guests.map(({ vmid }) => vmid);
 
-  it('inherits layers and addresses from other setups of the same version', () => {
+  it('lets a setup inherit state layers and addresses from other setups for the same Proxmox version', () => {
     const planned = plan('[machine, more]', existing);
     expect(vmids(planned)).toEqual([103]);
     expect(planned.addresses).toEqual({ '127.0.0.1': 'pve1' });
@@ -149,7 +149,7 @@ describe('SetupCatalog', () => {
 describe('planSeries', () => {
   const setup = parseOne(text);
 
-  it('chooses a setup with the required users and guests if no setup lists the series by name', () => {
+  it('falls back to a simulator setup with the required users and guests if a recorded series has no assigned setup', () => {
     const hub = { user: 'hub@pve', id: 't', secret: '489c1856-7db6-431e-bf20-86f883136f04' };
     const authorization = `PVEAPIToken=${hub.user}!${hub.id}=${hub.secret}`;
     const series = createSeries('other', { headers: { Authorization: authorization } });
@@ -161,11 +161,11 @@ describe('planSeries', () => {
     });
   });
 
-  it('prefers the setup that lists the series by name', () => {
+  it('prefers the simulator setup that is explicitly assigned to the recorded series', () => {
     expect(guestsOf(createSeries('known', {}), [setup])).toEqual([101]);
   });
 
-  it('adds setup layers until the required guests exist if no setup lists the series by name', () => {
+  it('adds the required guests to the simulator state if a recorded series has no assigned setup', () => {
     expect(guestsOf(createSeries('other', {}), [setup])).toEqual([101]);
     const later = { path: '/api2/json/nodes/pve1/qemu/103/config' };
     expect(guestsOf(createSeries('other', later), [setup])).toEqual([101, 103]);
@@ -190,7 +190,7 @@ describe('planSeries', () => {
     expect(planSeries(createSeries('other', {}), new SetupCatalog([unlike])).steps.after.size).toBe(0);
   });
 
-  it('infers the nodes from the requests if the Proxmox version has no setup', () => {
+  it('infers the cluster nodes from the recorded requests if no simulator setup exists for the Proxmox version', () => {
     const series = createSeries('other', {}, '7.4-17');
     expect(guessSetup(series).addresses).toEqual({ '127.0.0.1': 'alpha' });
     expect(planSeries(series, new SetupCatalog([setup])).world.clusters).toMatchObject([

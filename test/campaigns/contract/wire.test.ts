@@ -38,7 +38,7 @@ describe.each(['rec1', 'rec1-pve9'])(
 
     afterAll(() => simulator.close());
 
-    it('the series contains more than ten errors to compare', () => {
+    it('the recording contains more than ten error responses to compare', () => {
       expect(exchanges.length).toBeGreaterThan(10);
     });
 

@@ -39,7 +39,7 @@ test('two servers that share a database and a cluster create no duplicates', asy
   }
 }, 300_000);
 
-test('a link transfers each template exactly once despite crashes and broken transfers', async () => {
+test('a cross-cluster link transfers each template exactly once despite server crashes and interrupted transfers', async () => {
   // `npm run fault -- --links` covers all kill points and transfer failures.
   const { runs } = await planLinks({ runs: 8, seed: 5, share: 0.2 });
   const reports: RunReport[] = [];

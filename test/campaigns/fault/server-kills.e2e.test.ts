@@ -3,7 +3,7 @@ import { createRandom } from '../../features/replication/support/random.ts';
 import { AckTracker } from './server-kills/ack-tracker.ts';
 import { killServers } from './server-kills/kill-servers.ts';
 
-test('acknowledged writes survive SIGKILL', async () => {
+test('writes that the server has acknowledged are preserved when it is killed with SIGKILL', async () => {
   const report = await killServers({ kills: 3, random: createRandom(1) });
   expect(report).toMatchObject({ kills: 3, integrity: 3, lost: [] });
   expect(report.acknowledged).toBeGreaterThan(10);

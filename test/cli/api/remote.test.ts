@@ -67,7 +67,7 @@ describe('the API token', () => {
   });
 });
 
-it('suggests an http:// URL if the server does not support HTTPS', async () => {
+it('the remote API client suggests an http:// URL if the server does not support HTTPS', async () => {
   await withServer(
     (_request, response) => response.end(),
     async (url) => {
@@ -77,12 +77,15 @@ it('suggests an http:// URL if the server does not support HTTPS', async () => {
   );
 });
 
-it.each(['{}', '[]', '{"data":null}'])('rejects the response %s, which has no data', async (body) => {
-  await withServer(
-    (_request, response) => response.end(body),
-    async (url) => {
-      const request = connectRemoteApi({ url, signal }).request(graphql('{ __typename }'), {});
-      await expect(request).rejects.toMatchObject({ code: 'INVALID_RESPONSE' });
-    },
-  );
-});
+it.each(['{}', '[]', '{"data":null}'])(
+  'the remote API client rejects the response %s because it contains no data',
+  async (body) => {
+    await withServer(
+      (_request, response) => response.end(body),
+      async (url) => {
+        const request = connectRemoteApi({ url, signal }).request(graphql('{ __typename }'), {});
+        await expect(request).rejects.toMatchObject({ code: 'INVALID_RESPONSE' });
+      },
+    );
+  },
+);

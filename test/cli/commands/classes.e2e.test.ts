@@ -99,7 +99,7 @@ describe('hub class', { timeout: 60_000 }, () => {
   it('asks a terminal user to confirm a reset by typing the class name or the VM name', async () => {
     const wrong = await onTerminal('class', 'reset', '1', '2', '--server', url)('Rust-3');
     expect(wrong).toContain('Type "Rust" to confirm: ');
-    expect(wrong).toContain('The name does not match. Nothing was changed.');
+    expect(wrong).toContain('The name you typed does not match the name in the prompt. Nothing was changed.');
     const before = await readStudents();
     expect(await onTerminal('class', 'reset', '1', '2', '--server', url)('Rust-2')).toContain('Rust-2');
     expect((await readStudents())[1]?.vmid).not.toBe(before[1]?.vmid);

@@ -95,7 +95,7 @@ describe('hub doctor', () => {
 });
 
 describe('hub doctor with a stored policy', () => {
-  it('checks the stored policy instead of the clusters file', async () => {
+  it('checks the policy saved in the database instead of the policy in the clusters file', async () => {
     const run = async (...args: string[]) => runHubInProcess(args, temp);
     await run('scan');
     expect((await run('replicate', 'policy', 'set', 'lab', 'vmidRange={first: 100, last: 103}')).code).toBe(

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { openStore } from '../../../src/store/store.ts';
 import { createTempFolder, runHubInProcess } from '../support.ts';
 
-it('lists running servers with their start times and clusters', async () => {
+it('the CLI lists running servers with their start times and clusters', async () => {
   const temp = createTempFolder();
   const store = await openStore({ url: `file:${join(temp.folder, 'hub.db')}` });
   const now = Date.now();

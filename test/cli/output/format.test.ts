@@ -9,7 +9,7 @@ it.each([
   [1536n * 1024n ** 2n, '1.5 GiB'],
   [123 * 1024 ** 2, '123 MiB'],
   [4n * 1024n ** 4n, '4.0 TiB'],
-])('formats %s bytes as %s', (bytes, text) => {
+])('formatBytes formats %s bytes as %s', (bytes, text) => {
   expect(formatBytes(bytes)).toBe(text);
 });
 
@@ -19,7 +19,7 @@ it.each([
   [65, '1m 5s'],
   [3600, '1h'],
   [7805, '2h 10m'],
-])('formats %d seconds as %s', (seconds, text) => {
+])('formatSeconds formats %d seconds as %s', (seconds, text) => {
   expect(formatSeconds(seconds)).toBe(text);
 });
 

@@ -102,7 +102,7 @@ describe('the progress display on a terminal', () => {
     ]);
   });
 
-  it('prints finished steps even if the view closes immediately', () => {
+  it('prints finished steps even if the display is closed immediately after they finish', () => {
     const { view, read } = capture(true);
     view.show(step());
     view.show(step({ phase: 'DONE', percent: 100 }));

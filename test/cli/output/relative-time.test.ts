@@ -13,6 +13,6 @@ it.each([
   [86_400 * 31, '2026-05-15'],
   [-1, 'now'],
   [-600, 'in 10m'],
-])('formats a time %d seconds ago as %s', (seconds, text) => {
+])('formatRelative formats a timestamp from %d seconds ago as %s', (seconds, text) => {
   expect(formatRelative(new Date(now - seconds * 1000), now)).toBe(text);
 });

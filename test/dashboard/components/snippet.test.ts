@@ -11,6 +11,6 @@ test.each([
   ['Run "hub doctor --cluster lab" for details', 'hub doctor --cluster lab'],
   ['Run hub cluster pin lab. Then restart the server.', 'hub cluster pin lab'],
   ['the node lab3 is offline', undefined],
-])('extracts the suggested command, if any, from "%s"', (message, command) => {
+])('the dashboard extracts the suggested command, if any, from "%s"', (message, command) => {
   expect(findCommand(message ?? '')).toBe(command);
 });

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { printQuery } from '../../../src/dashboard/live/queries.ts';
 import { changesDocument } from '../../../src/dashboard/pages/changes/query.ts';
 
-test('prints a valid, formatted query with its variables inlined', () => {
+test('the dashboard formats a page query as valid GraphQL with its variables inlined', () => {
   const filter = { kinds: ['MOVED', 'RENAMED'], clusterId: 'lab "a"', vmid: null, since: null } as const;
   const text = printQuery(changesDocument, { ...filter, kinds: [...filter.kinds], first: 50 });
   expect(text).toContain('$kinds: [ChangeKind!] = [MOVED, RENAMED]');

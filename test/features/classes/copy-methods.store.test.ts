@@ -48,7 +48,7 @@ describe('class base creation', () => {
     expect(bases.map(({ node }) => node)).toEqual(['pve2', 'pve3']);
   });
 
-  it('uses the class storage if the source storage does not support linked clones', async () => {
+  it('uses the storage configured for the class if the source storage does not support linked clones', async () => {
     classroom = await openClassroom({ storage: 'thick', nodes: 2 });
     const id = await deploy({ storage: 'thin' });
     expect(counts()).toMatchObject({ linkedClones: 4 });
@@ -60,7 +60,7 @@ describe('class base creation', () => {
 });
 
 describe('the default replication policy', () => {
-  it('does not replicate class bases or count them as replicas', async () => {
+  it('does not replicate the base templates of a class or count them as replicas', async () => {
     classroom = await openClassroom({ storage: 'nas', nodes: 3 });
     const id = await deploy({ nodes: ['pve1', 'pve2', 'pve3'] });
     const [replication] = await classroom.drive(classroom.replicator.request({ trigger: 'COMMAND' }));
@@ -77,7 +77,7 @@ describe('the default replication policy', () => {
 });
 
 describe('deployClass', () => {
-  it('deploys and deletes containers if the original is a container', async () => {
+  it('creates containers from a container template, and deleting the class removes them', async () => {
     classroom = await openClassroom({ storage: 'thin', nodes: 2 });
     const disks = [{ key: 'rootfs', storage: 'thin', size: 2 ** 30, data: 2 ** 27, format: 'raw' as const }];
     const guest = { vmid: 9200, type: 'lxc' as const, node: 'pve1', name: 'ct', template: true, disks };

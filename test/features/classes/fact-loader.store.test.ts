@@ -60,7 +60,7 @@ it.each([
   },
 );
 
-it('a base template is loaded only if it exists on a known node, and counts as managed only if Template Hub created it', async () => {
+it('the class planner loads the base templates on known nodes and marks those created by Template Hub as managed', async () => {
   const bases = await readBases(store.prisma, { id: createdClassId, clusterId });
   expect(bases.map(({ vmid }) => vmid)).toEqual([103]);
   expect(await findManagedBaseVmids(store.prisma, createdClassId)).toEqual(new Set());
@@ -129,7 +129,7 @@ describe('the class source loader', () => {
     });
   });
 
-  it('reports the generation as unknown if the original template was deleted and a base template is used instead', async () => {
+  it('reports an unknown template generation when it falls back to a base template because the original was deleted', async () => {
     const [base] = await readBases(store.prisma, { id: createdClassId, clusterId });
     if (!base) throw new Error('expected a class base');
     const mixed = { digest: 'd', scsi0: 'thin:base-1-disk-0', scsi1: 'thin:vm-1-disk-1' };

@@ -91,7 +91,7 @@ describe('removal failure tracking', () => {
     ['CLASS_DELETE', { kind: 'CLASS_STUDENT' }, 0, 1],
     ['CLASS_DELETE', { classId: null }, 0, 1],
   ])(
-    'after a %s run whose step has the fields %j, the database contains %i leftover guests and %i class VMs',
+    'processes a %s run with the step %j, leaving %i guests pending removal and %i class VM records',
     async (kind, step, pending, machines) => {
       await addMachine();
       const run = await addRun(kind);
@@ -107,7 +107,7 @@ describe('removal failure tracking', () => {
     ['CLASS_RESET', 1, 0],
     ['CLASS_RESET', 0, 1],
   ])(
-    'if a %s run fails to remove a base template that has %i linked clones, %i leftover guests are recorded',
+    'handles a %s run that failed to remove a base template with %i linked clones by marking %i guests as pending removal',
     async (kind, machines, pending) => {
       if (machines > 0) await addMachine({ vmid: 201, baseVmid: 200 });
       const run = await addRun(kind);

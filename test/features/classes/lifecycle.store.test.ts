@@ -84,7 +84,7 @@ describe('two classes with the same original and similar names', () => {
 });
 
 describe('class deployment', () => {
-  it('creates each VM with the class marker, an initial snapshot and start at boot disabled', async () => {
+  it("creates VMs that have the class's lineage marker and an initial snapshot, and that do not start at boot", async () => {
     const found = await open('Linux', 3);
     const machines = classroom
       .guests()
@@ -117,7 +117,7 @@ describe('class deployment', () => {
     ]);
   });
 
-  it('spreads added students evenly across nodes', async () => {
+  it('distributes the VMs of additional students evenly across nodes', async () => {
     const found = await open('Linux', 4);
     await classroom.finish(
       classroom.classes.addStudents({ classId: found.id, count: 5, trigger: 'COMMAND' }),
@@ -216,7 +216,7 @@ describe('a step that left an incomplete, locked guest', () => {
 });
 
 describe('a class whose original was deleted', () => {
-  it('can still reset and add student VMs by cloning its existing bases', async () => {
+  it('can still reset and add student VMs by cloning its existing base templates', async () => {
     const found = await open('Linux', 3);
     await classroom.simulator.control({ do: 'remove-guest', vmid: original });
     const reset = classroom.classes.resetStudent({ classId: found.id, numbers: [2], trigger: 'MUTATION' });

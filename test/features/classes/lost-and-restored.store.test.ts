@@ -64,7 +64,7 @@ async function restore(vmid: number, description: string): Promise<void> {
 }
 
 describe('the VMID of a destroyed student VM', () => {
-  it("can be reused for a second student's VM, which is not removed when the first student is reset", async () => {
+  it("can be reused by another student's VM, which survives a reset of the student who previously had the VMID", async () => {
     const lost = await findVmid(1);
     await destroy(lost);
     await reset(2);
@@ -82,7 +82,7 @@ describe('the VMID of a destroyed student VM', () => {
     expect(classroom.guests().map(({ vmid }) => vmid)).toEqual([original, unmanagedVmid]);
   });
 
-  it('is assigned according to the lineage marker of the guest if two database rows have that VMID', async () => {
+  it("is assigned to the student identified by the guest's lineage marker if two student records contain that VMID", async () => {
     const [lost, second] = [await findVmid(1), await findVmid(2)];
     await destroy(lost);
     // Earlier versions could leave two rows with the same VMID.
@@ -169,7 +169,7 @@ describe('attaching a guest', () => {
     expect(guestExists(old)).toBe(true);
   });
 
-  it('is not required for class deletion to keep a protected VM that a reset replaced, along with its base template', async () => {
+  it('is unnecessary for a protected VM, because class deletion already keeps the VM and its base template', async () => {
     const old = await resetProtected();
     const { plan } = await classroom.drive(
       classroom.classes.deleteClass({ classId, dryRun: true, trigger: 'MUTATION' }),
@@ -214,7 +214,7 @@ describe('attaching a guest', () => {
     await expect(attach(old)).rejects.toMatchObject({ code: 'CLASS_BUSY', field: ['vmid'] });
   });
 
-  it('as a student VM and then destroying it causes the next deployment to create exactly one replacement VM', async () => {
+  it('as a student VM results in exactly one replacement VM if the guest is destroyed before the next deployment', async () => {
     await attach(unmanagedVmid);
     await destroy(unmanagedVmid);
     await classroom.finish(classroom.classes.addStudents({ classId, count: 1, trigger: 'MUTATION' }));
@@ -226,7 +226,7 @@ describe('attaching a guest', () => {
     expect(await students()).toEqual(five);
   });
 
-  it('as the teacher VM and then destroying it causes the next deployment to create exactly one replacement VM', async () => {
+  it('as the teacher VM results in exactly one replacement VM if the guest is destroyed before the next deployment', async () => {
     await classroom.drive(classroom.classes.attachMachine({ classId, vmid: unmanagedVmid, role: 'TEACHER' }));
     await destroy(unmanagedVmid);
     const { settings } = await classroom.store.prisma.class.findUniqueOrThrow({ where: { id: classId } });

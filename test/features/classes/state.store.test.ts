@@ -68,7 +68,7 @@ describe('the state of an active class', () => {
     expect(await computeState()).toBe(state);
   });
 
-  it('is DEGRADED while a removal is pending, and is not computed during a run', async () => {
+  it('is DEGRADED while a guest is pending removal, and is not computed while a run is in progress', async () => {
     await addLeftover();
     expect(await computeState()).toBe('DEGRADED');
     await addRun('CLASS_DEPLOY', 'RUNNING');
@@ -89,7 +89,7 @@ describe('the state of a class after deletion', () => {
     expect(await computeState()).toBe(state);
   });
 
-  it('stays DELETED after later runs, but is DEGRADED while a removal is pending', async () => {
+  it('stays DELETED after later runs unless a guest is pending removal, in which case it is DEGRADED', async () => {
     await store.prisma.class.update({ where: { id: classId }, data: { state: 'DELETED' } });
     await addRun('CLASS_DEPLOY');
     expect(await computeState()).toBe('DELETED');

@@ -72,7 +72,7 @@ describe('a scan that finds an untracked guest with a lineage marker', () => {
     expect(await changes(lab)).toMatchObject([{ vmid, detail: expect.stringContaining('adopted') }]);
   });
 
-  it('reports the guest in a later scan if the first scan reaches its inspection limit on unmarked guests', async () => {
+  it('leaves the guest for a later scan to report if the limit on guest inspections has been reached', async () => {
     const { lab, classId } = await openClass();
     const vmid = 10_070;
     for (let unmarked = vmid - 60; unmarked < vmid; unmarked += 1)
@@ -84,7 +84,7 @@ describe('a scan that finds an untracked guest with a lineage marker', () => {
     expect(await readLeftovers(lab)).toMatchObject([{ vmid, state: 'UNKNOWN' }]);
   });
 
-  it('reports the guest but leaves it unchanged if the token in its marker is unknown', async () => {
+  it('reports the guest without changing it if its lineage marker matches no known step', async () => {
     const { lab, classId } = await openClass();
     const vmid = 10_050;
     const lineage = { vmid, source: 10_000, generation: '0'.repeat(16), classId, token: 'of-another-hub' };

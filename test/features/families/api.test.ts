@@ -48,7 +48,7 @@ async function get(path: string, headers: Record<string, string> = {}) {
   return { status: response.status, etag: response.headers.get('etag') ?? '', text: await response.text() };
 }
 
-test('a saveFamily dry run lists the members and saves nothing', async () => {
+test('a saveFamily dry run lists the matching templates without saving the family', async () => {
   const { data } = await hub.query(saveDocument, { input: { rules, dryRun: true } });
   expect(data).toEqual({ saveFamily: { members, userErrors: [] } });
   expect(await hub.query('{ families { name } }')).toEqual({ data: { families: [] } });
@@ -96,13 +96,13 @@ test.each([
   },
 );
 
-test('resolving a template fails if neither a cluster nor a node is specified', async () => {
+test('resolveTemplate fails if neither a cluster nor a node is specified', async () => {
   const { errors } = await hub.query('{ resolveTemplate(family: "alpine") { vmid } }');
   expect(errors?.[0]?.extensions).toMatchObject({ code: 'BAD_USER_INPUT' });
   expect((await get('alpine/channels/latest')).status).toBe(400);
 });
 
-test('the channel route returns JSON or a plain VMID and reflects promotions and revocations', async () => {
+test('the REST endpoint for a channel returns the current template as JSON or a plain VMID after promotions and revocations', async () => {
   const stable = 'alpine/channels/stable?node=pve2';
   expect(await get(stable)).toMatchObject({
     status: 404,
@@ -138,7 +138,7 @@ test('the channel route returns JSON or a plain VMID and reflects promotions and
   });
 });
 
-test('the API does not resolve a template on a cluster that was removed from the configuration', async () => {
+test('a channel lookup does not return a template from a cluster that was removed from the configuration', async () => {
   const document =
     '{ resolveTemplate(family: "alpine", channel: "1.0", clusterId: "cluster1", node: "pve1") { vmid reasonCode } }';
   const before = await hub.query(document);

@@ -53,7 +53,7 @@ test.each([
   },
 );
 
-test('a retired original that is renamed to an invalid version keeps its replica', async () => {
+test('the replica of a retired original is kept if the original is renamed so that its version is invalid', async () => {
   const { lab, run, prisma } = await openWithRetiredVersion();
   await lab.drive(
     lab.simulator.control({ do: 'set-guest', vmid: 9000, config: { name: 'template-docker' } }),

@@ -76,7 +76,7 @@ describe.each(['sqlite', 'postgresql'])('family reconciliation on %s', (provider
     };
   };
 
-  it('updates versions and channels as templates appear, replicate and disappear', async () => {
+  it('updates versions and channels as templates are created, replicated and deleted', async () => {
     await addTemplate(100, 'ubuntu-1');
     await addTemplate(50, 'ubuntu-1', { clusterId: 'office', clusterIp: 'office', node: 'desk' });
     const saved = await service.save({ family });
@@ -131,7 +131,7 @@ describe.each(['sqlite', 'postgresql'])('family reconciliation on %s', (provider
     const before = await store.changes.findEnd();
     const rows = await store.prisma.family.findMany();
     expect(JSON.parse(rows[0]?.warnings ?? '')).toEqual([
-      'ubuntu- (101 in lab) has no version because version.pattern does not match',
+      'ubuntu- (101 in lab) has no version because version.pattern does not match the template',
     ]);
     await record();
     expect(await store.prisma.family.findMany()).toEqual(rows);
@@ -171,7 +171,7 @@ describe.each(['sqlite', 'postgresql'])('family reconciliation on %s', (provider
     expect(await list()).toEqual([]);
   });
 
-  it('promotes and rolls back channels, but never to a revoked version', async () => {
+  it('moves channels on promotion and rollback, but never points a channel to a revoked version', async () => {
     for (const version of [1, 2, 3]) {
       await addTemplate(version * 100, `ubuntu-${version}`);
       await addReplica(version * 100 + 1, version * 100);

@@ -45,7 +45,7 @@ describe('the legacy importer', () => {
     await expect(runImport(fixture.store, file)).rejects.toThrow('a pipe, socket or device');
   });
 
-  it('rejects a 60 MB value without loading it', async () => {
+  it('rejects a database that contains a 60 MB value, without loading that value', async () => {
     const file = createFile(`CREATE TABLE templates (${columns});
       INSERT INTO templates VALUES (1, hex(zeroblob(30000000)), 100, '10.220.15.249', 'pve1');`);
     const memory = watchMemory();

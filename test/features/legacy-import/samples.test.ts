@@ -143,7 +143,7 @@ describe('importing lab_portal.db', () => {
     ]);
   });
 
-  it('does not reuse IDs that dangling references point to', async () => {
+  it('does not assign an ID to a new row if a dangling reference still points to that ID', async () => {
     await runImport(fixture.store, findSample('lab_portal'));
     const created = await fixture.store.prisma.class.create({ data: { name: 'New' } });
     expect(created.id).toBe(4);

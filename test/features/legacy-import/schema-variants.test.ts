@@ -66,7 +66,7 @@ describe('importing the earliest legacy schema after its first migration', () =>
     expect((await runImport(fixture.store, file)).created.templates).toBe(0);
   });
 
-  it('does not merge rows that have no node, and recognizes them on a second import', async () => {
+  it('keeps rows that have no node separate and does not duplicate them on a second import', async () => {
     const file = createFile(`${beforeTracking} ${firstMigration}
       INSERT INTO templates (id, name, proxmox_vmid, cluster_ip, node) VALUES
         (1, 'win', 112, '10.220.15.249', NULL), (2, 'win', 112, '10.220.15.249', NULL), (5, 'win', 112, NULL, 'pve1');`);
@@ -178,7 +178,7 @@ describe('importing the latest legacy schema with a populated clusters table', (
     expect(JSON.stringify(report)).not.toContain('hunter2');
   });
 
-  it('recognizes rows whose cluster address was changed by a scan', async () => {
+  it('recognizes previously imported rows after a scan has changed their cluster address', async () => {
     const file = createFile(head);
     await runImport(fixture.store, file);
     const seen = { clusterIp: '10.220.12.6', imported: false };
@@ -216,7 +216,7 @@ describe('importing the latest legacy schema with a populated clusters table', (
     ]);
   });
 
-  it('assigns a new class ID on a conflict and remaps the VMs of the class', async () => {
+  it('assigns a new ID to a class whose legacy ID is taken and updates its VMs to use the new ID', async () => {
     await fixture.store.prisma.class.create({ data: { id: 4, name: 'Ours', joinToken: 'rust-250' } });
     const file = createFile(head);
     const report = await runImport(fixture.store, file);
@@ -255,7 +255,7 @@ it('ignores an uncommitted transaction left by a crashed legacy application', as
   expect(await fixture.store.prisma.template.count({ where: { name: 'half written' } })).toBe(0);
 });
 
-it('the importer matches a template to a cluster by any configured host and stores the first host', async () => {
+it("the importer stores a cluster's primary host for templates that refer to one of its alternative hosts", async () => {
   const clusters = [
     {
       id: 'lab',
@@ -277,7 +277,7 @@ it('the importer matches a template to a cluster by any configured host and stor
   ]);
 });
 
-it('distinguishes two clusters on one host by port', async () => {
+it('the importer uses the port to distinguish two clusters on the same host', async () => {
   const clusters = [8006, 8007].map((port) => ({ id: `at${port}`, name: 'Lab', host: '10.0.0.1', port }));
   const file =
     createFile(`${beforeTracking} INSERT INTO templates (id, name, proxmox_vmid, cluster_ip, node) VALUES

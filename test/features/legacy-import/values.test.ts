@@ -47,11 +47,11 @@ it.each([
   [null, undefined],
   [2, undefined],
   ['yes', undefined],
-])('reads the flag %s as %s', (value, flag) => {
+])('readFlag converts the column value %s to %s', (value, flag) => {
   expect(readFlag(value)).toBe(flag);
 });
 
-it('reads integers regardless of SQLite column affinity', () => {
+it('legacy integer values are read correctly regardless of SQLite column affinity', () => {
   expect(['111', 111, 111.0, ' 7 ', '8.0'].map(readInteger)).toEqual([111, 111, 111, 7, 8]);
   expect([1.5, 'x', '', null, '1e3'].map(readInteger)).toEqual([
     undefined,
@@ -62,12 +62,12 @@ it('reads integers regardless of SQLite column affinity', () => {
   ]);
 });
 
-it('accepts only positive 32-bit IDs', () => {
+it('readId accepts only positive 32-bit integers', () => {
   expect([1, '12', 2_147_483_647].map(readId)).toEqual([1, 12, 2_147_483_647]);
   expect([0, -1, 2_147_483_648, null].map(readId)).toEqual([undefined, undefined, undefined, undefined]);
 });
 
-it('reads numbers and strings regardless of SQLite column affinity', () => {
+it('legacy numbers and strings are read correctly regardless of SQLite column affinity', () => {
   expect([32.5, '32.5', null, ' ', 'x'].map(readNumber)).toEqual([
     32.5,
     32.5,

@@ -104,7 +104,7 @@ describe('an interrupted transfer', () => {
   );
 });
 
-test('chooses a VMID that is free in both clusters if the planned one is taken', async () => {
+test('a transfer chooses a VMID that is free in both clusters if the planned VMID is taken', async () => {
   const open = await openSites({ links });
   laboratory = open;
   const namesake = { vmid: 101, node: 'north1', name: 'web' };

@@ -101,7 +101,7 @@ test('a slow transfer does not block other runs', async () => {
   expect(open.clock.now() - startedAt).toBeGreaterThan(120_000);
 }, 120_000);
 
-test('the target cluster replicates a template locally after a single transfer', async () => {
+test('a template is transferred once and then replicated within the target cluster', async () => {
   laboratory = await openSites({
     policy: { mode: 'ALL_NODES' },
     links: [northToSouth({ templates: pick('debian-12') })],

@@ -84,7 +84,7 @@ test('the placement statuses EXCLUDED and SHARED are stored once and are not rew
   expect(countWrites()).toBe(before);
 });
 
-test('a policy change updates the placements without starting a run', async () => {
+test('a policy change updates the replication status of templates without starting a run', async () => {
   await boot({ nodes: { exclude: ['*'] } });
   const excluded = 'EXCLUDED EXCLUDED_NODE';
   expect(await readPlacements(9000)).toEqual(['PRESENT', excluded, excluded, excluded]);
@@ -168,7 +168,7 @@ test('a request for specific placements replicates only the listed template and 
   });
 });
 
-test('queued requests for specific placements share a run, but a request with VMID and node lists gets a separate run', async () => {
+test('queued requests for template and node pairs are merged with each other but not with requests for VMID and node lists', async () => {
   await boot({ mode: 'ON_DEMAND' });
   await laboratory.drive(server.replicator.pause(clusterId));
   const request = async (scope: object) => {

@@ -61,7 +61,7 @@ describe('a migration that fails with an unrecognized error', () => {
     expect(lab.simulator.state().clusters[0]?.guests.some(({ vmid }) => vmid === 100)).toBe(false);
   });
 
-  test('is retried on request, and the recorded rejection is cleared if the retry succeeds', async () => {
+  test('is retried on request, and the recorded failure is cleared if the retry succeeds', async () => {
     const { lab, server } = await open();
     await breakMigrations(lab, unknownError);
     await startupRun(lab, server);
@@ -85,7 +85,7 @@ describe('a migration that fails with an unrecognized error', () => {
     expect(await runOnce(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
   });
 
-  test('is retried automatically if privileges change', async () => {
+  test('is retried automatically if the privileges of the Proxmox account change', async () => {
     const { lab, server } = await open();
     await breakMigrations(lab, unknownError);
     await startupRun(lab, server);
@@ -174,7 +174,7 @@ test('a dry run lists only the requested templates and nodes', async () => {
   expect(await planLines({})).toHaveLength(12);
 });
 
-test('the startup run copies nothing in ON_DEMAND mode', async () => {
+test('no templates are copied at server startup if the replication mode is ON_DEMAND', async () => {
   const { lab, server } = await open({ mode: 'ON_DEMAND' });
   await lab.settle(server);
   expect(counts(lab)).toEqual({ clones: 0, migrations: 0 });

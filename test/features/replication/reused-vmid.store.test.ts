@@ -117,7 +117,7 @@ test.each([
   ['windows', ['debian-12', 'windows']],
   ['debian-13', ['debian-13']],
 ])(
-  'if a template named %s reuses the VMID of a transferred original, the target cluster ends up with %j',
+  'if a template named %s reuses the VMID of a transferred original, the templates in the target cluster are %j',
   async (name, expected) => {
     const { exclude } = pick(name);
     const links = [northToSouth({ templates: { include: { ...exclude, vmids: [9000] }, exclude } })];

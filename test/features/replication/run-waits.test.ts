@@ -60,7 +60,7 @@ test('pausing replication does not delay steps in progress or runs that manage a
   expect(findWait({ run: buildRun({ ...queued, kind: 'CLASS_DEPLOY' }), pause: {} })).toBeUndefined();
 });
 
-test('a run delayed by quiet hours reports their start and end in the time zone of the policy', () => {
+test('a run delayed by quiet hours reports when the quiet hours start and end, in the time zone of the policy', () => {
   expect(findWait({ policy: quiet })).toEqual({
     reason: 'QUIET_HOURS',
     since: Date.UTC(2026, 10, 27, 18),

@@ -94,7 +94,7 @@ test('a run cancelled at the end of a migration leaves no locked guest and can b
   });
 });
 
-test('the service rejects unknown runs and clusters, and refuses to cancel or retry a successful run', async () => {
+test('the replication service rejects requests that specify an unknown run or cluster, or that cancel or retry a successful run', async () => {
   const { replicator } = server;
   await expect(laboratory.drive(replicator.cancel(4711))).rejects.toMatchObject({ code: 'RUN_NOT_FOUND' });
   await expect(

@@ -63,7 +63,7 @@ test('an idle server starts runs according to a newly saved schedule', async () 
   expect(runs[0]).toMatchObject({ trigger: 'TIMER' });
 });
 
-test('a paused cluster stays paused when a policy that does not pause replication is saved', async () => {
+test('a dry run of a policy change reports that a manually paused cluster stays paused', async () => {
   const { replicator } = server;
   await laboratory.drive(replicator.pause(clusterId));
   const change = { clusterId, policy: {}, dryRun: true };

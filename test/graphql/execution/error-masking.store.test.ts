@@ -81,7 +81,7 @@ describe('with INTROSPECTION=false', () => {
   });
 });
 
-it('does not echo a secret in the error for a misspelled input field', async () => {
+it('the error for a misspelled input field does not include a secret from the input', async () => {
   const hub = await startHub({ empty: true });
   const w = { url: 'https://example.org', secret: 'hunter2', kind: ['MOVED'] };
   const { errors } = await hub.query(webhook, { w });

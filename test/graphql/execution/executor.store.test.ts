@@ -57,7 +57,7 @@ function createStuckExecutor() {
 test.each([
   ['query', timeLimits.query],
   ['mutation', timeLimits.mutation],
-])('aborts a %s that exceeds its time limit', async (kind, limit) => {
+])('the GraphQL executor aborts a %s that exceeds its time limit', async (kind, limit) => {
   const { clock, execute, signals } = createStuckExecutor();
   const response = execute(`${kind} { stuck }`);
   await clock.advance(limit - 1);
@@ -75,7 +75,7 @@ test.each([
 test.each([
   ['disconnects', (client: AbortController) => setImmediate(() => client.abort())],
   ['has already disconnected', (client: AbortController) => client.abort()],
-])('aborts execution if the client %s', async (_when, disconnect) => {
+])('the GraphQL executor aborts an operation if the client %s', async (_when, disconnect) => {
   const { clock, execute, signals } = createStuckExecutor();
   const client = new AbortController();
   disconnect(client);

@@ -68,7 +68,7 @@ test.each([
     `{ templates(first: 0) { nodes { ...f0 } } } ${fragmentChain('Template')}`,
   ],
   ['too many directives', `{ ${'__typename @skip(if: false) '.repeat(51)} }`],
-])('rejects an operation as too complex if it contains %s', (_name, source) => {
+])('an operation is rejected as too complex if it contains %s', (_name, source) => {
   expect(errorCode(source)).toBe('OPERATION_TOO_COMPLEX');
 });
 

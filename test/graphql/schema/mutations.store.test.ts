@@ -48,7 +48,7 @@ test('`replicate` with dryRun returns the plan and does not start replication', 
   expect(await hub.store.prisma.replicationRun.count()).toBe(before);
 });
 
-test('returns user errors for an unknown cluster or run', async () => {
+test('mutations return a user error if the specified cluster or run does not exist', async () => {
   const unknown = await hub.query(replicate, { input: { clusterId: 'nowhere' } });
   expect(unknown.errors).toBeUndefined();
   expect(unknown.data).toMatchObject({
@@ -62,7 +62,7 @@ test('returns user errors for an unknown cluster or run', async () => {
   });
 });
 
-test('masks an internal error and includes the request ID', async () => {
+test('the API replaces an internal error with a generic error that includes the request ID', async () => {
   const { errors } = await hub.query(
     'mutation { removeReplicas(input: { clusterId: "cluster1", vmids: [201] }) { userErrors { code } } }',
   );
@@ -73,7 +73,7 @@ test('masks an internal error and includes the request ID', async () => {
   expect(JSON.stringify(errors)).not.toContain('confidential');
 });
 
-test('pauses and resumes replication of a cluster', async () => {
+test('replication of a cluster can be paused and resumed through mutations', async () => {
   const pause = await hub.query(
     'mutation { pauseReplication(input: { clusterId: "cluster1" }) { cluster { paused } userErrors { code } } }',
   );
@@ -91,7 +91,7 @@ const register = `mutation ($input: RegisterClassTemplateInput!) {
   }
 }`;
 
-test('registers the base template of a class idempotently', async () => {
+test('registerClassTemplate registers the base template of a class and is idempotent', async () => {
   const input = { classId: 2, clusterId: 'cluster1', vmid: 500, sourceVmid: 112, node: 'pve2' };
   const template = {
     vmid: 500,

@@ -20,7 +20,7 @@ function watchRun(databaseId: number) {
   return client.iterate<{ replicationRun: unknown }>({ query: document, variables: { id } });
 }
 
-test('emits the current state of a run, followed by each update until the run finishes', async () => {
+test('a subscription to a run emits the current state, followed by each update until the run finishes', async () => {
   const [run] = await replicator.request({ clusterId: 'cluster1', trigger: 'MUTATION' });
   if (!run) throw new TypeError('no run');
   const states: unknown[] = [];
@@ -48,13 +48,13 @@ test('a subscription to a finished run emits the final state and ends', async ()
   expect(states).toEqual([{ status: 'FINISHED', outcome: 'CANCELLED', stepsDone: 0, stepsTotal: 2 }]);
 });
 
-test('emits null and ends the subscription if the run does not exist', async () => {
+test('a subscription to a run that does not exist emits null and ends', async () => {
   const states: unknown[] = [];
   for await (const { data } of watchRun(4711)) states.push(data);
   expect(states).toEqual([{ replicationRun: null }]);
 });
 
-test('emits run updates written by another server on the same database', async () => {
+test('a subscription to a run emits updates written by another server that shares the database', async () => {
   const [run] = await replicator.request({
     clusterId: 'cluster1',
     trigger: 'MUTATION',
@@ -71,7 +71,7 @@ test('emits run updates written by another server on the same database', async (
   expect(states).toHaveLength(2);
 });
 
-test('responds to a query over server-sent events with one result, then ends the stream', async () => {
+test('a query that uses the server-sent events transport receives one result before the stream ends', async () => {
   const client = createClient({ url: `${hub.url}/graphql`, retryAttempts: 0 });
   const results: unknown[] = [];
   for await (const result of client.iterate({ query: '{ stats { totalTemplates } }' })) results.push(result);

@@ -130,7 +130,7 @@ async function collect(
   }
 }
 
-test('continues paging through runs, changes and deliveries if the row at the cursor was deleted', async () => {
+test('pagination of runs, changes and deliveries continues after the row at the cursor is deleted', async () => {
   const { prisma } = hub.store;
   await prisma.cluster.create({ data: { id: 'lab', name: 'Lab', host: '10.0.0.1' } });
   const webhook = await prisma.webhook.create({ data: { url: 'http://127.0.0.1/', secret: 's' } });
@@ -185,7 +185,7 @@ test.each([
   [encode('state ["GONE",5]'), { orderBy: [{ field: 'STATE', direction: 'ASC' }] }],
   [encode('diskBytes ["1e3",5]'), { orderBy: [{ field: 'DISK_BYTES', direction: 'ASC' }] }],
   [encode('diskBytes ["9999999999999999999",5]'), { orderBy: [{ field: 'DISK_BYTES', direction: 'ASC' }] }],
-])('rejects the invalid cursor %s', async (after, variables) => {
+])('a paginated query rejects the invalid cursor %s', async (after, variables) => {
   const document = `query ($after: String, $orderBy: [TemplateOrder!]) {
     templates(after: $after, orderBy: $orderBy) { nodes { name } }
   }`;
@@ -201,7 +201,7 @@ test.each([
   ['after: "WzFd", before: "WzFd"', '"after" and "before"'],
   ['first: 2, before: "WzFd"', '"first" and "before"'],
   ['last: 2, after: "WzFd"', '"last" and "after"'],
-])('rejects the conflicting pagination arguments %s', async (args, input) => {
+])('a paginated query rejects the conflicting arguments %s', async (args, input) => {
   const { errors } = await hub.query(`{ templates(${args}) { nodes { name } } }`);
   expect(errors?.[0]).toMatchObject({
     message: `${input} cannot be used together.`,
@@ -215,12 +215,12 @@ test.each([
   ['NOT: { OR: [{ diskBytes: { ne: 99999999999999999999 } }] }', '"ne" must be a 64-bit integer.'],
   ['source: { diskBytes: { lt: 99999999999999999999 } }', '"lt" must be a 64-bit integer.'],
   ['lastVerifiedAt: { lt: "0000-12-31T00:00:00Z" }', '"lt" must be a date between the years 1 and 9999.'],
-])('rejects the out-of-range value in the filter { %s }', async (where, message) => {
+])('the API rejects the out-of-range value in the filter { %s }', async (where, message) => {
   const { errors } = await hub.query(`{ templates(where: { ${where} }) { totalCount } }`);
   expect(errors?.[0]).toMatchObject({ message, extensions: { code: 'BAD_USER_INPUT' } });
 });
 
-test('accepts filter values at the limits of the column types', async () => {
+test('the API accepts filter values at the limits of the database column types', async () => {
   const { data } = await hub.query(`{
     templates(where: { OR: [
       { diskBytes: { gt: -9223372036854775808 } }

@@ -106,7 +106,7 @@ const roots = Object.values(schema.getQueryType()?.getFields() ?? {}).filter(
 );
 
 describe('findModels', () => {
-  test('is tested with every root query field', () => {
+  test('has a test case for every root query field', () => {
     expect(roots).toHaveLength(Object.keys(schema.getQueryType()?.getFields() ?? {}).length);
   });
 

@@ -7,7 +7,7 @@ import { storage } from '../../features/replication/plan/support/observed.ts';
 const describe = (config: Record<string, string>, ...storages: ReturnType<typeof storage>[]) =>
   resolveCopySource({ kind: 'qemu', node: 'pve1', disks: parseDisks(config) }, createStorageMap(storages));
 
-it('lists the disks and cloud-init drive of a source, and treats a missing size as zero', () => {
+it('the disk list of a source guest includes the cloud-init drive and reports unknown sizes as zero', () => {
   const local = storage('pve1/local');
   const config = {
     scsi0: 'local:100/base-100-disk-0.qcow2,size=2K',
@@ -30,7 +30,7 @@ it('lists the disks and cloud-init drive of a source, and treats a missing size 
   });
 });
 
-it('reports STORAGE_UNAVAILABLE if the storage of a disk is hidden or inactive', () => {
+it('the source disk check reports STORAGE_UNAVAILABLE if the storage of a disk is hidden or inactive', () => {
   const config = { scsi0: 'local:100/base-100-disk-0.raw,size=2K' };
   const unseen = { reason: { code: 'STORAGE_UNAVAILABLE' } };
   expect(describe(config)).toMatchObject(unseen);

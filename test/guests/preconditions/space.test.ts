@@ -62,7 +62,7 @@ describe('a thin disk of 200 GiB', () => {
     expect(fits(101)).toBeUndefined();
   });
 
-  it('with unknown usage is accepted on a smaller pool only if the overcommit factor is high enough', () => {
+  it('is accepted on a smaller pool despite unknown disk usage only if the overcommit factor is high enough', () => {
     const pools = { size: 200, sourcePool: { total: 1000, used: 500 }, targetPool: { total: 100, used: 0 } };
     expect(plan(pools).reason?.code).toBe('NO_SPACE');
     expect(plan(pools).reason?.message).toContain('overcommit');
@@ -73,7 +73,7 @@ describe('a thin disk of 200 GiB', () => {
     });
   });
 
-  it('requires its full size if its storage reports no usage', () => {
+  it('requires 200 GiB of free space if its storage does not report usage', () => {
     const route = (bytes: number, from: string) => ({
       permanent: [{ key: 'pve1/thin', from, target: 'pve1', bytes }],
       temporary: [],
@@ -86,7 +86,7 @@ describe('a thin disk of 200 GiB', () => {
     expect(ledger.reserve(route(100, 'pve2/silent'))).toEqual({ warnings: [] });
   });
 
-  it('requires its full size if the overcommit factor is 1', () => {
+  it('requires 200 GiB of free space if the overcommit factor is 1', () => {
     const pools = { size: 200, sourcePool: big, targetPool: { total: 100, used: 0 } };
     expect(plan(pools, { overcommit: 1 }).reason?.code).toBe('NO_SPACE');
     expect(
@@ -100,7 +100,7 @@ describe('a thin disk of 200 GiB', () => {
     expect(plan(pools, { overcommit: 2 }).warnings).toEqual(['OVERCOMMITTED']);
   });
 
-  it('requires its full size on thick storage regardless of overcommit', () => {
+  it('requires 200 GiB of free space on thick-provisioned storage, regardless of the overcommit factor', () => {
     const pools = { size: 200, sourcePool: { total: 500, used: 5 }, targetPool: { total: 100, used: 0 } };
     expect(plan(pools, { type: 'zfspool', overcommit: 9 }).reason?.code).toBe('NO_SPACE');
   });
@@ -114,7 +114,7 @@ describe('the storage space ledger', () => {
     bytes: fc.nat(400),
   });
 
-  it('never exceeds the overcommit limit, or the free space of thick storage', () => {
+  it('never reserves more than the overcommit limit on thin storage or the free space on thick storage', () => {
     const storages = [
       storage('pve1/thin', { type: 'lvmthin', total: 300, available: 200 }),
       storage('pve1/thick', { type: 'lvm', total: 300, available: 200 }),

@@ -29,7 +29,7 @@ it('the storage map finds a storage by node and name, and reports whether a stor
   expect([map.isSeen('c'), map.isSeen('d')]).toEqual([true, false]);
 });
 
-it('includes the node in the storage key only for local storage', () => {
+it('a storage key includes the node name only if the storage is local', () => {
   expect(getStorageKey(storage('pve1/san', { shared: true }))).toBe('san');
   expect(getStorageKey(storage('pve1/local'))).toBe('pve1/local');
 });

@@ -41,7 +41,7 @@ it.each([
   ['tank:base-100-disk-0', 'zfspool', 'raw'],
   ['thin:subvol-100-disk-0', 'lvmthin', 'raw'],
   [undefined, 'dir', 'raw'],
-])('determines that the volume %s on %s storage has the format %s', (volume, type, format) => {
+])('the volume %s on %s storage is detected as having the format %s', (volume, type, format) => {
   expect(getVolumeFormat({ volume }, type)).toBe(format);
 });
 

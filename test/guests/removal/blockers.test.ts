@@ -65,7 +65,7 @@ describe('findDeletionBlocker', () => {
     expect(findDeletionBlocker(buildFacts({ address, haManaged: true }))?.message).toContain('remove ct:200');
   });
 
-  it('reports the protection flag in preference to a temporary blocker', () => {
+  it('reports the protection flag if a guest is both protected and temporarily blocked', () => {
     const all = { isProtected: true, haManaged: true, lock: { name: 'backup', held: true } };
     expect(findDeletionBlocker(buildFacts({ ...all, missingPrivileges: ['VM.Allocate'] }))?.code).toBe(
       'PROTECTED',

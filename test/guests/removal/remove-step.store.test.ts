@@ -38,13 +38,13 @@ test('retrying a cancelled removal deletes the guest', async () => {
   expect(findGuest()).toBeUndefined();
 });
 
-test('a cancelled removal step still records its VMID but does not reserve it', async () => {
+test('a cancelled removal step keeps the VMID in its database row without reserving that VMID', async () => {
   const { lab, replicator, runId } = await cancelRemoval();
   expect(await lab.drive(replicator.steps(runId))).toMatchObject([{ phase: 'CANCELLED', vmid }]);
   expect(await readClaimedVmids(lab.store.prisma, clusterId)).toEqual(new Set());
 });
 
-test('a retried removal keeps an unrelated guest that reuses the VMID', async () => {
+test('a retried removal does not delete an unrelated guest that reuses the VMID', async () => {
   const { lab, retry, findGuest } = await cancelRemoval();
   await lab.simulator.control({ do: 'remove-guest', vmid });
   await lab.simulator.control({ do: 'add-guest', guest: { vmid, node: 'pve2', name: 'payroll' } });
@@ -52,7 +52,7 @@ test('a retried removal keeps an unrelated guest that reuses the VMID', async ()
   expect(findGuest()).toMatchObject({ name: 'payroll' });
 });
 
-test('a retried removal keeps a newer replica of the same source that reuses the VMID', async () => {
+test('a retried removal does not delete a newer replica that has the same source and VMID', async () => {
   const { lab, replicator, retry, findGuest } = await cancelRemoval();
   await lab.drive(replicator.removeReplicas({ clusterId, vmids: [vmid], trigger: 'COMMAND' }));
   await lab.drive(replicator.settled());

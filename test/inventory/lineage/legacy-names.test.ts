@@ -16,7 +16,7 @@ describe('findLegacyReplicas', () => {
     expect(find('Ubuntu 22.04', 'ubuntu-22-04-replica-pve2')).toEqual(new Map([[101, 100]]));
   });
 
-  it('resolves a chain of replicas to the original', () => {
+  it('traces a replica of a replica back to the original template', () => {
     expect(find('a', 'a-replica-pve2', 'a-replica-pve2-replica-pve-3')).toEqual(
       new Map([
         [101, 100],
@@ -25,7 +25,7 @@ describe('findLegacyReplicas', () => {
     );
   });
 
-  it('resolves a chain whose intermediate replicas were deleted', () => {
+  it('finds the original template even if the intermediate replicas in a chain of copies were deleted', () => {
     expect(find('a', 'a-replica-pve2-replica-pve1')).toEqual(new Map([[101, 100]]));
   });
 

@@ -34,7 +34,7 @@ const arrival = (vmid: number, at: number) =>
     marker: { ...marker, vmid, passage: { from: 'north', to: 'south', via: 105, at } },
   });
 
-it('treats older transferred copies and their replicas as replicas of the newest copy', () => {
+it('resolveLineage treats older transferred copies and their replicas as replicas of the newest transferred copy', () => {
   const replica = template({
     vmid: 702,
     name: 't9000-replica',

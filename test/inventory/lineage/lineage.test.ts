@@ -16,7 +16,7 @@ function resolve(...rows: LineageRow[]) {
 }
 
 describe('resolveLineage', () => {
-  it('resolves every replica in a chain of copies to the original template', () => {
+  it('traces every replica in a chain of copies back to the original template', () => {
     const lineages = resolve(
       row(100),
       row(101, { isReplica: true, sourceVmid: 100, sourceGeneration: 'g' }),
@@ -50,7 +50,7 @@ describe('resolveLineage', () => {
     expect([...lineages.values()].map(({ role }) => role)).toEqual(['original', 'original']);
   });
 
-  it('resolves transferred copies from their database rows and treats the newest copy as the original', () => {
+  it('uses the stored copy times to choose the newest cross-cluster copy as the local original', () => {
     const copy = { sourceClusterId: 'north', sourceVmid: 9000, sourceGeneration: 'g' };
     const lineages = resolve(
       row(700, { ...copy, copiedAt: new Date(1000) }),

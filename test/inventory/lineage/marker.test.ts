@@ -65,7 +65,7 @@ describe('the lineage marker', () => {
     );
   });
 
-  it('replaces an inherited marker', () => {
+  it('replaces the marker that a clone inherited from its source', () => {
     fc.assert(
       fc.property(text, marker, marker, (description, first, second) => {
         const marked = markDescription(markDescription(description, first), second);

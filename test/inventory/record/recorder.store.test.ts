@@ -160,7 +160,7 @@ describe('recordObservation', () => {
     expect((await changes()).slice(2)).toEqual(['MOVED 100', 'RENAMED 100', 'REBUILT 100']);
   });
 
-  it('marks a deleted template as missing once and reuses its row if it reappears', async () => {
+  it('marks a deleted template as missing only once and reuses the same row if the template reappears', async () => {
     await scan();
     const before = await row(100);
     const [first] = cluster.guests.splice(0, 1);
@@ -299,7 +299,7 @@ describe('recordObservation, given an incomplete or stale scan', () => {
     expect(await states()).toEqual(new Set(['ONLINE']));
   });
 
-  it('verifies only the templates on online nodes', async () => {
+  it('marks templates as verified only if their node is online', async () => {
     await scan();
     const before = await row(100);
     cluster.nodes[0] = { name: 'pve1', online: false };
@@ -363,7 +363,7 @@ describe('recordObservation, given an incomplete or stale scan', () => {
 describe('the first scan after a legacy import', () => {
   const legacy = { clusterIp: host, imported: true, lastVerifiedAt: new Date('2030-01-01') };
 
-  it('assigns imported rows to the cluster by host and marks duplicate rows as missing', async () => {
+  it('matches imported rows to the cluster by host address and marks duplicate rows as missing', async () => {
     await store.prisma.template.createMany({
       data: [
         { ...legacy, vmid: 100, name: 'debian', node: 'pve3' },

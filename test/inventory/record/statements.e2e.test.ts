@@ -38,7 +38,7 @@ describe.each(['sqlite', 'postgresql'])('a scan on %s', (provider) => {
     [3, 4],
     [12, 300],
   ])(
-    'performs only two database writes for %i nodes and %i templates if only resource usage changed',
+    'performs only two database writes for %i nodes and %i templates if nothing but resource usage has changed',
     async (nodes, templates) => {
       const name = `scan${templates}`;
       const url = provider === 'sqlite' ? `file:${join(folder, name)}` : await postgres.createDatabase(name);

@@ -52,7 +52,7 @@ describe('a replica', () => {
     });
   });
 
-  it('is recorded as moved and outdated even if its node is offline', () => {
+  it('has its new node and its OUTDATED state recorded even if that node is offline', () => {
     const stored = { isReplica: true, sourceVmid: 100, sourceGeneration: 'f'.repeat(16), node: 'pve3' };
     const row = templateRow({ id: 2, vmid: 101, ...stored });
     const { updates } = reconcile([original, { ...replica(), seen: false }], [row]);
@@ -114,7 +114,7 @@ describe('a class base', () => {
     expect(written).toMatchObject({ classId, isClassTemplate: true, isReplica: true });
   });
 
-  it('keeps its stored replica flag if it has no marker', () => {
+  it('keeps its stored isReplica value if it has no lineage marker', () => {
     const row = { isClassTemplate: true, sourceVmid: 900, classId: 5 };
     expect(write(original, row)).toMatchObject({ classId: null });
     expect(write(original, row)).not.toHaveProperty('isReplica');
@@ -223,14 +223,14 @@ describe('a template row', () => {
     [at(now + 1), false],
     [{ ...at(now + 1), imported: true }, true],
   ])(
-    'is not updated if it was verified after the scan started, unless it was imported (row: %j, updated: %s)',
+    'is protected from updates by an older scan unless the row was imported (row: %j, updated: %s)',
     (row, isWritten) => {
       expect(reconcile([original], [templateRow(row)]).verified).toEqual(isWritten ? [1] : []);
       expect(reconcile([], [templateRow(row)], { gone: [100] }).changes).toHaveLength(isWritten ? 1 : 0);
     },
   );
 
-  it('is marked as missing only once, and gets a reopenedAt time unless it is a duplicate row', () => {
+  it('is marked as missing only once, with reopenedAt left unset for duplicate rows', () => {
     const markGone = (row: Partial<TemplateRow>) =>
       reconcile([], [templateRow(row)], { gone: [100] }).updates[0]?.columns;
     const missing = { state: 'MISSING', missingSince: new Date(now) };

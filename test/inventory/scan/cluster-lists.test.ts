@@ -82,7 +82,7 @@ describe('a scan', () => {
     expect([...nodes]).toEqual(['false NO_GUESTS_VISIBLE']);
   });
 
-  it('reports guests as hidden if permissions cannot be read', async () => {
+  it("assumes that guests are hidden if the account's permissions cannot be read", async () => {
     const cluster = new FakeCluster();
     cluster.faults.set('/access/permissions', 'NOT_IMPLEMENTED');
     const { guestsHidden } = await observe(cluster);

@@ -79,7 +79,7 @@ describe('confirmObservation', () => {
     expect(seen.templates).toMatchObject([{ name: 'renamed', seen: true }]);
   });
 
-  it('restores templates that have reappeared and leaves unreadable templates unverified', async () => {
+  it('adds templates that have reappeared to the scan result and leaves unreadable templates unverified', async () => {
     const { client, clock } = cluster;
     cluster.guests = [];
     const known = [{ vmid: 200 }, { vmid: 201 }, { vmid: 202 }];

@@ -20,7 +20,7 @@ it('a scan parses the onboot option of a template as a boolean', () => {
   expect([describe({ onboot: '1' })?.onboot, describe({ onboot: '0' })?.onboot]).toEqual([true, false]);
 });
 
-it('converts guest types to and from the database enum', () => {
+it('guest types can be converted to and from the database enum', () => {
   expect(['qemu', 'lxc'].map((kind) => toRowKind(kind === 'qemu' ? 'qemu' : 'lxc'))).toEqual(['QEMU', 'LXC']);
   expect([fromRowKind('QEMU'), fromRowKind('LXC')]).toEqual(['qemu', 'lxc']);
 });

@@ -16,14 +16,17 @@ it.each([
   ['OFFLINE', undefined, member(false)],
   ['UNKNOWN', undefined, member(true)],
   ['UNKNOWN', 'unknown', undefined],
-])('reports a node as %s given resource status %s and membership %j', (state, status, members) => {
-  const nodes = status === undefined ? [] : [{ node: 'pve1', status }];
-  const [seen] = observeNodes({ ...nothing, nodes }, members);
-  expect(seen).toMatchObject({ name: 'pve1', state, listed: state === 'ONLINE', guests: 0 });
-  expect(seen?.failure?.code).toBe(state === 'ONLINE' ? undefined : `NODE_${state}`);
-});
+])(
+  'observeNodes reports a node as %s if its resource status is %s and the cluster membership is %j',
+  (state, status, members) => {
+    const nodes = status === undefined ? [] : [{ node: 'pve1', status }];
+    const [seen] = observeNodes({ ...nothing, nodes }, members);
+    expect(seen).toMatchObject({ name: 'pve1', state, listed: state === 'ONLINE', guests: 0 });
+    expect(seen?.failure?.code).toBe(state === 'ONLINE' ? undefined : `NODE_${state}`);
+  },
+);
 
-it('sorts storages by node and name and computes their free space', () => {
+it('observeStorages returns the storages with their free space, sorted by node and name', () => {
   const storage = (node: string, name: string, more = {}) => ({
     node,
     storage: name,

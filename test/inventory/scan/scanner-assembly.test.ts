@@ -121,7 +121,7 @@ describe('assembleObservation', () => {
   });
 });
 
-it('keeps the last known state of templates on offline nodes', () => {
+it('a scan keeps the last known state of templates on offline nodes', () => {
   const cache = createTemplateCache();
   cache.guests.set(101, { ...config, details });
   const unseen = [row({ vmid: 102 }), row({ vmid: 101 }), row({ vmid: 100, name: 'listed' })];
@@ -132,7 +132,7 @@ it('keeps the last known state of templates on offline nodes', () => {
   ]);
 });
 
-it('a scan reports GUEST_LIST_INCOMPLETE if tracked templates are unlisted but their VMIDs are still in use', () => {
+it('a scan reports GUEST_LIST_INCOMPLETE if known templates are absent from the guest list but their VMIDs are still in use', () => {
   const found = assemble({ unconfirmed: [7, 9], free: [12, 11] });
   expect(found).toMatchObject({
     complete: false,
@@ -143,7 +143,7 @@ it('a scan reports GUEST_LIST_INCOMPLETE if tracked templates are unlisted but t
   expect(assemble({})).toMatchObject({ complete: true, failure: undefined });
 });
 
-it('reports the most severe of several scan failures', () => {
+it('a scan with several failures reports the most severe failure', () => {
   const [guestsHidden, storagesHidden] = ['blind', 'hidden'].map((code) => ({ code, message: '' }));
   const getFailureCode = (lists: ScanData['lists']) => assemble({ lists, unconfirmed: [7] }).failure?.code;
   expect(getFailureCode({ failure, visibility: { guestsHidden, storagesHidden } })).toBe('blind');

@@ -118,7 +118,7 @@ describe('observeCluster', () => {
     expect(await scanVersions()).toEqual([versions, [current, current, current]]);
   });
 
-  it('computes a new generation for a template that was rebuilt', async () => {
+  it('computes a new generation hash for a template that was rebuilt', async () => {
     const before = (await observe()).templates[0]?.details?.generation;
     cluster.guests[0] = fakeTemplate(100, 'pve1', { config: { smbios1: 'uuid=new' } });
     await cluster.clock.advance(11 * 60_000);

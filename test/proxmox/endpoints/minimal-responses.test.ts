@@ -179,11 +179,14 @@ it.each([
   [{ type: 'storage', storage: 's' }, [0, 0, 0]],
   [{ type: 'storage', ...position }, [0, 0, 0]],
   [{ type: 'sdn', storage: 's', vmid: 1, ...position }, [0, 0, 0]],
-])('includes a cluster resource only if its identifying fields are present: %j', async (row, counts) => {
-  const body = JSON.stringify({ data: [row] });
-  const { client } = createTestClient(async () => ({ status: 200, reason: 'OK', body }));
-  const { guests, nodes, storages } = await listClusterResources(client);
-  expect([guests, nodes, storages].map((list) => list.length)).toEqual(counts);
-  for (const { status } of [...guests, ...nodes]) expect(status).toBe('unknown');
-  for (const storage of storages) expect(storage).toMatchObject({ available: false, shared: false });
-});
+])(
+  'the resource list parser includes a cluster resource only if its identifying fields are present: %j',
+  async (row, counts) => {
+    const body = JSON.stringify({ data: [row] });
+    const { client } = createTestClient(async () => ({ status: 200, reason: 'OK', body }));
+    const { guests, nodes, storages } = await listClusterResources(client);
+    expect([guests, nodes, storages].map((list) => list.length)).toEqual(counts);
+    for (const { status } of [...guests, ...nodes]) expect(status).toBe('unknown');
+    for (const storage of storages) expect(storage).toMatchObject({ available: false, shared: false });
+  },
+);

@@ -85,7 +85,7 @@ describe('the drive parser', () => {
   });
 });
 
-test('sorts drives as Proxmox does and ignores other options', () => {
+test('parseDisks sorts drives as Proxmox does and ignores other options', () => {
   const config = {
     scsi2: 'a:vm-1-disk-2',
     name: 'x',

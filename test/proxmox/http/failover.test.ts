@@ -62,14 +62,14 @@ async function respond(
   return { status: 200, reason: 'OK', body: name };
 }
 
-test('sends all requests to the first configured node while that node is healthy', async () => {
+test('the failover transport sends all requests to the first configured node while that node is healthy', async () => {
   const { requests, send } = createNodes({});
   await send(get);
   await send(get);
   expect(requests).toEqual(['pve1 status', 'pve1', 'pve1']);
 });
 
-test('fails over from an unreachable node and keeps using the fallback node', async () => {
+test('the failover transport fails over from an unreachable node and keeps using the fallback node', async () => {
   const { requests, send, failure } = createNodes({ pve1: 'refuses' });
   expect((await send(get)).body).toBe('pve2');
   await send(get);
@@ -78,7 +78,7 @@ test('fails over from an unreachable node and keeps using the fallback node', as
   expect((await send(get)).body).toBe('pve1');
 });
 
-test('rechecks a failed node every minute and switches back when that node has quorum', async () => {
+test('the failover transport rechecks a failed node every minute and switches back when that node has quorum', async () => {
   const { takeRequests, send, failure, clock } = createNodes({ pve1: 'refuses' });
   await send(get);
   failure.set('pve1', 'partitioned');
@@ -96,7 +96,7 @@ test('rechecks a failed node every minute and switches back when that node has q
   expect(takeRequests()).toEqual(['pve1 status', 'pve2 status', 'pve1', 'pve1']);
 });
 
-test('checks the quorum of a fallback node before use and again after ten seconds', async () => {
+test('the failover transport checks the quorum of a fallback node before first use and again after ten seconds', async () => {
   const { takeRequests, send, failure, clock } = createNodes({ pve1: 'refuses', pve2: 'partitioned' });
   expect((await send(get)).body).toBe('pve3');
   expect(takeRequests()).toEqual(['pve1 status', 'pve2 status', 'pve3 status', 'pve3']);
@@ -106,12 +106,12 @@ test('checks the quorum of a fallback node before use and again after ten second
   expect((await send(get)).body).toBe('pve2');
 });
 
-test('skips a node without quorum even for the first read request', async () => {
+test('the failover transport sends even the first read request to a fallback node if the preferred node has no quorum', async () => {
   const { send } = createNodes({ pve1: 'partitioned' });
   expect((await send(get)).body).toBe('pve2');
 });
 
-test('fails over to the next node if a cluster status response reports no quorum', async () => {
+test('the failover transport fails over to the next node if a cluster status response reports no quorum', async () => {
   const { takeRequests, send, failure } = createNodes({ pve1: 'partitioned' });
   expect((await send(status)).body).toContain('pve2');
   expect((await send(get)).body).toBe('pve2');
@@ -120,7 +120,7 @@ test('fails over to the next node if a cluster status response reports no quorum
   expect((await send(status)).body).toMatch(/"quorate":0/);
 });
 
-test('resends a write request to the next node if the first node responds with a "no quorum" error', async () => {
+test('the failover transport resends a write request to the next node if the first node responds with a "no quorum" error', async () => {
   const { send, failure } = createNodes({ pve1: 'partitioned', pve2: 'refuses' });
   expect((await send(post)).body).toBe('pve3');
   failure.set('pve3', 'partitioned');
@@ -169,7 +169,7 @@ test('the client does not fail over to another node if the beforeSending hook th
 });
 
 test.each(['breaks', 'hangs'] as const)(
-  'if the connection to a node %s, only the first read or login request waits for the failover',
+  'if the connection to a node %s, a read or login request fails over and later requests are not delayed',
   async (failure) => {
     for (const request of [get, login]) {
       const { takeRequests, send, clock } = createNodes({ pve1: failure });
@@ -187,7 +187,7 @@ test.each(['breaks', 'hangs'] as const)(
   },
 );
 
-test('does not resend a write that may have reached a node', async () => {
+test('the failover transport does not resend a write request that may have reached a node', async () => {
   const { takeRequests, send } = createNodes({ pve1: 'breaks' });
   await expect(send(post)).rejects.toMatchObject({ phase: 'exchange' });
   expect(takeRequests()).toEqual(['pve1']);

@@ -36,7 +36,7 @@ describe('buildPath', () => {
   });
 });
 
-test('shows UPIDs and user names unencoded in error messages', () => {
+test('Proxmox error messages show UPIDs and user names without percent-encoding', () => {
   const { message } = new ProxmoxError({
     failure: { code: 'TASK_NOT_FOUND', retryable: 'never' },
     clusterId: 'lab',
@@ -99,7 +99,7 @@ test('parseEnvelope accepts null data but rejects a missing data field', () => {
   expect(['', '[]', '1', '{}', 'null'].map(parseEnvelope)).toEqual(Array(5).fill(undefined));
 });
 
-test('redacts plain and percent-encoded secrets', () => {
+test('redact() masks secrets in both plain and percent-encoded form', () => {
   const secret = fc.string({ minLength: 1 });
   fc.assert(
     fc.property(
@@ -113,7 +113,7 @@ test('redacts plain and percent-encoded secrets', () => {
   );
 });
 
-test('doubles the retry delay from 0.5 s to 10 s, with jitter', () => {
+test('the retry delay starts at 0.5 s and doubles up to a maximum of 10 s, with jitter', () => {
   expect([1, 2, 3, 4, 5, 6, 50].map((tried) => computeRetryDelay(tried, () => 0.5))).toEqual([
     500, 1_000, 2_000, 4_000, 8_000, 10_000, 10_000,
   ]);
@@ -131,7 +131,7 @@ test('doubles the retry delay from 0.5 s to 10 s, with jitter', () => {
   );
 });
 
-test('the limiter enforces its limit, runs every task and releases slots after failures', async () => {
+test('the concurrency limiter runs every task without exceeding its limit, even if some tasks fail', async () => {
   const plan = fc.array(fc.boolean(), { maxLength: 40 });
   await fc.assert(
     fc.asyncProperty(fc.integer({ min: 1, max: 6 }), plan, async (limit, fails) => {

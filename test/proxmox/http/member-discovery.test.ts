@@ -15,7 +15,7 @@ function membersResponse(...ips: string[]) {
   return { status: 200, reason: 'OK', body: JSON.stringify({ data }), address: '10.0.0.1' };
 }
 
-test('closes the connection to a node that left the cluster', async () => {
+test('member discovery closes the connection to a node that has left the cluster', async () => {
   const clock = new ManualClock();
   const closed: string[] = [];
   const open = (ip: string) => {

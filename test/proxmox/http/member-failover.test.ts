@@ -45,22 +45,22 @@ async function loseFirst({ fingerprints = false } = {}): Promise<string | undefi
   return members.find(({ local }) => local)?.name;
 }
 
-test('fails over to a discovered node whose certificate is signed by the cluster CA', async () => {
+test('the Proxmox client fails over to a discovered node whose certificate is signed by the cluster CA', async () => {
   await open([], ({ ca }) => ({ mode: 'ca', ca }));
   expect(await loseFirst()).toBe('pve2');
 });
 
-test("trusts a discovered failover node if a node with a pinned certificate reported the discovered node's fingerprint", async () => {
+test('the Proxmox client trusts a discovered node whose fingerprint was reported by a node with a pinned certificate', async () => {
   await open([], ({ fingerprint }) => ({ mode: 'fingerprint', sha256: fingerprint }));
   expect(await loseFirst({ fingerprints: true })).toBe('pve2');
 });
 
-test('does not discover failover nodes if the address that a node advertises differs from its configured address', async () => {
+test('the Proxmox client skips node discovery if a node advertises an address other than its configured address', async () => {
   await open(['127.0.0.21'], ({ ca }) => ({ mode: 'ca', ca }));
   await expect(loseFirst()).rejects.toMatchObject({ code: 'UNREACHABLE' });
 });
 
-test('does not use a discovered node whose certificate cannot be verified', async () => {
+test('the Proxmox client does not use a discovered node whose certificate cannot be verified', async () => {
   await open([], ({ fingerprint }) => ({ mode: 'fingerprint', sha256: fingerprint }));
   await started.simulator.control({
     do: 'fault-on',

@@ -9,7 +9,7 @@ import {
 } from '../../../src/proxmox/http/response.ts';
 
 it.each([',', '{', '['])(
-  'each "%s" in a JSON response counts toward the limit of four million values',
+  'each "%s" character in a JSON response counts toward the limit of four million JSON values',
   (begin) => {
     const most = begin.repeat(responseLimits.values);
     expect(checkValueLimit(`${most}"""]]]}}}`)).toBeUndefined();
@@ -41,16 +41,19 @@ it.each([
   ['x-gzip', gzipSync(text), text],
   ['gzip', Buffer.alloc(0), ''],
   ['br', Buffer.alloc(0), ''],
-])('decodes a response body whose Content-Encoding is %s', async (encoding, body, expected) => {
-  expect(await decodeBody(body, encoding)).toBe(expected);
-});
+])(
+  'the Proxmox client decodes a response body whose Content-Encoding is %s',
+  async (encoding, body, expected) => {
+    expect(await decodeBody(body, encoding)).toBe(expected);
+  },
+);
 
 it.each([
   ['br', Buffer.from(text), 'BROKEN', 'unsupported encoding "br"'],
   ['gzip', Buffer.from(text), 'BROKEN', 'cannot be decompressed'],
   ['gzip', gzipSync(Buffer.alloc(responseLimits.bytes + 1)), 'RESPONSE_TOO_LARGE', '48 MiB'],
 ])(
-  'rejects a %s-encoded response body that is unsupported, corrupt or too large (case %#)',
+  'decodeBody rejects a %s-encoded response body that is unsupported, corrupt or too large (case %#)',
   async (encoding, body, code, message) => {
     await expect(decodeBody(body, encoding)).rejects.toMatchObject({
       code,

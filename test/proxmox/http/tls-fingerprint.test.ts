@@ -33,7 +33,7 @@ describe('checkFingerprint', () => {
   });
 });
 
-it('omits the SNI name for IP addresses', () => {
+it('getServerName returns an empty TLS server name (SNI) for an IP address', () => {
   expect(['pve1.example.org', '10.0.0.1', 'fd00::11'].map(getServerName)).toEqual([
     'pve1.example.org',
     '',

@@ -147,7 +147,7 @@ const cases: Readonly<Record<string, readonly [string, readonly string[], string
 };
 
 test.each(Object.entries(cases))(
-  'finds the reason and error code of a failed task, given %s',
+  'the failure reason and error code of a task are identified from %s',
   (_name, [exitStatus, log, reason, code]) => {
     expect(findFailureReason(exitStatus, log)).toBe(reason);
     expect(classifyExitStatus(exitStatus, log).code).toBe(code);

@@ -70,7 +70,7 @@ describe('waitForTask', () => {
     expect(progress[1]).toEqual({ transferred: Math.round(1.2 * 2 ** 30), total: 10 * 2 ** 30, percent: 12 });
   });
 
-  test('keeps only the end of a long log', async () => {
+  test('retains only the last lines of a long task log', async () => {
     const log = Array.from({ length: 1_203 }, (_, index) => `line ${index + 1}`);
     const { result } = await run([ended('OK')], log);
     expect(result.logTail).toHaveLength(40);
@@ -133,7 +133,7 @@ describe('waitForTask', () => {
   });
 });
 
-test('waitForTask throws a permanent error instead of polling again', async () => {
+test('waitForTask stops polling and throws if a status request fails with a permanent error', async () => {
   const forbidden = errorResponse(403, 'Permission check failed (/nodes/pve1, Sys.Audit)');
   const error = await run([running, forbidden]).catch((thrown: unknown) => thrown);
   expect(isProxmoxError(error, 'FORBIDDEN')).toBe(true);

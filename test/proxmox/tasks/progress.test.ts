@@ -13,7 +13,7 @@ test.each([
     'drive-scsi0: transferred 1.0 GiB of 2.0 GiB (50.00%) in 3s',
     { transferred: GiB, total: 2 * GiB, percent: 50 },
   ],
-])('parses the progress line "%s"', (line, expected) => {
+])('the progress reader parses the progress line "%s"', (line, expected) => {
   expect(createProgressReader().read(line)).toEqual(expected);
 });
 
@@ -25,7 +25,7 @@ test('the progress reader uses the disk size in the task log to compute the prog
   ]);
 });
 
-test('the progress reader reports the total size only at the end if the migration log does not announce the size', () => {
+test('if a migration log does not state the disk size, the progress reader reports no total until the copy finishes', () => {
   const log = [
     '567283712 bytes (567 MB) copied, 3 s',
     '1+0 records in',
@@ -35,7 +35,7 @@ test('the progress reader reports the total size only at the end if the migratio
   expect(readLog(log)).toEqual([{ transferred: 567283712 }, { transferred: GiB, total: GiB, percent: 100 }]);
 });
 
-test('computes ZFS migration progress from the estimated size', () => {
+test('the progress reader computes the progress of a ZFS migration from the size estimate in the task log', () => {
   const log = [
     'full send of rpool/data/vm-100-disk-0@__migration__ estimated size is 2.00G',
     'total estimated size is 2.00G',

@@ -38,7 +38,7 @@ test('every UPID recorded from Proxmox is unchanged after parsing and formatting
   for (const text of found) expect(formatUpid(parseUpid(text))).toBe(text);
 });
 
-test('rejects malformed UPIDs', () => {
+test('parseUpid rejects malformed UPIDs', () => {
   fc.assert(
     fc.property(fc.string(), (text) => {
       expect(isUpid(text)).toBe(false);

@@ -115,7 +115,7 @@ it('the audit log records up to 100 distinct denials per minute and counts the r
   expect(await counts()).toHaveLength(101);
 });
 
-it('writes each audit event to both the database and the server log', async () => {
+it('the server writes each audit event to both the database and the server log', async () => {
   const hub = await start();
   const lines: object[] = [];
   const logger = { info: (fields: object) => void lines.push(fields), warn: () => undefined };
@@ -139,7 +139,7 @@ it('writes each audit event to both the database and the server log', async () =
   ]);
 });
 
-it('does not run a mutation if its audit event cannot be written', async () => {
+it('the server does not run a mutation if the audit event for that mutation cannot be written', async () => {
   const hub = await start();
   await hub.store.prisma.$executeRawUnsafe('DROP TABLE audit_events');
   const scan = 'mutation { replicate(input: { clusterId: "cluster1" }) { run { id } } }';
@@ -148,7 +148,7 @@ it('does not run a mutation if its audit event cannot be written', async () => {
   expect(await hub.store.prisma.replicationRun.count()).toBe(0);
 });
 
-it('callers who send the same idempotency key get separate runs, and the audit log records the key as sent', async () => {
+it('two callers who send the same idempotency key get separate runs, and the audit log records the unmodified key', async () => {
   const hub = await start();
   const [first, second] = [await createToken(hub, 'OPERATOR'), await createToken(hub, 'OPERATOR')];
   const replicate =

@@ -73,7 +73,7 @@ describe('the GraphQL token API', () => {
   });
 });
 
-it('records the last use of a token at most once a minute', async () => {
+it('the server records the last use of a token at most once a minute', async () => {
   let now = Date.now();
   const clock: Clock = { now: () => now, sleep: systemClock.sleep };
   const hub = await start({ clock });
@@ -196,7 +196,7 @@ describe('a server without authentication', () => {
   });
 });
 
-it('sends a Basic challenge to browsers and a Bearer challenge to other clients', async () => {
+it('the server sends a Basic challenge to browsers and a Bearer challenge to other clients', async () => {
   const hub = await start();
   const challenge = async (accept: string) =>
     (await fetch(`${hub.url}/graphiql`, { headers: { accept } })).headers.get('www-authenticate');
@@ -204,7 +204,7 @@ it('sends a Basic challenge to browsers and a Bearer challenge to other clients'
   expect(await challenge('application/json')).toBe('Bearer realm="Template Hub"');
 });
 
-it('does not let an operator retry a run that removes replicas', async () => {
+it('a user with the operator role cannot retry a run that removes replicas', async () => {
   const hub = await start({ createServices: createStubServices });
   const data = { clusterId: 'cluster1', trigger: 'TIMER', kind: 'REMOVAL', status: 'FINISHED' } as const;
   const { id } = await hub.store.prisma.replicationRun.create({ data });

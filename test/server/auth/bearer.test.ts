@@ -162,7 +162,7 @@ describe('JWT verification', () => {
   });
 });
 
-it('accepts the new key and rejects the old one after the issuer rotates its keys', async () => {
+it('the server accepts the new signing key and rejects the old key after the OIDC issuer rotates its keys', async () => {
   const own = await startIssuer();
   const other = await startHub({ settings: { apiToken, signOn: createOidcConfig(own) }, empty: true });
   expect((await readSession(await own.sign(admin), other)).status).toBe(200);
@@ -180,7 +180,7 @@ it('accepts the new key and rejects the old one after the issuer rotates its key
   await own.close();
 });
 
-it('the server logs one warning and keeps accepting API tokens until an unavailable OIDC issuer recovers', async () => {
+it('during an OIDC issuer outage, the server logs a single warning and still accepts API tokens', async () => {
   const gone = await startIssuer();
   await gone.close();
   const lines: string[] = [];

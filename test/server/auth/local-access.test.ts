@@ -18,7 +18,7 @@ async function readStatuses({ url }: StartedHub, headers: Record<string, string>
   return responses.map(({ status }) => status);
 }
 
-it('rejects forwarded requests without a token, even if the response is cached', async () => {
+it('the server rejects forwarded requests without a token, even if the response is cached', async () => {
   const hub = await startHub({ empty: true });
   onTestFinished(() => hub.close());
   for (let round = 0; round < 3; round += 1) expect(await readStatuses(hub)).toEqual([200, 200, 200]);
@@ -38,7 +38,7 @@ it('rejects forwarded requests without a token, even if the response is cached',
       expect(await readStatuses(hub, { [name]: value }), name).toEqual([403, 403, 403]);
 });
 
-it('serves only health probes if TRUST_PROXY is set and no token exists yet', async () => {
+it('the server responds successfully only to health probes if TRUST_PROXY is set and no API token exists yet', async () => {
   const hub = await startHub({ settings: { trustProxy: ['127.0.0.1'] }, empty: true });
   onTestFinished(() => hub.close());
   expect(await readStatuses(hub)).toEqual([403, 403, 403]);

@@ -63,7 +63,7 @@ describe('browser sign-in', () => {
     expect([...browser.cookies.keys()]).not.toContain('template-hub-login');
   });
 
-  it("restricts the session to the user's clusters", async () => {
+  it('restricts the session to the clusters that the user may access', async () => {
     const { browser, end } = await signIn('ben', '/api/templates');
     expect(end.text).toContain('10.220.12.6');
     expect(end.text).not.toContain('10.220.15.249');
@@ -316,7 +316,7 @@ async function watch(browser: Browser): Promise<{ readonly ended: Promise<string
   return { ended: response.text() };
 }
 
-it('ends the subscriptions of a session when the user logs out', async () => {
+it('the server ends the subscriptions of a session when the user logs out', async () => {
   const { browser } = await signIn();
   const { ended } = await watch(browser);
   await browser.send(`${hub.url}/auth/logout`, { method: 'POST', headers: { origin: hub.url } });

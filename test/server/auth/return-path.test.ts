@@ -2,6 +2,6 @@ import { expect, it } from 'vitest';
 import { sanitizeReturnPath } from '../../../src/server/routes/oidc-login.ts';
 
 it.each(['blob:http://here.invalid/x', ' BLOB:http://user@here.invalid/x', 'blob:http:here.invalid'])(
-  'replaces the unsafe post-login redirect %j with "/"',
+  'the unsafe post-login redirect target %j is replaced with "/"',
   (target) => expect(sanitizeReturnPath(target)).toBe('/'),
 );

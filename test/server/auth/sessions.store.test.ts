@@ -41,7 +41,7 @@ it('logging out invalidates the session on every server, including servers that 
     expect([await readStatus(hub, revoked), await readStatus(hub, valid)]).toEqual([401, 200]);
 });
 
-it('concurrent logouts create one revocation record, which survives a database copy', async () => {
+it('concurrent logouts of a session create a single revocation record, which is preserved when the database is copied', async () => {
   const [source, target] = [await start(), await start()];
   const cookie = await login(source);
   await Promise.all([logout(source, cookie), logout(source, cookie)]);
@@ -49,7 +49,7 @@ it('concurrent logouts create one revocation record, which survives a database c
   expect(await target.store.prisma.revokedSession.count()).toBe(1);
 });
 
-it('keeps the record of a revoked session until the session would have expired', async () => {
+it('the server keeps the record of a revoked session until the session would have expired', async () => {
   let now = Date.now();
   const hub = await start({ clock: { now: () => now, sleep: systemClock.sleep } });
   const counts: number[] = [];
@@ -61,7 +61,7 @@ it('keeps the record of a revoked session until the session would have expired',
   expect(counts).toEqual([1, 2, 2]);
 });
 
-it('rejects a session if the list of revoked sessions cannot be read', async () => {
+it('the server rejects a session if the list of revoked sessions cannot be read', async () => {
   const hub = await start();
   const cookie = await login(hub);
   await hub.store.prisma.$executeRaw`ALTER TABLE revoked_sessions RENAME COLUMN id TO broken`;

@@ -21,7 +21,7 @@ test('the response cache never serves stale data after a database write', async 
   }
 });
 
-test('does not cache a response that was computed during a write', async () => {
+test('the response cache does not reuse a response that was computed during a database write', async () => {
   const send = () =>
     hub.query(
       '{ templates(first: 30) { nodes { name source { name } replicas { name source { name } } } } }',
@@ -32,7 +32,7 @@ test('does not cache a response that was computed during a write', async () => {
   expect(JSON.stringify(await send())).toContain('written meanwhile');
 });
 
-test('returns 304 for a matching ETag until the data changes', async () => {
+test('the server returns 304 for a matching ETag until the data changes', async () => {
   for (const path of [
     '/api/templates/stats',
     `/graphql?query=${encodeURIComponent('{ stats { totalTemplates } }')}`,
@@ -50,7 +50,7 @@ test('returns 304 for a matching ETag until the data changes', async () => {
   }
 });
 
-test('sends no ETag with an error response', async () => {
+test('the server sends no ETag with an error response', async () => {
   const failing = '{ template(id: "nonsense") { name } }';
   const response = await fetch(`${hub.url}/graphql?query=${encodeURIComponent(failing)}`);
   expect(response.headers.get('etag')).toBeNull();

@@ -8,7 +8,7 @@ beforeAll(async () => {
 });
 afterAll(() => hub.close());
 
-test('passes the GraphQL over HTTP compliance audit', async () => {
+test('the GraphQL endpoint passes the GraphQL over HTTP compliance audit', async () => {
   const results = await auditServer({ url: `${hub.url}/graphql` });
   const failed = results.flatMap((result) =>
     result.status === 'ok' ? [] : [`${result.name}: ${result.reason}`],

@@ -136,7 +136,7 @@ it.each([
   ['template_hub_placements{cluster="cluster3",state="OUTDATED"}', 1],
   ['template_hub_placements{cluster="cluster3",state="FAILED"}', 1],
   ['template_hub_replica_lag_seconds{cluster="cluster1"}', 0],
-])('exports the metric %s with the value %i', (series, value) => {
+])('the server exports the metric %s with the value %i', (series, value) => {
   expect(exported.split('\n')).toContain(`${series} ${value}`);
 });
 
@@ -157,7 +157,7 @@ it.each([
   expect(classifyRoute(route)).toBe(expected);
 });
 
-it('exports build, event loop and template metrics', () => {
+it('the server exports build, event loop and template metrics', () => {
   expect(exported).toMatch(/template_hub_build_info\{version="[\d.]+",node="v\d/);
   expect(exported).toContain('nodejs_eventloop_lag_p99_seconds');
   expect(exported).toMatch(/template_hub_templates\{cluster="cluster1",state="PRESENT",replica="\w+"\} \d/);

@@ -75,13 +75,13 @@ async function serveDisconnectingClients(url: string): Promise<string> {
   return log;
 }
 
-test('logs no errors when clients disconnect mid-request on SQLite', async () => {
+test('a server that uses SQLite logs no errors when clients disconnect mid-request', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'hub-leavers-'));
   expect(await serveDisconnectingClients(`file:${join(folder, 'hub.db')}`)).toBe('');
   rmSync(folder, { recursive: true });
 });
 
-test('logs no errors when clients disconnect mid-request on PostgreSQL', async () => {
+test('a server that uses PostgreSQL logs no errors when clients disconnect mid-request', async () => {
   const server = await startPostgres();
   try {
     expect(await serveDisconnectingClients(await server.createDatabase('leavers'))).toBe('');

@@ -36,34 +36,37 @@ function send(query: string, headers: Record<string, string> = {}) {
 test.each([
   ['br', 'gzip, deflate, br', brotliDecompressSync],
   ['gzip', 'gzip;q=1.0, br;q=0', gunzipSync],
-])('compresses a large response with %s, whether cached or not', async (encoding, accepted, decode) => {
-  const query = `${large} # ${encoding}`;
-  const plain = await send(query);
-  expect(plain.headers['content-encoding']).toBeUndefined();
-  expect(plain.headers['vary']).toBe('Accept-Encoding');
-  // Repeat the request to cover both cache misses and cache hits.
-  for (const round of [1, 2, 3, 4]) {
-    const sent = await send(query, { 'accept-encoding': accepted });
-    expect(sent.headers, `round ${round}`).toMatchObject({
-      'content-encoding': encoding,
-      vary: 'Accept-Encoding',
-      etag: `W/${plain.headers.etag}`,
-      'content-length': String(sent.body.length),
-      'content-type': plain.headers['content-type'],
-    });
-    expect(decode(sent.body)).toEqual(plain.body);
-    expect(sent.body.length).toBeLessThan(plain.body.length / 4);
-  }
-  const { etag = '' } = (await send(query, { 'accept-encoding': accepted })).headers;
-  for (const taken of [accepted, 'identity']) {
-    const cached = await send(query, { 'accept-encoding': taken, 'if-none-match': etag });
-    expect(cached).toMatchObject({ status: 304, headers: { vary: 'Accept-Encoding' } });
-    expect(cached.headers['content-encoding']).toBeUndefined();
-    expect(cached.body).toHaveLength(0);
-  }
-});
+])(
+  'the server uses %s to compress both cached and uncached large responses',
+  async (encoding, accepted, decode) => {
+    const query = `${large} # ${encoding}`;
+    const plain = await send(query);
+    expect(plain.headers['content-encoding']).toBeUndefined();
+    expect(plain.headers['vary']).toBe('Accept-Encoding');
+    // Repeat the request to cover both cache misses and cache hits.
+    for (const round of [1, 2, 3, 4]) {
+      const sent = await send(query, { 'accept-encoding': accepted });
+      expect(sent.headers, `round ${round}`).toMatchObject({
+        'content-encoding': encoding,
+        vary: 'Accept-Encoding',
+        etag: `W/${plain.headers.etag}`,
+        'content-length': String(sent.body.length),
+        'content-type': plain.headers['content-type'],
+      });
+      expect(decode(sent.body)).toEqual(plain.body);
+      expect(sent.body.length).toBeLessThan(plain.body.length / 4);
+    }
+    const { etag = '' } = (await send(query, { 'accept-encoding': accepted })).headers;
+    for (const taken of [accepted, 'identity']) {
+      const cached = await send(query, { 'accept-encoding': taken, 'if-none-match': etag });
+      expect(cached).toMatchObject({ status: 304, headers: { vary: 'Accept-Encoding' } });
+      expect(cached.headers['content-encoding']).toBeUndefined();
+      expect(cached.body).toHaveLength(0);
+    }
+  },
+);
 
-test('compresses a cached response once per encoding', () => {
+test('the server compresses a cached response only once per encoding', () => {
   const headers = { 'content-type': 'application/json' };
   const cached = createCachedResponse({
     status: 200,
@@ -77,7 +80,7 @@ test('compresses a cached response once per encoding', () => {
   expect(cached.getVariant('gzip')).toBe(cached.getVariant('gzip, deflate'));
 });
 
-test('does not compress small responses or event streams', async () => {
+test('the server does not compress small responses or event streams', async () => {
   const headers = { 'accept-encoding': 'br, gzip' };
   const small = await send('{ stats { totalTemplates } }', headers);
   expect(small.headers['content-encoding']).toBeUndefined();
@@ -99,6 +102,9 @@ test.each([
   ['GZIP;q=0.5, BR', 'br'],
   ['br;q=0.0, gzip', 'gzip'],
   ['brotli, gzipped', undefined],
-])('negotiates the encoding for Accept-Encoding: %s', (accepted, encoding) => {
-  expect(negotiateEncoding(accepted)).toBe(encoding);
-});
+])(
+  'negotiateEncoding selects the best supported encoding, if any, for "Accept-Encoding: %s"',
+  (accepted, encoding) => {
+    expect(negotiateEncoding(accepted)).toBe(encoding);
+  },
+);

@@ -51,7 +51,7 @@ function watchPages(): { readonly ticks: number[]; end(): void } {
   };
 }
 
-test('serves other requests while streaming a large template list', async () => {
+test('the server handles other requests while streaming a large template list', async () => {
   const watched = watchPages();
   const ends: string[] = [];
   const read = async (name: string, response: Response) => {
@@ -66,7 +66,7 @@ test('serves other requests while streaming a large template list', async () => 
   expect(new Set(watched.ticks).size).toBe(12);
 });
 
-test('reads only the first page of a large list for a HEAD request', async () => {
+test('the server reads only the first page of a large list when it handles a HEAD request', async () => {
   const watched = watchPages();
   const response = await fetch(`${hub.url}/api/templates?cluster_id=short`, { method: 'HEAD' });
   await fetch(`${hub.url}/livez`);
@@ -77,7 +77,7 @@ test('reads only the first page of a large list for a HEAD request', async () =>
   expect(watched.ticks).toHaveLength(1);
 });
 
-test('does not count a HEAD request toward the stream limit', async () => {
+test('a HEAD request does not count toward the stream limit', async () => {
   const path = `/graphql?query=${encodeURIComponent('subscription { templateChanged { kind } }')}`;
   const first = await sendRaw('HEAD', path);
   const second = await sendRaw('HEAD', path);
@@ -89,7 +89,7 @@ test('does not count a HEAD request toward the stream limit', async () => {
   second.socket.destroy();
 });
 
-test('disconnects a client that stops reading a large response', async () => {
+test('the server disconnects a client that stops reading a large response', async () => {
   const { socket, text } = await sendRaw('GET', '/api/templates?cluster_id=long');
   socket.pause();
   for (let second = 0; second < 30; second += 1) {

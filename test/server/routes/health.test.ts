@@ -13,7 +13,7 @@ async function get(hub: StartedHub, path: string) {
   return { status: response.status, body: await response.json() };
 }
 
-it('serves a minimal /livez and /readyz to anyone, but requires a token for /health and /metrics', async () => {
+it('/livez and /readyz return a minimal response without authentication, but /health and /metrics require a token', async () => {
   const apiToken = 'a-token-of-thirty-two-characters';
   const hub = await startHub({ settings: { apiToken } });
   hubs.push(hub);

@@ -24,7 +24,7 @@ describe('the simulated lock manager', () => {
     expect(clock.sleeping).toBe(0);
   });
 
-  test('returns undefined on timeout and grants the lock to the next waiter', async () => {
+  test('returns undefined to a waiter that times out, and grants the lock to the next waiter', async () => {
     const clock = new ManualClock();
     const locks = new LockTable(clock);
     const holder = await locks.acquire('a', { timeout: 0 });
@@ -36,7 +36,7 @@ describe('the simulated lock manager', () => {
     expect(await longWait).toBeTypeOf('function');
   });
 
-  test('stops waiting when the signal aborts', async () => {
+  test('stops waiting for a lock when the abort signal fires', async () => {
     const clock = new ManualClock();
     const locks = new LockTable(clock);
     await locks.acquire('a', { timeout: 0 });

@@ -42,7 +42,11 @@ export function registerClass(program: Command, context: CliContext): void {
     .description('create a class without deploying its VMs')
     .argument('<name>', 'class name')
     .requiredOption('--cluster <id>', 'cluster to deploy to')
-    .requiredOption('--source <vmid>', 'VMID of the original template', parseVmidArgument)
+    .requiredOption(
+      '--source <vmid>',
+      'VMID of the original template to create the class from',
+      parseVmidArgument,
+    )
     .option('--teacher <name>', 'teacher name')
     .option('--students <number>', 'number of students', parsePositiveInt)
     .option('--node <name...>', 'nodes for student VMs (default: all)')

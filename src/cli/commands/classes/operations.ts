@@ -144,7 +144,7 @@ export function registerClassOperations(group: Command, context: CliContext): vo
     });
   addOperation(group, 'reset', 'replace student VMs with fresh clones')
     .argument('<number...>', 'student numbers', collectCounts)
-    .option('--refresh-base', 'rebuild the base template from the current original')
+    .option('--refresh-base', "rebuild the class's base template from the current original template")
     .option(...yesOption)
     .action((classId: number, numbers: number[], options: OperationOptions) => {
       const input = { classId, numbers, refreshBase: options.refreshBase ?? false };

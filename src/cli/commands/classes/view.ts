@@ -5,7 +5,7 @@ import { createTable, toDateCell, type Cell } from '../../output/table.ts';
 import { styled, type Line } from '../../output/text.ts';
 import type { Block } from '../../output/writer.ts';
 
-/** GraphQL fragment for a class's incomplete guests and pending removals. */
+/** GraphQL fragment that selects a class's partially created guests and its guests awaiting deletion. */
 const leftoverFields = graphql(`
   fragment LeftoverFields on Class {
     pendingRemovals {
@@ -43,7 +43,7 @@ function leftoverRows({ pendingRemovals, incompleteGuests }: LeftoverGuests): Ce
   ];
 }
 
-/** Explains why each leftover guest still exists. */
+/** Formats a warning for each guest that is partially created or is still awaiting deletion. */
 function leftoverWarnings({ pendingRemovals, incompleteGuests }: LeftoverGuests): Line[] {
   return [
     ...pendingRemovals.map(({ vmid, reasonCode, reason }) =>

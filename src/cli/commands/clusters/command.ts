@@ -7,7 +7,9 @@ import { registerProbe } from './probe.ts';
 import { describeClusterNotes, describeClusters, listClusters } from './view.ts';
 
 export function registerCluster(program: Command, context: CliContext): void {
-  const group = program.command('cluster').description('list, probe and pin clusters');
+  const group = program
+    .command('cluster')
+    .description('list clusters, test connections and pin TLS certificates');
   const list = group.command('list').description('list clusters as of their last scan');
   addApiOptions(list).action(async (options: ApiOptions) => {
     const clusters = await withApi(options, context, listClusters);

@@ -38,7 +38,7 @@ export function registerScan(program: Command, context: CliContext): void {
   const command = program
     .command('scan')
     .description('scan clusters and update the inventory')
-    .option('--cluster <id>', 'limit to this cluster');
+    .option('--cluster <id>', 'scan only the cluster with this ID');
   addApiOptions(command).action(async (options: ScanOptions) => {
     const outcomes = await withApi(options, { ...context, needsClusters: true }, (api) =>
       scanClusters(api, options.cluster),

@@ -26,7 +26,7 @@ export function registerDb(program: Command, context: CliContext): void {
     .description('copy all data to another database and verify every row')
     .option('--from <url>', 'source, file:… or postgresql://… (default: DATABASE_URL)')
     .option('--to <url>', 'target, file:… or postgresql://… (default: DATABASE_URL)')
-    .option('--force', 'overwrite existing data in the target')
+    .option('--force', 'overwrite existing data in the target database')
     .option('--json', 'print JSON')
     .action((options: DbCopyOptions) => copy(options, context));
 }
@@ -106,7 +106,7 @@ async function assertNotInUse(location: DatabaseLocation, { clock }: CliContext)
   release();
 }
 
-/** Retry limit and delay for session checks. PostgreSQL takes a moment to notice a disconnect. */
+/** Attempt limit and delay when checking for open sessions. PostgreSQL briefly lists closed sessions too. */
 const [maxSessionChecks, pauseMs] = [10, 100];
 
 /**

@@ -11,7 +11,7 @@ export function registerDemo(program: Command, context: CliContext): void {
     .option('--port <number>', 'server port, or 0 for any free port', parsePortArgument, 8080)
     .option('--data-dir <path>', 'directory for demo state (default: data/demo)')
     .option('--exit-when-settled', 'replicate, restart the server, verify the replicas and exit')
-    .option('--forget-database', 'delete the database before restarting the server')
+    .option('--forget-database', 'delete the demo database before --exit-when-settled restarts the server')
     .option('--json', 'print the result as one line of JSON')
     .addHelpText(
       'after',

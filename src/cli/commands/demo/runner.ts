@@ -98,7 +98,7 @@ async function runInteractive(demo: Demo): Promise<void> {
     const outcome = { ...(await readOutcome(started)), clones: countClones(demo.running) };
     writeBlocks(demo.context, [
       ...describeOutcome(outcome),
-      'Press Ctrl-C to stop. The next demo resumes from this state.',
+      'Press Ctrl-C to stop. The demo keeps its state for the next start.',
     ]);
     await waitForAbort(signal);
   } finally {
@@ -209,7 +209,7 @@ async function readOutcome({ hub }: DemoServer): Promise<Omit<Outcome, 'clones'>
   };
 }
 
-/** Summarizes the synced, missing and blocked placements. */
+/** Summarizes how many replicas are synced, are missing or cannot be created. */
 function describeOutcome({ counts, blocked, transfers, clones }: Outcome): string[] {
   const { originals, replicas, clusters, nodes, missing } = counts;
   const isComplete = missing === 0 && blocked.size === 0;

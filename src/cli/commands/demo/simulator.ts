@@ -29,7 +29,7 @@ export function registerSimulator(program: Command, context: CliContext): void {
     .description('run a local Proxmox VE API simulator')
     .requiredOption(
       '--world <world>',
-      'a YAML or JSON file, or a built-in world: demo, small, classroom, two-sites, 32-nodes',
+      'clusters to simulate: a YAML or JSON file, or one of the presets demo, small, classroom, two-sites, 32-nodes',
     )
     .option(
       '--port <number>',
@@ -39,7 +39,7 @@ export function registerSimulator(program: Command, context: CliContext): void {
     )
     .option('--speed <factor>', 'simulation speed as a multiple of real time', parseSpeed, 1)
     .option('--write-clusters <file>', 'write a clusters file with credentials for the simulator')
-    .option('--json', 'print the addresses as one line of JSON')
+    .option('--json', 'print the addresses of the simulated clusters as one line of JSON')
     .addHelpText('after', examples)
     .action((options: SimulatorOptions) => serveSimulator(options, context));
 }

@@ -10,7 +10,7 @@ export interface DemoCounts {
   readonly missing: number;
 }
 
-/** Number of blocked placements by reason. */
+/** The number of replicas that cannot be created, keyed by the reason they are blocked. */
 export type BlockedCounts = ReadonlyMap<string, number>;
 
 /** The replica fields that the demo compares before and after it restarts the server. */

@@ -43,7 +43,7 @@ export function registerReplicate(program: Command, context: CliContext): void {
   const group = program.command('replicate').description('plan, run and manage replication');
   registerPlan(group, context);
   const run = addRequestOptions(group.command('run').description('create missing replicas and show progress'))
-    .option('--retry', 'retry copies that Proxmox previously rejected')
+    .option('--retry', 'retry copy operations that Proxmox previously rejected')
     .option('--no-wait', 'queue the run and exit, leaving a server to execute it')
     .addHelpText('after', runExamples);
   addApiOptions(addWatchOptions(run)).action((options: RunOptions) => startRun(options, context));
@@ -79,7 +79,7 @@ function isIdle({ outcome, stepsTotal }: RunView): boolean {
   return outcome === 'SUCCEEDED' && stepsTotal === 0;
 }
 
-/** Prints the plan for each run that had no steps, to show whether placements are synced or blocked. */
+/** Prints the plan for each run that had no steps, to explain why the run copied nothing. */
 async function printIdleRuns(
   api: ApiClient,
   runs: readonly RunView[],

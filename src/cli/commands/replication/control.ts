@@ -33,7 +33,7 @@ const runCommands = {
       `,
       [runFields],
     ),
-    description: 'cancel a run and roll back incomplete steps',
+    description: 'cancel a run and delete its partially created guests',
   },
   retry: {
     document: graphql(

@@ -22,10 +22,12 @@ interface PlanOptions extends ApiOptions {
 
 export function registerPlan(group: Command, context: CliContext): void {
   const command = addRequestOptions(
-    group.command('plan').description('show what a run would do and what is blocked'),
+    group
+      .command('plan')
+      .description('show what a replication run would do and which replicas cannot be created'),
   )
-    .option('--all', 'include synced and excluded placements')
-    .option('--retry', 'include copies that Proxmox previously rejected');
+    .option('--all', 'also list replicas that are already synced or are excluded from replication')
+    .option('--retry', 'include copy operations that Proxmox previously rejected');
   addApiOptions(command).action((options: PlanOptions) => printPlan(options, context));
 }
 

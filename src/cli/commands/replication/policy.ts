@@ -54,11 +54,11 @@ export function registerPolicy(group: Command, context: CliContext): void {
   );
   const set = policy
     .command('set')
-    .description('save a policy that overrides the clusters file')
+    .description('save a replication policy that overrides the policy in the clusters file')
     .argument('<cluster>', 'cluster ID')
     .argument('[change...]', 'key=value changes to the current policy')
-    .option('--file <path>', 'replace the whole policy with this file')
-    .option('--dry-run', 'show the resulting plan without saving')
+    .option('--file <path>', 'replace the whole policy with the contents of this file')
+    .option('--dry-run', 'show the resulting replication plan without saving the policy')
     .addHelpText('after', setExamples);
   addApiOptions(set).action((requestedId: string, changes: readonly string[], options: PolicyOptions) =>
     setPolicy(requestedId, changes, { options, context }),

@@ -46,7 +46,7 @@ interface Removals {
   readonly keep: readonly ResultOf<typeof deferredRemovalFields>[];
 }
 
-/** Formats planned and deferred removals, one per line. */
+/** Formats one line for each template that will be removed or whose removal is postponed. */
 export function describeRemovals({ remove, keep }: Removals): string[] {
   return [
     ...remove.map(
@@ -78,9 +78,9 @@ export function registerRemove(group: Command, context: CliContext): void {
   const command = group
     .command('remove')
     .description('remove managed replicas (never originals)')
-    .argument('<vmid...>', 'VMIDs of the replicas', collectVmids)
+    .argument('<vmid...>', 'VMIDs of the replicas to remove', collectVmids)
     .option('--cluster <id>', 'cluster ID (required if there are multiple clusters)')
-    .option('--dry-run', 'show what would be removed or kept')
+    .option('--dry-run', 'show which replicas would be removed or kept, without removing any')
     .option('--yes', 'skip confirmation (required without a terminal)');
   addApiOptions(addWatchOptions(command)).action((vmids: number[], options: RemoveOptions) =>
     removeReplicas(vmids, options, context),

@@ -133,7 +133,7 @@ export interface PollResult {
   readonly end: 'FINISHED' | 'INTERRUPTED' | 'TIMEOUT';
 }
 
-/** Polls the API and displays the progress of the runs, whichever process is executing them. */
+/** Polls the API and displays the progress of the runs, even if another process is executing them. */
 async function pollRuns(
   api: ApiClient,
   runIds: readonly number[],

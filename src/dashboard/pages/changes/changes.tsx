@@ -70,7 +70,7 @@ function ExportButton({ filter, format }: { filter: ChangeFilter; format: Export
 interface ChangeFiltersProps {
   /** URL query parameters. */
   readonly query: Readonly<Record<string, string>>;
-  /** End of the previous visit, in epoch milliseconds. Undefined on the first visit. */
+  /** The time when the user last visited the changes page, in epoch milliseconds, if they have. */
   readonly lastVisit: number | undefined;
   readonly isFiltered: boolean;
   change(changed: Record<string, string | undefined>): void;

@@ -4,7 +4,7 @@ const visitTimeoutMs = 30 * 60_000;
 /** A visit to the changes page. Times are in epoch milliseconds. */
 export interface Visit {
   readonly at: number;
-  /** End of the previous visit. Undefined on the first visit. */
+  /** The time when the previous visit to the changes page ended. Undefined on the first visit. */
   readonly before?: number;
 }
 

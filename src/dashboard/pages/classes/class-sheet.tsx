@@ -100,7 +100,7 @@ async function request(action: ClassAction, { confirm, allowFullClones, ...baseI
   return (await send(resetDocument, { input })).result;
 }
 
-/** Lists the guests that a class plan would create, remove, keep or roll back. */
+/** Lists the guests that a class operation would create, remove or keep. */
 export function ClassPlanLines({ plan }: { plan: ClassPlan }) {
   const { create, remove, keep, rollBack, warnings } = plan;
   const bytes = create.reduce((sum, guest) => sum + Number(guest.bytes), 0);

@@ -133,7 +133,7 @@ function Facts({ classView }: { classView: ClassView }) {
   );
 }
 
-/** Shows the teacher VM, base templates, incomplete guests and pending removals. */
+/** Shows the teacher VM, base templates, and any guests that are partially created or awaiting removal. */
 function OtherGuests({ classView }: { classView: ClassView }) {
   const { teacherMachine, baseTemplates, incompleteGuests, pendingRemovals } = classView;
   return (

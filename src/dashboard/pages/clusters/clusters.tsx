@@ -29,7 +29,7 @@ const clustersDocument = graphql(
   [clusterFields],
 );
 
-/** Lists all clusters with their status and coverage. */
+/** Lists all clusters with their status and how completely their templates are replicated. */
 export function ClustersPage() {
   usePageTitle(texts.title);
   const result = useQuery(clustersDocument, {}, { kinds: ['clusters', 'templates'] });

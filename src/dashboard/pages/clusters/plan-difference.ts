@@ -3,7 +3,7 @@ import type { Plan } from './policy-form.ts';
 type Line = Plan['lines'][number];
 type Removal = Plan['remove'][number];
 
-/** A placement's state in a replication plan. `COPIED` means that the plan would create a replica. */
+/** The planned state of one template on one node. `COPIED` means that a replica would be created. */
 export type PlanState = Line['state'] | 'COPIED';
 
 export interface PlanDifference {

@@ -119,14 +119,14 @@ async function fetchPlan(clusterId: string, policy: PolicyInput) {
 }
 
 interface PlanPreviewProps {
-  /** Plan for the saved policy. */
+  /** The replication plan that results from the saved policy. */
   readonly before: Preview<Plan>;
-  /** Plan for the edited policy. */
+  /** The replication plan that would result from the unsaved policy edits. */
   readonly after: Preview<Plan>;
   readonly isChanged: boolean;
 }
 
-/** Shows how the policy edits would change the plan, followed by the full plan. */
+/** Shows how the policy edits would change the replication plan, followed by the full plan. */
 function PlanPreview({ before, after, isChanged }: PlanPreviewProps) {
   const shown = isChanged ? after : before;
   return (

@@ -5,7 +5,7 @@ import { useQuery } from '../../live/queries.ts';
 import { familiesTexts as texts } from '../../texts/families.ts';
 import { familiesDocument, familyRefreshOptions } from './documents.ts';
 
-/** Lists all families with the current version of each channel. */
+/** Lists all template families and the version that each of their channels points to. */
 export function FamiliesPage() {
   usePageTitle(texts.title);
   const result = useQuery(familiesDocument, {}, familyRefreshOptions);

@@ -185,7 +185,7 @@ function Channels({ channels }: Pick<Family, 'channels'>) {
   );
 }
 
-/** Formats a version's coverage as covered out of required placements, or null if none are required. */
+/** Formats how many of a version's required copies exist. Returns null if no copies are required. */
 function describeCoverage({ originals }: Version): string | null {
   const required = originals.flatMap(({ placements }) => placements.filter(isRequired));
   return required.length === 0 ? null : texts.covered(required.filter(isCovered).length, required.length);

@@ -17,7 +17,7 @@ interface ClusterCardProps {
   readonly scanInterval: number | null;
 }
 
-/** Summarizes the status, coverage and problems of a cluster. */
+/** Renders a card that shows a cluster's status, replication progress and problems. */
 export function ClusterCard({ cluster, counts, scanInterval }: ClusterCardProps) {
   const { clusterId, name, nodes, status, version, lastScanAt } = cluster;
   const online = nodes.filter(({ state }) => state === 'ONLINE').length;

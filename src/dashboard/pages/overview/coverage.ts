@@ -1,14 +1,14 @@
 import type { ClusterRow, Placement, PlacementStatus, TemplateRow } from '../../live/fragments.ts';
 import { coverageTexts as texts } from '../../texts/overview.ts';
 
-/** The number of placements in a cluster that have a given status. */
+/** The number of placements (template and node pairs) in a cluster that have a given status. */
 export interface PlacementCount {
   readonly clusterId: string;
   readonly status: PlacementStatus;
   readonly count: number;
 }
 
-/** Totals of required and covered placements, with a breakdown by status. */
+/** Counts of the template copies that are required and available, with a breakdown by status. */
 export interface Coverage {
   readonly covered: number;
   readonly required: number;
@@ -16,7 +16,7 @@ export interface Coverage {
 }
 
 const coveredStatuses: ReadonlySet<PlacementStatus> = new Set(['PRESENT', 'SHARED', 'OUTDATED']);
-/** Statuses that do not count towards the required placements. */
+/** Statuses that indicate that a template is not required on a node. */
 const excludedStatuses: ReadonlySet<PlacementStatus> = new Set(['EXCLUDED', 'ORPHANED']);
 
 /** Sums placement counts across clusters. */
@@ -39,7 +39,7 @@ export interface CoverageInput {
   readonly blockerCodes?: ReadonlySet<string | null>;
 }
 
-/** Placement statuses that the coverage summary reports as gaps, in display order. */
+/** Statuses that the overview reports as incomplete replication, in display order. */
 const incompleteStatuses = [
   'FAILED',
   'BLOCKED',
@@ -125,7 +125,7 @@ type Original = Pick<TemplateRow, 'name' | 'vmid' | 'clusterId'> & {
   readonly placements: readonly Pick<Placement, 'node' | 'status' | 'reason'>[];
 };
 
-/** Groups placements by cause, so that an offline node is reported once rather than per template. */
+/** Groups replication problems by cause, so that an offline node is not reported for every template. */
 export function groupProblems(originals: readonly Original[]): PlacementProblem[] {
   const incomplete = originals.flatMap(({ name, vmid, clusterId, placements }) =>
     placements
@@ -146,7 +146,7 @@ export function groupProblems(originals: readonly Original[]): PlacementProblem[
     .sort((a, b) => rank(a) - rank(b) || b.placements.length - a.placements.length);
 }
 
-/** Returns the reason codes of all blocked placements. */
+/** Returns the codes of the reasons why templates cannot be copied to their target nodes. */
 export function findBlockerCodes(originals: readonly Pick<TemplateRow, 'placements'>[]): Set<string | null> {
   const all = originals.flatMap(({ placements }) => placements);
   return new Set(all.filter(({ status }) => status === 'BLOCKED').map(({ reasonCode }) => reasonCode));

@@ -39,7 +39,7 @@ const overviewDocument = graphql(
 
 type Overview = ResultOf<typeof overviewDocument>;
 
-/** Shows overall coverage, clusters, active runs and recent changes. */
+/** Shows the overall replication status, the clusters, active runs and recent changes. */
 export function OverviewPage() {
   usePageTitle(texts.title);
   const state = useQuery(overviewDocument, {}, { kinds: ['clusters', 'templates', 'changes'] });

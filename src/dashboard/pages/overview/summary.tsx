@@ -21,7 +21,7 @@ interface SummaryProps {
   readonly counts: readonly PlacementCount[];
 }
 
-/** Renders the coverage summary. Placement details are fetched only if there are problems to list. */
+/** Renders the replication summary. Per-node details are fetched only if there are problems to list. */
 export function Summary({ clusters, counts }: SummaryProps) {
   const { covered, required } = sumPlacements(counts);
   const hasGaps = covered < required || counts.some(({ status }) => status === 'OUTDATED');
@@ -91,7 +91,7 @@ function StatusTiles({ counts }: { counts: ReadonlyMap<PlacementStatus, number> 
   );
 }
 
-/** Maximum number of placements to name in the description of a problem. */
+/** Maximum number of affected template and node pairs to list for each problem. */
 const maxNamed = 4;
 
 function ProblemList({ originals: { rows, total } }: { originals: Originals }) {

@@ -66,9 +66,9 @@ function getPhaseClass(phase: StepRow['phase']): string {
 /** The position of a step on the timeline. */
 export interface Segment<Step> {
   readonly step: Step;
-  /** Start offset as a percentage of the total time. */
+  /** The step's offset from the start of the timeline, as a percentage of the timeline's length. */
   readonly start: number;
-  /** Duration as a percentage of the total time. */
+  /** The step's duration, as a percentage of the timeline's length. */
   readonly length: number;
   /** Zero-based row within the node's lane. Overlapping steps are drawn on separate rows. */
   readonly line: number;
@@ -96,7 +96,7 @@ export function arrangeLanes<Step extends TimedStep>(
   return [...nodes]
     .sort(([a], [b]) => a.localeCompare(b, undefined, { numeric: true }))
     .map(([node, group]) => {
-      /** End time of the last step on each line. */
+      /** The end time of the last step in each row of the timeline lane. */
       const ends: number[] = [];
       const segments = group.map(({ step, begin }) => {
         // A step may have started after the last tick of the page clock.

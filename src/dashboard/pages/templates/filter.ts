@@ -8,7 +8,7 @@ export type FilterName = (typeof filterNames)[number];
 /** Criteria for filtering templates. A field that is not set matches every template. */
 export type Filter = Partial<Record<FilterName | 'text', string>>;
 
-/** Returns the placement status, or `ORIGINAL` for the node that has the original. */
+/** Returns a template's status on a node, or `ORIGINAL` if the original template is on that node. */
 export function getDisplayState({ original, status }: Placement): DisplayState {
   return original && status === 'PRESENT' ? 'ORIGINAL' : status;
 }
@@ -18,13 +18,13 @@ export function isCovered({ status }: Pick<Placement, 'status'>): boolean {
   return status === 'PRESENT' || status === 'SHARED' || status === 'OUTDATED';
 }
 
-/** Returns the VMID of the placement's replica, if it has one. */
+/** Returns the VMID of a template's replica on a node, if the node has a replica. */
 export function findReplica({ original, vmid, status }: Placement): number | undefined {
   const exists = status === 'PRESENT' || status === 'OUTDATED';
   return exists && !original ? (vmid ?? undefined) : undefined;
 }
 
-/** Returns whether the policy requires the placement, even if it is currently blocked. */
+/** Returns whether the policy requires the template on the node, even if copying is currently blocked. */
 export function isRequired({ status }: Pick<Placement, 'status'>): boolean {
   return status !== 'EXCLUDED';
 }

@@ -15,7 +15,7 @@ import { MatrixCell, PlacementList, PlacementSheet } from './placements.tsx';
 /** Node counts above which the matrix uses compact cells or collapses each row into a summary. */
 const nodeThresholds = { compact: 24, summary: 60, narrowSummary: 6 };
 
-/** Number of rows rendered in the first frame. */
+/** Number of matrix rows included in the initial render. */
 const initialRows = 5;
 
 interface MatrixProps {
@@ -58,7 +58,7 @@ export function Matrix({ rows, ...rest }: MatrixProps) {
 
 interface ClusterMatrixProps extends MatrixProps {
   readonly clusterId: string;
-  /** IDs of the rows rendered in the first frame. */
+  /** IDs of the matrix rows included in the initial render. */
   readonly first: ReadonlySet<string>;
 }
 
@@ -172,7 +172,7 @@ interface MatrixRowProps {
   readonly summarized: boolean;
   /** The column of the cell that the Tab key focuses. Undefined unless this is the active row. */
   readonly activeColumn: number | undefined;
-  /** Whether the row is rendered in the first frame. */
+  /** Whether the row is included in the initial render. */
   readonly isFirst: boolean;
   readonly isSelected: boolean;
   toggle?(row: TemplateRow): void;
@@ -242,7 +242,7 @@ interface StateCountsProps {
   open(): void;
 }
 
-/** Renders a summary cell that counts a template's placements by state. */
+/** Renders a summary cell that shows the number of nodes in each replication state for a template. */
 function StateCounts({ row: { name, placements }, at, isActive, open }: StateCountsProps) {
   const counts = [...Map.groupBy(placements, getDisplayState)];
   const labels = counts

@@ -4,10 +4,10 @@ import { templateFields, type TemplateRow } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
 import { printQuery, type LiveQueryOptions } from '../../live/queries.ts';
 
-/** The originals loaded so far, with their placements. */
+/** The original templates loaded so far, with their status on each node. */
 export interface Originals {
   readonly rows: readonly TemplateRow[];
-  /** Total number of originals on the server. */
+  /** Total number of original templates, including any that have not been loaded yet. */
   readonly total: number;
 }
 
@@ -32,7 +32,7 @@ export function patchOriginals(cached: Originals, activity: Activity): Originals
   return isSame ? cached : { rows, total: cached.total - (cached.rows.length - rows.length) };
 }
 
-/** Updates the placements in a row with the latest progress of their steps. */
+/** Applies the latest progress of replication steps to the per-node entries of a template row. */
 function patchSteps(row: TemplateRow, steps: ReadonlyMap<string, Activity['steps'][number]>): TemplateRow {
   const hasUpdates = row.placements.some(({ step }) => step && steps.has(step.id));
   if (!hasUpdates) return row;
@@ -101,7 +101,7 @@ const maxOriginals = 1000;
 /** Number of rows in the first request. About one screenful keeps the initial render fast. */
 const firstPageSize = 30;
 
-/** Loads originals and their placements, displaying each page as it arrives. */
+/** Loads original templates and their status on each node, displaying each page as it arrives. */
 export const originalsQuery: LiveQueryOptions<Originals> = {
   kinds: ['templates'],
   fetch: fetchOriginals,

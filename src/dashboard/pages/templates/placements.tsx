@@ -45,7 +45,7 @@ interface MatrixCellProps {
   readonly placement: Placement;
   /** Grid position as `row.column`. */
   readonly at: string;
-  /** Whether this cell is the grid's tab stop. */
+  /** Whether this cell receives focus when the user tabs into the grid. */
   readonly isActive: boolean;
   open(): void;
 }
@@ -90,7 +90,7 @@ interface PlacementSheetProps {
   onClose(): void;
 }
 
-/** Shows the state, progress and actions of a placement in a side panel. */
+/** Renders a side panel with the state, copy progress and available actions of a template on one node. */
 export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps) {
   const [dialog, setDialog] = useState<'copy' | 'remove'>();
   const { node, vmid, reason, step, status } = placement;

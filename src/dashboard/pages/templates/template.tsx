@@ -64,7 +64,7 @@ const templateDocument = graphql(
 type TemplateData = ResultOf<typeof templateDocument>;
 type Template = NonNullable<TemplateData['template']>;
 
-/** Shows the details, placements, clone commands and history of a template. */
+/** Shows a template's details, status on each node, clone commands and history. */
 export function TemplatePage() {
   const { clusterId = '', vmid = '' } = useRoute().params;
   const variables = { clusterId, vmid: parseInteger(vmid) };

@@ -49,7 +49,7 @@ export async function deleteGuestRecords(database: Database, step: StepRow): Pro
   await database.classMachine.deleteMany({ where: { classId, clusterId, vmid, managed: true } });
 }
 
-/** Returns whether a REMOVE step targets an attached guest. Attached guests are never removed. */
+/** Returns whether a REMOVE step targets a guest that a user attached to a class. Such guests are kept. */
 export async function isAttached(
   database: Database,
   { clusterId, classId, vmid }: StepRow,

@@ -22,7 +22,7 @@ export async function attachMachine(context: ClassContext, input: AttachMachineI
   const { kind, node } = guest;
   const { name, template } = await getGuestConfig(client, { kind, node, vmid });
   if (template) {
-    const message = `Cannot attach guest ${vmid} because it is a template. Register it as a class base instead.`;
+    const message = `Cannot attach guest ${vmid} because it is a template. Register it as a base template of the class instead.`;
     throw new ClassError('INVALID_INPUT', message, { field: ['vmid'] });
   }
   return context.store.transaction(async (database) => {

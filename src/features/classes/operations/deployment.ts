@@ -27,7 +27,7 @@ import type { GuestPlan } from '../plan/types.ts';
 import { computeDeploymentState } from '../state.ts';
 import { submitClassRequest, type ClassResult } from './submission.ts';
 
-/** Creates the missing guests of a class. */
+/** Queues a run that creates the guests of a class that do not exist yet. */
 export async function deployClass(context: ClassContext, input: DeployClassInput): Promise<ClassResult> {
   const { classId, students, allowFullClones, ...options } = parseClassInput(deployClassSchema, input);
   const classRow = await findDeployableClass(context.store.prisma, classId);
@@ -71,7 +71,7 @@ async function countStudents({ store }: ClassContext, { id }: DeployableClass): 
   return _max.number ?? 0;
 }
 
-/** Plans the creation of a class's missing guests. The setting overrides are not saved. */
+/** Plans the creation of a class's missing guests. Settings passed as overrides apply only to this plan. */
 export async function planMachines(
   context: ClassContext,
   classRow: DeployableClass,
@@ -128,7 +128,7 @@ export async function resetStudent(context: ClassContext, input: ResetStudentInp
   });
 }
 
-/** Inspects the guests and outdated bases that a reset may remove, before any change is made. */
+/** Inspects the guests and outdated base templates that a reset may remove, before any change is made. */
 async function inspectReplacedGuests(
   context: ClassContext,
   { id: classId, clusterId }: DeployableClass,

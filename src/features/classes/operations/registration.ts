@@ -31,7 +31,7 @@ interface RegistrationFacts {
   confirmed?: ConfirmedTemplate;
 }
 
-/** Registers an existing template as a class base. The operation is idempotent. */
+/** Registers an existing template as a base template of a class. The operation is idempotent. */
 export async function registerClassTemplate(
   context: ClassServiceOptions,
   input: RegisterClassTemplateInput,
@@ -63,7 +63,11 @@ async function validateRegistration(
     throw new ClassError('CLUSTER_NOT_FOUND', message, { field: ['clusterId'] });
   }
   if (vmid === sourceVmid) {
-    throw new ClassError('INVALID_INPUT', 'A template cannot be its own source.', { field: ['sourceVmid'] });
+    throw new ClassError(
+      'INVALID_INPUT',
+      'The base template and its source template must have different VMIDs.',
+      { field: ['sourceVmid'] },
+    );
   }
   const existingRow = await prisma.template.findFirst({ where: { clusterId, vmid }, orderBy: { id: 'asc' } });
   await rejectFamilyMember(prisma, registration);
@@ -104,7 +108,7 @@ async function rejectFamilyMember(database: Database, { clusterId, vmid }: Regis
     where: { ...existing, vmid: { in: originals }, versionId: { not: null } },
   });
   if (members === 0) return;
-  const message = `Cannot register template ${vmid} as a class base: it belongs to a family. Clone the template, make sure that the clone matches no family, and register the clone instead.`;
+  const message = `Cannot register template ${vmid} as a class base template: it belongs to a family. Clone the template, make sure that the clone matches no family, and register the clone instead.`;
   throw new ClassError('INVALID_INPUT', message, { field: ['vmid'] });
 }
 
@@ -181,7 +185,7 @@ async function confirmTemplate(
     const config = await findGuestConfig(client, guest);
     if (config?.template === true) return { guest, config, marker: parseMarker(config.description, vmid) };
     if (config === undefined) continue;
-    const message = `Guest ${vmid} on node ${node} is not a template. Convert it first.`;
+    const message = `Guest ${vmid} on node ${node} is not a template. Convert it to a template in Proxmox first.`;
     throw new ClassError('NOT_A_TEMPLATE', message, { field: ['vmid'] });
   }
   const message = `Guest ${vmid} does not exist on node ${node}. Check the VMID and the node.`;

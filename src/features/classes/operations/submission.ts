@@ -170,7 +170,7 @@ async function findRunByIdempotencyKey(
   return runs.find(({ request }) => request.includes(`"idempotencyKey":${JSON.stringify(idempotencyKey)}`));
 }
 
-/** Creates rows for the planned guests, reusing the rows of attached guests that no longer exist. */
+/** Creates database rows for the planned guests. Rows of deleted, manually attached guests are reused. */
 async function recordPlan(
   database: Database,
   { classRow, kind, settings }: ClassRequest,

@@ -4,7 +4,7 @@ import { formatBaseName } from './names.ts';
 import type { StorageCapabilities } from './storage.ts';
 import type { NodeTransfer, PlannedGuest, SourceTemplate } from './types.ts';
 
-/** The base that a student guest is cloned from: either an existing base or one created by the same plan. */
+/** The base template to clone for a student. It either exists already or is created by the same plan. */
 export interface BaseChoice {
   node: string;
   source?: SourceTemplate;
@@ -86,7 +86,7 @@ function planBase(
   };
 }
 
-/** How a full clone of the original reaches its target node. */
+/** The method used to create a full clone of the original template on a target node. */
 export interface CopyRoute {
   transfer: NodeTransfer;
   /** The replica to clone. Undefined if the original itself is cloned. */

@@ -15,7 +15,7 @@ export interface ClassGuest extends ClassGuestInspection {
   baseVmid?: number;
   /** Whether the guest was only partially created. */
   halfMade?: boolean;
-  /** Plan keys of the guests that must be created before this guest is removed. */
+  /** Identifiers of the planned guests that must be created before this guest is removed. */
   after?: readonly string[];
 }
 
@@ -34,7 +34,7 @@ const messages: Readonly<Partial<Record<RetainReason, string>>> = {
   NODE_OFFLINE: 'the node is unreachable; the guest will be removed when the node is back online',
 };
 
-/** The reasons for keeping a guest that rule out any attempt to remove it. */
+/** If a guest is kept for one of these reasons, its removal is never attempted. */
 const finalReasons: ReadonlySet<RetainReason> = new Set(['NOT_MANAGED', 'NO_LONGER_MANAGED', 'ALREADY_GONE']);
 
 /** Plans the removal of a deleted class's guests. */

@@ -149,7 +149,7 @@ export function toNodeCapacity({ students }: ClassFacts) {
 export interface WarningInput {
   create: readonly PlannedGuest[];
   capabilities: StorageCapabilities;
-  /** Number of students placed on nodes without enough free memory. */
+  /** Number of student guests assigned to nodes that do not have enough free memory. */
   overcommitted: number;
 }
 
@@ -173,7 +173,7 @@ function listDiskWarnings({ source: { drives, name, vmid } }: ClassFacts): strin
   return [`${name} (${vmid}) has no disk, so the VMs of the class will be created without disks.`];
 }
 
-/** Warns about nodes that lack a resource required by the guest configuration. */
+/** Warns about nodes on which guests could not start because a resource, such as a bridge, is missing. */
 function listStartWarnings({ spec, nodes }: ClassFacts, create: readonly PlannedGuest[]): string[] {
   return nodes.flatMap(({ name, startBlockers }) => {
     const isUsed = create.some(({ role, node }) => role !== 'BASE' && node === name);
@@ -223,6 +223,6 @@ function listGenerationWarnings(facts: ClassFacts, create: readonly PlannedGuest
   const old = facts.bases.filter((base) => !isCurrentBase(facts, base));
   if (old.length === 0 || !create.some(({ role }) => role === 'BASE')) return [];
   return [
-    `The original was rebuilt after the class was deployed, so the new base templates will differ from the existing base templates (${old.map(({ vmid }) => vmid).join(', ')}).`,
+    `The original template was rebuilt after the class was deployed, so the new base templates will differ from the existing base templates (${old.map(({ vmid }) => vmid).join(', ')}).`,
   ];
 }

@@ -39,7 +39,7 @@ export interface SourceFacts extends SourceTemplate {
   drives: readonly SourceDrive[];
   /** Host resources that the original and its clones require. */
   guest: GuestRequirements;
-  /** The reason why Proxmox would reject every clone, if one is known. */
+  /** The reason why Proxmox would refuse to clone this template, if known. */
   cloneBlocker?: string;
   /** Whether every disk of the template is a Proxmox base volume (a read-only template disk). */
   baseVolumes: boolean;
@@ -81,9 +81,9 @@ export interface NodeFacts {
 /** An existing base template of the class. */
 export interface BaseFacts extends SourceTemplate {
   name: string;
-  /** Generation of the original when the base was created, if known. */
+  /** The content fingerprint of the original template when this base template was created, if known. */
   sourceGeneration?: string;
-  /** Whether Template Hub created the base for this class. */
+  /** Whether the base template may be removed, which requires that Template Hub created it for the class. */
   removable: boolean;
 }
 

@@ -13,9 +13,9 @@ export interface NodeCapacity {
 
 export interface StudentPlacementInput {
   nodes: readonly NodeCapacity[];
-  /** Number of students to place. */
+  /** Number of student guests to assign to nodes. */
   count: number;
-  /** Memory per student in bytes, or 0 if unknown. */
+  /** The memory required by each student guest, in bytes, or 0 if unknown. */
   memory: number;
 }
 

@@ -97,7 +97,7 @@ function chooseFallbackNode(facts: ClassFacts, usable: ReadonlySet<string>): str
   return placeStudents({ nodes, count: 1, memory: 0 }).nodes[0] ?? '';
 }
 
-/** Returns the outdated bases that no guest will depend on after the reset. */
+/** Returns the outdated base templates that will have no linked clones after the reset. */
 function findUnusedBases(
   facts: ClassFacts,
   reset: { old: readonly StudentFacts[]; students: readonly PlannedGuest[] },

@@ -2,7 +2,7 @@ import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type { ClassSpec, NodeFacts, SourceFacts } from './facts.ts';
 import type { PlannedStorage } from './types.ts';
 
-/** The clone methods that are available on the storages that hold a class's base templates. */
+/** The clone methods supported by the storages used for a class's base templates. */
 export interface StorageCapabilities {
   /** The storages that hold the drives of a base template. */
   storages: PlannedStorage[];

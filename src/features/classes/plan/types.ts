@@ -14,7 +14,7 @@ export type NodeTransfer = 'SAME_NODE' | 'TARGET' | 'MIGRATE';
 export interface SourceTemplate {
   vmid: number;
   node: string;
-  /** Content fingerprint, if known. */
+  /** A fingerprint of the template's content that changes when the template is rebuilt, if known. */
   generation?: string;
 }
 
@@ -50,7 +50,7 @@ export interface PlannedGuestRemoval {
   name: string;
   /** Whether the guest was only partially created. */
   halfMade: boolean;
-  /** Plan keys of the creations and removals that must finish first. */
+  /** Identifiers of the planned creations and removals that must finish before this guest is removed. */
   after: string[];
 }
 
@@ -72,7 +72,7 @@ export interface RetainedGuest {
   message: string;
 }
 
-/** A partially created guest that an earlier run failed to roll back. */
+/** A partially created guest that an earlier run failed to delete. */
 export interface IncompleteGuest {
   stepId: number;
   vmid: number;
@@ -97,7 +97,7 @@ export interface ClassPlan extends GuestPlan {
 /** The guests that a class operation will create, remove or keep. */
 export interface GuestPlan {
   guestKind: GuestKind;
-  /** CD drives to eject from clones because their ISO image is on local storage. */
+  /** CD drives whose ISO image must be ejected in each clone because the image is on local storage. */
   detach: string[];
   /** Storages used by the class's guests. */
   storages: PlannedStorage[];

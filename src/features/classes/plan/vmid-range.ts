@@ -14,7 +14,7 @@ export interface RangeRequest {
   size: number;
   /** VMIDs in use in the cluster. */
   taken: ReadonlySet<number>;
-  /** Ranges of the cluster's other classes. */
+  /** The VMID ranges reserved by other classes in the same cluster. */
   ranges: readonly VmidRange[];
 }
 

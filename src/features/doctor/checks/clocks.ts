@@ -6,7 +6,7 @@ import type { DoctorCheck } from '../types.ts';
 
 /** The largest clock skew at which a login is still accepted by the cluster's other nodes. */
 const maxSkewSeconds = 60;
-/** The clock rate, as a multiple of real time, at which a node is assumed to be simulated. */
+/** A node is assumed to be simulated if its clock runs this many times faster than real time. */
 const simulatedClockSpeed = 1.9;
 
 /**
@@ -20,7 +20,7 @@ export function checkClocks(times: ReadonlyMap<string, NodeTime | undefined>): D
 
 function checkClock(node: string, time: NodeTime | undefined): DoctorCheck[] {
   if (time === undefined)
-    return [{ level: 'warn', subject: 'time', message: `cannot read the time of ${node}` }];
+    return [{ level: 'warn', subject: 'time', message: `cannot read the clock of node ${node}` }];
   const { ahead, speed = 1 } = time;
   const seconds = Math.abs(Math.round(ahead));
   if (seconds <= toleratedSkewSeconds) return [];

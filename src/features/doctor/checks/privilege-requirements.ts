@@ -16,13 +16,13 @@ export interface PrivilegeRequirement {
 export interface RequirementInput {
   /** Proxmox VE version. */
   readonly version: string;
-  /** Image storages visible to the account. */
+  /** The storages for disk images that the Proxmox account has permission to view. */
   readonly storages: readonly string[];
-  /** Whether a node has no visible image storage, which may be caused by missing privileges. */
+  /** Whether Proxmox lists no disk image storage for some node, possibly due to missing privileges. */
   readonly storagesHidden: boolean;
   /** The pool for replicas, if the policy sets one. */
   readonly pool?: string;
-  /** Templates visible to the account. */
+  /** The templates that the Proxmox account has permission to view. */
   readonly templates: readonly Pick<ObservedTemplate, 'vmid'>[];
 }
 
@@ -66,8 +66,8 @@ function toRolePrivileges({ privileges, path, optional }: PrivilegeRequirement):
 }
 
 /**
- * Lists the privileges that the account needs on guests. If the policy sets a pool, the account only needs to
- * create guests in that pool, and to read and clone the originals.
+ * Lists the privileges that the account needs on guests. If the policy sets a pool, the account needs
+ * permission only to create guests in that pool and to read and clone the original templates.
  */
 function requireGuests({ pool, templates }: RequirementInput): PrivilegeRequirement[] {
   if (pool === undefined)
@@ -78,7 +78,7 @@ function requireGuests({ pool, templates }: RequirementInput): PrivilegeRequirem
       path,
       privileges: sourcePrivileges,
       below: path === '/vms',
-      purpose: 'reading and cloning originals',
+      purpose: 'reading and cloning original templates',
     })),
     {
       path: `/pool/${pool}`,

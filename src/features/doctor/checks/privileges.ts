@@ -223,7 +223,7 @@ function grantToken(
   return grantRole(`-token '${token}'`, path, wanted, rolePrivileges);
 }
 
-/** Returns whether `granted` has a privilege, or its propagate flag, that `baseline` lacks. */
+/** Returns whether `granted` includes or propagates a privilege that `baseline` does not. */
 function hasExtraPrivilege(
   granted: PrivilegesByPath,
   baseline: PrivilegesByPath,

@@ -50,7 +50,7 @@ export async function diagnosePlan(
   return [...policyChecks, ...checkPlacements(plan.placements)];
 }
 
-/** Returns one check for each distinct blocker or warning, up to `maxMessages`. */
+/** Returns a diagnostic result for each distinct replication error or warning, up to `maxMessages`. */
 export function checkPlacements(placements: readonly PlannedPlacement[]): DoctorCheck[] {
   const messages = [
     ...placements.flatMap(({ status, reason }) =>
@@ -62,7 +62,7 @@ export function checkPlacements(placements: readonly PlannedPlacement[]): Doctor
   if (unique.length === 0) {
     // Other checks report the remaining blockers.
     if (placements.some(({ status }) => status === 'BLOCKED')) return [];
-    return [{ level: 'ok', subject: 'templates', message: 'no replicas are blocked' }];
+    return [{ level: 'ok', subject: 'templates', message: 'nothing prevents replicas from being created' }];
   }
   const more = unique.length - maxMessages;
   const rest = more > 0 ? [`${more} more not shown; run "hub replicate plan" for the full list`] : [];

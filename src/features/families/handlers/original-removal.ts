@@ -34,7 +34,10 @@ export async function authorizeOriginalRemoval(
   const entry = { original, outcome: 'STARTED', at: new Date(clock.now()) } as const;
   await journal.transaction((database) => writeAuditEntry(database, step, entry));
   const { clusterId, runId } = step;
-  logger.warn({ clusterId, runId, ...address, ...original }, 'Removing an original of a retired version');
+  logger.warn(
+    { clusterId, runId, ...address, ...original },
+    'Removing an original template whose version was retired',
+  );
   return address;
 }
 
@@ -56,7 +59,7 @@ export async function auditOriginalFailure(
   await journal.transaction((database) => writeAuditEntry(database, step, entry));
 }
 
-/** Verifies that the original is still due for removal, and throws `StepFailure` otherwise. */
+/** Throws `StepFailure` if the original template is no longer due for removal. */
 async function verifyStillRetired(
   context: StepContext,
   step: StepRow,
@@ -112,7 +115,7 @@ async function writeAuditEntry(
     await database.auditEvent.create({ data: { ...key, ...data, at } });
 }
 
-/** Lists a cluster's originals that are pending removal, along with any recorded blockers. */
+/** Lists a cluster's original templates that are pending removal, with the reason if removal is blocked. */
 export async function listOriginalRemovals(
   { store, clock }: { store: Store; clock: Clock },
   clusterId: string,
@@ -139,7 +142,7 @@ function findGracePeriodBlocker(
   return { code: 'IN_GRACE_PERIOD', message };
 }
 
-/** Evaluates all families again, and returns the original if it is still pending removal. */
+/** Re-evaluates all template families and returns the original template if it is still pending removal. */
 export async function confirmPendingOriginal(
   context: { store: Store; clock: Clock },
   { clusterId, vmid }: { clusterId: string; vmid: number },

@@ -106,7 +106,7 @@ async function readRevokedTemplates(
   return found;
 }
 
-/** An original, replica or class base of a revoked version. */
+/** An original template, replica or class base template that belongs to a revoked version. */
 export interface RevokedTemplate {
   readonly vmid: number;
   readonly versionId: number;

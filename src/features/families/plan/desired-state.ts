@@ -31,7 +31,7 @@ interface DesiredFamilyInput {
 /** Maximum number of warnings per family. Further warnings usually repeat the same problem. */
 const maxWarnings = 20;
 
-/** Computes the versions, `latest` channel and warnings of a family from its members. */
+/** Computes a family's versions, `latest` channel and warnings from the templates in the family. */
 export function computeDesiredFamily(
   family: StoredFamily,
   { members, coverage, now }: DesiredFamilyInput,
@@ -119,9 +119,13 @@ function listMemberWarnings(
 ): string[] {
   const name = `${original.name} (${original.vmid} in ${original.clusterId})`;
   const claimed =
-    others.length === 0 ? [] : [`${name} also matches ${others.join(', ')}, but ${family} takes precedence`];
+    others.length === 0
+      ? []
+      : [
+          `${name} matches several families and was not assigned to ${others.join(', ')}, because family ${family} takes precedence`,
+        ];
   if (version === undefined)
-    return [...claimed, `${name} has no version because version.pattern does not match`];
+    return [...claimed, `${name} has no version because version.pattern does not match the template`];
   if (isValidVersion(order, version)) return claimed;
   return [
     ...claimed,

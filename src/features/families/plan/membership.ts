@@ -5,17 +5,17 @@ import { createVersionReader, type FamilySpec } from '../spec.ts';
 /** The properties of an original that determine its family and version. */
 export interface Original extends SelectableTemplate {
   readonly clusterId: string;
-  /** The creation time reported by Proxmox or, failing that, the time the original was first seen. */
+  /** The template's creation time in Proxmox or, if unavailable, the time when a scan first found it. */
   readonly builtAt: Date;
 }
 
-/** The family and version of an original. */
+/** The family and version to which an original template is assigned. */
 export interface Assignment<T extends Original> {
   readonly original: T;
   readonly family: string;
   /** The version name, or undefined if the version pattern does not match. */
   readonly version: string | undefined;
-  /** Lower-priority families that also match the original. */
+  /** Names of the lower-priority families whose rules also match the template. */
   readonly others: readonly string[];
 }
 

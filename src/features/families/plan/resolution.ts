@@ -1,7 +1,7 @@
 /** A request to find the template to clone for a given family, channel and location. */
 export interface ResolutionRequest {
   readonly family: string;
-  /** A channel name or a version name. Channels take precedence. */
+  /** A channel name or a version name. If both exist with this name, the channel is used. */
   readonly channel: string;
   /** The node on which the clone will be created. Defaults to any node of the cluster. */
   readonly node?: string | null;
@@ -19,7 +19,7 @@ export type ResolutionReason =
   | 'NOT_IN_CLUSTER'
   | 'NOT_ON_NODE';
 
-/** An existing original or replica of a version. */
+/** An existing template, either an original or a replica, that belongs to a family version. */
 export interface VersionInstance {
   readonly id: number;
   readonly vmid: number;
@@ -29,7 +29,7 @@ export interface VersionInstance {
   readonly isReplica: boolean;
 }
 
-/** The stored data needed to resolve a request. */
+/** The stored data needed to find the template to clone for a family, channel and node. */
 export interface ResolutionFacts {
   /** The version that the channel points to. Undefined if the family does not exist. */
   readonly pointer:

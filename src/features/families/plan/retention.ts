@@ -37,7 +37,7 @@ export function findRetired({ family, versions, pointedTo, now }: RetiredSearch)
   );
 }
 
-/** The identity of an original at the time it was scheduled for removal. */
+/** Identifying details of an original template, recorded when its removal was scheduled. */
 export interface RemovalNotice {
   readonly name: string;
   readonly generation: string;
@@ -53,7 +53,7 @@ interface RemovalSearch {
   readonly family: Pick<FamilySpec, 'removeOriginals'>;
   readonly members: readonly Member[];
   readonly retired: ReadonlySet<string>;
-  /** Existing removal notices, by template ID. */
+  /** The removals that are already scheduled, keyed by template ID. */
   readonly notices: ReadonlyMap<number, RemovalNotice>;
   /** The current time, in epoch milliseconds. */
   readonly now: number;
@@ -82,7 +82,7 @@ export function findOriginalsToRemove({
   );
 }
 
-/** Returns the end of an original's grace period. */
+/** Returns the time when the grace period ends and an original template may be removed. */
 export function computeRemovalDate(
   { graceDays }: Pick<FamilySpec, 'graceDays'>,
   { since }: Pick<RemovalNotice, 'since'>,

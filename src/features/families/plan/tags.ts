@@ -6,7 +6,7 @@ import {
 } from '../../replication/index.ts';
 import { isRevoked, type VersionFacts } from './versions.ts';
 
-/** The tags that Template Hub manages on a guest. */
+/** The Proxmox tags that Template Hub should set on a guest. */
 export interface DesiredTags {
   /** Tags required by the policy. Null if the policy has no tag settings. */
   readonly byPolicy: readonly string[] | null;
@@ -17,12 +17,12 @@ export interface DesiredTags {
 export interface TaggedGuest {
   /** Tags as of the last scan. */
   readonly tags: readonly string[];
-  /** The desired tags at the last sync, if recorded. */
+  /** The tags that the guest was supposed to have when its tags were last synchronized, if recorded. */
   readonly last: DesiredTags | undefined;
   /** The tags of the replica's original, without channel tags. Undefined if there is no original. */
   readonly originalTags: readonly string[] | undefined;
   readonly channels: {
-    /** Tags of all channels of the guest's family. */
+    /** The Proxmox tags that represent the channels of the guest's template family. */
     readonly own: readonly string[];
     /** Tags of the channels that point to the guest's version. */
     readonly wanted: readonly string[];
@@ -66,7 +66,7 @@ function intersect(tags: readonly string[], others: readonly string[]): string[]
 export interface TagFacts {
   readonly current: readonly string[];
   readonly wanted: readonly string[];
-  /** The desired tags as of the previous sync. */
+  /** The tags that the guest was supposed to have when its tags were last synchronized. */
   readonly before: readonly string[];
   /** Tags managed exclusively by Template Hub. */
   readonly own: readonly string[];

@@ -1,11 +1,11 @@
 import { compareStrings } from '../../../lib/compare.ts';
 import type { VersionOrder } from '../spec.ts';
 
-/** The facts that determine the state of a version. */
+/** The data from which the lifecycle state of a template version is computed. */
 export interface VersionFacts {
   readonly name: string;
   readonly firstSeenAt: Date;
-  /** When the version reached all target nodes. Null while it is missing from any target node. */
+  /** The time when the version became available on all target nodes. Null while any copy is missing. */
   readonly readySince: Date | null;
   readonly retiredAt: Date | null;
   /** When the revocation takes effect. May be in the future. */
@@ -32,7 +32,7 @@ export function isRevoked({ revokedFrom }: Pick<VersionFacts, 'revokedFrom'>, no
   return revokedFrom !== null && revokedFrom.getTime() <= now;
 }
 
-/** The sort key of a version, compared element by element. */
+/** The components of a version, which are compared in order when versions are sorted. */
 type Parts = readonly string[];
 
 const parsers: Readonly<Record<VersionOrder, (text: string) => Parts | undefined>> = {

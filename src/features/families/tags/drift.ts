@@ -25,7 +25,7 @@ export interface GuestTagPlan {
   readonly guest: GuestTagState;
   readonly facts: Omit<TagFacts, 'current'>;
   readonly wanted: DesiredTags;
-  /** Net number of tags to add, based on the last scan. Undefined if the tags are in sync. */
+  /** The desired tag count minus the tag count in the last scan. Undefined if the tags are in sync. */
   readonly tagCountChange: number | undefined;
 }
 
@@ -37,11 +37,11 @@ export interface DriftedGuest extends GuestTagPlan {
 
 /** The pending tag updates of a cluster. */
 export interface TagDrift {
-  /** VMIDs of guests that have a tag record but no longer exist. */
+  /** VMIDs of deleted guests whose applied tags are still recorded in the database. */
   readonly gone: readonly number[];
-  /** Templates whose tags are correct but whose tag record is out of date. */
+  /** Templates whose tags are correct in Proxmox but out of date in the database. */
   readonly unrecorded: readonly GuestTagPlan[];
-  /** Templates whose tags need an update. Those that gain tags come first. */
+  /** Templates whose tags must be updated. Templates that gain tags are listed first. */
   readonly drifted: readonly DriftedGuest[];
 }
 
@@ -93,7 +93,7 @@ function isWaiting({ guest: { note }, isReachable }: DriftedGuest, now: number):
   return (note?.retryAt?.getTime() ?? 0) > now;
 }
 
-/** Returns whether the tag record matches the desired tags and has no error. */
+/** Returns whether the database records the desired tags as applied without an error. */
 function isRecorded({ guest: { last, note }, wanted }: GuestTagPlan): boolean {
   const { byPolicy, channels } = last ?? { byPolicy: null, channels: [] };
   return (
@@ -143,7 +143,7 @@ type Row = Pick<Template, keyof typeof columns>;
 
 export interface GuestTagState extends TaggedGuest {
   readonly row: Row & { readonly node: string; readonly generation: string };
-  /** The stored tag record, if any. */
+  /** The database record of the tags last applied to this template, if any. */
   readonly note: AppliedTags | undefined;
   /** The template's family, if that family enables channel tags. */
   readonly family: string | undefined;

@@ -37,7 +37,7 @@ export async function syncClusterTags(
   }
 }
 
-/** Dependencies of a tag sync, valid while the lease is held. */
+/** Dependencies for updating tags. Valid only while this server holds the cluster's tag lease. */
 export interface TagSyncContext {
   readonly client: ProxmoxClient;
   readonly store: Pick<Store, 'transaction'>;
@@ -172,7 +172,7 @@ async function deleteTagRecords(
   await database.appliedTags.deleteMany({ where: { clusterId, vmid: { in: [...vmids] } } });
 }
 
-/** Records channel tags before they are applied, so that they are recognized as managed after a crash. */
+/** Saves channel tags before applying them, so that they are not mistaken for manual tags after a crash. */
 async function recordIntent(context: RecordContext, guest: GuestTagState): Promise<void> {
   const recorded = guest.last?.channels ?? [];
   const channels = [...new Set([...recorded, ...guest.channels.wanted])];

@@ -39,7 +39,7 @@ const skippedTables: Readonly<Record<string, string>> = {
   system_settings: 'Template Hub is configured through environment variables and the clusters file',
 };
 
-/** Converts legacy tables to draft rows, without comparing them with stored rows. */
+/** Converts legacy tables to rows in the current schema, without comparing them with existing rows. */
 export function convertLegacy(tables: LegacyTables, options: ConversionOptions): LegacyContent {
   const { notes, now } = options;
   const legacyClusters = convertClusters(getTable(tables, 'clusters').rows, notes);
@@ -135,7 +135,7 @@ function indexClusters(configured: readonly ClusterDraft[], legacy: readonly Clu
 
 type TemplateData = Omit<Prisma.TemplateCreateManyInput, 'id'>;
 
-/** A template row without its final ID. References still use legacy IDs. */
+/** A template row to import, before its ID is assigned. Its references still use legacy IDs. */
 export interface TemplateDraft extends TemplateData {
   readonly legacyId?: number;
   readonly clusterIp: string | null;
@@ -246,7 +246,7 @@ function findUser(
 
 type ClassData = Omit<Prisma.ClassCreateManyInput, 'id'>;
 
-/** A class row without its final ID. */
+/** A class row to import, before its database ID is assigned. */
 export interface ClassDraft extends ClassData {
   readonly legacyId?: number;
   readonly createdAt: Date;
@@ -329,7 +329,7 @@ function collectSettings(row: LegacyRow): LegacyRow {
   );
 }
 
-/** A class guest's row without its final ID. `classId` is still the legacy ID. */
+/** A class VM row to import, before its ID is assigned. `classId` is still the legacy class ID. */
 export interface MachineDraft extends Omit<Prisma.ClassMachineCreateManyInput, 'id'> {
   readonly legacyId?: number;
   readonly vmid: number;

@@ -81,7 +81,7 @@ function createIdTranslator(ids: ReadonlyMap<number, number>, stored: readonly {
 export interface ClassMerge {
   readonly creates: Prisma.ClassCreateManyInput[];
   readonly unchanged: number;
-  /** Maps legacy IDs to final IDs. */
+  /** Maps each legacy class ID to the ID of the class after the import. */
   readonly ids: ReadonlyMap<number, number>;
   readonly highestId: number;
 }
@@ -164,9 +164,9 @@ export interface TemplateMerge {
   readonly creates: Prisma.TemplateCreateManyInput[];
   readonly updates: { id: number; data: TemplateUpdate }[];
   readonly unchanged: number;
-  /** Maps legacy IDs to final IDs. */
+  /** Maps each legacy template ID to the ID of the template after the import. */
   readonly ids: ReadonlyMap<number, number>;
-  /** The highest ID that is used or referenced. */
+  /** The highest template ID that a row uses or refers to. */
   readonly highestId: number;
 }
 

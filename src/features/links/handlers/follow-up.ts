@@ -22,7 +22,7 @@ export function replicateAfterTransfers(
   });
 }
 
-/** Requests a run unless the cluster has its own schedule. */
+/** Requests a replication run unless the cluster's policy defines a schedule. */
 async function requestReplication(
   { readPolicies, request }: FollowUpReplicator,
   clusterId: string,

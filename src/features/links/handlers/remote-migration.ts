@@ -77,11 +77,13 @@ export async function migrateToTarget(
   if (guest === undefined) return step;
   if (inspection.state === 'present') return reassignTargetVmid(context, step, { target, guest, result });
   if (result !== undefined)
-    failWithoutEffect(result, { missing: `guest ${target.vmid} is not in cluster ${route.link.to}` });
+    failWithoutEffect(result, {
+      missing: `guest ${target.vmid} was not found in target cluster ${route.link.to}`,
+    });
   return startMigration(context, step, { guest, target, route });
 }
 
-/** Adopts a running migration that an earlier process started without recording its UPID. */
+/** Resumes tracking a migration that an earlier process started without saving the task ID (UPID). */
 async function adoptTask(context: StepContext, step: StepRow): Promise<StepRow | undefined> {
   const { client, signal, journal } = context;
   const vmid = requireVmid(step);

@@ -226,7 +226,7 @@ function toRemovalSpec({ address, config, marker }: LeftoverClone, random: Rando
   return toRemoveStepSpec(guest, createToken(random), { halfMade: true });
 }
 
-/** Marks copies as outdated or current. A scan cannot do this because it observes only one cluster. */
+/** Marks transferred copies as outdated or current. A scan cannot, because it reads only one cluster. */
 async function updateCopyStates(
   store: Pick<Store, 'transaction'>,
   { from, to, lines }: LinkPlan,

@@ -55,7 +55,7 @@ export async function inspectTransferTarget({
   return { inspection, ownership: classifyOwnership(inspection, step) };
 }
 
-/** How long to wait before checking a step again if the link's quiet hours have no end. */
+/** The delay before a postponed transfer is checked again if the link's quiet hours never end. */
 const maxDeferralMs = 24 * 60 * 60_000;
 
 /**

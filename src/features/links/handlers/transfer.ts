@@ -37,7 +37,7 @@ import {
 
 type TransferPhase = (context: StepContext, step: StepRow, target: TransferTarget) => Promise<StepRow>;
 
-/** Phases in which a transfer no longer counts against the limits of its source cluster. */
+/** Phases in which a transfer no longer counts toward the concurrency limits of its source cluster. */
 const remotePhases: readonly StepPhase[] = ['MIGRATING', 'CONVERTING', 'REGISTERING'];
 const remoteGroup: ConcurrencyGroup = ({ ready }) => ready;
 

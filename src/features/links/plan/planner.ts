@@ -123,7 +123,10 @@ function findExclusion(
   const template = { vmid, name, tags: seen?.tags ?? [], pool: seen?.pool };
   const { include, exclude } = link.templates;
   if (matchesSelector(exclude, template))
-    return { code: 'EXCLUDED_TEMPLATE', message: `The link excludes template ${vmid}` };
+    return {
+      code: 'EXCLUDED_TEMPLATE',
+      message: `The link's templates.exclude setting excludes template ${vmid}`,
+    };
   if (include && !matchesSelector(include, template))
     return {
       code: 'NOT_SELECTED',

@@ -2,7 +2,7 @@ import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import { mapName } from '../link.ts';
 import type { LinkPlanInput } from './types.ts';
 
-/** The resources of a transferred guest that require privileges. */
+/** The resources that a transferred guest uses and on which the link's token needs privileges. */
 export interface IncomingGuest {
   /** The names of the storages that the guest will use in the target cluster. */
   readonly storages: readonly string[];
@@ -49,7 +49,7 @@ export function toNetworkPath(bridge: string): string {
   return `/sdn/zones/localnetwork/${bridge}`;
 }
 
-/** Returns the required privileges that the token lacks. Paths that could not be read are not reported. */
+/** Returns the required privileges that are missing from the token, ignoring unreadable ACL paths. */
 export function findMissingPrivileges(
   needed: readonly RequiredPrivilege[],
   permissions: Permissions | undefined,
@@ -74,7 +74,7 @@ export interface LinkEndpointStatus {
   error?: string;
 }
 
-/** Checks that each endpoint of a link is reachable and grants the privileges that transfers need. */
+/** Checks that each endpoint is reachable and that the link's token has the required privileges. */
 export function checkLinkEndpoints({ link, source, target }: LinkPlanInput): LinkEndpointStatus[] {
   const details = source.observation.templates.flatMap((template) => template.details ?? []);
   const disks = details.flatMap((template) => template.disks.filter(({ cdrom }) => !cdrom));

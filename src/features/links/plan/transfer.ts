@@ -18,7 +18,7 @@ export interface TransferContext {
   input: LinkPlanInput;
   source: ClusterModel;
   target: ClusterModel;
-  /** Free space in both clusters, minus the plan's reservations. */
+  /** The free space in each cluster after subtracting the space for the transfers planned so far. */
   ledgers: { source: SpaceLedger; target: SpaceLedger };
   /** Target VMIDs already assigned by this plan. */
   taken: Set<number>;

@@ -33,7 +33,7 @@ export interface LinkSide {
 /** The result of probing an endpoint with the link's token. */
 export interface EndpointFacts {
   entry: NodeEndpoint;
-  /** The endpoint's node. Undefined if the endpoint is unreachable or rejects the token. */
+  /** The name of the node at this endpoint. Undefined if the connection or authentication failed. */
   node?: string;
   /** The token's privileges by path. Undefined if they could not be read. */
   permissions?: Permissions;
@@ -57,7 +57,7 @@ export interface LinkPlanInput {
     endpoints: readonly EndpointFacts[];
     paused?: boolean;
     bridges: ClusterFacts['bridges'];
-    /** The target's next free VMID. */
+    /** The next free VMID in the target cluster. */
     firstVmid: number;
     /** VMIDs reserved by other steps. */
     claimed: ReadonlySet<number>;
@@ -72,7 +72,7 @@ export interface LinkPlanInput {
   request?: PlanRequest;
 }
 
-/** The status of one original in the target cluster. */
+/** The status of one original template's transfer to the target cluster. */
 export interface LinkPlacement {
   sourceVmid: number;
   sourceName: string;
@@ -114,7 +114,7 @@ export interface LinkPlan {
   to: string;
   /** The problem that blocks the whole link, if any. */
   blocker?: LinkReason;
-  /** The status of each original, sorted by source VMID. */
+  /** The transfer status of each original template, sorted by source VMID. */
   lines: LinkPlacement[];
   steps: PlannedTransfer[];
 }

@@ -25,12 +25,12 @@ export interface LeftoverStep {
   inspection: GuestInspection | undefined;
 }
 
-/** An incomplete replica that no step in the database accounts for. */
+/** A partially created replica that has no corresponding step in the database. */
 export interface UntrackedClone {
   guest: PresentGuest & { marker: NonNullable<PresentGuest['marker']> };
 }
 
-/** Finds the steps of earlier runs that still hold a VMID because their guest was not rolled back. */
+/** Finds steps from earlier runs that still reserve a VMID because their guest was not deleted. */
 export async function findLeftoverSteps({
   engine,
   cluster,
@@ -148,11 +148,11 @@ function inheritsProtection(source: number | undefined, { templates }: ClusterOb
 }
 
 export interface CloneAssignment {
-  /** Planned steps that can resume from an untracked clone. */
+  /** Planned steps that can reuse an existing clone that is not recorded in the database. */
   adopted: { step: PlannedStep; untracked: UntrackedClone }[];
-  /** Untracked clones that no step needs. */
+  /** Clones that are not recorded in the database and that no planned step can reuse. */
   surplus: UntrackedClone[];
-  /** Planned steps that start from scratch. */
+  /** Planned steps that have no existing clone to reuse. */
   rest: PlannedStep[];
 }
 
@@ -187,7 +187,7 @@ function canAdopt({ guest }: UntrackedClone, step: PlannedStep): boolean {
   return sameSource && isOnRoute && address.kind === step.guestKind;
 }
 
-/** The update to apply to a leftover step. */
+/** The database update that recovers a failed or cancelled step from an earlier run. */
 export interface Reopening {
   step: StepRow;
   change: StepChange;

@@ -115,7 +115,7 @@ function loadRunPlan(
   return scanAndPlan({ engine, cluster, request: readManualRequest(run), lease, signal });
 }
 
-/** Returns the scope of a manual run, or undefined for an automatic run. */
+/** Returns the templates and nodes requested for a manual run, or undefined for an automatic run. */
 function readManualRequest(run: RunRow): PlanRequest | undefined {
   const { asked: isManual, ...request } = storedRequestSchema.parse(JSON.parse(run.request));
   return isManual ? request : undefined;

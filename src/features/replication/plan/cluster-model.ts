@@ -10,7 +10,7 @@ import type { PlanInput, PlanRow, RunningStep } from './types.ts';
 export interface ClusterModel {
   nodes: ObservedNode[];
   storages: StorageMap;
-  /** Originals and class bases, sorted by VMID. */
+  /** The original templates and class base templates, sorted by VMID. */
   sources: PlanTemplate[];
   sameNames: SameNameIndex;
   /**
@@ -21,7 +21,7 @@ export interface ClusterModel {
   /** Unfinished replication steps, keyed by `<source VMID>/<node>`. */
   running: Map<string, RunningStep>;
   gone: ReadonlySet<number>;
-  /** Privileges and host resources, if they were read. */
+  /** The Proxmox account's privileges and each node's resources. Undefined if they were not loaded. */
   facts?: ClusterFacts;
 }
 
@@ -73,7 +73,7 @@ export function buildClusterModel({
   };
 }
 
-/** Keeps one row per VMID, preferring a row with a source. The legacy application could create duplicates. */
+/** Removes duplicate legacy rows for the same VMID, preferring the row that has a source VMID. */
 function deduplicateRows(rows: readonly PlanRow[]): PlanRow[] {
   const chosen = new Map<number, PlanRow>();
   for (const row of [...rows].sort(byVmid)) {

@@ -12,7 +12,7 @@ export interface DecisionChanges {
   readonly toDelete: readonly PlacementDecision[];
 }
 
-/** Reason codes that are not stored with a placement, because the node's own state is more current. */
+/** Reason codes for node problems. They are not stored per template because the node row is more current. */
 const nodeStateCodes: ReadonlySet<ReasonCode> = new Set(['NODE_OFFLINE', 'NODE_UNKNOWN']);
 
 /**

@@ -11,7 +11,7 @@ import {
 } from './cluster-model.ts';
 import type { PlanInput, PlannedPlacement, PlanRequest } from './types.ts';
 
-/** A placement that needs a copy. `outdated` is the replica that the copy would replace. */
+/** A template that must be copied to a node. `outdated` is the replica that the copy would replace. */
 export interface CopyCandidate {
   source: PlanTemplate;
   node: string;
@@ -61,7 +61,7 @@ export function evaluatePlacement(
   return { placement: { ...placement, reason: { code: 'OUTDATED_KEPT', message } } };
 }
 
-/** Reasons not to copy. Exclusions come from the policy, blockers from the state of the cluster. */
+/** Reasons why a template is not copied: an exclusion in the policy or a problem in the cluster. */
 interface PlacementReasons {
   exclusion?: Reason;
   blocker?: Reason;
@@ -120,7 +120,7 @@ function findExclusion(
   };
 }
 
-/** Returns whether a request covers a placement. An undefined request covers all placements. */
+/** Returns whether a request includes a template and node pair. Always true if there is no request. */
 export function isRequested(
   request: PlanRequest | undefined,
   { source, node }: { source: Pick<PlanTemplate, 'vmid'>; node: string },

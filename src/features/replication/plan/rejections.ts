@@ -75,7 +75,7 @@ export interface BasisInput {
   facts?: ClusterFacts;
 }
 
-/** Computes fingerprints of the inputs that a step was planned from. */
+/** Hashes the inputs used to plan a step, so that later changes to those inputs can be detected. */
 export function computeBasis({ step, source, copy, policy, storages, facts }: BasisInput): PlanBasis {
   const { cloneSourceNode, targetNode } = step;
   const { storage, namePattern, vmidRange, bandwidthLimit, fullCloneOnly, overcommit } = policy;
@@ -94,7 +94,7 @@ export function computeBasis({ step, source, copy, policy, storages, facts }: Ba
   };
 }
 
-/** Hashes the configuration digests of the source and of the guest that is cloned. */
+/** Combines the configuration digests of the source template and the guest to clone into one hash. */
 export function digestTemplate(configurations: readonly [source: string, copy: string]): string {
   return digest(configurations);
 }

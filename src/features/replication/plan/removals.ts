@@ -10,7 +10,7 @@ import {
 import { isCurrentReplica, isRequested } from './placement-rules.ts';
 import type { DeferredOriginalRemoval, PlanInput, PlannedRemoval, PlannedStep } from './types.ts';
 
-/** Removals that can start now, and removals that must wait for the plan's copies. */
+/** Replica removals, split into those that can start now and those that must wait for a replacement. */
 export interface PlannedRemovals {
   now: PlannedRemoval[];
   later: PlannedRemoval[];

@@ -36,7 +36,7 @@ export interface RouteRequest {
   fullCloneOnly: boolean;
 }
 
-/** Finds the cheapest route for copying a guest to another node, or the reason none exists. */
+/** Finds the cheapest way to copy a guest to another node, or returns the reason why it is impossible. */
 export function findRoute(request: RouteRequest): RouteResult {
   const { policyStorage, target } = request;
   if (policyStorage === undefined) return findRouteByNames(request);
@@ -71,7 +71,7 @@ function findRouteByNames(request: RouteRequest): RouteResult {
   return moves ? routeToSameStorages(request, 'LOCAL_MIGRATE') : routeToAnyStorage(request, '');
 }
 
-/** Finds a route to any usable target storage, preferring routes that need no disk conversion. */
+/** Finds a way to copy a guest to any usable target storage, avoiding disk conversion if possible. */
 function routeToAnyStorage(request: RouteRequest, message: string): RouteResult {
   const usable = request.storages.usable(request.target, request.source.kind);
   const candidates = usable.filter(({ type }) => supportsLinkedClones(type) || request.fullCloneOnly);
@@ -82,7 +82,7 @@ function routeToAnyStorage(request: RouteRequest, message: string): RouteResult 
   return results[0] ?? checkLinkedCloneSupport(request, usable) ?? blockedBy('NO_STORAGE', message);
 }
 
-/** Finds a route that puts all disks on one target storage. */
+/** Finds a way to copy all disks of a guest to a single target storage. */
 function routeToStorage(request: RouteRequest, storage: ObservedStorage): RouteResult {
   const { source, target } = request;
   const permanent = listSpaceUses(source.disks, { target: request.target, storage });

@@ -29,7 +29,7 @@ export interface DraftRequest {
   replacesVmid?: number;
 }
 
-/** A planned step whose space has not been reserved yet. */
+/** A planned copy step for which storage space has not been reserved yet. */
 export interface StepDraft {
   step: PlannedStep;
   route: CopyRoute;
@@ -44,7 +44,7 @@ const methodsByCost: readonly CopyMethod[] = [
   'CONVERTING_CLONE',
 ];
 
-/** Drafts the cheapest step that copies a source to a node, or returns the reason none is possible. */
+/** Plans the cheapest step that copies a template to a node, or returns the reason why it is impossible. */
 export function draftStep(request: DraftRequest): StepDraft | { reason: Reason } {
   const results = request.copies.map((copy) => ({ copy, result: routeFrom(copy, request) }));
   const routes = results.flatMap(({ copy, result }) =>
@@ -56,7 +56,10 @@ export function draftStep(request: DraftRequest): StepDraft | { reason: Reason }
   const [blocked] = results.flatMap(({ result }) => ('reason' in result ? [result] : []));
   return (
     blocked ??
-    blockedBy('SOURCE_UNAVAILABLE', 'Neither the template nor a current replica is available to clone')
+    blockedBy(
+      'SOURCE_UNAVAILABLE',
+      'Cannot create the replica because neither the source template nor an up-to-date replica is available to clone',
+    )
   );
 }
 
@@ -204,7 +207,7 @@ function listHostWarnings(
   return [
     ...missing.map(({ code, message }) => ({
       code,
-      message: `${message}, so clones of template ${vmid} will not start there`,
+      message: `${message}, so clones of template ${vmid} will not start on that node`,
     })),
     ...local.map(({ key }): Warning => ({
       code: 'HOST_DEVICE',

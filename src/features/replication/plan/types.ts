@@ -87,7 +87,7 @@ export interface PlanBasis {
   rights?: string;
   /** A hash of the copy method and its parameters. */
   method: string;
-  /** The lowest free space, in bytes, that any of the step's storages reports. */
+  /** The free space, in bytes, on whichever of the step's storages has the least available. */
   room?: number;
 }
 
@@ -123,7 +123,7 @@ export interface PlannedStep {
   basis: PlanBasis;
 }
 
-/** A replica or retired original to remove unless a blocker is found. */
+/** A replica or retired original template that will be removed if it passes the safety checks. */
 export interface PlannedRemoval {
   kind: 'REMOVE';
   guestKind: GuestKind;
@@ -132,7 +132,7 @@ export interface PlannedRemoval {
   name: string;
   /** VMID of the replica's source or, if an original is being removed, of the original itself. */
   sourceVmid: number;
-  /** The token expected in the replica's lineage marker, which detects a reused VMID. */
+  /** The token expected in the replica's lineage marker. A mismatch means that the VMID was reused. */
   made?: string | undefined;
   cause: 'REPLACED' | 'ORPHANED' | 'RETIRED' | 'RETIRED_ORIGINAL';
   /** The expected name and generation of the original, verified just before removal. */
@@ -184,7 +184,7 @@ export interface PlanRow extends LineageRow, CopyTimes {
   state: string;
 }
 
-/** The columns of an unfinished step that the planner needs. */
+/** The fields that the planner reads from the database row of an unfinished step. */
 export interface RunningStep {
   kind: string;
   sourceVmid: number;
@@ -219,9 +219,9 @@ export interface PlanInput {
   classes?: readonly ClassDemand[];
   /** VMIDs of originals that are no longer replicated because their version is retired. */
   retired?: ReadonlySet<number>;
-  /** Originals that are pending removal, along with any blockers. */
+  /** Original templates that are scheduled for removal, with any reasons why they cannot be removed yet. */
   pendingRemovals?: readonly (PendingOriginalRemoval & { readonly blocker?: DeferralReason })[];
-  /** Privileges and host resources. Without this data, the planner skips the checks that need it. */
+  /** The account's privileges and each node's resources. If omitted, the related checks are skipped. */
   facts?: ClusterFacts;
   /** For each placement, the latest copy that Proxmox rejected with a permanent error. */
   rejections?: readonly PastRejection[];

@@ -58,7 +58,7 @@ export const replicationPolicySchema = z.strictObject({
    * as the source storage is preferred.
    */
   storage: z.record(nonEmpty, nonEmpty).default({}),
-  /** Pool for new replicas. Required if the account may create guests only in a pool. */
+  /** Resource pool for new replicas. Required if permission to create guests is limited to a pool. */
   pool: poolName.optional(),
   /** Replica name, with the placeholders `<name>`, `<node>` and `<vmid>` (the source's VMID). */
   namePattern: nonEmpty.default('<name>-replica'),
@@ -67,7 +67,7 @@ export const replicationPolicySchema = z.strictObject({
   /** VMID range for replicas. Defaults to the cluster's range. */
   vmidRange: z
     .strictObject({ first: vmidSchema, last: vmidSchema })
-    .refine(({ first, last }) => first <= last, 'first must not be greater than last')
+    .refine(({ first, last }) => first <= last, '"first" must not be greater than "last"')
     .optional(),
   /** Bandwidth limit per copy, in KiB/s. */
   bandwidthLimit: z.int('must be a whole number of KiB/s, such as 51200').positive().optional(),
@@ -80,7 +80,7 @@ export const replicationPolicySchema = z.strictObject({
       perCluster: concurrency.default(3),
     })
     .default({ perSource: 1, perTarget: 1, perStorage: 2, perCluster: 3 }),
-  /** Cron expression for automatic runs. Defaults to the server's run interval. */
+  /** Cron expression for automatic runs. If omitted, runs start at the server's configured interval. */
   schedule: cron.optional(),
   quietHours: z.array(quietHoursSchema).default([]),
   /** The time zone for `schedule` and `quietHours`. */
@@ -124,7 +124,7 @@ function isTimezone(zone: string): boolean {
 /** The origin of a policy. STORED policies are set through the API. */
 export type PolicySource = 'DEFAULT' | 'CLUSTERS_FILE' | 'STORED';
 
-/** The policy in effect for a cluster. `policy.paused` does not reflect a pause of the cluster itself. */
+/** The policy in effect for a cluster. Running `hub replicate pause` does not change `policy.paused`. */
 export interface EffectivePolicy {
   clusterId: string;
   policy: ReplicationPolicy;

@@ -1,10 +1,10 @@
 /** Values for the placeholders in a name pattern. */
 export interface NameParts {
-  /** The source's name. */
+  /** The name of the source template. */
   name: string;
   /** The target node. */
   node: string;
-  /** The source's VMID. */
+  /** The VMID of the source template. */
   vmid: number;
 }
 

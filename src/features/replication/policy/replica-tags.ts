@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** Prefix of the tags that show which version a channel points to. */
+/** Prefix of the Proxmox tags that mark the templates that a channel points to. */
 export const channelTagPrefix = 'channel-';
 
 /** The tag format that Proxmox accepts. */

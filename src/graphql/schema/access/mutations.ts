@@ -15,7 +15,7 @@ const CreateTokenInput = builder.inputType('CreateTokenInput', {
   fields: (t) => ({
     name: t.string({
       required: true,
-      description: 'Owner or purpose of the token. At most 100 characters.',
+      description: 'Name that identifies the owner or purpose of the token. At most 100 characters.',
     }),
     role: t.field({ type: AccessRole, required: true, description: 'Role that the token grants.' }),
     clusterIds: t.stringList({

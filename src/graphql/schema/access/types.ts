@@ -24,7 +24,7 @@ export const AccessRole = builder.enumType(stored.AccessRole, {
 });
 
 const ApiTokenState = builder.enumType('ApiTokenState', {
-  description: 'Validity of an API token.',
+  description: 'Whether an API token is valid, expired or revoked.',
   values: {
     ACTIVE: { description: 'The token is valid.' },
     EXPIRED: { description: 'The token has expired.' },
@@ -37,8 +37,10 @@ export const ApiTokenRef = builder.prismaNode('ApiToken', {
   authScopes: { hubAdmin: true },
   description: 'An API token. Its secret is returned only on creation or rotation.',
   fields: (t) => ({
-    databaseId: t.exposeInt('id', { description: "Database ID, which is also part of the token's prefix." }),
-    name: t.exposeString('name', { description: 'Owner or purpose of the token.' }),
+    databaseId: t.exposeInt('id', {
+      description: 'Database ID of the token. This ID also appears in the prefix of the bearer token.',
+    }),
+    name: t.exposeString('name', { description: 'Name that identifies the owner or purpose of the token.' }),
     role: t.expose('role', { type: AccessRole, description: 'Role that the token grants.' }),
     clusterIds: t.stringList({
       nullable: true,
@@ -49,7 +51,7 @@ export const ApiTokenRef = builder.prismaNode('ApiToken', {
     state: t.field({
       type: ApiTokenState,
       select: { revokedAt: true, expiresAt: true },
-      description: 'Current validity of the token.',
+      description: 'Whether the token is currently valid, expired or revoked.',
       resolve: (token, _args, context) => getTokenState(token, readTimeUncached(context)),
     }),
     createdAt: t.expose('createdAt', { type: 'DateTime', description: 'Creation time.' }),
@@ -65,7 +67,8 @@ export const ApiTokenRef = builder.prismaNode('ApiToken', {
     lastUsedAt: t.expose('lastUsedAt', {
       type: 'DateTime',
       nullable: true,
-      description: 'When the token was last used, to the minute. Null if never used.',
+      description:
+        'When the token was last used, accurate to one minute. Null if the token has never been used.',
     }),
     revokedAt: t.expose('revokedAt', {
       type: 'DateTime',
@@ -116,7 +119,7 @@ const ViewerRef = builder.objectRef<Caller>('Viewer').implement({
 builder.queryField('viewer', (t) =>
   t.field({
     type: ViewerRef,
-    description: 'Returns the current caller.',
+    description: 'Returns the identity and permissions of the caller.',
     resolve: (_parent, _args, context) => readCallerUncached(context),
   }),
 );
@@ -156,7 +159,7 @@ const AuditEventRef = builder.prismaNode('AuditEvent', {
     }),
     action: t.exposeString('action', {
       description:
-        'Name of the audited action. This is a mutation name, the name of a denied query field, or an HTTP method and path. Removals by a retention rule are recorded as `removeOriginal`.',
+        'Name of the audited action. This is a mutation name, the name of a denied query field, or an HTTP method and path. If a retention rule removes an original template, the action is `removeOriginal`.',
     }),
     input: t.exposeString('input', {
       nullable: true,
@@ -200,10 +203,13 @@ builder.queryField('auditEvents', (t) =>
       authScopes: { hubAdmin: true },
       complexity: pageComplexity,
       args: {
-        actor: t.arg.string({ description: 'Filter by actor name.' }),
+        actor: t.arg.string({ description: 'Return only entries for the caller with this name.' }),
         action: t.arg.string({ description: 'Filter by action, such as `replicate`.' }),
         outcome: t.arg({ type: AuditOutcome, description: 'Filter by outcome.' }),
-        since: t.arg({ type: 'DateTime', description: 'Return only entries at or after this time.' }),
+        since: t.arg({
+          type: 'DateTime',
+          description: 'Return only entries that were recorded at or after this time.',
+        }),
       },
       description: 'Lists audit log entries, newest first.',
       resolve: (_parent, args, context, info) =>

@@ -25,7 +25,7 @@ function classRunFields(t: InputFields) {
   return {
     dryRun: t.boolean({
       defaultValue: false,
-      description: 'Whether to return the plan without applying it.',
+      description: 'Whether to return the planned changes without applying them.',
     }),
     idempotencyKey: t.string({ description: idempotencyKeyDescription }),
   };
@@ -70,7 +70,8 @@ function defineClassPayload(name: string) {
       run: t.field({
         type: ReplicationRunRef,
         nullable: true,
-        description: 'The run that applies the plan. Null in a dry run or if no changes are needed.',
+        description:
+          'The run that applies the planned changes to the class. Null in a dry run or if no changes are needed.',
         resolve: ({ result }) => result?.run,
       }),
     }),
@@ -80,7 +81,7 @@ function defineClassPayload(name: string) {
 const VmidRangeInput = builder.inputType('VmidRangeInput', {
   description: 'An inclusive range of VMIDs.',
   fields: (t) => ({
-    first: t.int({ required: true, description: 'The lowest VMID, at least 100.' }),
+    first: t.int({ required: true, description: 'The first VMID in the range. Must be at least 100.' }),
     last: t.int({ required: true, description: 'The highest VMID.' }),
   }),
 });
@@ -108,7 +109,8 @@ const CreateClassInput = builder.inputType('CreateClassInput', {
     students: t.int({ description: 'Number of students. Default 30.' }),
     teacherMachine: t.boolean({ description: 'Whether to create a teacher VM. Default true.' }),
     storage: t.string({
-      description: "Storage for the teacher VM and base templates. Defaults to the original's storage.",
+      description:
+        'Storage for the teacher VM and base templates. Defaults to the storage of the original template.',
     }),
     snapshot: t.string({
       description: 'Name of the snapshot to take of each student VM after the VM is created.',
@@ -124,7 +126,7 @@ const CreateClassInput = builder.inputType('CreateClassInput', {
   }),
 });
 
-/** The new class, or its deployment plan in a dry run. */
+/** The result of `createClass`: the new class or, for a dry run, the deployment plan. */
 type CreateClassResult =
   | { readonly class: Class; readonly plan?: never }
   | { readonly plan: ClassPlan; readonly class?: never };
@@ -213,7 +215,7 @@ const ResetStudentInput = builder.inputType('ResetStudentInput', {
     ...classKeyFields(t),
     numbers: t.intList({
       required: true,
-      description: 'Student numbers of the VMs to reset.',
+      description: 'The student numbers that identify which VMs to reset.',
     }),
     refreshBase: t.boolean({
       defaultValue: false,
@@ -261,7 +263,10 @@ const AttachClassMachineInput = builder.inputType('AttachClassMachineInput', {
   description: 'Input for `attachClassMachine`.',
   fields: (t) => ({
     ...classKeyFields(t),
-    vmid: t.int({ required: true, description: "VMID of a guest in the class's cluster." }),
+    vmid: t.int({
+      required: true,
+      description: 'VMID of the VM to attach. The VM must be in the same cluster as the class.',
+    }),
     role: t.field({
       type: MachineRole,
       defaultValue: 'STUDENT',

@@ -26,7 +26,7 @@ const ClassTransfer = builder.enumType('ClassTransfer', {
 });
 
 const ClassKeepReason = builder.enumType('ClassKeepReason', {
-  description: 'Reason why a class guest is not removed.',
+  description: 'Reason why a guest that belongs to a class is not removed.',
   values: {
     NOT_MANAGED: { description: 'Template Hub did not create the guest.' },
     NO_LONGER_MANAGED: {
@@ -41,7 +41,9 @@ const ClassKeepReason = builder.enumType('ClassKeepReason', {
     REPLICATION_JOB: { description: 'The guest has a Proxmox storage replication job.' },
     HAS_LINKED_CLONES: { description: 'Linked clones depend on this guest.' },
     RUNNING: { description: 'The guest is running.' },
-    FORBIDDEN: { description: 'The Proxmox account lacks a privilege required to remove the guest.' },
+    FORBIDDEN: {
+      description: 'The Proxmox account does not have a privilege that is required to remove the guest.',
+    },
     LOCKED: { description: 'The guest is locked.' },
   } as const,
 });
@@ -62,7 +64,7 @@ const PlannedClassGuest = builder.objectRef<PlannedGuest>('PlannedClassGuest').i
     }),
     bytes: t.field({
       type: 'BigInt',
-      description: 'Bytes to be copied; 0 for linked clones.',
+      description: 'Number of bytes that will be copied to create the guest. Always 0 for linked clones.',
       resolve: ({ bytes }) => BigInt(bytes),
     }),
   }),
@@ -93,7 +95,7 @@ const RetainedClassGuest = builder.objectRef<RetainedGuest>('KeptClassGuest').im
 
 export const IncompleteGuestRef = builder.objectRef<IncompleteGuest>('IncompleteGuest').implement({
   description:
-    'A partially created guest that an earlier class run left behind. The guest must be rolled back.',
+    'A partially created guest that an earlier run for the class left behind and that must be deleted.',
   fields: (t) => ({
     vmid: t.exposeInt('vmid', { description: 'Proxmox VMID.' }),
     name: t.exposeString('name', { description: 'Name that was planned for the guest.' }),
@@ -122,8 +124,10 @@ export const ClassPlanRef = builder.objectRef<ClassPlan>('ClassPlan').implement(
     rollBack: t.expose('rollBack', {
       type: [IncompleteGuestRef],
       description:
-        'Guests that earlier runs created only partially. These guests are rolled back when the plan is applied.',
+        'Guests that earlier runs created only partially. These guests are deleted when the plan is applied.',
     }),
-    warnings: t.exposeStringList('warnings', { description: 'Warnings that do not block the plan.' }),
+    warnings: t.exposeStringList('warnings', {
+      description: 'Warnings about problems that do not prevent the plan from being applied.',
+    }),
   }),
 });

@@ -33,7 +33,7 @@ export const ClassMachineRef = builder.prismaNode('ClassMachine', {
     }),
     vmid: t.exposeInt('vmid', {
       nullable: true,
-      description: 'Proxmox VMID. Null while the VM is only planned.',
+      description: 'Proxmox VMID. Null if the VM is planned but has not been created yet.',
     }),
     node: t.exposeString('node', { nullable: true, description: 'Node that hosts the VM.' }),
     name: t.exposeString('name', { nullable: true, description: 'Name in Proxmox.' }),
@@ -62,15 +62,21 @@ export const ClassRef = builder.prismaNode('Class', {
     state: t.expose('state', { type: ClassState, description: 'Deployment state of the class.' }),
     sourceVmid: t.exposeInt('sourceVmid', {
       nullable: true,
-      description: 'VMID of the original template.',
+      description: 'VMID of the original template that the class is created from.',
     }),
     pool: t.exposeString('pool', { nullable: true, description: 'Proxmox resource pool of the class VMs.' }),
     nodes: t.stringList({
-      description: 'Nodes that may host student VMs. Empty means all nodes.',
+      description: 'Nodes that may host student VMs. An empty list allows all nodes.',
       ...computed<Pick<Class, 'nodes'>, string[]>({ nodes: true }, ({ nodes }) => splitList(nodes)),
     }),
-    vmidFirst: t.exposeInt('vmidFirst', { nullable: true, description: 'First VMID of the reserved range.' }),
-    vmidLast: t.exposeInt('vmidLast', { nullable: true, description: 'Last VMID of the reserved range.' }),
+    vmidFirst: t.exposeInt('vmidFirst', {
+      nullable: true,
+      description: 'First VMID of the range reserved for the class.',
+    }),
+    vmidLast: t.exposeInt('vmidLast', {
+      nullable: true,
+      description: 'Last VMID of the range reserved for the class.',
+    }),
     namePattern: t.exposeString('namePattern', {
       description: 'Name pattern for student VMs.',
     }),
@@ -113,7 +119,8 @@ export const ClassRef = builder.prismaNode('Class', {
       type: [IncompleteGuestRef],
       extensions: alsoReads('ReplicationRun/still', 'ReplicationStep/still'),
       select: { id: true },
-      description: 'Guests left incomplete by earlier runs. The next run rolls them back.',
+      description:
+        'Guests that earlier runs created only partially. The next run for the class deletes these guests.',
       resolve: ({ id }, _args, { prisma }) => findIncompleteGuests(prisma, id),
     }),
     runs: t.relation('runs', {

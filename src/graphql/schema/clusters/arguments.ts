@@ -48,7 +48,9 @@ export async function requireNode(
 
 /** Arguments shared by queries that can filter by cluster. */
 export const clusterArguments = builder.args((t) => ({
-  clusterIp: t.string({ description: 'Filter by cluster address (host without port).' }),
+  clusterIp: t.string({
+    description: 'Restricts the results to clusters with this host name or IP address (without a port).',
+  }),
   clusterId: t.string({
     description: 'Filter by cluster ID. Takes precedence over `clusterIp`.',
   }),

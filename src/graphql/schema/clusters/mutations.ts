@@ -96,7 +96,8 @@ const DiagnosePayload = definePayload<readonly DoctorCheck[]>('DiagnoseClusterPa
   fields: (t) => ({
     findings: t.field({
       type: [ClusterFinding],
-      description: 'The results of the checks, with at least one finding per check. Empty on error.',
+      description:
+        'The results of the diagnostic checks, with at least one finding per check. Empty if the mutation failed.',
       resolve: ({ result }) => [...(result ?? [])],
     }),
   }),

@@ -165,7 +165,8 @@ builder.prismaObjectFields('Cluster', (t) => ({
       ...alsoReads('Template'),
       ...describeField({ kind: 'count', relation: 'templates', where: presentTemplates }),
     },
-    description: 'Number of originals, replicas and class templates, excluding missing templates.',
+    description:
+      'Number of originals, replicas and class templates in the cluster. Templates that no longer exist in Proxmox are not counted.',
   }),
 }));
 
@@ -207,7 +208,7 @@ builder.prismaNode('Node', {
     }),
     lastErrorCode: t.exposeString('lastErrorCode', {
       nullable: true,
-      description: "Error code, if the last scan could not list the node's guests.",
+      description: "Code of the error that prevented the last scan from listing the node's guests, if any.",
     }),
     lastErrorMessage: t.exposeString('lastErrorMessage', {
       nullable: true,
@@ -313,7 +314,8 @@ builder.prismaObject('Storage', {
       nullable: true,
       select: { node: true, name: true, ...selectMeasurements },
       ...measurementField(({ seenAt }) => toTime(seenAt)),
-      description: 'When a scan last found the storage. Null if never found.',
+      description:
+        'Time of the most recent scan that found the storage. Null if no scan has found the storage.',
     }),
   }),
 });
@@ -348,15 +350,16 @@ builder.prismaObject('LeftoverGuest', {
     reason: t.exposeString('reason', {
       nullable: true,
       description:
-        'Why the guest has not been removed and how to resolve this. Null while removal is in progress.',
+        'Explains why the guest has not been removed and how to unblock the removal. Null while removal is in progress.',
     }),
     since: t.expose('since', {
       type: 'DateTime',
-      description: 'When the guest was first recorded as a leftover.',
+      description:
+        'When Template Hub first recorded that the guest is no longer tracked as a template or class VM.',
     }),
     lastCheckedAt: t.expose('lastCheckedAt', {
       type: 'DateTime',
-      description: 'When the guest was last checked.',
+      description: 'When Template Hub last checked the state of the guest in Proxmox.',
     }),
   }),
 });

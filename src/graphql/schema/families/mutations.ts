@@ -21,7 +21,7 @@ const descriptions = {
 } as const;
 
 const ChannelMovedRef = builder.objectRef<ChannelMoveResult>('ChannelTarget').implement({
-  description: 'The move of a channel from one version to another, or a preview of that move.',
+  description: 'A change of the version that a channel points to, or a preview of that change.',
   fields: (t) => ({
     family: t.exposeString('family', { description: descriptions.family }),
     channel: t.exposeString('channel', { description: 'Name of the channel.' }),
@@ -35,7 +35,7 @@ const ChannelMovedRef = builder.objectRef<ChannelMoveResult>('ChannelTarget').im
 
 function defineMovePayload(name: string) {
   return definePayload<ChannelMoveResult>(name, {
-    description: 'Result of moving a channel.',
+    description: 'Result of pointing a channel to a different version.',
     fields: (t) => ({
       moved: t.expose('result', {
         type: ChannelMovedRef,
@@ -58,7 +58,9 @@ const PromoteInput = builder.inputType('PromoteVersionInput', {
       required: true,
       description: 'Name of the channel, which is created if it does not exist.',
     }),
-    reason: t.string({ description: 'Reason to record in the channel history.' }),
+    reason: t.string({
+      description: 'Reason for promoting the version. The reason is recorded in the channel history.',
+    }),
     force: t.boolean({
       description:
         'Whether to allow promoting a version that is not READY. Revoked versions are always rejected.',
@@ -72,7 +74,9 @@ const RollbackInput = builder.inputType('RollbackChannelInput', {
   fields: (t) => ({
     family: t.string({ required: true, description: descriptions.family }),
     channel: t.string({ required: true, description: 'Name of the channel.' }),
-    reason: t.string({ description: 'Reason to record in the channel history.' }),
+    reason: t.string({
+      description: 'Reason for rolling back the channel. The reason is recorded in the channel history.',
+    }),
     dryRun: t.boolean({ description: descriptions.dryRun }),
   }),
 });
@@ -82,7 +86,11 @@ const RevokeInput = builder.inputType('RevokeVersionInput', {
   fields: (t) => ({
     family: t.string({ required: true, description: descriptions.family }),
     version: t.string({ required: true, description: 'Name of the version.' }),
-    reason: t.string({ required: true, description: 'Reason shown to clients that request the version.' }),
+    reason: t.string({
+      required: true,
+      description:
+        'Reason for revoking the version. The reason is shown to clients that request the revoked version.',
+    }),
     from: t.field({ type: 'DateTime', description: 'When the revocation takes effect. Defaults to now.' }),
     dryRun: t.boolean({ description: descriptions.dryRun }),
   }),
@@ -118,7 +126,8 @@ builder.mutationFields((t) => ({
     authScopes: { hubOperator: true },
     type: PromotePayload,
     args: inputArgument(PromoteInput, 'The version to promote and the channel that will point to it.'),
-    description: 'Points a channel to a version. The `latest` channel is managed automatically.',
+    description:
+      'Points a channel to a version. The `latest` channel is managed automatically and cannot be changed with this mutation.',
     resolve: (_parent, { input }, context) =>
       runMutation(() =>
         requireFamilies(context).promote({
@@ -171,7 +180,7 @@ const SaveFamilyInput = builder.inputType('SaveFamilyInput', {
     }),
     dryRun: t.boolean({
       description:
-        'If true, returns the original templates that match the rules without saving the family. Default false.',
+        'If true, the family is not saved, and the mutation only returns the original templates that match its rules. Default false.',
     }),
   }),
 });
@@ -191,14 +200,15 @@ const FamilyMemberRef = builder.objectRef<FamilyMember>('FamilyMember').implemen
   fields: (t) => ({
     clusterId: t.exposeString('clusterId', { description: 'Cluster ID.' }),
     vmid: t.exposeInt('vmid', { description: 'Proxmox VMID.' }),
-    name: t.exposeString('name', { description: 'Name of the original.' }),
+    name: t.exposeString('name', { description: 'Name of the original template.' }),
     version: t.exposeString('version', {
       nullable: true,
       description: 'Family version that the original belongs to. Null if the version cannot be determined.',
     }),
     claimedBy: t.exposeString('claimedBy', {
       nullable: true,
-      description: 'Name of another family that also matches the original and takes precedence, if any.',
+      description:
+        'Name of another family whose rules also match this template and take precedence. Null if there is no such family.',
     }),
   }),
 });
@@ -208,7 +218,8 @@ const SaveFamilyPayload = definePayload<SavedFamily>('SaveFamilyPayload', {
     members: t.field({
       type: [FamilyMemberRef],
       nullable: true,
-      description: 'The matching originals, newest version first. Null on error.',
+      description:
+        'The original templates that match the rules of the family, newest version first. Null on error.',
       resolve: ({ result }) => (result ? [...result.members] : null),
     }),
   }),

@@ -51,7 +51,7 @@ const templateResolution: AggregateRead<ResolutionRequest, ResolutionRequest, Re
 };
 
 const ResolutionReason = builder.enumType('ResolutionReason', {
-  description: 'Reason why a template could not be resolved.',
+  description: 'Reason why `resolveTemplate` found no template to clone.',
   values: {
     FAMILY_NOT_FOUND: { description: 'The family does not exist.' },
     CHANNEL_NOT_FOUND: { description: 'The family has no channel or version with the requested name.' },
@@ -61,7 +61,7 @@ const ResolutionReason = builder.enumType('ResolutionReason', {
     NODE_NOT_FOUND: { description: 'The node does not exist.' },
     NODE_AMBIGUOUS: { description: 'Several clusters have a node with the requested name.' },
     NOT_IN_CLUSTER: { description: 'The cluster has no template of the requested version.' },
-    NOT_ON_NODE: { description: 'The node has no up-to-date copy of the version.' },
+    NOT_ON_NODE: { description: 'The requested node has no up-to-date template of the requested version.' },
   } as const,
 });
 
@@ -92,7 +92,8 @@ const TemplateResolution = builder.objectRef<Resolution>('TemplateResolution').i
     template: t.expose('instance', {
       type: TemplateRef,
       nullable: true,
-      description: 'The resolved template, with details such as storages and linked clone support.',
+      description:
+        'The template to clone, with details such as its storages and whether it supports linked clones.',
     }),
     reasonCode: t.expose('reasonCode', {
       type: ResolutionReason,

@@ -54,7 +54,7 @@ const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').impleme
     'A version of a template family, including the original templates of that version in all clusters.',
   fields: (t) => ({
     name: t.exposeString('name', {
-      description: 'Name of the version, derived from the originals that belong to it.',
+      description: 'Name of the version, derived from the original templates that belong to the version.',
     }),
     state: t.field({
       type: FamilyVersionState,
@@ -92,7 +92,7 @@ const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').impleme
     clones: t.field({
       type: [VersionCloneRef],
       description:
-        'Guests whose configuration shows that they were cloned from this version. The list is empty unless the version is revoked. It is filled after the first scan that follows the revocation, then refreshed hourly.',
+        'Guests that were cloned from this version, according to their configuration. The list is empty unless the version is revoked. The server builds the list after the first scan that follows the revocation and refreshes it hourly.',
       resolve: ({ clones }) => [...clones],
     }),
     originals: t.prismaField({
@@ -128,7 +128,7 @@ const FamilyChannelRef = builder.objectRef<ChannelView>('FamilyChannel').impleme
 });
 
 const ChannelMoveRef = builder.objectRef<ChannelMove>('ChannelMove').implement({
-  description: "An entry in a channel's history.",
+  description: 'A history entry that records when a channel was moved to a different version.',
   fields: (t) => ({
     channel: t.exposeString('channel', { description: 'Name of the channel.' }),
     at: t.expose('at', {
@@ -148,7 +148,10 @@ const ChannelMoveRef = builder.objectRef<ChannelMove>('ChannelMove').implement({
       nullable: true,
       description: 'The version that the channel pointed to after the move, if any.',
     }),
-    reason: t.exposeString('reason', { nullable: true, description: 'Reason for the move, if provided.' }),
+    reason: t.exposeString('reason', {
+      nullable: true,
+      description: 'The reason that was given for moving the channel, if any.',
+    }),
   }),
 });
 
@@ -162,12 +165,13 @@ export const FamilyRef = builder.objectRef<FamilyView>('Family').implement({
     }),
     rules: t.string({
       description:
-        'The membership and retention rules as JSON, in the format of the clusters file. `originals` is omitted if the caller is restricted to some clusters.',
+        'The rules that determine which templates belong to the family and which versions are kept, as JSON in the format of the clusters file. The `originals` key is omitted unless the caller has access to all clusters.',
       resolve: ({ spec }, _args, { store }) =>
         JSON.stringify(store.scope?.clusters ? { ...spec, originals: undefined } : spec),
     }),
     warnings: t.exposeStringList('warnings', {
-      description: "Problems with the family's originals or channel tags. Requires access to all clusters.",
+      description:
+        "Problems found in the family's original templates or in the Proxmox tags that represent its channels. Reading this field requires access to all clusters.",
     }),
     channels: t.expose('channels', {
       type: [FamilyChannelRef],
@@ -184,7 +188,8 @@ export const FamilyRef = builder.objectRef<FamilyView>('Family').implement({
       type: [ChannelMoveRef],
       complexity: { field: 2, multiplier: 20 },
       extensions: alsoReads('ChannelMove'),
-      description: 'The last 100 channel moves, newest first. Requires access to all clusters.',
+      description:
+        "The last 100 changes to the versions that the family's channels point to, newest first. Reading this field requires access to all clusters.",
       resolve: ({ id }, _args, { store }) => listVisibleChannelMoves(store, id),
     }),
   }),
@@ -196,7 +201,7 @@ builder.queryFields((t) => ({
   families: t.field({
     type: [FamilyRef],
     extensions: readsFamilies,
-    description: 'Lists families, sorted by name.',
+    description: 'Lists template families, sorted by name.',
     resolve: (_parent, _args, { store }) => listVisibleFamilies(store),
   }),
   family: t.field({

@@ -23,7 +23,10 @@ const NameMappingInput = builder.inputType('NameMappingInput', {
       description:
         'Storage or bridge name in the source cluster. `*` matches any name that is not mapped explicitly.',
     }),
-    target: t.string({ required: true, description: 'Storage or bridge name in the target cluster.' }),
+    target: t.string({
+      required: true,
+      description: 'Name of the storage or network bridge to use in the target cluster.',
+    }),
   }),
 });
 
@@ -47,7 +50,8 @@ const LinkRulesInput = builder.inputType('LinkRulesInput', {
         'Mappings from source network bridges to target bridges. If a bridge is not mapped, the copy is connected to the bridge with the same name in the target cluster.',
     }),
     bandwidthLimit: t.int({
-      description: 'Bandwidth limit per copy, in KiB/s. Defaults to the Proxmox limits.',
+      description:
+        'Bandwidth limit for each transfer, in KiB/s. If omitted, the bandwidth limits configured in Proxmox apply.',
     }),
     concurrency: t.int({ description: 'Maximum concurrent transfers, 1 to 64. Default 2.' }),
     schedule: t.string({
@@ -84,7 +88,11 @@ function toMap(mappings: NameMappings, key: string): Record<string, string> | un
   for (const [index, { source, target }] of mappings.entries()) {
     const field = [...rulesPath, key, String(index), 'source'];
     if (map.has(source))
-      throw new MutationError('INVALID_INPUT', `${source} is mapped twice. Remove the duplicate.`, field);
+      throw new MutationError(
+        'INVALID_INPUT',
+        `The source name ${source} is mapped twice. Remove one of the mappings.`,
+        field,
+      );
     map.set(source, target);
   }
   return Object.fromEntries(map);
@@ -104,10 +112,14 @@ const SetLinkRulesInput = builder.inputType('SetLinkRulesInput', {
   fields: (t) => ({
     fromClusterId: t.string({ required: true, description: 'ID of the source cluster.' }),
     toClusterId: t.string({ required: true, description: 'ID of the target cluster.' }),
-    rules: t.field({ type: LinkRulesInput, required: true, description: 'The complete set of rules.' }),
+    rules: t.field({
+      type: LinkRulesInput,
+      required: true,
+      description: 'The complete set of transfer rules for the link.',
+    }),
     dryRun: t.boolean({
       defaultValue: false,
-      description: 'Whether to return the resulting plan without saving the rules.',
+      description: 'Whether to preview the transfers under the new rules without saving those rules.',
     }),
   }),
 });
@@ -131,7 +143,7 @@ const SetLinkRulesPayload = definePayload<SetRulesResult>('SetLinkRulesPayload',
     link: t.field({
       type: LinkRef,
       nullable: true,
-      description: 'The link with the new rules. Null on error.',
+      description: 'The cluster link with its updated transfer rules. Null if the mutation failed.',
       resolve: ({ result }) => result?.link,
     }),
     plan: t.field({
@@ -141,7 +153,8 @@ const SetLinkRulesPayload = definePayload<SetRulesResult>('SetLinkRulesPayload',
       resolve: ({ result }) => result?.plan,
     }),
   }),
-  errorsDescription: 'Errors the client can correct, including every invalid rule. Empty on success.',
+  errorsDescription:
+    'Errors that the client can correct. All invalid rules are reported together. Empty on success.',
 });
 
 const ResetLinkRulesPayload = definePayload<Link>('ResetLinkRulesPayload', {
@@ -162,7 +175,7 @@ builder.mutationFields((t) => ({
   resetLinkRules: t.field({
     authScopes: { admin: true },
     type: ResetLinkRulesPayload,
-    args: inputArgument(ResetLinkRulesInput, 'The link to reset.'),
+    args: inputArgument(ResetLinkRulesInput, 'The cluster link whose transfer rules will be reset.'),
     description:
       'Removes the rules saved by `setLinkRules`, so that the link uses the rules in the clusters file again.',
     resolve: (_parent, { input: { fromClusterId: from, toClusterId: to } }, context) =>

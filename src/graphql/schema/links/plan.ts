@@ -12,8 +12,8 @@ import { PlanState, ReplicationPlanWarning } from '../replication/plan.ts';
 const LinkPlanLine = builder.objectRef<LinkPlacement>('LinkPlanLine').implement({
   description: 'The plan for transferring one original template to the target cluster.',
   fields: (t) => ({
-    sourceVmid: t.exposeInt('sourceVmid', { description: 'VMID of the original.' }),
-    sourceName: t.exposeString('sourceName', { description: 'Name of the original.' }),
+    sourceVmid: t.exposeInt('sourceVmid', { description: 'VMID of the original template.' }),
+    sourceName: t.exposeString('sourceName', { description: 'Name of the original template.' }),
     state: t.expose('status', {
       type: PlanState,
       description: 'Replication state of the original template in the target cluster.',
@@ -53,7 +53,10 @@ const LinkEndpointRef = builder.objectRef<LinkEndpointStatus>('LinkEndpoint').im
   description: "The result of testing an endpoint of the target cluster with the link's token.",
   fields: (t) => ({
     address: t.exposeString('address', { description: 'Address of the endpoint.' }),
-    node: t.exposeString('node', { nullable: true, description: 'Node that serves the endpoint.' }),
+    node: t.exposeString('node', {
+      nullable: true,
+      description: 'Name of the Proxmox node that responds at this address.',
+    }),
     error: t.exposeString('error', {
       nullable: true,
       description:
@@ -63,7 +66,8 @@ const LinkEndpointRef = builder.objectRef<LinkEndpointStatus>('LinkEndpoint').im
 });
 
 export const LinkPlanRef = builder.objectRef<LinkPlanResult>('LinkPlan').implement({
-  description: 'The transfers that the next run would start over a link.',
+  description:
+    'The template transfers that the next replication run would start between two linked clusters.',
   fields: (t) => ({
     fromClusterId: t.string({
       description: 'ID of the source cluster.',
@@ -86,12 +90,12 @@ export const LinkPlanRef = builder.objectRef<LinkPlanResult>('LinkPlan').impleme
     }),
     endpoints: t.field({
       type: [LinkEndpointRef],
-      description: 'Endpoints of the target cluster.',
+      description: 'The test result for each API endpoint of the target cluster.',
       resolve: ({ input }) => checkLinkEndpoints(input),
     }),
     lines: t.field({
       type: [LinkPlanLine],
-      description: 'One entry per original in the source cluster, sorted by VMID.',
+      description: 'The transfer plan for each original template in the source cluster, sorted by VMID.',
       resolve: ({ plan }) => plan.lines,
     }),
   }),
@@ -101,7 +105,7 @@ const PlanLinksPayload = definePayload<readonly LinkPlanResult[]>('PlanLinksPayl
   fields: (t) => ({
     plans: t.field({
       type: [LinkPlanRef],
-      description: 'One plan per link. Empty on error.',
+      description: 'The transfer plan for each selected cluster link. Empty if the request failed.',
       resolve: ({ result }) => [...(result ?? [])],
     }),
   }),

@@ -25,7 +25,8 @@ export const LinkRef = builder.objectRef<Link>('ClusterLink').implement({
     storedAt: t.expose('storedAt', {
       type: 'DateTime',
       nullable: true,
-      description: 'When `setLinkRules` saved the rules. Null if they come from the clusters file.',
+      description:
+        'When the transfer rules were last saved with `setLinkRules`. Null if the link uses the rules in the clusters file.',
     }),
     paused: t.exposeBoolean('paused', { description: 'Whether transfers are paused.' }),
     templates: t.expose('templates', {
@@ -50,7 +51,8 @@ export const LinkRef = builder.objectRef<Link>('ClusterLink').implement({
     }),
     bandwidthLimit: t.exposeInt('bandwidthLimit', {
       nullable: true,
-      description: 'Bandwidth limit per copy, in KiB/s. If null, the Proxmox limits apply.',
+      description:
+        'Bandwidth limit for each transfer, in KiB/s. If null, the bandwidth limits configured in Proxmox apply.',
     }),
     concurrency: t.exposeInt('concurrency', { description: 'Maximum concurrent transfers.' }),
     schedule: t.exposeString('schedule', {
@@ -65,7 +67,7 @@ export const LinkRef = builder.objectRef<Link>('ClusterLink').implement({
     timezone: t.exposeString('timezone', { description: policyFields.timezone.description }),
     outdated: t.expose('outdated', {
       type: OutdatedRule.output,
-      description: 'How to handle outdated copies.',
+      description: 'How to handle a transferred copy after its original template has changed.',
     }),
   }),
 });
@@ -113,7 +115,8 @@ function listMappings(map: Link['storage']): { source: string; target: string }[
 builder.queryField('links', (t) =>
   t.field({
     type: [LinkRef],
-    description: 'Lists links in the order in which the clusters file defines them. Empty in offline mode.',
+    description:
+      'Lists the replication links between clusters in the order in which the clusters file defines them. Empty if the server is in offline mode.',
     extensions: alsoReads('LinkState'),
     resolve: async (_parent, _args, { services }) => [...((await services.links?.list()) ?? [])],
   }),

@@ -40,13 +40,13 @@ const ReplicatePayload = definePayload<ReplicateResult>('ReplicatePayload', {
 const PlacementInput = builder.inputType('PlacementInput', {
   description: 'An original template and the node to replicate it to.',
   fields: (t) => ({
-    vmid: t.int({ required: true, description: 'VMID of the original.' }),
+    vmid: t.int({ required: true, description: 'VMID of the original template.' }),
     node: t.string({ required: true, description: 'Name of the node.' }),
   }),
 });
 
 const ReplicateInput = builder.inputType('ReplicateInput', {
-  description: 'Input for `replicate`. An empty input creates all missing replicas.',
+  description: 'Input for `replicate`. If no fields are set, the mutation creates all missing replicas.',
   fields: (t) => ({
     clusterId: t.string({ description: 'Cluster ID. Defaults to all configured clusters.' }),
     vmids: t.intList({
@@ -65,7 +65,7 @@ const ReplicateInput = builder.inputType('ReplicateInput', {
     }),
     dryRun: t.boolean({
       defaultValue: false,
-      description: 'Whether to return the plan without applying it.',
+      description: 'Whether to return the replication plan without making any changes.',
     }),
     idempotencyKey: t.string({ description: idempotencyKeyDescription }),
   }),
@@ -103,7 +103,7 @@ async function replicate(
 /**
  * Validates the `placements` input field.
  *
- * @throws {MutationError} `INVALID_INPUT` if it is used without `clusterId` or with other filters.
+ * @throws {MutationError} `INVALID_INPUT` if the field is used without `clusterId` or with other filters.
  */
 function validatePlacements({
   placements,
@@ -128,7 +128,7 @@ const RemoveReplicasInput = builder.inputType('RemoveReplicasInput', {
   description: 'Input for `removeReplicas`.',
   fields: (t) => ({
     clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
-    vmids: t.intList({ required: true, description: 'VMIDs of the replicas.' }),
+    vmids: t.intList({ required: true, description: 'VMIDs of the replicas to remove.' }),
     confirm: t.string({ description: confirmDescription('the cluster') }),
     dryRun: t.boolean({
       defaultValue: false,
@@ -143,7 +143,8 @@ const RemoveReplicasPayload = definePayload<RemovalResult>('RemoveReplicasPayloa
     run: t.field({
       type: ReplicationRunRef,
       nullable: true,
-      description: 'The removal run. Null in a dry run or on error.',
+      description:
+        'The background run that removes the replicas. Null in a dry run or if the mutation failed.',
       resolve: ({ result }) => result?.run ?? null,
     }),
     remove: t.field({

@@ -13,7 +13,7 @@ const PlacementStatus = builder.enumType('PlacementStatus', {
     PRESENT: { description: 'The node has the original template or an up-to-date replica.' },
     SHARED: {
       description:
-        'No replica is needed: the node can access the disks on shared storage, and the policy keeps a single copy.',
+        "No replica is needed because the node can access the template's disks on shared storage and the replication policy does not require a separate copy.",
     },
     WAITING: {
       description:
@@ -21,7 +21,8 @@ const PlacementStatus = builder.enumType('PlacementStatus', {
     },
     IN_PROGRESS: { description: 'The replica is being created.' },
     MISSING: {
-      description: 'A required replica is missing, and nothing is known to prevent its creation.',
+      description:
+        'The node needs a replica but does not have one yet. No known problem prevents the replica from being created.',
     },
     OUTDATED: {
       description:
@@ -35,7 +36,7 @@ const PlacementStatus = builder.enumType('PlacementStatus', {
     EXCLUDED: { description: 'The replication policy excludes this combination of template and node.' },
     UNKNOWN: {
       description:
-        'The status is unknown because the last scan could not reach the cluster or node. The placement still lists the template that was last seen there.',
+        'The status is unknown because the last scan could not reach the cluster or node. The `template` field still returns the template that was last found on the node.',
     },
     ORPHANED: {
       description:
@@ -75,7 +76,7 @@ builder.objectFields(PlacementRef, (t) => ({
     type: 'Template',
     nullable: true,
     complexity: { field: 1, multiplier: 4 },
-    description: 'The original or replica last seen on the node, if any.',
+    description: 'The original template or replica that was most recently found on the node, if any.',
     resolve: (query, { templateId: id }, _args, { loaders }) =>
       id === null ? null : loaders.templates.load({ id, query }),
   }),
@@ -112,7 +113,9 @@ const PlacementCountRef = builder.objectRef<PlacementCount>('PlacementCount').im
   fields: (t) => ({
     clusterId: t.exposeString('clusterId', { description: 'Cluster ID, as defined in the clusters file.' }),
     status: t.expose('status', { type: PlacementStatus, description: 'Placement status.' }),
-    count: t.exposeInt('count', { description: 'Number of placements, at least 1.' }),
+    count: t.exposeInt('count', {
+      description: 'Number of template and node combinations that have this status. Always at least 1.',
+    }),
   }),
 });
 
@@ -125,7 +128,7 @@ builder.queryField('placementCounts', (t) =>
       ...describeRoot(placementCounts),
     },
     description:
-      'Counts the placements of originals and orphaned replicas by cluster and status. Excludes class templates.',
+      'Counts placements (combinations of a template and a node), grouped by cluster and replication status. Includes original templates and orphaned replicas, but not class templates.',
     resolve: async (_parent, args, { prisma, store }) => {
       await requireCluster(prisma, args);
       return [...((await resolveAggregate(placementCounts, args, store)) ?? [])];

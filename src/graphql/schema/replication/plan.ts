@@ -18,7 +18,7 @@ const RemovalCause = builder.enumType('RemovalCause', {
     },
     RETIRED_ORIGINAL: {
       description:
-        'The original belongs to a retired version, and the family is configured to remove such originals.',
+        'The original template belongs to a retired version, and its family is configured to delete the original templates of retired versions.',
     },
     REQUESTED: { description: 'A user requested the removal.' },
   } as const,
@@ -30,24 +30,26 @@ function removalFields(t: ObjectFieldBuilder<typeof builder.$inferSchemaTypes, R
     name: t.exposeString('name', { description: 'Name in Proxmox.' }),
     node: t.exposeString('node', { description: 'Node that hosts the guest.' }),
     sourceVmid: t.exposeInt('sourceVmid', {
-      description: 'VMID of the original. Equals `vmid` if the template is itself an original.',
+      description:
+        'VMID of the original template from which the replica was copied. Equals `vmid` if the template being removed is itself an original.',
     }),
     cause: t.expose('cause', { type: RemovalCause, description: 'Reason for the removal.' }),
     removeAfter: t.expose('removeAfter', {
       type: 'DateTime',
       nullable: true,
-      description: 'Earliest time at which a retired original may be removed. Null for replicas.',
+      description:
+        'Earliest time at which the original template of a retired version may be removed. Null for replicas.',
     }),
   };
 }
 
 export const ReplicaRemovalRef = builder.objectRef<ReplicaRemoval>('ReplicaRemoval').implement({
-  description: 'A planned removal of a replica or retired original.',
+  description: 'The planned removal of a replica, or of an original template whose version has been retired.',
   fields: removalFields,
 });
 
 export const DeferredRemovalRef = builder.objectRef<DeferredRemoval>('DeferredRemoval').implement({
-  description: 'A replica or original whose removal is deferred.',
+  description: 'A replica or original template that is due for removal but cannot be removed yet.',
   fields: (t) => ({
     ...removalFields(t),
     reasonCode: t.exposeString('reasonCode', {
@@ -70,7 +72,8 @@ export const PlanState = builder.enumType('PlanState', {
         'The replica on the node is outdated because the original template changed after it was copied.',
     },
     FAILED: {
-      description: 'The last attempt failed, and a retry would fail for the same reason.',
+      description:
+        'The last attempt to create the replica failed, and a retry would fail for the same reason.',
     },
     BLOCKED: { description: 'A required replica cannot currently be created. No attempt was made.' },
     EXCLUDED: { description: 'The replication policy excludes this combination of template and node.' },
@@ -91,8 +94,8 @@ const ReplicationPlanLine = builder.objectRef<PlanLine>('ReplicationPlanLine').i
   description: 'The plan for replicating one original template to one node.',
   fields: (t) => ({
     clusterId: t.exposeString('clusterId', { description: 'Cluster ID, as defined in the clusters file.' }),
-    sourceVmid: t.exposeInt('sourceVmid', { description: 'VMID of the original.' }),
-    sourceName: t.exposeString('sourceName', { description: 'Name of the original.' }),
+    sourceVmid: t.exposeInt('sourceVmid', { description: 'VMID of the original template.' }),
+    sourceName: t.exposeString('sourceName', { description: 'Name of the original template.' }),
     sourceNode: t.exposeString('sourceNode', {
       nullable: true,
       description: 'Node that hosts the original template.',
@@ -141,16 +144,16 @@ export const ReplicationPlan = builder.objectRef<PlanPreview>('ReplicationPlan')
     clusterId: t.exposeString('clusterId', { description: 'Cluster ID, as defined in the clusters file.' }),
     lines: t.expose('lines', {
       type: [ReplicationPlanLine],
-      description: 'One entry for each combination of a selected original and a node.',
+      description: 'The plan for each combination of a selected original template and a target node.',
     }),
     remove: t.expose('remove', {
       type: [ReplicaRemovalRef],
       description:
-        'Replicas and retired originals to remove. An outdated replica is removed only after its replacement has been created.',
+        'The templates to remove: replicas, and original templates of retired versions. An outdated replica is removed only after its replacement has been created.',
     }),
     keep: t.expose('keep', {
       type: [DeferredRemovalRef],
-      description: 'Templates that cannot be removed yet, each with the reason.',
+      description: 'Templates that cannot be removed yet. Each entry explains what blocks the removal.',
     }),
     warnings: t.exposeStringList('warnings', {
       description:

@@ -63,7 +63,7 @@ const SetReplicationPolicyInput = builder.inputType('SetReplicationPolicyInput',
     policy: t.field({ type: ReplicationPolicyInput, required: true, description: 'The complete policy.' }),
     dryRun: t.boolean({
       defaultValue: false,
-      description: 'Whether to return the resulting plan without saving the policy.',
+      description: 'Whether to preview the replication plan under the new policy without saving that policy.',
     }),
     idempotencyKey: t.string({ description: idempotencyKeyDescription }),
   }),
@@ -94,7 +94,8 @@ const SetReplicationPolicyPayload = definePayload<PolicyChangeResult>('SetReplic
       resolve: ({ result }) => result?.warnings ?? [],
     }),
   }),
-  errorsDescription: 'Errors the client can correct, including every invalid policy field. Empty on success.',
+  errorsDescription:
+    'Errors that the client can correct. All invalid policy fields are reported together. Empty on success.',
 });
 
 const ResetReplicationPolicyPayload = definePayload<PolicyChangeResult>('ResetReplicationPolicyPayload', {

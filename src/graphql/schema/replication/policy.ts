@@ -42,11 +42,11 @@ const FullCloneOnlyRule = defineOptionEnum<ReplicationPolicy['fullCloneOnly']>('
 });
 
 const SameNameRule = defineOptionEnum<ReplicationPolicy['sameName']>('SameNameRule', {
-  description: 'How to handle originals with the same name on different nodes.',
+  description: 'How to handle original templates that have the same name but are on different nodes.',
   values: {
     separate: 'Treat originals with the same name as distinct templates, and replicate each to every node.',
     merge:
-      'Treat originals with the same name as manual copies of one template, and replicate only to nodes that have no copy.',
+      'Treat original templates that have the same name as manually created copies of a single template. Replicate that template only to nodes that have no copy.',
   },
 });
 
@@ -102,7 +102,7 @@ export const TemplateSelection = defineOptionTypes('TemplateSelection', shape.te
 });
 
 const NodeSelection = defineOptionTypes('NodeSelection', shape.nodes.unwrap(), {
-  description: 'The nodes that receive replicas.',
+  description: 'The nodes on which replicas are created.',
   fields: {
     include: {
       description: 'Node name patterns to include. Null means all nodes.',
@@ -118,7 +118,8 @@ const ReplicaVmidRange = defineOptionTypes('ReplicaVmidRange', shape.vmidRange.u
   fields: { first: { description: 'The lowest VMID.' }, last: { description: 'The highest VMID.' } },
 });
 
-const tagsDescription = 'Tags to maintain on replicas. Manual tag changes on a replica are preserved.';
+const tagsDescription =
+  'Controls which tags Template Hub sets on replicas. Manual changes to the tags of a replica are preserved.';
 
 const ReplicaTags = defineOptionTypes('ReplicaTags', shape.tags.unwrap(), {
   description: tagsDescription,
@@ -130,8 +131,9 @@ const ReplicaTags = defineOptionTypes('ReplicaTags', shape.tags.unwrap(), {
 });
 
 const CopyLimits = defineOptionTypes('CopyLimits', shape.limits.unwrap(), {
-  description: 'Limits on concurrent copies.',
-  inputDescription: 'Limits on concurrent copies, each from 1 to 64.',
+  description: 'Limits on the number of copy operations that can run at the same time.',
+  inputDescription:
+    'Limits on the number of copy operations that can run at the same time. Each limit must be between 1 and 64.',
   fields: {
     perSource: { description: 'Maximum number of concurrent copies per source node.' },
     perTarget: { description: 'Maximum number of concurrent copies per target node.' },
@@ -141,10 +143,13 @@ const CopyLimits = defineOptionTypes('CopyLimits', shape.limits.unwrap(), {
 });
 
 export const QuietHours = defineOptionTypes('QuietHours', shape.quietHours.unwrap().element, {
-  description: 'A recurring time window in which no copies start.',
+  description: 'A recurring time window during which no new copy operations are started.',
   fields: {
-    from: { description: 'Start time, such as 22:30.' },
-    to: { description: 'End time. If it is not later than `from`, the window ends on the next day.' },
+    from: { description: 'Time of day at which the window starts, such as 22:30.' },
+    to: {
+      description:
+        'Time of day at which the window ends. If this time is earlier than or equal to `from`, the window ends on the next day.',
+    },
     days: {
       description: 'Weekdays on which the window starts, 0 (Sunday) to 6.',
       inputDescription: 'Weekdays on which the window starts, 0 (Sunday) to 6. Defaults to every day.',
@@ -158,13 +163,14 @@ export const QuietHours = defineOptionTypes('QuietHours', shape.quietHours.unwra
  */
 export const policyFields = {
   paused: {
-    description: 'Whether replication is paused. If true, no new steps start, but scans continue.',
+    description:
+      'Whether replication is paused. If true, no new replication steps are started, but the cluster is still scanned.',
     outputNote:
       'This setting is separate from the `pauseReplication` mutation, whose effect is shown in `Cluster.paused`.',
   },
   mode: { type: ReplicationMode, description: 'Controls which templates are replicated automatically.' },
   templates: { type: TemplateSelection, description: 'The templates to replicate.' },
-  nodes: { type: NodeSelection, description: 'The nodes that receive replicas.' },
+  nodes: { type: NodeSelection, description: 'The nodes on which replicas are created.' },
   pool: {
     description:
       'Resource pool for new replicas. Required if the Proxmox account has privileges only on a pool.',
@@ -183,20 +189,30 @@ export const policyFields = {
   },
   vmidRange: {
     type: ReplicaVmidRange,
-    description: "VMID range for replicas. If null, the cluster's range is used.",
-    inputDescription: "VMID range for replicas. Defaults to the cluster's range.",
+    description:
+      "The range from which replica VMIDs are allocated. If null, the cluster's VMID range is used.",
+    inputDescription:
+      "The range from which replica VMIDs are allocated. Defaults to the cluster's VMID range.",
   },
   bandwidthLimit: {
-    description: 'Bandwidth limit per copy, in KiB/s. If null, the Proxmox limits apply.',
-    inputDescription: 'Bandwidth limit per copy, in KiB/s. Defaults to the Proxmox limits.',
+    description:
+      'Bandwidth limit for each copy operation, in KiB/s. If null, the bandwidth limits configured in Proxmox apply.',
+    inputDescription:
+      'Bandwidth limit for each copy operation, in KiB/s. If omitted, the bandwidth limits configured in Proxmox apply.',
   },
-  limits: { type: CopyLimits, description: 'Limits on concurrent copies.' },
+  limits: {
+    type: CopyLimits,
+    description: 'Limits on the number of copy operations that can run at the same time.',
+  },
   schedule: {
     description: "Cron schedule for runs. If null, the server's replication interval is used.",
     inputDescription:
       "Cron schedule for runs, such as `0 2 * * *`. Defaults to the server's replication interval.",
   },
-  quietHours: { type: QuietHours, description: 'Time windows in which no copies start.' },
+  quietHours: {
+    type: QuietHours,
+    description: 'Time windows during which no new copy operations are started.',
+  },
   timezone: { description: 'Time zone of `schedule` and `quietHours`, such as Europe/Vienna.' },
   sharedStorage: {
     type: SharedStorageRule,
@@ -233,7 +249,7 @@ const StorageMapping = defineOptionTypes('StorageMapping', storageMapping, {
 });
 
 const PolicySource = builder.enumType('PolicySource', {
-  description: 'Origin of a replication policy.',
+  description: 'The place where the replication policy of a cluster is defined.',
   values: {
     DEFAULT: { description: 'The default policy, which replicates every template to every node.' },
     CLUSTERS_FILE: { description: 'The `replication` section of the clusters file.' },
@@ -247,7 +263,11 @@ const PolicySource = builder.enumType('PolicySource', {
 export const ReplicationPolicyRef = builder.objectRef<EffectivePolicy>('ReplicationPolicy').implement({
   description: 'The effective replication policy of a cluster, with defaults applied.',
   fields: (t) => ({
-    source: t.expose('source', { type: PolicySource, description: 'Origin of the policy.' }),
+    source: t.expose('source', {
+      type: PolicySource,
+      description:
+        'Whether the policy is the default, comes from the clusters file or was set through the API.',
+    }),
     storedAt: t.expose('storedAt', {
       type: 'DateTime',
       nullable: true,

@@ -26,7 +26,7 @@ builder.mutationFields((t) => ({
   cancelReplicationRun: t.field({
     type: CancelPayload,
     args: inputArgument(CancelReplicationRunInput, 'The run to cancel.'),
-    description: 'Cancels a run, stops its Proxmox tasks and rolls back incomplete guests.',
+    description: 'Cancels a run, stops its Proxmox tasks and deletes any partially created guests.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>
         requireService(context, 'replicator').cancel(parseId('ReplicationRun', input.runId)),

@@ -43,7 +43,7 @@ builder.prismaObjectFields('ReplicationRun', (t) => ({
   }),
   percent: t.float({
     description:
-      'Progress from 0 to 100. It is based on the bytes copied or, if sizes are unknown, on the number of steps.',
+      'Progress of the run as a percentage from 0 to 100, based on the bytes copied or, if sizes are unknown, on the number of steps.',
     ...computed<CompletionRow, number>(completionColumns, measureRun),
   }),
   bytesPerSecond: t.float({
@@ -58,7 +58,8 @@ builder.prismaObjectFields('ReplicationRun', (t) => ({
   estimatedEndAt: t.field({
     type: 'DateTime',
     nullable: true,
-    description: 'Estimated completion time, based on the current or average rate. Null if unknown.',
+    description:
+      'Estimated time at which the run will finish, based on the current or average transfer rate. Null if unknown.',
     ...computed<RateRow & CompletionRow & Pick<ReplicationRun, 'startedAt'>, Date | null>(
       { ...rateColumns, ...completionColumns, startedAt: true },
       (run, now) => (run.status === 'RUNNING' ? toDate(estimateRunEnd(run, now())) : null),
@@ -77,7 +78,8 @@ builder.prismaObjectFields('ReplicationStep', (t) => ({
   }),
   bytesTotal: t.expose('bytesTotal', {
     type: 'BigInt',
-    description: 'Bytes to copy, based on the guest size at planning time.',
+    description:
+      'Number of bytes that the step must copy, based on the size of the guest when the step was planned.',
   }),
   bytesDone: t.expose('bytesDone', {
     type: 'BigInt',
@@ -121,17 +123,17 @@ const RunWaitReasonRef = builder.enumType('RunWaitReason', {
 const RunWaitRef = builder.objectRef<RunWait>('RunWait').implement({
   description: 'Details of why a run is waiting.',
   fields: (t) => ({
-    reason: t.expose('reason', { type: RunWaitReasonRef, description: 'Reason for the wait.' }),
+    reason: t.expose('reason', { type: RunWaitReasonRef, description: 'Reason why the run is waiting.' }),
     since: t.field({
       type: 'DateTime',
       nullable: true,
-      description: 'When the wait started. Null if unknown.',
+      description: 'When the run started waiting. Null if unknown.',
       resolve: ({ since }) => toDate(since),
     }),
     until: t.field({
       type: 'DateTime',
       nullable: true,
-      description: 'When the wait is expected to end. Null if unknown.',
+      description: 'When the run is expected to stop waiting. Null if unknown.',
       resolve: ({ until }) => toDate(until),
     }),
     message: t.exposeString('message', {

@@ -11,7 +11,8 @@ import { GuestKind, RunKind, RunOutcome, RunStatus, RunTrigger, StepKind, StepPh
 export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
   extensions: { model: 'ReplicationRun' },
   nullable: true,
-  description: 'A background job that replicates templates or performs a class operation on one cluster.',
+  description:
+    'A background job on one cluster that replicates templates, or creates or removes the guests of a class.',
   id: {
     field: 'id',
     description:
@@ -33,7 +34,7 @@ export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
       description: 'Result of the run. Null until it finishes.',
     }),
     clusterId: t.exposeString('clusterId', { description: 'Cluster ID, as defined in the clusters file.' }),
-    stepsTotal: t.exposeInt('stepsTotal', { description: 'Total number of steps.' }),
+    stepsTotal: t.exposeInt('stepsTotal', { description: 'Total number of steps in the run.' }),
     stepsDone: t.exposeInt('stepsDone', { description: 'Number of completed steps.' }),
     stepsFailed: t.exposeInt('stepsFailed', { description: 'Number of permanently failed steps.' }),
     errorCode: t.exposeString('errorCode', {
@@ -47,7 +48,7 @@ export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
     cancelRequestedAt: t.expose('cancelRequestedAt', {
       type: 'DateTime',
       nullable: true,
-      description: 'When cancellation was requested.',
+      description: 'When cancellation of the run was requested.',
     }),
     createdAt: t.expose('createdAt', { type: 'DateTime', description: 'When the run was requested.' }),
     startedAt: t.expose('startedAt', {
@@ -146,7 +147,8 @@ builder.prismaNode('ReplicationStep', {
     name: t.exposeString('name', { description: 'Name of the guest.' }),
     vmid: t.exposeInt('vmid', {
       nullable: true,
-      description: 'VMID of the guest. Null until allocated.',
+      description:
+        'VMID of the guest that the step creates or removes. Null until a VMID has been allocated.',
     }),
     sourceVmid: t.int({
       nullable: true,
@@ -171,20 +173,22 @@ builder.prismaNode('ReplicationStep', {
     targetNode: t.exposeString('targetNode', { description: 'Target node.' }),
     targetStorage: t.exposeString('targetStorage', {
       nullable: true,
-      description: 'Target storage for the disks. Null if they use the same storages as the source.',
+      description:
+        'Storage on which the disks of the new guest are created. Null if the disks use the same storages as the source guest.',
     }),
     method: t.exposeString('method', {
-      description: 'Copy method, such as SHARED_TARGET or LOCAL_MIGRATE.',
+      description:
+        'Method used to copy the guest to the target node, such as SHARED_TARGET or LOCAL_MIGRATE.',
     }),
     upid: t.exposeString('upid', {
       nullable: true,
       description: 'ID (UPID) of the Proxmox task that is currently running for this step.',
     }),
-    attempts: t.exposeInt('attempts', { description: 'Number of attempts so far.' }),
+    attempts: t.exposeInt('attempts', { description: 'Number of times that the step has been attempted.' }),
     notBefore: t.expose('notBefore', {
       type: 'DateTime',
       nullable: true,
-      description: 'Earliest time of the next attempt.',
+      description: 'Earliest time at which the step will be retried.',
     }),
     errorCode: t.exposeString('errorCode', {
       nullable: true,
@@ -219,7 +223,7 @@ builder.prismaObjectFields('ReplicationStep', (t) => ({
   remoteClusterId: t.string({
     ...crossClusterField('ReplicationStep', 'remoteClusterId'),
     description:
-      'ID of the target cluster of a cross-cluster transfer. In a transfer step, `targetNode` is the node that hosts the intermediate clone.',
+      'ID of the target cluster, if the step transfers a template to another cluster. For such a step, `targetNode` is the node in the source cluster that hosts the temporary clone to be transferred.',
   }),
   remoteNode: t.string({
     ...crossClusterField('ReplicationStep', 'remoteNode'),

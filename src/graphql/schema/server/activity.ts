@@ -6,7 +6,7 @@ import { watch } from '../../subscriptions/watch.ts';
 import { builder } from '../builder.ts';
 import { FamilyRef } from '../families/types.ts';
 
-/** Fallback polling interval in case no notification arrives. */
+/** How often to check for activity if no change notification arrives, in milliseconds. */
 const pollIntervalMs = 60_000;
 
 /** Loads the rows that have the given IDs, sorted by ID. Runs no query if `ids` is empty. */
@@ -18,7 +18,8 @@ async function readByIds<Id, Row>(
 }
 
 const ActivityRef = builder.objectRef<Activity>('Activity').implement({
-  description: 'The objects that changed since the previous message, each in its latest state.',
+  description:
+    'A message in the activity stream. Contains the current state of each object that changed since the previous message.',
   fields: (t) => ({
     cursor: t.exposeString('cursor', {
       description:
@@ -37,7 +38,7 @@ const ActivityRef = builder.objectRef<Activity>('Activity').implement({
     }),
     families: t.field({
       type: [FamilyRef],
-      description: 'Families whose rules, versions or channels changed.',
+      description: 'Template families whose rules, versions or release channels changed.',
       resolve: ({ familyIds: ids }, _args, { store }) =>
         ids.length === 0 ? [] : listVisibleFamilies(store, { ids }),
     }),
@@ -49,7 +50,7 @@ const ActivityRef = builder.objectRef<Activity>('Activity').implement({
         readByIds(templateIds, (rows) => prisma.template.findMany({ ...query, ...rows })),
     }),
     removedTemplateIds: t.idList({
-      description: 'Global IDs of templates deleted from the database.',
+      description: 'Global IDs of the template records that were deleted from the Template Hub database.',
       resolve: ({ removedTemplateIds }) => removedTemplateIds.map((id) => encodeGlobalID('Template', id)),
     }),
     runs: t.prismaField({
@@ -66,7 +67,7 @@ const ActivityRef = builder.objectRef<Activity>('Activity').implement({
     }),
     changes: t.prismaField({
       type: ['TemplateChange'],
-      description: 'Template changes, oldest first.',
+      description: 'New entries in the template change history, oldest first.',
       resolve: (query, { changeIds }, _args, { prisma }) =>
         readByIds(changeIds, (rows) => prisma.templateChange.findMany({ ...query, ...rows })),
     }),
@@ -83,7 +84,7 @@ builder.subscriptionField('activity', (t) =>
       }),
     },
     description:
-      'Streams all changes. Emits one message immediately, then at most a few per second as changes occur.',
+      'Streams changes to clusters, template families, templates, runs and steps. Emits one message immediately, then at most a few messages per second as changes occur.',
     subscribe: (_root, { after }, context) => watchActivity(after ?? undefined, context),
     resolve: (activity) => activity,
   }),

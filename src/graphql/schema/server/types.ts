@@ -27,7 +27,7 @@ const DatabaseKind = builder.enumType('DatabaseKind', {
 });
 
 const ServerSetting = builder.objectRef<SettingView>('ServerSetting').implement({
-  description: 'An effective server setting.',
+  description: 'A server setting and the value that is currently in effect.',
   fields: (t) => ({
     name: t.exposeString('name', { description: 'Name of the environment variable.' }),
     value: t.exposeString('value', {
@@ -45,7 +45,7 @@ interface ServerSnapshot {
 }
 
 const ServerRef = builder.objectRef<ServerSnapshot>('Server').implement({
-  description: 'The server that handles the request.',
+  description: 'Information about the Template Hub server that is handling the current request.',
   fields: (t) => ({
     version: t.string({
       description: 'Version of Template Hub.',
@@ -96,7 +96,7 @@ const ServerRef = builder.objectRef<ServerSnapshot>('Server').implement({
       type: 'DateTime',
       nullable: true,
       description:
-        'Time of the next automatic run, if any. Accounts for intervals, schedules, pauses and quiet hours.',
+        'Time of the next automatic replication run, if any, taking intervals, schedules, pauses and quiet hours into account.',
       resolve: ({ schedule }) => toDate(schedule?.nextRunAt),
     }),
     settings: t.field({
@@ -112,7 +112,7 @@ builder.queryField('server', (t) =>
   t.field({
     type: ServerRef,
     extensions: alsoReads('Cluster', 'ReplicationPolicy', 'ReplicationRun/still'),
-    description: 'The server that handles the request.',
+    description: 'Returns information about the Template Hub server that is handling the current request.',
     resolve: async (_parent, _args, context) => ({
       now: readTimeUncached(context),
       schedule: await readSchedule(context),
@@ -120,7 +120,7 @@ builder.queryField('server', (t) =>
   }),
 );
 
-/** Returns the schedule of the caller's clusters, or undefined in offline mode. */
+/** Returns the scan and run schedule of the clusters the caller can access, or undefined if offline. */
 async function readSchedule({ prisma, services }: GraphqlContext): Promise<Schedule | undefined> {
   if (!services.replicator) return undefined;
   const clusters = await prisma.cluster.findMany({ where: { configured: true }, select: { id: true } });

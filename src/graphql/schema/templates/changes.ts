@@ -44,7 +44,7 @@ export const TemplateChangeRef = builder.prismaNode('TemplateChange', {
     template: t.relation('template', {
       ...belongsTo('template'),
       nullable: true,
-      description: 'The template. Null if it was deleted from the database.',
+      description: 'The template that changed. Null if its record has been deleted from the database.',
     }),
   }),
 });
@@ -116,10 +116,10 @@ builder.subscriptionField('templateChanged', (t) =>
       vmid: t.arg.int({ description: 'Filter by VMID.' }),
       after: t.arg.int({
         description:
-          'Database ID of the last change received. All later changes are replayed first. Without this argument, the stream starts with the latest change.',
+          'Database ID of the last change that the client received. The stream starts by replaying all later changes. If omitted, the stream starts with the most recent change.',
       }),
     },
-    description: 'Streams template changes in database ID order.',
+    description: 'Streams template changes in the order in which they were recorded (ascending database ID).',
     subscribe: (_root, filter, context) => watchChanges(filter, context),
     resolve: (change) => change,
   }),

@@ -84,7 +84,11 @@ export const templateFilter: FilterFields = {
   classId: columnFilter('classId', IntFilter, 'Database ID of the associated class.'),
   diskBytes: columnFilter('diskBytes', BigIntFilter, 'Total disk size, in bytes.'),
   onSharedStorage: columnFilter('onSharedStorage', BooleanFilter, 'Whether all disks are on shared storage.'),
-  createdAt: columnFilter('createdAt', DateTimeFilter, 'When the template was first recorded.'),
+  createdAt: columnFilter(
+    'createdAt',
+    DateTimeFilter,
+    'When the template was first recorded in the database.',
+  ),
   lastVerifiedAt: columnFilter('lastVerifiedAt', DateTimeFilter, 'When a scan last found the template.'),
   missingSince: columnFilter(
     'missingSince',
@@ -100,7 +104,7 @@ export const templateFilter: FilterFields = {
     description: 'Filter by the class that the template belongs to.',
   }),
   source: {
-    description: 'Filter replicas by their original.',
+    description: 'Filter replicas by the original template from which they were copied.',
     type: () => TemplateWhere,
     inner: () => templateFilter,
     write: (where, row) => {
@@ -161,7 +165,7 @@ const TemplateOrderField = builder.enumType('TemplateOrderField', {
     CLUSTER_ID: { description: 'ID of the cluster.' },
     STATE: { description: 'Template state.' },
     DISK_BYTES: { description: 'Total disk size.' },
-    CREATED_AT: { description: 'When the template was first recorded.' },
+    CREATED_AT: { description: 'When the template was first recorded in the database.' },
     LAST_VERIFIED_AT: { description: 'When a scan last found the template.' },
   } as const,
 });

@@ -56,10 +56,14 @@ builder.queryFields((t) => ({
       type: TemplateRef,
       complexity: pageComplexity,
       args: {
-        where: t.arg({ type: TemplateWhere, description: 'Filter conditions. Defaults to all templates.' }),
+        where: t.arg({
+          type: TemplateWhere,
+          description: 'Conditions that the templates must match. If omitted, all templates are returned.',
+        }),
         orderBy: t.arg({
           type: [TemplateOrder],
-          description: 'Sort order. Defaults to database ID, which is also used to break ties.',
+          description:
+            'Sort criteria for the templates. If omitted, templates are sorted by database ID. The database ID also breaks ties.',
         }),
       },
       extensions: {
@@ -96,7 +100,7 @@ builder.queryFields((t) => ({
     type: TemplateRef,
     nullable: true,
     args: {
-      vmid: t.arg.int({ required: true, description: 'VMID of the original.' }),
+      vmid: t.arg.int({ required: true, description: 'VMID of the original template.' }),
       node: t.arg.string({ required: true, description: 'Node on which the clone will be created.' }),
       ...clusterArguments,
     },
@@ -129,7 +133,8 @@ const NodeInstance = builder.objectRef<Instance>('NodeInstance').implement({
     lastVerifiedAt: t.expose('lastVerifiedAt', {
       type: 'DateTime',
       nullable: true,
-      description: 'When a scan last found the template. Null if never verified.',
+      description:
+        'When a scan last found the template in Proxmox. Null if no scan has found the template yet.',
     }),
     template: t.field({
       type: TemplateRef,
@@ -143,9 +148,12 @@ const NodeDistribution = builder.objectRef<CrossClusterDistribution>('NodeDistri
   description: 'The nodes that host an original template or its replicas.',
   extensions: plainType,
   fields: (t) => ({
-    templateVmid: t.int({ description: 'VMID of the original.', resolve: ({ original }) => original.vmid }),
+    templateVmid: t.int({
+      description: 'VMID of the original template.',
+      resolve: ({ original }) => original.vmid,
+    }),
     templateName: t.string({
-      description: 'Name of the original.',
+      description: 'Name of the original template.',
       resolve: ({ original }) => original.name,
     }),
     clusterIp: t.string({
@@ -155,7 +163,8 @@ const NodeDistribution = builder.objectRef<CrossClusterDistribution>('NodeDistri
     }),
     clusterId: t.string({
       nullable: true,
-      description: 'Cluster ID. Null if no configured cluster has this address.',
+      description:
+        'ID of the cluster that hosts the original template. Null if no configured cluster has the address in `clusterIp`.',
       resolve: ({ original }) => original.clusterId,
     }),
     original: t.expose('original', { type: TemplateRef, description: 'The original.' }),
@@ -167,7 +176,7 @@ const NodeDistribution = builder.objectRef<CrossClusterDistribution>('NodeDistri
     remoteCopies: t.expose('remoteCopies', {
       type: [TemplateRef],
       description:
-        'Copies transferred to other clusters, sorted by database ID. Each cluster replicates its copy independently.',
+        'Copies of the original template that were transferred to other clusters, sorted by database ID. Each copy is replicated independently within the receiving cluster.',
     }),
     otherClusters: t.exposeStringList('otherClusters', {
       description:
@@ -181,7 +190,7 @@ builder.queryField('nodeDistribution', (t) =>
     type: NodeDistribution,
     nullable: true,
     args: {
-      vmid: t.arg.int({ required: true, description: 'VMID of the original.' }),
+      vmid: t.arg.int({ required: true, description: 'VMID of the original template.' }),
       ...clusterArguments,
     },
     description:

@@ -28,7 +28,7 @@ interface StateCountShape extends TemplateCount {
 
 const descriptions = {
   count: 'Number of templates.',
-  bytes: 'Total known disk size, in bytes.',
+  bytes: 'Total disk size of the templates, in bytes. Templates of unknown size are not included.',
 };
 
 const NodeCount = builder.objectRef<NodeCountShape>('NodeCount').implement({
@@ -78,7 +78,7 @@ const Stats = builder.objectRef<TemplateCounts>('Stats').implement({
   extensions: plainType,
   fields: (t) => ({
     totalTemplates: t.int({
-      description: 'Number of templates, excluding missing templates.',
+      description: 'Number of templates, excluding templates that no longer exist in Proxmox.',
       resolve: ({ present }) => sumCounts(present).count,
     }),
     originalTemplates: t.int({
@@ -96,7 +96,8 @@ const Stats = builder.objectRef<TemplateCounts>('Stats').implement({
       resolve: ({ present }) => sumCounts(present.filter((group) => group.isClassTemplate)).count,
     }),
     missingTemplates: t.int({
-      description: 'Number of templates that a complete scan marked as missing.',
+      description:
+        'Number of templates that were marked as missing because a complete scan did not find them in Proxmox.',
       resolve: ({ missing }) => sumCounts(missing).count,
     }),
     totalBytes: t.field({
@@ -106,7 +107,8 @@ const Stats = builder.objectRef<TemplateCounts>('Stats').implement({
     }),
     templatesByNode: t.field({
       type: [NodeCount],
-      description: 'Totals per node name. Nodes with the same name in different clusters are combined.',
+      description:
+        'Number and total size of the templates on each node. Nodes with the same name in different clusters are combined.',
       resolve: ({ present }) => countByNode(present),
     }),
     templatesByCluster: t.field({
@@ -116,7 +118,8 @@ const Stats = builder.objectRef<TemplateCounts>('Stats').implement({
     }),
     templatesByState: t.field({
       type: [StateCount],
-      description: 'Totals per state, including missing templates.',
+      description:
+        'Number and total size of the templates in each state, including templates that no longer exist in Proxmox.',
       resolve: ({ present, missing }) => countByState([...present, ...missing]),
     }),
   }),

@@ -23,7 +23,8 @@ export const TemplateRef = builder.prismaNode('Template', {
     }),
     clusterId: t.exposeString('clusterId', {
       nullable: true,
-      description: 'Cluster ID. Null if no configured cluster has this address.',
+      description:
+        'ID of the cluster that hosts the template. Null if no configured cluster has the address in `clusterIp`.',
     }),
     node: t.exposeString('node', {
       nullable: true,
@@ -71,13 +72,17 @@ export const TemplateRef = builder.prismaNode('Template', {
     }),
     createdAt: t.expose('createdAt', {
       type: 'DateTime',
-      description: 'When the template was first recorded.',
+      description: 'When the template was first recorded in the database.',
     }),
-    updatedAt: t.expose('updatedAt', { type: 'DateTime', description: 'When the record last changed.' }),
+    updatedAt: t.expose('updatedAt', {
+      type: 'DateTime',
+      description: 'When the database record of the template was last updated.',
+    }),
     lastVerifiedAt: t.expose('lastVerifiedAt', {
       type: 'DateTime',
       nullable: true,
-      description: 'When a scan last found the template. Null if never found.',
+      description:
+        'When a scan last found the template in Proxmox. Null if no scan has found the template yet.',
     }),
     missingSince: t.expose('missingSince', {
       type: 'DateTime',
@@ -91,7 +96,8 @@ builder.prismaObjectFields('Template', (t) => ({
   cluster: t.relation('cluster', {
     ...belongsTo('cluster'),
     nullable: true,
-    description: "The template's cluster. Null if no configured cluster matches.",
+    description:
+      'The cluster that hosts the template. Null if the template does not belong to a configured cluster.',
   }),
   sourceCluster: t.relation('sourceCluster', {
     ...belongsTo('sourceCluster'),
@@ -101,7 +107,7 @@ builder.prismaObjectFields('Template', (t) => ({
   class: t.relation('class', {
     ...belongsTo('class'),
     nullable: true,
-    description: 'The associated class, if any.',
+    description: 'The class that the template belongs to, if any.',
   }),
   source: t.prismaField({
     type: 'Template',

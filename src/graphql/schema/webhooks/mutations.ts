@@ -77,14 +77,14 @@ builder.mutationFields((t) => ({
     authScopes: { hubAdmin: true },
     type: CreatePayload,
     args: inputArgument(CreateWebhookInput, 'The webhook to create.'),
-    description: 'Creates a webhook that receives future events.',
+    description: 'Creates a webhook. The webhook receives only events that occur after its creation.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => requireWebhooks(context).create(dropNulls(input))),
   }),
   updateWebhook: t.field({
     authScopes: { hubAdmin: true },
     type: UpdatePayload,
-    args: inputArgument(UpdateWebhookInput, 'The changes to apply.'),
+    args: inputArgument(UpdateWebhookInput, 'The webhook to update and the new values of its fields.'),
     description: 'Updates a webhook. Pending deliveries use the new URL and secret.',
     resolve: (_parent, { input: { id, clusterId, ...changes } }, context) =>
       runMutation(async () =>
@@ -154,7 +154,7 @@ const TestWebhookPayload = definePayload<DeliveryOutcome>('TestWebhookPayload', 
     test: t.expose('result', {
       type: WebhookTest,
       nullable: true,
-      description: 'Outcome of the delivery. Null if nothing was sent.',
+      description: 'Outcome of the test delivery. Null if no test event was sent.',
     }),
   }),
   errorsDescription: 'Errors the client can correct. Empty if the test event was sent.',

@@ -34,7 +34,10 @@ const HubEventRef = builder.prismaObject('HubEvent', {
       nullable: true,
       description: 'Cluster ID, as defined in the clusters file.',
     }),
-    runId: t.exposeInt('runId', { nullable: true, description: 'Database ID of the finished run.' }),
+    runId: t.exposeInt('runId', {
+      nullable: true,
+      description: 'Database ID of the run, if the event reports that a run has finished.',
+    }),
     outcome: t.expose('outcome', {
       type: RunOutcome,
       nullable: true,
@@ -42,8 +45,14 @@ const HubEventRef = builder.prismaObject('HubEvent', {
     }),
     code: t.exposeString('code', { nullable: true, description: 'Machine-readable reason code.' }),
     message: t.exposeString('message', { nullable: true, description: 'Human-readable reason.' }),
-    family: t.exposeString('family', { nullable: true, description: 'Name of the affected family.' }),
-    version: t.exposeString('version', { nullable: true, description: 'Name of the affected version.' }),
+    family: t.exposeString('family', {
+      nullable: true,
+      description: 'Name of the template family that the event concerns, if any.',
+    }),
+    version: t.exposeString('version', {
+      nullable: true,
+      description: 'Name of the template version that the event concerns, if any.',
+    }),
     channel: t.exposeString('channel', {
       nullable: true,
       description: 'Name of the release channel that was moved to a different version.',
@@ -82,7 +91,7 @@ const WebhookDeliveryRef = builder.prismaNode('WebhookDelivery', {
       description: 'State of the delivery.',
       resolve: (delivery) => readState(delivery),
     }),
-    attempts: t.exposeInt('attempts', { description: 'Number of attempts so far.' }),
+    attempts: t.exposeInt('attempts', { description: 'Number of delivery attempts so far.' }),
     notBefore: t.expose('notBefore', {
       type: 'DateTime',
       nullable: true,
@@ -105,7 +114,7 @@ const WebhookDeliveryRef = builder.prismaNode('WebhookDelivery', {
     }),
     lastError: t.exposeString('lastError', {
       nullable: true,
-      description: 'Error message of the last attempt.',
+      description: 'Error message of the most recent delivery attempt.',
     }),
     createdAt: t.expose('createdAt', { type: 'DateTime', description: 'When the delivery was queued.' }),
   }),
@@ -140,7 +149,7 @@ export const WebhookRef = builder.prismaNode('Webhook', {
   ...nodeOptions('Webhook'),
   authScopes: { hubAdmin: true },
   description:
-    'An endpoint that receives template changes and events as signed POST requests. Its secret is never returned.',
+    'An HTTP endpoint that receives template changes and events as signed POST requests. The API never returns the signing secret.',
   fields: (t) => ({
     databaseId: t.exposeInt('id', { description: 'Database ID of the webhook.' }),
     url: t.exposeString('url', { description: 'Delivery URL.' }),
@@ -160,7 +169,8 @@ export const WebhookRef = builder.prismaNode('Webhook', {
     }),
     clusterId: t.exposeString('clusterId', {
       nullable: true,
-      description: 'Cluster that deliveries are restricted to. Null means all clusters.',
+      description:
+        'ID of the only cluster whose events are delivered to the webhook. Null if events from all clusters are delivered.',
     }),
     active: t.exposeBoolean('active', {
       description:

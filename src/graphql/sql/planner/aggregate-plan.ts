@@ -90,7 +90,7 @@ class EmbeddedRows {
     };
   }
 
-  /** Builds SQL that serializes every registered selection of a row. */
+  /** Builds SQL that serializes a row once for each GraphQL selection set recorded during planning. */
   write(row: RowRef) {
     const parts = this.#selections.map(({ type, field }) =>
       writeRow(
@@ -102,7 +102,7 @@ class EmbeddedRows {
     return joinParts(parts.flatMap((part, index) => [index === 0 ? '' : partSeparator, ...(part ?? [])]));
   }
 
-  /** Returns the Prisma models that the selections read. */
+  /** Returns the Prisma models that must be read to return the selected fields. */
   findModels(): readonly string[] {
     if (this.#selections.length === 0) return [];
     const { schema, fragments } = this.#scope.selectionContext;

@@ -6,7 +6,7 @@ export type JsonParts = readonly (string | Sql)[];
 /** Maximum arguments per `concat` call. PostgreSQL allows 100. */
 const maxArguments = 90;
 
-/** Concatenates parts into one SQL expression. */
+/** Concatenates literal strings and SQL expressions into one SQL expression. */
 export function joinParts(parts: JsonParts): Sql {
   const pieces = mergeLiterals(parts).map((part) => (typeof part === 'string' ? quote(part) : part));
   const [only] = pieces;
@@ -47,7 +47,7 @@ const placeholderSeparator = '\u0002';
 /** Converts the raw content of a placeholder into its final text. `now` returns epoch milliseconds. */
 export type PlaceholderFormatter = (content: string, now: () => number) => string;
 
-/** Registry of the placeholder formatters of one plan. */
+/** Stores the functions that format raw values (placeholders) in the SQL result of a compiled query. */
 export class Placeholders {
   readonly #formatters: PlaceholderFormatter[] = [];
   readonly #indexes = new Map<unknown, number>();

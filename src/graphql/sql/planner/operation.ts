@@ -102,14 +102,14 @@ function listDirectiveVariables(document: DocumentNode): string[] {
   return [...names];
 }
 
-/** A selected root field and its read descriptor. */
+/** A root field that the query selects, with the metadata needed to read it from the database. */
 export interface SelectedRoot {
   readonly selected: SelectedField;
   /** The field definition and its read descriptor. Undefined for `__typename`. */
   readonly descriptor?: { readonly field: GraphQLField<unknown, unknown>; readonly read: RootRead };
 }
 
-/** Collects the root fields of an operation. Returns undefined if any of them has no read descriptor. */
+/** Collects the root fields of an operation. Returns undefined if any field has no SQL mapping. */
 export function selectRoots(
   operation: Operation,
   selectionContext: SelectionContext,

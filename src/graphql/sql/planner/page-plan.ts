@@ -13,7 +13,7 @@ import { collectSubfields, type SelectedField } from './selections.ts';
 import { partSeparator, type PlanScope, type RootField, type RootPlan } from './types.ts';
 import { writeObject } from './value-json.ts';
 
-/** A page of serialized rows. Each row lists the JSON of each selection, then the cursor position. */
+/** A page of rows. Each row contains one JSON string per selection set, followed by its cursor position. */
 interface SerializedPage extends Page<readonly string[]> {
   readonly total: number;
 }
@@ -34,7 +34,7 @@ class PageColumns {
     this.scope = scope;
   }
 
-  /** Registers the fields selected from each row. Returns an index, or undefined if unsupported. */
+  /** Registers a selection set and returns its index, or undefined if it cannot be compiled to SQL. */
   add(type: GraphQLObjectType, selected: SelectedField): number | undefined {
     const fields = collectSubfields(type, selected, this.scope.selectionContext);
     const parts = writeRow({ type, fields, row: this.row }, this.scope);

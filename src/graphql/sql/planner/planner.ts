@@ -123,7 +123,7 @@ const [maxPlanCacheSize, maxCachedPlanSize] = [5_000_000, 50_000];
 /** Fixed size overhead per cached plan, in characters. */
 const planOverhead = 2000;
 
-/** Plans keyed by operation, directive values, access scope and argument shape. */
+/** A cache of compiled queries, keyed by operation, directive values, access scope and argument shape. */
 export type PlanCache = LRUCache<string, { plan: Plan | undefined }>;
 
 export function createPlanCache(): PlanCache {

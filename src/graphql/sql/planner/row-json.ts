@@ -128,7 +128,7 @@ function writeNestedRows(
   return writeFirst(rows, item, isNonNullType(field.type) ? fallBackOnNull(scope) : ['null']);
 }
 
-/** Returns a placeholder for a missing required relation. Formatting it throws `ResolverFallback`. */
+/** Returns a placeholder that triggers a fallback to the resolvers if a required related row is missing. */
 function fallBackOnNull({ placeholders }: PlanScope): JsonParts {
   return placeholders.add('missing', [], () => {
     throw new ResolverFallback();

@@ -83,7 +83,7 @@ function appliesTo(condition: string | undefined, type: GraphQLObjectType, schem
   return isAbstractType(named) && schema.isSubType(named, type);
 }
 
-/** Returns whether a field name occurs at any depth, ignoring directives and type conditions. */
+/** Returns whether the named field is selected at any depth, ignoring directives and type conditions. */
 export function isSelected(
   name: string,
   nodes: readonly SelectionNode[],

@@ -18,7 +18,7 @@ export type WriteValue = (value: unknown) => string;
 
 export interface ValueScope {
   readonly selectionContext: SelectionContext;
-  /** Returns a serializer for database rows nested in the value. Omit it if the value contains no rows. */
+  /** Returns a serializer for database rows nested in the value. Required only if such rows exist. */
   readonly embed?: (type: GraphQLObjectType, selected: SelectedField) => WriteValue | undefined;
 }
 

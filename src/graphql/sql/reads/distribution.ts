@@ -19,7 +19,7 @@ const columns = [
   'lastVerifiedAt',
 ] as const;
 
-/** An original or one of its replicas. */
+/** An original template or a replica of that template. */
 export interface Instance extends Pick<Template, (typeof columns)[number]>, LineageRow {}
 
 /** The properties needed to match replicas to their original. */
@@ -36,7 +36,7 @@ function isInRemovedCluster(row: RowRef): Sql {
 /** The locations of an original and its replicas. */
 export interface Distribution<Row extends LineageRow = Instance> {
   readonly original: Row;
-  /** The original, then its replicas sorted by ID. Excludes class templates. */
+  /** The original template followed by its replicas, which are sorted by ID. Excludes class templates. */
   readonly instances: readonly Row[];
   /**
    * Other clusters that have an original with the same VMID. Each is identified by its ID, or by its address
@@ -64,7 +64,7 @@ const distributionRows: RowList<DistributionArguments> = {
     ]),
 };
 
-/** A distribution that includes the copies transferred to other clusters. */
+/** The locations of an original template and its replicas, including copies in other clusters. */
 export interface CrossClusterDistribution extends Distribution {
   /** The copies in other clusters, sorted by ID. */
   readonly remoteCopies: readonly Instance[];

@@ -31,13 +31,13 @@ import type { SubqueryRead } from '../descriptors.ts';
 export interface Placement {
   readonly node: string;
   readonly status: PlacementStatus;
-  /** Whether this node holds the original template. */
+  /** Whether the original template is on this node. */
   readonly original: boolean;
   /** VMID of the template that exists or is being created on the node. */
   readonly vmid: number | null;
   /** Database ID of the original or replica on the node, if any. */
   readonly templateId: number | null;
-  /** Database ID of the latest step, if it is pending, running or failed. */
+  /** Database ID of the latest copy step. Null unless that step is pending, running or failed. */
   readonly stepId: number | null;
   readonly reasonCode: string | null;
   readonly reason: string | null;
@@ -45,7 +45,7 @@ export interface Placement {
 
 export type PlacementNode = Pick<Node, 'name' | 'state' | 'lastErrorCode' | 'lastErrorMessage'>;
 
-/** The database records that determine a placement. */
+/** The database records that determine the replication status of a template on one node. */
 export interface PlacementRecords {
   /** The original or replica on the node, if any. */
   readonly guest: Pick<Template, 'id' | 'vmid' | 'state' | 'isReplica'> | null;
@@ -55,7 +55,7 @@ export interface PlacementRecords {
   readonly verdict: Pick<PlacementDecision, 'status' | 'reasonCode' | 'reason'> | null;
 }
 
-/** Computes the status and reason for an original on one node. */
+/** Computes the replication status of an original template on one node, and the reason for that status. */
 export function computePlacement(
   node: PlacementNode,
   { guest, step: last, verdict }: PlacementRecords,

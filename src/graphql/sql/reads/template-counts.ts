@@ -10,11 +10,11 @@ import { readScope, type ClusterScope } from './templates.ts';
 
 export interface TemplateCount {
   readonly count: number;
-  /** Total disk size. Unknown sizes count as 0. */
+  /** Total disk size of the templates, in bytes. Unknown sizes count as 0. */
   readonly bytes: bigint;
 }
 
-/** One row of the GROUP BY result. */
+/** The totals for a group of templates that share a cluster, node, category and state. */
 export interface TemplateGroup extends TemplateCount {
   readonly clusterIp: string | null;
   readonly clusterId: string | null;

@@ -61,7 +61,7 @@ describe('hub scan', () => {
 });
 
 describe('hub replicate plan', () => {
-  it('lists planned and blocked placements', async () => {
+  it('lists the replicas that would be created and the replicas that are blocked', async () => {
     const { code, stdout } = await hub('replicate', 'plan');
     expect(code).toBe(0);
     expect(stdout).toMatch(/^ *9000 +debian-12 +alpha2 +planned +LOCAL_MIGRATE/m);
@@ -121,7 +121,7 @@ describe('hub replicate run', () => {
     expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'RUN_NOT_FOUND' } });
   });
 
-  it('does not allow a successful run to be cancelled or retried', async () => {
+  it('produces a successful run that can no longer be cancelled or retried', async () => {
     for (const [verb, reason] of [
       ['cancel', 'RUN_FINISHED'],
       ['retry', 'NOTHING_TO_RETRY'],

@@ -101,7 +101,7 @@ it('`hub db copy` fails while the source database is in use', async () => {
 });
 
 it.each(['SQLite', 'PostgreSQL'])(
-  '`hub db copy` rolls back if a client connects to the source %s database, and succeeds on retry',
+  '`hub db copy` rolls back its changes if another client connects to the source %s database during the copy',
   async (kind) => {
     const source = kind === 'SQLite' ? first : target;
     const slow = await postgres.createDatabase(`slow${kind}`);

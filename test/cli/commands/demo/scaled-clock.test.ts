@@ -27,7 +27,7 @@ it('a scaled clock applies a speed change to pending sleep() calls', async () =>
   expect(fast.now()).toBe(60_000);
 });
 
-it('sleep() rejects when its signal is aborted', async () => {
+it("a scaled clock's sleep() rejects when its signal is aborted", async () => {
   const controller = new AbortController();
   const sleeping = createScaledClock(new ManualClock(0), 10).sleep(1000, controller.signal);
   controller.abort(new Error('enough'));

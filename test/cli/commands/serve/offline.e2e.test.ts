@@ -46,7 +46,7 @@ describe('`hub serve --offline` with imported data', () => {
     if (Array.isArray(body)) expect(text.trimEnd()).toBe(JSON.stringify(body));
   });
 
-  it('serves CLI commands that use --server', async () => {
+  it('responds to requests from CLI commands that are run with --server', async () => {
     const { code, stdout } = await runHub(['stats', '--server', url, '--json'], temp);
     expect(code).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject({ totalTemplates: 36, originalTemplates: 25 });
@@ -54,7 +54,7 @@ describe('`hub serve --offline` with imported data', () => {
     expect(shown.stdout).toMatch(/^Windows 11 Pro \(112\) in cluster1\n/);
   });
 
-  it('returns OFFLINE for operations that need Proxmox', async () => {
+  it('returns the error code OFFLINE for operations that require a Proxmox connection', async () => {
     const { code, stderr } = await runHub(['replicate', 'run', '--server', url, '--json'], temp);
     expect(code).toBe(1);
     expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'OFFLINE' } });

@@ -194,7 +194,7 @@ describe('signal handling', { timeout: 120_000 }, () => {
     hanging.destroy();
   });
 
-  it('SIGUSR1 does not open the inspector', async () => {
+  it('SIGUSR1 does not open the Node.js inspector', async () => {
     const started = start(process.execPath, [join(root, 'bin', 'template-hub.js'), 'serve']);
     const url = await started.waitFor(listening);
     for (const pid of [started.child.pid ?? 0, findServer(started).pid]) kill(pid, 'SIGUSR1');
@@ -254,7 +254,7 @@ describe('signal handling', { timeout: 120_000 }, () => {
   });
 });
 
-it('reloads a renewed server certificate automatically', async () => {
+it('the server automatically reloads its TLS certificate when the certificate is renewed', async () => {
   const files = {
     TLS_CERT_FILE: join(temp.folder, 'cert.pem'),
     TLS_KEY_FILE: join(temp.folder, 'key.pem'),

@@ -18,7 +18,7 @@ const change: ChangeRow = {
   template: null,
 };
 
-test('reads the template history filter from URL parameters and ignores invalid values', () => {
+test('the changes page reads the template history filter from URL parameters and ignores invalid values', () => {
   const nothing = { kinds: null, clusterId: null, vmid: null, since: null };
   expect(readChangeFilter({ kind: 'constructor', vmid: '-3', since: 'visit' }, undefined)).toEqual(nothing);
   expect(readChangeFilter({ kind: 'MOVED', cluster: 'lab', vmid: '9000', since: 'visit' }, 0)).toEqual({
@@ -29,7 +29,7 @@ test('reads the template history filter from URL parameters and ignores invalid 
   });
 });
 
-test('groups template changes by day in the local time zone', () => {
+test('the changes page groups template changes by day in the local time zone', () => {
   const local = (day: number, hour: number) => ({ at: new Date(2026, 11, day, hour).toISOString() });
   const days = groupByDay([local(18, 23), local(18, 0), local(17, 23)]);
   expect(days.map(({ start, rows }) => [new Date(start).getDate(), rows.length])).toEqual([
@@ -38,7 +38,7 @@ test('groups template changes by day in the local time zone', () => {
   ]);
 });
 
-test('exports template changes as CSV and JSON', () => {
+test('the changes page exports template changes as CSV and JSON', () => {
   const [head, line] = exporters.csv([change]).split('\r\n');
   expect(head).toBe('at,kind,name,vmid,clusterId,node,fromNode,detail,runId');
   expect(line).toBe('2026-12-18T10:00:00.000Z,RENAMED,debian-12,9000,lab,lab1,,"was ""old"", before",');

@@ -3,12 +3,12 @@ import { advanceVisit, parseVisit, serializeVisit } from '../../../../src/dashbo
 
 const minute = 60_000;
 
-test('treats a dashboard visit as the first if the stored visit time is missing or invalid', () => {
+test('a dashboard visit counts as the first visit if the stored visit time is missing or invalid', () => {
   expect(advanceVisit(parseVisit(null), 5)).toEqual({ at: 5 });
   expect(parseVisit('nonsense')).toBeUndefined();
 });
 
-test('treats a page reload as the same visit, and a return after a long pause as a new visit', () => {
+test('a page view starts a new visit after a long absence, but not after a reload', () => {
   const monday = advanceVisit(undefined, 0);
   const tuesday = advanceVisit(parseVisit(serializeVisit(monday)), 1000 * minute);
   expect(tuesday.before).toBe(0);

@@ -8,7 +8,7 @@ import { createClassSchema } from '../../../../src/features/classes/input.ts';
 const source = { clusterId: 'lab', vmid: 9000 };
 
 describe('new class form', () => {
-  it('covers every field of CreateClassInput', () => {
+  it('provides a value for every field of CreateClassInput', () => {
     const schema = buildSchema(readFileSync(join(import.meta.dirname, '../../../../schema.graphql'), 'utf8'));
     const type = schema.getType('CreateClassInput');
     if (!isInputObjectType(type)) throw new TypeError('the schema has no CreateClassInput');

@@ -13,7 +13,7 @@ function plan(lines: Line[], remove: Plan['remove'] = []): Plan {
   return { clusterId: 'lab', errorMessage: null, warnings: [], lines, remove, keep: [] };
 }
 
-it('reports the placements and removals that differ between two plans', () => {
+it('comparePlans reports the placements and removals that differ between two plans', () => {
   const [first, second] = [1, 2].map((vmid) => ({
     vmid,
     name: `replica-${vmid}`,

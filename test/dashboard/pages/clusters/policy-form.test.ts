@@ -63,14 +63,14 @@ function withoutOrigin({ source: _source, storedAt: _storedAt, ...rest }: Policy
 }
 
 describe('policy form', () => {
-  it('round-trips every policy field', () => {
+  it('preserves every field when a policy is converted to form values and back', () => {
     expect(toInput(toForm(policy))).toEqual(withoutOrigin(policy));
     expect(toInput(toForm(defaults))).toEqual(withoutOrigin(defaults));
     const tags = { copy: false, add: ['replica'], remove: [] };
     expect(toInput(toForm({ ...policy, tags })).tags).toEqual(tags);
   });
 
-  it('covers every field of ReplicationPolicyInput', () => {
+  it('provides a value for every field of ReplicationPolicyInput', () => {
     const type = schema.getType('ReplicationPolicyInput');
     if (!isInputObjectType(type)) throw new TypeError('the schema has no ReplicationPolicyInput');
     expect(listMissing(type, toInput(toForm(policy)))).toEqual([]);

@@ -3,7 +3,7 @@ import { groupProblems } from '../../../../src/dashboard/pages/overview/coverage
 
 const offline = 'the node lab3 is offline';
 
-test('groups placement problems by reason, most severe first', () => {
+test('the overview page groups replication problems by cause and lists the most severe first', () => {
   const original = (name: string, vmid: number, broken: boolean) => ({
     name,
     vmid,

@@ -49,20 +49,20 @@ describe('the coverage summary', () => {
   const counts = [...countIn('lab', ['PRESENT', 8]), ...countIn('beta', ['PRESENT', 5], ['BLOCKED', 2])];
   const input = { counts, clusters: [lab, beta] };
 
-  test('attributes blocked placements to an offline node if that is the only cause', () => {
+  test('reports an offline node as the reason why copies are blocked if there is no other cause', () => {
     const { sentence } = describeCoverage({ ...input, blockerCodes: new Set(['NODE_OFFLINE']) });
     expect(sentence).toBe('13 of 15 placements are covered; 2 are blocked: beta3 is offline.');
   });
 
   test.each([[undefined], [new Set(['NODE_OFFLINE', 'STORAGE_FULL'])]])(
-    'does not attribute blocked placements to an offline node if other causes are possible',
+    'does not report an offline node as the reason why copies are blocked if other causes are possible',
     (blockerCodes) => {
       const { sentence } = describeCoverage({ ...input, blockerCodes });
       expect(sentence).toBe('13 of 15 placements are covered; 2 are blocked; beta3 is offline.');
     },
   );
 
-  test('attributes unknown placements to an unreachable cluster without listing its nodes as offline', () => {
+  test('reports an unreachable cluster, rather than its offline nodes, as the reason why replica states are unknown', () => {
     const unreachable = createCluster({ clusterId: 'far', status: 'UNREACHABLE' }, { far1: 'OFFLINE' });
     const placements = [
       ...countIn('lab', ['PRESENT', 1], ['IN_PROGRESS', 1]),
@@ -74,11 +74,11 @@ describe('the coverage summary', () => {
   });
 });
 
-test('does not claim full coverage if there are no templates', () => {
+test('describeCoverage does not report that replication is complete if there are no templates', () => {
   expect(describeCoverage({ counts: [], clusters: [lab] }).sentence).toBe('No templates found yet.');
 });
 
-test('shows the number of offline nodes instead of their names if there are more than three', () => {
+test('describeCoverage shows the number of offline nodes instead of their names if there are more than three', () => {
   const nodes = { a1: 'OFFLINE', a2: 'OFFLINE', a3: 'OFFLINE', a4: 'OFFLINE' } as const;
   const cluster = createCluster({ status: 'DEGRADED' }, nodes);
   const counts = countIn('lab', ['PRESENT', 1]);

@@ -31,7 +31,7 @@ test('the run timeline arranges steps in one lane per node, with overlapping ste
   ]);
 });
 
-test('clamps a step to the end of the timeline if the step starts after the displayed time range', () => {
+test('the run timeline clamps a step to the end of the timeline if the step starts after the displayed time range', () => {
   const steps = [{ targetNode: 'lab1', startedAt: at(11), finishedAt: null }];
   const [lane] = arrangeLanes(steps, { from: 0, to: 10_000 });
   expect(lane?.segments).toMatchObject([{ start: 100, length: 0 }]);

@@ -10,7 +10,7 @@ const moving = createOriginal({ vmid: 9000 }, [
 const still = createOriginal({ vmid: 9001 }, [{ node: 'lab1' }, { node: 'lab2' }]);
 const cached = { rows: [moving, still], total: 2 };
 
-test('updates only the affected placement when a step makes progress', () => {
+test('patchOriginals applies the progress of a step only to the affected template and node', () => {
   const patched = patchOriginals(cached, createActivity({ steps: [createStep({ percent: 40 })] }));
   expect(patched?.rows[0]?.placements[1]?.step?.percent).toBe(40);
   expect(patched?.rows[0]?.placements[0]).toBe(moving.placements[0]);
@@ -37,7 +37,7 @@ test('patchOriginals requests a refetch when an original template is added, but 
   expect(gone).toEqual({ rows: [still], total: 1 });
 });
 
-test('reuses the cached rows if a refetch returns equal data', () => {
+test('reuseOriginals keeps the cached row objects if a refetch returns unchanged data', () => {
   const { rows } = reuseOriginals(cached, structuredClone(cached));
   expect(rows.map((row, index) => row === cached.rows[index])).toEqual([true, true]);
 });

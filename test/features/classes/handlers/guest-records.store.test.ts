@@ -54,7 +54,7 @@ describe('class VM tracking', () => {
     ['CLASS_STUDENT', 'STUDENT', 200],
     ['CLASS_TEACHER', 'TEACHER', null],
   ] as const)(
-    'after a %s step, records the new VM with role %s and base VMID %s',
+    'records the VM created by a %s step with role %s and base template VMID %s',
     async (kind, role, baseVmid) => {
       await recordClassMachine(store.prisma, await addStep({ kind }), now);
       expect(await machines()).toMatchObject([
@@ -109,7 +109,7 @@ it.each([
   ['REPLICATION', 'READY'],
   ['REMOVAL', 'DEGRADED'],
 ] as const)(
-  'finishClassRun, given a cluster-wide %s run, leaves a fully deployed class in state %s',
+  'finishing a cluster-wide %s run leaves a fully deployed class in state %s',
   async (kind, state) => {
     await finishClassRun(store.prisma, await addRun(kind), now);
     expect(await store.prisma.class.findUniqueOrThrow({ where: { id: classId } })).toMatchObject({ state });

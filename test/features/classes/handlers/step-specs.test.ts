@@ -67,7 +67,7 @@ describe('toClassStepSpecs', () => {
     });
   });
 
-  it('creates student VMs as linked clones of the planned base, with snapshot and start options', () => {
+  it('creates student VMs as linked clones of the planned base template, with the requested snapshot and start options', () => {
     const bases = new Map(
       findCreateSpec(specs, 'CLASS_BASE').map(({ token, targetNode }) => [token, targetNode]),
     );
@@ -79,7 +79,7 @@ describe('toClassStepSpecs', () => {
     }
   });
 
-  it('applies the class storage to full clones only', () => {
+  it('uses the storage configured for the class only for full clones', () => {
     const found = { ...row, settings: mergeClassSettings({ settings: '{}' }, { storage: 'fast' }) };
     const [base] = findCreateSpec(toSpecs(plan, found), 'CLASS_BASE');
     expect([base?.targetStorage, base?.recipe.cloneStorage]).toEqual(['fast', 'fast']);
@@ -87,12 +87,12 @@ describe('toClassStepSpecs', () => {
     expect([student?.targetStorage, student?.recipe.cloneStorage]).toEqual([undefined, undefined]);
   });
 
-  it('removes the start-at-boot settings', () => {
+  it('removes the start-at-boot settings from cloned guests', () => {
     for (const spec of findCreateSpec(specs, 'CLASS_TEACHER'))
       expect(spec.recipe.remove).toEqual(['onboot', 'startup']);
   });
 
-  it('clones directly to the target node and identifies the storage by name alone if the storage is shared', () => {
+  it('clones directly to the target node on shared storage, and omits the node name from the storage key', () => {
     const shared = toSpecs(planDeployment(shareStorage(facts), { students: 4, teacher: true }));
     const students = findCreateSpec(shared, 'CLASS_STUDENT');
     expect(students.every(({ recipe }) => recipe.storages?.join() === 'ceph')).toBe(true);
@@ -112,14 +112,14 @@ describe('toClassStepSpecs', () => {
     }
   });
 
-  it('removes the old VM during a reset only if the new VM exists and the old VM has the class marker', () => {
+  it("makes a reset remove the old VM only after its replacement exists, and only if it has the class's lineage marker", () => {
     const reset = toSpecs(planReset(applyPlan(facts, plan), { numbers: [1], refreshBase: false }));
     const [student] = findCreateSpec(reset, 'CLASS_STUDENT');
     const removal = reset.find(({ kind }) => kind === 'REMOVE');
     expect(removal?.recipe).toEqual({ stop: true, classId: 7, after: [student?.token] });
   });
 
-  it('keeps the tags of the original if the class defines no tags', () => {
+  it('keeps the tags of the original template if the class defines no tags', () => {
     const [base] = findCreateSpec(toSpecs(plan, { ...row, tags: '' }), 'CLASS_BASE');
     expect(base?.recipe.set).toEqual({});
   });

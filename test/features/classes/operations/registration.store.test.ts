@@ -30,7 +30,7 @@ function register(classId: number, change: object = {}) {
 }
 
 describe('registerClassTemplate', () => {
-  it('registers an existing template idempotently', async () => {
+  it('registers an existing template and can safely be called again', async () => {
     const { id } = await open();
     expect(await register(id, { dryRun: true })).toBeNull();
     const row = await register(id);
@@ -144,7 +144,7 @@ describe('registerClassTemplate', () => {
     await expect(register(other.id)).rejects.toMatchObject({ code: 'BELONGS_TO_ANOTHER_CLASS' });
   });
 
-  it('registers a template without checking Proxmox in offline mode, although deleteClass fails with OFFLINE', async () => {
+  it('registers a template in offline mode, whereas deleteClass fails with OFFLINE', async () => {
     const { id } = await open();
     const { store, clock } = classroom;
     const offline = createClassService({

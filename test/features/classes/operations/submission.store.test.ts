@@ -116,7 +116,7 @@ it('a rejected deletion leaves the class state unchanged', async () => {
   await reset();
 });
 
-it('rejects deleting an empty class while another request is deploying it', async () => {
+it('an empty class cannot be deleted while another request is deploying it', async () => {
   await classroom.finish(classroom.classes.deleteClass({ classId, confirm: 'Linux', trigger: 'MUTATION' }));
   const input = { name: 'Unix', clusterId, sourceVmid: original, students: 1, teacherMachine: false };
   classId = (await classroom.drive(classroom.classes.createClass(input))).id;

@@ -21,7 +21,7 @@ function plan(facts: ClassFacts, nodes: string[], refresh = false) {
 }
 
 describe('planBases on local storage', () => {
-  it('creates one base per node', () => {
+  it('plans one base template per node', () => {
     expect(plan(createClassFacts(), ['pve1', 'pve2'])).toEqual({
       chosen: { pve1: 'base-pve1', pve2: 'base-pve2' },
       create: [
@@ -39,7 +39,7 @@ describe('planBases on local storage', () => {
     });
   });
 
-  it('reuses a base template during a refresh only if its generation matches the original or is unknown', () => {
+  it('reuses a base template during a refresh unless the base template is known to be outdated', () => {
     const bases = [base(1, 'pve1', 'old'), { ...base(2, 'pve2'), sourceGeneration: undefined }];
     const facts = createClassFacts({ bases });
     expect(plan(facts, ['pve1', 'pve2'], true).chosen).toEqual({ pve1: 'base-pve1', pve2: 2 });
@@ -61,7 +61,7 @@ describe('planBases on shared storage', () => {
   it.each([
     [['pve1', 'pve2'], 'base-pve1', 'SAME_NODE'],
     [['pve3', 'pve2'], 'base-pve2', 'TARGET'],
-  ])('creates a single base for the nodes %j', (nodes, key, transfer) => {
+  ])('plans a single base template for the nodes %j', (nodes, key, transfer) => {
     expect(plan(shareStorage(createClassFacts()), nodes)).toEqual({
       chosen: Object.fromEntries(nodes.map((node) => [node, key])),
       create: [[key, transfer]],
@@ -74,7 +74,7 @@ describe('planBases on shared storage', () => {
     expect(plan(facts, ['pve1', 'pve2', 'pve3']).chosen).toEqual({ pve1: 1, pve2: 2, pve3: 1 });
   });
 
-  it('ignores a base on an offline node', () => {
+  it('ignores a base template on an offline node', () => {
     const nodes = [createNodeFacts('pve1'), createNodeFacts('pve2', { online: false })];
     const facts = shareStorage(createClassFacts({ bases: [base(2, 'pve2')], nodes }));
     expect(plan(facts, ['pve1']).chosen).toEqual({ pve1: 'base-pve1' });

@@ -55,7 +55,7 @@ describe('planDeletion', () => {
     expect(plan.keep).toEqual([]);
   });
 
-  it('makes the removal of a base wait only for the student VMs that may depend on that base', () => {
+  it('makes the removal of a base template wait only for the removal of student VMs that may depend on it', () => {
     const others = [
       createGuest({ vmid: 303 }),
       createGuest({ vmid: 304, baseVmid: 201 }),

@@ -23,11 +23,11 @@ function warn(facts: ClassFacts, create: PlannedGuest[] = [], overcommitted = 0)
   });
 }
 
-it('returns no warnings for a valid deployment', () => {
+it('listWarnings returns no warnings for a valid deployment', () => {
   expect(warn(createClassFacts(), [guest('BASE', 'pve1', gib), guest('STUDENT', 'pve1')])).toEqual([]);
 });
 
-it('warns if the template has no disk', () => {
+it('listWarnings warns if the template has no disk', () => {
   const { source } = createClassFacts();
   const drives = [{ drive: 'ide2', use: 'CD', storage: 'local-lvm' }] as const;
   expect(warn(createClassFacts({ source: { ...source, drives } }))).toEqual([
@@ -35,7 +35,7 @@ it('warns if the template has no disk', () => {
   ]);
 });
 
-it('warns if the nodes have too little memory for the class VMs', () => {
+it('listWarnings warns if the nodes have too little memory for the class VMs', () => {
   expect(warn(createClassFacts(), [], 1)).toEqual([expect.stringContaining('for 1 of the VMs')]);
 });
 
@@ -77,11 +77,11 @@ describe('the free space check for full clones', () => {
     [[guest('BASE', 'pve1', 2 * gib)], 0],
     [[guest('BASE', 'pve1', 2 * gib), guest('TEACHER', 'pve1', 1)], 1],
     [[guest('BASE', 'pve1', 2 * gib), guest('TEACHER', 'pve2', 1)], 0],
-  ])('warns only if the clones on a node exceed its free space (case %#)', (create, count) => {
+  ])('warns only if the clones need more space than is free on their node (case %#)', (create, count) => {
     expect(warn(createClassFacts({ nodes }), create)).toHaveLength(count);
   });
 
-  it('checks the requested storage and ignores unknown free space', () => {
+  it('checks the requested storage and does not warn if the amount of free space is unknown', () => {
     const { spec } = createClassFacts();
     const storages = [createStorageFacts({ available: 0 }), createStorageFacts({ name: 'big' })];
     const facts = createClassFacts({
@@ -99,7 +99,7 @@ it.each([
   ['lvm', undefined, 0],
   ['lvmthin', 'first', 0],
 ])(
-  'warns only if a snapshot is requested on storage without snapshot support (storage: %s, snapshot: %s)',
+  'listWarnings warns only if a snapshot is requested on storage without snapshot support (storage: %s, snapshot: %s)',
   (type, snapshot, count) => {
     const { spec, source } = createClassFacts();
     const nodes = [createNodeFacts('pve1', { storages: [createStorageFacts({ type })] })];
@@ -114,7 +114,7 @@ it.each([
   [generation, 'BASE', 0],
   [undefined, 'BASE', 0],
 ] as const)(
-  'warns only if a new base would differ from an existing base (existing generation: %s, new guest: %s)',
+  'listWarnings warns only if a new base template would differ from an existing base template (existing generation: %s, new guest: %s)',
   (sourceGeneration, role, count) => {
     const bases = [{ vmid: 10_001, node: 'pve1', name: 'base', sourceGeneration, removable: true }];
     const warnings = warn(createClassFacts({ bases }), [guest(role, 'pve1')]);

@@ -46,7 +46,7 @@ describe('planDeployment for 30 students on 3 nodes', () => {
     expect(() => planIn(needed - 1)).toThrow(`needs ${needed} VMIDs`);
   });
 
-  it('creates a base on each node and clones the student VMs there if the storage is local', () => {
+  it('creates a base template on each node and clones the student VMs from it if the storage is local', () => {
     const plan = planDeployment(createClassFacts(), complete);
     expect(plan.create.map(({ role }) => role)).toEqual([
       ...Array.from({ length: 3 }, () => 'BASE'),
@@ -95,7 +95,7 @@ describe('teacher VM placement', () => {
     return plan.create.find(({ role }) => role === 'TEACHER')?.node;
   };
 
-  it('prefers the node of the original, then the node with the most free memory', () => {
+  it('prefers the node that has the original template, followed by the node with the most free memory', () => {
     const unknown = createNodeFacts('pve2', { freeMemory: undefined });
     const [small, large] = [createNodeFacts('pve3', { freeMemory: gib }), createNodeFacts('pve4')];
     expect(place(small, large, createNodeFacts('pve1'))).toBe('pve1');
@@ -105,7 +105,7 @@ describe('teacher VM placement', () => {
   });
 });
 
-it('clones the VMs of new students from the existing bases even if the original was rebuilt', () => {
+it('planDeployment clones new student VMs from the existing base templates even if the original template was rebuilt', () => {
   const before = applyPlan(
     createClassFacts(),
     planDeployment(createClassFacts(), { students: 3, teacher: false }),
@@ -116,7 +116,7 @@ it('clones the VMs of new students from the existing bases even if the original 
   expect(create.every(({ source }) => before.bases.some(({ vmid }) => vmid === source?.vmid))).toBe(true);
 });
 
-it('places added students on the nodes with the fewest students', () => {
+it('planDeployment places new student VMs on the nodes that have the fewest student VMs', () => {
   const facts = createClassFacts();
   const few = planDeployment({ ...facts, nodes: facts.nodes.slice(0, 1) }, { students: 4, teacher: false });
   const more = planDeployment({ ...applyPlan(facts, few) }, { students: 12, teacher: false });
@@ -247,7 +247,7 @@ describe('planDeployment', () => {
     );
   });
 
-  it('links each student VM to a base on its node or on shared storage', () => {
+  it('plans each student VM as a linked clone of a base template on the same node or on shared storage', () => {
     fc.assert(
       fc.property(clusters, fc.nat(40), (facts, students) => {
         const { create } = planDeployment(facts, { students, teacher: true });
@@ -263,7 +263,7 @@ describe('planDeployment', () => {
     );
   });
 
-  it('spreads students so that the number per node differs by at most one', () => {
+  it('distributes student VMs so that the VM counts of any two nodes differ by at most one', () => {
     fc.assert(
       fc.property(clusters, fc.integer({ min: 6, max: 60 }), (facts, students) => {
         const counts = countByNode(planDeployment(facts, { students, teacher: false }));
@@ -273,7 +273,7 @@ describe('planDeployment', () => {
     );
   });
 
-  it('warns about low memory, low disk space and a rebuilt original', () => {
+  it('warns if memory is low, disk space is low or the original template was rebuilt', () => {
     const tight = [createStorageFacts({ available: gib })];
     const facts = createClassFacts({
       nodes: [createNodeFacts('pve1', { freeMemory: gib, storages: tight })],

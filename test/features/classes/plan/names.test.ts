@@ -76,7 +76,7 @@ describe('formatStudentName', () => {
 });
 
 describe('formatTeacherName and formatBaseName', () => {
-  it('include the role in the name', () => {
+  it('include the role of the guest (teacher or base) in the generated name', () => {
     expect(formatTeacherName('Linux 101')).toBe('Linux-101-teacher');
     expect(formatBaseName('Linux 101', 'pve1')).toBe('Linux-101-base-pve1');
   });

@@ -70,7 +70,7 @@ describe('findUsableNodes', () => {
       );
   });
 
-  it('accepts nodes that VMs cannot be migrated to if the template is on shared storage', () => {
+  it('accepts a node that is not a valid migration target if the template is on shared storage', () => {
     const facts = shareStorage(createClassFacts());
     const nodes = facts.nodes.map((item) => ({ ...item, migrationBlocker: 'a device' }));
     expect(find({ ...facts, nodes })).toEqual(['pve1', 'pve2', 'pve3']);
@@ -85,7 +85,7 @@ it('findUsableNodes throws a descriptive error if a requested node does not exis
   expect(() => find(createClassFacts({ nodes }))).toThrow(/node pve1 is not online; node pve2 is not online/);
 });
 
-it('findUsableNodes returns only nodes that can access a class base template if the original was deleted', () => {
+it('if the original template was deleted, findUsableNodes returns only nodes that can access a class base template', () => {
   const gone = { source: { ...source, gone: true }, bases: [base] };
   expect(find(createClassFacts(gone))).toEqual(['pve2']);
   const bases = [base, { ...base, vmid: 10_002, node: 'pve3' }];

@@ -46,11 +46,11 @@ describe('placeStudents', () => {
     });
   });
 
-  it('places nothing if there are no nodes', () => {
+  it('places no student VMs if there are no nodes', () => {
     expect(placeStudents({ nodes: [], count: 3, memory: gib }).nodes).toEqual([]);
   });
 
-  it('places every student on a known node', () => {
+  it('places every student VM on one of the given nodes', () => {
     fc.assert(
       fc.property(capacities, fc.nat(60), fc.nat(8), (nodes, wanted, size) => {
         const { nodes: placed } = placeStudents({ nodes, count: wanted, memory: size * gib });
@@ -60,7 +60,7 @@ describe('placeStudents', () => {
     );
   });
 
-  it('balances the nodes to within one student if there is enough memory', () => {
+  it('keeps the student counts of the nodes within one of each other if there is enough memory', () => {
     fc.assert(
       fc.property(capacities, fc.nat(60), fc.nat(8), (inputs, wanted, size) => {
         const memory = size * gib;
@@ -75,7 +75,7 @@ describe('placeStudents', () => {
     );
   });
 
-  it('never makes an uneven distribution of students across nodes more uneven', () => {
+  it('never increases an existing imbalance in the number of students per node', () => {
     fc.assert(
       fc.property(capacities, fc.nat(60), (inputs, wanted) => {
         const nodes = inputs.map((capacity) => ({ ...capacity, freeMemory: undefined }));

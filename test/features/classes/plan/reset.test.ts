@@ -14,7 +14,7 @@ function rebuild(facts: ClassFacts): ClassFacts {
 }
 
 describe('planReset', () => {
-  it('creates a new VM on the same node from the same base, then removes the old VM', () => {
+  it('clones a new VM on the same node from the same base template, then removes the old VM', () => {
     const facts = deploy();
     const old = facts.students.find(({ number }) => number === 2);
     const plan = planReset(facts, { numbers: [2], refreshBase: false });
@@ -78,7 +78,7 @@ describe('planReset', () => {
     expect(other?.node).toBe('pve3');
   });
 
-  it('rejects an unknown student and an unmanaged VM', () => {
+  it('rejects a reset if the student does not exist or the VM is not managed by Template Hub', () => {
     const facts = deploy();
     expect(() => planReset(facts, { numbers: [99], refreshBase: false })).toThrow(/no VM for student 99/);
     const attached = facts.students.map((student) => ({ ...student, managed: false }));

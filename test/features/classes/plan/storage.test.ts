@@ -72,7 +72,7 @@ describe('computeStorageCapabilities', () => {
     expect(found).toMatchObject({ copyToTarget: false, linkToTarget: false });
   });
 
-  it('ejects a local ISO image and then allows only linked clones across nodes', () => {
+  it('allows linked clones but not full clones to other nodes if a local ISO image must be ejected', () => {
     const found = compute(
       createCase([
         ['DISK', 'nas'],
@@ -122,7 +122,7 @@ describe('computeStorageCapabilities', () => {
     expect(compute(createCase([['DISK', storage]], change)).unlinkable?.storage).toBe(unlinkable);
   });
 
-  it('uses the class storage if one is set', () => {
+  it('uses the storage configured for the class, if any', () => {
     const facts = createCase([['DISK', 'thick']], { canLink: false });
     expect(compute(facts, 'rbd')).toMatchObject({
       storages: [{ name: 'rbd', shared: true }],

@@ -27,7 +27,7 @@ describe('chooseRange', () => {
     });
   });
 
-  it('stops at the highest Proxmox VMID', () => {
+  it('never returns a range that exceeds the highest VMID that Proxmox allows', () => {
     const others = { first: 10_000, last: 999_999_899 };
     const choose = (...ranges: (typeof others)[]) => chooseRange({ size: 100, taken: new Set(), ranges });
     expect(choose(others)).toEqual({ first: 999_999_900, last: 999_999_999 });

@@ -30,11 +30,11 @@ describe('checkClocks', () => {
     ]);
     expect(checkClocks(times).map((check) => check.message)).toEqual([
       'pve1 is 90 s behind this host',
-      'cannot read the time of pve2',
+      'cannot read the clock of node pve2',
     ]);
   });
 
-  it('accepts the accelerated clock of a simulator', () => {
+  it('does not report clock skew for a simulated cluster whose clock runs faster than real time', () => {
     expect(checkClocks(new Map([['pve1', { ahead: 5000, speed: 50 }]]))).toEqual([
       {
         level: 'ok',
@@ -91,7 +91,7 @@ describe('checkStorages', () => {
     ]);
   });
 
-  it('fails for a node without image storage and suggests a command that keeps existing content types', () => {
+  it('fails if a node has no storage for disk images, and suggests a fix that preserves the other content types', () => {
     const definitions = [
       storage('one', 'dir', { nodes: ['pve1'] }),
       storage('off', 'dir', { disabled: true }),

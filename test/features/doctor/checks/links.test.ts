@@ -4,7 +4,9 @@ import { checkLinks } from '../../../../src/features/doctor/checks/links.ts';
 const open = { toClusterId: 'edge', errorCode: null, errorMessage: null, endpoints: [], lines: [] };
 
 test('the link check passes if no transfers are blocked', () => {
-  const excluded = [{ state: 'EXCLUDED', reason: 'The link excludes template 9000' }];
+  const excluded = [
+    { state: 'EXCLUDED', reason: "The link's templates.exclude setting excludes template 9000" },
+  ];
   expect(checkLinks([{ ...open, lines: excluded }])).toEqual([
     { level: 'ok', subject: 'link', message: 'to edge: no problems found' },
   ]);

@@ -52,7 +52,7 @@ describe('listRequirements', () => {
     expect(listRolePrivileges('7.4-17')).not.toContain('SDN.Use');
   });
 
-  it('requires privileges on all storages if some storages are hidden from the account', () => {
+  it('requires privileges on all storages if the Proxmox account cannot list every storage', () => {
     const hidden = listRequirements({ ...demand, storages: [], storagesHidden: true });
     expect(hidden).toContainEqual(
       expect.objectContaining({
@@ -124,7 +124,7 @@ describe('checkPrivileges', () => {
     expect(commands).not.toContain('-token');
   });
 
-  it('suggests a single grant on / for an account without privileges', () => {
+  it('suggests a single grant on the root ACL path if the account has no privileges', () => {
     const grants = runCheck(hold([]), hold([]))
       .flatMap(({ level, commands = [] }) => (level === 'fail' ? commands : []))
       .filter((command) => command.startsWith('pveum acl'));
@@ -156,14 +156,14 @@ describe('checkPrivileges', () => {
     expect(checks.map((check) => check.level)).toEqual(['ok', 'warn', 'warn']);
   });
 
-  it('treats a privilege on /vms as missing if it does not propagate', () => {
+  it('treats a privilege on /vms as missing if it does not propagate to child paths', () => {
     const vms = requirements.find((requirement) => requirement.path === '/vms');
     if (!vms) throw new Error('no requirement on /vms');
     const held = Object.fromEntries(vms.privileges.map((privilege) => [privilege, privilege !== 'VM.Clone']));
     expect(findMissingPrivileges(vms, new Map([['/vms', { '/vms': held }]]))).toEqual(['VM.Clone']);
   });
 
-  it('reports exactly the missing required privileges', () => {
+  it('reports every required privilege that is missing, and no other privileges', () => {
     const needed = [
       ...new Set(requirements.filter((item) => !item.optional).flatMap((item) => item.privileges)),
     ];

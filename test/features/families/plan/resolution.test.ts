@@ -7,12 +7,12 @@ const pointer = { isChannel: true, version: '1', revokedFrom: new Date(1000), re
 const facts: ResolutionFacts = { pointer, clusterIds: ['lab'], instances: [instance] };
 const request = { family: 'x', channel: 'stable', node: 'pve1' };
 
-test('template resolution returns a revoked version until the revocation takes effect', () => {
+test('a version with a scheduled revocation can still be looked up until the revocation takes effect', () => {
   expect(resolveTemplate(request, facts, 999).instance).toEqual(instance);
   expect(resolveTemplate(request, facts, 1000)).toMatchObject({ instance: null, reasonCode: 'REVOKED' });
 });
 
-test('template resolution prefers the original to its replicas and ignores other clusters', () => {
+test('a channel lookup stays within the requested cluster and prefers the original template to its replicas', () => {
   const original = { ...instance, id: 2, vmid: 200, isReplica: false };
   const foreign = { ...original, id: 3, clusterId: 'office' };
   const both = { ...facts, instances: [instance, original, foreign] };
@@ -21,7 +21,7 @@ test('template resolution prefers the original to its replicas and ignores other
   expect(resolveTemplate({ ...request, clusterId: 'lab' }, elsewhere, 0).reasonCode).toBe('NOT_ON_NODE');
 });
 
-test('template resolution returns CHANNEL_EMPTY if the channel does not point to a version', () => {
+test('a channel lookup returns CHANNEL_EMPTY if the channel does not point to a version', () => {
   const empty = { ...facts, pointer: { ...pointer, version: null } };
   expect(resolveTemplate(request, empty, 0).reasonCode).toBe('CHANNEL_EMPTY');
 });

@@ -75,7 +75,7 @@ describe('findOriginalsToRemove', () => {
     expect(computeRemovalDate({ graceDays: 30 }, { since })).toEqual(new Date(today - 10 * day));
   });
 
-  it('keeps originals by default, and always keeps those whose generation is unknown', () => {
+  it('keeps originals if removal is not enabled or if their generation is unknown', () => {
     const silent = familySchema.parse({
       name: 'x',
       originals: { names: ['x-*'] },

@@ -50,13 +50,13 @@ describe('computeDesiredTags', () => {
     });
   });
 
-  it('leaves tags unchanged while the original is missing', () => {
+  it('leaves the tags of a replica unchanged while its original template is missing', () => {
     const last = { byPolicy: ['linux', 'copy'], channels: [] };
     const tags = ['linux', 'mine'];
     expect(compute({ tags, last }, { ...policy, copy: false })).toEqual({ tags, ...last });
   });
 
-  it('adds current channel tags and removes previous ones', () => {
+  it('adds the current channel tags and removes outdated channel tags', () => {
     const last = { byPolicy: null, channels: ['channel-next'] };
     const channels = { own: ['channel-stable', 'channel-old'], wanted: ['channel-stable'] };
     expect(compute({ tags: ['channel-next', 'channel-old', 'linux'], last, channels })).toEqual({

@@ -121,7 +121,7 @@ describe('the channel tag reconciler', { timeout: 90_000 }, () => {
     await service.save({ family });
   });
 
-  it('moves tags after promotions, revocations and rollbacks without redundant writes', async () => {
+  it('updates channel tags after promotions, revocations and rollbacks, and makes no redundant writes', async () => {
     await promote('9000');
     await reconcile();
     expect(await readTags()).toEqual(everywhere('channel-stable;linux;old', 'channel-latest'));
@@ -181,7 +181,7 @@ describe('the channel tag reconciler', { timeout: 90_000 }, () => {
     expect(await readTags()).toEqual(everywhere('linux;old', ''));
   });
 
-  it('retries a locked template with backoff and does not delay other templates', async () => {
+  it('retries the tag update of a locked template with backoff, without delaying other templates', async () => {
     await configure(9000, { lock: 'backup' });
     await promote('9000');
     await reconcile();

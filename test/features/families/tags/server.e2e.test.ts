@@ -72,22 +72,26 @@ function findTagged(tag: string): string[] {
     .toSorted();
 }
 
-test('a promotion updates tags without waiting for a scan', { timeout: 60_000 }, async () => {
-  const promote = (version: string) =>
-    query(
-      `mutation { promoteVersion(input: { family: "template", version: "${version}", channel: "stable" }) { userErrors { code } } }`,
-    );
-  for (const version of ['9000', '9001']) {
-    expect(await promote(version)).toEqual({ data: { promoteVersion: { userErrors: [] } } });
-    await expect
-      .poll(() => findTagged('channel-stable'), { timeout: 20_000 })
-      .toEqual([`template-${version}`, `template-${version}-replica`]);
-  }
-  const reported = await query('{ templates(where: { vmid: { eq: 9001 } }) { nodes { tags state } } }');
-  expect(reported).toEqual({
-    data: { templates: { nodes: [{ tags: ['channel-latest', 'channel-stable'], state: 'PRESENT' }] } },
-  });
-});
+test(
+  'promoting a version updates the channel tags without waiting for a scan',
+  { timeout: 60_000 },
+  async () => {
+    const promote = (version: string) =>
+      query(
+        `mutation { promoteVersion(input: { family: "template", version: "${version}", channel: "stable" }) { userErrors { code } } }`,
+      );
+    for (const version of ['9000', '9001']) {
+      expect(await promote(version)).toEqual({ data: { promoteVersion: { userErrors: [] } } });
+      await expect
+        .poll(() => findTagged('channel-stable'), { timeout: 20_000 })
+        .toEqual([`template-${version}`, `template-${version}-replica`]);
+    }
+    const reported = await query('{ templates(where: { vmid: { eq: 9001 } }) { nodes { tags state } } }');
+    expect(reported).toEqual({
+      data: { templates: { nodes: [{ tags: ['channel-latest', 'channel-stable'], state: 'PRESENT' }] } },
+    });
+  },
+);
 
 test('a new tag policy applies to existing replicas', { timeout: 60_000 }, async () => {
   const set = (tags: string) =>

@@ -63,7 +63,7 @@ test('reopenStep rolls back a failed step if the cloned guest is no longer neede
   expect(change).toMatchObject({ runId: 2, phase: 'ROLLING_BACK' });
 });
 
-test('reopenStep leaves a failed step unchanged while its placement is blocked', () => {
+test('reopenStep leaves a failed step unchanged while replication to its target node is blocked', () => {
   expect(
     reopenStep({ step: failed, inspection: buildPresentGuest() }, { runId: 2, plan: planWith('BLOCKED') }),
   ).toMatchObject({

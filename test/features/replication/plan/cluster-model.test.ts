@@ -41,7 +41,7 @@ it.each([
   },
 );
 
-it('the cluster model includes templates absent from the scan unless they are marked missing or confirmed deleted', () => {
+it('the cluster model keeps a template that a scan did not find, unless it is marked as missing or known to be deleted', () => {
   const rows = [row(201), row(202, { state: 'MISSING' }), row(203), row(204, { state: 'ORPHANED' })];
   const model = buildClusterModel(input({ ...cluster(), gone: [203] }, { rows }));
   expect(model.sources.map(({ vmid, seen }) => [vmid, seen])).toEqual([

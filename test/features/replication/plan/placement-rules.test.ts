@@ -31,9 +31,12 @@ it.each([
   [{ nodes: ['pve2'] }, false],
   [{ vmids: [101], nodes: ['pve1'] }, false],
   [{ vmids: [100], nodes: ['pve2'] }, false],
-])('the request %j is matched against template 100 on pve1 (expected match: %s)', (request, covered) => {
-  expect(isRequested(request, { source: { vmid: 100 }, node: 'pve1' })).toBe(covered);
-});
+])(
+  'isRequested checks whether the request %j includes template 100 on node pve1 (expected: %s)',
+  (request, covered) => {
+    expect(isRequested(request, { source: { vmid: 100 }, node: 'pve1' })).toBe(covered);
+  },
+);
 
 /** Returns the reason code for placing a template from pve1 on pve2. */
 function place(source: Partial<TemplateInput>, policy = {}) {
@@ -71,7 +74,7 @@ describe('a template on shared storage', () => {
     expect(place({ config }, policy)).toBe('STORAGE_UNAVAILABLE');
   });
 
-  it('is copied when it has no disk at all', () => {
+  it('is replicated if it has no disks', () => {
     expect(place({ config: { ide2: 'none,media=cdrom' } }, policy)).toBeUndefined();
   });
 });

@@ -159,7 +159,7 @@ describe('planReplication', () => {
     });
   });
 
-  it('blocks copies that Proxmox is known to reject, but allows a copy if the relevant information is unavailable', () => {
+  it('blocks a copy only if the available information shows that Proxmox would reject it', () => {
     check((planned) => {
       const { facts = unknownFacts, observation } = planned;
       for (const step of planReplication(planned).steps) {
@@ -184,7 +184,7 @@ describe('planReplication', () => {
     });
   });
 
-  it('attaches warnings only to placements that will be copied', () => {
+  it('reports placement warnings only if a copy is planned', () => {
     check((planned) => {
       for (const { method, warnings, status } of planReplication(planned).placements) {
         if (warnings) expect(method).toBeDefined();
@@ -193,7 +193,7 @@ describe('planReplication', () => {
     });
   });
 
-  it('repeats a rejected copy under unchanged conditions only if a retry was requested', () => {
+  it('does not plan a rejected copy again unless conditions have changed or a retry was requested', () => {
     check((planned) => {
       const { steps } = planReplication(planned);
       const rejections = steps.map(({ sourceVmid, targetNode, basis }) => ({

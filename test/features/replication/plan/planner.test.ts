@@ -90,7 +90,7 @@ describe('planReplication', () => {
     expect(steps(input(observation, { rows }))).toEqual(['110→pve3']);
   });
 
-  it('planReplication does not copy the replicas of replicas that the legacy application created', () => {
+  it('planReplication does not replicate templates that the legacy application cloned from other replicas', () => {
     const observation = cluster(
       template({ vmid: 100, node: 'pve1', name: 'a' }),
       template({ vmid: 101, node: 'pve2', name: 'a-replica-pve2' }),
@@ -239,7 +239,7 @@ describe('the replication policy', () => {
     expect([...chosen].sort()).toEqual(vmids);
   });
 
-  it('excludes nodes and templates, and the plan gives the reason for each exclusion', () => {
+  it('can exclude nodes and templates, with the reason for each exclusion shown in the plan', () => {
     const policy = { nodes: { exclude: ['*3'] }, templates: { exclude: { vmids: [101] } } };
     expect(placements(input(observation, { policy }))).toEqual([
       '100@pve1 PRESENT',
@@ -377,7 +377,7 @@ describe('a source that was temporarily converted to a VM', () => {
     row(201, { isReplica: true, sourceVmid: 100, node: 'pve2', copiedAt }),
   ];
 
-  it('is copied again if the replica predates the conversion, regardless of generation', () => {
+  it('is copied again if its replica was created before the conversion, even if the generation is unchanged', () => {
     const planOf = (copiedAt: Date) => placements(input(cluster(source, copy), { rows: rows(copiedAt) }));
     expect(planOf(new Date(9))).toContain('100@pve2 OUTDATED LOCAL_MIGRATE');
     expect(planOf(new Date(11))).toContain('100@pve2 PRESENT');
@@ -429,14 +429,14 @@ describe('an original whose version was retired', () => {
   const rows = [row(301, { isReplica: true, sourceVmid: 100, node: 'pve3' })];
   const retired = new Set([100]);
 
-  it('gets no new replicas and has its managed replicas removed', () => {
+  it('is no longer replicated, and its managed replicas are removed', () => {
     const planned = planReplication(input(cluster(source, ours), { retired }));
     expect(planned.steps).toEqual([]);
     expect(planned.removals).toMatchObject([{ vmid: 201, cause: 'RETIRED' }]);
     expect(planned.placements.map(describePlacement)).toContain('100@pve3 EXCLUDED VERSION_RETIRED');
   });
 
-  it('is not removed, and neither are its replicas that have no lineage marker', () => {
+  it('is kept, along with any replicas that have no lineage marker', () => {
     expect(planReplication(input(cluster(source, plain), { rows, retired })).removals).toEqual([]);
   });
 

@@ -99,7 +99,7 @@ describe('a rejected copy', () => {
     expect(retries(buildInput(), buildRejection(silent, 'STORAGE_FULL'))).toBe(false);
   });
 
-  it('does not block other placements', () => {
+  it('does not block copies to other nodes', () => {
     const both = buildInput({ policy: {} });
     const { steps } = planReplication({ ...both, rejections: [buildRejection(both)] });
     expect(steps.map(({ targetNode }) => targetNode)).toEqual(['pve3']);

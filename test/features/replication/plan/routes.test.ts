@@ -83,7 +83,7 @@ describe('a template on shared storage', () => {
 });
 
 describe('a template on local storage', () => {
-  it('is cloned and migrated to the storage with the same ID', () => {
+  it('is cloned and then migrated to the storage that has the same ID on the target node', () => {
     const { step } = plan([local('pve1'), local('pve2')], source(onLocal));
     expect(step).toMatchObject({
       method: 'LOCAL_MIGRATE',
@@ -109,7 +109,7 @@ describe('a template on local storage', () => {
     });
   });
 
-  it('is converted on the source node if the storage types are incompatible', () => {
+  it('has its disks converted on the source node if the source and target storage types are incompatible', () => {
     const { step } = plan([local('pve1'), thin('pve1'), thin('pve2')], source(onLocal));
     expect(step).toMatchObject({
       method: 'CONVERTING_CLONE',
@@ -119,7 +119,7 @@ describe('a template on local storage', () => {
     });
   });
 
-  it('is converted to raw if the source node has only file storage', () => {
+  it('has its disks converted to raw format if the source node has only file-based storage', () => {
     const { step } = plan([local('pve1'), thin('pve2')], source(onLocal));
     expect(step).toMatchObject({
       method: 'CONVERTING_CLONE',
@@ -137,7 +137,7 @@ describe('a template on local storage', () => {
     });
   });
 
-  it('is cloned to shared storage if the target has no local storage', () => {
+  it('is cloned to shared storage if the target node has no local storage', () => {
     const { step } = plan([local('pve1'), san('pve1'), san('pve2')], source(onLocal));
     expect(step).toMatchObject({
       method: 'CONVERTING_CLONE',
@@ -173,13 +173,13 @@ describe('disks on several storages', () => {
   const config = { ...onLocal, scsi1: 'thin:base-100-disk-1,size=1G' };
   const here = [local('pve1'), thin('pve1')];
 
-  it('keep their storage IDs', () => {
+  it('are copied to the storages that have the same IDs on the target node', () => {
     const { step } = plan([...here, local('pve2'), thin('pve2')], source(config));
     expect(step).toMatchObject({ method: 'LOCAL_MIGRATE', clone: {}, migrate: { target: 'pve2' } });
     expect(step?.storages.toSorted()).toEqual(['pve1/local', 'pve1/thin', 'pve2/local', 'pve2/thin']);
   });
 
-  it('are consolidated on one storage if the target node lacks any of the source storages', () => {
+  it('are consolidated on one storage if any source storage is missing on the target node', () => {
     expect(plan([...here, thin('pve2')], source(config)).step).toMatchObject({
       method: 'CONVERTING_CLONE',
       clone: { storage: 'thin', format: undefined },
@@ -261,7 +261,7 @@ describe('the route planner', () => {
     expect(reason?.message.length).toBeGreaterThan(20);
   });
 
-  it('allows thick LVM if the policy accepts full clones', () => {
+  it('allows thick-provisioned LVM as the target storage if the policy accepts full clones', () => {
     const storages = [lvm('pve1'), lvm('pve2')];
     const { step } = plan(storages, source({ scsi0: 'vg:vm-100-disk-0,size=1G' }), {
       fullCloneOnly: 'replicate',

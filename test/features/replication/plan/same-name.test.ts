@@ -35,13 +35,13 @@ describe('originals with the same name', () => {
     ]);
   });
 
-  it('are not merged with class bases', () => {
+  it('are not merged with the base templates of classes', () => {
     const marker = { kind: 'class-base', source: 900, classId: 5 } as const;
     const base = template({ vmid: 300, node: 'pve3', name: 'debian', marker });
     expect(plan({ sameName: 'merge' }, [...byHand, base]).steps).toEqual(['100→pve3']);
   });
 
-  it('remain merged while the node of the first original is offline', () => {
+  it('still count as one template while a node that hosts one of the originals is offline', () => {
     const replica = template({ vmid: 102, node: 'pve3', name: 'copy', marker: { source: 100 } });
     const seen = cluster(...byHand, replica);
     const off = {

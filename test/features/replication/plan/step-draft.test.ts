@@ -58,7 +58,7 @@ describe('a host device', () => {
     expect(plan({ config: { ...onLocal, [key]: value } }).step).toBeDefined();
   });
 
-  it('causes only a warning if the template is on shared storage and the device prevents only migration', () => {
+  it('that prevents only migration does not block the copy of a template on shared storage, but causes a warning', () => {
     const { step, warnings } = plan({ config: { ...onSan, serial0: '/dev/ttyS0' }, storages: san });
     expect(step?.method).toBe('SHARED_TARGET');
     expect(warnings).toContain('HOST_DEVICE');
@@ -102,7 +102,7 @@ describe('a mapped device', () => {
     });
   });
 
-  it('causes only a warning if the target node lacks the mapping and no migration is needed', () => {
+  it('that has no mapping on the target node causes only a warning if no migration is needed', () => {
     const shared = { ...onSan, hostpci0: 'mapping=gpu' };
     const { step, warnings } = plan({ config: shared, storages: san, facts: mappings('pve1') });
     expect(step?.method).toBe('SHARED_TARGET');
@@ -112,7 +112,7 @@ describe('a mapped device', () => {
 
 describe('a CD drive', () => {
   it.each(['cdrom', '/dev/sr0'])(
-    'requires the Sys.Console privilege and is ejected if it is passed through from the host (%s)',
+    'that is passed through from the host requires the Sys.Console privilege and is emptied in the copy (%s)',
     (drive) => {
       const config = { ...onLocal, sata0: `${drive},media=cdrom` };
       expect(plan({ config, facts: grant('/', 'Sys.Audit') }).reason?.code).toBe('PRIVILEGE_MISSING');
@@ -139,7 +139,7 @@ describe('a CD drive', () => {
 });
 
 describe('the check for resources that a guest needs to start', () => {
-  it('warns if the target lacks a bridge', () => {
+  it('warns if a network bridge is missing on the target node', () => {
     const config = { ...onLocal, net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr1', net1: 'e1000,bridge=vnet7' };
     const bridges = (...names: string[]) => ({ bridges: new Map([['pve2', new Set(names)]]) });
     expect(plan({ config, facts: bridges('vmbr0', 'vmbr1') }).warnings).toEqual(['BRIDGE_MISSING']);

@@ -54,7 +54,7 @@ describe('replicationPolicySchema', () => {
   it.each<[string, object, string]>([
     ['an unknown key', { node: {} }, 'node'],
     ['an unknown mode', { mode: 'SOME' }, 'mode'],
-    ['a reversed range', { vmidRange: { first: 200, last: 100 } }, 'first must not be greater'],
+    ['a reversed range', { vmidRange: { first: 200, last: 100 } }, 'must not be greater than'],
     ['an invalid VMID', { templates: { include: { vmids: [99] } } }, 'vmids'],
     ['an invalid schedule', { schedule: 'at night' }, 'cron expression'],
     ['an invalid time', { quietHours: [{ from: '25:00', to: '06:00' }] }, 'time of day'],

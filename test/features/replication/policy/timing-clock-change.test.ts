@@ -14,7 +14,7 @@ it.each([
   [now + minute + 1, true],
   [now + day, true],
 ])(
-  'a scan is due only if the interval has elapsed or the clock was set back (last scan at %i ms)',
+  'a scan is due only if the scan interval has elapsed or the system clock was set back (last scan at %i ms)',
   (last, expected) => {
     expect(findNextScanTime({ last, now, intervalMs: 5 * minute }) <= now).toBe(expected);
   },

@@ -81,14 +81,24 @@ describe('the quiet hours calculation', () => {
     ['includes the last minute of an overnight window', night, '2026-01-17T05:59:00Z', true],
     ['excludes the end of an overnight window', night, '2026-01-17T06:00:00Z', false],
     ['excludes the morning before an overnight window', night, '2026-01-16T05:00:00Z', false],
-    ['includes the first of two windows', both, '2026-01-16T23:00:00Z', true],
-    ['includes the second of two windows', both, '2026-01-12T12:30:00Z', true],
+    [
+      'applies an overnight window if the policy also has a daytime window',
+      both,
+      '2026-01-16T23:00:00Z',
+      true,
+    ],
+    [
+      'applies a daytime window if the policy also has an overnight window',
+      both,
+      '2026-01-12T12:30:00Z',
+      true,
+    ],
     ['treats Saturday 23:00 as outside a Friday night window', night, '2026-01-17T23:00:00Z', false],
   ])('%s', (_, hours, time, quiet) => {
     expect(inQuietHours(hours, at(time))).toBe(quiet);
   });
 
-  it('finds the exact time at which the current window ends', () => {
+  it('returns the exact time at which the current quiet hours end', () => {
     const moment = fc.integer({ min: at('2026-01-01T00:00:00Z'), max: at('2026-12-31T00:00:00Z') });
     fc.assert(
       fc.property(moment, fc.constantFrom(office, night), (now, hours) => {
@@ -100,7 +110,7 @@ describe('the quiet hours calculation', () => {
     );
   });
 
-  it('finds the time at which the current window started', () => {
+  it('returns the time at which the current quiet hours started', () => {
     expect(findQuietStart(office, at('2026-01-12T11:30:20Z'))).toBe(at('2026-01-12T07:00:00Z'));
     expect(findQuietStart(office, at('2026-01-12T07:00:00Z'))).toBe(at('2026-01-12T07:00:00Z'));
     expect(findQuietStart(office, at('2026-01-12T06:59:00Z'))).toBeUndefined();

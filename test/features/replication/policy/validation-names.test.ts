@@ -37,9 +37,12 @@ it.each(wrong)('the policy %j produces the warning: %s', (raw, sentence) => {
   expect(find(raw)).toEqual([sentence]);
 });
 
-it.each(wrong)('the policy %j produces no warning if the cluster resources are unknown', (raw) => {
-  expect(find(raw, { nodes: [], storages: [], templates: [] })).toEqual([]);
-});
+it.each(wrong)(
+  'the policy %j produces no warning if there is no cluster inventory to check it against',
+  (raw) => {
+    expect(find(raw, { nodes: [], storages: [], templates: [] })).toEqual([]);
+  },
+);
 
 it.each<ReplicationPolicyInput>([
   {},

@@ -78,7 +78,7 @@ const deploy = `mutation ($input: DeployClassInput!) {
   }
 }`;
 
-test('creates, deploys, queries, modifies and deletes a class', async () => {
+test('a class can be created, deployed, queried, modified and deleted through the GraphQL API', async () => {
   const classId = await create('Linux');
   const dry = await query(deploy, { input: { classId, dryRun: true } });
   expect(dry).toMatchObject({ deployClass: { run: null, plan: { create: { length: 5 } } } });
@@ -167,7 +167,7 @@ test('creates, deploys, queries, modifies and deletes a class', async () => {
   ).toEqual([unmanagedVmid, original]);
 });
 
-test('returns user errors for an unknown class and an invalid name pattern', async () => {
+test('class mutations return user errors for an unknown class and for an invalid name pattern', async () => {
   const unknown = await query(deploy, { input: { classId: 4711 } });
   expect(unknown).toMatchObject({
     deployClass: {
@@ -186,7 +186,7 @@ test('returns user errors for an unknown class and an invalid name pattern', asy
   });
 });
 
-test('previews a class in a dry run without creating it', async () => {
+test('a dry run of createClass returns a preview and does not create the class', async () => {
   const preview =
     'mutation ($input: CreateClassInput!) { createClass(input: $input) { class { id } plan { create { role name } } userErrors { code } } }';
   const before = await query('{ classes { id } }');

@@ -135,7 +135,7 @@ describe('when the host of a cluster changes, the API', () => {
 });
 
 describe('when the ID of a cluster changes, the API', () => {
-  it('resolves the cluster address to the current cluster ID in preference to previous IDs', async () => {
+  it('associates the cluster address with the new cluster ID rather than a previous ID', async () => {
     for (const id of ['lab', 'second', 'third']) await scan([{ ...lab, id }, createTestCluster(id)]);
     expect(await list('?cluster_id=third')).toEqual(both);
     expect(await list(`?cluster_ip=${host}`)).toEqual([...both, ...both, ...both]);
@@ -151,7 +151,7 @@ describe('when the ID of a cluster changes, the API', () => {
 });
 
 describe('imported templates', () => {
-  it('are matched by address if they have no cluster ID', async () => {
+  it('are matched to a cluster by its address if they have no cluster ID', async () => {
     const imported = { clusterIp: host, imported: true };
     await hub.store.prisma.template.createMany({
       data: [

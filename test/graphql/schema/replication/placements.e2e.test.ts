@@ -58,7 +58,7 @@ describe.each(['sqlite', 'postgresql'] as const)('the GraphQL API on %s', (provi
     await server?.stop();
   });
 
-  test('returns the full placement matrix, including templates and active steps, within two pages', async () => {
+  test('needs at most two pages to return the placements of all templates on all nodes, including active steps', async () => {
     const found: Original[] = [];
     let after: string | null = null;
     for (let request = 0; request < 2; request += 1) {

@@ -210,7 +210,7 @@ test('setReplicationPolicy returns the original result and does not store the po
   });
 });
 
-test('rejects policy changes for a cluster that is not configured', async () => {
+test('the API rejects policy changes for a cluster that is not configured', async () => {
   const userErrors = [{ code: 'CLUSTER_NOT_FOUND', field: ['input', 'clusterId'] }];
   expect((await change({ clusterId: 'gone' })).data).toMatchObject({
     setReplicationPolicy: { policy: null, userErrors },

@@ -65,7 +65,7 @@ async function addCopying(): Promise<number> {
   return run.id;
 }
 
-test('reports the progress of a run, and omits the transfer rate once progress updates stop', async () => {
+test('the API reports the progress of a run, and omits the transfer rate once progress updates stop', async () => {
   const id = await addCopying();
   const figures = {
     percent: 25,
@@ -89,7 +89,7 @@ test('reports the progress of a run, and omits the transfer rate once progress u
   await hub.store.prisma.replicationRun.update({ where: { id }, data: { status: 'FINISHED' } });
 });
 
-test('reports that a run is waiting because its cluster is paused', async () => {
+test('the API reports that a run is waiting because its cluster is paused', async () => {
   const { prisma } = hub.store;
   const pausedAt = new Date(clock.now());
   await prisma.cluster.update({ where: { id: 'cluster2' }, data: { paused: true, pausedAt } });

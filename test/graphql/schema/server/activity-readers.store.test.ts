@@ -48,7 +48,7 @@ async function countReads(work: () => Promise<unknown>): Promise<number> {
   return reads;
 }
 
-test('shares database reads between 500 identical subscriptions', { timeout: 60_000 }, async () => {
+test('500 identical activity subscriptions share their database queries', { timeout: 60_000 }, async () => {
   const rename = (name: string) => async () => {
     await hub.store.prisma.cluster.update({ where: { id: 'cluster1' }, data: { name, status: 'ONLINE' } });
     await vi.waitUntil(() => streams.every((stream) => stream.read().includes(name)), { timeout: 20_000 });
@@ -62,7 +62,7 @@ test('shares database reads between 500 identical subscriptions', { timeout: 60_
   expect(forAll).toBeLessThan(2 * forOne);
 });
 
-test('sends a slow subscriber only the latest state of each object', async () => {
+test('a slow subscriber receives only the latest state of each object', async () => {
   const { store } = hub;
   const logger = createLogger({ level: 'fatal', format: 'json' });
   const executor = createExecutor({ schema: createSchema(), introspection: true, logger, clock });

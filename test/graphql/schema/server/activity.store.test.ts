@@ -146,7 +146,7 @@ test('the activity subscription resumes from a cursor after a server restart', a
   await last.return();
 });
 
-test('marks an activity event as incomplete if the cursor is unknown or too many rows changed', async () => {
+test('an activity event is marked as incomplete if the cursor is unknown or too many rows changed', async () => {
   const lost = watchActivity({ after: 'unknown cursor' });
   const { cursor, complete } = await readNext(lost);
   expect(complete).toBe(false);
@@ -177,7 +177,7 @@ test('a cluster-restricted subscriber receives no activity from other clusters',
   await stream.return();
 });
 
-test('reports a change to a family only to callers who can access an original in that family', async () => {
+test('a change to a family is reported only to subscribers who can access an original template in that family', async () => {
   const { prisma } = hub.store;
   const tokens = createTokenService({ store: hub.store, clock: systemClock });
   const expiresAt = new Date(Date.now() + 60_000);

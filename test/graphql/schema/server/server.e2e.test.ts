@@ -78,7 +78,7 @@ const clusterResponse = z.object({
 });
 const responseSchema = z.object({ data: z.object({ server: times }) });
 
-test('reports the server version, schedule and settings without secrets', async () => {
+test('the API reports the server version, schedule and settings without revealing secrets', async () => {
   const send = await boot({ REPLICATION_INTERVAL: '0' });
   const found = await send(query);
   expect(found).toMatchObject({
@@ -138,7 +138,7 @@ test('diagnoseCluster runs the doctor checks and reports an unreachable cluster 
   });
 });
 
-test('reports the certificate expiry and node versions of a cluster, and who paused its replication', async () => {
+test('the API reports the certificate expiry and node versions of a cluster, and the user who paused replication', async () => {
   const clusterId = simulator.addresses[0]?.cluster ?? '';
   const read = `{ cluster(clusterId: "${clusterId}") { pausedAt pausedBy certificateExpiresAt nodes { version } } }`;
   const change = (name: string) =>
@@ -163,7 +163,7 @@ test('reports the certificate expiry and node versions of a cluster, and who pau
   });
 });
 
-test('rejects diagnoseCluster and reports no schedule in offline mode', async () => {
+test('a server in offline mode rejects diagnoseCluster and reports no schedule', async () => {
   const send = await boot({ OFFLINE: 'true' });
   const document =
     'mutation { diagnoseCluster(input: { clusterId: "dead" }) { findings { level } userErrors { code } } }';

@@ -7,7 +7,7 @@ beforeAll(async () => {
 });
 afterAll(() => hub.close());
 
-test('lists the live servers with their start times and assigned clusters', async () => {
+test('the API lists the running servers with their start times and assigned clusters', async () => {
   const now = Date.now();
   const row = (owner: string, minutes: number, clusterIds: string[]) => ({
     owner,

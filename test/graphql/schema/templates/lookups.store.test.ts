@@ -29,7 +29,7 @@ test.each([
   expect(data).toEqual({ template: { databaseId: 1, vmid: 111, clusterId: 'cluster1' } });
 });
 
-test('prefers a template that still exists to a missing template with the same VMID', async () => {
+test('the `template` query returns the existing template if a missing template has the same VMID', async () => {
   const { data } = await hub.query('{ template(clusterId: "cluster2", vmid: 7000) { name } }');
   expect(data).toEqual({ template: { name: 'present' } });
 });
@@ -51,13 +51,16 @@ test.each([
   ['template', '(id: "nonsense")', 'not a valid ID. Expected an ID of type Template'],
   ['replicationRun', '', 'Specify the run'],
   ['class', '', 'Specify the class'],
-])('rejects the query `%s%s` because its arguments are missing or invalid', async (field, args, message) => {
-  const { errors } = await hub.query(`{ ${field}${args} { id } }`);
-  expect(errors?.[0]).toMatchObject({
-    message: expect.stringContaining(message),
-    extensions: { code: 'BAD_USER_INPUT' },
-  });
-});
+])(
+  'the API rejects the query `%s%s` because its arguments are missing or invalid',
+  async (field, args, message) => {
+    const { errors } = await hub.query(`{ ${field}${args} { id } }`);
+    expect(errors?.[0]).toMatchObject({
+      message: expect.stringContaining(message),
+      extensions: { code: 'BAD_USER_INPUT' },
+    });
+  },
+);
 
 test.each([`id: "${globalId('ReplicationRun', 21)}"`, 'id: 21', 'databaseId: 21'])(
   'replicationRun(%s) returns the run',
@@ -67,7 +70,7 @@ test.each([`id: "${globalId('ReplicationRun', 21)}"`, 'id: 21', 'databaseId: 21'
   },
 );
 
-test('returns the source VMID of a step, or null if the step has no source', async () => {
+test('the API returns the source VMID of a step, or null if the step has no source guest', async () => {
   const place = { runId: 21, clusterId: 'cluster1', targetNode: 'pve1', name: 'machine' };
   const steps = [
     { ...place, kind: 'REMOVE', method: 'REMOVE', token: 'a', vmid: 4000, sourceVmid: 0 },
@@ -85,7 +88,7 @@ test('returns the source VMID of a step, or null if the step has no source', asy
   });
 });
 
-test('cancels a run by global ID or database ID', async () => {
+test('a run can be cancelled by its global ID or its database ID', async () => {
   const document = `mutation ($runId: ID!) {
     cancelReplicationRun(input: { runId: $runId }) { run { databaseId } userErrors { code } }
   }`;

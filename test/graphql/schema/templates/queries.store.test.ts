@@ -7,7 +7,7 @@ beforeAll(async () => {
 });
 afterAll(() => hub.close());
 
-test('lists templates with their relations', async () => {
+test('the `templates` query lists templates with their related objects', async () => {
   const { data, errors } = await hub.query(`{
     templates(where: { vmid: { eq: 201 } }) {
       totalCount
@@ -42,7 +42,7 @@ test('lists templates with their relations', async () => {
   });
 });
 
-test('finds a template by its global ID through the `template` and `node` queries', async () => {
+test('the `template` and `node` queries both find a template by its global ID', async () => {
   const { data } = await hub.query('{ templates(first: 1) { nodes { id } } clusters { id } }');
   const found = JSON.stringify(data).match(/"id":"([^"]+)"/)?.[1];
   const response = await hub.query(
@@ -81,7 +81,7 @@ test.each([
   ],
   ['stats(clusterId: "lab") { totalTemplates }', 'CLUSTER_NOT_FOUND', /available: cluster1, cluster2/],
 ])(
-  'rejects the unknown cluster or node in the query %s and suggests valid names',
+  'the API rejects the unknown cluster or node in the query %s and suggests valid names',
   async (field, code, message) => {
     const { data, errors } = await hub.query(`{ ${field} }`);
     expect(data ?? {}).not.toHaveProperty('nearestTemplate.vmid');
@@ -164,7 +164,7 @@ test('templatesByName returns an original and its copies', async () => {
   expect(data).toEqual({ templatesByName: [4, 5, 6, 24].map((databaseId) => ({ databaseId })) });
 });
 
-test('filters templates by their source template, class, cluster and node state', async () => {
+test('templates can be filtered by source template, class, cluster and node state', async () => {
   const { data, errors } = await hub.query(`{
     bySource: templates(where: { source: { name: { eq: "Windows 11 Pro" } } }) { nodes { databaseId } }
     byClass: templates(where: { class: { name: { startsWith: "python" } } }) { nodes { databaseId } }

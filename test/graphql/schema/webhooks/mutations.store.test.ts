@@ -79,7 +79,7 @@ function list() {
   return sendQuery(`{ webhooks { ${fields} } }`, undefined, z.array(webhookSchema));
 }
 
-test('creates, lists, fetches, updates and deletes a webhook', async () => {
+test('a webhook can be created, listed, fetched, updated and deleted through the GraphQL API', async () => {
   const { webhook } = await create({ kinds: ['MOVED', 'DISCOVERED'], clusterId: 'cluster1' });
   expect(webhook).toMatchObject({
     url: receiver.url,
@@ -123,7 +123,7 @@ test.each([
   expect(await list()).toEqual([]);
 });
 
-test('creates one webhook per idempotency key and rejects reuse of the key with different input', async () => {
+test('createWebhook creates one webhook per idempotency key and rejects reuse of the key with different input', async () => {
   const first = await create({ idempotencyKey: 'one' });
   expect(await create({ idempotencyKey: 'one' })).toEqual(first);
   expect(await list()).toHaveLength(1);
@@ -159,7 +159,7 @@ const deliveriesDocument = `{
   } }
 }`;
 
-test('lists webhook deliveries newest first and counts them by state', async () => {
+test('the API lists webhook deliveries newest first and counts them by state', async () => {
   await createId();
   receiver.react = ({ body }) => (body.includes('"poison"') ? 500 : 200);
   const { prisma } = hub.store;
@@ -229,7 +229,7 @@ test('lists webhook deliveries newest first and counts them by state', async () 
   ]);
 });
 
-test('rejects a 90 kB idempotency key without creating a webhook', async () => {
+test('createWebhook rejects a 90 kB idempotency key without creating a webhook', async () => {
   const { webhook, userErrors: errors } = await create({ idempotencyKey: 'k'.repeat(90_000) });
   expect(webhook).toBeNull();
   expect(errors).toMatchObject([{ code: 'INVALID_INPUT', field: ['input', 'idempotencyKey'] }]);
@@ -237,7 +237,7 @@ test('rejects a 90 kB idempotency key without creating a webhook', async () => {
   expect(await list()).toEqual([]);
 });
 
-test('lists the events that a webhook subscribes to and the event that caused each delivery', async () => {
+test('the API returns the events that a webhook subscribes to and the event that caused each delivery', async () => {
   const id = await createId({ kinds: ['MOVED'], events: ['RUN_FAILED'] });
   const { prisma } = hub.store;
   const at = new Date('2026-01-01T00:00:00.000Z');
@@ -265,7 +265,7 @@ test('lists the events that a webhook subscribes to and the event that caused ea
   expect((await update({ id, events: [], kinds: [] })).webhook).toMatchObject({ kinds: [] });
 });
 
-test('loads the changes and templates of webhook deliveries in batches instead of one query per delivery', async () => {
+test('the changes and templates that webhook deliveries refer to are loaded in batches, not once per delivery', async () => {
   await createId();
   const { prisma } = hub.store;
   const templates = await prisma.template.findMany({ take: 20, orderBy: { id: 'asc' } });
@@ -290,7 +290,7 @@ test('loads the changes and templates of webhook deliveries in batches instead o
   expect(reads).toHaveLength(6);
 });
 
-test('treats invalid webhook and delivery IDs as not found', async () => {
+test('the API treats invalid webhook and delivery IDs as not found', async () => {
   for (const inner of ['Webhook:x', 'Webhook:99999999999', 'WebhookDelivery:7', 'Webhook:-1']) {
     const id = Buffer.from(inner).toString('base64');
     const response = await hub.query(`{ node(id: "${id}") { id } }`);
@@ -300,7 +300,7 @@ test('treats invalid webhook and delivery IDs as not found', async () => {
   }
 });
 
-test('rejects a page size above 100 for webhook deliveries', async () => {
+test('the API rejects a request for more than 100 webhook deliveries per page', async () => {
   await createId();
   const { errors } = await hub.query('{ webhooks { deliveries(first: 101) { totalCount } } }');
   expect(errors?.[0]?.extensions['code']).toBe('BAD_USER_INPUT');

@@ -19,7 +19,7 @@ const filterBy = (...counts: number[]) => ({
   },
 });
 
-test('reuses a query plan only for the same operation with variables of the same shape', () => {
+test('the SQL planner reuses a query plan only for the same operation with variables of the same shape', () => {
   const plans = createPlanCache();
   const reader = { target: hub.store, unlimited: true };
   const operations = [1, 2].map(() => new CachedOperation(parse(query), { schema, plans }));
@@ -29,7 +29,7 @@ test('reuses a query plan only for the same operation with variables of the same
   expect(plans.size).toBe(2);
 });
 
-test('does not cache plans for filters with thousands of values', () => {
+test('the SQL planner does not cache plans for filters with thousands of values', () => {
   const plans = createPlanCache();
   const operation = new CachedOperation(parse(query), { schema, plans });
   const lists = Array.from({ length: 15 }, () => 1000);

@@ -24,7 +24,7 @@ describe('planner result cache', () => {
     expect(await hub.query(document)).toEqual(before);
   });
 
-  test('invalidates a result after a write to a table that a nested field reads', async () => {
+  test('invalidates a cached result when the table behind a nested field is modified', async () => {
     const { prisma } = hub.store;
     const { vmid, node } = await prisma.template.findUniqueOrThrow({ where: { id: 1 } });
     for (const name of [node ?? '', 'pve9'])

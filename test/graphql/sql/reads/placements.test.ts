@@ -210,7 +210,7 @@ test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
     { verdict: retained },
     ['MISSING', null, null, null],
   ],
-])('computes the placement status and reason code for %s', (_name, node, records, expected) => {
+])('the placement status and reason code are correct for %s', (_name, node, records, expected) => {
   const placed = computePlacement(node, { guest: null, step: null, verdict: null, ...records });
   expect([placed.status, placed.vmid, placed.stepId, placed.reasonCode]).toEqual(expected);
   expect(placed.original).toBe(records.guest === original);
