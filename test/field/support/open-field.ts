@@ -12,14 +12,16 @@ import { startIdleClock } from '../../support/idle-clock.ts';
 /** A simulated cluster served over HTTPS, and a CLI with its own database. */
 export interface Field {
   readonly simulator: Simulator;
+  /** The folder that contains the clusters file and the database. */
+  readonly folder: string;
   /** Returns the simulator state of the first cluster. */
   state(): ClusterState;
   /** Runs a CLI command to completion on the simulator's clock. */
   hub(...args: string[]): Promise<Outcome>;
   /** Runs a CLI command with `--json` and parses the output. */
   hubJson(...args: string[]): Promise<unknown>;
-  /** Rewrites the clusters file, merging `change` into every entry. */
-  configure(change: object): void;
+  /** Rewrites the clusters file, merging `change` into every cluster and `sections` into the top level. */
+  configure(change: object, sections?: Pick<FieldOptions, 'families' | 'links'>): void;
   control(step: Parameters<Simulator['control']>[0]): ReturnType<Simulator['control']>;
   close(): Promise<void>;
 }
@@ -33,13 +35,15 @@ export interface FieldOptions {
   readonly policy?: Readonly<Record<string, unknown>>;
   /** The clusters file's `families`. */
   readonly families?: readonly object[];
+  /** The clusters file's `links`. */
+  readonly links?: readonly object[];
   /** Runs the simulator this many times faster than real time, and the CLI on real time. */
   readonly simulatorSpeed?: number;
 }
 
 /** Opens `test/field/worlds/<name>.yaml`. */
 export async function openField(name: string, options: FieldOptions = {}): Promise<Field> {
-  const { change = (cluster) => cluster, beside, policy, families, simulatorSpeed } = options;
+  const { change = (cluster) => cluster, beside, policy, families, links, simulatorSpeed } = options;
   const read = await readWorld(join(import.meta.dirname, '..', 'worlds', `${name}.yaml`));
   const changed = read.clusters.map((item) => change(adaptForTests(item)));
   const world: World = { clusters: [...changed, ...(beside ? changed.map(beside) : [])] };
@@ -59,11 +63,11 @@ export async function openField(name: string, options: FieldOptions = {}): Promi
       replication: policy,
     }),
   );
-  const configure = (change: object) => {
+  const configure: Field['configure'] = (change, sections) => {
     const changed = entries.map((entry) => ({ ...entry, ...change }));
     writeFileSync(
       join(place.folder, 'clusters.json'),
-      JSON.stringify(families ? { clusters: changed, families } : changed),
+      JSON.stringify({ clusters: changed, families, links, ...sections }),
     );
   };
   configure({});
@@ -71,6 +75,7 @@ export async function openField(name: string, options: FieldOptions = {}): Promi
   const hub = (...args: string[]) => runHubInProcess(args, { folder: place.folder, clock: here });
   return {
     simulator,
+    folder: place.folder,
     state: () => simulator.state().clusters[0] ?? fail(),
     hub,
     configure,
