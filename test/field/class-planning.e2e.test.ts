@@ -94,7 +94,7 @@ describe(
         'a host device',
         'prot',
         usb,
-        /Template 9000 cannot be copied because it uses a local device of node pve1 \(usb0\)/,
+        /Template 9000 cannot be copied because it uses a local device on node pve1 \(usb0\)/,
       ],
       ['an ISO image on a removed storage', 'h', undefined, /template 9000: CD drive \w+ contains/],
     ] as const)('fails before cloning if the original has %s', async (_title, world, change, reason) => {
@@ -126,7 +126,7 @@ describe(
       await field.hub('class', 'create', 'Far', ...far);
       const { code, stderr } = await field.hub('class', 'deploy', '2');
       expect(stderr).toMatch(
-        /cannot use node pve2: Template 9000 cannot be copied because it uses a local device of node pve1 \(serial0\)/,
+        /cannot use node pve2: Template 9000 cannot be copied because it uses a local device on node pve1 \(serial0\)/,
       );
       expect(code).toBe(1);
     });

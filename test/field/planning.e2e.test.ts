@@ -124,7 +124,7 @@ describe('replication of templates that depend on host resources', () => {
   );
 
   it.each([
-    ['f2', /Template 9000 cannot be copied because it uses a local device of node pve1 \(serial0\)/],
+    ['f2', /Template 9000 cannot be copied because it uses a local device on node pve1 \(serial0\)/],
     ['fg', /Mapping\.Use missing on \/mapping\/pci\/gpu.*template 9000 with its hostpci0/],
     ['g', /Sys\.Console missing on \/: .*template 9000 with its sata0/],
   ])('is reported as blocked by the "doctor" command (fixture: %s)', async (world, expected) => {

@@ -82,7 +82,7 @@ export const policyChoices = {
     FOLLOW: 'Sync tags with the original template',
     OWN: 'Use only the tags added by this policy',
   } satisfies Record<TagRule, string>,
-  templates: { ALL: 'All', LISTED: 'Templates that match any list below' } satisfies Record<
+  templates: { ALL: 'All', LISTED: 'Templates that match any of the criteria below' } satisfies Record<
     IncludeMode,
     string
   >,

@@ -54,7 +54,7 @@ export async function markForRemoval(
   });
 }
 
-/** Builds the pending-removal record for a class guest, or undefined if the guest was never created. */
+/** Returns the pending-removal record for a class guest, or undefined if the guest was never created. */
 export function toPendingRemoval(
   { clusterId, vmid, node, name, role, classId, number, baseVmid }: MachineRow,
   kind: LeftoverGuestRow['kind'],

@@ -43,7 +43,7 @@ export interface ImportReport {
   readonly candidates: readonly ReplicaCandidate[];
 }
 
-/** The repairs and skipped rows that are collected for the import report during conversion. */
+/** Notes for the import report about rows that were repaired or skipped. */
 export interface ImportNotes {
   readonly repaired: ImportNote[];
   readonly skipped: ImportNote[];

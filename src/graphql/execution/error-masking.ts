@@ -51,7 +51,10 @@ function hideNames(message: string): string {
   return message
     .replaceAll(/ Did you mean [^?]*\?/g, '')
     .replaceAll(/required field "[^"]*"/g, 'a required field')
-    .replaceAll(/Argument "[^"]*" of type "[^"]*" is required/g, 'An argument is required')
+    .replaceAll(
+      /Argument "[^"]*" of type "[^"]*" is required, but it was not provided/g,
+      'A required argument is missing',
+    )
     .replaceAll(/ (?:on|of|to) (?:required |non-null )?type "[^"]*"/g, '')
     .replaceAll(/ expecting type "[^"]*"/g, ' expecting another type')
     .replaceAll(/ since type "[^"]*"/g, ' since its type')

@@ -225,7 +225,7 @@ function maxIntrospectionSizeRule(schema: GraphQLSchema): ValidationRule {
       Field(field) {
         if (isIntrospection(field) && !fits(field, {}))
           context.reportError(
-            new GraphQLError('Introspection size limit exceeded. Use the standard introspection query.'),
+            new GraphQLError('The introspection query is too large. Use the standard introspection query.'),
           );
       },
     };

@@ -39,7 +39,7 @@ function findLocalDevice({ vmid, guest, node, migrates, facts }: HostBlockerInpu
   if (!device) return undefined;
   const { key, rootOnly } = device;
   const mappable = rootOnly ? ', or replace it with a mapped device' : '';
-  const message = `Template ${vmid} cannot be copied because it uses a local device of node ${node} (${key}). Remove the device (qm set ${vmid} --delete ${key})${mappable}`;
+  const message = `Template ${vmid} cannot be copied because it uses a local device on node ${node} (${key}). Remove the device (qm set ${vmid} --delete ${key})${mappable}`;
   return { code: 'SOURCE_USES_HOST_DEVICES', message };
 }
 

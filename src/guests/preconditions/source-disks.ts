@@ -72,7 +72,7 @@ function isHostDisk(disk: Disk): boolean {
 }
 
 function describeHostDisk({ drive }: Disk, node: string): Reason {
-  const message = `Drive ${drive} is a local device or directory of node ${node} and cannot be copied. Detach it from the template`;
+  const message = `Drive ${drive} is a local device or directory on node ${node} and cannot be copied. Detach it from the template`;
   return { code: 'SOURCE_USES_HOST_DEVICES', message };
 }
 

@@ -42,7 +42,7 @@ function parseCursor(cursor: string): { feed: string; position: number } | undef
 const columnNamesSchema = z.array(z.string());
 const triggerRowsSchema = z.array(z.tuple([z.string(), z.string()]));
 
-/** SQL that creates the change feed table and its ID row. `position` increases in commit order. */
+/** SQL that creates and initializes the change feed table. `position` increases in commit order. */
 const createFeedTableSql = `CREATE TABLE IF NOT EXISTS changed_rows (
     kind TEXT NOT NULL, row_key TEXT NOT NULL, cluster_id TEXT, position INTEGER NOT NULL, PRIMARY KEY (kind, row_key)
   ) WITHOUT ROWID;

@@ -37,12 +37,7 @@ describe('with INTROSPECTION=false', () => {
       null,
       'Expected value to include a required field.',
     ],
-    [
-      'a missing required argument',
-      '{ cluster { name } }',
-      null,
-      'An argument is required, but it was not provided.',
-    ],
+    ['a missing required argument', '{ cluster { name } }', null, 'A required argument is missing.'],
     [
       'a variable of the wrong type',
       'query ($w: Int) { templates(where: $w) { totalCount } }',

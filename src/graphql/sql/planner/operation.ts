@@ -105,7 +105,7 @@ function listDirectiveVariables(document: DocumentNode): string[] {
 /** A root field that the query selects, with the metadata needed to read it from the database. */
 export interface SelectedRoot {
   readonly selected: SelectedField;
-  /** The field definition and its read descriptor. Undefined for `__typename`. */
+  /** The field definition and how to read the field with SQL. Undefined for `__typename`. */
   readonly descriptor?: { readonly field: GraphQLField<unknown, unknown>; readonly read: RootRead };
 }
 
