@@ -21,6 +21,8 @@ export type ScannedColumns = Pick<
   | 'generation'
   | 'sourceGeneration'
   | 'configDigest'
+  | 'integrity'
+  | 'integrityDetail'
   | 'diskBytes'
   | 'storageNames'
   | 'onSharedStorage'

@@ -1,4 +1,5 @@
 import type { ChangeKind } from '../../../prisma/generated/sqlite/enums.ts';
+import { assessIntegrity } from '../integrity.ts';
 import { isReopenedSince } from '../lineage/generation.ts';
 import { isImportedVmidReused } from '../lineage/legacy.ts';
 import { resolveLineage, type FamilyLookup, type Lineage } from '../lineage/lineage.ts';
@@ -63,7 +64,10 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
     const row = primaryRows.get(template.vmid);
     const lineage = lineages.get(template.vmid) ?? { role: 'original', marked: false };
     const state = computeState({ lineage, row, templatesByVmid, gone, existingRows });
-    const columns = toTemplateColumns(template, { row, lineage, state }, context);
+    const columns = {
+      ...toTemplateColumns(template, { row, lineage, state }, context),
+      ...assessIntegrity(template.vmid, { observation, templatesByVmid, rows: existingRows, lineages }),
+    };
     if (row) updateRow(row, columns, result);
     else createRow(template, columns, result);
     const duplicates = (byVmid.get(template.vmid) ?? []).filter((other) => other !== row);

@@ -1,5 +1,6 @@
 import { createStorageMap, type StorageMap } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
+import { assessIntegrity, type IntegrityResult } from '../../../inventory/integrity.ts';
 import { resolveLineage, type Lineage } from '../../../inventory/lineage/lineage.ts';
 import type { ObservedNode, ObservedTemplate, TemplateDetails } from '../../../inventory/observation.ts';
 import { compareStrings } from '../../../lib/compare.ts';
@@ -52,7 +53,7 @@ export function buildClusterModel({
     findFamily,
     nodes: nodes.map(({ name }) => name),
   });
-  const items = joinTemplates(observation.templates, alive, lineages);
+  const items = joinTemplates(observation, alive, lineages);
   const sources = items.filter(({ lineage }) => lineage.role !== 'replica');
   const replicas = items.filter(({ lineage }) => lineage.role === 'replica');
   return {
@@ -84,14 +85,16 @@ function deduplicateRows(rows: readonly PlanRow[]): PlanRow[] {
 }
 
 function joinTemplates(
-  templates: readonly ObservedTemplate[],
+  observation: PlanInput['observation'],
   rows: readonly PlanRow[],
   lineages: ReadonlyMap<number, Lineage>,
 ): PlanTemplate[] {
   const lineageOf = (vmid: number): Lineage => lineages.get(vmid) ?? { role: 'original', marked: false };
-  const observed = new Set(templates.map(({ vmid }) => vmid));
+  const { templates } = observation;
+  const templatesByVmid = new Map(templates.map((template) => [template.vmid, template]));
   const chosen = deduplicateRows(rows);
   const rowsByVmid = new Map(chosen.map((row) => [row.vmid, row]));
+  const context = { observation, templatesByVmid, rows: rowsByVmid, lineages };
   const items = templates.map((template): PlanTemplate => {
     const { vmid, kind, name, node, details, seen } = template;
     const lineage = lineageOf(vmid);
@@ -103,12 +106,14 @@ function joinTemplates(
       node,
       lineage,
       row,
+      ...assessIntegrity(vmid, context),
       seen: seen && details ? { ...template, details } : undefined,
     };
   });
   for (const row of chosen) {
     const { vmid, name, node } = row;
-    if (!observed.has(vmid)) items.push({ vmid, name, node, row, lineage: lineageOf(vmid) });
+    if (!templatesByVmid.has(vmid))
+      items.push({ vmid, name, node, row, lineage: lineageOf(vmid), ...assessIntegrity(vmid, context) });
   }
   return items.sort(byVmid);
 }
@@ -138,7 +143,7 @@ function indexSameNames(sources: readonly PlanTemplate[]): SameNameIndex {
 }
 
 /** A template that exists, or is presumed to exist although this scan could not read it. */
-export interface PlanTemplate {
+export interface PlanTemplate extends IntegrityResult {
   vmid: number;
   name: string;
   node: string | null;

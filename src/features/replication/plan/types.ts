@@ -1,5 +1,6 @@
 import type { DependentCode, Reason, RetiredOriginal, Warning } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
+import type { IntegrityRow } from '../../../inventory/integrity.ts';
 import type { CopyTimes } from '../../../inventory/lineage/generation.ts';
 import type { FamilyLookup, LineageRow } from '../../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
@@ -174,7 +175,7 @@ export interface Plan {
  * The `Template` columns that the planner reads. They supply the lineage of replicas that have no marker, and
  * describe templates that the scan could not read.
  */
-export interface PlanRow extends LineageRow, CopyTimes {
+export interface PlanRow extends LineageRow, IntegrityRow, CopyTimes {
   node: string | null;
   /** When a scan last found that the template was missing or had become a regular guest. */
   reopenedAt: Date | null;
