@@ -31,6 +31,8 @@ export interface Marker {
   source: number;
   /** The source's generation when copying started: 16 hexadecimal digits, or `unknownGeneration`. */
   generation: string;
+  /** The build ID: 16 hexadecimal digits. Undefined in markers written by earlier releases. */
+  build?: string;
   classId?: number;
   /** The transfer that brought the guest from another cluster; undefined for local copies. */
   passage?: MarkerTransfer;
@@ -48,15 +50,17 @@ export const registeredToken = 'registered';
 export const maxDescriptionLength = 8192;
 
 const markerLine =
-  /^(template-hub: v1 kind=([a-z-]+) vmid=([1-9]\d{2,8}) source=([1-9]\d{2,8}) generation=([0-9a-f]{16})(?: class=([1-9]\d{0,8}))?(?: from=([A-Za-z0-9][\w.-]{0,49}) to=([A-Za-z0-9][\w.-]{0,49}) via=([1-9]\d{2,8}) at=(\d{1,11}))? token=([A-Za-z0-9_-]{1,64})) check=([0-9a-f]{8})$/;
+  /^(template-hub: v1 kind=([a-z-]+) vmid=([1-9]\d{2,8}) source=([1-9]\d{2,8}) generation=([0-9a-f]{16})(?: build=([0-9a-f]{16}))?(?: class=([1-9]\d{0,8}))?(?: from=([A-Za-z0-9][\w.-]{0,49}) to=([A-Za-z0-9][\w.-]{0,49}) via=([1-9]\d{2,8}) at=(\d{1,11}))? token=([A-Za-z0-9_-]{1,64})) check=([0-9a-f]{8})$/;
 
 const anyMarkerLine = /^\s*template-hub: v\d/;
 
 /** Formats a marker as one line, with a checksum to detect corruption. */
-export function formatMarker({ kind, vmid, source, generation, classId, passage, token }: Marker): string {
+export function formatMarker(marker: Marker): string {
+  const { kind, vmid, source, generation, build, classId, passage, token } = marker;
+  const buildPart = build === undefined ? '' : ` build=${build}`;
   const classPart = classId === undefined ? '' : ` class=${classId}`;
   const transferPart = passage === undefined ? '' : ` ${formatTransfer(passage)}`;
-  const text = `template-hub: v1 kind=${kind} vmid=${vmid} source=${source} generation=${generation}${classPart}${transferPart} token=${token}`;
+  const text = `template-hub: v1 kind=${kind} vmid=${vmid} source=${source} generation=${generation}${buildPart}${classPart}${transferPart} token=${token}`;
   return `${text} check=${checksum(text)}`;
 }
 
@@ -111,11 +115,11 @@ export function markDescription(description: string | undefined, marker: Marker)
 }
 
 function parseLine(line: string): Marker[] {
-  const [, text, kind, vmid, source, generation, classId, from, to, via, at, token, check] =
+  const [, text, kind, vmid, source, generation, build, classId, from, to, via, at, token, check] =
     markerLine.exec(line) ?? [];
   if (text === undefined || !isMarkerKind(kind) || check !== checksum(text)) return [];
   if ((kind === 'arrival') !== (from !== undefined)) return [];
-  const ids = { vmid: Number(vmid), source: Number(source) };
+  const ids = { vmid: Number(vmid), source: Number(source), ...(build !== undefined && { build }) };
   const passage =
     from === undefined ? {} : { passage: { from, to: String(to), via: Number(via), at: Number(at) } };
   const lineage = { kind, ...ids, generation: String(generation), ...passage, token: String(token) };
