@@ -73,6 +73,7 @@ const clusterKeys: Record<keyof ClusterEntry, string> = {
   verify_ssl: 'Verify the certificate. Defaults to `true`.',
   fingerprint: 'SHA-256 fingerprint of the certificate, or a list of fingerprints.',
   ca_file: 'PEM file of the certificate authority to trust.',
+  trust: 'The `pools` and `vmidRanges` that hold [trusted originals](../guides/trusted-templates.md).',
   skip_duplicate_check: 'Use this entry even if it appears to be the same cluster as an earlier entry.',
   replication: '[Replication policy](../guides/replication-policies.md).',
 };

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { isProxmoxUser, formatToken, parseToken } from '../lib/account.ts';
 import { parseEndpoints, type Endpoint, type NodeEndpoint } from '../lib/endpoint.ts';
 import { parseFingerprint } from '../lib/fingerprint.ts';
+import { trustRuleSchema } from '../lib/trust.ts';
 
 const nonEmptyString = z.string().trim().min(1, 'must not be empty');
 
@@ -66,6 +67,7 @@ export const clusterEntrySchema = z.object({
   ca_file: nonEmptyString.optional(),
   /** Whether to skip duplicate detection, which can mistake a cloned cluster for its source cluster. */
   skip_duplicate_check: lenientBoolean.default(false),
+  trust: trustRuleSchema.optional(),
   replication: z.unknown().optional(),
 });
 

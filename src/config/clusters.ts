@@ -58,6 +58,7 @@ export function readCluster(raw: unknown, context: ClusterEntryContext): Cluster
     password: toSecret(entry.password),
     token: toSecret(entry.token),
     tls,
+    ...(entry.trust && { trust: entry.trust }),
     replication: policy,
   };
 }

@@ -1,6 +1,7 @@
 import type { NodeEndpoint } from '../lib/endpoint.ts';
 import type { OidcConfig } from './oidc.ts';
 import type { Secret } from './secret.ts';
+import type { TrustRule } from '../lib/trust.ts';
 
 export const logLevels = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'] as const;
 export type LogLevel = (typeof logLevels)[number];
@@ -41,6 +42,8 @@ export interface ClusterConfig {
   /** Proxmox API token (`user@realm!tokenid=secret`). Takes precedence over `user` and `password`. */
   readonly token?: Secret;
   readonly tls: TlsTrust;
+  /** Limits which originals are replicated and served. If omitted, every original is trusted. */
+  readonly trust?: TrustRule;
   readonly replication?: unknown;
 }
 

@@ -141,6 +141,7 @@ const clusterSettings: readonly (readonly [string, (cluster: ClusterConfig) => u
   ],
   ['credential', ({ user, password, token }) => [user, password?.reveal(), token?.reveal()]],
   ['certificate', ({ tls }) => tls],
+  ['trust rule', ({ trust }) => trust],
   ['replication policy', ({ replication }) => replication],
 ];
 

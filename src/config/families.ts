@@ -2,17 +2,24 @@ import { basename } from 'node:path';
 import { z } from 'zod';
 import { readSection } from './clusters-file.ts';
 import { toConfigIssues, type ConfigIssue } from './errors.ts';
+import { findMissingTrust } from '../lib/trust.ts';
+import type { ClusterConfig } from './config.ts';
 
 const withName = z.object({ name: z.string() });
+const withRemovalScope = z.object({
+  removeOriginals: z.boolean(),
+  originals: z.object({ clusters: z.array(z.string()).optional() }),
+});
 
 interface FamiliesContext {
   readonly file: string;
   readonly schema: z.ZodType | undefined;
+  readonly clusters: readonly ClusterConfig[];
   readonly issues: ConfigIssue[];
 }
 
 /** Reads and validates the `families` section of the clusters file. */
-export function readFamilies({ file, schema, issues }: FamiliesContext): readonly unknown[] {
+export function readFamilies({ file, schema, clusters, issues }: FamiliesContext): readonly unknown[] {
   const families = readSection(
     { file, issues },
     'families',
@@ -23,6 +30,9 @@ export function readFamilies({ file, schema, issues }: FamiliesContext): readonl
     const checked = schema?.safeParse(family);
     const locate = (key: string) => `${basename(file)}: families[${index}]${key ? `.${key}` : ''}`;
     if (schema && checked?.error) issues.push(...toConfigIssues(checked.error, { schema, where: locate }));
+    const scope = withRemovalScope.safeParse(family).data;
+    const missingTrust = scope && findMissingTrust(scope, clusters);
+    if (missingTrust) issues.push({ where: locate('removeOriginals'), message: missingTrust });
     const { name } = withName.safeParse(family).data ?? {};
     if (name === undefined) continue;
     if (names.has(name)) issues.push({ where: locate('name'), message: `duplicate family name ${name}` });

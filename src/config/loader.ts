@@ -66,7 +66,7 @@ export function loadConfig(options: LoadOptions): Config {
   const settings = readSettings(environment, issues);
   const clusters = readClusters({ ...context, offline: settings?.OFFLINE ?? false });
   const file = resolve(folder, chooseClustersFile(environment).file);
-  const families = readFamilies({ file, schema: options.family, issues });
+  const families = readFamilies({ file, schema: options.family, clusters, issues });
   const hasEarlierIssues = issues.length > 0;
   const links = readLinks({
     file,

@@ -3,6 +3,7 @@ import type { GuestKind } from '../proxmox/guests/address.ts';
 import type { Disk } from '../proxmox/guests/disks.ts';
 import type { HostRequirements } from '../proxmox/guests/host-requirements.ts';
 import type { Marker } from './lineage/marker.ts';
+import type { TrustRule } from '../lib/trust.ts';
 
 /** The reason why a resource could not be scanned: a stable code and a human-readable message. */
 export interface ScanFailure {
@@ -129,6 +130,8 @@ export interface ClusterObservation {
   certificateEnd?: number;
   /** The cluster name in Proxmox; undefined on a standalone node. */
   pveName?: string;
+  /** The cluster's trust rule at the time of the scan; undefined if every original is trusted. */
+  trust?: TrustRule;
   nodes: ObservedNode[];
   storages: ObservedStorage[];
   guests: ObservedGuest[];

@@ -4,11 +4,23 @@ import type { Database } from './database.ts';
 import { isUniqueViolation } from './errors.ts';
 import { sql, type Sql } from './sql/sql.ts';
 import type { Store } from './store.ts';
+import { trustRuleSchema, type TrustRule } from '../lib/trust.ts';
 
 /** The cluster settings that are saved in the database. Credentials are never saved. */
 export interface ConfiguredCluster extends ClusterEndpoints {
   readonly id: string;
   readonly name: string;
+  readonly trust?: TrustRule;
+}
+
+/** Reads a cluster's trust rule. Returns undefined if the cluster trusts every original. */
+export async function readTrustRule({ cluster }: Pick<Database, 'cluster'>, id: string): Promise<TrustRule | undefined> {
+  const row = await cluster.findUnique({ where: { id }, select: { trust: true } });
+  return row?.trust ? trustRuleSchema.parse(JSON.parse(row.trust)) : undefined;
+}
+
+function serializeTrustRule(rule: TrustRule | undefined): string | null {
+  return rule ? JSON.stringify(rule) : null;
 }
 
 /**
@@ -41,8 +53,8 @@ async function insertNewClusters({ prisma }: Store, clusters: readonly Configure
   const existing = new Set(
     (await prisma.cluster.findMany({ where, select: { id: true } })).map(({ id }) => id),
   );
-  const data = clusters.flatMap(({ id, name, host, port }) =>
-    existing.has(id) ? [] : { id, name, host, port },
+  const data = clusters.flatMap(({ id, name, host, port, trust }) =>
+    existing.has(id) ? [] : { id, name, host, port, trust: serializeTrustRule(trust) },
   );
   try {
     if (data.length > 0) await prisma.cluster.createMany({ data });
@@ -58,11 +70,13 @@ async function updateChangedClusters(
 ): Promise<void> {
   const rows = await database.cluster.findMany({ where: { configured: true } });
   const existing = new Map(rows.map((row) => [row.id, row]));
-  for (const { id, name, host, port } of clusters) {
+  for (const { id, name, host, port, trust: rule } of clusters) {
     const row = existing.get(id);
+    const trust = serializeTrustRule(rule);
+    if (row && row.trust !== trust) await database.cluster.update({ where: { id }, data: { trust } });
     if (row?.name === name && row.host === host && row.port === port) continue;
     // Reset the identity, because the endpoint may now belong to a different cluster.
-    const data = { name, host, port, configured: true, identity: null };
+    const data = { name, host, port, trust, configured: true, identity: null };
     await database.cluster.upsert({ where: { id }, create: { id, ...data }, update: data });
     await database.$executeRaw(sql`UPDATE templates SET cluster_ip = ${host}
       WHERE cluster_id = ${id} AND cluster_ip <> ${host} AND NOT EXISTS (${selectDuplicate(id)})`);

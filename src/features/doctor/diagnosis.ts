@@ -24,6 +24,7 @@ import {
 import { checkStorages, listNodesWithoutStorage, listImageStorages } from './checks/storages.ts';
 import { tryRequest, type RequestResult } from './client.ts';
 import type { DoctorCheck } from './types.ts';
+import { isTrusted, type TrustRule } from '../../lib/trust.ts';
 
 /** Data shared by several checks. A failed request fails only the checks that use its result. */
 interface DiagnosisContext {
@@ -72,6 +73,7 @@ export async function diagnoseCluster(
 
 async function runChecks(context: DiagnosisContext): Promise<DoctorCheck[]> {
   const { client, policy, observation } = context;
+  const { trust } = context.cluster;
   const nodes = listOnlineNodes(context);
   const checks = await Promise.all([
     runCheck('nodes', async () => checkMembers(context.status)),
@@ -82,7 +84,8 @@ async function runChecks(context: DiagnosisContext): Promise<DoctorCheck[]> {
       ? [
           runCheck('vmids', () => diagnoseVmids(context)),
           runCheck('names', async () => [checkReplicaNames(policy, observation.templates, nodes[0] ?? '')]),
-          runCheck('templates', () => diagnosePlan(client, { observation, policy })),
+          runCheck('templates', () => diagnosePlan(client, { observation: { ...observation, trust }, policy })),
+ checkTrustRule(trust, observation),
         ]
       : [[describeScanFailure(observation)]]),
   ]);
@@ -137,6 +140,18 @@ function unwrap<Value>(result: RequestResult<Value>): Value {
 function listOnlineNodes({ status }: DiagnosisContext): string[] {
   const members = 'value' in status ? status.value.members : [];
   return members.filter((member) => member.online).map((member) => member.name);
+}
+
+function checkTrustRule(rule: TrustRule | undefined, { templates }: ClusterObservation): DoctorCheck[] {
+  const subject = 'trust';
+  if (rule === undefined) {
+    const message = 'templates of any Proxmox user are replicated and can join a family; to prevent this, add a rule such as "trust": {"pools": ["templates"]} to the cluster in the clusters file';
+    return [{ level: 'warn', subject, message }];
+  }
+  if (templates.length === 0 || templates.some((template) => isTrusted(rule, template)))
+    return [{ level: 'ok', subject, message: 'only originals in the trusted pools and VMID ranges are used' }];
+  const message = 'no template matches the trust rule; check its pools and VMID ranges, and that the account has Pool.Audit on the pools';
+  return [{ level: 'warn', subject, message }];
 }
 
 function checkTlsMode({ id, tls }: ClusterConfig): DoctorCheck[] {

@@ -9,6 +9,7 @@ import type { FamilyContext } from './releases.ts';
 import { findFamily, lockFamilies, readFamilies, readOriginals } from './repository.ts';
 import { familySchema, validateVersionPattern, type FamilySpec } from './spec.ts';
 import { writeMembers } from './state-writer.ts';
+import { findMissingTrust } from '../../lib/trust.ts';
 
 /** An original template that belongs to a template family. */
 export interface FamilyMember {
@@ -55,6 +56,7 @@ export async function saveFamily(
       `Family ${name} is defined in the clusters file. Edit that file to change it.`,
       ['family'],
     );
+  await assertTrustRules(store.prisma, spec);
   const specs = stored.map((candidate) => (candidate === before ? spec : candidate.spec));
   const members = listMembers(spec, before ? specs : [...specs, spec], await readOriginals(store.prisma));
   if (dryRun) return { name, members };
@@ -103,6 +105,12 @@ function parseSpec(family: unknown): FamilySpec {
     'family',
     ...field,
   ]);
+}
+
+async function assertTrustRules({ cluster }: Pick<Database, 'cluster'>, spec: FamilySpec): Promise<void> {
+  const clusters = await cluster.findMany({ where: { configured: true }, orderBy: { id: 'asc' } });
+  const reason = findMissingTrust(spec, clusters);
+  if (reason) throw new FamilyError('INVALID_INPUT', `removeOriginals: ${reason}`, ['family', 'removeOriginals']);
 }
 
 function listMembers(

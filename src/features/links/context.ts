@@ -12,6 +12,7 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Store } from '../../store/store.ts';
 import type { Link } from './link.ts';
 import type { LinkSide } from './plan/types.ts';
+import { readTrustRule } from '../../store/clusters.ts';
 
 export interface LinksOptions {
   readonly links: readonly Link[];
@@ -52,7 +53,8 @@ export async function observeLinkedCluster(
   const { store, clock } = context;
   const known = await readTrackedTemplates(store.prisma, await readClusterKey(context, clusterId));
   const cache = context.caches.get(clusterId) ?? createTemplateCache();
-  return observeCluster({ client: getClient(context, clusterId), clusterId, known, cache, clock, signal });
+  const trust = await readTrustRule(store.prisma, clusterId);
+  return observeCluster({ client: getClient(context, clusterId), clusterId, known, trust, cache, clock, signal });
 }
 
 /**

@@ -20,6 +20,7 @@ import { planReplication } from './plan/planner.ts';
 import type { PastRejection, Plan, PlanRequest } from './plan/types.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import type { ReplicationRunContext, ReplicationRuntime } from './runtime.ts';
+import { readTrustRule } from '../../store/clusters.ts';
 
 export interface ScanOptions {
   engine: ReplicationRuntime;
@@ -109,7 +110,8 @@ async function observe({
 }: ScanOptions): Promise<ClusterObservation> {
   const { client, cache, id: clusterId } = cluster;
   const known = await readTrackedTemplates(engine.store.prisma, await readKey(engine, clusterId));
-  return observeCluster({ client, clusterId, known, cache, clock: engine.clock, limiter, signal });
+  const trust = await readTrustRule(engine.store.prisma, clusterId);
+  return observeCluster({ client, clusterId, known, trust, cache, clock: engine.clock, limiter, signal });
 }
 
 /** Records a scan and notifies listeners, unless a newer scan has already been recorded. */

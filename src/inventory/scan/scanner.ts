@@ -13,6 +13,7 @@ import type { TemplateCache } from './cache.ts';
 import { findConnectionFailure, listCluster, requestStatus, type ClusterLists } from './cluster-lists.ts';
 import { findFreeVmids, readGuests, type GuestReadResult } from './guests.ts';
 import { observeNodes, observeStorages, readNodeVersions } from './nodes.ts';
+import type { TrustRule } from '../../lib/trust.ts';
 
 /** A template in the database that is not marked MISSING. */
 export interface TrackedTemplate {
@@ -28,6 +29,7 @@ export interface ObserveOptions {
   clock: Clock;
   /** Maximum age of a cached template configuration. Default: 10 minutes. */
   maxAgeMs?: number;
+  trust?: TrustRule;
   /** Limits concurrent scans across clusters. A scan takes a slot only after its cluster responds. */
   limiter?: Pick<Limiter, 'run'>;
   signal?: AbortSignal;
@@ -50,7 +52,8 @@ export async function observeCluster(options: ObserveOptions): Promise<ClusterOb
     const lists = await listCluster(client, status, signal);
     if (!lists.resources) return describeUnreachable(clusterId, at, lists.failure);
     try {
-      return await observeGuests(options, { at, lists, resources: lists.resources });
+      const observation = await observeGuests(options, { at, lists, resources: lists.resources });
+ return { ...observation, trust: options.trust };
     } finally {
       cache.guests.pack();
     }

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { parseCron } from '../../../lib/cron.ts';
-import { vmidSchema } from '../../../lib/vmid.ts';
+import { vmidRangeSchema, vmidSchema } from '../../../lib/vmid.ts';
 import { replicaTagsSchema } from './replica-tags.ts';
 
 const nonEmpty = z.string().trim().min(1, 'must not be empty');
@@ -65,10 +65,7 @@ export const replicationPolicySchema = z.strictObject({
   /** Tags to maintain on replicas. By default, replicas keep the tags they were cloned with. */
   tags: replicaTagsSchema.optional(),
   /** VMID range for replicas. Defaults to the cluster's range. */
-  vmidRange: z
-    .strictObject({ first: vmidSchema, last: vmidSchema })
-    .refine(({ first, last }) => first <= last, '"first" must not be greater than "last"')
-    .optional(),
+  vmidRange: vmidRangeSchema    .optional(),
   /** Bandwidth limit per copy, in KiB/s. */
   bandwidthLimit: z.int('must be a whole number of KiB/s, such as 51200').positive().optional(),
   /** Limits on the number of concurrent copies. */

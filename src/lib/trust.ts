@@ -1,0 +1,46 @@
+import { z } from 'zod';
+import { matchesAnyGlob } from './glob.ts';
+import { vmidRangeSchema } from './vmid.ts';
+
+/**
+ * The locations in a cluster where only template maintainers can create guests. Names, notes and tags cannot
+ * serve this purpose, because the owner of a guest can change them.
+ */
+export const trustRuleSchema = z
+  .strictObject({
+    pools: z.array(z.string().trim().min(1, 'must not be empty')).default([]),
+    vmidRanges: z.array(vmidRangeSchema).default([]),
+  })
+  .refine(
+    ({ pools, vmidRanges }) => pools.length + vmidRanges.length > 0,
+    'must list at least one entry in "pools" or "vmidRanges"',
+  );
+
+export type TrustRule = z.output<typeof trustRuleSchema>;
+
+/** Returns whether a guest is in a trusted pool or VMID range. Without a rule, every guest is trusted. */
+export function isTrusted(
+  rule: TrustRule | undefined,
+  { vmid, pool }: { vmid: number; pool?: string | null },
+): boolean {
+  return (
+    rule === undefined ||
+    rule.vmidRanges.some(({ first, last }) => first <= vmid && vmid <= last) ||
+    (typeof pool === 'string' && matchesAnyGlob(rule.pools, pool))
+  );
+}
+
+/**
+ * Returns the reason why a family cannot use `removeOriginals`, or undefined if every cluster that the family
+ * covers has a trust rule. Without a rule, any guest owner could add versions that displace the real ones.
+ */
+export function findMissingTrust(
+  family: { removeOriginals?: boolean; originals: { clusters?: readonly string[] } },
+  clusters: readonly { id: string; trust?: unknown }[],
+): string | undefined {
+  const ids = clusters
+    .filter(({ id, trust }) => !trust && (family.originals.clusters?.includes(id) ?? true))
+    .map(({ id }) => id);
+  if (!family.removeOriginals || ids.length === 0) return undefined;
+  return `requires a "trust" rule in each of the family's clusters, so that other users' templates cannot displace yours; add "trust": {"pools": ["templates"]} or a similar rule to: ${ids.join(', ')}`;
+}
