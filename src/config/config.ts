@@ -1,7 +1,7 @@
 import type { NodeEndpoint } from '../lib/endpoint.ts';
+import type { TrustRule } from '../lib/trust.ts';
 import type { OidcConfig } from './oidc.ts';
 import type { Secret } from './secret.ts';
-import type { TrustRule } from '../lib/trust.ts';
 
 export const logLevels = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'] as const;
 export type LogLevel = (typeof logLevels)[number];

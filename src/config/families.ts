@@ -1,9 +1,9 @@
 import { basename } from 'node:path';
 import { z } from 'zod';
-import { readSection } from './clusters-file.ts';
-import { toConfigIssues, type ConfigIssue } from './errors.ts';
 import { findMissingTrust } from '../lib/trust.ts';
+import { readSection } from './clusters-file.ts';
 import type { ClusterConfig } from './config.ts';
+import { toConfigIssues, type ConfigIssue } from './errors.ts';
 
 const withName = z.object({ name: z.string() });
 const withRemovalScope = z.object({

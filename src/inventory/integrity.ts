@@ -1,4 +1,5 @@
 import type { Integrity } from '../../prisma/generated/sqlite/enums.ts';
+import { isTrusted } from '../lib/trust.ts';
 import type { Lineage } from './lineage/lineage.ts';
 import type { ClusterObservation, ObservedTemplate } from './observation.ts';
 
@@ -26,7 +27,7 @@ export interface IntegrityContext {
 type IntegrityRule = (template: ObservedTemplate, context: IntegrityContext) => IntegrityResult | undefined;
 
 /** The rules in order of precedence, which is the order of the `Integrity` enum. */
-const rules: readonly IntegrityRule[] = [];
+const rules: readonly IntegrityRule[] = [checkTrust];
 
 /**
  * Computes a template's integrity for both the recorder and the planners. A template that the scan could not
@@ -43,4 +44,28 @@ export function assessIntegrity(vmid: number, context: IntegrityContext): Integr
     if (problem) return problem;
   }
   return { integrity: 'VERIFIED', integrityDetail: null };
+}
+
+/**
+ * Applies the cluster's trust rule to originals. Replicas share the result of their original. Guests that
+ * Template Hub created for a link or a class may be in any pool.
+ */
+function checkTrust(template: ObservedTemplate, context: IntegrityContext): IntegrityResult | undefined {
+  const { observation, lineages, templatesByVmid, rows } = context;
+  if (observation.trust === undefined) return undefined;
+  const isOutside = (candidate: ObservedTemplate) => {
+    const { role = 'original', marked, origin } = lineages.get(candidate.vmid) ?? {};
+    return role === 'original' && !marked && !origin && !isTrusted(observation.trust, candidate);
+  };
+  const reason = "is outside the cluster's trusted pools and VMID ranges";
+  if (isOutside(template)) return { integrity: 'UNTRUSTED', integrityDetail: `The template ${reason}` };
+
+  const { role, sourceVmid, sourceReused } = lineages.get(template.vmid) ?? {};
+  if (role !== 'replica' || sourceVmid === undefined) return undefined;
+  const source = sourceReused ? undefined : templatesByVmid.get(sourceVmid);
+  // Deleting an untrusted original must not make its replicas trusted.
+  const isUntrusted = source ? isOutside(source) : rows.get(template.vmid)?.integrity === 'UNTRUSTED';
+  return isUntrusted
+    ? { integrity: 'UNTRUSTED', integrityDetail: `Original ${sourceVmid} ${reason}` }
+    : undefined;
 }

@@ -1,9 +1,9 @@
 import { HubError, describeError } from '../lib/hub-error.ts';
+import type { TrustRule } from '../lib/trust.ts';
 import type { GuestKind } from '../proxmox/guests/address.ts';
 import type { Disk } from '../proxmox/guests/disks.ts';
 import type { HostRequirements } from '../proxmox/guests/host-requirements.ts';
 import type { Marker } from './lineage/marker.ts';
-import type { TrustRule } from '../lib/trust.ts';
 
 /** The reason why a resource could not be scanned: a stable code and a human-readable message. */
 export interface ScanFailure {

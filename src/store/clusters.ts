@@ -1,10 +1,10 @@
 import { listEndpointAliases, type ClusterEndpoints } from '../lib/endpoint.ts';
 import { describeUnknownCluster } from '../lib/suggestions.ts';
+import { trustRuleSchema, type TrustRule } from '../lib/trust.ts';
 import type { Database } from './database.ts';
 import { isUniqueViolation } from './errors.ts';
 import { sql, type Sql } from './sql/sql.ts';
 import type { Store } from './store.ts';
-import { trustRuleSchema, type TrustRule } from '../lib/trust.ts';
 
 /** The cluster settings that are saved in the database. Credentials are never saved. */
 export interface ConfiguredCluster extends ClusterEndpoints {
@@ -14,7 +14,10 @@ export interface ConfiguredCluster extends ClusterEndpoints {
 }
 
 /** Reads a cluster's trust rule. Returns undefined if the cluster trusts every original. */
-export async function readTrustRule({ cluster }: Pick<Database, 'cluster'>, id: string): Promise<TrustRule | undefined> {
+export async function readTrustRule(
+  { cluster }: Pick<Database, 'cluster'>,
+  id: string,
+): Promise<TrustRule | undefined> {
   const row = await cluster.findUnique({ where: { id }, select: { trust: true } });
   return row?.trust ? trustRuleSchema.parse(JSON.parse(row.trust)) : undefined;
 }

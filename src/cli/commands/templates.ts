@@ -206,6 +206,9 @@ const templateFields = graphql(`
     node
     kind
     state
+    integrity
+    integrityDetail
+    buildId
     isReplica
     sourceVmid
     sourceNode
@@ -276,10 +279,15 @@ function templateRow(template: TemplateView): Cell[] {
     template.clusterId ?? template.clusterIp,
     template.node ?? 'unknown',
     formatRole(template),
-    template.state === 'PRESENT' ? null : formatState(template.state),
+    formatProblem(template),
     template.diskBytes === null ? null : formatBytes(template.diskBytes),
     toDateCell(template.lastVerifiedAt),
   ];
+}
+
+function formatProblem({ state, integrity }: TemplateView): Cell {
+  if (state !== 'MISSING' && integrity !== 'VERIFIED') return formatState(integrity);
+  return state === 'PRESENT' ? null : formatState(state);
 }
 
 function summarizeTemplates(templates: readonly TemplateView[]): string {
@@ -305,6 +313,9 @@ function describeTemplateDetails(template: TemplateView, now: number): Block[] {
     ['role', formatRole(template)],
     ['source node', template.isReplica ? template.sourceNode : null],
     ['state', formatEnum(template.state)],
+    ['integrity', formatEnum(template.integrity)],
+    ['reason', template.integrityDetail],
+    ['build', template.buildId],
     ['kind', template.kind === 'LXC' ? 'container' : 'VM'],
     ['disks', size],
     ['storages', template.storages.join(', ') || null],

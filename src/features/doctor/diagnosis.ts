@@ -1,6 +1,7 @@
 import type { ClusterConfig } from '../../config/config.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { describeError } from '../../lib/hub-error.ts';
+import { isTrusted, type TrustRule } from '../../lib/trust.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getClusterStatus, type ClusterStatus } from '../../proxmox/endpoints/cluster.ts';
 import { getVersion } from '../../proxmox/endpoints/nodes.ts';
@@ -24,7 +25,6 @@ import {
 import { checkStorages, listNodesWithoutStorage, listImageStorages } from './checks/storages.ts';
 import { tryRequest, type RequestResult } from './client.ts';
 import type { DoctorCheck } from './types.ts';
-import { isTrusted, type TrustRule } from '../../lib/trust.ts';
 
 /** Data shared by several checks. A failed request fails only the checks that use its result. */
 interface DiagnosisContext {
@@ -84,8 +84,10 @@ async function runChecks(context: DiagnosisContext): Promise<DoctorCheck[]> {
       ? [
           runCheck('vmids', () => diagnoseVmids(context)),
           runCheck('names', async () => [checkReplicaNames(policy, observation.templates, nodes[0] ?? '')]),
-          runCheck('templates', () => diagnosePlan(client, { observation: { ...observation, trust }, policy })),
- checkTrustRule(trust, observation),
+          runCheck('templates', () =>
+            diagnosePlan(client, { observation: { ...observation, trust }, policy }),
+          ),
+          checkTrustRule(trust, observation),
         ]
       : [[describeScanFailure(observation)]]),
   ]);
@@ -145,12 +147,16 @@ function listOnlineNodes({ status }: DiagnosisContext): string[] {
 function checkTrustRule(rule: TrustRule | undefined, { templates }: ClusterObservation): DoctorCheck[] {
   const subject = 'trust';
   if (rule === undefined) {
-    const message = 'templates of any Proxmox user are replicated and can join a family; to prevent this, add a rule such as "trust": {"pools": ["templates"]} to the cluster in the clusters file';
+    const message =
+      'templates of any Proxmox user are replicated and can join a family; to prevent this, add a rule such as "trust": {"pools": ["templates"]} to the cluster in the clusters file';
     return [{ level: 'warn', subject, message }];
   }
   if (templates.length === 0 || templates.some((template) => isTrusted(rule, template)))
-    return [{ level: 'ok', subject, message: 'only originals in the trusted pools and VMID ranges are used' }];
-  const message = 'no template matches the trust rule; check its pools and VMID ranges, and that the account has Pool.Audit on the pools';
+    return [
+      { level: 'ok', subject, message: 'only originals in the trusted pools and VMID ranges are used' },
+    ];
+  const message =
+    'no template matches the trust rule; check its pools and VMID ranges, and that the account has Pool.Audit on the pools';
   return [{ level: 'warn', subject, message }];
 }
 

@@ -1,4 +1,5 @@
 import type { Clock } from '../../lib/clock.ts';
+import { findMissingTrust } from '../../lib/trust.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { FamilyError } from './errors.ts';
@@ -9,7 +10,6 @@ import type { FamilyContext } from './releases.ts';
 import { findFamily, lockFamilies, readFamilies, readOriginals } from './repository.ts';
 import { familySchema, validateVersionPattern, type FamilySpec } from './spec.ts';
 import { writeMembers } from './state-writer.ts';
-import { findMissingTrust } from '../../lib/trust.ts';
 
 /** An original template that belongs to a template family. */
 export interface FamilyMember {
@@ -110,7 +110,8 @@ function parseSpec(family: unknown): FamilySpec {
 async function assertTrustRules({ cluster }: Pick<Database, 'cluster'>, spec: FamilySpec): Promise<void> {
   const clusters = await cluster.findMany({ where: { configured: true }, orderBy: { id: 'asc' } });
   const reason = findMissingTrust(spec, clusters);
-  if (reason) throw new FamilyError('INVALID_INPUT', `removeOriginals: ${reason}`, ['family', 'removeOriginals']);
+  if (reason)
+    throw new FamilyError('INVALID_INPUT', `removeOriginals: ${reason}`, ['family', 'removeOriginals']);
 }
 
 function listMembers(

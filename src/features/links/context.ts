@@ -9,10 +9,10 @@ import type { Clock, Random } from '../../lib/clock.ts';
 import type { NodeEndpoint } from '../../lib/endpoint.ts';
 import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
+import { readTrustRule } from '../../store/clusters.ts';
 import type { Store } from '../../store/store.ts';
 import type { Link } from './link.ts';
 import type { LinkSide } from './plan/types.ts';
-import { readTrustRule } from '../../store/clusters.ts';
 
 export interface LinksOptions {
   readonly links: readonly Link[];
@@ -54,7 +54,15 @@ export async function observeLinkedCluster(
   const known = await readTrackedTemplates(store.prisma, await readClusterKey(context, clusterId));
   const cache = context.caches.get(clusterId) ?? createTemplateCache();
   const trust = await readTrustRule(store.prisma, clusterId);
-  return observeCluster({ client: getClient(context, clusterId), clusterId, known, trust, cache, clock, signal });
+  return observeCluster({
+    client: getClient(context, clusterId),
+    clusterId,
+    known,
+    trust,
+    cache,
+    clock,
+    signal,
+  });
 }
 
 /**

@@ -23,7 +23,7 @@ export {
   type ObservedPlanTemplate,
   type PlanTemplate,
 } from './plan/cluster-model.ts';
-export { findSourceBlocker, isRequested } from './plan/placement-rules.ts';
+export { findIntegrityExclusion, findSourceBlocker, isRequested } from './plan/placement-rules.ts';
 export { planReplication } from './plan/planner.ts';
 export type {
   DeferralReason,

@@ -13,6 +13,7 @@ import { finalPhases, guardStore, type EngineCluster, type Lease } from '../../j
 import type { Limiter } from '../../lib/concurrency.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import { chunk } from '../../store/chunk.ts';
+import { readTrustRule } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
 import { readPolicy } from './effective-policy.ts';
 import { diffPlacementDecisions } from './plan/decisions.ts';
@@ -20,7 +21,6 @@ import { planReplication } from './plan/planner.ts';
 import type { PastRejection, Plan, PlanRequest } from './plan/types.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import type { ReplicationRunContext, ReplicationRuntime } from './runtime.ts';
-import { readTrustRule } from '../../store/clusters.ts';
 
 export interface ScanOptions {
   engine: ReplicationRuntime;

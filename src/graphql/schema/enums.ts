@@ -25,6 +25,23 @@ export const TemplateState = builder.enumType(stored.TemplateState, {
   },
 });
 
+export const Integrity = builder.enumType(stored.Integrity, {
+  name: 'Integrity',
+  description: 'Result of the integrity checks. Only verified templates are returned by lookups or copied.',
+  values: {
+    VERIFIED: { description: 'The template passed all checks.' },
+    UNVERIFIED: {
+      description: "The template's notes or name claim that it is a copy, but there is no proof.",
+    },
+    UNTRUSTED: {
+      description: "The template or its original is outside the cluster's trusted pools and VMID ranges.",
+    },
+    DISK_MISSING: { description: 'The template is a copy that has lost one of its disks.' },
+    MODIFIED: { description: 'The template is a copy whose settings were edited by hand.' },
+    DRIFTED: { description: "The template is a copy whose original's settings have changed." },
+  },
+});
+
 export const ClusterStatus = builder.enumType(stored.ClusterStatus, {
   name: 'ClusterStatus',
   description: 'Health of a cluster at its last scan.',

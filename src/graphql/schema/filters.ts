@@ -80,6 +80,8 @@ export const BooleanFilter = builder.inputType('BooleanFilter', {
 
 export const TemplateStateFilter = defineEnumFilter(enums.TemplateState, 'Template state');
 
+export const IntegrityFilter = defineEnumFilter(enums.Integrity, 'Integrity');
+
 export const GuestKindFilter = defineEnumFilter(enums.GuestKind, 'Guest type');
 
 export const NodeStateFilter = defineEnumFilter(enums.NodeState, 'Node state');

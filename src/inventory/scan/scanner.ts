@@ -1,5 +1,6 @@
 import type { Clock } from '../../lib/clock.ts';
 import type { Limiter } from '../../lib/concurrency.ts';
+import type { TrustRule } from '../../lib/trust.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { ClusterResources, GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import type {
@@ -13,7 +14,6 @@ import type { TemplateCache } from './cache.ts';
 import { findConnectionFailure, listCluster, requestStatus, type ClusterLists } from './cluster-lists.ts';
 import { findFreeVmids, readGuests, type GuestReadResult } from './guests.ts';
 import { observeNodes, observeStorages, readNodeVersions } from './nodes.ts';
-import type { TrustRule } from '../../lib/trust.ts';
 
 /** A template in the database that is not marked MISSING. */
 export interface TrackedTemplate {
@@ -53,7 +53,7 @@ export async function observeCluster(options: ObserveOptions): Promise<ClusterOb
     if (!lists.resources) return describeUnreachable(clusterId, at, lists.failure);
     try {
       const observation = await observeGuests(options, { at, lists, resources: lists.resources });
- return { ...observation, trust: options.trust };
+      return { ...observation, trust: options.trust };
     } finally {
       cache.guests.pack();
     }

@@ -37,7 +37,9 @@ beforeAll(async () => {
   const cluster = { id: 'lab', host: hostname, port, token: `${user}!hub=${secret}` };
   const version = { pattern: 'debian-(?<version>.+)' };
   const families = [{ name: 'debian', originals: { names: ['debian-*'] }, version }];
-  const clusters = [{ ...cluster, trust: { vmidRanges: [{ first: 9000, last: 9999 }] }, fingerprint: address?.fingerprint }];
+  const clusters = [
+    { ...cluster, trust: { vmidRanges: [{ first: 9000, last: 9999 }] }, fingerprint: address?.fingerprint },
+  ];
   writeFileSync(join(temp.folder, 'clusters.json'), JSON.stringify({ clusters, families }));
 });
 afterAll(async () => {

@@ -41,7 +41,9 @@ describe.each(['sqlite', 'postgresql'])('family reconciliation on %s', (provider
     service = createFamilyService({ store, clock });
     const state = 'ONLINE' as const;
     for (const id of ['lab', 'office'])
-      await store.prisma.cluster.create({ data: { id, name: id, host: id, trust: '{"pools":["templates"]}' } });
+      await store.prisma.cluster.create({
+        data: { id, name: id, host: id, trust: '{"pools":["templates"]}' },
+      });
     await store.prisma.node.createMany({
       data: ['pve1', 'pve2'].map((name) => ({ clusterId: 'lab', name, state })),
     });

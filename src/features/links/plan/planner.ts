@@ -4,6 +4,7 @@ import { isSuccessor } from '../../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import {
   buildClusterModel,
+  findIntegrityExclusion,
   findSourceBlocker,
   isRequested,
   matchesSelector,
@@ -57,7 +58,8 @@ function planOriginal(original: PlanTemplate, context: TransferContext, blocker?
   const existing = copy && { vmid: copy.vmid, node: copy.node ?? undefined };
   if (copy && isCurrent(copy, original)) return { line: { ...base, ...existing, status: 'PRESENT' } };
   if (input.running.has(sourceVmid)) return { line: { ...base, ...existing, status: 'IN_PROGRESS' } };
-  const exclusion = findExclusion(original, { input, hasCopy: copy !== undefined });
+  const exclusion =
+    findIntegrityExclusion(original) ?? findExclusion(original, { input, hasCopy: copy !== undefined });
   if (exclusion)
     return { line: { ...base, ...existing, status: copy ? 'OUTDATED' : 'EXCLUDED', reason: exclusion } };
   const block = (reason: LinkReason): OriginalPlan => {

@@ -60,7 +60,7 @@ export function buildClusterModel({
     nodes,
     storages: createStorageMap(observation.storages),
     sources,
-    sameNames: indexSameNames(sources),
+    sameNames: indexSameNames(sources.filter(({ integrity }) => integrity === 'VERIFIED')),
     replicas: Map.groupBy(replicas, ({ lineage, node }) =>
       formatPlacementKey(lineage.sourceReused ? undefined : lineage.sourceVmid, node),
     ),

@@ -75,6 +75,7 @@ function findPlacementReasons(
   const { policy } = input;
   return {
     exclusion:
+      findIntegrityExclusion(source) ??
       findExclusion(pair, input) ??
       findSharedStorageExclusion(pair, { input, model }) ??
       findSameNameExclusion({ ...pair, policy, others: model.sameNames.others(source) }),
@@ -120,6 +121,17 @@ function findExclusion(
   };
 }
 
+/** Returns the reason why an untrusted or unverified template is not copied. */
+export function findIntegrityExclusion({
+  vmid,
+  integrity,
+  integrityDetail,
+}: PlanTemplate): Reason | undefined {
+  if (integrity !== 'UNTRUSTED' && integrity !== 'UNVERIFIED') return undefined;
+  const code = integrity === 'UNTRUSTED' ? 'SOURCE_UNTRUSTED' : 'SOURCE_NOT_VERIFIED';
+  return { code, message: `Template ${vmid} is not copied. ${integrityDetail}` };
+}
+
 /** Returns whether a request includes a template and node pair. Always true if there is no request. */
 export function isRequested(
   request: PlanRequest | undefined,
@@ -140,6 +152,10 @@ export function findSourceBlocker(source: PlanTemplate, model: ClusterModel): Re
   if (!source.seen || !online) {
     const message = `The scan could not read template ${source.vmid} on node ${source.node ?? 'unknown'}`;
     return { code: 'SOURCE_UNAVAILABLE', message };
+  }
+  if (source.integrity !== 'VERIFIED') {
+    const message = `Template ${source.vmid} cannot be copied until it is repaired. ${source.integrityDetail}`;
+    return { code: 'SOURCE_NOT_VERIFIED', message };
   }
   const lock = source.seen.lock ?? source.seen.details.lock;
   if (lock === undefined) return undefined;

@@ -137,6 +137,7 @@ function findCloneSources({ source }: CopyCandidate, model: ClusterModel): Obser
     online
       .flatMap(({ name }) => model.replicas.get(formatPlacementKey(source.vmid, name)) ?? [])
       .filter(isObserved)
+      .filter(({ integrity }) => integrity === 'VERIFIED')
       .filter((copy) => copy.lineage.marked && !copy.seen.lock && isCurrentReplica(copy, source))
       // A replica that was temporarily a regular guest may have been modified.
       .filter((copy) => !isReopenedSince(copy.row, copy.row))

@@ -65,7 +65,7 @@ export const replicationPolicySchema = z.strictObject({
   /** Tags to maintain on replicas. By default, replicas keep the tags they were cloned with. */
   tags: replicaTagsSchema.optional(),
   /** VMID range for replicas. Defaults to the cluster's range. */
-  vmidRange: vmidRangeSchema    .optional(),
+  vmidRange: vmidRangeSchema.optional(),
   /** Bandwidth limit per copy, in KiB/s. */
   bandwidthLimit: z.int('must be a whole number of KiB/s, such as 51200').positive().optional(),
   /** Limits on the number of concurrent copies. */

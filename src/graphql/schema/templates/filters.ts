@@ -19,6 +19,7 @@ import {
   DateTimeFilter,
   defineFilterInput,
   GuestKindFilter,
+  IntegrityFilter,
   IntFilter,
   NodeStateFilter,
   StringFilter,
@@ -65,6 +66,7 @@ export const templateFilter: FilterFields = {
   node: columnFilter('node', StringFilter, 'Node that hosts the template.'),
   kind: columnFilter('kind', GuestKindFilter, 'Whether the template is a VM or a container.'),
   state: columnFilter('state', TemplateStateFilter, 'Last known state of the template.'),
+  integrity: columnFilter('integrity', IntegrityFilter, 'Result of the integrity checks.'),
   isReplica: columnFilter('isReplica', BooleanFilter, 'Whether the template is a replica.'),
   isClassTemplate: columnFilter(
     'isClassTemplate',

@@ -4,7 +4,7 @@ import { describeField, exposesColumn } from '../../sql/descriptors.ts';
 import { belongsTo, computed, crossClusterField, nodeOptions } from '../../sql/fields.ts';
 import { builder } from '../builder.ts';
 import { splitList } from '../conversions.ts';
-import { GuestKind, TemplateState } from '../enums.ts';
+import { GuestKind, Integrity, TemplateState } from '../enums.ts';
 
 export const TemplateRef = builder.prismaNode('Template', {
   ...nodeOptions('Template'),
@@ -132,6 +132,19 @@ builder.prismaObjectFields('Template', (t) => ({
   originalTemplateId: t.exposeInt('originalTemplateId', {
     nullable: true,
     description: 'Database ID of the source template, as recorded by the legacy application.',
+  }),
+  buildId: t.exposeString('buildId', {
+    nullable: true,
+    description:
+      'Identifies the disk content. An original and all of its copies have the same build ID. Null if unknown.',
+  }),
+  integrity: t.expose('integrity', {
+    type: Integrity,
+    description: 'Whether the template is safe to clone.',
+  }),
+  integrityDetail: t.exposeString('integrityDetail', {
+    nullable: true,
+    description: 'The reason why the template is not verified. Null if it is verified.',
   }),
   diskBytes: t.expose('diskBytes', {
     type: 'BigInt',

@@ -158,7 +158,9 @@ function hostOf(clusterId: string): string {
 async function openFresh(folder: string, number: number, clusterIds: readonly string[]): Promise<Store> {
   const file = join(folder, `hub-${number}.db`);
   const store = await openStore({ url: await createTestDatabase(file), secretKeys });
+  // Families with `removeOriginals` require a trust rule.
+  const trust = JSON.stringify({ vmidRanges: [{ first: 100, last: 999_999_999 }] });
   for (const id of clusterIds)
-    await store.prisma.cluster.create({ data: { id, name: id, host: hostOf(id) } });
+    await store.prisma.cluster.create({ data: { id, name: id, host: hostOf(id), trust } });
   return store;
 }
