@@ -1,6 +1,5 @@
 import { performance } from 'node:perf_hooks';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Clock } from '../../src/lib/clock.ts';
 import { ManualClock } from '../../src/lib/manual-clock.ts';
 
 const tickMs = 2;
@@ -10,7 +9,7 @@ const stepMs = 200;
  * Starts a clock that advances quickly while this process is idle and stops while it is busy. Waits are short, and a
  * slow machine does not use up timeouts or leases. Both ends of every connection must run in this process.
  */
-export function startIdleClock(startMs = Date.now()): { clock: Clock; stop: () => Promise<void> } {
+export function startIdleClock(startMs = Date.now()): { clock: ManualClock; stop: () => Promise<void> } {
   const clock = new ManualClock(startMs);
   const stopped = new AbortController();
   const run = async () => {

@@ -23,6 +23,8 @@ export interface Field {
   /** Rewrites the clusters file, merging `change` into every cluster and `sections` into the top level. */
   configure(change: object, sections?: Pick<FieldOptions, 'families' | 'links'>): void;
   control(step: Parameters<Simulator['control']>[0]): ReturnType<Simulator['control']>;
+  /** Advances simulated time. Has no effect if `simulatorSpeed` is set. */
+  advance(ms: number): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -81,6 +83,7 @@ export async function openField(name: string, options: FieldOptions = {}): Promi
     configure,
     hubJson: async (...args) => JSON.parse((await hub(...args, '--json')).stdout),
     control: (step) => simulator.control(step),
+    advance: (ms) => idle.clock.advance(ms),
     close: async () => {
       await close();
       await idle.stop();

@@ -1,0 +1,103 @@
+/** Extends a field with the actions that administrators and guest owners take. */
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { onTestFinished, vi } from 'vitest';
+import { z } from 'zod';
+import { openField, type Field, type FieldOptions } from './open-field.ts';
+
+type ControlStep = Parameters<Field['control']>[0];
+type GuestInput = Extract<ControlStep, { do: 'add-guest' }>['guest'];
+
+/** The link between the two clusters of the `link*` worlds. */
+export const labToEdge = { from: 'lab', to: 'edge', token: 'link@pve!lab=00000000-0000-4000-8000-000000000003' };
+
+/** Returns the definition of a family whose originals are named `<name>-<version>`. */
+export function familyOf(name: string, overrides: object = {}): object {
+  return { name, originals: { names: [`${name}-*`] }, version: { pattern: `${name}-(?<version>.+)` }, ...overrides };
+}
+
+/** Opens a world and closes it when the current test finishes. Actions apply to cluster `lab` by default. */
+export async function openScenario(world: string, options: FieldOptions = {}) {
+  const field = await openField(world, options);
+  onTestFinished(() => field.close());
+  return {
+    ...field,
+    ...createGuestActions(field),
+    run: (...args: string[]) => field.hub('replicate', 'run', ...args),
+    /** Returns the VMID that `family@channel` resolves to on the node, or null if the lookup fails. */
+    resolve: async (name: string, node: string) => {
+      const { code, stdout } = await field.hub('template', 'resolve', name, '--node', node);
+      return code === 0 ? Number(stdout) : null;
+    },
+    /** Calls the Proxmox API as root, waits for the task if one starts, and returns the response data. */
+    admin: async (method: string, path: string, parameters: Record<string, string> = {}, cluster = 'lab') => {
+      const data = await callAsRoot(field, { method, path, cluster }, parameters);
+      if (typeof data === 'string' && data.startsWith('UPID:')) await waitForTask(field, cluster, data);
+      await field.control({ do: 'broadcast', cluster });
+      return data;
+    },
+    /** Deletes the database, but not the secret key. */
+    loseDatabase: () => {
+      for (const suffix of ['', '-wal', '-shm'])
+        rmSync(join(field.folder, 'data', `template-hub.db${suffix}`), { force: true });
+    },
+  };
+}
+
+function createGuestActions(field: Field) {
+  let builds = 0;
+  /** Runs a control step and makes its result visible in the resource lists. */
+  const apply = async (step: ControlStep) => {
+    await field.control(step);
+    for (const { id } of field.simulator.state().clusters) await field.control({ do: 'broadcast', cluster: id });
+  };
+  return {
+    apply,
+    guests: (cluster = 'lab') => field.simulator.state().clusters.find(({ id }) => id === cluster)?.guests ?? [],
+    /** Adds a newly built template, by default on pve1. */
+    add: (vmid: number, name: string, overrides: Partial<GuestInput> = {}, cluster = 'lab') => {
+      builds += 1;
+      const config = {
+        smbios1: `uuid=00000000-0000-4000-9000-${String(builds).padStart(12, '0')}`,
+        meta: `creation-qemu=9.0.2,ctime=${1_797_000_000 + builds * 3600}`,
+        ...overrides.config,
+      };
+      const disks = [{ key: 'scsi0', storage: 'local-lvm', size: '2G' }];
+      return apply({ do: 'add-guest', cluster, guest: { vmid, name, node: 'pve1', template: true, disks, ...overrides, config } });
+    },
+    /** Changes a guest's configuration. A null value deletes the key. */
+    set: (vmid: number, config: Record<string, string | null>, cluster = 'lab') =>
+      apply({ do: 'set-guest', cluster, vmid, config }),
+    delete: (vmid: number, cluster = 'lab') => apply({ do: 'remove-guest', cluster, vmid }),
+  };
+}
+
+async function callAsRoot(
+  field: Field,
+  { method, path, cluster }: { method: string; path: string; cluster: string },
+  parameters: Record<string, string> = {},
+): Promise<unknown> {
+  const encoded = new URLSearchParams(parameters).toString();
+  const hasBody = method === 'POST' || method === 'PUT';
+  const response = await field.simulator.handle({
+    cluster,
+    method,
+    path: `/api2/json${path}${hasBody || !encoded ? '' : `?${encoded}`}`,
+    headers: {
+      authorization: 'PVEAPIToken=root@pam!admin=00000000-0000-4000-8000-000000000002',
+      'content-type': 'application/x-www-form-urlencoded',
+    },
+    body: hasBody ? encoded : undefined,
+  });
+  if (response.status !== 200) throw new Error(`${method} ${path} failed: ${response.reason} ${response.body}`);
+  return z.object({ data: z.unknown() }).parse(JSON.parse(response.body)).data;
+}
+
+async function waitForTask(field: Field, cluster: string, upid: string): Promise<void> {
+  const path = `/nodes/${upid.split(':')[1]}/tasks/${encodeURIComponent(upid)}/status`;
+  const { exitstatus } = await vi.waitFor(
+    async () => z.object({ exitstatus: z.string() }).parse(await callAsRoot(field, { method: 'GET', path, cluster })),
+    { timeout: 60_000 },
+  );
+  if (exitstatus !== 'OK') throw new Error(`Task ${upid} failed: ${exitstatus}`);
+}
