@@ -71,6 +71,8 @@ export interface TemplateDetails {
   digest: string;
   /** A hash that changes when the template is rebuilt (see `fingerprintGeneration`). */
   generation: string;
+  /** A hash that a restored backup shares with the template (see `fingerprintMachine`). */
+  machineId?: string;
   /** The template's full description in Proxmox, including any lineage markers. */
   description: string;
   /** The lineage marker written for this guest. Markers inherited from a clone source are ignored. */

@@ -39,6 +39,7 @@ export async function releaseBases(database: Pick<Database, 'template'>, classId
       sourceVmid: null,
       sourceNode: null,
       sourceGeneration: null,
+      buildId: null,
     },
   });
 }

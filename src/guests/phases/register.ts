@@ -1,3 +1,4 @@
+import { readCopiedBuildId } from '../../inventory/lineage/builds.ts';
 import { readClusterAddress } from '../../inventory/template-rows.ts';
 import type { PhaseHandler, StepContext, StepRow } from '../../jobs/index.ts';
 import type { Database } from '../../store/database.ts';
@@ -57,6 +58,7 @@ export async function recordCreatedTemplate(
     sourceGeneration: step.sourceGeneration,
     isClassTemplate: isClassTemplate ?? false,
     classId,
+    buildId: await readCopiedBuildId(database, step),
     // Clear values left by an earlier guest with this VMID. The next scan fills them in.
     generation: null,
     versionId: null,

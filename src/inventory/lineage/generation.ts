@@ -20,6 +20,20 @@ export function fingerprintGeneration(
   return createHash('sha256').update(JSON.stringify(content)).digest('hex').slice(0, 16);
 }
 
+/**
+ * Hashes the identifiers that survive a restore from backup or a disk change, but not cloning: a VM's UUID and
+ * creation time, or a container's MAC addresses. Returns undefined if the guest has neither. A guest's owner can
+ * copy these values, so a match is a reason to distrust a guest but never to trust it.
+ */
+export function fingerprintMachine(options: Readonly<Record<string, string>>): string | undefined {
+  const [uuid, _vmgenid, ctime, ...addresses] = listIdentityParts(options);
+  if (!uuid && addresses.length === 0) return undefined;
+  return createHash('sha256')
+    .update(JSON.stringify([uuid, ctime, addresses]))
+    .digest('hex')
+    .slice(0, 16);
+}
+
 /** Checks whether a full clone copies this drive. CD, cloud-init and unused drives are not copied. */
 export function isCopiedDisk(disk: Disk): boolean {
   return disk.volume !== undefined && !disk.cdrom && !disk.cloudinit && !disk.unused;

@@ -19,6 +19,8 @@ export type ScannedColumns = Pick<
   | 'isClassTemplate'
   | 'classId'
   | 'generation'
+  | 'buildId'
+  | 'machineId'
   | 'sourceGeneration'
   | 'configDigest'
   | 'integrity'
@@ -120,6 +122,7 @@ function toDetailColumns(
   const storages = [...new Set(disks.filter(isCopiedDisk).flatMap(({ storage }) => storage ?? []))].sort();
   return {
     generation,
+    machineId: details.machineId ?? null,
     configDigest: digest,
     diskBytes: BigInt(diskBytes),
     storageNames: storages.join(','),

@@ -1,5 +1,6 @@
 import type { ChangeKind } from '../../../prisma/generated/sqlite/enums.ts';
 import { assessIntegrity } from '../integrity.ts';
+import { resolveBuildId } from '../lineage/builds.ts';
 import { isReopenedSince } from '../lineage/generation.ts';
 import { isImportedVmidReused } from '../lineage/legacy.ts';
 import { resolveLineage, type FamilyLookup, type Lineage } from '../lineage/lineage.ts';
@@ -65,6 +66,7 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
     const lineage = lineages.get(template.vmid) ?? { role: 'original', marked: false };
     const state = computeState({ lineage, row, templatesByVmid, gone, existingRows });
     const columns = {
+      buildId: resolveBuildId(template.vmid, { templatesByVmid, rows: existingRows, lineages }),
       ...toTemplateColumns(template, { row, lineage, state }, context),
       ...assessIntegrity(template.vmid, { observation, templatesByVmid, rows: existingRows, lineages }),
     };

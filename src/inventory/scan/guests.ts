@@ -5,7 +5,12 @@ import { getGuestConfig, type GuestConfig } from '../../proxmox/endpoints/guest-
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import { parseHostRequirements } from '../../proxmox/guests/host-requirements.ts';
-import { fingerprintGeneration, isCopiedDisk, readBuildTime } from '../lineage/generation.ts';
+import {
+  fingerprintGeneration,
+  fingerprintMachine,
+  isCopiedDisk,
+  readBuildTime,
+} from '../lineage/generation.ts';
 import { parseMarker } from '../lineage/marker.ts';
 import { toScanFailure, type ScanFailure, type TemplateDetails } from '../observation.ts';
 import { fingerprintRow, type CachedGuest, type ListedGuest, type TemplateCache } from './cache.ts';
@@ -98,6 +103,7 @@ export function toTemplateDetails(
 ): TemplateDetails {
   const copied = config.disks.filter(isCopiedDisk);
   return {
+    machineId: fingerprintMachine(config.options),
     digest: config.digest,
     generation: fingerprintGeneration(kind, config),
     description: config.description ?? '',

@@ -23,6 +23,7 @@ export function templateRow(overrides: Partial<TemplateRow> = {}): TemplateRow {
     originalTemplateId: null,
     isClassTemplate: false,
     classId: null,
+    machineId: null,
     generation: null,
     buildId: null,
     integrity: 'VERIFIED',

@@ -29,12 +29,15 @@ async function prepareClassRow(context: ClassContext, input: CreateClassInput) {
   const parsed = parseClassInput(createClassSchema, input);
   const { clusterId, sourceVmid } = parsed;
   const client = getRetryingClient(context, clusterId);
-  await findOriginal(context.store.prisma, { clusterId, vmid: sourceVmid });
+  const source = await findOriginal(context.store.prisma, { clusterId, vmid: sourceVmid });
   await assertNodesExist(context.store.prisma, parsed);
   const { guests } = await listClusterResources(client, { type: 'vm' });
   const taken = new Set(guests.map(({ vmid }) => vmid));
-  return async (database: Pick<Database, 'class' | 'node'>) =>
-    toRow(parsed, await findRange(database, parsed, taken));
+  return async (database: Pick<Database, 'class' | 'node'>) => ({
+    ...toRow(parsed, await findRange(database, parsed, taken)),
+    sourceName: source.name,
+    sourceBuildId: source.buildId,
+  });
 }
 
 /** Rejects unknown node names. Skipped if the cluster has never been scanned. */

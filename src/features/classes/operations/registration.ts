@@ -126,6 +126,7 @@ async function recordRegistration(
     sourceVmid,
     sourceNode: original.node,
     sourceGeneration: original.generation,
+    buildId: original.buildId,
   };
   const location = { node, clusterId, clusterIp: host };
   const templateName = confirmed?.config.name ?? name ?? existingRow?.name ?? `${owner.name}-basetemplate`;

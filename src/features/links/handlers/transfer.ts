@@ -12,6 +12,7 @@ import {
   requireVmid,
   rollbackPhase,
 } from '../../../guests/index.ts';
+import { readCopiedBuildId } from '../../../inventory/lineage/builds.ts';
 import { readClusterAddress } from '../../../inventory/template-rows.ts';
 import {
   StepFailure,
@@ -183,6 +184,7 @@ async function recordTransferredTemplate(database: Database, step: StepRow, now:
     sourceVmid: step.sourceVmid,
     sourceNode: step.sourceNode,
     sourceGeneration: step.sourceGeneration,
+    buildId: await readCopiedBuildId(database, step),
     // Clear values left by a previous guest with this VMID. The next scan fills them in.
     generation: null,
     versionId: null,

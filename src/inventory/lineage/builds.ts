@@ -1,0 +1,59 @@
+import type { Database } from '../../store/database.ts';
+import type { ObservedTemplate } from '../observation.ts';
+import type { TemplateRow } from '../template-rows.ts';
+import type { Lineage } from './lineage.ts';
+import { unknownGeneration } from './marker.ts';
+
+/** A cluster's scan, rows and lineages, keyed by VMID. */
+interface BuildContext {
+  templatesByVmid: ReadonlyMap<number, ObservedTemplate>;
+  rows: ReadonlyMap<number, Pick<TemplateRow, 'buildId' | 'generation'>>;
+  lineages: ReadonlyMap<number, Lineage>;
+}
+
+/** The longest chain of copies in a cluster: a link copy, a replica, a class base and a replica of that base. */
+const maxDepth = 4;
+
+/**
+ * Returns the ID of the disk content that a template holds, or undefined if it is unknown. An original's build
+ * ID starts as its generation, and every copy inherits it. A copy keeps its build ID whatever happens to its
+ * source.
+ */
+export function resolveBuildId(vmid: number, context: BuildContext, depth = 0): string | undefined {
+  const details = context.templatesByVmid.get(vmid)?.details;
+  const row = context.rows.get(vmid);
+  const lineage = context.lineages.get(vmid);
+  const generation = readGeneration(vmid, context);
+  const stored = (row?.generation === generation ? row?.buildId : undefined) ?? undefined;
+  const marked = lineage?.marked ? details?.marker?.build : undefined;
+  if (lineage === undefined || (lineage.role === 'original' && !lineage.origin))
+    return marked ?? stored ?? generation;
+
+  const { origin, sourceVmid, sourceReused } = lineage;
+  const recorded = origin?.generation ?? lineage.sourceGeneration;
+  const sourceGeneration = recorded === unknownGeneration ? undefined : recorded;
+  const hasSource =
+    sourceVmid !== undefined &&
+    !sourceReused &&
+    depth < maxDepth &&
+    (recorded === undefined || recorded === readGeneration(sourceVmid, context));
+  const inherited = hasSource ? resolveBuildId(sourceVmid, context, depth + 1) : undefined;
+  // A guest that was recorded as an original before it was adopted has its own generation as its build ID.
+  const kept = stored === generation ? undefined : stored;
+  return inherited ?? kept ?? marked ?? sourceGeneration ?? generation;
+}
+
+function readGeneration(vmid: number, { templatesByVmid, rows }: BuildContext): string | undefined {
+  return templatesByVmid.get(vmid)?.details?.generation ?? rows.get(vmid)?.generation ?? undefined;
+}
+
+/** Returns the build ID of the source that a step copied, or null if the step has not read its source. */
+export async function readCopiedBuildId(
+  database: Pick<Database, 'template'>,
+  step: { clusterId: string; sourceVmid: number; sourceGeneration: string | null },
+): Promise<string | null> {
+  const { clusterId, sourceVmid: vmid, sourceGeneration: generation } = step;
+  if (generation === null) return null;
+  const where = { clusterId, vmid, generation };
+  return (await database.template.findFirst({ where, select: { buildId: true } }))?.buildId ?? generation;
+}
