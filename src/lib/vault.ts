@@ -1,4 +1,4 @@
-import { createCipheriv, createDecipheriv, createHash, hkdfSync, randomBytes, randomUUID } from 'node:crypto';
+import { createCipheriv, createDecipheriv, createHash, createHmac, hkdfSync, randomBytes, randomUUID, timingSafeEqual } from 'node:crypto';
 import { linkSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { copyOwnership, privateFileMode } from './file-permissions.ts';
 import { HubError } from './hub-error.ts';
@@ -15,8 +15,18 @@ export interface Vault {
   isCurrent(ciphertext: string): boolean;
   /** Derives a vault with separate keys for `purpose`. Without a key source, uses an in-memory key. */
   forPurpose(purpose: string): Vault;
+  /** Returns a signer with separate keys for `purpose`. The signer caches the keys, so do not retain it. */
+  createSigner(purpose: string): Signer;
   /** Generates a new current key. Undefined if keys are managed externally. */
   readonly rotate?: () => void;
+}
+
+/** Signs strings with HMAC-SHA-256, truncated to 32 hexadecimal digits. */
+export interface Signer {
+  /** Signs with the current key. Returns undefined if no key is configured and none can be generated. */
+  sign(text: string): string | undefined;
+  /** Returns which key created the signature, or undefined if the signature is invalid. */
+  verify(text: string, signature: string): 'current' | 'previous' | undefined;
 }
 
 /** Thrown when an encryption key is missing or a ciphertext is corrupt. */
@@ -43,6 +53,7 @@ export function createVault(source: KeySource | undefined, purpose = 'secrets of
     canEncrypt: source !== undefined,
     rotate: source?.rotate,
     forPurpose: (other) => createVault(source ?? createEphemeralKeySource(), other),
+    createSigner: (other) => createSigner(source, other),
     encrypt: (secret) => {
       const [key] = list(true);
       if (key) return encrypt(secret, key);
@@ -52,6 +63,25 @@ export function createVault(source: KeySource | undefined, purpose = 'secrets of
     isCurrent: (ciphertext) => {
       const [key] = list(false);
       return key !== undefined && ciphertext.startsWith(`${ciphertextPrefix}${key.name}:`);
+    },
+  };
+}
+
+function createSigner(source: KeySource | undefined, purpose: string): Signer {
+  let keys: Key[] = [];
+  const listSignatures = (text: string, create: boolean) => {
+    if (keys.length === 0) keys = (source?.read({ create }) ?? []).map((key) => deriveKey(key, purpose));
+    return keys.map(({ bytes }) => createHmac('sha256', bytes).update(text).digest().subarray(0, 16));
+  };
+  return {
+    sign: (text) => listSignatures(text, true)[0]?.toString('hex'),
+    verify: (text, signature) => {
+      const actual = Buffer.from(signature, 'hex');
+      const index = listSignatures(text, false).findIndex(
+        (expected) => expected.length === actual.length && timingSafeEqual(expected, actual),
+      );
+      if (index === -1) return undefined;
+      return index === 0 ? 'current' : 'previous';
     },
   };
 }
