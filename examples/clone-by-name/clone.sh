@@ -14,7 +14,7 @@ channel=latest
 
 # Pass tokens through a file descriptor, because other local users can read command arguments.
 hub() {
-  curl -sS --fail-with-body -H 'Accept: text/plain' \
+  curl -sS --fail-with-body \
     -H @<([[ -z ${HUB_TOKEN-} ]] || echo "Authorization: Bearer $HUB_TOKEN") "$HUB_URL/api/$1"
 }
 pve() {
@@ -23,16 +23,19 @@ pve() {
   curl -sS --fail-with-body ${PVE_CA:+--cacert "$PVE_CA"} -H @<(echo "Authorization: PVEAPIToken=$PVE_TOKEN") \
     "$@" "$PVE_URL/api2/json/$path"
 }
-# Extracts the value from a response such as {"data":"100"}.
-value() { sed -E 's/.*"data": *"?([^",}]*).*/\1/'; }
+# Extracts the named field from a response such as {"data":"100"}.
+value() { sed -E 's/.*"'"$1"'": *"?([^",}]*).*/\1/'; }
 
-if ! template=$(hub "families/$family/channels/$channel?node=$node"); then
-  echo "$template" >&2
+if ! found=$(hub "families/$family/channels/$channel?node=$node"); then
+  echo "$found" >&2
   exit 1
 fi
-vmid=$(pve cluster/nextid | value)
-task=$(pve "nodes/$node/qemu/$template/clone" -d "newid=$vmid" --data-urlencode "name=$name" | value)
+template=$(value vmid <<<"$found")
+# A template on shared storage may be on another node, which must receive the clone request.
+host=$(value node <<<"$found")
+vmid=$(pve cluster/nextid | value data)
+task=$(pve "nodes/$host/qemu/$template/clone" -d "newid=$vmid" -d "target=$node" --data-urlencode "name=$name" | value data)
 
-until status=$(pve "nodes/$node/tasks/$task/status") && [[ $status == *'"stopped"'* ]]; do sleep 1; done
+until status=$(pve "nodes/$host/tasks/$task/status") && [[ $status == *'"stopped"'* ]]; do sleep 1; done
 [[ $status == *'"exitstatus":"OK"'* ]] || { echo "$status" >&2; exit 1; }
 echo "$vmid"

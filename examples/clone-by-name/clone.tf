@@ -32,7 +32,8 @@ resource "proxmox_virtual_environment_vm" "web" {
   node_name = var.node
 
   clone {
-    vm_id = jsondecode(data.http.template.response_body).vmid
+    node_name = jsondecode(data.http.template.response_body).node
+    vm_id     = jsondecode(data.http.template.response_body).vmid
   }
 
   # Do not recreate existing VMs when the channel moves.

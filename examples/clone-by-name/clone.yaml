@@ -32,18 +32,19 @@
 
     - name: Clone the template
       ansible.builtin.uri:
-        url: '{{ pve_url }}/api2/json/nodes/{{ node }}/qemu/{{ found.json.vmid }}/clone'
+        url: '{{ pve_url }}/api2/json/nodes/{{ found.json.node }}/qemu/{{ found.json.vmid }}/clone'
         method: POST
         body_format: form-urlencoded
         body:
           newid: '{{ free.json.data }}'
           name: '{{ clone }}'
+          target: '{{ node }}'
       register: task
       changed_when: true
 
     - name: Wait for the clone task
       ansible.builtin.uri:
-        url: '{{ pve_url }}/api2/json/nodes/{{ node }}/tasks/{{ task.json.data }}/status'
+        url: '{{ pve_url }}/api2/json/nodes/{{ found.json.node }}/tasks/{{ task.json.data }}/status'
       register: done
       until: done.json.data.status == 'stopped'
       failed_when: done.json.data.exitstatus | default('OK') != 'OK'

@@ -1,5 +1,6 @@
 import type { Config } from '../config/config.ts';
 import { familySchema, recordConfiguredFamilies } from '../features/families/index.ts';
+import { recordConfiguredLinks } from '../features/links/index.ts';
 import { readConfiguredNames } from '../jobs/index.ts';
 import type { Clock } from '../lib/clock.ts';
 import { recordConfiguredClusters } from '../store/clusters.ts';
@@ -10,15 +11,20 @@ interface Dependencies {
   readonly clock: Clock;
 }
 
-type Configured = Pick<Config, 'clusters' | 'families'>;
+type Configured = Pick<Config, 'clusters' | 'families' | 'links'>;
 
-/** Saves this server's clusters and families to the database without removing other servers' entries. */
+/** Saves this server's clusters, links and families to the database without removing other servers' entries. */
 export async function recordConfigured(
   { store, clock }: Dependencies,
-  { clusters, families = [] }: Configured,
+  { clusters, families = [], links = [] }: Configured,
 ): Promise<void> {
   const others = await readConfiguredNames(store.prisma, clock.now());
   await recordConfiguredClusters(store, clusters, others.clusterIds);
+  await recordConfiguredLinks(
+    store.prisma,
+    clusters.map(({ id }) => id),
+    links,
+  );
   await recordConfiguredFamilies({ store, clock }, { families, others: others.families });
 }
 

@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import { z } from 'zod';
+import { didYouMean } from '../lib/suggestions.ts';
 import { findMissingTrust } from '../lib/trust.ts';
 import { readSection } from './clusters-file.ts';
 import type { ClusterConfig } from './config.ts';
@@ -10,6 +11,7 @@ const withRemovalScope = z.object({
   removeOriginals: z.boolean(),
   originals: z.object({ clusters: z.array(z.string()).optional() }),
 });
+const withClusters = z.object({ originals: z.object({ clusters: z.array(z.string().trim()) }) });
 
 interface FamiliesContext {
   readonly file: string;
@@ -20,6 +22,8 @@ interface FamiliesContext {
 
 /** Reads and validates the `families` section of the clusters file. */
 export function readFamilies({ file, schema, clusters, issues }: FamiliesContext): readonly unknown[] {
+  // An invalid cluster entry is missing from `clusters` and must not also be reported as unknown.
+  const clusterIds = issues.length > 0 ? undefined : clusters.map(({ id }) => id);
   const families = readSection(
     { file, issues },
     'families',
@@ -33,6 +37,11 @@ export function readFamilies({ file, schema, clusters, issues }: FamiliesContext
     const scope = withRemovalScope.safeParse(family).data;
     const missingTrust = scope && findMissingTrust(scope, clusters);
     if (missingTrust) issues.push({ where: locate('removeOriginals'), message: missingTrust });
+    for (const id of withClusters.safeParse(family).data?.originals.clusters ?? []) {
+      if (clusterIds === undefined || clusterIds.includes(id)) continue;
+      const message = `"${id}" is not a configured cluster${didYouMean(id, clusterIds)}`;
+      issues.push({ where: locate('originals.clusters'), message });
+    }
     const { name } = withName.safeParse(family).data ?? {};
     if (name === undefined) continue;
     if (names.has(name)) issues.push({ where: locate('name'), message: `duplicate family name ${name}` });

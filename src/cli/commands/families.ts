@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { z } from 'zod';
 import { describeError } from '../../lib/hub-error.ts';
-import { throwOnUserErrors, type ApiClient } from '../api/client.ts';
+import { throwOnUserErrors } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql, type ResultOf } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
@@ -11,6 +11,7 @@ import { CommandFailed } from '../errors.ts';
 import { formatEnum } from '../output/format.ts';
 import { createTable, toDateCell } from '../output/table.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
+import { registerReleaseCommands } from './releases.ts';
 
 interface SaveOptions extends ApiOptions {
   readonly dryRun?: boolean;
@@ -37,7 +38,7 @@ export function registerFamily(program: Command, context: CliContext): void {
     .description('remove a template family without deleting its templates')
     .argument('<family>', 'family name');
   addApiOptions(remove).action((name: string, options: ApiOptions) => removeFamily(name, options, context));
-  registerChannelCommands(group, context);
+  registerReleaseCommands(group, context);
 }
 
 async function printFamilies(options: ApiOptions, context: CliContext): Promise<void> {
@@ -135,144 +136,6 @@ async function removeFamily(name: string, options: ApiOptions, context: CliConte
   else writeBlocks(context, [`Removed family ${name}. Its templates were kept.`]);
 }
 
-interface MoveOptions extends ApiOptions {
-  readonly reason?: string;
-  readonly force?: boolean;
-  readonly dryRun?: boolean;
-}
-
-/** Registers `hub family promote`, `rollback` and `revoke`. */
-function registerChannelCommands(group: Command, context: CliContext): void {
-  const promote = group
-    .command('promote')
-    .description('point a release channel, such as stable, to a template version')
-    .argument('<family>', 'family name')
-    .argument('<version>', 'version to promote')
-    .argument('<channel>', 'channel name, such as stable')
-    .option('--force', 'promote even if the version is not ready');
-  addMoveOptions(promote).action((family: string, version: string, channel: string, options: MoveOptions) => {
-    const input = { family, version, channel, force: options.force ?? false, ...toMoveInput(options) };
-    return moveChannel((api) => api.request(promoteDocument, { input }), options, context);
-  });
-  const rollback = group
-    .command('rollback')
-    .description('point a release channel back to its previous template version')
-    .argument('<family>', 'family name')
-    .argument('<channel>', 'channel name');
-  addMoveOptions(rollback).action((family: string, channel: string, options: MoveOptions) => {
-    const input = { family, channel, ...toMoveInput(options) };
-    return moveChannel((api) => api.request(rollbackDocument, { input }), options, context);
-  });
-  const revoke = group
-    .command('revoke')
-    .description('revoke a template version so that "hub template resolve" no longer returns it')
-    .argument('<family>', 'family name')
-    .argument('<version>', 'version to revoke');
-  addMoveOptions(revoke).action((family: string, version: string, options: MoveOptions) =>
-    revokeVersion({ family, version }, options, context),
-  );
-}
-
-function addMoveOptions(command: Command): Command {
-  return addApiOptions(
-    command
-      .option('--reason <text>', 'reason to record for this change')
-      .option('--dry-run', 'show the result without making changes'),
-  );
-}
-
-const promoteDocument = graphql(`
-  mutation ($input: PromoteVersionInput!) {
-    payload: promoteVersion(input: $input) {
-      moved {
-        family
-        channel
-        fromVersion
-        toVersion
-      }
-      userErrors {
-        code
-        message
-      }
-    }
-  }
-`);
-
-const rollbackDocument = graphql(`
-  mutation ($input: RollbackChannelInput!) {
-    payload: rollbackChannel(input: $input) {
-      moved {
-        family
-        channel
-        fromVersion
-        toVersion
-      }
-      userErrors {
-        code
-        message
-      }
-    }
-  }
-`);
-
-function toMoveInput({ reason, dryRun = false }: MoveOptions) {
-  return { reason, dryRun };
-}
-
-async function moveChannel(
-  send: (api: ApiClient) => Promise<ResultOf<typeof promoteDocument>>,
-  options: MoveOptions,
-  context: CliContext,
-): Promise<void> {
-  const { payload } = await withApi(options, { ...context, needsClusters: true }, send);
-  throwOnUserErrors(payload.userErrors);
-  if (options.json) return writeJson(context.stdout, payload.moved);
-  const { family, channel, fromVersion, toVersion } = payload.moved ?? {};
-  const before = fromVersion ? ` (was ${fromVersion})` : '';
-  writeBlocks(context, [
-    `${family}@${channel} ${options.dryRun ? 'would point' : 'now points'} to ${toVersion}${before}.`,
-  ]);
-}
-
-async function revokeVersion(
-  target: { family: string; version: string },
-  options: MoveOptions,
-  context: CliContext,
-): Promise<void> {
-  const document = graphql(`
-    mutation ($input: RevokeVersionInput!) {
-      payload: revokeVersion(input: $input) {
-        revocation {
-          version
-          from
-          channels
-          classIds
-        }
-        userErrors {
-          code
-          message
-        }
-      }
-    }
-  `);
-  const input = { ...target, reason: options.reason ?? '', dryRun: options.dryRun ?? false };
-  const { payload } = await withApi(options, { ...context, needsClusters: true }, (api) =>
-    api.request(document, { input }),
-  );
-  throwOnUserErrors(payload.userErrors);
-  if (options.json) return writeJson(context.stdout, payload.revocation);
-  const { channels = [], classIds = [] } = payload.revocation ?? {};
-  const { family, version } = target;
-  writeBlocks(context, [
-    `Version ${version} of ${family} ${options.dryRun ? 'would be' : 'is'} revoked.`,
-    ...channels.map(
-      (channel) =>
-        `Channel ${channel} still points to this version. Run: hub family rollback ${family} ${channel}`,
-    ),
-    ...(classIds.length === 0 ? [] : [`Classes created from this version: ${classIds.join(', ')}`]),
-  ]);
-}
-
 const familyFields = graphql(`
   fragment FamilyFields on Family {
     name
@@ -296,6 +159,11 @@ export const familyDocument = graphql(
           state
           readySince
           revokedReason
+          blockers {
+            clusterId
+            node
+            reason
+          }
           clones {
             clusterId
             vmid
@@ -338,6 +206,12 @@ function describeFamilyDetails({ channels, versions, warnings }: FamilyView): Bl
   ]);
   return [
     createTable(['version', 'state', 'ready since', 'channels', 'originals'], rows),
+    ...versions.flatMap(({ name, blockers }) =>
+      blockers.map(
+        ({ clusterId, node, reason }) =>
+          `Version ${name} is not ready ${node === null ? '' : `on ${node} `}in ${clusterId}: ${reason}`,
+      ),
+    ),
     ...describeRevokedClones(versions),
     ...warnings,
   ];

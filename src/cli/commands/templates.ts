@@ -194,6 +194,11 @@ async function printVmid(name: string, options: ResolveOptions, context: CliCont
     );
   if (options.json) writeJson(context.stdout, found);
   else writeLine(context.stdout, String(found.vmid));
+  if (!options.json && node !== undefined && found.node !== node)
+    writeLine(
+      context.stderr,
+      `The template is on shared storage. Clone it on ${found.node} with --target ${node}.`,
+    );
 }
 
 const templateFields = graphql(`

@@ -37,6 +37,9 @@ export const familyTexts = {
   original: (vmid: number, clusterId: string | null) => `${vmid} in ${clusterId}`,
   clones: (count: number) => `Clones (${count})`,
   clone: (vmid: number, name: string, node: string) => `${name} (${vmid} on ${node})`,
+  blockers: (count: number) => `Waiting for (${count})`,
+  blocker: ({ clusterId, node, reason }: Version['blockers'][number]) =>
+    `${node === null ? clusterId : `${node} in ${clusterId}`}: ${reason}`,
   moves: 'Channel history',
   moveColumns: { channel: 'Channel', change: 'Change', at: 'Time', actor: 'Actor', reason: 'Reason' },
   moved: (from: string | null, to: string | null) => `${from ?? 'none'} → ${to ?? 'none'}`,
@@ -44,14 +47,20 @@ export const familyTexts = {
   promote: 'Promote',
   rollback: 'Roll back',
   revoke: 'Revoke',
+  unrevoke: 'Undo revocation',
+  removeChannel: 'Remove',
   titles: {
+    unrevoke: (version: string) => `Undo the revocation of ${version}`,
+    removeChannel: (channel: string) => `Remove ${channel}`,
     promote: (version: string) => `Promote ${version}`,
     rollback: (channel: string) => `Roll back ${channel}`,
     revoke: (version: string) => `Revoke ${version}`,
   },
   rollbackHint: 'The channel will point to its previous version, skipping revoked versions.',
   revokeHint:
-    'Template lookups will no longer return this version, even if a channel points to it. This cannot be undone.',
+    'Template lookups will no longer return this version, even if a channel points to it. Only an administrator can undo this.',
+  unrevokeHint: 'The version will be replicated and served again, and can become the latest version.',
+  removeChannelHint: 'Lookups of this channel will fail, and retention rules can retire its version.',
   fields: {
     channel: ['Channel', 'The channel is created if it does not exist.'],
     reason: ['Reason'],

@@ -1,87 +1,244 @@
 import { z } from 'zod';
-import { NodeState, PlacementDecisionStatus, TemplateState } from '../../../prisma/generated/sqlite/enums.ts';
+import {
+  Integrity,
+  NodeState,
+  PlacementDecisionStatus,
+  TemplateState,
+} from '../../../prisma/generated/sqlite/enums.ts';
+import { splitNames } from '../../proxmox/lenient-schemas.ts';
+import type { Database } from '../../store/database.ts';
 import { encodeColumns } from '../../store/sql/json-codec.ts';
 import { RowRef, type SqlTarget } from '../../store/sql/row-ref.ts';
 import { all, sql, type Sql } from '../../store/sql/sql.ts';
-import type { Store } from '../../store/store.ts';
 import {
   computePlacementStatus,
   hasPlacements,
   isPlacementNode,
+  matchesSelector,
+  replicationPolicySchema,
   selectDecision,
   selectReplica,
 } from '../replication/index.ts';
 
 /** Template IDs of the originals that are not known to be fully replicated. */
 export interface Coverage {
-  /** IDs of the original templates that are missing from at least one target node. */
+  /** IDs of the original templates that cannot be cloned on at least one target node or link target. */
   readonly lacking: ReadonlySet<number>;
   /** IDs of the original templates whose replication status is unknown on at least one node. */
   readonly unknown: ReadonlySet<number>;
 }
 
+/** A location that requires a version, but in which consumers cannot clone that version. */
+export interface VersionBlocker {
+  readonly clusterId: string;
+  /** Null if the version has not reached the cluster. */
+  readonly node: string | null;
+  readonly reason: string;
+}
+
+interface Gap extends VersionBlocker {
+  /** Template IDs of the affected originals. */
+  readonly ids: readonly number[];
+  /** UNAVAILABLE means that the node is offline or in maintenance, which does not delay the version. */
+  readonly kind: 'LACKING' | 'UNKNOWN' | 'UNAVAILABLE';
+}
+
+type CoverageStore = SqlTarget & { readonly prisma: Database };
+
+/** Determines which originals cannot be cloned in every location that the policies and links require. */
+export async function readCoverage(store: CoverageStore): Promise<Coverage> {
+  const gaps = await readGaps(store);
+  return {
+    lacking: new Set(gaps.flatMap(({ ids, kind }) => (kind === 'LACKING' ? ids : []))),
+    unknown: new Set(gaps.flatMap(({ ids, kind }) => (kind === 'UNKNOWN' ? ids : []))),
+  };
+}
+
+/** Lists the locations that keep a version from being READY, within the caller's access scope. */
+export async function readVersionBlockers(
+  store: CoverageStore,
+  versionId: number,
+): Promise<VersionBlocker[]> {
+  return (await readGaps(store, versionId)).filter(({ kind }) => kind !== 'UNAVAILABLE');
+}
+
+const maxDescribedBlockers = 3;
+
+/** Formats the first few blockers as sentences, and counts the others. */
+export function describeBlockers(blockers: readonly VersionBlocker[]): string[] {
+  const sentences = blockers.slice(0, maxDescribedBlockers).map(({ clusterId, node, reason }) => {
+    const location = node === null ? `Cluster ${clusterId}` : `Node ${node} in ${clusterId}`;
+    return `${location}: ${reason.replace(/\.$/, '')}.`;
+  });
+  const omitted = blockers.length - sentences.length;
+  return omitted > 0 ? [...sentences, `Other affected locations: ${omitted}.`] : sentences;
+}
+
 const text = z.string().nullable();
-const placementFacts = z.tuple([
-  z.enum(NodeState),
-  text,
-  z.enum(TemplateState).nullable(),
-  z.enum(PlacementDecisionStatus).nullable(),
-  text,
-]);
+const placementSchema = z
+  .tuple([
+    z.string(),
+    z.string(),
+    z.enum(NodeState),
+    text,
+    z.enum(TemplateState).nullable(),
+    z.enum(Integrity).nullable(),
+    z.enum(PlacementDecisionStatus).nullable(),
+    text,
+    text,
+    z.literal([0, 1]).transform(Boolean),
+  ])
+  .transform(
+    ([
+      clusterId,
+      node,
+      nodeState,
+      nodeErrorCode,
+      guest,
+      integrity,
+      verdict,
+      verdictCode,
+      reason,
+      isRetired,
+    ]) => ({
+      clusterId,
+      node,
+      nodeState,
+      nodeErrorCode,
+      guest,
+      integrity,
+      verdict,
+      verdictCode,
+      reason,
+      isRetired,
+    }),
+  );
 const groups = z.array(z.object({ facts: z.string(), ids: z.string() }));
 
-/**
- * Determines which originals are not fully replicated, using the same rule as the `placements` field. The
- * query groups placements that have identical inputs, so that the rule runs once per group.
- */
-export async function readCoverage(store: Pick<Store, 'prisma'> & SqlTarget): Promise<Coverage> {
-  const lacking = new Set<number>();
-  const unknown = new Set<number>();
-  for (const { facts, ids } of groups.parse(await store.prisma.$queryRaw(selectGroups(store)))) {
-    const decision = classifyGroup(placementFacts.parse(JSON.parse(facts)));
-    if (decision === 'COVERED') continue;
-    const target = decision === 'LACKING' ? lacking : unknown;
-    for (const id of ids.split(',')) target.add(Number(id));
-  }
-  return { lacking, unknown };
+/** Lists the required locations in which one version, or any original, cannot be cloned. */
+export async function readGaps(store: CoverageStore, versionId?: number): Promise<Gap[]> {
+  const rows = groups.parse(await store.prisma.$queryRaw(selectGroups(store, versionId)));
+  const nodeGaps = rows.flatMap(({ facts, ids }) => {
+    const placement = placementSchema.parse(JSON.parse(facts));
+    const { clusterId, node } = placement;
+    const gap = findNodeGap(placement);
+    return gap ? [{ ...gap, clusterId, node, ids: ids.split(',').map(Number) }] : [];
+  });
+  return [...nodeGaps, ...(await readLinkGaps(store, versionId))];
 }
 
-function classifyGroup([nodeState, nodeErrorCode, guest, decision, verdictCode]: z.output<
-  typeof placementFacts
->) {
-  const facts = { nodeState, nodeErrorCode, guest, phase: null, verdict: decision, verdictCode };
-  switch (computePlacementStatus(facts)) {
+const notCopied = { kind: 'LACKING', reason: 'No current replica has been created yet' } as const;
+
+function findNodeGap(placement: z.output<typeof placementSchema>): Pick<Gap, 'kind' | 'reason'> | undefined {
+  const { nodeState, integrity, verdictCode, reason } = placement;
+  const status = computePlacementStatus({ ...placement, phase: null });
+  if (status === 'UNKNOWN') return { kind: 'UNKNOWN', reason: 'The last scan could not read the node' };
+  if (nodeState !== 'ONLINE') return { kind: 'UNAVAILABLE', reason: 'The node is not online' };
+  if (verdictCode === 'NODE_IN_MAINTENANCE')
+    return { kind: 'UNAVAILABLE', reason: 'The node is in HA maintenance mode' };
+  switch (status) {
     case 'PRESENT':
+      if (integrity === 'VERIFIED') return undefined;
+      return { kind: 'LACKING', reason: `The template is not served because its integrity is ${integrity}` };
     case 'SHARED':
+      return undefined;
     case 'EXCLUDED':
-      return 'COVERED';
-    case 'UNKNOWN':
-      return 'UNKNOWN';
-    case 'BLOCKED':
-      // An offline node does not count, because it cannot be used for cloning.
-      return nodeState === 'ONLINE' ? 'LACKING' : 'COVERED';
+      // These exclusions are stored until the next plan, even if the version is back in use.
+      return !placement.isRetired && (verdictCode === 'VERSION_RETIRED' || verdictCode === 'VERSION_REVOKED')
+        ? notCopied
+        : undefined;
     default:
-      return 'LACKING';
+      return reason === null ? notCopied : { kind: 'LACKING', reason };
   }
 }
 
-function selectGroups(target: SqlTarget): Sql {
+/** Groups the placements that have identical inputs, so that the rule runs once per group. */
+function selectGroups(target: SqlTarget, versionId: number | undefined): Sql {
   const original = new RowRef(target, 'Template', 't');
   const node = original.sibling('Node');
+  const version = original.sibling('FamilyVersion');
   const placement = { original, node };
-  const isHome = sql`${node.column('name')} = ${original.column('node')}`;
-  const replica = selectReplica(placement, (row) => row.column('state'));
+  const fromGuest = (column: string) =>
+    sql`CASE WHEN ${node.column('name')} = ${original.column('node')} THEN ${original.column(column)}
+      ELSE ${selectReplica(placement, (row) => row.column(column))} END`;
+  const fromDecision = (column: string) => selectDecision(placement, (row) => row.column(column));
+  const isRetired = version.exists(
+    sql`${version.column('id')} = ${original.column('versionId')}
+      AND ${version.column('retiredAt')} IS NOT NULL AND ${version.column('revokedFrom')} IS NULL`,
+  );
   const encodedFacts = encodeColumns(
     node,
-    ['state', 'lastErrorCode'],
+    ['clusterId', 'name', 'state', 'lastErrorCode'],
     [
-      sql`CASE WHEN ${isHome} THEN ${original.column('state')} ELSE ${replica} END`,
-      selectDecision(placement, (decision) => decision.column('status')),
-      selectDecision(placement, (decision) => decision.column('reasonCode')),
+      fromGuest('state'),
+      fromGuest('integrity'),
+      fromDecision('status'),
+      fromDecision('reasonCode'),
+      // Messages differ for each template and would prevent grouping.
+      versionId === undefined ? sql`CAST(NULL AS TEXT)` : fromDecision('reason'),
+      sql`CASE WHEN ${isRetired} THEN 1 ELSE 0 END`,
     ],
   );
-  const isOriginal = sql`${original.column('isClassTemplate')} = FALSE`;
+  const isSelected =
+    versionId === undefined
+      ? sql`${original.column('isClassTemplate')} = FALSE`
+      : sql`${original.column('versionId')} = ${versionId}`;
   return sql`SELECT facts, string_agg(CAST(id AS TEXT), ',') AS ids FROM (
     SELECT ${encodedFacts} AS facts, ${original.column('id')} AS id FROM ${original.from} CROSS JOIN ${node.from}
-    WHERE ${all([isOriginal, hasPlacements(original), isPlacementNode(node, original)])}) AS places GROUP BY facts`;
+    WHERE ${all([isSelected, hasPlacements(original), isPlacementNode(node, original)])}) AS places
+    GROUP BY facts ORDER BY facts`;
+}
+
+const { paused, templates } = replicationPolicySchema.shape;
+const linkSelection = z.object({ paused, templates });
+
+/**
+ * Finds the originals that a link selects but has not transferred. After the transfer, the copy is an original
+ * in the target cluster, and its placements cover the nodes there.
+ */
+async function readLinkGaps({ prisma, scope }: CoverageStore, versionId: number | undefined): Promise<Gap[]> {
+  const visible = scope?.clusters ? { in: [...scope.clusters] } : undefined;
+  const links = await prisma.linkState.findMany({
+    where: { fileRules: { not: null }, fromId: visible, toId: visible },
+    orderBy: [{ toId: 'asc' }, { fromId: 'asc' }],
+  });
+  if (links.length === 0) return [];
+  const originals = await prisma.template.findMany({
+    where: {
+      clusterId: { in: links.flatMap(({ fromId, toId }) => [fromId, toId]) },
+      isReplica: false,
+      isClassTemplate: false,
+      state: { not: 'MISSING' },
+      integrity: { not: 'UNVERIFIED' },
+    },
+    select: {
+      id: true,
+      vmid: true,
+      name: true,
+      tags: true,
+      pool: true,
+      clusterId: true,
+      sourceClusterId: true,
+      buildId: true,
+      version: { select: { id: true, retiredAt: true } },
+    },
+  });
+  const byCluster = Map.groupBy(originals, ({ clusterId }) => clusterId);
+  return links.flatMap(({ fromId, toId, rules, fileRules }): Gap[] => {
+    const link =
+      linkSelection.safeParse(JSON.parse(rules ?? 'null')).data ??
+      linkSelection.parse(JSON.parse(fileRules ?? '{}'));
+    const { include, exclude } = link.templates;
+    const transferred = new Set(byCluster.get(toId)?.map(({ buildId }) => buildId));
+    const ids = (byCluster.get(fromId) ?? [])
+      .filter(({ version }) => !version?.retiredAt && (versionId === undefined || version?.id === versionId))
+      .filter(({ sourceClusterId, buildId }) => sourceClusterId === null && !transferred.has(buildId))
+      .map((row) => ({ ...row, tags: splitNames(row.tags), pool: row.pool ?? undefined }))
+      .filter((row) => !matchesSelector(exclude, row) && (!include || matchesSelector(include, row)))
+      .map(({ id }) => id);
+    const reason = link.paused
+      ? `The link from ${fromId} is paused`
+      : `The link from ${fromId} has not transferred the version yet (see: hub link plan)`;
+    return ids.length === 0 ? [] : [{ ids, clusterId: toId, node: null, reason, kind: 'LACKING' }];
+  });
 }

@@ -1,4 +1,5 @@
 import type { Clock } from '../../lib/clock.ts';
+import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import { findMissingTrust } from '../../lib/trust.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
@@ -56,7 +57,7 @@ export async function saveFamily(
       `Family ${name} is defined in the clusters file. Edit that file to change it.`,
       ['family'],
     );
-  await assertTrustRules(store.prisma, spec);
+  await validateClusters(store.prisma, spec);
   const specs = stored.map((candidate) => (candidate === before ? spec : candidate.spec));
   const members = listMembers(spec, before ? specs : [...specs, spec], await readOriginals(store.prisma));
   if (dryRun) return { name, members };
@@ -107,8 +108,14 @@ function parseSpec(family: unknown): FamilySpec {
   ]);
 }
 
-async function assertTrustRules({ cluster }: Pick<Database, 'cluster'>, spec: FamilySpec): Promise<void> {
+async function validateClusters({ cluster }: Pick<Database, 'cluster'>, spec: FamilySpec): Promise<void> {
   const clusters = await cluster.findMany({ where: { configured: true }, orderBy: { id: 'asc' } });
+  const ids = clusters.map(({ id }) => id);
+  const unknown = spec.originals.clusters?.find((id) => !ids.includes(id));
+  if (unknown !== undefined) {
+    const message = `originals.clusters: ${describeUnknownCluster(unknown, ids)}`;
+    throw new FamilyError('INVALID_INPUT', message, ['family', 'originals', 'clusters']);
+  }
   const reason = findMissingTrust(spec, clusters);
   if (reason)
     throw new FamilyError('INVALID_INPUT', `removeOriginals: ${reason}`, ['family', 'removeOriginals']);

@@ -6,6 +6,7 @@
  * with channels and policies, and `handlers/` connects retention and revocation to replication runs.
  */
 
+export { readVersionBlockers, type VersionBlocker } from './coverage.ts';
 export { recordConfiguredFamilies, type FamilyMember, type SavedFamily } from './definitions.ts';
 export { FamilyError } from './errors.ts';
 export {
@@ -15,6 +16,7 @@ export {
   listOriginalRemovals,
 } from './handlers/original-removal.ts';
 export { createRevokedCloneTracker } from './handlers/revoked-clones.ts';
+export { lookUpTemplate } from './lookup.ts';
 export {
   findVersionInstance,
   resolveTemplate,
@@ -28,7 +30,6 @@ export { loadFamilyLookup } from './repository.ts';
 export {
   collectResolutionFacts,
   parseResolutionFact,
-  readResolutionFacts,
   selectResolvedVersion,
   type ResolutionFact,
 } from './resolution-query.ts';

@@ -1,8 +1,9 @@
 import type { Clock } from '../../lib/clock.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
+import { describeBlockers, readVersionBlockers } from './coverage.ts';
 import { FamilyError } from './errors.ts';
-import { findPreviousVersion, validateChannelMove } from './plan/channels.ts';
+import { findPreviousVersion, latestChannel, validateChannelMove } from './plan/channels.ts';
 import { computeVersionState, type VersionFacts } from './plan/versions.ts';
 import { reconcileFamilies } from './reconciler.ts';
 import { findFamily, findVersion, lockFamilies, type StoredFamily } from './repository.ts';
@@ -13,8 +14,8 @@ export interface FamilyContext {
   readonly clock: Clock;
 }
 
-/** A request to move a channel back to its previous version. */
-export interface RollbackRequest {
+/** A request to change a channel. */
+export interface ChannelRequest {
   readonly family: string;
   readonly channel: string;
   /** The reason for moving the channel, which is recorded in the channel history. */
@@ -26,7 +27,7 @@ export interface RollbackRequest {
 }
 
 /** A request to point a channel to a version. */
-export interface PromotionRequest extends RollbackRequest {
+export interface PromotionRequest extends ChannelRequest {
   readonly version: string;
   /** Whether the channel may point to a version that is not READY. */
   readonly force?: boolean;
@@ -53,12 +54,16 @@ export function promoteVersion(
     await lockFamilies(database);
     const family = await findFamily(database, promotion.family);
     const { channel, force = false } = promotion;
-    const { error } = familyName.safeParse(channel);
-    if (error)
-      throw new FamilyError('INVALID_INPUT', `The channel name ${error.issues[0]?.message}`, ['channel']);
+    validateChannelName(family, channel);
     const [version] = await readVersionFacts(database, [findVersion(family, promotion.version)]);
     if (!version) throw new TypeError('readVersionFacts returned no result for an existing version');
     const rejection = validateChannelMove({ channel, version, force, now });
+    if (rejection?.code === 'VERSION_NOT_READY') {
+      const blockers = await readVersionBlockers({ ...store, prisma: database }, version.id);
+      throw new FamilyError(rejection.code, [rejection.message, ...describeBlockers(blockers)].join(' '), [
+        'version',
+      ]);
+    }
     if (rejection)
       throw new FamilyError(
         rejection.code,
@@ -69,6 +74,59 @@ export function promoteVersion(
   });
 }
 
+function validateChannelName({ channels }: StoredFamily, channel: string): void {
+  const { error } = familyName.safeParse(channel);
+  if (error)
+    throw new FamilyError('INVALID_INPUT', `The channel name ${error.issues[0]?.message}`, ['channel']);
+  const names = channels.map(({ name }) => name);
+  const similar = names.find(
+    (name) => name !== latestChannel && name.toLowerCase() === channel.toLowerCase(),
+  );
+  if (similar === undefined || names.includes(channel)) return;
+  const message = `Cannot create channel ${channel}: it differs from channel ${similar} only in case, so both would have the same Proxmox tag. Use ${similar} or another name.`;
+  throw new FamilyError('INVALID_INPUT', message, ['channel']);
+}
+
+function findChannel(family: StoredFamily, channel: string): StoredFamily['channels'][number] {
+  const found = family.channels.find(({ name }) => name === channel);
+  if (found) return found;
+  throw new FamilyError('CHANNEL_NOT_FOUND', `Family ${family.name} has no channel ${channel}.`, ['channel']);
+}
+
+/**
+ * Deletes a channel, so that it no longer protects its version from retention. The channel history is kept.
+ *
+ * @throws {FamilyError} `FAMILY_NOT_FOUND`, `CHANNEL_NOT_FOUND` or `CHANNEL_READ_ONLY`
+ */
+export async function removeChannel(
+  context: FamilyContext,
+  removal: ChannelRequest,
+): Promise<{ readonly name: string }> {
+  const { channel, actor, reason, dryRun = false } = removal;
+  const at = new Date(context.clock.now());
+  await context.store.transaction(async (database) => {
+    await lockFamilies(database);
+    const family = await findFamily(database, removal.family);
+    const { id, versionId } = findChannel(family, channel);
+    if (channel === latestChannel) {
+      const message = `Channel ${latestChannel} is managed automatically and cannot be removed.`;
+      throw new FamilyError('CHANNEL_READ_ONLY', message, ['channel']);
+    }
+    if (dryRun) return;
+    const fromVersion = family.versions.find((version) => version.id === versionId)?.name;
+    await database.familyChannel.delete({ where: { id } });
+    await database.channelMove.create({
+      data: { familyId: family.id, channel, at, actor, fromVersion, reason },
+    });
+    const message = `${family.name}@${channel} was removed by ${actor}${reason ? `: ${reason}` : ''}`;
+    await database.hubEvent.create({
+      data: { at, kind: 'CHANNEL_MOVED', family: family.name, channel, message },
+    });
+  });
+  if (!dryRun) await reconcileFamilies(context);
+  return { name: channel };
+}
+
 /**
  * Moves a channel back to its previous usable version.
  *
@@ -77,17 +135,13 @@ export function promoteVersion(
  */
 export function rollbackChannel(
   { store, clock }: FamilyContext,
-  rollback: RollbackRequest,
+  rollback: ChannelRequest,
 ): Promise<ChannelMoveResult> {
   const now = clock.now();
   return store.transaction(async (database) => {
     await lockFamilies(database);
     const family = await findFamily(database, rollback.family);
-    const { channel } = rollback;
-    if (!family.channels.some(({ name }) => name === channel))
-      throw new FamilyError('CHANNEL_NOT_FOUND', `Family ${family.name} has no channel ${channel}.`, [
-        'channel',
-      ]);
+    const { name: channel } = findChannel(family, rollback.channel);
     const moves = await database.channelMove.findMany({
       where: { familyId: family.id, channel },
       orderBy: { id: 'asc' },
@@ -131,7 +185,7 @@ async function readVersionFacts(
 async function moveChannel(
   database: Database,
   family: StoredFamily,
-  { channel, actor, reason, dryRun = false }: RollbackRequest,
+  { channel, actor, reason, dryRun = false }: ChannelRequest,
   { to, now }: { to: { id: number; name: string }; now: number },
 ): Promise<ChannelMoveResult> {
   const before = family.channels.find(({ name }) => name === channel);
@@ -230,4 +284,31 @@ export async function revokeVersion(
   });
   if (!dryRun) await reconcileFamilies(context);
   return revoked;
+}
+
+export type UnrevokeRequest = Pick<RevocationRequest, 'family' | 'version' | 'dryRun'>;
+
+/**
+ * Undoes or cancels the revocation of a version. Has no effect if the version is not revoked.
+ *
+ * @throws {FamilyError} `FAMILY_NOT_FOUND` or `VERSION_NOT_FOUND`
+ */
+export async function unrevokeVersion(
+  context: FamilyContext,
+  { family, version, dryRun = false }: UnrevokeRequest,
+): Promise<{ readonly name: string }> {
+  await context.store.transaction(async (database) => {
+    await lockFamilies(database);
+    const { id, revokedFrom } = findVersion(await findFamily(database, family), version);
+    if (dryRun || revokedFrom === null) return;
+    // The tag of a scheduled revocation has a date in the future.
+    const unrevokedAt = new Date(Math.max(context.clock.now(), revokedFrom.getTime()));
+    await database.familyVersion.update({
+      where: { id },
+      data: { revokedFrom: null, revokedReason: null, revokedBy: null, unrevokedAt, retiredAt: null },
+    });
+    await database.versionClone.deleteMany({ where: { versionId: id } });
+  });
+  if (!dryRun) await reconcileFamilies(context);
+  return { name: version };
 }

@@ -1,14 +1,17 @@
 import { removeFamily, saveFamily, type FamilyChange, type SavedFamily } from './definitions.ts';
 import {
   promoteVersion,
+  removeChannel,
   revokeVersion,
   rollbackChannel,
+  unrevokeVersion,
   type ChannelMoveResult,
   type FamilyContext,
   type PromotionRequest,
   type RevocationRequest,
   type RevocationResult,
-  type RollbackRequest,
+  type ChannelRequest,
+  type UnrevokeRequest,
 } from './releases.ts';
 
 /**
@@ -18,8 +21,10 @@ export interface FamilyService {
   save(change: FamilyChange): Promise<SavedFamily>;
   remove(removal: { readonly name: string; readonly dryRun?: boolean }): Promise<{ readonly name: string }>;
   promote(promotion: PromotionRequest): Promise<ChannelMoveResult>;
-  rollback(rollback: RollbackRequest): Promise<ChannelMoveResult>;
+  rollback(rollback: ChannelRequest): Promise<ChannelMoveResult>;
   revoke(revocation: RevocationRequest): Promise<RevocationResult>;
+  unrevoke(request: UnrevokeRequest): Promise<{ readonly name: string }>;
+  removeChannel(removal: ChannelRequest): Promise<{ readonly name: string }>;
 }
 
 /** Creates the service. `onChange` is called after each successful request. */
@@ -37,5 +42,7 @@ export function createFamilyService(context: FamilyContext, onChange?: () => voi
     promote: bind(promoteVersion),
     rollback: bind(rollbackChannel),
     revoke: bind(revokeVersion),
+    unrevoke: bind(unrevokeVersion),
+    removeChannel: bind(removeChannel),
   };
 }

@@ -1,6 +1,7 @@
 import { RE2JS, RE2JSSyntaxException } from 're2js';
 import { z } from 'zod';
 import { vmidSchema } from '../../lib/vmid.ts';
+import { isVersionOrder } from './plan/versions.ts';
 
 /** Maximum length of a name or tag from which a version is extracted. */
 const maxTextLength = 255;
@@ -51,9 +52,6 @@ export const familyName = z
 
 const versionSources = ['NAME', 'TAG', 'CREATED'] as const;
 
-export const versionOrders = ['SEMVER', 'DATE', 'NUMBER'] as const;
-export type VersionOrder = (typeof versionOrders)[number];
-
 /** Defines how an original's version is derived from its name, a tag or its creation time. */
 const versionSchema = z
   .strictObject({
@@ -61,7 +59,10 @@ const versionSchema = z
     /** An RE2 regular expression that matches the whole name or tag and has a group named `version`. */
     pattern: nonEmpty.optional(),
     /** Sort order of versions. Always DATE if `from` is CREATED. */
-    order: z.enum(versionOrders).default('SEMVER'),
+    order: z
+      .string()
+      .refine(isVersionOrder, 'must be SEMVER, DATE, NUMBER or a date format such as "DD-MM-YYYY"')
+      .default('SEMVER'),
   })
   .refine(({ from, pattern }) => from === 'CREATED' || pattern !== undefined, {
     path: ['pattern'],

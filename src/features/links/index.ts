@@ -14,6 +14,6 @@ export { linkRulesSchema, mapName, type Link } from './link.ts';
 export type { LinkPlanResult } from './plan-loader.ts';
 export { checkLinkEndpoints, type LinkEndpointStatus } from './plan/privileges.ts';
 export type { LinkPlacement } from './plan/types.ts';
-export type { LinkKey } from './repository.ts';
+export { recordConfiguredLinks, type LinkKey } from './repository.ts';
 export { createLinkService, diagnoseLinks, type LinkService } from './service.ts';
 export { recordStaleLocks } from './stale-locks.ts';

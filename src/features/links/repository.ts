@@ -1,6 +1,7 @@
 import type { LinkState } from '../../../prisma/generated/sqlite/client.ts';
 import { JobError } from '../../jobs/index.ts';
 import { describeUnknownCluster } from '../../lib/suggestions.ts';
+import type { Database } from '../../store/database.ts';
 import type { LinkContext } from './context.ts';
 import { linkRulesSchema, parseLinkRules, type Link, type LinkRules } from './link.ts';
 
@@ -17,6 +18,30 @@ export async function readLinks({ links, store, logger }: ReadContext): Promise<
     const rules = state && parseStored(state, logger);
     return rules ? { ...applyRules(link, rules), storedAt: state.storedAt ?? undefined } : link;
   });
+}
+
+/**
+ * Saves the configured links that start in `clusterIds`, without their credentials. A family version is not
+ * ready until it has reached the targets of these links. Writes nothing if the links are unchanged.
+ */
+export async function recordConfiguredLinks(
+  { linkState }: Pick<Database, 'linkState'>,
+  clusterIds: readonly string[],
+  links: readonly (LinkKey & { readonly rules: unknown })[],
+): Promise<void> {
+  const obsolete = new Set(
+    await linkState.findMany({ where: { fromId: { in: [...clusterIds] }, fileRules: { not: null } } }),
+  );
+  for (const link of links) {
+    const fileRules = JSON.stringify(parseLinkRules(link.rules));
+    const stored = [...obsolete].find(({ fromId, toId }) => fromId === link.from && toId === link.to);
+    if (stored) obsolete.delete(stored);
+    if (stored?.fileRules === fileRules) continue;
+    const where = toLinkStateKey(link);
+    await linkState.upsert({ where, create: { ...where.fromId_toId, fileRules }, update: { fileRules } });
+  }
+  for (const { fromId, toId } of obsolete)
+    await linkState.updateMany({ where: { fromId, toId }, data: { fileRules: null } });
 }
 
 /** Replaces the rules of a link, keeping its connection settings. */

@@ -38,7 +38,15 @@ export function createStubServices(): Services {
     },
     doctor: { diagnose: reach },
     links: { list: async () => [], plan: reach, reset: reach, set: reach, preview: reach },
-    families: { promote: reach, remove: reach, revoke: reach, rollback: reach, save: reach },
+    families: {
+      promote: reach,
+      remove: reach,
+      revoke: reach,
+      rollback: reach,
+      save: reach,
+      unrevoke: reach,
+      removeChannel: reach,
+    },
     webhooks: { create: reach, update: reach, remove: reach, test: reach },
     tokens: { create: reach, revoke: reach, rotate: reach },
   };

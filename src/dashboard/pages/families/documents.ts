@@ -30,6 +30,11 @@ export const familyDocument = graphql(`
         state
         firstSeenAt
         revokedReason
+        blockers {
+          clusterId
+          node
+          reason
+        }
         clones {
           vmid
           name
@@ -64,6 +69,7 @@ export type Channel = Family['channels'][number];
 export const resolveDocument = graphql(`
   query Resolve($family: String!, $channel: String!, $clusterId: String!, $node: String!) {
     resolveTemplate(family: $family, channel: $channel, clusterId: $clusterId, node: $node) {
+      node
       vmid
       version
       reason
@@ -104,6 +110,32 @@ export const revokeDocument = graphql(
   `
     mutation Revoke($input: RevokeVersionInput!) {
       result: revokeVersion(input: $input) {
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  [userErrorFields],
+);
+
+export const unrevokeDocument = graphql(
+  `
+    mutation Unrevoke($input: UnrevokeVersionInput!) {
+      result: unrevokeVersion(input: $input) {
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  [userErrorFields],
+);
+
+export const removeChannelDocument = graphql(
+  `
+    mutation RemoveChannel($input: RemoveChannelInput!) {
+      result: removeChannel(input: $input) {
         userErrors {
           ...UserErrors
         }

@@ -15,8 +15,10 @@ import {
   familyDocument,
   familyRefreshOptions,
   promoteDocument,
+  removeChannelDocument,
   revokeDocument,
   rollbackDocument,
+  unrevokeDocument,
   type Channel,
   type Family,
   type FamilyForm,
@@ -90,9 +92,19 @@ function ChannelTable({ channels, start }: ChannelTableProps) {
                 names.actions,
                 ({ name }: Channel) =>
                   name !== latest && (
-                    <button type="button" onClick={() => start({ kind: 'rollback', subject: name })}>
-                      {texts.rollback}
-                    </button>
+                    <div class="actions">
+                      {' '}
+                      <button type="button" onClick={() => start({ kind: 'rollback', subject: name })}>
+                        {texts.rollback}
+                      </button>
+                      <button
+                        type="button"
+                        class="danger"
+                        onClick={() => start({ kind: 'removeChannel', subject: name })}
+                      >
+                        {texts.removeChannel}
+                      </button>
+                    </div>
                   ),
               ],
             ] as const)
@@ -158,11 +170,19 @@ function VersionTable({ family: { versions, channels }, start }: VersionTablePro
   );
 }
 
-function VersionState({ version: { state, revokedReason, clones } }: { version: Version }) {
+function VersionState({ version: { state, revokedReason, clones, blockers } }: { version: Version }) {
   const [label, variant] = versionStateLabels[state];
   return (
     <>
       <span class={`tag ${variant}`}>{label}</span> {revokedReason}
+      {blockers.length > 0 && (
+        <details>
+          <summary>{texts.blockers(blockers.length)}</summary>
+          {blockers.map(texts.blocker).map((text) => (
+            <p key={text}>{text}</p>
+          ))}
+        </details>
+      )}
       {clones.length > 0 && (
         <details>
           <summary>{texts.clones(clones.length)}</summary>
@@ -209,7 +229,12 @@ interface VersionButtonsProps {
 }
 
 function VersionButtons({ version: { name, state }, start }: VersionButtonsProps) {
-  if (state === 'REVOKED') return null;
+  if (state === 'REVOKED')
+    return canActAs('ADMIN') ? (
+      <button type="button" onClick={() => start({ kind: 'unrevoke', subject: name })}>
+        {texts.unrevoke}
+      </button>
+    ) : null;
   return (
     <div class="actions">
       {state !== 'GONE' && (
@@ -224,9 +249,9 @@ function VersionButtons({ version: { name, state }, start }: VersionButtonsProps
   );
 }
 
-/** An action on a family. `subject` is the channel to roll back, or the version to promote or revoke. */
+/** An action on a family. `subject` is the name of the affected channel or version. */
 export interface FamilyAction {
-  readonly kind: 'promote' | 'rollback' | 'revoke';
+  readonly kind: 'promote' | 'rollback' | 'removeChannel' | 'revoke' | 'unrevoke';
   readonly subject: string;
 }
 
@@ -236,7 +261,7 @@ interface FamilySheetProps {
   onClose(): void;
 }
 
-/** Shows the dialog for promoting, rolling back or revoking a version. */
+/** Shows the dialog for changing a channel or a revocation. */
 function FamilySheet({ family, action: { kind, subject }, onClose }: FamilySheetProps) {
   const [form, setForm] = useState<FamilyForm>({ channel: 'stable', reason: '', force: false });
   const bind = bindForm(form, setForm, texts.fields);
@@ -249,12 +274,11 @@ function FamilySheet({ family, action: { kind, subject }, onClose }: FamilySheet
     <FormSheet
       title={texts.titles[kind](subject)}
       start={texts[kind]}
-      isDestructive={kind === 'revoke'}
+      isDestructive={kind === 'revoke' || kind === 'removeChannel'}
       action={submit}
       onClose={onClose}
     >
-      {kind === 'rollback' && <p>{texts.rollbackHint}</p>}
-      {kind === 'revoke' && <p>{texts.revokeHint}</p>}
+      {kind !== 'promote' && <p>{texts[`${kind}Hint`]}</p>}
       {kind === 'promote' && (
         <TextField
           {...bind('channel')}
@@ -262,7 +286,7 @@ function FamilySheet({ family, action: { kind, subject }, onClose }: FamilySheet
           choices={family.channels.map(({ name }) => name).filter((name) => name !== 'latest')}
         />
       )}
-      <TextField {...bind('reason')} isRequired={kind === 'revoke'} />
+      {kind !== 'unrevoke' && <TextField {...bind('reason')} isRequired={kind === 'revoke'} />}
       {kind === 'promote' && !isReady && <CheckField {...bind('force')} />}
     </FormSheet>
   );
@@ -274,6 +298,10 @@ function request(
   baseInput: { readonly family: string; readonly reason: string },
 ) {
   if (kind === 'revoke') return send(revokeDocument, { input: { ...baseInput, version: subject } });
+  if (kind === 'unrevoke')
+    return send(unrevokeDocument, { input: { family: baseInput.family, version: subject } });
+  if (kind === 'removeChannel')
+    return send(removeChannelDocument, { input: { ...baseInput, channel: subject } });
   if (kind === 'rollback') return send(rollbackDocument, { input: { ...baseInput, channel: subject } });
   return send(promoteDocument, { input: { ...baseInput, version: subject, channel: channel.trim(), force } });
 }

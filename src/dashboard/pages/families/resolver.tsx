@@ -75,7 +75,7 @@ function Commands(variables: ResolveVariables) {
   const url = `${location.origin}/api/families/${family}/channels/${channel}?${query}`;
   return (
     <QueryResult result={result}>
-      {({ resolveTemplate: { vmid, version, reason, template } }) =>
+      {({ resolveTemplate: { vmid, version, reason, template, node: host } }) =>
         vmid === null ? (
           <p class="notice warn">{reason}</p>
         ) : (
@@ -91,7 +91,7 @@ function Commands(variables: ResolveVariables) {
             <Snippet text={`curl -H 'Accept: text/plain' '${url}'`} label="curl" />
             <h3>{texts.now}</h3>
             <Snippet
-              text={`${template?.kind === 'LXC' ? 'pct' : 'qm'} clone ${vmid} $(pvesh get /cluster/nextid)`}
+              text={`${template?.kind === 'LXC' ? 'pct' : 'qm'} clone ${vmid} $(pvesh get /cluster/nextid)${host === node ? '' : ` --target ${node} # run on ${host}`}`}
               label={texts.now}
             />
           </>

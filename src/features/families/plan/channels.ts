@@ -59,7 +59,7 @@ interface Move {
  */
 export function validateChannelMove({ channel, version, force, now }: Move): MoveRejection | undefined {
   const { name } = version;
-  if (channel === latestChannel) {
+  if (channel.toLowerCase() === latestChannel) {
     const message = `Channel ${latestChannel} follows the newest version automatically and cannot be moved. Use another channel.`;
     return { code: 'CHANNEL_READ_ONLY', message };
   }

@@ -1,5 +1,4 @@
 import { compareStrings } from '../../../lib/compare.ts';
-import type { VersionOrder } from '../spec.ts';
 
 /** The data from which the lifecycle state of a template version is computed. */
 export interface VersionFacts {
@@ -35,15 +34,33 @@ export function isRevoked({ revokedFrom }: Pick<VersionFacts, 'revokedFrom'>, no
 /** The components of a version, which are compared in order when versions are sorted. */
 type Parts = readonly string[];
 
-const parsers: Readonly<Record<VersionOrder, (text: string) => Parts | undefined>> = {
-  SEMVER: splitSemver,
-  DATE: splitDate,
-  NUMBER: splitNumber,
-};
+/** `SEMVER`, `DATE`, `NUMBER` or a date format such as `DD-MM-YYYY`. */
+export type VersionOrder = string;
+
+const parsers = new Map([
+  ['SEMVER', splitSemver],
+  ['DATE', splitDate],
+  ['NUMBER', splitNumber],
+]);
+
+const dateFormat = /^(YYYY|YY|MM|DD)[-._]?(YYYY|YY|MM|DD)[-._]?(YYYY|YY|MM|DD)$/;
+
+/** Returns whether a string names a sort order, or is a date format with a year, a month and a day. */
+export function isVersionOrder(order: string): boolean {
+  return (
+    parsers.has(order) ||
+    (dateFormat.test(order) && ['YY', 'MM', 'DD'].every((field) => order.includes(field)))
+  );
+}
+
+function splitVersion(order: VersionOrder, text: string): Parts | undefined {
+  const parse = parsers.get(order);
+  return parse ? parse(text) : splitFormattedDate(order, text);
+}
 
 /** Returns whether a version is valid for the given sort order. Invalid versions cannot be ranked by age. */
 export function isValidVersion(order: VersionOrder, version: string): boolean {
-  return parsers[order](version) !== undefined;
+  return splitVersion(order, version) !== undefined;
 }
 
 /**
@@ -51,7 +68,7 @@ export function isValidVersion(order: VersionOrder, version: string): boolean {
  * parsed sort first.
  */
 export function compareVersions(order: VersionOrder, a: string, b: string): number {
-  const [left, right] = [parsers[order](a), parsers[order](b)];
+  const [left, right] = [splitVersion(order, a), splitVersion(order, b)];
   if (left === undefined || right === undefined)
     return Number(left !== undefined) - Number(right !== undefined) || compareStrings(a, b);
   return compareParts(left, right) || compareStrings(a, b);
@@ -95,6 +112,14 @@ function splitDate(text: string): Parts | undefined {
     /^v?(\d{4})[-._]?(0[1-9]|1[0-2])[-._]?(0[1-9]|[12]\d|3[01])((?:\d{2,6})?(?:[-._:T ]\d+)*)Z?$/.exec(text);
   if (match === null) return undefined;
   return [...match.slice(1, 4), ...(match[4]?.match(/\d+/g) ?? []).map(toNumberSortKey)];
+}
+
+/** Parses a date in a custom format. As in `splitDate`, a time or build number may follow the date. */
+function splitFormattedDate(format: string, text: string): Parts | undefined {
+  const date = text.slice(0, format.length);
+  if (date.replaceAll(/\d/g, '0') !== format.replaceAll(/[YMD]/g, '0')) return undefined;
+  const read = (letter: string) => date.slice(format.indexOf(letter), format.lastIndexOf(letter) + 1);
+  return splitDate(`${read('Y').padStart(4, '20')}${read('M')}${read('D')}${text.slice(format.length)}`);
 }
 
 function splitNumber(text: string): Parts | undefined {

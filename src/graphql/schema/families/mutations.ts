@@ -121,6 +121,63 @@ const RevokePayload = definePayload<RevocationResult>('RevokeVersionPayload', {
   }),
 });
 
+function defineNamePayload(name: string, subject: string) {
+  return definePayload<{ readonly name: string }>(name, {
+    fields: (t) => ({
+      name: t.string({
+        nullable: true,
+        description: `Name of the ${subject}. Null on error.`,
+        resolve: ({ result }) => result?.name,
+      }),
+    }),
+  });
+}
+
+const UnrevokePayload = defineNamePayload('UnrevokeVersionPayload', 'version');
+const RemoveChannelPayload = defineNamePayload('RemoveChannelPayload', 'removed channel');
+
+const UnrevokeInput = builder.inputType('UnrevokeVersionInput', {
+  description: 'Input for `unrevokeVersion`.',
+  fields: (t) => ({
+    family: t.string({ required: true, description: descriptions.family }),
+    version: t.string({ required: true, description: 'Name of the version.' }),
+    dryRun: t.boolean({ description: descriptions.dryRun }),
+  }),
+});
+
+const RemoveChannelInput = builder.inputType('RemoveChannelInput', {
+  description: 'Input for `removeChannel`.',
+  fields: (t) => ({
+    family: t.string({ required: true, description: descriptions.family }),
+    channel: t.string({ required: true, description: 'Name of the channel.' }),
+    reason: t.string({
+      description: 'Reason for removing the channel. The reason is recorded in the channel history.',
+    }),
+    dryRun: t.boolean({ description: descriptions.dryRun }),
+  }),
+});
+
+builder.mutationFields((t) => ({
+  unrevokeVersion: t.field({
+    authScopes: { hubAdmin: true },
+    type: UnrevokePayload,
+    args: inputArgument(UnrevokeInput, 'The revoked version.'),
+    description:
+      'Undoes a revocation, or cancels a scheduled one. The version is replicated and served again, and can become `latest`.',
+    resolve: (_parent, { input }, context) =>
+      runMutation(() => requireFamilies(context).unrevoke({ ...input, dryRun: input.dryRun ?? false })),
+  }),
+  removeChannel: t.field({
+    authScopes: { hubOperator: true },
+    type: RemoveChannelPayload,
+    args: inputArgument(RemoveChannelInput, 'The channel to remove.'),
+    description:
+      'Removes a channel other than `latest`. The channel no longer protects its version from retention.',
+    resolve: (_parent, { input }, context) =>
+      runMutation(() => requireFamilies(context).removeChannel(readMove(input, context))),
+  }),
+}));
+
 builder.mutationFields((t) => ({
   promoteVersion: t.field({
     authScopes: { hubOperator: true },
@@ -225,15 +282,7 @@ const SaveFamilyPayload = definePayload<SavedFamily>('SaveFamilyPayload', {
   }),
 });
 
-const RemoveFamilyPayload = definePayload<{ readonly name: string }>('RemoveFamilyPayload', {
-  fields: (t) => ({
-    name: t.string({
-      nullable: true,
-      description: 'Name of the removed family. Null on error.',
-      resolve: ({ result }) => result?.name,
-    }),
-  }),
-});
+const RemoveFamilyPayload = defineNamePayload('RemoveFamilyPayload', 'removed family');
 
 builder.mutationFields((t) => ({
   saveFamily: t.field({

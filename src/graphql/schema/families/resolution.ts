@@ -1,8 +1,8 @@
 import {
   collectResolutionFacts,
   findVersionInstance,
+  lookUpTemplate,
   parseResolutionFact,
-  readResolutionFacts,
   resolveTemplate,
   selectResolvedVersion,
   type Resolution,
@@ -81,7 +81,8 @@ const TemplateResolution = builder.objectRef<Resolution>('TemplateResolution').i
     }),
     node: t.string({
       nullable: true,
-      description: 'Node that hosts the template.',
+      description:
+        'Node that hosts the template and must receive the clone request. It differs from the requested node only for a template on shared storage; pass the requested node as `target` in that case.',
       resolve: ({ instance }) => instance?.node,
     }),
     clusterId: t.string({
@@ -124,18 +125,14 @@ builder.queryField('resolveTemplate', (t) =>
       }),
     },
     extensions: {
-      ...alsoReads(...resolutionModels),
+      ...alsoReads(...resolutionModels, 'PlacementDecision', 'LinkState'),
       ...describeRoot(templateResolution),
     },
     description:
-      'Returns the template to clone on a node for the given family and channel. If that node does not have the template, the result gives the reason instead of falling back to another node.',
-    resolve: async (_parent, args, context) => {
-      const facts = await readResolutionFacts(context.store, templateResolution.read(args));
-      return resolveTemplate(
-        args,
-        facts,
-        readTimeForRevocations(context, [facts.pointer?.revokedFrom ?? null]),
-      );
-    },
+      'Returns the template to clone on a node for the given family and channel. If that node has no copy and cannot use the template on shared storage, the result gives the reason.',
+    resolve: (_parent, args, context) =>
+      lookUpTemplate(context.store, templateResolution.read(args), (times) =>
+        readTimeForRevocations(context, times),
+      ),
   }),
 );

@@ -4,8 +4,10 @@ import {
   listVisibleChannelMoves,
   listVisibleFamilies,
   listVisibleVersions,
+  readVersionBlockers,
   type ChannelView,
   type FamilyView,
+  type VersionBlocker,
   type VersionView,
 } from '../../../features/families/index.ts';
 import { readTimeUncached, type GraphqlContext } from '../../context.ts';
@@ -16,7 +18,9 @@ const FamilyVersionState = builder.enumType('FamilyVersionState', {
   description: 'Lifecycle state of a version.',
   values: {
     REPLICATING: { description: 'The version has not yet been replicated to all required nodes.' },
-    READY: { description: 'The version is available on all required nodes.' },
+    READY: {
+      description: 'The version can be cloned on all required nodes, including those of link targets.',
+    },
     RETIRED: { description: 'The version was retired by a retention rule and is no longer replicated.' },
     REVOKED: { description: 'The version was revoked, so `resolveTemplate` no longer returns it.' },
     GONE: { description: 'The original templates of this version no longer exist.' },
@@ -49,6 +53,18 @@ const VersionCloneRef = builder.objectRef<VersionClone>('VersionClone').implemen
   }),
 });
 
+const VersionBlockerRef = builder.objectRef<VersionBlocker>('VersionBlocker').implement({
+  description: 'A location that requires a version, but in which the version cannot be cloned.',
+  fields: (t) => ({
+    clusterId: t.exposeString('clusterId', { description: 'Cluster ID.' }),
+    node: t.exposeString('node', {
+      nullable: true,
+      description: 'Name of the node. Null if the version has not reached the cluster.',
+    }),
+    reason: t.exposeString('reason', { description: 'Explanation of why the version cannot be cloned.' }),
+  }),
+});
+
 const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').implement({
   description:
     'A version of a template family, including the original templates of that version in all clusters.',
@@ -61,6 +77,17 @@ const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').impleme
       description: 'Lifecycle state of the version.',
       resolve: (version, _args, context) =>
         computeVersionState(version, readTimeForRevocations(context, [version.revokedFrom])),
+    }),
+    blockers: t.field({
+      type: [VersionBlockerRef],
+      complexity: { field: 2, multiplier: 4 },
+      extensions: alsoReads('Node', 'PlacementDecision', 'LinkState'),
+      description:
+        'The nodes and link targets that keep the version from being READY. The list is empty unless the state is REPLICATING.',
+      resolve: (version, _args, context) =>
+        computeVersionState(version, readTimeForRevocations(context, [version.revokedFrom])) === 'REPLICATING'
+          ? readVersionBlockers(context.store, version.id)
+          : [],
     }),
     firstSeenAt: t.expose('firstSeenAt', {
       type: 'DateTime',

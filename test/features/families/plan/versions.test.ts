@@ -1,7 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compareVersions } from '../../../../src/features/families/plan/versions.ts';
-import type { VersionOrder } from '../../../../src/features/families/spec.ts';
+import { compareVersions, type VersionOrder } from '../../../../src/features/families/plan/versions.ts';
 import { order, versionName } from './arbitraries.ts';
 
 function sort(by: VersionOrder, ...names: string[]): string[] {
@@ -63,4 +62,11 @@ describe('compareVersions', () => {
       '10',
     ]);
   });
+});
+
+it.each([
+  ['DD-MM-YYYY', ['2027-01-01', '30-11-2026', '07-12-2026', '07-12-2026.2', '01-01-2027']],
+  ['MMDDYY', ['130126', '123126', '010127']],
+])('the format %s sorts by date, with invalid versions first', (format, names) => {
+  expect(names.toReversed().sort((a, b) => compareVersions(format, a, b))).toEqual(names);
 });

@@ -1,0 +1,209 @@
+import type { Command } from 'commander';
+import { throwOnUserErrors, type ApiClient } from '../api/client.ts';
+import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
+import { graphql, type ResultOf } from '../api/graphql.ts';
+import type { CliContext } from '../context.ts';
+import { writeBlocks, writeJson } from '../output/writer.ts';
+
+interface MoveOptions extends ApiOptions {
+  readonly reason?: string;
+  readonly force?: boolean;
+  readonly dryRun?: boolean;
+}
+
+/** Registers the `hub family` commands that change channels and revocations. */
+export function registerReleaseCommands(group: Command, context: CliContext): void {
+  registerChannelCommands(group, context);
+  registerRevocationCommands(group, context);
+}
+
+function registerChannelCommands(group: Command, context: CliContext): void {
+  const promote = group
+    .command('promote')
+    .description('point a release channel, such as stable, to a template version')
+    .argument('<family>', 'family name')
+    .argument('<version>', 'version to promote')
+    .argument('<channel>', 'channel name, such as stable')
+    .option('--force', 'promote even if the version is not ready');
+  addMoveOptions(promote).action((family: string, version: string, channel: string, options: MoveOptions) => {
+    const input = { family, version, channel, force: options.force ?? false, ...toMoveInput(options) };
+    return moveChannel((api) => api.request(promoteDocument, { input }), options, context);
+  });
+  const rollback = group
+    .command('rollback')
+    .description('point a release channel back to its previous template version')
+    .argument('<family>', 'family name')
+    .argument('<channel>', 'channel name');
+  addMoveOptions(rollback).action((family: string, channel: string, options: MoveOptions) => {
+    const input = { family, channel, ...toMoveInput(options) };
+    return moveChannel((api) => api.request(rollbackDocument, { input }), options, context);
+  });
+  const remove = group
+    .command('remove-channel')
+    .description('remove a release channel')
+    .argument('<family>', 'family name')
+    .argument('<channel>', 'channel name');
+  addMoveOptions(remove).action((family: string, channel: string, options: MoveOptions) => {
+    const input = { family, channel, ...toMoveInput(options) };
+    const message = `Channel ${family}@${channel} ${options.dryRun ? 'would be' : 'was'} removed.`;
+    return applyChange((api) => api.request(removeChannelDocument, { input }), message, options, context);
+  });
+}
+
+function registerRevocationCommands(group: Command, context: CliContext): void {
+  const revoke = group
+    .command('revoke')
+    .description('revoke a template version so that "hub template resolve" no longer returns it')
+    .argument('<family>', 'family name')
+    .argument('<version>', 'version to revoke');
+  addMoveOptions(revoke).action((family: string, version: string, options: MoveOptions) =>
+    revokeVersion({ family, version }, options, context),
+  );
+  const unrevoke = group
+    .command('unrevoke')
+    .description('undo the revocation of a version')
+    .argument('<family>', 'family name')
+    .argument('<version>', 'revoked version')
+    .option('--dry-run', 'show the result without making changes');
+  addApiOptions(unrevoke).action((family: string, version: string, options: MoveOptions) => {
+    const input = { family, version, dryRun: options.dryRun };
+    const message = `Version ${version} of ${family} ${options.dryRun ? 'would no longer be' : 'is no longer'} revoked.`;
+    return applyChange((api) => api.request(unrevokeDocument, { input }), message, options, context);
+  });
+}
+
+function addMoveOptions(command: Command): Command {
+  return addApiOptions(
+    command
+      .option('--reason <text>', 'reason to record for this change')
+      .option('--dry-run', 'show the result without making changes'),
+  );
+}
+
+const promoteDocument = graphql(`
+  mutation ($input: PromoteVersionInput!) {
+    payload: promoteVersion(input: $input) {
+      moved {
+        family
+        channel
+        fromVersion
+        toVersion
+      }
+      userErrors {
+        code
+        message
+      }
+    }
+  }
+`);
+
+const rollbackDocument = graphql(`
+  mutation ($input: RollbackChannelInput!) {
+    payload: rollbackChannel(input: $input) {
+      moved {
+        family
+        channel
+        fromVersion
+        toVersion
+      }
+      userErrors {
+        code
+        message
+      }
+    }
+  }
+`);
+
+function toMoveInput({ reason, dryRun = false }: MoveOptions) {
+  return { reason, dryRun };
+}
+
+async function moveChannel(
+  send: (api: ApiClient) => Promise<ResultOf<typeof promoteDocument>>,
+  options: MoveOptions,
+  context: CliContext,
+): Promise<void> {
+  const { payload } = await withApi(options, { ...context, needsClusters: true }, send);
+  throwOnUserErrors(payload.userErrors);
+  if (options.json) return writeJson(context.stdout, payload.moved);
+  const { family, channel, fromVersion, toVersion } = payload.moved ?? {};
+  const before = fromVersion ? ` (was ${fromVersion})` : '';
+  writeBlocks(context, [
+    `${family}@${channel} ${options.dryRun ? 'would point' : 'now points'} to ${toVersion}${before}.`,
+  ]);
+}
+
+async function revokeVersion(
+  target: { family: string; version: string },
+  options: MoveOptions,
+  context: CliContext,
+): Promise<void> {
+  const document = graphql(`
+    mutation ($input: RevokeVersionInput!) {
+      payload: revokeVersion(input: $input) {
+        revocation {
+          version
+          from
+          channels
+          classIds
+        }
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `);
+  const input = { ...target, reason: options.reason ?? '', dryRun: options.dryRun ?? false };
+  const { payload } = await withApi(options, { ...context, needsClusters: true }, (api) =>
+    api.request(document, { input }),
+  );
+  throwOnUserErrors(payload.userErrors);
+  if (options.json) return writeJson(context.stdout, payload.revocation);
+  const { channels = [], classIds = [] } = payload.revocation ?? {};
+  const { family, version } = target;
+  writeBlocks(context, [
+    `Version ${version} of ${family} ${options.dryRun ? 'would be' : 'is'} revoked.`,
+    ...channels.map(
+      (channel) =>
+        `Channel ${channel} still points to this version. Run: hub family rollback ${family} ${channel}`,
+    ),
+    ...(classIds.length === 0 ? [] : [`Classes created from this version: ${classIds.join(', ')}`]),
+  ]);
+}
+
+const unrevokeDocument = graphql(`
+  mutation ($input: UnrevokeVersionInput!) {
+    payload: unrevokeVersion(input: $input) {
+      name
+      userErrors {
+        code
+        message
+      }
+    }
+  }
+`);
+
+const removeChannelDocument = graphql(`
+  mutation ($input: RemoveChannelInput!) {
+    payload: removeChannel(input: $input) {
+      name
+      userErrors {
+        code
+        message
+      }
+    }
+  }
+`);
+
+async function applyChange(
+  send: (api: ApiClient) => Promise<ResultOf<typeof unrevokeDocument>>,
+  message: string,
+  options: ApiOptions,
+  context: CliContext,
+): Promise<void> {
+  const { payload } = await withApi(options, { ...context, needsClusters: true }, send);
+  throwOnUserErrors(payload.userErrors);
+  if (options.json) writeJson(context.stdout, { name: payload.name });
+  else writeBlocks(context, [message]);
+}

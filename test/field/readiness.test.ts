@@ -1,0 +1,89 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
+
+const families = [familyOf('debian')];
+
+test('a version is not ready until it has reached the link target', async () => {
+  const field = await openScenario('link', {
+    families: [familyOf('debian', { keep: { versions: 1 } })],
+    links: [labToEdge],
+  });
+  await field.run();
+  await field.run();
+  const before = await field.resolve('debian', 'edge2');
+  expect(before).not.toBeNull();
+  field.configure({}, { links: [{ ...labToEdge, paused: true }] });
+  await field.add(9001, 'debian-1.1.0');
+  await field.run();
+  expect(await field.resolve('debian', 'edge2')).toBe(before);
+  expect(await field.hubJson('family', 'show', 'debian')).toMatchObject({
+    versions: [{ state: 'REPLICATING', blockers: [{ clusterId: 'edge', node: null }] }, { state: 'READY' }],
+  });
+});
+
+test.each([
+  ['was removed', []],
+  ['excludes the original', [{ ...labToEdge, templates: { exclude: { vmids: [9000] } } }]],
+])('a link that %s does not delay a version', async (_title, links) => {
+  const field = await openScenario('link', { families, links: [{ ...labToEdge, paused: true }] });
+  await field.run();
+  expect(await field.resolve('debian', 'pve1')).toBeNull();
+  field.configure({}, { links });
+  await field.hub('scan');
+  expect(await field.resolve('debian', 'pve1')).toBe(9000);
+});
+
+test('a template on shared storage resolves with the node that must receive the clone request', async () => {
+  const field = await openScenario('ceph', { families, policy: { sharedStorage: 'skip' } });
+  await field.run();
+  expect(await field.hubJson('template', 'resolve', 'debian', '--node', 'pve2')).toMatchObject({
+    vmid: 9000,
+    node: 'pve1',
+  });
+});
+
+test('a node in maintenance does not delay a version', async () => {
+  const field = await openScenario('three', { families });
+  await field.run();
+  await field.apply({ do: 'set-node', node: 'pve2', maintenance: true });
+  await field.add(9001, 'debian-1.1.0');
+  await field.run();
+  expect(await field.resolve('debian', 'pve1')).toBe(9001);
+  expect(await field.hub('family', 'promote', 'debian', '1.1.0', 'stable')).toMatchObject({ code: 0 });
+  expect((await field.hub('template', 'resolve', 'debian', '--node', 'pve2')).stderr).toContain(
+    'maintenance',
+  );
+});
+
+test('lookups, promotions and "family show" name the node and the reason that delay a version', async () => {
+  const field = await openScenario('san', { families });
+  await field.run();
+  const explanation = /pve2.*fullCloneOnly/s;
+  expect((await field.hub('template', 'resolve', 'debian', '--node', 'pve1')).stderr).toMatch(explanation);
+  expect((await field.hub('family', 'promote', 'debian', '1.0.0', 'stable')).stderr).toMatch(explanation);
+  expect((await field.hub('family', 'show', 'debian')).stdout).toMatch(explanation);
+});
+
+test('a family sorts its versions by its date format', async () => {
+  const version = { pattern: 'ubuntu--(?<version>.+)', order: 'DD-MM-YYYY' };
+  const field = await openScenario('day-first', { families: [familyOf('ubuntu', { version })] });
+  await field.run();
+  expect(await field.hubJson('family', 'show', 'ubuntu')).toMatchObject({
+    warnings: [],
+    channels: [{ name: 'latest', version: '07-12-2026' }],
+  });
+});
+
+test('a family that names an unknown cluster is rejected in the API and in the clusters file', async () => {
+  const family = familyOf('debian', { originals: { names: ['debian-*'], clusters: ['lba'] } });
+  const field = await openScenario('one');
+  writeFileSync(join(field.folder, 'family.json'), JSON.stringify(family));
+  const saved = await field.hub('family', 'save', 'family.json');
+  field.configure({}, { families: [family] });
+  for (const { code, stderr } of [saved, await field.hub('config', 'check')]) {
+    expect(code).not.toBe(0);
+    expect(stderr).toMatch(/originals\.clusters.*lba/s);
+  }
+});
