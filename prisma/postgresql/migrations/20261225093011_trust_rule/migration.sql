@@ -1,1 +1,1 @@
-ALTER TABLE "clusters" ADD COLUMN "trust" TEXT;
+ALTER TABLE "clusters" ADD COLUMN "trust" TEXT COLLATE "C";
