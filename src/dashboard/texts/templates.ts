@@ -72,7 +72,12 @@ export const listTexts = {
   states: { PRESENT: 'Present', MISSING: 'Missing', OUTDATED: 'Outdated', ORPHANED: 'Orphaned' },
 };
 
+export const integrityLabels = { VERIFIED: 'Verified', UNVERIFIED: 'Unverified', UNTRUSTED: 'Untrusted', DISK_MISSING: 'Disk missing', MODIFIED: 'Modified', DRIFTED: 'Drifted' };
+
 export const templateTexts = {
+  integrity: 'Integrity',
+  integrityDetail: 'Reason',
+  build: 'Build',
   title: (vmid: number) => `Template ${vmid}`,
   none: (vmid: number, cluster: string) => `Template ${vmid} not found in ${cluster}`,
   inProxmox: 'Open in Proxmox',

@@ -52,7 +52,7 @@ export async function loadClassFacts(context: ClassContext, classRow: Deployable
   };
 }
 
-/** Reads the original template or, if it no longer exists, one of the class's base templates. */
+/** Reads the original template or, if it is missing or unusable, one of the class's base templates. */
 async function readOriginal(
   { store: { prisma } }: ClassContext,
   client: ProxmoxClient,
@@ -68,8 +68,8 @@ async function readOriginal(
     return await readSource(prisma, client, { clusterId: classRow.clusterId, vmid: classRow.sourceVmid });
   } catch (error) {
     const [base] = bases;
-    const isGone = error instanceof ClassError && error.code === 'SOURCE_NOT_FOUND';
-    if (!isGone || base === undefined) throw error;
+    const isUnavailable = error instanceof ClassError && ['SOURCE_NOT_FOUND', 'SOURCE_NOT_USABLE'].includes(error.code);
+    if (!isUnavailable || base === undefined) throw error;
     return readFallbackSource(client, base);
   }
 }

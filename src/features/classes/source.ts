@@ -37,13 +37,38 @@ export async function findOriginal(
   throw new ClassError('CLASS_TEMPLATE_AS_SOURCE', message, { field });
 }
 
-/** Reads an original template's details from Proxmox. Throws the same errors as `findOriginal`. */
+/**
+ * Returns the row of a template from which new base templates may be cloned.
+ *
+ * @throws {ClassError} `SOURCE_NOT_USABLE` if the template is not verified, outdated or revoked, and the
+ * errors of `findOriginal`.
+ */
+export async function findUsableOriginal(database: Pick<Database, 'template'>, address: OriginalAddress): Promise<PlacedRow> {
+  const row = await findOriginal(database, address);
+  const problem = await findSourceProblem(database, row);
+  if (problem === undefined) return row;
+  const message = `Template ${row.vmid} cannot be the source of a class. ${problem}. Choose another template.`;
+  throw new ClassError('SOURCE_NOT_USABLE', message, { field: ['sourceVmid'] });
+}
+
+async function findSourceProblem(
+  database: Pick<Database, 'template'>,
+  { id, buildId, integrity, integrityDetail, isReplica, state }: TemplateRow,
+): Promise<string | undefined> {
+  if (integrity !== 'VERIFIED') return integrityDetail ?? 'The template is not verified';
+  if (isReplica && state === 'OUTDATED') return 'The template is an outdated replica';
+  const version = { revokedFrom: { not: null }, revokesLater: false };
+  const revoked = await database.template.count({ where: { ...(buildId ? { buildId } : { id }), version } });
+  return revoked > 0 ? 'Its version was revoked' : undefined;
+}
+
+/** Reads an original template's details from Proxmox. Throws the same errors as `findUsableOriginal`. */
 export async function readSource(
   database: Pick<Database, 'template'>,
   client: ProxmoxClient,
   address: OriginalAddress,
 ): Promise<SourceFacts> {
-  const facts = await describeTemplate(client, await findOriginal(database, address));
+  const facts = await describeTemplate(client, await findUsableOriginal(database, address));
   return { ...facts, replicas: await findReplicas(database, address, facts.generation) };
 }
 
@@ -102,6 +127,7 @@ async function findReplicas(
       isReplica: true,
       isClassTemplate: false,
       state: 'PRESENT',
+      integrity: 'VERIFIED',
       sourceGeneration: generation,
     },
     orderBy: { vmid: 'asc' },

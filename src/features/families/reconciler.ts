@@ -106,6 +106,7 @@ interface FamilyDiff {
  */
 export async function reconcileFamilies({ store, clock }: { store: Store; clock: Clock }): Promise<void> {
   const now = clock.now();
+  await updateScheduledRevocations(store.prisma, new Date(now));
   const coverage = await readCoverage(store);
   const locks = await countLocks(store.prisma);
   const diff = await computeDiff(store.prisma, coverage, now);
@@ -131,6 +132,15 @@ export async function reconcileFamilies({ store, clock }: { store: Store; clock:
     );
     await writeRemovalNotices(database, removals);
   });
+}
+
+/** Keeps `revokesLater` in sync with the clock. Writes nothing if every value is current. */
+async function updateScheduledRevocations({ familyVersion }: Pick<Database, 'familyVersion'>, now: Date): Promise<void> {
+  const scheduled = { revokesLater: false, revokedFrom: { gt: now } };
+  const due = { revokesLater: true, OR: [{ revokedFrom: null }, { revokedFrom: { lte: now } }] };
+  if ((await familyVersion.count({ where: { OR: [scheduled, due] } })) === 0) return;
+  await familyVersion.updateMany({ where: scheduled, data: { revokesLater: true } });
+  await familyVersion.updateMany({ where: due, data: { revokesLater: false } });
 }
 
 function isEmptyDiff({ changed, moved, removals: { added, removed } }: FamilyDiff): boolean {

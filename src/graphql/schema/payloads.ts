@@ -50,6 +50,7 @@ const codes = {
   RUN_NOT_FOUND: 'The run does not exist.',
   SECRET_KEY_MISSING: 'The secret cannot be stored because the server has no encryption key.',
   SOURCE_NOT_FOUND: 'The original template does not exist.',
+  SOURCE_NOT_USABLE: 'The source template is revoked, outdated or not verified.',
   SHUTTING_DOWN: 'The server is shutting down.',
   STUDENT_NOT_FOUND: 'The class has no student with that number.',
   TEMPLATE_NOT_FOUND: 'The template does not exist.',

@@ -6,7 +6,7 @@ import { Table } from '../../components/table.tsx';
 import { Age } from '../../components/time.tsx';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
-import { listTexts as texts, templatesTexts } from '../../texts/templates.ts';
+import { integrityLabels, listTexts as texts, templatesTexts } from '../../texts/templates.ts';
 
 const listDocument = graphql(`
   query TemplateList($after: String, $where: TemplateWhere) {
@@ -23,6 +23,7 @@ const listDocument = graphql(`
         clusterId
         node
         state
+        integrity
         isReplica
         isClassTemplate
         sourceVmid
@@ -74,7 +75,7 @@ export function TemplateList() {
                   [names.vmid, ({ vmid }) => vmid],
                   [names.location, ({ clusterId, node }) => [clusterId, node].filter(Boolean).join(' / ')],
                   [names.kind, describeKind],
-                  [names.state, ({ state }) => texts.states[state]],
+                  [names.state, describeState],
                   [names.size, ({ diskBytes }) => diskBytes !== null && formatBytes(diskBytes)],
                   [
                     names.verified,
@@ -97,4 +98,8 @@ function describeKind(row: ListRow): string {
   if (row.isClassTemplate) return texts.classTemplate;
   if (row.sourceClusterId !== null) return texts.copiedFrom(row.sourceClusterId, row.sourceVmid);
   return row.isReplica ? texts.replicaOf(row.sourceVmid) : texts.original;
+}
+
+function describeState({ state, integrity }: ListRow): string {
+  return state === 'MISSING' || integrity === 'VERIFIED' ? texts.states[state] : integrityLabels[integrity];
 }

@@ -11,7 +11,7 @@ import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { changeLabels, osLabels } from '../../texts/states.ts';
-import { templateTexts as texts } from '../../texts/templates.ts';
+import { integrityLabels, templateTexts as texts } from '../../texts/templates.ts';
 import { CloneSnippets } from './clone-snippets.tsx';
 import { PlacementList } from './placements.tsx';
 import { ReplicateSheet } from './replica-sheets.tsx';
@@ -21,6 +21,9 @@ const templateDocument = graphql(
     query TemplatePage($clusterId: String!, $vmid: Int!) {
       template(clusterId: $clusterId, vmid: $vmid) {
         ...TemplateRow
+        integrity
+        integrityDetail
+        buildId
         cores
         memoryBytes
         linkedClones
@@ -141,6 +144,9 @@ function Facts({ template }: { template: Template }) {
   const origin = template.sourceClusterId ?? clusterId ?? '';
   const facts: readonly (readonly [string, string | null])[] = [
     [texts.kind, texts.kinds[kind]],
+    [texts.integrity, integrityLabels[template.integrity]],
+[texts.integrityDetail, template.integrityDetail],
+[texts.build, template.buildId],
     [texts.system, osType && (osLabels[osType] ?? osType)],
     [texts.cores, cores === null ? null : String(cores)],
     [texts.memory, memoryBytes === null ? null : formatBytes(memoryBytes)],

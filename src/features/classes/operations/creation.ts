@@ -8,7 +8,7 @@ import { createClassSchema, parseClassInput, type CreateClassInput } from '../in
 import { mergeClassSettings, type ClassRow } from '../model.ts';
 import type { ClassPlan } from '../plan/types.ts';
 import { chooseRange, overlaps, computeRangeSize, type VmidRange } from '../plan/vmid-range.ts';
-import { findOriginal } from '../source.ts';
+import { findUsableOriginal } from '../source.ts';
 import { planMachines } from './deployment.ts';
 
 type ParsedInput = z.output<typeof createClassSchema>;
@@ -29,7 +29,7 @@ async function prepareClassRow(context: ClassContext, input: CreateClassInput) {
   const parsed = parseClassInput(createClassSchema, input);
   const { clusterId, sourceVmid } = parsed;
   const client = getRetryingClient(context, clusterId);
-  const source = await findOriginal(context.store.prisma, { clusterId, vmid: sourceVmid });
+  const source = await findUsableOriginal(context.store.prisma, { clusterId, vmid: sourceVmid });
   await assertNodesExist(context.store.prisma, parsed);
   const { guests } = await listClusterResources(client, { type: 'vm' });
   const taken = new Set(guests.map(({ vmid }) => vmid));

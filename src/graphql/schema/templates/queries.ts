@@ -89,8 +89,8 @@ builder.queryFields((t) => ({
       ...clusterArguments,
     },
     complexity: { field: 1, multiplier: 20 },
-    description: 'Lists the templates with a given name, and the replicas of originals with that name.',
-    extensions: describeRoot(templatesByName),
+    description: 'Lists the templates with a given name, and the replicas of originals with that name. Revoked builds, outdated replicas and templates that are not verified are excluded.',
+    extensions: { ...alsoReads('FamilyVersion'), ...describeRoot(templatesByName) },
     resolve: (query, _parent, args, { prisma, store }) =>
       resolveList(templatesByName, { args, store, keys: numberKeys }, (rows) =>
         prisma.template.findMany({ ...query, ...rows }),
@@ -105,8 +105,8 @@ builder.queryFields((t) => ({
       ...clusterArguments,
     },
     description:
-      'Returns the template (original or replica) that is the best source for a clone on the given node, or null if none exists.',
-    extensions: { ...alsoReads('Node', 'Cluster'), ...describeRoot(nearestTemplate) },
+      'Returns the template (original or replica) that is the best source for a clone on the given node, or null if none exists. Revoked builds, outdated replicas and templates that are not verified are excluded.',
+    extensions: { ...alsoReads('Node', 'Cluster', 'FamilyVersion'), ...describeRoot(nearestTemplate) },
     resolve: async (_parent, args, { prisma, store }) => {
       await requireCluster(prisma, args);
       const found = await resolveAggregate(nearestTemplate, args, store);
@@ -194,8 +194,8 @@ builder.queryField('nodeDistribution', (t) =>
       ...clusterArguments,
     },
     description:
-      'Returns the nodes that host an original template or its replicas, or null if the original is not found. If the VMID exists in several clusters, the original with the oldest database record is used.',
-    extensions: { ...alsoReads('Template', 'Cluster'), ...describeRoot(distribution) },
+      'Returns the nodes that host an original template or its replicas, or null if the original is not found. If the VMID exists in several clusters, the original with the oldest database record is used. Revoked builds, outdated replicas and templates that are not verified are excluded.',
+    extensions: { ...alsoReads('Template', 'Cluster', 'FamilyVersion'), ...describeRoot(distribution) },
     resolve: (_parent, args, { store }) => resolveAggregate(distribution, args, store),
   }),
 );

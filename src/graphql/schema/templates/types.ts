@@ -53,10 +53,6 @@ export const TemplateRef = builder.prismaNode('Template', {
         'ID of the cluster that this template was transferred from, if any. A transferred template is the source for replicas in the receiving cluster.',
     }),
     classId: t.exposeInt('classId', { nullable: true, description: 'Database ID of the associated class.' }),
-    createdBy: t.exposeString('createdBy', {
-      nullable: true,
-      description: 'User who created the template, as recorded by the legacy application.',
-    }),
     generation: t.exposeString('generation', {
       nullable: true,
       description: 'Content fingerprint, which changes when the template is rebuilt.',
@@ -129,6 +125,10 @@ builder.prismaObjectFields('Template', (t) => ({
 }));
 
 builder.prismaObjectFields('Template', (t) => ({
+    createdBy: t.exposeString('createdBy', {
+      nullable: true,
+      description: 'User who created the template, as recorded by the legacy application.',
+    }),
   originalTemplateId: t.exposeInt('originalTemplateId', {
     nullable: true,
     description: 'Database ID of the source template, as recorded by the legacy application.',

@@ -5,7 +5,7 @@ import { all, any, sql, type Sql, type SqlValue } from '../../../store/sql/sql.t
 import { defineAggregate } from '../aggregates.ts';
 import type { AggregateRead } from '../descriptors.ts';
 import type { RowList } from '../rows.ts';
-import { isPresentInCluster, type ClusterScope } from './templates.ts';
+import { isPresentInCluster, isServable, type ClusterScope } from './templates.ts';
 
 /** The columns that are always loaded for an original or replica. Others are loaded on demand. */
 const columns = [
@@ -47,13 +47,14 @@ export interface Distribution<Row extends LineageRow = Instance> {
 
 export type DistributionArguments = ClusterScope & { readonly vmid: SqlValue };
 
-/** Selects the originals with a given VMID and their replicas, excluding missing templates. */
+/** Selects the originals with a given VMID and their replicas, if they exist and may be served. */
 const distributionRows: RowList<DistributionArguments> = {
   model: 'Template',
   orders: [{ column: 'id', direction: 'asc' }],
   where: ({ vmid, ...cluster }, row) =>
     all([
       ...isPresentInCluster(cluster, row),
+      isServable(row),
       sql`${row.column('isClassTemplate')} = FALSE`,
       // An orphaned replica has lost its original, so an original that now has the same VMID is unrelated.
       sql`${row.column('state')} <> 'ORPHANED'`,
@@ -136,7 +137,7 @@ function buildDistribution<Row extends LineageRow>(rows: readonly Row[]): Distri
 }
 
 /** A template that could serve as a clone source. */
-export interface Candidate extends LineageRow, Pick<Template, 'id' | 'node' | 'state' | 'onSharedStorage'> {
+export interface Candidate extends LineageRow, Pick<Template, 'id' | 'node' | 'onSharedStorage'> {
   readonly isOnline: boolean;
   /** Whether the template's cluster contains the requested node. */
   readonly hasNode: boolean;
@@ -146,13 +147,13 @@ type NearestArguments = DistributionArguments & { readonly node: SqlValue };
 
 /**
  * Selects the best template to clone for a node. The order of preference is: on the node itself, on shared
- * storage, on any online node. Outdated replicas rank last, and the original is preferred over an equally
- * ranked replica. The result is null if the original does not exist.
+ * storage, on any online node. The original is preferred over an equally ranked replica. The result is null
+ * if the original does not exist or must not be served.
  */
 export const nearestTemplate = defineAggregate<NearestArguments, NearestArguments, Candidate, Candidate>(
   distributionRows,
   {
-    columns: ['id', 'clusterIp', 'clusterId', 'node', 'isReplica', 'state', 'onSharedStorage'],
+    columns: ['id', 'clusterIp', 'clusterId', 'node', 'isReplica', 'onSharedStorage'],
     conditions: { isClusterRemoved: isInRemovedCluster, isOnline: isOnOnlineNode, hasNode: clusterHasNode },
     read: ({ vmid, node, clusterId, clusterIp }) => ({ vmid, node, clusterId, clusterIp }),
     needsResolver: (rows) => rows.every(({ hasNode }) => !hasNode),
@@ -176,10 +177,9 @@ function pickNearest(candidates: readonly Candidate[], node: SqlValue): Candidat
 
 /** Ranks a candidate as a clone source for the node. A lower rank is better. */
 function rankCandidate(candidate: Candidate, node: SqlValue): number {
-  const outOfDate = candidate.state === 'PRESENT' ? 0 : 8;
-  if (candidate.node === node) return outOfDate;
+  if (candidate.node === node) return 0;
   const unreachable = candidate.isOnline ? 0 : 2;
-  return outOfDate + (candidate.onSharedStorage ? 1 : 2) + unreachable;
+  return (candidate.onSharedStorage ? 1 : 2) + unreachable;
 }
 
 function isOnOnlineNode(row: RowRef): Sql {

@@ -22,6 +22,27 @@ export function isPresentInCluster(cluster: ClusterScope, row: RowRef): Sql[] {
   return [sql`${row.column('state')} <> 'MISSING'`, ...equalColumns({ ...readScope(cluster) }, row)];
 }
 
+/**
+ * Builds the condition for templates that a lookup may return: verified, not an outdated replica, and not a
+ * revoked build. Fields that use it must declare that they read `FamilyVersion`.
+ */
+export function isServable(row: RowRef): Sql {
+  const member = row.sibling('Template');
+  const isSameBuild = sql`${member.column('buildId')} = ${row.column('buildId')} AND ${member.column('versionId')} IS NOT NULL`;
+  return all([
+    sql`${row.column('integrity')} = 'VERIFIED'`,
+    sql`(${row.column('state')} <> 'OUTDATED' OR ${row.column('isReplica')} = FALSE)`,
+    sql`NOT ${member.exists(all([isSameBuild, hasRevokedVersion(member)]))}`,
+  ]);
+}
+
+function hasRevokedVersion(row: RowRef): Sql {
+  const { other: version, condition } = row.follow('version');
+  return version.exists(
+    sql`${condition} AND ${version.column('revokedFrom')} IS NOT NULL AND ${version.column('revokesLater')} = FALSE`,
+  );
+}
+
 interface TemplateArguments {
   readonly id?: string | null;
   readonly databaseId?: number | null;
@@ -69,8 +90,8 @@ function readTemplateKey({ clusterId, vmid, ...named }: TemplateArguments): Temp
 export type NameArguments = ClusterScope & { readonly name: SqlValue };
 
 /**
- * Selects the templates with an exact name, plus the replicas of originals with that name. Class templates do
- * not count as replicas.
+ * Selects the servable templates with an exact name, plus the replicas of originals with that name. Class
+ * templates do not count as replicas.
  */
 export const templatesByName: RowsRead<NameArguments, NameArguments> = {
   kind: 'list',
@@ -80,6 +101,7 @@ export const templatesByName: RowsRead<NameArguments, NameArguments> = {
     where: (args, row) =>
       all([
         ...isPresentInCluster(args, row),
+        isServable(row),
         sql`${row.column('id')} IN (${selectNamed(args, row)} UNION ALL ${selectReplicas(args, row)})`,
       ]),
   },
