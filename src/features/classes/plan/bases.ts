@@ -101,7 +101,7 @@ export interface CopyRoute {
  */
 export function planCopy(source: SourceFacts, capabilities: StorageCapabilities, node: string): CopyRoute {
   if (source.gone) {
-    const message = `Cannot clone the class's original template to node ${node} because the template no longer exists. Student VMs can still be cloned from the existing base templates.`;
+    const message = `Cannot clone the class's original template to node ${node} because the template no longer exists, was revoked or is not verified. Student VMs can still be cloned from the existing base templates.`;
     throw new ClassError('SOURCE_NOT_FOUND', message);
   }
   if (source.node === node) return { transfer: 'SAME_NODE' };
