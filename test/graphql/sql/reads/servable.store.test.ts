@@ -1,0 +1,67 @@
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { findUsableOriginal } from '../../../../src/features/classes/source.ts';
+import { createFamilyService } from '../../../../src/features/families/index.ts';
+import { reconcileFamilies } from '../../../../src/features/families/reconciler.ts';
+import { ManualClock } from '../../../../src/lib/manual-clock.ts';
+import { startHub, type StartedHub } from '../../../server/start-hub.ts';
+
+const clusterId = 'lab';
+let hub: StartedHub;
+beforeAll(async () => {
+  hub = await startHub({ empty: true });
+  await hub.store.prisma.cluster.create({ data: { id: clusterId, name: 'lab', host: 'lab.test' } });
+  await hub.store.prisma.node.createMany({ data: ['pve1', 'pve2'].map((name) => ({ clusterId, name, state: 'ONLINE' as const })) });
+});
+afterAll(() => hub.close());
+
+beforeEach(async () => {
+  const shared = { clusterId, name: 'debian-1.0.0', buildId: 'a'.repeat(16) };
+  await hub.store.prisma.template.deleteMany();
+  await hub.store.prisma.template.createMany({
+    data: [
+      { ...shared, vmid: 9000, node: 'pve1' },
+      { ...shared, vmid: 100, node: 'pve2', isReplica: true, sourceVmid: 9000 },
+    ],
+  });
+});
+
+async function lookUp() {
+  const { data } = await hub.query(`{
+    nearest: nearestTemplate(vmid: 9000, node: "pve2") { vmid }
+    named: templatesByName(name: "debian-1.0.0") { vmid }
+    distribution: nodeDistribution(vmid: 9000) { nodes { vmid } }
+  }`);
+  return data;
+}
+
+const findClassSource = (vmid: number) => findUsableOriginal(hub.store.prisma, { clusterId, vmid });
+
+test.each([
+  { state: 'OUTDATED' },
+  { integrity: 'UNVERIFIED' },
+  { integrity: 'UNTRUSTED' },
+  { integrity: 'DISK_MISSING' },
+  { integrity: 'MODIFIED' },
+  { integrity: 'DRIFTED' },
+] as const)('lookups and new classes skip a replica with %j', async (data) => {
+  await hub.store.prisma.template.updateMany({ where: { vmid: 100 }, data });
+  const original = { vmid: 9000 };
+  expect(await lookUp()).toEqual({ nearest: original, named: [original], distribution: { nodes: [original] } });
+  await expect(findClassSource(100)).rejects.toMatchObject({ code: 'SOURCE_NOT_USABLE' });
+});
+
+test('lookups and new classes skip a build once its revocation takes effect', async () => {
+  const context = { store: hub.store, clock: new ManualClock(Date.parse('2026-01-01T00:00:00Z')) };
+  const families = createFamilyService(context);
+  const version = { pattern: 'debian-(?<version>.+)' };
+  await families.save({ family: { name: 'debian', originals: { names: ['debian-*'] }, version } });
+  const from = new Date(context.clock.now() + 60_000);
+  await families.revoke({ family: 'debian', version: '1.0.0', reason: 'Expired', actor: 'anna', from });
+  expect(await lookUp()).toMatchObject({ nearest: { vmid: 100 } });
+  expect(await findClassSource(9000)).toMatchObject({ vmid: 9000 });
+
+  await context.clock.advance(60_000);
+  await reconcileFamilies(context);
+  expect(await lookUp()).toEqual({ nearest: null, named: [], distribution: null });
+  for (const vmid of [9000, 100]) await expect(findClassSource(vmid)).rejects.toMatchObject({ code: 'SOURCE_NOT_USABLE' });
+});
