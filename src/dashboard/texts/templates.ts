@@ -72,7 +72,14 @@ export const listTexts = {
   states: { PRESENT: 'Present', MISSING: 'Missing', OUTDATED: 'Outdated', ORPHANED: 'Orphaned' },
 };
 
-export const integrityLabels = { VERIFIED: 'Verified', UNVERIFIED: 'Unverified', UNTRUSTED: 'Untrusted', DISK_MISSING: 'Disk missing', MODIFIED: 'Modified', DRIFTED: 'Drifted' };
+export const integrityLabels = {
+  VERIFIED: 'Verified',
+  UNVERIFIED: 'Unverified',
+  UNTRUSTED: 'Untrusted',
+  DISK_MISSING: 'Disk missing',
+  MODIFIED: 'Modified',
+  DRIFTED: 'Drifted',
+};
 
 export const templateTexts = {
   integrity: 'Integrity',

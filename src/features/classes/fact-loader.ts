@@ -68,7 +68,8 @@ async function readOriginal(
     return await readSource(prisma, client, { clusterId: classRow.clusterId, vmid: classRow.sourceVmid });
   } catch (error) {
     const [base] = bases;
-    const isUnavailable = error instanceof ClassError && ['SOURCE_NOT_FOUND', 'SOURCE_NOT_USABLE'].includes(error.code);
+    const isUnavailable =
+      error instanceof ClassError && ['SOURCE_NOT_FOUND', 'SOURCE_NOT_USABLE'].includes(error.code);
     if (!isUnavailable || base === undefined) throw error;
     return readFallbackSource(client, base);
   }

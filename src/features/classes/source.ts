@@ -43,7 +43,10 @@ export async function findOriginal(
  * @throws {ClassError} `SOURCE_NOT_USABLE` if the template is not verified, outdated or revoked, and the
  * errors of `findOriginal`.
  */
-export async function findUsableOriginal(database: Pick<Database, 'template'>, address: OriginalAddress): Promise<PlacedRow> {
+export async function findUsableOriginal(
+  database: Pick<Database, 'template'>,
+  address: OriginalAddress,
+): Promise<PlacedRow> {
   const row = await findOriginal(database, address);
   const problem = await findSourceProblem(database, row);
   if (problem === undefined) return row;

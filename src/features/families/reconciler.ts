@@ -135,7 +135,10 @@ export async function reconcileFamilies({ store, clock }: { store: Store; clock:
 }
 
 /** Keeps `revokesLater` in sync with the clock. Writes nothing if every value is current. */
-async function updateScheduledRevocations({ familyVersion }: Pick<Database, 'familyVersion'>, now: Date): Promise<void> {
+async function updateScheduledRevocations(
+  { familyVersion }: Pick<Database, 'familyVersion'>,
+  now: Date,
+): Promise<void> {
   const scheduled = { revokesLater: false, revokedFrom: { gt: now } };
   const due = { revokesLater: true, OR: [{ revokedFrom: null }, { revokedFrom: { lte: now } }] };
   if ((await familyVersion.count({ where: { OR: [scheduled, due] } })) === 0) return;

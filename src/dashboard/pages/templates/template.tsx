@@ -145,8 +145,8 @@ function Facts({ template }: { template: Template }) {
   const facts: readonly (readonly [string, string | null])[] = [
     [texts.kind, texts.kinds[kind]],
     [texts.integrity, integrityLabels[template.integrity]],
-[texts.integrityDetail, template.integrityDetail],
-[texts.build, template.buildId],
+    [texts.integrityDetail, template.integrityDetail],
+    [texts.build, template.buildId],
     [texts.system, osType && (osLabels[osType] ?? osType)],
     [texts.cores, cores === null ? null : String(cores)],
     [texts.memory, memoryBytes === null ? null : formatBytes(memoryBytes)],

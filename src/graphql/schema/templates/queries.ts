@@ -89,7 +89,8 @@ builder.queryFields((t) => ({
       ...clusterArguments,
     },
     complexity: { field: 1, multiplier: 20 },
-    description: 'Lists the templates with a given name, and the replicas of originals with that name. Revoked builds, outdated replicas and templates that are not verified are excluded.',
+    description:
+      'Lists the templates with a given name, and the replicas of originals with that name. Revoked builds, outdated replicas and templates that are not verified are excluded.',
     extensions: { ...alsoReads('FamilyVersion'), ...describeRoot(templatesByName) },
     resolve: (query, _parent, args, { prisma, store }) =>
       resolveList(templatesByName, { args, store, keys: numberKeys }, (rows) =>

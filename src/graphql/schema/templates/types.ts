@@ -125,10 +125,10 @@ builder.prismaObjectFields('Template', (t) => ({
 }));
 
 builder.prismaObjectFields('Template', (t) => ({
-    createdBy: t.exposeString('createdBy', {
-      nullable: true,
-      description: 'User who created the template, as recorded by the legacy application.',
-    }),
+  createdBy: t.exposeString('createdBy', {
+    nullable: true,
+    description: 'User who created the template, as recorded by the legacy application.',
+  }),
   originalTemplateId: t.exposeInt('originalTemplateId', {
     nullable: true,
     description: 'Database ID of the source template, as recorded by the legacy application.',

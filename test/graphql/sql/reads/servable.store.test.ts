@@ -10,7 +10,9 @@ let hub: StartedHub;
 beforeAll(async () => {
   hub = await startHub({ empty: true });
   await hub.store.prisma.cluster.create({ data: { id: clusterId, name: 'lab', host: 'lab.test' } });
-  await hub.store.prisma.node.createMany({ data: ['pve1', 'pve2'].map((name) => ({ clusterId, name, state: 'ONLINE' as const })) });
+  await hub.store.prisma.node.createMany({
+    data: ['pve1', 'pve2'].map((name) => ({ clusterId, name, state: 'ONLINE' as const })),
+  });
 });
 afterAll(() => hub.close());
 
@@ -46,7 +48,11 @@ test.each([
 ] as const)('lookups and new classes skip a replica with %j', async (data) => {
   await hub.store.prisma.template.updateMany({ where: { vmid: 100 }, data });
   const original = { vmid: 9000 };
-  expect(await lookUp()).toEqual({ nearest: original, named: [original], distribution: { nodes: [original] } });
+  expect(await lookUp()).toEqual({
+    nearest: original,
+    named: [original],
+    distribution: { nodes: [original] },
+  });
   await expect(findClassSource(100)).rejects.toMatchObject({ code: 'SOURCE_NOT_USABLE' });
 });
 
@@ -63,5 +69,6 @@ test('lookups and new classes skip a build once its revocation takes effect', as
   await context.clock.advance(60_000);
   await reconcileFamilies(context);
   expect(await lookUp()).toEqual({ nearest: null, named: [], distribution: null });
-  for (const vmid of [9000, 100]) await expect(findClassSource(vmid)).rejects.toMatchObject({ code: 'SOURCE_NOT_USABLE' });
+  for (const vmid of [9000, 100])
+    await expect(findClassSource(vmid)).rejects.toMatchObject({ code: 'SOURCE_NOT_USABLE' });
 });
