@@ -97,6 +97,9 @@ builder.queryFields((t) => ({
         prisma.template.findMany({ ...query, ...rows }),
       ),
   }),
+}));
+
+builder.queryFields((t) => ({
   nearestTemplate: t.field({
     type: TemplateRef,
     nullable: true,
