@@ -2,10 +2,17 @@ import type { Clock } from '../../lib/clock.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { readCoverage, type Coverage } from './coverage.ts';
+import { assignBuilds, assignDetachedReplicas } from './plan/builds.ts';
 import { computeDesiredFamily, type DesiredFamily } from './plan/desired-state.ts';
-import { assignOriginals } from './plan/membership.ts';
 import { findOriginalsToRemove } from './plan/retention.ts';
-import { countLocks, lockFamilies, readFamilies, readOriginals, type StoredOriginal } from './repository.ts';
+import {
+  countLocks,
+  lockFamilies,
+  readDetachedReplicas,
+  readFamilies,
+  readOriginals,
+  type StoredOriginal,
+} from './repository.ts';
 import {
   diffRemovalNotices,
   isChanged,
@@ -97,23 +104,32 @@ interface FamilyDiff {
   readonly changed: readonly DesiredFamily[];
   /** Originals whose version changed. `version` is undefined if the original no longer has a version. */
   readonly moved: readonly { original: StoredOriginal; family?: string; version?: string }[];
+  /** Replicas whose version changed. */
+  readonly replicas: readonly Membership[];
   readonly removals: RemovalNoticeChanges;
 }
 
 /**
  * Updates version membership, version states and the `latest` channel of all families. Writes nothing if
  * nothing changed.
+ *
+ * @param replacing - The ID of a promoted version that may accept a new build.
  */
-export async function reconcileFamilies({ store, clock }: { store: Store; clock: Clock }): Promise<void> {
+export async function reconcileFamilies(
+  { store, clock }: { store: Store; clock: Clock },
+  replacing?: number,
+): Promise<void> {
   const now = clock.now();
   await updateScheduledRevocations(store.prisma, new Date(now));
   const coverage = await readCoverage(store);
   const locks = await countLocks(store.prisma);
-  const diff = await computeDiff(store.prisma, coverage, now);
+  const diff = await computeDiff(store.prisma, coverage, { now, replacing });
   if (isEmptyDiff(diff)) return;
   await store.transaction(async (database) => {
     const isDiffCurrent = (await lockFamilies(database)) === locks + 1;
-    const { changed, moved, removals } = isDiffCurrent ? diff : await computeDiff(database, coverage, now);
+    const { changed, moved, replicas, removals } = isDiffCurrent
+      ? diff
+      : await computeDiff(database, coverage, { now, replacing });
     const changedByName = new Map(changed.map(({ family }) => [family.name, family]));
     const findVersion = await writeFamilies(database, changed, new Date(now));
     const others = await readFamilies(
@@ -130,6 +146,7 @@ export async function reconcileFamilies({ store, clock }: { store: Store; clock:
         return { id: original.id, versionId: versionId ?? null };
       }),
     );
+    await writeMembers(database, replicas);
     await writeRemovalNotices(database, removals);
   });
 }
@@ -146,24 +163,27 @@ async function updateScheduledRevocations(
   await familyVersion.updateMany({ where: due, data: { revokesLater: false } });
 }
 
-function isEmptyDiff({ changed, moved, removals: { added, removed } }: FamilyDiff): boolean {
-  return [changed, moved, added, removed].every(({ length }) => length === 0);
+function isEmptyDiff({ changed, moved, replicas, removals: { added, removed } }: FamilyDiff): boolean {
+  return [changed, moved, replicas, added, removed].every(({ length }) => length === 0);
 }
 
 async function computeDiff(
-  database: Pick<Database, 'family' | 'template' | 'pendingOriginalRemoval'>,
+  database: Pick<Database, 'family' | 'template' | 'placementDecision' | 'pendingOriginalRemoval'>,
   coverage: Coverage,
-  now: number,
+  { now, replacing }: { now: number; replacing: number | undefined },
 ): Promise<FamilyDiff> {
   const families = await readFamilies(database);
   const originals = await readOriginals(database);
-  const assigned = assignOriginals(
-    families.map(({ spec }) => spec),
-    originals,
+  const decisions = assignBuilds({ families, originals, now, replacing });
+  const byFamily = Map.groupBy(decisions, ({ family }) => family);
+  const assigned = decisions.flatMap((decision) => decision.members);
+  // An original is never removed by family rules that no longer match it.
+  const members = Map.groupBy(
+    assigned.filter(({ heldAs }) => !heldAs),
+    ({ family }) => family,
   );
-  const members = Map.groupBy(assigned, ({ family }) => family);
   const desired = families.map((family) =>
-    computeDesiredFamily(family, { members: members.get(family.name) ?? [], coverage, now }),
+    computeDesiredFamily(family, { decisions: byFamily.get(family.name) ?? [], coverage, now }),
   );
   const idOf = new Map(
     families.flatMap(({ name, versions }) => versions.map((item) => [`${name} ${item.name}`, item.id])),
@@ -181,6 +201,7 @@ async function computeDiff(
       const isSame = (version === undefined ? null : idOf.get(`${family} ${version}`)) === original.versionId;
       return isSame ? [] : [{ original, family, version }];
     }),
+    replicas: assignDetachedReplicas(await readDetachedReplicas(database), families, decisions),
     removals: diffRemovalNotices(notices, new Map(removals)),
   };
 }

@@ -169,7 +169,7 @@ async function readVersionFacts(
   versions: StoredFamily['versions'],
 ): Promise<(VersionFacts & { readonly id: number })[]> {
   const originals = await database.template.findMany({
-    where: { versionId: { in: versions.map(({ id }) => id) }, state: { not: 'MISSING' } },
+    where: { versionId: { in: versions.map(({ id }) => id) }, isReplica: false, state: { not: 'MISSING' } },
     select: { versionId: true, clusterId: true, vmid: true },
   });
   const removals = await database.replicationStep.findMany({

@@ -4,7 +4,9 @@ import { didYouMean } from '../../lib/suggestions.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../store/database.ts';
 import { FamilyError } from './errors.ts';
-import { createAssigner, type Original } from './plan/membership.ts';
+import type { DetachedReplica } from './plan/builds.ts';
+import type { BuildOriginal } from './plan/claims.ts';
+import { createAssigner } from './plan/membership.ts';
 import { isValidVersion } from './plan/versions.ts';
 import { parseStoredFamily, type FamilySpec } from './spec.ts';
 
@@ -59,15 +61,15 @@ export function findVersion({ name, versions }: StoredFamily, version: string): 
   );
 }
 
-export interface StoredOriginal extends Original {
-  readonly id: number;
-  readonly versionId: number | null;
+export interface StoredOriginal extends BuildOriginal {
   /** Fingerprint of the template's contents. Null if its configuration could not be read. */
   readonly generation: string | null;
 }
 
 /** Reads the originals that still exist in any configured cluster. */
-export async function readOriginals(database: Pick<Database, 'template'>): Promise<StoredOriginal[]> {
+export async function readOriginals(
+  database: Pick<Database, 'template' | 'placementDecision'>,
+): Promise<StoredOriginal[]> {
   const rows = await database.template.findMany({
     where: {
       isReplica: false,
@@ -86,9 +88,17 @@ export async function readOriginals(database: Pick<Database, 'template'>): Promi
       createdAt: true,
       versionId: true,
       generation: true,
+      buildId: true,
+      machineId: true,
+      sourceClusterId: true,
     },
     orderBy: { id: 'asc' },
   });
+  const decisions = await database.placementDecision.findMany({
+    where: { reasonCode: 'SAME_NAME' },
+    select: { clusterId: true, sourceVmid: true },
+  });
+  const merged = new Set(decisions.map(({ clusterId, sourceVmid }) => `${clusterId} ${sourceVmid}`));
   return rows.flatMap(({ tags, pool, clusterId, builtAt, createdAt, ...row }) =>
     clusterId === null
       ? []
@@ -99,9 +109,24 @@ export async function readOriginals(database: Pick<Database, 'template'>): Promi
             tags: splitNames(tags),
             pool: pool ?? undefined,
             builtAt: builtAt ?? createdAt,
+            ctime: builtAt?.getTime() ?? null,
+            isMerged: merged.has(`${clusterId} ${row.vmid}`),
           },
         ],
   );
+}
+
+/** Reads the replicas that have lost their original or still carry a version because they once had. */
+export function readDetachedReplicas(database: Pick<Database, 'template'>): Promise<DetachedReplica[]> {
+  return database.template.findMany({
+    where: {
+      isReplica: true,
+      isClassTemplate: false,
+      classId: null,
+      OR: [{ state: { in: ['ORPHANED', 'OUTDATED'] } }, { versionId: { not: null } }],
+    },
+    select: { id: true, clusterId: true, state: true, buildId: true, versionId: true },
+  });
 }
 
 const lockName = 'families';

@@ -104,8 +104,9 @@ export function selectResolvedVersion(
   const version = new RowRef(target, 'FamilyVersion', 'v');
   const original = new RowRef(target, 'Template', 't');
   const replica = new RowRef(target, 'Template', 'r');
+  // Besides originals, this matches the replicas of a promoted build whose original is gone.
   const isVersion = sql`${original.column('versionId')} = pointed.version
-    AND NOT ${original.column('isReplica')} AND ${original.column('state')} <> 'MISSING'`;
+    AND ${original.column('state')} <> 'MISSING'`;
   const instance = (row: RowRef) =>
     encodeColumns(
       row,
@@ -123,7 +124,7 @@ export function selectResolvedVersion(
     UNION ALL SELECT ${instance(original)}, ${write(original)}
       FROM pointed JOIN ${original.from} ON ${isVersion} AND NOT ${isBeingRemoved(original)}
     UNION ALL SELECT ${instance(replica)}, ${write(replica)}
-      FROM pointed JOIN ${original.from} ON ${isVersion}
+      FROM pointed JOIN ${original.from} ON ${isVersion} AND NOT ${original.column('isReplica')}
       JOIN ${replica.from} ON ${isReplicaOf(replica, original)} AND ${replica.column('state')} = 'PRESENT'
         AND ${replica.column('isClassTemplate')} = FALSE AND NOT ${isBeingRemoved(replica)}`;
 }

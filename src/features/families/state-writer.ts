@@ -22,6 +22,7 @@ export function isChanged({ family, versions, latest, warnings }: DesiredFamily)
   return (
     versions.length !== family.versions.length ||
     versions.some((version) => version.id === undefined || isVersionChanged(family, version)) ||
+    listChangedBuilds({ family, versions }).length > 0 ||
     JSON.stringify(warnings) !== family.warnings ||
     isLatestMoved({ family, latest })
   );
@@ -42,6 +43,8 @@ export async function writeFamilies(
     return stored ?? ids.get(`${family?.id} ${version}`);
   };
   await updateVersions(database, desired);
+  for (const { id, builds } of desired.flatMap(listChangedBuilds))
+    await database.familyVersion.update({ where: { id }, data: { builds } });
   await moveLatest(database, desired, { now, findVersion });
   await deleteVersions(database, desired);
   for (const { family, warnings } of desired) {
@@ -58,9 +61,10 @@ async function createVersions(database: Database, desired: readonly DesiredFamil
   const data = desired.flatMap(({ family, versions }) =>
     versions
       .filter(({ id }) => id === undefined)
-      .map(({ name, firstSeenAt, readySince, retiredAt }) => ({
+      .map(({ name, builds, firstSeenAt, readySince, retiredAt }) => ({
         familyId: family.id,
         name,
+        builds,
         firstSeenAt,
         readySince,
         retiredAt,
@@ -86,6 +90,14 @@ function pickTimes({ readySince, retiredAt }: VersionTimes): VersionTimes {
 function isVersionChanged({ versions }: DesiredFamily['family'], version: DesiredVersion): boolean {
   const before = versions.find(({ id }) => id === version.id);
   return before !== undefined && JSON.stringify(pickTimes(before)) !== JSON.stringify(pickTimes(version));
+}
+
+function listChangedBuilds({
+  family,
+  versions,
+}: Pick<DesiredFamily, 'family' | 'versions'>): DesiredVersion[] {
+  const stored = new Map(family.versions.map(({ id, builds }) => [id, builds]));
+  return versions.filter(({ id, builds }) => id !== undefined && stored.get(id) !== builds);
 }
 
 /** Updates changed versions, batching those with identical timestamps. */

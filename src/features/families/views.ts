@@ -103,7 +103,7 @@ export async function listVisibleVersions(
   const rows = await store.prisma.familyVersion.findMany({
     where: { familyId, ...visibleVersionFilter(store) },
     include: {
-      templates: { where: { state: { not: 'MISSING' } }, select: { id: true }, take: 1 },
+      templates: { where: { isReplica: false, state: { not: 'MISSING' } }, select: { id: true }, take: 1 },
       clones: { orderBy: [{ clusterId: 'asc' }, { vmid: 'asc' }] },
     },
   });

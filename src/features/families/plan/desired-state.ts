@@ -2,14 +2,17 @@ import { compareStrings } from '../../../lib/compare.ts';
 import type { Coverage } from '../coverage.ts';
 import type { StoredFamily, StoredOriginal } from '../repository.ts';
 import { validateVersionPattern, type FamilySpec } from '../spec.ts';
+import { describeOriginal, type VersionDecision } from './builds.ts';
 import { findLatest, latestChannel } from './channels.ts';
-import type { Assignment } from './membership.ts';
+import type { BuildClaim } from './claims.ts';
 import { findRetired } from './retention.ts';
 import { isValidVersion, type VersionFacts } from './versions.ts';
 
 export interface DesiredVersion extends VersionFacts {
   /** The database ID, or undefined if the version has not been stored yet. */
   readonly id: number | undefined;
+  /** The version's `VersionBuilds` as JSON. */
+  readonly builds: string;
 }
 
 /** The state that a family should have after a scan. */
@@ -22,7 +25,7 @@ export interface DesiredFamily {
 }
 
 interface DesiredFamilyInput {
-  readonly members: readonly Assignment<StoredOriginal>[];
+  readonly decisions: readonly VersionDecision<StoredOriginal>[];
   readonly coverage: Coverage;
   /** The current time, in epoch milliseconds. */
   readonly now: number;
@@ -34,10 +37,10 @@ const maxWarnings = 20;
 /** Computes a family's versions, `latest` channel and warnings from the templates in the family. */
 export function computeDesiredFamily(
   family: StoredFamily,
-  { members, coverage, now }: DesiredFamilyInput,
+  { decisions, coverage, now }: DesiredFamilyInput,
 ): DesiredFamily {
   const { spec, channels } = family;
-  const versions = listVersions(family, { members, coverage, now });
+  const versions = listVersions(family, { decisions, coverage, now });
   const nameOf = (id: number | null) => family.versions.find((version) => version.id === id)?.name;
   const current = nameOf(channels.find(({ name }) => name === latestChannel)?.versionId ?? null);
   const search = { family: spec, current, now };
@@ -50,6 +53,7 @@ export function computeDesiredFamily(
   );
   const pointedTo = new Set([...pinned, ...(latest === undefined ? [] : [latest])]);
   const retired = findRetired({ family: spec, versions, pointedTo, now });
+  const claimed = new Set(decisions.map(({ version }) => version));
   return {
     family,
     latest,
@@ -59,32 +63,32 @@ export function computeDesiredFamily(
         return { ...version, retiredAt };
       })
       // Keep revoked versions, because their originals may reappear.
-      .filter(
-        ({ hasOriginal, name, revokedFrom }) => hasOriginal || revokedFrom !== null || pointedTo.has(name),
-      ),
+      .filter(({ name, revokedFrom }) => claimed.has(name) || revokedFrom !== null || pointedTo.has(name)),
     warnings: [
       ...describeInvalidPattern(spec),
-      ...members.flatMap((member) => listMemberWarnings(member, spec)),
+      ...decisions.flatMap(({ conflicts }) => conflicts),
+      ...decisions.flatMap(({ members }) => members).flatMap((member) => listMemberWarnings(member, spec)),
     ].slice(0, maxWarnings),
   };
 }
 
 function listVersions(
   family: StoredFamily,
-  { members, coverage, now }: DesiredFamilyInput,
+  { decisions, coverage, now }: DesiredFamilyInput,
 ): DesiredVersion[] {
-  const originals = Map.groupBy(
-    members.filter(({ version }) => version !== undefined),
-    ({ version }) => version ?? '',
+  const decided = new Map(
+    decisions.flatMap((item) => (item.version === undefined ? [] : [[item.version, item]])),
   );
   const stored = new Map(family.versions.map((version) => [version.name, version]));
-  const names = [...new Set([...stored.keys(), ...[...originals.keys()].toSorted(compareStrings)])];
+  const names = [...new Set([...stored.keys(), ...[...decided.keys()].toSorted(compareStrings)])];
   return names.map((name) => {
-    const ids = originals.get(name)?.map(({ original }) => original.id) ?? [];
+    const decision = decided.get(name);
+    const ids = decision?.members.map(({ original }) => original.id) ?? [];
     const before = stored.get(name);
     const readySince = computeReadySince(ids, coverage, before?.readySince ?? null);
     return {
       id: before?.id,
+      builds: decision ? JSON.stringify(decision.builds) : (before?.builds ?? '{}'),
       name,
       firstSeenAt: before?.firstSeenAt ?? new Date(now),
       readySince: readySince === 'NOW' ? new Date(now) : readySince,
@@ -114,10 +118,14 @@ function describeInvalidPattern({ version: { from, pattern = '' } }: FamilySpec)
 }
 
 function listMemberWarnings(
-  { original, family, version, others }: Assignment<StoredOriginal>,
+  { original, family, version, others, heldAs }: BuildClaim<StoredOriginal>,
   { version: { order } }: FamilySpec,
 ): string[] {
-  const name = `${original.name} (${original.vmid} in ${original.clusterId})`;
+  const name = describeOriginal(original);
+  if (heldAs)
+    return [
+      `${name} remains version ${version} because its build was ${heldAs}. To create another version, clone the template`,
+    ];
   const claimed =
     others.length === 0
       ? []

@@ -93,7 +93,7 @@ function createReader({ from, pattern = '' }: FamilySpec['version']): Claim['rea
 }
 
 /** Formats a date as a compact timestamp that is safe in paths and tags, such as 20240115T103000Z. */
-function formatTimestamp(at: Date): string {
+export function formatTimestamp(at: Date): string {
   return at.toISOString().replaceAll(/[-:]|\.\d+/g, '');
 }
 

@@ -214,7 +214,8 @@ const maxLineageDepth = 3;
 function findOriginal(row: Row, byVmid: ReadonlyMap<number, Row>): Row | undefined {
   let found: Row | undefined = row;
   for (let depth = 0; found && depth <= maxLineageDepth; depth += 1) {
-    if (!found.isReplica && !found.isClassTemplate) return found;
+    // A replica that carries a version takes the place of its original.
+    if (found.versionId !== null || (!found.isReplica && !found.isClassTemplate)) return found;
     const source: Row | undefined = found.sourceVmid === null ? undefined : byVmid.get(found.sourceVmid);
     // An orphan's source is gone, so any template that now has the source's VMID is unrelated.
     if (found.state === 'ORPHANED' && source && exists(source)) return undefined;

@@ -130,7 +130,7 @@ const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').impleme
       resolve: (query, { id }, _args, { prisma }) =>
         prisma.template.findMany({
           ...query,
-          where: { versionId: id, state: { not: 'MISSING' } },
+          where: { versionId: id, isReplica: false, state: { not: 'MISSING' } },
           orderBy: { id: 'asc' },
         }),
     }),

@@ -1,0 +1,218 @@
+/**
+ * Binds versions to builds. A name or tag is only a claim to a version: any guest owner can write one, and clones
+ * inherit tags and creation times. These rules decide which claims are accepted.
+ */
+
+import {
+  getBuildKey,
+  indexVersions,
+  isSource,
+  listClaims,
+  listKnownVersions,
+  type BuildClaim,
+  type BuildFamily,
+  type BuildInput,
+  type BuildOriginal,
+  type KnownVersion,
+  type VersionBuilds,
+} from './claims.ts';
+import type { Original } from './membership.ts';
+
+/** The outcome of all claims to one version. */
+export interface VersionDecision<T extends BuildOriginal> {
+  readonly family: string;
+  /** Undefined for the family's originals that have no version. */
+  readonly version: string | undefined;
+  readonly members: readonly BuildClaim<T>[];
+  readonly builds: VersionBuilds;
+  /** Messages that name the builds that compete for the version. */
+  readonly conflicts: readonly string[];
+}
+
+/** Decides which originals belong to each version. A version has at most one build per cluster. */
+export function assignBuilds<T extends BuildOriginal>(input: BuildInput<T>): VersionDecision<T>[] {
+  const known = listKnownVersions(input.families);
+  const byName = new Map(known.map((version) => [`${version.family} ${version.name}`, version]));
+  const groups = Map.groupBy(listClaims(input, known), ({ family, version = '' }) => `${family} ${version}`);
+  return [...groups].flatMap(([key, claims]) => {
+    const [first] = claims;
+    if (first === undefined) return [];
+    const { family, version } = first;
+    if (version === undefined) return { family, version, members: claims, builds: noBuilds, conflicts: [] };
+    return { family, version, ...decideVersion(claims, byName.get(key), input.replacing) };
+  });
+}
+
+const noBuilds: VersionBuilds = { accepted: [], machines: [], excluded: [] };
+
+/** A build that claims a version. */
+interface Candidate<T extends BuildOriginal> {
+  readonly claims: readonly BuildClaim<T>[];
+  /** The build's original or, if the original is gone, a link copy. */
+  readonly template: T;
+  /** The clusters that have the build or sent it over a link. */
+  readonly clusters: ReadonlySet<string>;
+  /** Whether the build already belongs to the version. */
+  readonly isAccepted: boolean;
+}
+
+type AnyCandidate = Candidate<BuildOriginal>;
+
+function listCandidates<T extends BuildOriginal>(
+  all: readonly BuildClaim<T>[],
+  known: KnownVersion | undefined,
+): Candidate<T>[] {
+  return [...Map.groupBy(all, ({ original }) => getBuildKey(original)).values()].flatMap((claims) => {
+    const templates = claims.map(({ original }) => original);
+    const template = templates.find(isSource) ?? templates[0];
+    if (template === undefined) return [];
+    const clusters = new Set(
+      templates.flatMap((item) => [item.clusterId, item.sourceClusterId ?? item.clusterId]),
+    );
+    return { claims, template, clusters, isAccepted: known !== undefined && belongsTo(template, known) };
+  });
+}
+
+function belongsTo({ buildId, machineId, versionId }: BuildOriginal, known: KnownVersion): boolean {
+  // Earlier releases recorded only the templates of a version.
+  if (buildId === null || known.accepted.length === 0) return versionId === known.id;
+  if (known.accepted.includes(buildId)) return true;
+  return known.pin === 'revoked' && machineId !== null && known.machines.includes(machineId);
+}
+
+function decideVersion<T extends BuildOriginal>(
+  claims: readonly BuildClaim<T>[],
+  known: KnownVersion | undefined,
+  replacing: number | undefined,
+): Pick<VersionDecision<T>, 'members' | 'builds' | 'conflicts'> {
+  const before = known ?? noBuilds;
+  const pin = known?.pin;
+  const candidates = listCandidates(claims, known).sort((a, b) => compareCandidates(a, b, pin));
+  const isClosed = pin !== undefined && before.accepted.length > 0 && known?.id !== replacing;
+  const isExcluded = (candidate: AnyCandidate) =>
+    before.excluded.includes(getBuildKey(candidate.template)) ||
+    (!candidate.isAccepted && candidates.some((other) => other.isAccepted && mayBeClone(candidate, other)));
+  const eligible = candidates.filter((item) => !isExcluded(item) && (item.isAccepted || !isClosed));
+  const winners = pin === 'revoked' ? eligible : pickWinners(eligible, known);
+
+  const kept = isClosed || winners.length === 0 ? before : noBuilds;
+  const members = winners.flatMap((winner) => winner.claims);
+  return {
+    members,
+    builds: {
+      accepted: toIdList([...kept.accepted, ...winners.map(({ template }) => template.buildId)]),
+      machines: toIdList([...kept.machines, ...members.map(({ original }) => original.machineId)]),
+      excluded: toIdList(candidates.filter(isExcluded).map(({ template }) => template.buildId)),
+    },
+    conflicts: describeConflicts(candidates, winners, pin),
+  };
+}
+
+function toIdList(ids: readonly (string | null)[]): string[] {
+  return [...new Set(ids)].filter((id) => id !== null).sort();
+}
+
+/** Sorts the preferred build first: one with an original, the pinned one, the newer one, the accepted one. */
+function compareCandidates(a: AnyCandidate, b: AnyCandidate, pin: KnownVersion['pin']): number {
+  const byAcceptance = Number(b.isAccepted) - Number(a.isAccepted);
+  return (
+    Number(isSource(b.template)) - Number(isSource(a.template)) ||
+    (pin === undefined ? 0 : byAcceptance) ||
+    (b.template.ctime ?? 0) - (a.template.ctime ?? 0) ||
+    byAcceptance ||
+    a.template.id - b.template.id
+  );
+}
+
+/** Returns whether one original may be a clone of the other that was created for a different purpose. */
+function mayBeClone({ template: a }: AnyCandidate, { template: b }: AnyCandidate): boolean {
+  return a.clusterId === b.clusterId && a.ctime === b.ctime && a.name !== b.name;
+}
+
+/** Picks the preferred build of each cluster. `candidates` must be sorted by preference. */
+function pickWinners<Item extends AnyCandidate>(
+  candidates: readonly Item[],
+  known: KnownVersion | undefined,
+): Item[] {
+  const canCoexist = (a: Item, b: Item) => {
+    if (a.clusters.isDisjointFrom(b.clusters)) return true;
+    // The plan of a retired version no longer shows whether its originals were merged.
+    const wasMerged = known?.isRetired === true && a.isAccepted && b.isAccepted;
+    const [first, second] = [a.template, b.template];
+    const isSameName = first.clusterId === second.clusterId && first.name === second.name;
+    return isSameName && (first.isMerged || second.isMerged || wasMerged);
+  };
+  const winners: Item[] = [];
+  for (const candidate of candidates) {
+    // If a template and its clone are discovered together, nothing shows which of them is the clone.
+    const isAmbiguous = !candidate.isAccepted && candidates.some((other) => mayBeClone(candidate, other));
+    if (!isAmbiguous && winners.every((winner) => canCoexist(candidate, winner))) winners.push(candidate);
+  }
+  return winners;
+}
+
+function describeConflicts(
+  candidates: readonly AnyCandidate[],
+  winners: readonly AnyCandidate[],
+  pin: KnownVersion['pin'],
+): string[] {
+  const version = candidates[0]?.claims[0]?.version;
+  const list = (items: readonly AnyCandidate[]) =>
+    items.map(({ template }) => describeOriginal(template)).join(', ');
+  // The link replaces an outdated link copy, so the copy needs no attention.
+  const losers = candidates.filter((item) => !winners.includes(item) && isSource(item.template));
+  if (losers.length === 0) {
+    const clusters = new Set(winners.map(({ template }) => template.clusterId));
+    if (clusters.size <= 1 || pin === 'revoked') return [];
+    return [
+      `Version ${version} has a separate build in each of several clusters: ${list(winners)}. To serve the same build everywhere, keep one original and send it over a link`,
+    ];
+  }
+  const absent = pin
+    ? `the version belongs to the build that was ${pin}`
+    : 'the version may have been inherited by cloning';
+  const reason = winners.length > 0 ? `the version belongs to another build, ${list(winners)}` : absent;
+  const isReplaceable = pin === 'promoted' && !winners.some(({ template }) => isSource(template));
+  const alternative = isReplaceable ? ', or repeat the promotion with --force to accept the new build' : '';
+  return [
+    `Conflicting claim to version ${version}: ${list(losers)} will not be served or retired, because ${reason}. Give each build its own version${alternative}`,
+  ];
+}
+
+/** Formats an original for messages, such as `debian-12 (9000 in lab)`. */
+export function describeOriginal({ name, vmid, clusterId }: Original): string {
+  return `${name} (${vmid} in ${clusterId})`;
+}
+
+/** A replica that has a version of its own or may need one. */
+export interface DetachedReplica extends Pick<BuildOriginal, 'id' | 'versionId' | 'buildId'> {
+  readonly clusterId: string | null;
+  readonly state: string;
+}
+
+/**
+ * Returns the replicas whose version must change. A replica normally belongs to a version through its original.
+ * While a cluster lacks the original of a promoted or revoked build, the build's replicas carry the version.
+ */
+export function assignDetachedReplicas(
+  replicas: readonly DetachedReplica[],
+  families: readonly BuildFamily[],
+  decisions: readonly VersionDecision<BuildOriginal>[],
+): { id: number; versionId: number | null }[] {
+  if (replicas.length === 0) return [];
+  const decided = new Map(decisions.map(({ family, version, builds }) => [`${family} ${version}`, builds]));
+  const pinned = listKnownVersions(families)
+    .filter(({ pin }) => pin !== undefined)
+    .map((version) => ({ ...version, ...decided.get(`${version.family} ${version.name}`) }));
+  const byBuild = indexVersions(pinned, 'accepted');
+  const present = new Set(
+    decisions.flatMap(({ members }) =>
+      members.map(({ original }) => `${original.clusterId} ${original.buildId}`),
+    ),
+  );
+  return replicas.flatMap(({ id, clusterId, buildId, state, versionId: before }) => {
+    const isDetached = ['ORPHANED', 'OUTDATED'].includes(state) && !present.has(`${clusterId} ${buildId}`);
+    const versionId = (isDetached ? byBuild.get(buildId)?.id : undefined) ?? null;
+    return versionId === before ? [] : { id, versionId };
+  });
+}

@@ -1,0 +1,198 @@
+import { z } from 'zod';
+import type { FamilySpec } from '../spec.ts';
+import { latestChannel } from './channels.ts';
+import { createAssigner, formatTimestamp, type Assignment, type Original } from './membership.ts';
+
+const idList = z.array(z.string()).default([]);
+const versionBuilds = z.object({
+  /** The build IDs that belong to the version. */
+  accepted: idList,
+  /** The machine IDs of the accepted builds, which identify their restored backups. */
+  machines: idList,
+  /** The build IDs of clones that merely inherited the version. They stay excluded after their source is gone. */
+  excluded: idList,
+});
+
+export type VersionBuilds = z.output<typeof versionBuilds>;
+
+/** Parses the `builds` column of a version. */
+export function parseVersionBuilds({ builds }: { readonly builds: string }): VersionBuilds {
+  return versionBuilds.parse(JSON.parse(builds));
+}
+
+/** An original or a link copy. */
+export interface BuildOriginal extends Original {
+  readonly id: number;
+  readonly versionId: number | null;
+  readonly buildId: string | null;
+  readonly machineId: string | null;
+  /** Set only for a link copy. */
+  readonly sourceClusterId: string | null;
+  /** The creation time in Proxmox, in epoch milliseconds. Containers have none. */
+  readonly ctime: number | null;
+  /** Whether the policy treats originals with this name as one template (`sameName: merge`). */
+  readonly isMerged: boolean;
+}
+
+export interface BuildFamily {
+  readonly spec: FamilySpec;
+  readonly channels: readonly { readonly name: string; readonly versionId: number | null }[];
+  readonly versions: readonly {
+    readonly id: number;
+    readonly name: string;
+    readonly builds: string;
+    readonly revokedFrom: Date | null;
+    readonly retiredAt: Date | null;
+  }[];
+}
+
+export interface KnownVersion extends VersionBuilds {
+  readonly id: number;
+  readonly family: string;
+  readonly name: string;
+  readonly isRetired: boolean;
+  /** The reason why the version's builds cannot change, if any. */
+  readonly pin: 'revoked' | 'promoted' | undefined;
+}
+
+export interface BuildClaim<T extends BuildOriginal> extends Assignment<T> {
+  /** Set if the original keeps a pinned version although its name or tags no longer match. */
+  readonly heldAs?: KnownVersion['pin'];
+}
+
+export interface BuildInput<T> {
+  readonly families: readonly BuildFamily[];
+  readonly originals: readonly T[];
+  /** The current time, in epoch milliseconds. */
+  readonly now: number;
+  /** The ID of a promoted version that may accept a new build in place of a build whose original is gone. */
+  readonly replacing?: number;
+}
+
+/** Lists the stored versions. Pinned versions come last, so that they take precedence when indexed. */
+export function listKnownVersions(families: readonly BuildFamily[]): KnownVersion[] {
+  const precedence = [undefined, 'promoted', 'revoked'];
+  return families
+    .flatMap(({ spec, channels, versions }) =>
+      versions.map((version): KnownVersion => {
+        const { id, name, revokedFrom, retiredAt } = version;
+        const isPromoted = channels.some((item) => item.versionId === id && item.name !== latestChannel);
+        const promotion = isPromoted ? 'promoted' : undefined;
+        const pin = revokedFrom === null ? promotion : 'revoked';
+        return {
+          id,
+          name,
+          family: spec.name,
+          pin,
+          isRetired: retiredAt !== null,
+          ...parseVersionBuilds(version),
+        };
+      }),
+    )
+    .sort((a, b) => precedence.indexOf(a.pin) - precedence.indexOf(b.pin));
+}
+
+type VersionIndex = ReadonlyMap<string | null, KnownVersion>;
+
+/** Indexes versions by build ID or machine ID. */
+export function indexVersions(known: readonly KnownVersion[], list: 'accepted' | 'machines'): VersionIndex {
+  return new Map(known.flatMap((version) => version[list].map((id) => [id, version] as const)));
+}
+
+/** Determines the version that each original claims. A link copy claims the version of its original. */
+export function listClaims<T extends BuildOriginal>(
+  { families, originals, now }: BuildInput<T>,
+  known: readonly KnownVersion[],
+): BuildClaim<T>[] {
+  const specs = new Map(families.map(({ spec }) => [spec.name, spec]));
+  const assign = createAssigner([...specs.values()]);
+  const byBuild = indexVersions(known, 'accepted');
+  const revoked = indexVersions(
+    known.filter(({ pin }) => pin === 'revoked'),
+    'machines',
+  );
+  const covers = (family: string, { clusterId }: T) =>
+    specs.get(family)?.originals.clusters?.includes(clusterId) ?? true;
+  const sources = new Map(
+    originals.filter(isSource).map((item) => [`${item.clusterId} ${item.buildId}`, item]),
+  );
+  const readCreated = createTimestampReader({ originals, known, now });
+
+  const readClaim = (original: T): Assignment<T> | undefined => {
+    const { sourceClusterId, buildId } = original;
+    const source = sourceClusterId && buildId ? sources.get(`${sourceClusterId} ${buildId}`) : undefined;
+    const inherited = source && assign(source);
+    const { name, tags } = source ?? original;
+    const claim =
+      inherited && covers(inherited.family, original) ? inherited : assign({ ...original, name, tags });
+    if (claim === undefined) return undefined;
+    const stored = byBuild.get(buildId);
+    // A link copy has the name from the time of the transfer, which the original may have changed since.
+    if (!isSource(original) && !source && stored?.family === claim.family)
+      return { ...claim, original, version: stored.name };
+    const isCreated = specs.get(claim.family)?.version.from === 'CREATED';
+    return { ...claim, original, version: isCreated ? readCreated(claim) : claim.version };
+  };
+
+  return originals.flatMap((original): BuildClaim<T> | [] => {
+    const claim = readClaim(original);
+    const held = findPinnedVersion(original, byBuild, revoked);
+    if (held === undefined || !covers(held.family, original)) return claim ?? [];
+    if (claim?.family === held.family && claim.version === held.name) return claim;
+    return { original, family: held.family, version: held.name, others: [], heldAs: held.pin };
+  });
+}
+
+function findPinnedVersion(
+  { buildId, machineId }: BuildOriginal,
+  byBuild: VersionIndex,
+  revokedByMachine: VersionIndex,
+): KnownVersion | undefined {
+  const stored = byBuild.get(buildId);
+  // A guest owner who copies the UUID of another version's build must not cause that build to be revoked.
+  if (stored === undefined) return revokedByMachine.get(machineId);
+  // Without a machine ID, a renamed template cannot be distinguished from another template at the same VMID.
+  return stored.pin === 'revoked' || (stored.pin === 'promoted' && machineId !== null) ? stored : undefined;
+}
+
+/** Returns whether a template is an original rather than a link copy. */
+export function isSource({ sourceClusterId }: BuildOriginal): boolean {
+  return sourceClusterId === null;
+}
+
+/** Returns the build ID, or a unique placeholder if the template has never been read. */
+export function getBuildKey({ buildId, id }: BuildOriginal): string {
+  return buildId ?? `template ${id}`;
+}
+
+/**
+ * Returns a function that names a build after its creation time. A clone inherits that time, so a build that
+ * shares it with an earlier build is named after the time of its discovery instead.
+ */
+function createTimestampReader({
+  originals,
+  known,
+  now,
+}: Pick<BuildInput<BuildOriginal>, 'originals' | 'now'> & { known: readonly KnownVersion[] }) {
+  const dated = known.filter(({ name, accepted }) => accepted.length > 0 && /^\d{8}T\d{6}Z$/.test(name));
+  const names = new Map(
+    dated.flatMap(({ family, name, accepted }) => accepted.map((id) => [`${family} ${id}`, name])),
+  );
+  const taken = new Set(dated.map(({ family, name }) => `${family} ${name}`));
+  const byBuild = indexVersions(dated, 'accepted');
+  for (const { buildId, builtAt } of originals) {
+    const version = byBuild.get(buildId);
+    if (version) taken.add(`${version.family} ${formatTimestamp(builtAt)}`);
+  }
+  return ({ family, original }: Assignment<BuildOriginal>): string => {
+    const key = `${family} ${getBuildKey(original)}`;
+    const stored = names.get(key);
+    if (stored !== undefined) return stored;
+    let at = original.builtAt;
+    while (taken.has(`${family} ${formatTimestamp(at)}`)) at = new Date(Math.max(now, at.getTime() + 1000));
+    const name = formatTimestamp(at);
+    taken.add(`${family} ${name}`);
+    names.set(key, name);
+    return name;
+  };
+}

@@ -1,0 +1,139 @@
+import { describe, expect, test } from 'vitest';
+import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
+
+type Scenario = Awaited<ReturnType<typeof openScenario>>;
+
+const families = [familyOf('debian')];
+
+async function openReplicated(...args: Parameters<typeof openScenario>) {
+  const scenario = await openScenario(...args);
+  await scenario.run();
+  return scenario;
+}
+
+async function resolveOnBothNodes({ resolve }: Scenario, name: string) {
+  return [await resolve(name, 'pve1'), await resolve(name, 'pve2')];
+}
+
+async function cloneOriginal({ admin }: Scenario, vmid: number, name: string) {
+  await admin('POST', '/nodes/pve1/qemu/9000/clone', { newid: String(vmid), name, full: '1' });
+  await admin('POST', `/nodes/pve1/qemu/${vmid}/template`);
+}
+
+async function changeFamily({ hub }: Scenario, ...args: string[]) {
+  expect(await hub('family', ...args)).toMatchObject({ code: 0 });
+}
+
+function revoke(scenario: Scenario, version: string) {
+  return changeFamily(scenario, 'revoke', 'debian', version, '--reason', 'leaked key');
+}
+
+function withWarning(pattern: RegExp) {
+  return { warnings: expect.arrayContaining([expect.stringMatching(pattern)]) };
+}
+
+describe('builds that claim the same version', { timeout: 60_000 }, () => {
+  test('every node serves the newer build and the conflict is reported', async () => {
+    const scenario = await openReplicated('same-version', { families: [familyOf('ubuntu-2404-kube')] });
+    const [replica, original] = await resolveOnBothNodes(scenario, 'ubuntu-2404-kube@latest');
+    expect(original).toBe(111);
+    expect(await scenario.admin('GET', `/nodes/pve1/qemu/${replica}/config`)).toMatchObject({
+      description: expect.stringContaining('source=111'),
+    });
+    expect(await scenario.hubJson('family', 'show', 'ubuntu-2404-kube')).toMatchObject(
+      withWarning(/110.*111/),
+    );
+  });
+
+  test('a patched clone is a newer version if versions come from the creation time', async () => {
+    const scenario = await openReplicated('one', {
+      families: [familyOf('debian', { version: { from: 'CREATED' } })],
+    });
+    await cloneOriginal(scenario, 9001, 'debian-patched');
+    await scenario.run();
+    expect(await scenario.resolve('debian@latest', 'pve1')).toBe(9001);
+  });
+
+  test('a clone that inherited a version tag never joins the version', async () => {
+    const version = { from: 'TAG', pattern: 'talos_version_(?<version>.+)' };
+    const talos = { name: 'talos', originals: { tags: ['talos_version_*'] }, version };
+    const scenario = await openReplicated('tagged', { families: [talos] });
+    await cloneOriginal(scenario, 500, 'team-database');
+    await scenario.run();
+    expect(await scenario.resolve('talos@latest', 'pve1')).toBe(9000);
+    await scenario.delete(9000);
+    await scenario.run();
+    expect(await scenario.resolve('talos@v1.9.5', 'pve1')).toBeNull();
+    expect(await scenario.hubJson('family', 'show', 'talos')).toMatchObject(withWarning(/team-database/));
+  });
+});
+
+describe('a revoked build', { timeout: 60_000 }, () => {
+  test('stays revoked after it is renamed or restored under another VMID', async () => {
+    const scenario = await openScenario('one', { families });
+    const config = { smbios1: 'uuid=00000000-0000-4000-8000-000000009001', meta: 'ctime=1790000000' };
+    await scenario.add(9001, 'debian-1.1.0', { config });
+    await scenario.run();
+    await revoke(scenario, '1.1.0');
+    await scenario.set(9001, { name: 'debian-1.1.0-broken' });
+    await scenario.add(9002, 'debian-1.2.0', { config });
+    await scenario.run();
+    expect(await scenario.resolve('debian@latest', 'pve1')).toBe(9000);
+  });
+
+  test('is not served by a link copy that has its earlier name', async () => {
+    const scenario = await openReplicated('link', { families, links: [labToEdge] });
+    await scenario.set(9000, { name: 'debian-2.0.0' });
+    await scenario.run();
+    expect(await scenario.resolve('debian@2.0.0', 'edge1')).toBe(100);
+    await revoke(scenario, '2.0.0');
+    expect(await scenario.resolve('debian@latest', 'edge1')).toBeNull();
+    expect(await scenario.resolve('debian@1.0.0', 'edge1')).toBeNull();
+  });
+
+  test('gets no new replicas or link copies', async () => {
+    const scenario = await openScenario('link', { families, links: [labToEdge] });
+    await scenario.hub('scan');
+    await revoke(scenario, '1.0.0');
+    await scenario.run();
+    expect([...scenario.guests(), ...scenario.guests('edge')].map(({ vmid }) => vmid)).toEqual([9000]);
+  });
+});
+
+describe('a promoted build', { timeout: 60_000 }, () => {
+  async function openPromoted() {
+    const scenario = await openReplicated('one', { families: [familyOf('debian', { channels: 'tags' })] });
+    await changeFamily(scenario, 'promote', 'debian', '1.0.0', 'stable');
+    return scenario;
+  }
+
+  test('keeps its version if it is renamed and a newer template takes its name', async () => {
+    const scenario = await openPromoted();
+    await scenario.set(9000, { name: 'old-debian' });
+    await scenario.add(500, 'debian-1.0.0', { node: 'pve2' });
+    await scenario.run();
+    expect(await resolveOnBothNodes(scenario, 'debian@stable')).toEqual([9000, 100]);
+    expect(await scenario.hubJson('family', 'show', 'debian')).toMatchObject(withWarning(/500.*9000/));
+  });
+
+  test('resolves to its tagged replicas while its original is being rebuilt', async () => {
+    const scenario = await openPromoted();
+    await scenario.delete(9000);
+    await scenario.add(9000, 'debian-1.0.0', { template: false });
+    await scenario.run();
+    expect(await resolveOnBothNodes(scenario, 'debian@stable')).toEqual([null, 100]);
+    expect(await scenario.admin('GET', '/nodes/pve2/qemu/100/config')).toMatchObject({
+      tags: expect.stringContaining('channel-stable'),
+    });
+  });
+
+  test('is replaced by a rebuild with the same name only if the promotion is repeated', async () => {
+    const scenario = await openPromoted();
+    await scenario.delete(9000);
+    await scenario.add(9000, 'debian-1.0.0');
+    await scenario.run();
+    expect(await resolveOnBothNodes(scenario, 'debian@stable')).toEqual([null, 100]);
+    await changeFamily(scenario, 'promote', 'debian', '1.0.0', 'stable', '--force');
+    expect(await resolveOnBothNodes(scenario, 'debian@stable')).toEqual([9000, 101]);
+  });
+});
