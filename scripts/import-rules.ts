@@ -18,6 +18,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   graphql: services,
   'features/classes': ['features/replication', ...engine],
   'features/families': ['features/replication', ...engine],
+  'features/removals': ['features/families', 'features/replication', ...engine],
   'features/links': ['features/replication', ...engine],
   'features/doctor': ['features/replication', 'config', ...engine],
   'features/legacy-import': ['inventory', 'config', 'store', 'lib'],

@@ -27,6 +27,13 @@ import {
   type LinksOptions,
 } from '../features/links/index.ts';
 import {
+  approveRemovals,
+  authorizeRemoval,
+  deletePendingRemoval,
+  gateRemovals,
+  recordRecovery,
+} from '../features/removals/index.ts';
+import {
   createReplicationRunHandler,
   createReplicationRuntime,
   createReplicator,
@@ -65,7 +72,10 @@ export function createJobServices(options: JobServicesOptions): {
   const runtime = createReplicationRuntime(options, {
     ...families,
     listOriginalRemovals: (clusterId) => listOriginalRemovals(options, clusterId),
+    gateRemovals: (clusterId, removals) => gateRemovals(options, clusterId, removals),
+    approveRemovals: (request) => approveRemovals(store, request),
     scanListeners: [
+      (scan) => recordRecovery(scan, now()),
       (scan) => reconcileUntrackedGuests(scan, now(), options.random),
       createRevokedCloneTracker({ clock }),
       (scan) => recordStaleLocks(scan, now()),
@@ -98,8 +108,9 @@ function createJobHandlers(runtime: ReplicationRuntime, links: LinkContext): Job
       REMOVE: createRemoveStepHandler({
         isClaimed: isAttached,
         authorizeOriginal: authorizeOriginalRemoval,
+        passGate: authorizeRemoval,
         onFailed: auditOriginalFailure,
-        onRemoved: [auditOriginalRemoved, deleteGuestRecords],
+        onRemoved: [auditOriginalRemoved, deleteGuestRecords, deletePendingRemoval],
       }),
     },
     runs: {

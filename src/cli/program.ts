@@ -18,6 +18,7 @@ import { registerFamily } from './commands/families.ts';
 import { registerImport } from './commands/legacy-import.ts';
 import { registerLink } from './commands/links.ts';
 import { registerMigrate } from './commands/migrate.ts';
+import { registerRemoval } from './commands/removals.ts';
 import { registerReplicate } from './commands/replication/command.ts';
 import { registerServe } from './commands/serve.ts';
 import { registerServers } from './commands/servers.ts';
@@ -118,6 +119,7 @@ const commands = [
   registerFamily,
   registerStats,
   registerReplicate,
+  registerRemoval,
   registerLink,
   registerClass,
   registerCluster,

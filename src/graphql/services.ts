@@ -14,6 +14,7 @@ import { RequestError } from './errors.ts';
 /** The part of the replicator that the API uses. */
 export type ReplicationService = Pick<
   Replicator,
+  | 'approveRemovals'
   | 'cancel'
   | 'events'
   | 'findRunWaits'
@@ -97,6 +98,8 @@ function guardReplicator(inner: ReplicationService, guard: AccessGuard): Replica
     resume: async (clusterId) => inner.resume(guard.requireCluster(clusterId)),
     setPolicy: async (change) =>
       inner.setPolicy({ ...change, clusterId: guard.requireCluster(change.clusterId) }),
+    approveRemovals: async (request) =>
+      inner.approveRemovals({ ...request, clusterId: guard.requireCluster(request.clusterId) }),
     resetPolicy: async (clusterId) => inner.resetPolicy(guard.requireCluster(clusterId)),
     removeReplicas: async (request) =>
       inner.removeReplicas({ ...request, clusterId: guard.requireCluster(request.clusterId) }),

@@ -86,6 +86,7 @@ export {
   readCloneState,
   readFailureCode,
   readRemoveOptions,
+  removalCauseSchema,
   requireVmid,
   type CloneOptionsInput,
   type RetiredOriginal,

@@ -65,13 +65,13 @@ export type StepSpec = CloneStepSpec | RemoveStepSpec;
 export interface RemovalTarget
   extends
     Pick<RemoveStepSpec, 'vmid' | 'node' | 'name' | 'sourceVmid'>,
-    Pick<RemoveOptionsInput, 'made' | 'original'> {
+    Pick<RemoveOptionsInput, 'made' | 'original' | 'cause'> {
   guestKind: GuestAddress['kind'];
 }
 
 /** Builds the spec of a step that removes a replica or the original template of a retired version. */
 export function toRemoveStepSpec(
-  { guestKind, vmid, node, name, sourceVmid, made, original }: RemovalTarget,
+  { guestKind, vmid, node, name, sourceVmid, made, original, cause }: RemovalTarget,
   token: string,
   recipe: RemoveOptionsInput = {},
 ): RemoveStepSpec {
@@ -83,7 +83,7 @@ export function toRemoveStepSpec(
     node,
     name,
     sourceVmid,
-    recipe: { ...recipe, made, original },
+    recipe: { ...recipe, made, original, cause },
   };
 }
 

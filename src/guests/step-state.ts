@@ -54,6 +54,14 @@ export const cloneOptionsSchema = z.object({
   sourceStep: z.string().optional(),
 });
 
+export const removalCauseSchema = z.enum([
+  'REPLACED',
+  'ORPHANED',
+  'RETIRED',
+  'RETIRED_ORIGINAL',
+  'REQUESTED',
+]);
+
 /** Options for removing a guest created by Template Hub or the original template of a retired version. */
 export const removeOptionsSchema = z.object({
   /** Whether to stop a running guest instead of failing. */
@@ -64,6 +72,8 @@ export const removeOptionsSchema = z.object({
   made: z.string().optional(),
   /** Whether the guest was only partially created. If so, its inherited protection flag is cleared. */
   halfMade: z.boolean().default(false),
+  /** Why a template is removed. Not set for class guests and incomplete copies. */
+  cause: removalCauseSchema.optional(),
   /** The expected identity of the original to remove. `generation` comes from `fingerprintGeneration`. */
   original: z
     .object({ name: z.string(), generation: z.string(), family: z.string(), version: z.string() })

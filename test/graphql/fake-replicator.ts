@@ -114,4 +114,6 @@ export class FakeReplicator implements ReplicationService {
     const cluster = await this.#prisma.cluster.findUnique({ where: { id: clusterId } });
     if (!cluster) throw new JobError('CLUSTER_NOT_FOUND', `Cluster ${clusterId} not found`);
   }
+
+  approveRemovals: ReplicationService['approveRemovals'] = () => Promise.resolve([]);
 }

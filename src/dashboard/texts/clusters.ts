@@ -113,3 +113,17 @@ export const findingsTexts = {
   levels: { OK: 'Passed', WARNING: 'Warning', FAILURE: 'Failed' },
   good: (count: number) => `${pluralize(count, 'check')} passed`,
 };
+
+export const removalTexts = {
+  title: 'Pending removals',
+  review: 'Approve removals',
+  approve: 'Approve',
+  warning: 'Later replication runs will permanently delete these templates.',
+  template: 'Template',
+  node: 'Node',
+  kind: 'Kind',
+  original: 'Original',
+  copy: 'Copy',
+  reason: 'Reason',
+  allowed: 'The template will be removed once the deletion checks pass.',
+};

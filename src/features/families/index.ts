@@ -23,7 +23,9 @@ export {
   type Resolution,
   type ResolutionRequest,
 } from './plan/resolution.ts';
-export { computeVersionState } from './plan/versions.ts';
+export { latestChannel } from './plan/channels.ts';
+export { computeRemovalDate, fingerprintRules } from './plan/retention.ts';
+export { compareVersions, computeVersionState, isRevoked } from './plan/versions.ts';
 export { createFamilyReconciler } from './reconciler.ts';
 export type { ChannelMoveResult, RevocationResult } from './releases.ts';
 export { loadFamilyLookup } from './repository.ts';
@@ -34,7 +36,7 @@ export {
   type ResolutionFact,
 } from './resolution-query.ts';
 export { createFamilyService, type FamilyService } from './service.ts';
-export { familySchema } from './spec.ts';
+export { parseStoredFamily, familySchema } from './spec.ts';
 export { createTagReconciler } from './tags/reconciler.ts';
 export {
   listVisibleChannelMoves,

@@ -4,7 +4,7 @@ import type { Store } from '../../store/store.ts';
 import { readCoverage, type Coverage } from './coverage.ts';
 import { assignBuilds, assignDetachedReplicas } from './plan/builds.ts';
 import { computeDesiredFamily, type DesiredFamily } from './plan/desired-state.ts';
-import { findOriginalsToRemove } from './plan/retention.ts';
+import { findNewlyKept, findOriginalsToRemove, fingerprintRules } from './plan/retention.ts';
 import {
   countLocks,
   lockFamilies,
@@ -107,6 +107,8 @@ interface FamilyDiff {
   /** Replicas whose version changed. */
   readonly replicas: readonly Membership[];
   readonly removals: RemovalNoticeChanges;
+  /** The versions to record as kept by the current rules of their family. */
+  readonly kept: readonly { familyId: number; keptByRules: string; names: string[] }[];
 }
 
 /**
@@ -127,7 +129,7 @@ export async function reconcileFamilies(
   if (isEmptyDiff(diff)) return;
   await store.transaction(async (database) => {
     const isDiffCurrent = (await lockFamilies(database)) === locks + 1;
-    const { changed, moved, replicas, removals } = isDiffCurrent
+    const { changed, moved, replicas, removals, kept } = isDiffCurrent
       ? diff
       : await computeDiff(database, coverage, { now, replacing });
     const changedByName = new Map(changed.map(({ family }) => [family.name, family]));
@@ -148,6 +150,11 @@ export async function reconcileFamilies(
     );
     await writeMembers(database, replicas);
     await writeRemovalNotices(database, removals);
+    for (const { familyId, keptByRules, names } of kept)
+      await database.familyVersion.updateMany({
+        where: { familyId, name: { in: names } },
+        data: { keptByRules },
+      });
   });
 }
 
@@ -163,8 +170,8 @@ async function updateScheduledRevocations(
   await familyVersion.updateMany({ where: due, data: { revokesLater: false } });
 }
 
-function isEmptyDiff({ changed, moved, replicas, removals: { added, removed } }: FamilyDiff): boolean {
-  return [changed, moved, replicas, added, removed].every(({ length }) => length === 0);
+function isEmptyDiff({ changed, moved, replicas, kept, removals: { added, removed } }: FamilyDiff): boolean {
+  return [changed, moved, replicas, kept, added, removed].every(({ length }) => length === 0);
 }
 
 async function computeDiff(
@@ -203,5 +210,11 @@ async function computeDiff(
     }),
     replicas: assignDetachedReplicas(await readDetachedReplicas(database), families, decisions),
     removals: diffRemovalNotices(notices, new Map(removals)),
+    kept: desired.flatMap(({ family, versions }) => {
+      const names = findNewlyKept({ family, versions }, now);
+      return names.length === 0
+        ? []
+        : { familyId: family.id, keptByRules: fingerprintRules(family.spec), names };
+    }),
   };
 }

@@ -220,6 +220,8 @@ export interface RevocationRequest {
   readonly from?: Date;
   /** Name of the caller. */
   readonly actor: string;
+  /** Whether the caller is an administrator. If not, the resulting removals need approval. */
+  readonly isAdmin?: boolean;
   /** Whether to preview the revocation without applying it. */
   readonly dryRun?: boolean;
 }
@@ -268,7 +270,12 @@ export async function revokeVersion(
     });
     const channels = family.channels.filter(({ versionId }) => versionId === version.id);
     if (!dryRun) {
-      const data = { revokedFrom: from, revokedReason: reason, revokedBy: actor };
+      const data = {
+        revokedFrom: from,
+        revokedReason: reason,
+        revokedBy: actor,
+        revokedByAdmin: revocation.isAdmin ?? false,
+      };
       await database.familyVersion.update({ where: { id: version.id }, data });
       const message = `Version ${version.name} of ${family.name} was revoked by ${actor}: ${reason}`;
       const subject = { family: family.name, version: version.name };

@@ -33,6 +33,8 @@ export type {
   PlannedPlacementStatus,
   PlanRequest,
   PlanRow,
+  PlannedRemoval,
+  SelectedRemoval,
 } from './plan/types.ts';
 export {
   defaultPolicy,
@@ -53,6 +55,7 @@ export { InvalidPolicyError, validatePolicy, type PolicyIssue } from './policy/v
 export { readRunWaits, type RunWait } from './run-waits.ts';
 export {
   createReplicationRuntime,
+  type GateDecision,
   type PlannedStepSpec,
   type PlannerContext,
   type PlannerResult,
@@ -64,6 +67,7 @@ export {
 export { readRetired } from './scan.ts';
 export { createReplicator } from './service.ts';
 export type {
+  ApprovalRequest,
   DeferredRemoval,
   PlanLine,
   PlanPreview,

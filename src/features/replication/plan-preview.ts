@@ -46,7 +46,7 @@ async function toPreview(
   return {
     clusterId,
     lines: observation.reachable ? lines : [],
-    ...describeRemovals({ remove, keep: [...keep, ...plan.deferredOriginals] }),
+    ...describeRemovals({ remove, keep: [...keep, ...plan.deferredRemovals] }),
     warnings: plan.warnings,
     ...error,
   };

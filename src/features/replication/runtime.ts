@@ -14,7 +14,8 @@ import { type Limiter, createLimiter } from '../../lib/concurrency.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
-import type { PendingOriginalRemoval, DeferralReason, PlanRequest } from './plan/types.ts';
+import type { PendingOriginalRemoval, DeferralReason, PlanRequest, SelectedRemoval } from './plan/types.ts';
+import type { Replicator } from './types.ts';
 
 export interface ReplicationIntervals extends JobIntervals {
   /** Interval between automatic runs if the policy has no schedule; 0 disables them. Default 15 minutes. */
@@ -42,10 +43,20 @@ export interface ReplicationHooks {
    * template's copies.
    */
   loadFamilyLookup(clusterId: string): Promise<FamilyLookup>;
+  /** Decides which of the removals that a cluster's plan has selected must wait. */
+  gateRemovals(clusterId: string, removals: readonly SelectedRemoval[]): Promise<GateDecision>;
+  readonly approveRemovals: Replicator['approveRemovals'];
   /** Lists the original templates scheduled for removal, with any reasons why they must be kept for now. */
   listOriginalRemovals(
     clusterId: string,
   ): Promise<readonly (PendingOriginalRemoval & { blocker?: DeferralReason })[]>;
+}
+
+export interface GateDecision {
+  /** The reasons to keep templates, by VMID. */
+  readonly reasons: ReadonlyMap<number, DeferralReason>;
+  /** Stores the decision as the cluster's list of pending removals. */
+  save(store: Store): Promise<void>;
 }
 
 /** The job runtime, extended with the settings for scanning and planning. */

@@ -18,7 +18,8 @@ import type { Database } from '../../store/database.ts';
 import { readPolicy } from './effective-policy.ts';
 import { diffPlacementDecisions } from './plan/decisions.ts';
 import { planReplication } from './plan/planner.ts';
-import type { PastRejection, Plan, PlanRequest } from './plan/types.ts';
+import { deferRemovals, listSelectedRemovals } from './plan/removals.ts';
+import type { PastRejection, Plan, PlanInput, PlanRequest } from './plan/types.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
 import type { ReplicationRunContext, ReplicationRuntime } from './runtime.ts';
 
@@ -54,7 +55,7 @@ export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
   const draft = await computePlan(options, { observation: first, policy, ignoreRejections: true });
   if (isIdle(draft) && (request === undefined || draft.blocker !== undefined)) {
     await record(options, first);
-    const plan = await computePlan(options, { observation: first, policy });
+    const plan = await computePlan(options, { observation: first, policy, isRecorded: true });
     // Recording the scan may reveal new work, for example if a template has been a regular guest in the
     // meantime.
     if (isIdle(plan)) return { observation: first, policy, plan };
@@ -65,7 +66,11 @@ export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
   const observation = await confirmObservation({ client, observation: first, cache, nodes, sources, signal });
   await record(options, observation);
   const facts = await readFacts(options, { observation, policy });
-  return { observation, policy, plan: await computePlan(options, { observation, policy, facts }) };
+  return {
+    observation,
+    policy,
+    plan: await computePlan(options, { observation, policy, facts, isRecorded: true }),
+  };
 }
 
 function isIdle({ steps, removals }: Plan): boolean {
@@ -148,12 +153,32 @@ interface PlanSources {
   policy: ReplicationPolicy;
   facts?: ClusterFacts;
   ignoreRejections?: boolean;
+  /** Whether the scan is recorded, so that the plan may update the list of pending removals. */
+  isRecorded?: boolean;
 }
 
 async function computePlan(
+  options: ScanOptions,
+  { isRecorded = false, ...sources }: PlanSources,
+): Promise<Plan> {
+  const { engine, cluster, request, lease } = options;
+  const input = await readPlanInput(options, sources);
+  const plan = planReplication(input);
+  if (plan.blocker !== undefined) return plan;
+  // The gate sees the whole cluster, so that a series of narrow requests cannot bypass its limit.
+  const isNarrow = (request?.vmids ?? request?.nodes ?? request?.places) !== undefined;
+  const whole = isNarrow ? planReplication({ ...input, request: {} }) : plan;
+  const decision = await engine.hooks.gateRemovals(cluster.id, listSelectedRemovals(whole));
+  // The preview of another policy must not change the list.
+  if (isRecorded && options.policy === undefined)
+    await decision.save(lease ? guardStore(engine.store, lease) : engine.store);
+  return deferRemovals(plan, decision.reasons);
+}
+
+async function readPlanInput(
   { engine, cluster, request }: ScanOptions,
   { ignoreRejections = false, ...basis }: PlanSources,
-): Promise<Plan> {
+): Promise<PlanInput> {
   const { prisma } = engine.store;
   const unfinished = { clusterId: cluster.id, phase: { notIn: [...finalPhases] } };
   const [rows, running, rejections, retired, pendingRemovals, findFamily] = await Promise.all([
@@ -164,7 +189,7 @@ async function computePlan(
     engine.hooks.listOriginalRemovals(cluster.id),
     engine.hooks.loadFamilyLookup(cluster.id),
   ]);
-  return planReplication({
+  return {
     ...basis,
     rows,
     running,
@@ -173,7 +198,7 @@ async function computePlan(
     pendingRemovals,
     findFamily,
     request,
-  });
+  };
 }
 
 function readKey({ store }: ReplicationRuntime, id: string): Promise<ClusterKey & { name: string }> {

@@ -46,6 +46,8 @@ export function createReplicator(runtime: ReplicationRuntime, handlers: JobHandl
     setPolicy: (change) => setPolicy(engine, change),
     resetPolicy: (clusterId) => resetPolicy(engine, clusterId),
     removeReplicas: (request) => removeReplicas(engine, request),
+    approveRemovals: async (request) =>
+      engine.hooks.approveRemovals({ ...request, clusterId: getCluster(engine, request.clusterId).id }),
     submit: async (run) => submitRun(engine, { ...run, steps: run.steps.map(toNewStep) }),
     progress: (runId) => readProgress(engine, runId),
     findRunWaits: (runIds) => findRunWaits(engine, runIds),

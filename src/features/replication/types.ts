@@ -1,3 +1,4 @@
+import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
 import type { OriginalBlocker, StepSpec } from '../../guests/index.ts';
 import type {
   GuestKind,
@@ -66,6 +67,15 @@ export interface ReplicaRemoval {
   cause: 'REPLACED' | 'ORPHANED' | 'RETIRED' | 'RETIRED_ORIGINAL' | 'REQUESTED';
   /** The earliest time at which an original may be removed. */
   removeAfter?: Date;
+}
+
+export interface ApprovalRequest {
+  readonly clusterId: string;
+  /** Defaults to all templates of the cluster whose removal needs approval. */
+  readonly vmids?: readonly number[];
+  /** The cluster ID. Required to approve many removals at once. */
+  readonly confirm?: string;
+  readonly dryRun?: boolean;
 }
 
 /** A removal that is currently blocked. */
@@ -202,6 +212,8 @@ export interface Replicator {
   progress(runId: number): Promise<RunProgress>;
   /** Returns the reason each run is waiting, by run ID. Omits runs that are not waiting. */
   findRunWaits(runIds: readonly number[]): Promise<ReadonlyMap<number, RunWait>>;
+  /** Approves automatic removals that the removal gate has deferred, and returns them. */
+  approveRemovals(request: ApprovalRequest): Promise<PendingRemoval[]>;
   /** Resolves when the run has finished. */
   finished(runId: number, options?: { signal?: AbortSignal }): Promise<RunRow>;
   /** Lists a run's steps in creation order. */

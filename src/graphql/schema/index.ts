@@ -14,6 +14,7 @@ import './links/mutations.ts';
 import './links/plan.ts';
 import './links/types.ts';
 import './replication/mutations.ts';
+import './replication/pending-removals.ts';
 import './replication/placements.ts';
 import './replication/plan.ts';
 import './replication/policy-mutations.ts';

@@ -15,7 +15,7 @@ export async function findDependentBlocker(
   { clusterId, vmid }: { clusterId: string; vmid: number },
 ): Promise<DependentBlocker | undefined> {
   const copies = await database.template.findMany({
-    where: { clusterId, sourceVmid: vmid, state: { not: 'MISSING' } },
+    where: { clusterId, sourceClusterId: null, sourceVmid: vmid, state: { not: 'MISSING' } },
     select: { vmid: true },
     orderBy: { vmid: 'asc' },
   });

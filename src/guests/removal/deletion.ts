@@ -20,6 +20,8 @@ export interface Deletion {
    * runs after all other checks and returns the guest's current address.
    */
   original?: RetiredOriginal & { authorize(): Promise<GuestAddress> };
+  /** Runs after the blockers are checked, and throws if the guest must be kept. */
+  passGate?(): Promise<void>;
 }
 
 /**
@@ -49,6 +51,7 @@ export async function beginDeletion(
   }
   if (guest.config.protection)
     await updateGuestConfig(client, guest.address, { remove: ['protection'], signal });
+  await deletion.passGate?.();
   const address = original ? await original.authorize() : guest.address;
   return journal.writeStep(step, { upid: await deleteGuest(client, address, { signal }) });
 }

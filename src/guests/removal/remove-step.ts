@@ -50,6 +50,8 @@ export interface RemovalHooks {
    * @throws {StepFailure} If the original must be kept.
    */
   authorizeOriginal(context: StepContext, step: StepRow, original: RetiredOriginal): Promise<GuestAddress>;
+  /** Applies the removal gate just before the delete request. @throws {StepFailure} If the guest must be kept. */
+  passGate(context: StepContext, step: StepRow, guest: PresentGuest): Promise<void>;
   onFailed(context: StepContext, step: StepRow, code: string): Promise<void>;
   readonly onRemoved: readonly ResultWriter[];
 }
@@ -113,6 +115,7 @@ async function advanceRemoval(context: StepContext, step: StepRow, hooks: Remova
       otherwise: 'leave',
     });
   if (inspection.config.lock !== undefined && (await awaitLock(context, inspection))) return step;
+  const passGate = () => hooks.passGate(context, step, inspection);
   if (original) {
     const authorize = () => hooks.authorizeOriginal(context, step, original);
     return beginDeletion(context, step, {
@@ -120,10 +123,11 @@ async function advanceRemoval(context: StepContext, step: StepRow, hooks: Remova
       stop: false,
       halfMade: false,
       original: { ...original, authorize },
+      passGate,
     });
   }
   const updated = halfMade ? await recordLeftoverVolumes(context, step, inspection) : step;
-  return beginDeletion(context, updated, { guest: inspection, stop, halfMade });
+  return beginDeletion(context, updated, { guest: inspection, stop, halfMade, passGate });
 }
 
 async function recordLeftoverVolumes(

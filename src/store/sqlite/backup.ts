@@ -139,10 +139,21 @@ async function copySqlite(from: string, to: string): Promise<number> {
   try {
     await copyPages(from, to);
     checkIntegrity(from, to);
+    markAsCopy(to);
     return statSync(to).size;
   } catch (error) {
     for (const suffix of ['', '-journal', '-wal', '-shm']) rmSync(to + suffix, { force: true });
     throw explainSqliteError(from, error);
+  }
+}
+
+/** Increments `user_version`, so that a restore is detected even if the backup is copied into place manually. */
+function markAsCopy(file: string): void {
+  const database = new Database(file);
+  try {
+    database.pragma(`user_version = ${z.int().parse(database.pragma('user_version', { simple: true })) + 1}`);
+  } finally {
+    database.close();
   }
 }
 

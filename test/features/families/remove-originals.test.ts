@@ -3,6 +3,7 @@ import { readPendingOriginals } from '../../../src/features/families/handlers/or
 import { reconcileFamilies } from '../../../src/features/families/reconciler.ts';
 import { createFamilyService, type FamilyService } from '../../../src/features/families/service.ts';
 import type { ControlStepInput } from '../../../src/simulator/control/schema.ts';
+import { approveAllRemovals } from '../removals/support.ts';
 import { cloneLinked, linkedVmid } from '../replication/support/clone-linked.ts';
 import { createLaboratory, type Laboratory } from '../replication/support/laboratory.ts';
 import { buildWorld } from '../replication/support/small-world.ts';
@@ -19,6 +20,7 @@ const family = {
 };
 
 let laboratory: Laboratory;
+let savedAt: number;
 let service: FamilyService;
 /** Originals template-9000, -9001 and -9002 on two nodes; the last is the newest version. */
 beforeEach(async () => {
@@ -27,7 +29,9 @@ beforeEach(async () => {
   });
   await runOnce();
   service = createFamilyService(laboratory);
+  savedAt = laboratory.clock.now();
   await service.save({ family });
+  await approveAllRemovals(laboratory);
 });
 afterEach(() => laboratory.close());
 
@@ -67,7 +71,7 @@ async function plan() {
 }
 
 test('retired originals are removed after the grace period unless they are protected or in use', async () => {
-  const removeAfter = laboratory.clock.now() + 7 * day;
+  const removeAfter = savedAt + 7 * day;
   await runReplication();
   const { keep, remove } = await plan();
   expect(remove).toEqual([]);

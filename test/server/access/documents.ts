@@ -37,6 +37,7 @@ export const queries: Readonly<Record<string, RequestBuilder<string>>> = {
     `{ node(id: "${globalId('Template', templateId)}") { ... on Template ${templateFields} } }`,
   nodeDistribution: ({ vmid }) =>
     `{ nodeDistribution(vmid: ${vmid}) { clusterId nodes { node name } otherClusters original ${templateFields} } }`,
+  pendingRemovals: () => '{ pendingRemovals { clusterId name node } }',
   placementCounts: () => '{ placementCounts { clusterId status count } }',
   replicationRun: ({ runId }) =>
     `{ replicationRun(databaseId: ${runId}) { clusterId steps { name } cluster { name } } }`,
@@ -60,6 +61,7 @@ export const queries: Readonly<Record<string, RequestBuilder<string>>> = {
 /** One input per Mutation field. */
 export const mutations: Readonly<Record<string, RequestBuilder<Record<string, unknown>>>> = {
   addStudents: ({ classId }) => ({ classId, count: 1 }),
+  approveRemovals: ({ clusterId }) => ({ clusterId }),
   attachClassMachine: ({ classId }) => ({ classId, vmid: 900 }),
   cancelReplicationRun: ({ runId }) => ({ runId: String(runId) }),
   createClass: ({ clusterId, vmid }) => ({ clusterId, name: 'New', sourceVmid: vmid }),

@@ -30,6 +30,18 @@ export async function addAccessFixtures(
   const storage = { clusterId, node, name: `storage-of-${clusterId}`, type: 'dir', content: 'images' };
   await prisma.storage.create({ data: { ...storage, shared: false, active: true, enabled: true } });
   const decision = { clusterId, sourceVmid: 4711, node: `${node}-3`, status: 'EXCLUDED' } as const;
+  await prisma.pendingRemoval.create({
+    data: {
+      clusterId,
+      vmid: 4712,
+      name: 'retired',
+      node: `node-of-${clusterId}`,
+      cause: 'RETIRED',
+      basis: '',
+      passedGate: false,
+      needsApproval: true,
+    },
+  });
   await prisma.placementDecision.create({
     data: { ...decision, reasonCode: 'EXCLUDED_NODE', reason: clusterId },
   });

@@ -62,6 +62,8 @@ async function restore(file: string, options: SettingOptions, context: CliContex
     `Restored ${database} from ${file}: ${summary}.`,
     ...(kept === undefined ? [] : [`Moved the previous database to ${kept}`]),
     ...(pending === 0 ? [] : [`${pluralize(pending, 'migration')} will be applied on the next start.`]),
+    'Promotions made after the backup are lost. Grace periods restart, and the',
+    'removal of existing builds needs approval. See: hub removal list',
     'Tokens and webhooks were restored from the backup. The next scan will detect',
     'any changes on the clusters. Start the server with: hub serve',
   ];

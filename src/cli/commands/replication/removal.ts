@@ -60,7 +60,7 @@ export function describeRemovals({ remove, keep }: Removals): string[] {
   ];
 }
 
-const removalCauses: Readonly<Record<string, string>> = {
+export const removalCauses: Readonly<Record<string, string>> = {
   REPLACED: 'replaced by a newer replica',
   ORPHANED: 'its original no longer exists',
   RETIRED: 'its version was retired',

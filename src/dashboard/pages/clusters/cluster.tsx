@@ -16,6 +16,7 @@ import { ClusterActions } from './cluster-actions.tsx';
 import { clusterDocument, type ClusterView } from './documents.ts';
 import { Findings } from './findings.tsx';
 import { Links } from './links.tsx';
+import { PendingRemovals } from './pending-removals.tsx';
 import { PolicyEditor } from './policy-editor.tsx';
 
 /** Renders the cluster page, which has a status view and a replication policy view. */
@@ -75,6 +76,7 @@ function ClusterState({ cluster }: { cluster: ClusterView }) {
         </p>
       )}
       <Facts cluster={cluster} />
+      <PendingRemovals clusterId={clusterId} />
       <h2>{texts.nodes.title}</h2>
       <Nodes nodes={cluster.nodes} />
       <h2>{texts.storages.title}</h2>

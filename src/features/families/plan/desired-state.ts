@@ -5,7 +5,7 @@ import { validateVersionPattern, type FamilySpec } from '../spec.ts';
 import { describeOriginal, type VersionDecision } from './builds.ts';
 import { findLatest, latestChannel } from './channels.ts';
 import type { BuildClaim } from './claims.ts';
-import { findRetired } from './retention.ts';
+import { findRetired, listRetirementWarnings } from './retention.ts';
 import { isValidVersion, type VersionFacts } from './versions.ts';
 
 export interface DesiredVersion extends VersionFacts {
@@ -53,6 +53,7 @@ export function computeDesiredFamily(
   );
   const pointedTo = new Set([...pinned, ...(latest === undefined ? [] : [latest])]);
   const retired = findRetired({ family: spec, versions, pointedTo, now });
+  const members = decisions.flatMap((decision) => decision.members);
   const claimed = new Set(decisions.map(({ version }) => version));
   return {
     family,
@@ -67,7 +68,8 @@ export function computeDesiredFamily(
     warnings: [
       ...describeInvalidPattern(spec),
       ...decisions.flatMap(({ conflicts }) => conflicts),
-      ...decisions.flatMap(({ members }) => members).flatMap((member) => listMemberWarnings(member, spec)),
+      ...listRetirementWarnings({ family: spec, versions, now }, members, retired),
+      ...members.flatMap((member) => listMemberWarnings(member, spec)),
     ].slice(0, maxWarnings),
   };
 }

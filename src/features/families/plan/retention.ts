@@ -1,4 +1,7 @@
+import { createHash } from 'node:crypto';
+import type { StoredFamily } from '../repository.ts';
 import type { FamilySpec } from '../spec.ts';
+import { latestChannel } from './channels.ts';
 import { compareVersions, isRevoked, isValidVersion, type VersionFacts } from './versions.ts';
 
 const dayMs = 24 * 60 * 60 * 1000;
@@ -14,9 +17,9 @@ interface RetiredSearch {
 
 /**
  * Returns the versions to retire: those that no channel points to and that neither `keep.versions` nor
- * `keep.days` retains. Revoked versions do not count towards `keep.versions`. Versions newer than the newest
- * READY version are kept because they are still replicating. A version that cannot be parsed is neither
- * retired nor counted.
+ * `keep.days` retains. Only READY versions displace older ones, and versions newer than the newest READY
+ * version are kept because they are still replicating. A version that cannot be parsed is neither retired nor
+ * counted.
  */
 export function findRetired({ family, versions, pointedTo, now }: RetiredSearch): Set<string> {
   const { keep, version } = family;
@@ -25,9 +28,15 @@ export function findRetired({ family, versions, pointedTo, now }: RetiredSearch)
     .filter(({ hasOriginal, name }) => hasOriginal && isValidVersion(version.order, name))
     .toSorted((a, b) => compareVersions(version.order, b.name, a.name));
   const usable = newestFirst.filter((candidate) => !isRevoked(candidate, now));
-  const firstReady = usable.findIndex(({ readySince }) => readySince !== null);
-  const replicatingCount = firstReady < 0 ? usable.length : firstReady;
-  const newest = new Set(usable.slice(0, Math.max(replicatingCount, keep.versions ?? 0)));
+  const newest = new Set<VersionFacts>();
+  let newerReady = 0;
+  for (const [newer, candidate] of usable.entries()) {
+    const isReady = candidate.readySince !== null;
+    // A retired version does not return just because a successor is temporarily missing from a node.
+    const successors = candidate.retiredAt === null ? newerReady : newer;
+    if (successors < (keep.versions ?? 0) || (newerReady === 0 && !isReady)) newest.add(candidate);
+    if (isReady) newerReady += 1;
+  }
   const oldest = keep.days === undefined ? undefined : now - keep.days * dayMs;
   return new Set(
     newestFirst
@@ -35,6 +44,69 @@ export function findRetired({ family, versions, pointedTo, now }: RetiredSearch)
       .filter(({ firstSeenAt }) => oldest === undefined || firstSeenAt.getTime() < oldest)
       .map(({ name }) => name),
   );
+}
+
+/** Returns a fingerprint of the family settings that determine which templates are removed. */
+export function fingerprintRules({
+  originals,
+  version,
+  keep,
+  removeOriginals,
+  graceDays,
+}: FamilySpec): string {
+  const rules = JSON.stringify([originals, version, keep, removeOriginals, graceDays]);
+  return createHash('sha256').update(rules).digest('hex').slice(0, 16);
+}
+
+/**
+ * Returns the versions to record as kept by the family's current rules, which makes their later retirement
+ * routine. A version qualifies if the rules would keep it once all versions are READY, or if it was added after
+ * an older version had qualified.
+ */
+export function findNewlyKept({ family, versions }: DesiredRetention, now: number): string[] {
+  const { spec, channels } = family;
+  if (spec.keep.versions === undefined && spec.keep.days === undefined) return [];
+  const rules = fingerprintRules(spec);
+  const kept = family.versions.flatMap(({ name, keptByRules }) => (keptByRules === rules ? name : []));
+  const promoted = family.versions.filter(({ id }) =>
+    channels.some(({ name, versionId }) => name !== latestChannel && versionId === id),
+  );
+  const retired = findRetired({
+    family: spec,
+    versions: versions.map((version) => ({ ...version, readySince: new Date(now) })),
+    pointedTo: new Set(promoted.map(({ name }) => name)),
+    now,
+  });
+  const isAddedLater = (name: string) =>
+    !family.versions.some((stored) => stored.name === name) &&
+    kept.some((older) => compareVersions(spec.version.order, older, name) < 0);
+  return versions
+    .filter(({ name, hasOriginal }) => hasOriginal && !kept.includes(name))
+    .map(({ name }) => name)
+    .filter((name) => !retired.has(name) || isAddedLater(name));
+}
+
+interface DesiredRetention {
+  readonly family: Pick<StoredFamily, 'spec' | 'versions' | 'channels'>;
+  readonly versions: readonly VersionFacts[];
+}
+
+/** Warns if the most recent build is retired in favor of older builds, which suggests a wrong version order. */
+export function listRetirementWarnings(
+  { family, versions, now }: Omit<RetiredSearch, 'pointedTo'>,
+  members: readonly { original: { name: string; builtAt: Date }; version: string | undefined }[],
+  retired: ReadonlySet<string>,
+): string[] {
+  const usable = new Set(versions.flatMap((version) => (isRevoked(version, now) ? [] : version.name)));
+  const builds = members
+    .flatMap(({ original, version = '' }) => (usable.has(version) ? { ...original, version } : []))
+    .toSorted((a, b) => b.builtAt.getTime() - a.builtAt.getTime());
+  const [newest] = builds;
+  const kept = builds.find(({ version }) => !retired.has(version));
+  if (!newest || !kept || kept.builtAt >= newest.builtAt) return [];
+  return [
+    `${newest.name} is the most recent build, but it is retired while the older build ${kept.name} is kept. Check that ${family.version.order} is the intended version.order`,
+  ];
 }
 
 /** Identifying details of an original template, recorded when its removal was scheduled. */

@@ -50,7 +50,7 @@ export function planReplication(input: PlanInput): Plan {
       templates: model.sources,
     }),
     removals: [...removals.now, ...originals.ready],
-    deferredOriginals: originals.deferred,
+    deferredRemovals: originals.deferred,
     laterRemovals: removals.later,
   };
 }

@@ -8,7 +8,15 @@ import {
   type PlanTemplate,
 } from './cluster-model.ts';
 import { isCurrentReplica, isRequested } from './placement-rules.ts';
-import type { DeferredOriginalRemoval, PlanInput, PlannedRemoval, PlannedStep } from './types.ts';
+import type {
+  DeferralReason,
+  DeferredPlannedRemoval,
+  Plan,
+  SelectedRemoval,
+  PlanInput,
+  PlannedRemoval,
+  PlannedStep,
+} from './types.ts';
 
 /** Replica removals, split into those that can start now and those that must wait for a replacement. */
 export interface PlannedRemovals {
@@ -17,7 +25,7 @@ export interface PlannedRemovals {
 }
 
 /**
- * Selects the replicas to remove: replaced replicas, replicas of retired versions and, if the policy allows,
+ * Selects the copies to remove: replaced replicas, copies of retired versions and, if the policy allows,
  * orphans. Considers only guests with their own lineage marker on online nodes. Blockers such as protection,
  * linked clones and locks are checked later.
  */
@@ -26,7 +34,10 @@ export function planReplicaRemovals(context: PlanContext, steps: readonly Planne
   const planned = new Set(
     steps.map(({ sourceVmid, targetNode }) => formatPlacementKey(sourceVmid, targetNode)),
   );
-  const decisions = replicas.map((replica) => decideRemoval(replica, context, planned));
+  const decisions = [
+    ...replicas.map((replica) => decideRemoval(replica, context, planned)),
+    ...context.model.sources.map((source) => decideLinkCopyRemoval(source, context)),
+  ];
   const pick = (when: RemovalDecision['when']) =>
     decisions
       .flatMap((decision) => (decision?.when === when ? [decision.removal] : []))
@@ -79,6 +90,24 @@ function decideRemoval(
   return { removal: { ...removal, cause: 'ORPHANED' }, when: 'NOW' };
 }
 
+/** Selects a template that was received over a link if its version is retired. */
+function decideLinkCopyRemoval(
+  copy: PlanTemplate,
+  { input, model }: PlanContext,
+): RemovalDecision | undefined {
+  const { lineage, seen, vmid, name } = copy;
+  const marker = seen?.details.marker;
+  if (!lineage.origin || !seen || !marker || !input.retired?.has(vmid)) return undefined;
+  const { node, kind: guestKind } = seen;
+  const isOnline = model.nodes.some((candidate) => candidate.name === node && candidate.state === 'ONLINE');
+  if (!isOnline || !isRequested(input.request, { source: copy, node })) return undefined;
+  const { source: sourceVmid, token: made } = marker;
+  return {
+    removal: { kind: 'REMOVE', guestKind, vmid, node, name, sourceVmid, made, cause: 'RETIRED' },
+    when: 'NOW',
+  };
+}
+
 /**
  * Returns whether a missing source template may only have been converted to a regular guest for editing. A
  * guest with the same VMID is considered unrelated if its kind differs, or if both its name and creation time
@@ -118,7 +147,7 @@ function decideOutdatedRemoval(
 
 export interface PlannedOriginalRemovals {
   ready: PlannedRemoval[];
-  deferred: DeferredOriginalRemoval[];
+  deferred: DeferredPlannedRemoval[];
 }
 
 /**
@@ -153,4 +182,22 @@ export function planOriginalRemovals({ input, model }: PlanContext): PlannedOrig
     else planned.ready.push(removal);
   }
   return planned;
+}
+
+/** Lists every removal of a plan, whether it is due or not. */
+export function listSelectedRemovals({ removals, laterRemovals, deferredRemovals }: Plan): SelectedRemoval[] {
+  return [...removals, ...laterRemovals, ...deferredRemovals];
+}
+
+/** Defers the removals for which `reasons`, keyed by VMID, has an entry. */
+export function deferRemovals(plan: Plan, reasons: ReadonlyMap<number, DeferralReason>): Plan {
+  return {
+    ...plan,
+    removals: plan.removals.filter(({ vmid }) => !reasons.has(vmid)),
+    laterRemovals: plan.laterRemovals.filter(({ vmid }) => !reasons.has(vmid)),
+    deferredRemovals: listSelectedRemovals(plan).flatMap((removal) => {
+      const reason = reasons.get(removal.vmid) ?? removal.reason;
+      return reason ? { ...removal, reason } : [];
+    }),
+  };
 }

@@ -141,13 +141,27 @@ export interface PlannedRemoval {
   removeAfter?: Date;
 }
 
-export interface DeferredOriginalRemoval extends PlannedRemoval {
+/** A removal that a plan has selected, with the reason if the plan itself defers it. */
+export type SelectedRemoval = PlannedRemoval & { reason?: DeferralReason };
+
+export interface DeferredPlannedRemoval extends PlannedRemoval {
   reason: DeferralReason;
 }
 
-/** The reason why an original cannot be removed yet, such as a dependent guest or the grace period. */
+/** The reason why a template cannot be removed yet, such as a dependent guest or the grace period. */
 export interface DeferralReason {
-  code: DependentCode | 'IN_GRACE_PERIOD';
+  code:
+    | DependentCode
+    | 'IN_GRACE_PERIOD'
+    | 'UNVERIFIED'
+    | 'STILL_WANTED'
+    | 'UNKNOWN_CHANNEL_TAG'
+    | 'SUCCESSOR_NOT_READY'
+    | 'LAST_COPY'
+    | 'DATABASE_RECOVERED'
+    | 'RULES_CHANGED'
+    | 'REVOKED_BY_OPERATOR'
+    | 'MANY_BUILDS';
   message: string;
 }
 
@@ -163,8 +177,8 @@ export interface Plan {
   /** The copies to make, ordered from largest to smallest. */
   steps: PlannedStep[];
   removals: PlannedRemoval[];
-  /** Retired originals that cannot be removed yet. */
-  deferredOriginals: DeferredOriginalRemoval[];
+  /** Templates that cannot be removed yet. */
+  deferredRemovals: DeferredPlannedRemoval[];
   /** Warnings about the policy as a whole. */
   warnings: string[];
   /** Outdated replicas to remove once the steps have created their replacements. */

@@ -1,3 +1,4 @@
+import { hasRole } from '../../../access/caller.ts';
 import type {
   ChannelMoveResult,
   FamilyMember,
@@ -215,6 +216,7 @@ builder.mutationFields((t) => ({
           version: input.version,
           reason: input.reason,
           from: input.from ?? undefined,
+          isAdmin: hasRole(context.caller, 'ADMIN'),
           dryRun: input.dryRun ?? false,
           actor: context.caller.name,
         }),

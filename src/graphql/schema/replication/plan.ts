@@ -8,13 +8,14 @@ import type {
 import { builder } from '../builder.ts';
 import { GuestKind } from '../enums.ts';
 
-const RemovalCause = builder.enumType('RemovalCause', {
+export const RemovalCause = builder.enumType('RemovalCause', {
   description: 'Reason for removing a template.',
   values: {
     REPLACED: { description: 'A newer replica exists or is planned on the same node.' },
     ORPHANED: { description: 'The original no longer exists, and the policy removes orphaned replicas.' },
     RETIRED: {
-      description: 'The replica belongs to a version that was retired by the retention rule of its family.',
+      description:
+        'The replica or link copy belongs to a version that was retired by the retention rule of its family.',
     },
     RETIRED_ORIGINAL: {
       description:

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { reconcileFamilies } from '../../../../src/features/families/reconciler.ts';
 import { createFamilyService } from '../../../../src/features/families/service.ts';
+import { approveAllRemovals } from '../../removals/support.ts';
 import { cloneLinked } from '../../replication/support/clone-linked.ts';
 import { createLaboratory } from '../../replication/support/laboratory.ts';
 import { buildWorld } from '../../replication/support/small-world.ts';
@@ -36,6 +37,7 @@ test('retiring a version removes its replicas but keeps its originals and any re
       force: true,
     });
     await reconcileFamilies({ store, clock });
+    await approveAllRemovals(laboratory);
 
     await laboratory.settle(laboratory.boot());
     expect(await list(9000)).toEqual([held]);

@@ -71,15 +71,16 @@ describe('retention', () => {
     expect(find({ versions: 2 }, '1')).toEqual(['4', '2']);
   });
 
-  it('keeps versions that are still being replicated', () => {
+  it('does not let versions that are still being replicated displace a ready version', () => {
     const facts = [
       describeVersion('3', 1, { readySince: null }),
       describeVersion('2', 2, { readySince: null }),
       describeVersion('1', 3),
+      describeVersion('0', 4),
     ];
     const spec = { ...family, keep: { versions: 1 } };
     expect([...findRetired({ family: spec, versions: facts, pointedTo: new Set(), now: today })]).toEqual([
-      '1',
+      '0',
     ]);
   });
 });

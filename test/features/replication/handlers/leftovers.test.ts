@@ -14,7 +14,7 @@ function planWith(status: PlannedPlacementStatus): Plan {
     placements: [placement],
     steps: [],
     removals: [],
-    deferredOriginals: [],
+    deferredRemovals: [],
     laterRemovals: [],
     warnings: [],
   };

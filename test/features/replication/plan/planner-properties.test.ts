@@ -118,7 +118,7 @@ describe('planReplication', () => {
               ]
             : [];
         });
-        const { removals, deferredOriginals } = planReplication({ ...planned, pendingRemovals });
+        const { removals, deferredRemovals } = planReplication({ ...planned, pendingRemovals });
         const without = planReplication(planned);
         expect(removals.filter(({ original }) => !original)).toEqual(without.removals);
         for (const { vmid, name } of removals.filter(({ original }) => original)) {
@@ -128,7 +128,7 @@ describe('planReplication', () => {
           const guest = templates.find((item) => item.vmid === vmid);
           expect(guest?.details?.marker).toBeUndefined();
           expect(templates.some(({ details }) => details?.marker?.source === vmid)).toBe(false);
-          expect(deferredOriginals.some((retained) => retained.vmid === vmid)).toBe(false);
+          expect(deferredRemovals.some((retained) => retained.vmid === vmid)).toBe(false);
         }
       }),
       { numRuns: propertyRuns(400) },

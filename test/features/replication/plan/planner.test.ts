@@ -451,8 +451,8 @@ it('an original that is pending removal is removed only if its node is online an
   const about = { generation: 'a', family: 'x', version: '1', tags: '', removeAfter: new Date(0) };
   const pendingRemovals = [{ ...about, vmid: 100, name: 't100' }];
   const list = (observation: PlanInput['observation']) => {
-    const { removals, deferredOriginals } = planReplication(input(observation, { pendingRemovals }));
-    return [removals.map(({ vmid }) => vmid), deferredOriginals.map(({ vmid }) => vmid)];
+    const { removals, deferredRemovals } = planReplication(input(observation, { pendingRemovals }));
+    return [removals.map(({ vmid }) => vmid), deferredRemovals.map(({ vmid }) => vmid)];
   };
   const seen = cluster(source);
   expect(list(seen)).toEqual([[100], []]);

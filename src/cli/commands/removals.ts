@@ -1,0 +1,117 @@
+import type { Command } from 'commander';
+import { throwOnUserErrors } from '../api/client.ts';
+import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
+import { graphql, type InputOf, type ResultOf } from '../api/graphql.ts';
+import { collectVmids } from '../arguments.ts';
+import { confirmByName } from '../confirmation.ts';
+import type { CliContext } from '../context.ts';
+import { pluralize } from '../output/format.ts';
+import { writeBlocks, writeJson, writeLine } from '../output/writer.ts';
+import { selectCluster } from './clusters/view.ts';
+import { removalCauses } from './replication/removal.ts';
+
+interface RemovalOptions extends ApiOptions {
+  readonly cluster?: string;
+  readonly yes?: boolean;
+}
+
+export function registerRemoval(program: Command, context: CliContext): void {
+  const group = program.command('removal').description('review and approve automatic removals');
+  const list = group
+    .command('list')
+    .description('list pending removals as of the last plan or run')
+    .option('--cluster <id>', 'list only this cluster');
+  addApiOptions(list).action((options: RemovalOptions) => listRemovals(options, context));
+  const approve = group
+    .command('approve')
+    .description('approve pending removals')
+    .argument('[vmid...]', 'VMIDs to approve (default: all in the cluster)', collectVmids)
+    .option('--cluster <id>', 'cluster ID (required if there are multiple clusters)')
+    .option('--yes', 'skip confirmation (required without a terminal)');
+  addApiOptions(approve).action((vmids: number[], options: RemovalOptions) =>
+    approveRemovals(vmids, options, context),
+  );
+}
+
+const pendingFields = graphql(`
+  fragment PendingRemovalFields on PendingRemoval {
+    clusterId
+    vmid
+    name
+    node
+    cause
+    needsApproval
+    reasonCode
+    reason
+  }
+`);
+
+const listDocument = graphql(
+  `
+    query ($clusterId: String) {
+      pendingRemovals(clusterId: $clusterId) {
+        ...PendingRemovalFields
+      }
+    }
+  `,
+  [pendingFields],
+);
+
+const approveDocument = graphql(
+  `
+    mutation ($input: ApproveRemovalsInput!) {
+      payload: approveRemovals(input: $input) {
+        removals {
+          ...PendingRemovalFields
+        }
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `,
+  [pendingFields],
+);
+
+function describe(removals: readonly ResultOf<typeof pendingFields>[]): string[] {
+  return removals.flatMap(({ clusterId, vmid, name, node, cause, reason }) => [
+    `${clusterId}: ${vmid} ${name} on ${node} (${removalCauses[cause] ?? cause})`,
+    `  ${reason ?? 'The template will be removed once the deletion checks pass.'}`,
+  ]);
+}
+
+async function listRemovals(options: RemovalOptions, context: CliContext): Promise<void> {
+  await withApi(options, context, async (api) => {
+    const cluster = options.cluster === undefined ? undefined : await selectCluster(api, options.cluster);
+    const { pendingRemovals } = await api.request(listDocument, { clusterId: cluster?.clusterId });
+    if (options.json) return writeJson(context.stdout, pendingRemovals);
+    if (pendingRemovals.length === 0) return writeLine(context.stdout, 'No removals are pending.');
+    const waiting = new Set(pendingRemovals.flatMap((item) => (item.needsApproval ? item.clusterId : [])));
+    return writeBlocks(context, [
+      ...describe(pendingRemovals),
+      ...[...waiting].map((id) => `To approve, run: hub removal approve --cluster ${id}`),
+    ]);
+  });
+}
+
+async function approveRemovals(vmids: number[], options: RemovalOptions, context: CliContext): Promise<void> {
+  await withApi(options, { ...context, needsClusters: true }, async (api) => {
+    const { clusterId } = await selectCluster(api, options.cluster);
+    const request = async (input: InputOf<typeof approveDocument>) => {
+      const { payload } = await api.request(approveDocument, { input });
+      throwOnUserErrors(payload.userErrors);
+      return payload.removals;
+    };
+    const removals = await request({ clusterId, vmids: vmids.length > 0 ? vmids : undefined, dryRun: true });
+    const subject = `the removal of ${pluralize(removals.length, 'template')} from cluster ${clusterId}`;
+    if (removals.length > 0) {
+      if (!options.json) writeBlocks(context, describe(removals));
+      await confirmByName({ options, action: `approve ${subject}`, names: [clusterId] }, context);
+      await request({ clusterId, vmids: removals.map(({ vmid }) => vmid), confirm: clusterId });
+    }
+    if (options.json) writeJson(context.stdout, removals);
+    else
+      writeLine(context.stdout, removals.length > 0 ? `Approved ${subject}.` : 'No removals need approval.');
+  });
+}

@@ -1,0 +1,95 @@
+import { useState } from 'preact/hooks';
+import { userErrorFields } from '../../actions/action.tsx';
+import { FormSheet } from '../../actions/sheets.tsx';
+import { Table } from '../../components/table.tsx';
+import { send } from '../../live/client.ts';
+import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { useQuery } from '../../live/queries.ts';
+import { canActAs } from '../../live/session.ts';
+import { removalTexts as texts } from '../../texts/clusters.ts';
+
+const removalsDocument = graphql(`
+  query PendingRemovals($clusterId: String!) {
+    pendingRemovals(clusterId: $clusterId) {
+      vmid
+      name
+      node
+      cause
+      needsApproval
+      reason
+    }
+  }
+`);
+
+const approveDocument = graphql(
+  `
+    mutation ApproveRemovals($input: ApproveRemovalsInput!) {
+      approveRemovals(input: $input) {
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  [userErrorFields],
+);
+
+type Removals = ResultOf<typeof removalsDocument>['pendingRemovals'];
+
+/** Lists a cluster's pending removals and lets an administrator approve them. */
+export function PendingRemovals({ clusterId }: { clusterId: string }) {
+  const { data, refetch } = useQuery(removalsDocument, { clusterId }, { kinds: ['clusters', 'runs'] });
+  // The dialog keeps its own list, so that a live update cannot add removals to the approval.
+  const [reviewed, setReviewed] = useState<Removals>();
+  const removals = data?.pendingRemovals ?? [];
+  if (removals.length === 0) return null;
+  const waiting = removals.filter(({ needsApproval }) => needsApproval);
+  const approve = async (vmids: number[]) => {
+    const { approveRemovals } = await send(approveDocument, {
+      input: { clusterId, vmids, confirm: clusterId },
+    });
+    await refetch();
+    return approveRemovals.userErrors;
+  };
+  return (
+    <>
+      <h2>{texts.title}</h2>
+      {canActAs('ADMIN') && waiting.length > 0 && (
+        <div class="actions above">
+          <button type="button" onClick={() => setReviewed(waiting)}>
+            {texts.review}
+          </button>
+        </div>
+      )}
+      <RemovalTable removals={removals} />
+      {reviewed && (
+        <FormSheet
+          title={texts.review}
+          start={texts.approve}
+          isDestructive
+          action={() => approve(reviewed.map(({ vmid }) => vmid))}
+          onClose={() => setReviewed(undefined)}
+        >
+          <p>{texts.warning}</p>
+          <RemovalTable removals={reviewed} />
+        </FormSheet>
+      )}
+    </>
+  );
+}
+
+function RemovalTable({ removals }: { removals: Removals }) {
+  return (
+    <Table
+      label={texts.title}
+      rows={removals}
+      getKey={({ vmid }) => vmid}
+      columns={[
+        [texts.template, ({ name, vmid }) => `${name} (${vmid})`],
+        [texts.node, ({ node }) => node],
+        [texts.kind, ({ cause }) => (cause === 'RETIRED_ORIGINAL' ? texts.original : texts.copy)],
+        [texts.reason, ({ reason }) => reason ?? texts.allowed],
+      ]}
+    />
+  );
+}

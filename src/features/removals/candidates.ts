@@ -1,0 +1,196 @@
+import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
+import type { TemplateRow } from '../../inventory/template-rows.ts';
+import type { Clock } from '../../lib/clock.ts';
+import { splitNames } from '../../proxmox/lenient-schemas.ts';
+import type { Store } from '../../store/store.ts';
+import {
+  compareVersions,
+  computeRemovalDate,
+  fingerprintRules,
+  isRevoked,
+  latestChannel,
+  parseStoredFamily,
+} from '../families/index.ts';
+import { channelTagPrefix, normalizeTag, type PlannedRemoval } from '../replication/index.ts';
+import type { Candidate, CandidateVersion } from './plan/gate.ts';
+import { getBuildKey, readRecovery } from './recovery.ts';
+
+export interface RemovalContext {
+  readonly store: Store;
+  readonly clock: Clock;
+}
+
+interface SelectedTemplate extends Pick<PlannedRemoval, 'vmid' | 'node' | 'cause'> {
+  /** The guest's current tags, if they were read after the last scan. */
+  readonly tags?: readonly string[];
+}
+
+/**
+ * Reads the facts that the gate needs about the templates selected for removal in a cluster. Templates that no
+ * scan has recorded are omitted. `basis` identifies the circumstances that an approval applies to.
+ */
+export async function readCandidates<Selected extends SelectedTemplate>(
+  context: RemovalContext,
+  clusterId: string,
+  selected: readonly Selected[],
+): Promise<(Candidate & { basis: string; selection: Selected })[]> {
+  if (selected.length === 0) return [];
+  const facts = await readFacts(context, clusterId);
+  return selected.flatMap((selection) => {
+    const row = facts.templates.get(selection.vmid);
+    return row ? { ...describeCandidate(selection, row, facts), selection } : [];
+  });
+}
+
+async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
+  const { prisma } = store;
+  const exists = { state: { not: 'MISSING' }, isClassTemplate: false } as const;
+  const [rows, originals, families, exclusions, pending, recovery] = await Promise.all([
+    prisma.template.findMany({ where: { clusterId, state: exists.state } }),
+    prisma.template.findMany({
+      where: { ...exists, isReplica: false, sourceClusterId: null, cluster: { configured: true } },
+      select: { id: true, buildId: true },
+    }),
+    prisma.family.findMany({ include: { versions: true, channels: true } }),
+    prisma.placementDecision.findMany({
+      where: { clusterId, status: { in: ['EXCLUDED', 'SHARED'] }, reasonCode: { not: 'VERSION_RETIRED' } },
+    }),
+    prisma.pendingRemoval.findMany({ where: { clusterId } }),
+    readRecovery(store, clusterId),
+  ]);
+  const versions = families.flatMap((stored) => {
+    const family = { ...stored, spec: parseStoredFamily(stored.spec) };
+    return family.versions.map((version) => ({ ...version, family }));
+  });
+  const members = rows.filter((row) => !row.isClassTemplate && row.integrity !== 'UNVERIFIED');
+  return {
+    now: clock.now(),
+    recovery,
+    families,
+    versions: new Map(versions.map((version) => [version.id, version])),
+    templates: new Map(rows.map((row) => [row.vmid, row])),
+    byBuild: Map.groupBy(members, getBuildKey),
+    byVersion: Map.groupBy(members, ({ versionId }) => versionId),
+    originalBuilds: new Set(originals.map(getBuildKey)),
+    exclusions: new Set(exclusions.map(({ sourceVmid, node }) => `${sourceVmid}/${node}`)),
+    pending: new Map(pending.map((removal) => [removal.vmid, removal])),
+  };
+}
+
+type Facts = Awaited<ReturnType<typeof readFacts>>;
+type Version = NonNullable<ReturnType<Facts['versions']['get']>>;
+
+function describeCandidate(
+  { vmid, node, cause, tags = [] }: SelectedTemplate,
+  row: TemplateRow,
+  facts: Facts,
+): Candidate & { basis: string } {
+  const build = getBuildKey(row);
+  const copies = facts.byBuild.get(build) ?? [];
+  const source = row.isReplica ? facts.templates.get(row.sourceVmid ?? 0) : undefined;
+  const replacement = cause === 'REPLACED' ? source : undefined;
+  const version = findVersion([row, ...copies, cause === 'RETIRED' ? source : undefined], facts);
+  const isOutsideFamilies = !version && !findVersion([source], facts);
+  const basis = formatBasis({ cause, row, version }, facts);
+  const buildTags = [...tags, ...copies.flatMap((copy) => splitNames(copy.tags))];
+  return {
+    vmid,
+    node,
+    cause,
+    build,
+    basis,
+    version: version && describeVersion(version, node, facts),
+    isVerified: !['UNVERIFIED', 'UNTRUSTED', 'MODIFIED'].includes(row.integrity),
+    isReplacedBySameBuild: replacement?.buildId === build,
+    isLastCopy: !facts.originalBuilds.has(build) && (!source || row.state === 'ORPHANED'),
+    ...listChannels(version, facts),
+    unknownTags: listUnknownTags(buildTags, { version, replacement }, facts),
+    // Outside families, the database holds nothing that could protect a replaced replica.
+    isRecovered: facts.recovery.includes(build) && !(cause === 'REPLACED' && isOutsideFamilies),
+    previous: findPreviousDecision(facts.pending.get(vmid), basis),
+  };
+}
+
+function findVersion(rows: readonly (TemplateRow | undefined)[], { versions }: Facts): Version | undefined {
+  return rows.map((row) => versions.get(row?.versionId ?? 0)).find((version) => version !== undefined);
+}
+
+function formatBasis(
+  { cause, row, version }: { cause: string; row: TemplateRow; version: Version | undefined },
+  { recovery }: Facts,
+): string {
+  const retirement = version && [version.id, version.retiredAt, fingerprintRules(version.family.spec)];
+  return JSON.stringify([cause, row.id, row.generation, recovery.databaseId, retirement]);
+}
+
+function findPreviousDecision(pending: PendingRemoval | undefined, basis: string): Candidate['previous'] {
+  if (pending?.approvedBasis === basis) return 'APPROVED';
+  if (pending?.basis !== basis) return undefined;
+  if (pending.reasonCode === 'MANY_BUILDS') return 'MANY_BUILDS';
+  return pending.passedGate ? 'ALLOWED' : undefined;
+}
+
+function describeVersion(version: Version, node: string, facts: Facts): CandidateVersion {
+  const { family, name, retiredAt, keptByRules, revokedByAdmin } = version;
+  const { spec } = family;
+  const successors = family.versions.filter(
+    (other) =>
+      compareVersions(spec.version.order, other.name, name) > 0 &&
+      !isRevoked(other, facts.now) &&
+      isUsableOn(node, other.id, facts),
+  );
+  const revoker = revokedByAdmin ? 'ADMIN' : 'OPERATOR';
+  return {
+    family: family.name,
+    name,
+    isRetired: retiredAt !== null,
+    revokedBy: isRevoked(version, facts.now) ? revoker : undefined,
+    wasKeptByRules: keptByRules === fingerprintRules(spec),
+    missingSuccessors: Math.max(0, (spec.keep.versions ?? 1) - successors.length),
+    mayLoseLastCopy:
+      spec.removeOriginals &&
+      retiredAt !== null &&
+      computeRemovalDate(spec, { since: retiredAt }).getTime() <= facts.now,
+  };
+}
+
+/** Returns whether the cluster has a verified template of a version that is on the node or needs no copy there. */
+function isUsableOn(node: string, versionId: number, { byVersion, byBuild, exclusions }: Facts): boolean {
+  return (byVersion.get(versionId) ?? [])
+    .flatMap((row) => byBuild.get(getBuildKey(row)) ?? [])
+    .some(
+      (row) => row.integrity === 'VERIFIED' && (row.node === node || exclusions.has(`${row.vmid}/${node}`)),
+    );
+}
+
+function listChannels(
+  version: Version | undefined,
+  { families, versions }: Facts,
+): Pick<Candidate, 'channels' | 'formerChannels'> {
+  if (!version) return { channels: [], formerChannels: [] };
+  const { family } = version;
+  return {
+    channels: family.channels.flatMap(({ name, versionId }) =>
+      versionId === version.id ? `${family.name}@${name}` : [],
+    ),
+    formerChannels: families.flatMap((former) =>
+      former.channels
+        .filter(({ name }) => former.dormant && name !== latestChannel)
+        .filter(({ versionId }) => versions.get(versionId ?? 0)?.name === version.name)
+        .map(({ name }) => `${former.name}@${name}`),
+    ),
+  };
+}
+
+/** Lists the channel tags that belong to no known channel and that the template's replacement does not carry. */
+function listUnknownTags(
+  tags: readonly string[],
+  { version, replacement }: { version: Version | undefined; replacement: TemplateRow | undefined },
+  facts: Facts,
+): string[] {
+  const families = version ? [version.family] : facts.families.filter(({ dormant }) => !dormant);
+  const names = [latestChannel, ...families.flatMap(({ channels }) => channels.map(({ name }) => name))];
+  const known = [...names.map((name) => channelTagPrefix + name), ...splitNames(replacement?.tags ?? '')];
+  const unknown = new Set(tags.map(normalizeTag)).difference(new Set(known.map(normalizeTag)));
+  return [...unknown].filter((tag) => tag.startsWith(channelTagPrefix)).toSorted();
+}

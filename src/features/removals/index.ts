@@ -1,0 +1,14 @@
+/**
+ * The gate that every automatic removal of a template must pass. Replication plans select the candidates, and the pure
+ * rules in `plan/gate.ts` decide whether each is removed, kept or submitted for approval. `service.ts` applies the gate
+ * to plans and again before each deletion, and stores approvals. `recovery.ts` detects an empty or restored database.
+ */
+
+export { recordRecovery } from './recovery.ts';
+export {
+  approveRemovals,
+  authorizeRemoval,
+  deletePendingRemoval,
+  gateRemovals,
+  listPendingRemovals,
+} from './service.ts';

@@ -1,0 +1,134 @@
+import type { DeferralReason, PlannedRemoval } from '../../replication/index.ts';
+
+/** The number of builds of one family, or of no family, that may be selected at once without approval. */
+const maxRoutineBuilds = 2;
+
+/** The family version that a removal candidate belongs to. */
+export interface CandidateVersion {
+  readonly family: string;
+  readonly name: string;
+  readonly isRetired: boolean;
+  readonly revokedBy: 'ADMIN' | 'OPERATOR' | undefined;
+  /** Whether the family's current rules kept this version before they retired it. */
+  readonly wasKeptByRules: boolean;
+  /** How many more newer versions must be usable on the candidate's node before this version is displaced. */
+  readonly missingSuccessors: number;
+  /** Whether `removeOriginals` is set and the grace period has ended. */
+  readonly mayLoseLastCopy: boolean;
+}
+
+/** Everything that the gate needs to know about a template that was selected for removal. */
+export interface Candidate extends Pick<PlannedRemoval, 'vmid' | 'node' | 'cause'> {
+  readonly build: string;
+  readonly version: CandidateVersion | undefined;
+  readonly isVerified: boolean;
+  /** Whether a new copy of the same build takes the template's place. */
+  readonly isReplacedBySameBuild: boolean;
+  /** Whether no original of the build would remain. */
+  readonly isLastCopy: boolean;
+  /** The channels that point to the build, as `family@channel`. */
+  readonly channels: readonly string[];
+  /** The channels that pointed to the build in families that were renamed or removed from the clusters file. */
+  readonly formerChannels: readonly string[];
+  /** Channel tags on the build's templates that match no channel in the database. */
+  readonly unknownTags: readonly string[];
+  /** Whether an empty or restored database may have lost a reason to keep the build. */
+  readonly isRecovered: boolean;
+  /** The earlier decision about this removal, if its circumstances have not changed. */
+  readonly previous: 'APPROVED' | 'ALLOWED' | 'MANY_BUILDS' | undefined;
+}
+
+/** The reason why the gate keeps a template. */
+export interface Hold extends DeferralReason {
+  /** Whether an administrator's approval releases the template. */
+  readonly needsApproval: boolean;
+}
+
+/** Decides which of a cluster's removal candidates must be kept, and returns the reasons by VMID. */
+export function findHolds(candidates: readonly Candidate[]): ReadonlyMap<number, Hold> {
+  const bulk = findBulkRemovals(candidates);
+  const holds = new Map<number, Hold>();
+  for (const candidate of candidates) {
+    const protection = findProtection(candidate);
+    const reason = protection ?? findApprovalReason(candidate, bulk.has(candidate));
+    if (reason) holds.set(candidate.vmid, { ...reason, needsApproval: protection === undefined });
+  }
+  return holds;
+}
+
+/** Returns a reason to keep a template that no approval can override. */
+function findProtection(candidate: Candidate): DeferralReason | undefined {
+  const { vmid, node, cause, version, channels, unknownTags } = candidate;
+  const keep = (code: DeferralReason['code'], reason: string) => ({
+    code,
+    message: `Template ${vmid} is kept because ${reason}.`,
+  });
+  if (!candidate.isVerified) return keep('UNVERIFIED', 'it is unverified, untrusted or was edited manually');
+  if (candidate.isReplacedBySameBuild) return undefined;
+  if (channels.length > 0) return keep('STILL_WANTED', `its build is in use by ${channels.join(', ')}`);
+  if (unknownTags.length > 0)
+    return keep(
+      'UNKNOWN_CHANNEL_TAG',
+      `its build is tagged ${unknownTags.join(', ')} and the database has no such channel. Promote a version to that channel or remove the tag`,
+    );
+  // The policy settings `outdated: replace` and `orphans: remove` explicitly cover the last copy of a build.
+  if (cause === 'REPLACED' || cause === 'ORPHANED') return undefined;
+  if (!version?.isRetired) return keep('STILL_WANTED', 'its version is no longer retired');
+  if (version.missingSuccessors > 0 && version.revokedBy === undefined)
+    return keep(
+      'SUCCESSOR_NOT_READY',
+      `the versions that replace ${version.family} ${version.name} are not usable on ${node} yet`,
+    );
+  if (cause === 'RETIRED' && candidate.isLastCopy && !version.mayLoseLastCopy)
+    return keep(
+      'LAST_COPY',
+      'its original no longer exists. The last copy of a build is removed only with removeOriginals, after the grace period',
+    );
+  return undefined;
+}
+
+/** Returns the reason why a removal is not routine, unless an administrator has approved it. */
+function findApprovalReason(candidate: Candidate, isBulk: boolean): DeferralReason | undefined {
+  const { vmid, cause, version, previous, formerChannels } = candidate;
+  if (previous === 'APPROVED' || candidate.isReplacedBySameBuild) return undefined;
+  const wait = (code: DeferralReason['code'], reason: string) => ({
+    code,
+    message: `The removal of template ${vmid} needs approval because ${reason}.`,
+  });
+  if (candidate.isRecovered)
+    return wait('DATABASE_RECOVERED', 'the database was empty or restored, so promotions may have been lost');
+  if (formerChannels.length > 0)
+    return wait(
+      'RULES_CHANGED',
+      `its build was in use by ${formerChannels.join(', ')} until that family was renamed or removed`,
+    );
+  if (cause === 'REPLACED') return undefined;
+  if (version?.revokedBy === 'OPERATOR')
+    return wait(
+      'REVOKED_BY_OPERATOR',
+      `no administrator has confirmed the revocation of ${version.family} ${version.name}`,
+    );
+  if (version?.isRetired && !version.wasKeptByRules)
+    return wait(
+      'RULES_CHANGED',
+      `new or changed rules of family ${version.family} retired version ${version.name}`,
+    );
+  if (isBulk || previous === 'MANY_BUILDS')
+    return wait('MANY_BUILDS', `more than ${maxRoutineBuilds} builds were selected for removal at once`);
+  return undefined;
+}
+
+/**
+ * Finds the candidates of families that would lose unusually many builds at once. Builds that passed the gate
+ * earlier do not count, because linked clones and grace periods can delay their removal for weeks.
+ */
+function findBulkRemovals(candidates: readonly Candidate[]): ReadonlySet<Candidate> {
+  const passed = new Set(candidates.flatMap(({ previous, build }) => (previous === 'ALLOWED' ? build : [])));
+  const added = candidates
+    .filter(({ cause, build, previous }) => cause !== 'REPLACED' && !previous && !passed.has(build))
+    .filter((candidate) => !findProtection(candidate) && !findApprovalReason(candidate, false));
+  const families = [...Map.groupBy(added, ({ version }) => version?.family).values()];
+  return new Set(
+    families.filter((group) => new Set(group.map(({ build }) => build)).size > maxRoutineBuilds).flat(),
+  );
+}

@@ -1,0 +1,68 @@
+import { z } from 'zod';
+import type { TemplateRow } from '../../inventory/template-rows.ts';
+import type { Store } from '../../store/store.ts';
+import type { RecordedScan } from '../replication/index.ts';
+
+/** The ID of a SQLite database that is not a copy of another one. */
+const initialSqliteId = '0';
+
+/**
+ * Reads a value that changes when a backup is restored. SQLite backups increment `user_version`, and
+ * `pg_restore` recreates the tables with new object IDs.
+ */
+async function readDatabaseId({ prisma, provider }: Store): Promise<string> {
+  const rows = await (provider === 'sqlite'
+    ? prisma.$queryRaw`SELECT CAST(user_version AS TEXT) AS id FROM pragma_user_version`
+    : prisma.$queryRaw`SELECT 'recovery_states'::regclass::oid::text AS id`);
+  return z.tuple([z.object({ id: z.string() })]).parse(rows)[0].id;
+}
+
+/** Returns a template's build ID, or a key of its own if the build is unknown. */
+export function getBuildKey({ id, buildId }: Pick<TemplateRow, 'id' | 'buildId'>): string {
+  return buildId ?? `template ${id}`;
+}
+
+/**
+ * Checks whether this is a cluster's first scan with an empty or restored database. If so, records the builds
+ * that exist, discards approvals and restarts grace periods.
+ */
+export async function recordRecovery({ store, observation }: RecordedScan, now: Date): Promise<void> {
+  const { clusterId } = observation;
+  const databaseId = await readDatabaseId(store);
+  const state = await store.prisma.recoveryState.findUnique({ where: { clusterId } });
+  if (state?.databaseId === databaseId) return;
+  const templates = await store.prisma.template.findMany({
+    where: { clusterId },
+    select: { id: true, buildId: true, sourceVmid: true },
+  });
+  const step = await store.prisma.replicationStep.findFirst({
+    where: { OR: [{ clusterId }, { remoteClusterId: clusterId }] },
+    select: { id: true },
+  });
+  // Copies without any recorded step were created with another database.
+  const wasEmpty = step === null && templates.some(({ sourceVmid }) => sourceVmid !== null);
+  // A backup from a release without recovery states has steps, but no state.
+  const isOldBackup = step !== null && store.provider === 'sqlite' && databaseId !== initialSqliteId;
+  const isRecovery = state !== null || wasEmpty || isOldBackup;
+  const builds = isRecovery ? [...new Set(templates.map(getBuildKey))] : [];
+  const data = { databaseId, builds: JSON.stringify(builds) };
+  await store.transaction(async ({ recoveryState, pendingRemoval, pendingOriginalRemoval }) => {
+    await recoveryState.upsert({ where: { clusterId }, create: { clusterId, ...data }, update: data });
+    if (!isRecovery) return;
+    await pendingRemoval.deleteMany({ where: { clusterId } });
+    await pendingOriginalRemoval.updateMany({ where: { template: { clusterId } }, data: { since: now } });
+  });
+}
+
+export interface Recovery {
+  readonly databaseId: string;
+  /** Returns whether a build existed at the last recovery. True for every build until the scan after a restore. */
+  includes(build: string): boolean;
+}
+
+export async function readRecovery(store: Store, clusterId: string): Promise<Recovery> {
+  const databaseId = await readDatabaseId(store);
+  const state = await store.prisma.recoveryState.findUnique({ where: { clusterId } });
+  const builds = new Set(z.array(z.string()).parse(JSON.parse(state?.builds ?? '[]')));
+  return { databaseId, includes: (build) => state?.databaseId !== databaseId || builds.has(build) };
+}

@@ -1,0 +1,154 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
+import {
+  findConfirmationError,
+  findDependentBlocker,
+  readRemoveOptions,
+  requireVmid,
+  type PresentGuest,
+} from '../../guests/index.ts';
+import { JobError, StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
+import type { Database } from '../../store/database.ts';
+import type { Store } from '../../store/store.ts';
+import type { ApprovalRequest, DeferralReason, GateDecision, SelectedRemoval } from '../replication/index.ts';
+import { readCandidates, type RemovalContext } from './candidates.ts';
+import { findHolds } from './plan/gate.ts';
+
+/** Applies the gate to all removals that a cluster's plan has selected. Writes nothing until `save` is called. */
+export async function gateRemovals(
+  context: RemovalContext,
+  clusterId: string,
+  removals: readonly SelectedRemoval[],
+): Promise<GateDecision> {
+  const candidates = await readCandidates(context, clusterId, removals);
+  const holds = findHolds(candidates);
+  const reasons = new Map(removals.map(({ vmid }) => [vmid, describeUnrecorded(vmid)]));
+  const rows: Decision[] = [];
+  for (const { vmid, node, cause, basis, selection } of candidates) {
+    const hold = holds.get(vmid);
+    const reason = hold ?? selection.reason ?? (await findDependent(context, { clusterId, vmid, cause }));
+    if (reason) reasons.set(vmid, reason);
+    else reasons.delete(vmid);
+    rows.push({
+      clusterId,
+      vmid,
+      name: selection.name,
+      node,
+      cause,
+      basis,
+      passedGate: hold === undefined,
+      needsApproval: hold?.needsApproval ?? false,
+      reasonCode: reason?.code ?? null,
+      reason: reason?.message ?? null,
+    });
+  }
+  return { reasons, save: (store) => saveDecisions(store, clusterId, rows) };
+}
+
+function describeUnrecorded(vmid: number): DeferralReason {
+  return { code: 'UNVERIFIED', message: `Template ${vmid} is kept because no scan has recorded it.` };
+}
+
+/** Checks whether replicas, classes or running copies depend on a retired link copy. */
+async function findDependent(
+  { store: { prisma } }: RemovalContext,
+  { cause, ...key }: Pick<PendingRemoval, 'clusterId' | 'vmid' | 'cause'>,
+): Promise<DeferralReason | undefined> {
+  if (cause !== 'RETIRED') return undefined;
+  const linkCopies = await prisma.template.count({ where: { ...key, sourceClusterId: { not: null } } });
+  return linkCopies === 0 ? undefined : findDependentBlocker(prisma, key);
+}
+
+type Decision = Omit<PendingRemoval, 'approvedBasis'>;
+
+/** Replaces a cluster's stored decisions, preserving approvals. Writes only the rows that changed. */
+async function saveDecisions(store: Store, clusterId: string, rows: readonly Decision[]): Promise<void> {
+  const stored = await store.prisma.pendingRemoval.findMany({
+    where: { clusterId },
+    omit: { approvedBasis: true },
+  });
+  const obsolete = new Map(stored.map((row) => [row.vmid, row]));
+  const changed = rows.filter((row) => !isDeepStrictEqual(row, obsolete.get(row.vmid)));
+  for (const { vmid } of rows) obsolete.delete(vmid);
+  if (changed.length + obsolete.size === 0) return;
+  await store.transaction(async ({ pendingRemoval }) => {
+    await pendingRemoval.deleteMany({ where: { clusterId, vmid: { in: [...obsolete.keys()] } } });
+    for (const row of changed) {
+      const where = { clusterId_vmid: { clusterId, vmid: row.vmid } };
+      await pendingRemoval.upsert({ where, create: row, update: row });
+    }
+  });
+}
+
+/**
+ * Applies the gate again just before a guest is deleted. Does nothing if the removal was requested by a user
+ * or cleans up an incomplete copy.
+ *
+ * @throws {StepFailure} `STILL_WANTED` if the template must be kept.
+ */
+export async function authorizeRemoval(
+  context: StepContext,
+  step: StepRow,
+  { address: { vmid, node }, config: { tags } }: PresentGuest,
+): Promise<void> {
+  const { cause } = readRemoveOptions(step);
+  if (cause === undefined || cause === 'REQUESTED') return;
+  const { clusterId } = step;
+  const candidates = await readCandidates(context, clusterId, [{ vmid, node, cause, tags }]);
+  const reason =
+    candidates.length === 0
+      ? describeUnrecorded(vmid)
+      : (findHolds(candidates).get(vmid) ?? (await findDependent(context, { clusterId, vmid, cause })));
+  if (reason) throw new StepFailure('leave', { code: 'STILL_WANTED', message: reason.message });
+}
+
+/** Deletes the pending removal of a guest that a step has removed. */
+export async function deletePendingRemoval(database: Database, step: StepRow): Promise<void> {
+  await database.pendingRemoval.deleteMany({ where: { clusterId: step.clusterId, vmid: requireVmid(step) } });
+}
+
+/** Lists the pending removals of configured clusters, as of each cluster's last plan or run. */
+export async function listPendingRemovals(
+  database: Pick<Database, 'pendingRemoval' | 'cluster'>,
+  clusterId?: string,
+): Promise<PendingRemoval[]> {
+  const clusters = await database.cluster.findMany({
+    where: { id: clusterId, configured: true },
+    select: { id: true },
+  });
+  return database.pendingRemoval.findMany({
+    where: { clusterId: { in: clusters.map(({ id }) => id) } },
+    orderBy: [{ clusterId: 'asc' }, { vmid: 'asc' }],
+  });
+}
+
+/**
+ * Approves removals and returns them as they were before the approval. Later runs remove the templates.
+ *
+ * @throws {JobError} `TEMPLATE_NOT_FOUND` or `CONFIRMATION_NEEDED`
+ */
+export async function approveRemovals(
+  store: Store,
+  { clusterId, vmids, confirm, dryRun = false }: ApprovalRequest,
+): Promise<PendingRemoval[]> {
+  const waiting = (await listPendingRemovals(store.prisma, clusterId)).filter(
+    ({ vmid, needsApproval }) => needsApproval && (vmids?.includes(vmid) ?? true),
+  );
+  const unknown = vmids?.find((vmid) => !waiting.some((removal) => removal.vmid === vmid));
+  if (unknown !== undefined)
+    throw new JobError(
+      'TEMPLATE_NOT_FOUND',
+      `No removal of template ${unknown} in cluster ${clusterId} needs approval. To list pending removals, run: hub removal list`,
+    );
+  if (dryRun) return waiting;
+  const unconfirmed = findConfirmationError({ count: waiting.length, name: clusterId, confirm });
+  if (unconfirmed !== undefined) throw new JobError('CONFIRMATION_NEEDED', unconfirmed);
+  await store.transaction(async ({ pendingRemoval }) => {
+    for (const { vmid, basis } of waiting)
+      await pendingRemoval.updateMany({
+        where: { clusterId, vmid, basis },
+        data: { approvedBasis: basis, needsApproval: false, reasonCode: null, reason: null },
+      });
+  });
+  return waiting;
+}

@@ -1,0 +1,86 @@
+import type { PendingRemoval } from '../../../../prisma/generated/sqlite/client.ts';
+import { listPendingRemovals } from '../../../features/removals/index.ts';
+import { removalCauseSchema } from '../../../guests/index.ts';
+import { alsoReads } from '../../sql/table-dependencies.ts';
+import { builder } from '../builder.ts';
+import { confirmDescription, inputArgument } from '../inputs.ts';
+import { definePayload, requireService, runMutation } from '../payloads.ts';
+import { RemovalCause } from './plan.ts';
+
+const PendingRemovalRef = builder.objectRef<PendingRemoval>('PendingRemoval').implement({
+  description: 'A template that a retention rule or a replication policy has selected for removal.',
+  fields: (t) => ({
+    clusterId: t.exposeString('clusterId', { description: 'Cluster ID, as defined in the clusters file.' }),
+    vmid: t.exposeInt('vmid', { description: 'Proxmox VMID.' }),
+    name: t.exposeString('name', { description: 'Name in Proxmox.' }),
+    node: t.exposeString('node', { description: 'Node that hosts the template.' }),
+    cause: t.field({
+      type: RemovalCause,
+      description: 'Reason for the removal.',
+      resolve: ({ cause }) => removalCauseSchema.parse(cause),
+    }),
+    needsApproval: t.exposeBoolean('needsApproval', {
+      description: 'Whether the removal waits until an administrator calls `approveRemovals`.',
+    }),
+    reasonCode: t.exposeString('reasonCode', {
+      nullable: true,
+      description:
+        'Code for the reason why the template is kept, such as RULES_CHANGED. Null if only the deletion checks remain, such as the check for linked clones.',
+    }),
+    reason: t.exposeString('reason', { nullable: true, description: 'Explanation of `reasonCode`.' }),
+  }),
+});
+
+builder.queryField('pendingRemovals', (t) =>
+  t.field({
+    type: [PendingRemovalRef],
+    description: 'Lists the automatic removals that are pending, as of the last replication plan or run.',
+    args: { clusterId: t.arg.string({ description: 'Cluster ID. Defaults to all configured clusters.' }) },
+    extensions: alsoReads('PendingRemoval', 'Cluster'),
+    resolve: (_parent, { clusterId }, { prisma }) => listPendingRemovals(prisma, clusterId ?? undefined),
+  }),
+);
+
+const ApproveRemovalsInput = builder.inputType('ApproveRemovalsInput', {
+  description: 'Input for `approveRemovals`.',
+  fields: (t) => ({
+    clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
+    vmids: t.intList({
+      description: 'VMIDs of the templates. Defaults to all templates whose removal needs approval.',
+    }),
+    confirm: t.string({ description: confirmDescription('the cluster') }),
+    dryRun: t.boolean({
+      defaultValue: false,
+      description: 'Whether to list the removals without approving them.',
+    }),
+  }),
+});
+
+const ApproveRemovalsPayload = definePayload<PendingRemoval[]>('ApproveRemovalsPayload', {
+  fields: (t) => ({
+    removals: t.field({
+      type: [PendingRemovalRef],
+      description: 'The approved removals, with the reasons why they needed approval.',
+      resolve: ({ result }) => result ?? [],
+    }),
+  }),
+});
+
+builder.mutationField('approveRemovals', (t) =>
+  t.field({
+    authScopes: { admin: true },
+    type: ApproveRemovalsPayload,
+    args: inputArgument(ApproveRemovalsInput, 'The removals to approve.'),
+    description:
+      'Approves pending removals, which later replication runs carry out. Grace periods and deletion checks still apply.',
+    resolve: (_parent, { input }, context) =>
+      runMutation(async () =>
+        requireService(context, 'replicator').approveRemovals({
+          clusterId: input.clusterId,
+          vmids: input.vmids ?? undefined,
+          confirm: input.confirm ?? undefined,
+          dryRun: input.dryRun ?? false,
+        }),
+      ),
+  }),
+);

@@ -1,0 +1,95 @@
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { createFamilyService, type FamilyService } from '../../../src/features/families/service.ts';
+import { listPendingRemovals } from '../../../src/features/removals/index.ts';
+import { createLaboratory, type Laboratory } from '../replication/support/laboratory.ts';
+import { buildWorld } from '../replication/support/small-world.ts';
+import { approveAllRemovals } from './support.ts';
+
+const family = {
+  name: 'template',
+  originals: { names: ['template-*'] },
+  version: { pattern: 'template-(?<version>.+)' },
+  keep: { versions: 3 },
+};
+const request = { family: 'template', version: '9000', actor: 'anna', reason: 'broken' };
+
+let laboratory: Laboratory;
+let service: FamilyService;
+/** Originals template-9000, -9001 and -9002, each with one replica. */
+beforeEach(async () => {
+  laboratory = await createLaboratory({
+    world: buildWorld({ nodes: 2, local: 3, shared: 0, bytes: 2 ** 20 }),
+  });
+  await run();
+  service = createFamilyService(laboratory);
+  await service.save({ family });
+});
+afterEach(() => laboratory.close());
+
+/** Runs replication and returns the number of replicas and the reasons why removals are pending. */
+async function run() {
+  const server = laboratory.boot();
+  await laboratory.settle(server);
+  await laboratory.drive(server.replicator.stop());
+  const { prisma } = laboratory.store;
+  return {
+    replicas: await prisma.template.count({ where: { isReplica: true } }),
+    reasons: (await listPendingRemovals(prisma)).map(({ reasonCode }) => reasonCode),
+  };
+}
+
+test("an operator's revocation removes replicas only after approval", async () => {
+  await service.revoke(request);
+  expect(await run()).toEqual({ replicas: 3, reasons: ['REVOKED_BY_OPERATOR'] });
+  await approveAllRemovals(laboratory);
+  expect(await run()).toEqual({ replicas: 2, reasons: [] });
+});
+
+test("an administrator's revocation needs no approval", async () => {
+  await service.revoke({ ...request, isAdmin: true });
+  expect(await run()).toEqual({ replicas: 2, reasons: [] });
+});
+
+test('neither a narrow request nor a partial approval releases a removal of many builds', async () => {
+  for (const version of ['9000', '9001', '9002'])
+    await service.revoke({ ...request, version, isAdmin: true });
+  const { replicator } = laboratory.boot();
+  const [plan] = (await laboratory.drive(replicator.plan({ vmids: [9000] }))) ?? [];
+  expect(plan).toMatchObject({ remove: [], keep: [{ reasonCode: 'MANY_BUILDS' }] });
+  await replicator.approveRemovals({ clusterId: 'lab', vmids: plan?.keep.map(({ vmid }) => vmid) });
+  expect(await run()).toEqual({ replicas: 2, reasons: ['MANY_BUILDS', 'MANY_BUILDS'] });
+});
+
+test('an approval expires when the rules change again', async () => {
+  await service.save({ family: { ...family, keep: { versions: 2 } } });
+  await approveAllRemovals(laboratory);
+  await service.save({ family: { ...family, keep: { versions: 1 } } });
+  expect(await run()).toEqual({ replicas: 3, reasons: ['RULES_CHANGED', 'RULES_CHANGED'] });
+});
+
+const lateChanges: Record<string, (vmid: number) => Promise<unknown>> = {
+  'a promotion': () => service.promote({ ...request, channel: 'stable', force: true }),
+  'an unknown channel tag': (vmid) =>
+    laboratory.simulator.control({ do: 'set-guest', cluster: 'lab', vmid, config: { tags: 'channel-qa' } }),
+};
+
+test.each(Object.entries(lateChanges))(
+  'the gate stops an approved removal just before the deletion: %s',
+  async (_name, change) => {
+    await service.save({ family: { ...family, keep: { versions: 2 } } });
+    await approveAllRemovals(laboratory);
+    const { vmid, node, name } = await laboratory.store.prisma.pendingRemoval.findFirstOrThrow();
+    const { replicator } = laboratory.boot();
+    const { id } = await replicator.submit({
+      kind: 'REMOVAL',
+      clusterId: 'lab',
+      trigger: 'COMMAND',
+      steps: [
+        { kind: 'REMOVE', token: 'late', vmid, node, name, sourceVmid: 9000, recipe: { cause: 'RETIRED' } },
+      ],
+    });
+    await change(vmid);
+    expect(await run()).toMatchObject({ replicas: 3 });
+    expect(await replicator.steps(id)).toMatchObject([{ phase: 'FAILED', errorCode: 'STILL_WANTED' }]);
+  },
+);

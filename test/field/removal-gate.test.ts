@@ -1,0 +1,120 @@
+import { expect, test } from 'vitest';
+import { z } from 'zod';
+import type { FieldOptions } from './support/open-field.ts';
+import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
+
+const day = 24 * 60 * 60 * 1000;
+const keepOne = (overrides: object = {}) => [familyOf('debian', { keep: { versions: 1 }, ...overrides })];
+const pendingSchema = z.array(z.object({ reasonCode: z.string().nullable() }));
+
+async function open(world: string, options: FieldOptions) {
+  const field = await openScenario(world, { families: keepOne(), ...options });
+  const runTwice = async () => {
+    await field.run();
+    await field.run();
+  };
+  return {
+    ...field,
+    runTwice,
+    /** Builds and replicates version 1.1.0. */
+    release: async () => {
+      await field.add(9001, 'debian-1.1.0');
+      await runTwice();
+    },
+    /** Counts the templates of version 1.0.0. */
+    countOld: (cluster?: string) =>
+      field.guests(cluster).filter(({ name }) => name?.startsWith('debian-1.0.0')).length,
+    reasons: async () =>
+      pendingSchema.parse(await field.hubJson('removal', 'list')).map(({ reasonCode }) => reasonCode),
+  };
+}
+
+test('routine retention removes replicas and link copies without approval', async () => {
+  const field = await open('link', { links: [labToEdge] });
+  await field.runTwice();
+  expect(field.countOld('edge')).toBe(2);
+  await field.release();
+  await field.runTwice();
+  expect([field.countOld(), field.countOld('edge')]).toEqual([1, 0]);
+  expect(await field.reasons()).toEqual([]);
+});
+
+test('a cluster keeps a version until its successor has arrived', async () => {
+  const field = await open('link', { links: [labToEdge] });
+  await field.runTwice();
+  field.configure({}, { links: [{ ...labToEdge, paused: true }] });
+  await field.release();
+  expect(field.countOld('edge')).toBe(2);
+  field.configure({}, { links: [] });
+  await field.runTwice();
+  expect(field.countOld('edge')).toBe(2);
+  expect(await field.reasons()).toContain('SUCCESSOR_NOT_READY');
+});
+
+test('a retired link copy is kept if it is the last copy of its build', async () => {
+  const field = await open('link', { links: [labToEdge] });
+  await field.runTwice();
+  await field.delete(9000);
+  await field.release();
+  await field.runTwice();
+  expect(field.countOld('edge')).toBe(1);
+  expect(await field.reasons()).toEqual(['LAST_COPY']);
+});
+
+test('renaming a family does not remove its stable version', async () => {
+  const field = await open('one', {});
+  await field.run();
+  await field.hub('family', 'promote', 'debian', '1.0.0', 'stable');
+  field.configure({}, { families: keepOne({ name: 'debain' }) });
+  await field.run();
+  await field.release();
+  expect(field.countOld()).toBe(2);
+  expect(await field.reasons()).toEqual(['RULES_CHANGED']);
+  field.configure({});
+  await field.run();
+  expect(await field.reasons()).toEqual([]);
+  expect(await field.resolve('debian@stable', 'pve2')).toBe(100);
+});
+
+test.each(['none', 'tags'])(
+  'a lost database does not remove the stable version (channels: %s)',
+  async (channels) => {
+    const field = await open('one', { families: keepOne({ channels }) });
+    await field.run();
+    await field.hub('family', 'promote', 'debian', '1.0.0', 'stable');
+    await field.run();
+    field.loseDatabase();
+    await field.run();
+    await field.release();
+    expect(field.countOld()).toBe(2);
+  },
+);
+
+test('a restore requires approval and restarts the grace period', async () => {
+  const field = await open('one', { families: keepOne({ removeOriginals: true }) });
+  field.configure({ trust: { vmidRanges: [{ first: 9000, last: 9999 }] } });
+  await field.run();
+  await field.release();
+  expect(await field.reasons()).toEqual(['IN_GRACE_PERIOD']);
+  await field.hub('backup', 'backup.db');
+  await field.advance(31 * day);
+  await field.hub('restore', 'backup.db');
+  await field.run();
+  expect(await field.reasons()).toEqual(['DATABASE_RECOVERED']);
+  expect(await field.hub('removal', 'approve', '--yes')).toMatchObject({ code: 0 });
+  await field.run();
+  expect(await field.reasons()).toEqual(['IN_GRACE_PERIOD']);
+  await field.advance(31 * day);
+  await field.run();
+  expect(field.countOld()).toBe(0);
+});
+
+test('a family warns if its most recent build is retired in favor of an older build', async () => {
+  const field = await open('one', {});
+  await field.run();
+  await field.add(9001, 'debian-1.0.0-2');
+  await field.run();
+  expect(await field.hubJson('family', 'show', 'debian')).toMatchObject({
+    warnings: [expect.stringContaining('debian-1.0.0-2 is the most recent build')],
+  });
+});
