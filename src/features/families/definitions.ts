@@ -8,7 +8,7 @@ import { assignOriginals } from './plan/membership.ts';
 import { compareVersions, isValidVersion } from './plan/versions.ts';
 import { reconcileFamilies } from './reconciler.ts';
 import type { FamilyContext } from './releases.ts';
-import { findFamily, lockFamilies, readFamilies, readOriginals } from './repository.ts';
+import { canJoinFamily, findFamily, lockFamilies, readFamilies, readOriginals } from './repository.ts';
 import { familySchema, validateVersionPattern, type FamilySpec } from './spec.ts';
 import { writeMembers } from './state-writer.ts';
 
@@ -59,7 +59,8 @@ export async function saveFamily(
     );
   await validateClusters(store.prisma, spec);
   const specs = stored.map((candidate) => (candidate === before ? spec : candidate.spec));
-  const members = listMembers(spec, before ? specs : [...specs, spec], await readOriginals(store.prisma));
+  const originals = (await readOriginals(store.prisma)).filter(canJoinFamily);
+  const members = listMembers(spec, before ? specs : [...specs, spec], originals);
   if (dryRun) return { name, members };
   await store.transaction(async (database) => {
     await lockFamilies(database);

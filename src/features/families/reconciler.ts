@@ -6,6 +6,7 @@ import { assignBuilds, assignDetachedReplicas } from './plan/builds.ts';
 import { computeDesiredFamily, type DesiredFamily } from './plan/desired-state.ts';
 import { findNewlyKept, findOriginalsToRemove, fingerprintRules } from './plan/retention.ts';
 import {
+  canJoinFamily,
   countLocks,
   lockFamilies,
   readDetachedReplicas,
@@ -175,18 +176,27 @@ function isEmptyDiff({ changed, moved, replicas, kept, removals: { added, remove
 }
 
 async function computeDiff(
-  database: Pick<Database, 'family' | 'template' | 'placementDecision' | 'pendingOriginalRemoval'>,
+  database: Pick<
+    Database,
+    'cluster' | 'family' | 'template' | 'placementDecision' | 'pendingOriginalRemoval'
+  >,
   coverage: Coverage,
   { now, replacing }: { now: number; replacing: number | undefined },
 ): Promise<FamilyDiff> {
   const families = await readFamilies(database);
   const originals = await readOriginals(database);
-  const decisions = assignBuilds({ families, originals, now, replacing });
+  const decisions = assignBuilds({ families, originals: originals.filter(canJoinFamily), now, replacing });
   const byFamily = Map.groupBy(decisions, ({ family }) => family);
   const assigned = decisions.flatMap((decision) => decision.members);
-  // An original is never removed by family rules that no longer match it.
+  const withTrustRule = await database.cluster.findMany({
+    where: { trust: { not: null } },
+    select: { id: true },
+  });
+  // An original is never removed by family rules that no longer match it, or from a cluster without a trust rule.
   const members = Map.groupBy(
-    assigned.filter(({ heldAs }) => !heldAs),
+    assigned.filter(
+      ({ heldAs, original }) => !heldAs && withTrustRule.some(({ id }) => id === original.clusterId),
+    ),
     ({ family }) => family,
   );
   const desired = families.map((family) =>

@@ -1,4 +1,4 @@
-import type { FamilyChannel, FamilyVersion } from '../../../prisma/generated/sqlite/client.ts';
+import type { FamilyChannel, FamilyVersion, Integrity } from '../../../prisma/generated/sqlite/client.ts';
 import type { FamilyLookup } from '../../inventory/lineage/lineage.ts';
 import { didYouMean } from '../../lib/suggestions.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
@@ -64,6 +64,12 @@ export function findVersion({ name, versions }: StoredFamily, version: string): 
 export interface StoredOriginal extends BuildOriginal {
   /** Fingerprint of the template's contents. Null if its configuration could not be read. */
   readonly generation: string | null;
+  readonly integrity: Integrity;
+}
+
+/** Returns whether an original may belong to a family. A damaged link copy stays a member but is not served. */
+export function canJoinFamily({ integrity }: StoredOriginal): boolean {
+  return integrity !== 'UNTRUSTED' && integrity !== 'UNVERIFIED';
 }
 
 /** Reads the originals that still exist in any configured cluster. */
@@ -88,6 +94,7 @@ export async function readOriginals(
       createdAt: true,
       versionId: true,
       generation: true,
+      integrity: true,
       buildId: true,
       machineId: true,
       sourceClusterId: true,

@@ -122,11 +122,11 @@ export function selectResolvedVersion(
     SELECT ${pointer} AS facts, '' AS written
       FROM pointed LEFT JOIN ${version.from} ON ${version.column('id')} = pointed.version AND ${isVersionVisible(version)}
     UNION ALL SELECT ${instance(original)}, ${write(original)}
-      FROM pointed JOIN ${original.from} ON ${isVersion} AND NOT ${isBeingRemoved(original)}
+      FROM pointed JOIN ${original.from} ON ${isVersion} AND ${isCloneable(original)}
     UNION ALL SELECT ${instance(replica)}, ${write(replica)}
       FROM pointed JOIN ${original.from} ON ${isVersion} AND NOT ${original.column('isReplica')}
       JOIN ${replica.from} ON ${isReplicaOf(replica, original)} AND ${replica.column('state')} = 'PRESENT'
-        AND ${replica.column('isClassTemplate')} = FALSE AND NOT ${isBeingRemoved(replica)}`;
+        AND ${replica.column('isClassTemplate')} = FALSE AND ${isCloneable(replica)}`;
 }
 
 function isUnambiguous(template: RowRef, { clusterId }: ResolutionValues): Sql {
@@ -140,6 +140,10 @@ function isUnambiguous(template: RowRef, { clusterId }: ResolutionValues): Sql {
     node.exists(isNodeOf(node, template)),
     ...(isProvided(clusterId) ? [] : [sql`NOT ${elsewhere}`]),
   ]);
+}
+
+function isCloneable(template: RowRef): Sql {
+  return sql`${template.column('integrity')} = 'VERIFIED' AND NOT ${isBeingRemoved(template)}`;
 }
 
 /** Builds the SQL condition that matches templates that are being removed and must not be cloned. */

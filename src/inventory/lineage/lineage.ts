@@ -1,3 +1,4 @@
+import { isTrusted, type TrustRule } from '../../lib/trust.ts';
 import type { ObservedTemplate } from '../observation.ts';
 import { findLegacyReplicas } from './legacy.ts';
 import { registeredToken, unknownGeneration, type Marker, type MarkerTransfer } from './marker.ts';
@@ -67,6 +68,7 @@ export interface LineageInput {
   nodes: readonly string[];
   /** Looks up a template's family. If omitted, rebuilt templates are recognized by name only. */
   findFamily?: FamilyLookup;
+  trust?: TrustRule;
 }
 
 /** The input of `resolveLineage`, indexed by VMID. */
@@ -75,6 +77,7 @@ interface LineageIndex {
   rows: ReadonlyMap<number, LineageRow>;
   lineages: ReadonlyMap<number, Lineage>;
   findFamily: FamilyLookup | undefined;
+  trust: TrustRule | undefined;
 }
 
 /**
@@ -82,7 +85,13 @@ interface LineageIndex {
  * otherwise its database row, and otherwise the legacy naming convention for replicas. All remaining
  * templates are originals.
  */
-export function resolveLineage({ templates, rows, nodes, findFamily }: LineageInput): Map<number, Lineage> {
+export function resolveLineage({
+  templates,
+  rows,
+  nodes,
+  findFamily,
+  trust,
+}: LineageInput): Map<number, Lineage> {
   const lineages = new Map<number, Lineage>();
   const legacy = findLegacyReplicas(templates, nodes);
   for (const row of rows) lineages.set(row.vmid, lineageFromRow(row));
@@ -100,6 +109,7 @@ export function resolveLineage({ templates, rows, nodes, findFamily }: LineageIn
     rows: new Map(rows.map((row) => [row.vmid, row])),
     lineages,
     findFamily,
+    trust,
   };
   for (const [vmid, lineage] of lineages) {
     if (isSourceReused(vmid, lineage, index)) lineages.set(vmid, { ...lineage, sourceReused: true });
@@ -129,6 +139,9 @@ function isSourceReused(vmid: number, lineage: Lineage, index: LineageIndex): bo
   )
     return true;
   if (generation === undefined) return copyRow?.state === 'ORPHANED';
+
+  // An untrusted template is never a successor, whatever its name.
+  if (lineage.sourceGeneration !== undefined && !isTrusted(index.trust, source)) return true;
 
   const current = identify(source.vmid, index);
   if (isSourceRowTrusted(lineage, copyRow, sourceRow)) {

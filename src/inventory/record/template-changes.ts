@@ -59,7 +59,13 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
     isRowStale(row, templatesByVmid) ? clearLineage(row) : row,
   );
   const nodes = observation.nodes.map(({ name }) => name);
-  const lineages = resolveLineage({ templates: observation.templates, rows: trustedRows, nodes, findFamily });
+  const lineages = resolveLineage({
+    templates: observation.templates,
+    rows: trustedRows,
+    nodes,
+    findFamily,
+    trust: observation.trust,
+  });
   const result: TemplateChanges = { creates: [], updates: [], verified: [], changes: [] };
   for (const template of templates) {
     const row = primaryRows.get(template.vmid);

@@ -169,3 +169,11 @@ test.each(Object.entries(lateChanges))(
     await laboratory.drive(replicator.stop());
   },
 );
+
+test('no original is scheduled for removal after its cluster loses its trust rule', async () => {
+  const { prisma } = laboratory.store;
+  expect(await prisma.pendingOriginalRemoval.count()).toBe(2);
+  await prisma.cluster.updateMany({ data: { trust: null } });
+  await reconcileFamilies(laboratory);
+  expect(await prisma.pendingOriginalRemoval.count()).toBe(0);
+});

@@ -133,6 +133,7 @@ const columns = {
   kind: true,
   state: true,
   generation: true,
+  integrity: true,
   tags: true,
   isReplica: true,
   isClassTemplate: true,
@@ -175,6 +176,7 @@ export async function readTagState(
     const isOriginal = row === original;
     const isCopy = !isOriginal && row.sourceVmid === original?.vmid && !row.isClassTemplate;
     const isCurrent = isOriginal || (isCopy && row.state === 'PRESENT' && original && exists(original));
+    const isServed = isCurrent && row.integrity === 'VERIFIED';
     return [
       {
         row: { ...row, node, generation },
@@ -194,7 +196,7 @@ export async function readTagState(
             : undefined,
         channels: {
           own: family?.own ?? [],
-          wanted: (isCurrent && original?.versionId && family?.byVersion.get(original.versionId)) || [],
+          wanted: (isServed && original?.versionId && family?.byVersion.get(original.versionId)) || [],
         },
       },
     ];

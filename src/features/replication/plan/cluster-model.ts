@@ -51,6 +51,7 @@ export function buildClusterModel({
     templates: observation.templates,
     rows: deduplicateRows(alive),
     findFamily,
+    trust: observation.trust,
     nodes: nodes.map(({ name }) => name),
   });
   const items = joinTemplates(observation, alive, lineages);
