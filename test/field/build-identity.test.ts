@@ -137,3 +137,20 @@ describe('a promoted build', { timeout: 60_000 }, () => {
     expect(await resolveOnBothNodes(scenario, 'debian@stable')).toEqual([9000, 101]);
   });
 });
+
+describe('an unrelated template that reuses a VMID', { timeout: 60_000 }, () => {
+  test('is not deployed for a class that was created from the previous template', async () => {
+    const scenario = await openScenario('one');
+    await scenario.hub('scan');
+    expect(
+      await scenario.hub('class', 'create', 'math', '--template', '9000', '--students', '1'),
+    ).toMatchObject({ code: 0 });
+    await scenario.delete(9000);
+    await scenario.add(9000, 'windows-2025');
+    expect(await scenario.hub('class', 'deploy', '1')).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('windows-2025'),
+    });
+    expect(scenario.guests()).toHaveLength(1);
+  });
+});

@@ -18,7 +18,7 @@ import { inspectPendingRemovals } from './leftover-guests.ts';
 import { hasTeacher, listStudents, syncMachines } from './machines.ts';
 import { parseClassSettings, splitList } from './model.ts';
 import type { BaseFacts, ClassFacts, ClassSpec, NodeFacts, SourceFacts } from './plan/facts.ts';
-import { readSource, readFallbackSource } from './source.ts';
+import { assertSameSource, readSource, readFallbackSource } from './source.ts';
 
 /**
  * Scans the cluster and loads the input for planning a class.
@@ -64,6 +64,7 @@ async function readOriginal(
     ({ state, sourceVmid }) => state === 'ORPHANED' && sourceVmid === classRow.sourceVmid,
   );
   if (orphan) return readFallbackSource(client, orphan);
+  if (bases.length === 0) await assertSameSource(prisma, classRow);
   try {
     return await readSource(prisma, client, { clusterId: classRow.clusterId, vmid: classRow.sourceVmid });
   } catch (error) {

@@ -5,6 +5,7 @@ import { getFeature, getGuestConfig } from '../../proxmox/endpoints/guest-config
 import type { Disk } from '../../proxmox/guests/disks.ts';
 import { parseHostRequirements } from '../../proxmox/guests/host-requirements.ts';
 import type { Database } from '../../store/database.ts';
+import type { DeployableClass } from './context.ts';
 import { ClassError } from './errors.ts';
 import type { TemplateRow } from './model.ts';
 import type { DriveUse, SourceDrive, SourceFacts } from './plan/facts.ts';
@@ -52,6 +53,22 @@ export async function findUsableOriginal(
   if (problem === undefined) return row;
   const message = `Template ${row.vmid} cannot be the source of a class. ${problem}. Choose another template.`;
   throw new ClassError('SOURCE_NOT_USABLE', message, { field: ['sourceVmid'] });
+}
+
+/**
+ * Checks that a class's source VMID still holds the build that was chosen, or a rebuild with the same name.
+ *
+ * @throws {ClassError} `SOURCE_NOT_FOUND` or `CLASS_TEMPLATE_AS_SOURCE`
+ */
+export async function assertSameSource(
+  database: Pick<Database, 'template'>,
+  { clusterId, sourceVmid: vmid, sourceName, sourceBuildId }: DeployableClass,
+): Promise<void> {
+  if (sourceBuildId === null) return;
+  const { name, buildId } = await findOriginal(database, { clusterId, vmid });
+  if (buildId === sourceBuildId || name === sourceName) return;
+  const message = `The class was created from ${sourceName}, but VMID ${vmid} now belongs to another template, ${name}. Restore the template or create a new class.`;
+  throw new ClassError('SOURCE_NOT_FOUND', message, { field: ['sourceVmid'] });
 }
 
 async function findSourceProblem(

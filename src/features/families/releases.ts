@@ -45,10 +45,11 @@ export interface ChannelMoveResult {
  *
  * @throws {FamilyError} `FAMILY_NOT_FOUND`, `VERSION_NOT_FOUND`, `INVALID_INPUT` or a `MoveRejection` code.
  */
-export function promoteVersion(
+export async function promoteVersion(
   { store, clock }: FamilyContext,
   promotion: PromotionRequest,
 ): Promise<ChannelMoveResult> {
+  await acceptRebuild({ store, clock }, promotion);
   const now = clock.now();
   return store.transaction(async (database) => {
     await lockFamilies(database);
@@ -72,6 +73,16 @@ export function promoteVersion(
       );
     return moveChannel(database, family, promotion, { to: version, now });
   });
+}
+
+/** Lets a promoted version accept a rebuilt original if the promotion is repeated with `force`. */
+async function acceptRebuild(context: FamilyContext, promotion: PromotionRequest): Promise<void> {
+  const { channel, force, dryRun } = promotion;
+  if (!force || dryRun || channel === latestChannel) return;
+  const family = await findFamily(context.store.prisma, promotion.family);
+  const { id, revokedFrom } = findVersion(family, promotion.version);
+  const isRepeated = family.channels.some(({ name, versionId }) => name === channel && versionId === id);
+  if (isRepeated && revokedFrom === null) await reconcileFamilies(context, id);
 }
 
 function validateChannelName({ channels }: StoredFamily, channel: string): void {

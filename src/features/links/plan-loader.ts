@@ -9,7 +9,7 @@ import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getPermissions, type Permissions } from '../../proxmox/endpoints/access.ts';
 import { getClusterStatus, getNextId } from '../../proxmox/endpoints/cluster.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
-import { readRetired, type PlanRequest } from '../replication/index.ts';
+import { readRetired, readRevoked, type PlanRequest } from '../replication/index.ts';
 import {
   confirmLinkedCluster,
   getClient,
@@ -96,6 +96,7 @@ async function loadPlanInput(
     running,
     rejections,
     retired,
+    revoked: await readRevoked(prisma, link.from),
     request,
   };
 }

@@ -64,7 +64,7 @@ export {
   type ReplicationRuntime,
   type ReplicatorOptions,
 } from './runtime.ts';
-export { readRetired } from './scan.ts';
+export { readRetired, readRevoked } from './scan.ts';
 export { createReplicator } from './service.ts';
 export type {
   ApprovalRequest,

@@ -195,6 +195,7 @@ async function readPlanInput(
     running,
     rejections,
     retired,
+    revoked: await readRevoked(prisma, cluster.id),
     pendingRemovals,
     findFamily,
     request,
@@ -247,6 +248,18 @@ export async function readRetired(
 ): Promise<ReadonlySet<number>> {
   const rows = await database.template.findMany({
     where: { clusterId, isReplica: false, version: { retiredAt: { not: null }, channels: { none: {} } } },
+    select: { vmid: true },
+  });
+  return new Set(rows.map(({ vmid }) => vmid));
+}
+
+/** Returns the VMIDs of originals whose version is revoked. */
+export async function readRevoked(
+  database: Pick<Database, 'template'>,
+  clusterId: string,
+): Promise<ReadonlySet<number>> {
+  const rows = await database.template.findMany({
+    where: { clusterId, isReplica: false, version: { revokedFrom: { not: null }, revokesLater: false } },
     select: { vmid: true },
   });
   return new Set(rows.map(({ vmid }) => vmid));

@@ -37,6 +37,7 @@ export type ReasonCode =
   | 'NOT_REQUIRED_BY_CLASS'
   | 'SAME_NAME'
   | 'VERSION_RETIRED'
+  | 'VERSION_REVOKED'
   | 'OUTDATED_KEPT';
 
 export interface Reason {

@@ -116,7 +116,7 @@ async function unassignVersions(database: Database, { changes }: TemplateChanges
   const renamed = changes.flatMap(({ kind, rowId }) => (kind === 'RENAMED' ? (rowId ?? []) : []));
   for (const ids of chunk(renamed))
     await database.template.updateMany({
-      where: { id: { in: [...ids] }, version: { retiredAt: { not: null } } },
+      where: { id: { in: [...ids] }, version: { retiredAt: { not: null }, revokedFrom: null } },
       data: { versionId: null },
     });
 }

@@ -72,7 +72,7 @@ export function validateChannelMove({ channel, version, force, now }: Move): Mov
   if (state === 'GONE')
     return {
       code: 'VERSION_GONE',
-      message: `Cannot point a channel to version ${name} because its original templates no longer exist.`,
+      message: `Cannot point a channel to version ${name} because its original templates no longer exist. If the version was rebuilt after a promotion, repeat that promotion with the force option.`,
     };
   if (state === 'READY' || force) return undefined;
   const problem = state === 'RETIRED' ? 'was retired' : 'has not been replicated to all target nodes yet';

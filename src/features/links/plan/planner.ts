@@ -121,7 +121,7 @@ function findExclusion(
   { vmid, name, seen }: PlanTemplate,
   { input, hasCopy }: { input: LinkPlanInput; hasCopy: boolean },
 ): LinkReason | undefined {
-  const { link, request, retired } = input;
+  const { link, request } = input;
   const template = { vmid, name, tags: seen?.tags ?? [], pool: seen?.pool };
   const { include, exclude } = link.templates;
   if (matchesSelector(exclude, template))
@@ -134,11 +134,8 @@ function findExclusion(
       code: 'NOT_SELECTED',
       message: `Template ${vmid} does not match the link's templates.include setting`,
     };
-  if (retired?.has(vmid))
-    return {
-      code: 'VERSION_RETIRED',
-      message: `Template ${vmid} is not transferred because its version was retired`,
-    };
+  const byVersion = findVersionExclusion(vmid, input);
+  if (byVersion) return byVersion;
   if (hasCopy && link.outdated === 'keep')
     return {
       code: 'OUTDATED_KEPT',
@@ -149,6 +146,12 @@ function findExclusion(
     code: 'NOT_REQUESTED',
     message: 'The template needs to be transferred, but it was not selected in this replication request',
   };
+}
+
+function findVersionExclusion(vmid: number, { retired, revoked }: LinkPlanInput): LinkReason | undefined {
+  const describe = (state: string) => `Template ${vmid} is not transferred because its version was ${state}`;
+  if (retired?.has(vmid)) return { code: 'VERSION_RETIRED', message: describe('retired') };
+  return revoked?.has(vmid) ? { code: 'VERSION_REVOKED', message: describe('revoked') } : undefined;
 }
 
 function isObserved(item: PlanTemplate): item is ObservedPlanTemplate {

@@ -69,6 +69,8 @@ export interface LinkPlanInput {
   rejections?: readonly RejectedTransfer[];
   /** VMIDs of originals whose version was retired. */
   retired?: ReadonlySet<number>;
+  /** VMIDs of originals that get no new copies because their version is revoked. */
+  revoked?: ReadonlySet<number>;
   request?: PlanRequest;
 }
 

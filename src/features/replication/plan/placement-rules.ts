@@ -100,7 +100,7 @@ export function isCurrentReplica({ lineage, row }: PlanTemplate, source: PlanTem
 /** Returns the reason a source should not be replicated to a node, if any. */
 function findExclusion(
   { source, node }: CopyCandidate,
-  { policy, classes = [], request, retired }: Pick<PlanInput, 'policy' | 'classes' | 'request' | 'retired'>,
+  { policy, classes = [], request, retired, revoked }: PlanInput,
 ): Reason | undefined {
   const nodeExclusion = findNodeExclusion(policy, node);
   if (nodeExclusion) return nodeExclusion;
@@ -108,6 +108,10 @@ function findExclusion(
     if (retired?.has(source.vmid)) {
       const message = `Template ${source.vmid} belongs to a retired version and is no longer replicated`;
       return { code: 'VERSION_RETIRED', message };
+    }
+    if (revoked?.has(source.vmid)) {
+      const message = `Template ${source.vmid} belongs to a revoked version and is no longer replicated`;
+      return { code: 'VERSION_REVOKED', message };
     }
     const requested = request !== undefined && isRequested(request, { source, node });
     const { vmid, name, seen } = source;

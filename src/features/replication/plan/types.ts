@@ -234,6 +234,8 @@ export interface PlanInput {
   classes?: readonly ClassDemand[];
   /** VMIDs of originals that are no longer replicated because their version is retired. */
   retired?: ReadonlySet<number>;
+  /** VMIDs of originals that get no new copies because their version is revoked. */
+  revoked?: ReadonlySet<number>;
   /** Original templates that are scheduled for removal, with any reasons why they cannot be removed yet. */
   pendingRemovals?: readonly (PendingOriginalRemoval & { readonly blocker?: DeferralReason })[];
   /** The account's privileges and each node's resources. If omitted, the related checks are skipped. */

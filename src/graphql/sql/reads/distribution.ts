@@ -72,7 +72,8 @@ export interface CrossClusterDistribution extends Distribution {
 }
 
 /** A row of the distribution query. `isLocal` is false for a copy transferred to another cluster. */
-interface InstanceRow extends Instance, Pick<Template, 'sourceClusterId' | 'sourceVmid'> {
+interface InstanceRow
+  extends Instance, Pick<Template, 'sourceClusterId' | 'sourceVmid' | 'buildId' | 'state'> {
   readonly isLocal: boolean;
 }
 
@@ -100,7 +101,7 @@ export const distribution: AggregateRead<
   InstanceRow,
   CrossClusterDistribution
 > = defineAggregate(crossClusterRows, {
-  columns: [...columns, 'sourceClusterId', 'sourceVmid'],
+  columns: [...columns, 'sourceClusterId', 'sourceVmid', 'buildId', 'state'],
   conditions: {
     isClusterRemoved: isInRemovedCluster,
     isLocal: (row, args) => distributionRows.where(args, row),
@@ -112,8 +113,11 @@ export const distribution: AggregateRead<
   },
 });
 
-function isSentFrom({ clusterId, vmid }: Instance, row: InstanceRow): boolean {
-  return !row.isReplica && clusterId !== null && row.sourceClusterId === clusterId && row.sourceVmid === vmid;
+/** Returns whether a row is a link copy of the original or of a build that the original has replaced. */
+function isSentFrom({ clusterId, vmid, name, buildId }: InstanceRow, row: InstanceRow): boolean {
+  if (row.isReplica || clusterId === null || row.sourceClusterId !== clusterId || row.sourceVmid !== vmid)
+    return false;
+  return row.buildId === buildId || row.name === name || row.state === 'OUTDATED';
 }
 
 /**

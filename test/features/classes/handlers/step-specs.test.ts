@@ -18,6 +18,8 @@ const row: ClassRow = {
   clusterId: 'lab',
   sourceVmid: 9000,
   sourceTemplateId: null,
+  sourceName: null,
+  sourceBuildId: null,
   pool: 'lab-pool',
   nodes: '',
   vmidFirst: 10_000,
