@@ -90,6 +90,16 @@ test.each(['none', 'tags'])(
   },
 );
 
+test('orphan removal keeps the replicas of a promoted build', async () => {
+  const field = await open('one', { policy: { orphans: 'remove' } });
+  await field.run();
+  await field.hub('family', 'promote', 'debian', '1.0.0', 'stable');
+  await field.delete(9000);
+  await field.runTwice();
+  expect(field.countOld()).toBe(1);
+  expect(await field.reasons()).toEqual(['STILL_WANTED']);
+});
+
 test('a restore requires approval and restarts the grace period', async () => {
   const field = await open('one', { families: keepOne({ removeOriginals: true }) });
   field.configure({ trust: { vmidRanges: [{ first: 9000, last: 9999 }] } });

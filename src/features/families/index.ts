@@ -24,6 +24,7 @@ export {
   type ResolutionRequest,
 } from './plan/resolution.ts';
 export { latestChannel } from './plan/channels.ts';
+export { parseVersionBuilds } from './plan/claims.ts';
 export { computeRemovalDate, fingerprintRules } from './plan/retention.ts';
 export { compareVersions, computeVersionState, isRevoked } from './plan/versions.ts';
 export { createFamilyReconciler } from './reconciler.ts';

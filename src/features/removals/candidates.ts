@@ -9,7 +9,9 @@ import {
   fingerprintRules,
   isRevoked,
   latestChannel,
+  loadFamilyLookup,
   parseStoredFamily,
+  parseVersionBuilds,
 } from '../families/index.ts';
 import { channelTagPrefix, normalizeTag, type PlannedRemoval } from '../replication/index.ts';
 import type { Candidate, CandidateVersion } from './plan/gate.ts';
@@ -45,7 +47,7 @@ export async function readCandidates<Selected extends SelectedTemplate>(
 async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
   const { prisma } = store;
   const exists = { state: { not: 'MISSING' }, isClassTemplate: false } as const;
-  const [rows, originals, families, exclusions, pending, recovery] = await Promise.all([
+  const [rows, originals, families, exclusions, pending, recovery, findFamily] = await Promise.all([
     prisma.template.findMany({ where: { clusterId, state: exists.state } }),
     prisma.template.findMany({
       where: { ...exists, isReplica: false, sourceClusterId: null, cluster: { configured: true } },
@@ -57,15 +59,21 @@ async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
     }),
     prisma.pendingRemoval.findMany({ where: { clusterId } }),
     readRecovery(store, clusterId),
+    loadFamilyLookup(prisma, clusterId),
   ]);
   const versions = families.flatMap((stored) => {
     const family = { ...stored, spec: parseStoredFamily(stored.spec) };
-    return family.versions.map((version) => ({ ...version, family }));
+    return family.versions.map((version) => ({
+      ...version,
+      family,
+      builds: parseVersionBuilds(version).accepted,
+    }));
   });
   const members = rows.filter((row) => !row.isClassTemplate && row.integrity !== 'UNVERIFIED');
   return {
     now: clock.now(),
     recovery,
+    findFamily,
     families,
     versions: new Map(versions.map((version) => [version.id, version])),
     templates: new Map(rows.map((row) => [row.vmid, row])),
@@ -90,7 +98,7 @@ function describeCandidate(
   const source = row.isReplica ? facts.templates.get(row.sourceVmid ?? 0) : undefined;
   const replacement = cause === 'REPLACED' ? source : undefined;
   const version = findVersion([row, ...copies, cause === 'RETIRED' ? source : undefined], facts);
-  const isOutsideFamilies = !version && !findVersion([source], facts);
+  const isOutsideFamilies = !version && !matchesFamily(source, facts);
   const basis = formatBasis({ cause, row, version }, facts);
   const buildTags = [...tags, ...copies.flatMap((copy) => splitNames(copy.tags))];
   return {
@@ -102,8 +110,8 @@ function describeCandidate(
     version: version && describeVersion(version, node, facts),
     isVerified: !['UNVERIFIED', 'UNTRUSTED', 'MODIFIED'].includes(row.integrity),
     isReplacedBySameBuild: replacement?.buildId === build,
-    isLastCopy: !facts.originalBuilds.has(build) && (!source || row.state === 'ORPHANED'),
-    ...listChannels(version, facts),
+    isLastCopy: !facts.originalBuilds.has(build) && source?.buildId !== build,
+    ...listChannels(build, version, facts),
     unknownTags: listUnknownTags(buildTags, { version, replacement }, facts),
     // Outside families, the database holds nothing that could protect a replaced replica.
     isRecovered: facts.recovery.includes(build) && !(cause === 'REPLACED' && isOutsideFamilies),
@@ -113,6 +121,13 @@ function describeCandidate(
 
 function findVersion(rows: readonly (TemplateRow | undefined)[], { versions }: Facts): Version | undefined {
   return rows.map((row) => versions.get(row?.versionId ?? 0)).find((version) => version !== undefined);
+}
+
+/** Applies the family rules directly, because a template has no version yet right after its first scan. */
+function matchesFamily(row: TemplateRow | undefined, { findFamily }: Facts): boolean {
+  if (!row) return false;
+  const { vmid, name, tags, pool } = row;
+  return findFamily({ vmid, name, tags: splitNames(tags), pool: pool ?? undefined }) !== undefined;
 }
 
 function formatBasis(
@@ -163,23 +178,22 @@ function isUsableOn(node: string, versionId: number, { byVersion, byBuild, exclu
     );
 }
 
+/** Lists the channels that point to the version or were promoted to the build, even if its original is gone. */
 function listChannels(
+  build: string,
   version: Version | undefined,
   { families, versions }: Facts,
 ): Pick<Candidate, 'channels' | 'formerChannels'> {
-  if (!version) return { channels: [], formerChannels: [] };
-  const { family } = version;
-  return {
-    channels: family.channels.flatMap(({ name, versionId }) =>
-      versionId === version.id ? `${family.name}@${name}` : [],
-    ),
-    formerChannels: families.flatMap((former) =>
-      former.channels
-        .filter(({ name }) => former.dormant && name !== latestChannel)
-        .filter(({ versionId }) => versions.get(versionId ?? 0)?.name === version.name)
-        .map(({ name }) => `${former.name}@${name}`),
-    ),
-  };
+  const list = (isDormant: boolean) =>
+    families
+      .filter(({ dormant }) => dormant === isDormant)
+      .flatMap((family) =>
+        family.channels.flatMap(({ name, versionId }) => {
+          const isPromoted = name !== latestChannel && versions.get(versionId ?? 0)?.builds.includes(build);
+          return isPromoted || versionId === version?.id ? `${family.name}@${name}` : [];
+        }),
+      );
+  return { channels: list(false), formerChannels: list(true) };
 }
 
 /** Lists the channel tags that belong to no known channel and that the template's replacement does not carry. */

@@ -5,7 +5,7 @@ import { createFamilyService } from '../../../../src/features/families/service.t
 import type { Random } from '../../../../src/lib/clock.ts';
 import { silentLogger, type LabServer } from '../../../features/replication/support/laboratory.ts';
 import type { Ledger } from './ledger.ts';
-import { family } from './world.ts';
+import { clusters, family } from './world.ts';
 
 interface WeeklyContext {
   readonly week: number;
@@ -23,6 +23,8 @@ export async function submitWeeklyRequests(server: LabServer, context: WeeklyCon
   if (week % 2 === 0) await promoteNewest(server, context);
   if (revocations.has(week)) await revokeStable(server, context);
   if (week === 3 || week === 9) await changeClass(server, context);
+  // Even an administrator who approves everything must not cause an unsafe removal.
+  for (const { id } of clusters) await server.replicator.approveRemovals({ clusterId: id, confirm: id });
 }
 
 async function promoteNewest(server: LabServer, { ledger }: WeeklyContext): Promise<void> {
