@@ -1,7 +1,9 @@
 import { fingerprintGeneration } from '../inventory/lineage/generation.ts';
 import { markDescription, parseMarker, type Marker, type MarkerKind } from '../inventory/lineage/marker.ts';
+import { signMarker } from '../inventory/proof/signature.ts';
 import { fromRowKind } from '../inventory/template-rows.ts';
 import { StepFailure, type StepContext, type StepKind, type StepRow } from '../jobs/index.ts';
+import type { Vault } from '../lib/vault.ts';
 import { getGuestConfig, type GuestConfig } from '../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../proxmox/errors.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
@@ -38,9 +40,9 @@ export async function readSourceIfSame(context: StepContext, step: StepRow): Pro
 }
 
 /** Builds the new guest's description from the note, the source's description and the lineage marker. */
-export function describeCopy(step: StepRow, { config, generation }: CopySource, note?: string): string {
+export function describeCopy(step: StepRow, { config, generation }: CopySource, { note, vault }: { note?: string; vault: Vault }): string {
   const text = note === undefined ? config.description : `${note}\n\n${config.description ?? ''}`;
-  return markDescription(text, describeLineage(step, generation));
+  return markDescription(text, signMarker(vault, step.clusterId, describeLineage(step, generation)));
 }
 
 /**

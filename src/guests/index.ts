@@ -11,6 +11,7 @@ export { fullCloneGroup } from './concurrency.ts';
 export { countCloned } from './copy-progress.ts';
 export {
   describeHidden,
+  inspectProvenVmid,
   inspectVmid,
   findGuestConfig,
   isVmidFree,

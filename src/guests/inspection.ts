@@ -1,10 +1,12 @@
 import { parseMarker, parseTransitMarker, type Marker } from '../inventory/lineage/marker.ts';
+import { hasProvenMarker } from '../inventory/proof/verification.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { listClusterResources } from '../proxmox/endpoints/cluster-resources.ts';
 import { getNextId } from '../proxmox/endpoints/cluster.ts';
 import { getGuestConfig, type GuestConfig } from '../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../proxmox/errors.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
+import type { Store } from '../store/store.ts';
 
 export interface PresentGuest {
   state: 'present';
@@ -43,6 +45,19 @@ export async function inspectVmid(
     if (attemptsLeft > 1) await client.clock.sleep(500, signal);
   }
   return { state: 'hidden' };
+}
+
+/**
+ * Inspects a VMID like `inspectVmid`, but omits a marker that is not proven. Required for a guest that the
+ * caller does not match against a recorded step.
+ */
+export async function inspectProvenVmid(
+  { store, client, signal }: { store: Store; client: ProxmoxClient; signal?: AbortSignal },
+  vmid: number,
+): Promise<GuestInspection> {
+  const inspection = await inspectVmid(client, vmid, signal);
+  if (inspection.state !== 'present' || inspection.marker === undefined) return inspection;
+  return (await hasProvenMarker(store, client.clusterId, inspection)) ? inspection : { ...inspection, marker: undefined };
 }
 
 /** Returns the guest's current address, or undefined if the cluster's resource list does not include it. */

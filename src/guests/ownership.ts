@@ -1,5 +1,6 @@
-import { fingerprintGeneration, isCopiedDisk } from '../inventory/lineage/generation.ts';
+import { fingerprintGeneration, fingerprintIdentity, isCopiedDisk } from '../inventory/lineage/generation.ts';
 import { markDescription, unknownGeneration } from '../inventory/lineage/marker.ts';
+import { signMarker } from '../inventory/proof/signature.ts';
 import { StepFailure, type StepContext, type StepRow } from '../jobs/index.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { updateGuestConfig, type GuestConfig } from '../proxmox/endpoints/guest-config.ts';
@@ -68,8 +69,16 @@ export function classifyOwnership(inspection: GuestInspection, step: OwningStep)
 export type OwningStep = Pick<StepRow, 'kind' | 'token' | 'parameters'>;
 
 function isOwn({ marker, address, config }: PresentGuest, step: OwningStep): boolean {
-  if (marker !== undefined) return marker.token === step.token;
+  if (marker !== undefined) return marker.token === step.token && !isReplaced(config, step);
   return step.kind !== 'REMOVE' && readCloneState(step).made === fingerprintGuest({ address, config });
+}
+
+/** Returns whether another guest has taken the place of the step's clone. Its owner may have copied the marker. */
+function isReplaced({ lock, options }: GuestConfig, step: OwningStep): boolean {
+  // The configuration of a locked guest may be incomplete.
+  if (step.kind === 'REMOVE' || lock !== undefined) return false;
+  const { identity } = readCloneState(step);
+  return identity !== undefined && identity !== fingerprintIdentity(options);
 }
 
 /**
@@ -194,7 +203,7 @@ export async function ensureMarked(
   const { client, logger, signal } = context;
   const { address, config } = guest;
   const marker = describeLineage(step, step.sourceGeneration ?? unknownGeneration);
-  const description = markDescription(config.description, marker);
+  const description = markDescription(config.description, signMarker(context.store.vault, step.clusterId, marker));
   await updateGuestConfig(client, address, { set: { description }, digest: config.digest, signal });
   const inspection = await inspectVmid(client, address.vmid, signal);
   if (inspection.state === 'present' && inspection.marker?.token === step.token) {

@@ -96,6 +96,8 @@ const cloneStateSchema = z.object({
   prepared: z.boolean().default(false),
   /** Fingerprint of the guest that this step created. Identifies the guest if its marker is lost. */
   made: z.string().optional(),
+  /** Identity of the clone that will become a template (see `fingerprintIdentity`). */
+  identity: z.string().optional(),
   /** VMIDs that this step must not allocate again because they caused a conflict. */
   avoid: z.array(z.int()).default([]),
   /** Warnings to report when the step finishes. */

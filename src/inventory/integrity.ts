@@ -27,7 +27,7 @@ export interface IntegrityContext {
 type IntegrityRule = (template: ObservedTemplate, context: IntegrityContext) => IntegrityResult | undefined;
 
 /** The rules in order of precedence, which is the order of the `Integrity` enum. */
-const rules: readonly IntegrityRule[] = [checkTrust];
+const rules: readonly IntegrityRule[] = [checkProof, checkTrust];
 
 /**
  * Computes a template's integrity for both the recorder and the planners. A template that the scan could not
@@ -44,6 +44,10 @@ export function assessIntegrity(vmid: number, context: IntegrityContext): Integr
     if (problem) return problem;
   }
   return { integrity: 'VERIFIED', integrityDetail: null };
+}
+
+function checkProof({ proof }: ObservedTemplate): IntegrityResult | undefined {
+  return proof?.problem ? { integrity: 'UNVERIFIED', integrityDetail: proof.problem } : undefined;
 }
 
 /**

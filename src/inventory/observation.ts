@@ -73,9 +73,11 @@ export interface TemplateDetails {
   generation: string;
   /** A hash that a restored backup shares with the template (see `fingerprintMachine`). */
   machineId?: string;
+  /** The hash that binds a marker to this guest (see `fingerprintIdentity`). */
+  identity?: string;
   /** The template's full description in Proxmox, including any lineage markers. */
   description: string;
-  /** The lineage marker written for this guest. Markers inherited from a clone source are ignored. */
+  /** The lineage marker written for this guest. `proveObservation` removes it unless it is proven. */
   marker?: Marker;
   /** All of the template's drives, including EFI, TPM, cloud-init, CD-ROM and unused drives. */
   disks: Disk[];
@@ -96,6 +98,16 @@ export interface TemplateDetails {
   readAt: number;
 }
 
+/** The result of verifying the lineage that a template's notes and name claim. */
+export interface LineageProof {
+  /** The accepted source of the template's lineage. With `none`, the template is not treated as a copy. */
+  basis: 'marker' | 'row' | 'name' | 'none';
+  /** Explains why the template is UNVERIFIED. */
+  problem?: string;
+  /** A proven marker that must still be signed with the current key. */
+  unsigned?: Marker;
+}
+
 export interface ObservedTemplate {
   vmid: number;
   kind: GuestKind;
@@ -108,6 +120,8 @@ export interface ObservedTemplate {
   seen: boolean;
   /** Details from the template's configuration; undefined if the read failed (see `failure`). */
   details?: TemplateDetails;
+  /** Set by `proveObservation`. */
+  proof?: LineageProof;
   failure?: ScanFailure;
 }
 

@@ -19,7 +19,7 @@ export function readTemplateRows(
   return database.template.findMany({ where: whereInCluster({ id, host }), orderBy: { id: 'asc' } });
 }
 
-function whereInCluster({ id, host }: ClusterKey) {
+export function whereInCluster({ id, host }: ClusterKey) {
   return { OR: [{ clusterId: id }, { clusterId: null, clusterIp: host }] };
 }
 

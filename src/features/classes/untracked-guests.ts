@@ -1,6 +1,7 @@
 import { inspectVmid, readClaimedVmids, type PresentGuest } from '../../guests/index.ts';
 import type { Marker } from '../../inventory/lineage/marker.ts';
 import { listOnlineNodes, type ClusterObservation, type ObservedGuest } from '../../inventory/observation.ts';
+import { hasProvenMarker } from '../../inventory/proof/verification.ts';
 import { toRowKind } from '../../inventory/template-rows.ts';
 import type { StepRow } from '../../jobs/index.ts';
 import type { Random } from '../../lib/clock.ts';
@@ -14,6 +15,8 @@ import type { VmidRange } from './plan/vmid-range.ts';
 /** A guest that carries a lineage marker. */
 interface MarkedGuest extends PresentGuest {
   marker: Marker;
+  /** Whether the marker is proven. Other guests are only reported. */
+  isProven: boolean;
 }
 
 /**
@@ -39,7 +42,7 @@ export async function reconcileUntrackedGuests(scan: RecordedScan, now: Date, ra
  * later scan tries again.
  */
 async function readMarkedGuest(
-  { client, signal }: RecordedScan,
+  { store, client, signal }: RecordedScan,
   vmid: number,
 ): Promise<MarkedGuest | undefined> {
   try {
@@ -47,7 +50,8 @@ async function readMarkedGuest(
     if (inspection.state !== 'present' || inspection.marker === undefined) return undefined;
     const { marker } = inspection;
     // Guests created by cross-cluster transfers are tracked by the links feature.
-    return marker.passage === undefined ? { ...inspection, marker } : undefined;
+    if (marker.passage !== undefined) return undefined;
+    return { ...inspection, marker, isProven: await hasProvenMarker(store, client.clusterId, inspection) };
   } catch (error) {
     if (isProxmoxError(error)) return undefined;
     throw error;
@@ -110,9 +114,10 @@ const actionDescriptions = {
 
 async function readFacts(
   database: Database,
-  { marker }: MarkedGuest,
+  { marker, isProven }: MarkedGuest,
   clusterId: string,
 ): Promise<UntrackedGuest> {
+  if (!isProven) return { marker };
   const step = await database.replicationStep.findUnique({ where: { token: marker.token } });
   if (step === null || step.clusterId !== clusterId || step.classId === null) return { marker };
   const found = await database.class.findUnique({ where: { id: step.classId } });

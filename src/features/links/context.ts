@@ -1,5 +1,6 @@
 import type { FamilyLookup } from '../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
+import { proveObservation } from '../../inventory/proof/verification.ts';
 import { createTemplateCache, type TemplateCache } from '../../inventory/scan/cache.ts';
 import { confirmObservation } from '../../inventory/scan/confirmation.ts';
 import { observeCluster } from '../../inventory/scan/scanner.ts';
@@ -54,8 +55,9 @@ export async function observeLinkedCluster(
   const known = await readTrackedTemplates(store.prisma, await readClusterKey(context, clusterId));
   const cache = context.caches.get(clusterId) ?? createTemplateCache();
   const trust = await readTrustRule(store.prisma, clusterId);
-  return observeCluster({
-    client: getClient(context, clusterId),
+  const client = getClient(context, clusterId);
+  const observation = await observeCluster({
+    client,
     clusterId,
     known,
     trust,
@@ -63,13 +65,14 @@ export async function observeLinkedCluster(
     clock,
     signal,
   });
+  return proveObservation({ ...context, client, signal }, observation);
 }
 
 /**
  * Verifies a cluster's observed state by querying each node, because the cluster-wide guest list may not show
  * recent transfers yet.
  */
-export function confirmLinkedCluster(
+export async function confirmLinkedCluster(
   context: LinkContext,
   observation: ClusterObservation,
   signal?: AbortSignal,
@@ -78,7 +81,8 @@ export function confirmLinkedCluster(
   const cache = context.caches.get(clusterId) ?? createTemplateCache();
   const nodes = observation.nodes.map(({ name }) => name);
   const client = getClient(context, clusterId);
-  return confirmObservation({ client, observation, cache, nodes, sources: [], signal });
+  const confirmed = await confirmObservation({ client, observation, cache, nodes, sources: [], signal });
+  return proveObservation({ ...context, client, signal }, confirmed);
 }
 
 /** Combines a cluster's scan result with its templates and families from the database. */

@@ -1,4 +1,4 @@
-import { inspectVmid, type PresentGuest, type GuestInspection } from '../../guests/index.ts';
+import { inspectProvenVmid, type PresentGuest, type GuestInspection } from '../../guests/index.ts';
 import type { Marker } from '../../inventory/lineage/marker.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
 import { finalPhases } from '../../jobs/index.ts';
@@ -32,13 +32,13 @@ interface CloneSearch {
  * converted to templates.
  */
 export async function findLeftoverClones(search: CloneSearch): Promise<LeftoverClone[]> {
-  const { client, store, observation, names, signal } = search;
+  const { store, observation, names } = search;
   const online = new Set(listOnlineNodes(observation));
   const candidates = observation.guests.filter(
     ({ template, running, name, node }) =>
       !template && !running && online.has(node) && name !== undefined && names.has(name),
   );
-  const inspections = await Promise.all(candidates.map(({ vmid }) => inspectClone(client, vmid, signal)));
+  const inspections = await Promise.all(candidates.map(({ vmid }) => inspectClone(search, vmid)));
   const found = inspections.flatMap((guest) => guest ?? []);
   const steps = await store.prisma.replicationStep.findMany({
     where: { token: { in: found.map(({ marker }) => marker.token) }, phase: { notIn: [...finalPhases] } },
@@ -56,12 +56,10 @@ export async function findLeftoverClones(search: CloneSearch): Promise<LeftoverC
  * read; the next run tries again.
  */
 async function inspectClone(
-  client: ProxmoxClient,
-  vmid: number,
-  signal?: AbortSignal,
+search: CloneSearch, vmid: number
 ): Promise<TransferClone | undefined> {
   try {
-    return toTransferClone(await inspectVmid(client, vmid, signal));
+    return toTransferClone(await inspectProvenVmid(search, vmid));
   } catch (error) {
     if (isProxmoxError(error)) return undefined;
     throw error;

@@ -1,6 +1,7 @@
 import { readFailureCode } from '../../guests/index.ts';
 import { readClusterFacts, type ClusterFacts } from '../../inventory/cluster-facts.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
+import { proveObservation } from '../../inventory/proof/verification.ts';
 import {
   recordObservation,
   unlessScanSuperseded,
@@ -63,7 +64,8 @@ export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
   const { client, cache } = cluster;
   const nodes = first.nodes.map(({ name }) => name);
   const sources = draft.steps.map(({ sourceVmid }) => sourceVmid);
-  const observation = await confirmObservation({ client, observation: first, cache, nodes, sources, signal });
+  const confirmed = await confirmObservation({ client, observation: first, cache, nodes, sources, signal });
+  const observation = await proveObservation({ ...engine, client, signal }, confirmed);
   await record(options, observation);
   const facts = await readFacts(options, { observation, policy });
   return {
@@ -116,7 +118,8 @@ async function observe({
   const { client, cache, id: clusterId } = cluster;
   const known = await readTrackedTemplates(engine.store.prisma, await readKey(engine, clusterId));
   const trust = await readTrustRule(engine.store.prisma, clusterId);
-  return observeCluster({ client, clusterId, known, trust, cache, clock: engine.clock, limiter, signal });
+  const observation = await observeCluster({ client, clusterId, known, trust, cache, clock: engine.clock, limiter, signal });
+  return proveObservation({ ...engine, client, signal }, observation);
 }
 
 /** Records a scan and notifies listeners, unless a newer scan has already been recorded. */

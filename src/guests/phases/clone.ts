@@ -1,3 +1,4 @@
+import { fingerprintIdentity } from '../../inventory/lineage/generation.ts';
 import {
   StepFailure,
   toFailure,
@@ -5,6 +6,7 @@ import {
   type StepContext,
   type StepRow,
 } from '../../jobs/index.ts';
+import type { Vault } from '../../lib/vault.ts';
 import { cloneGuest, type CloneParameters } from '../../proxmox/endpoints/guest-tasks.ts';
 import { ProxmoxError } from '../../proxmox/errors.ts';
 import type { TaskResult } from '../../proxmox/tasks/polling.ts';
@@ -55,14 +57,17 @@ async function acknowledge(context: StepContext, step: StepRow, inspection: Pres
 }
 
 function withFingerprint(step: StepRow, guest: PresentGuest): string {
-  return formatCloneState({ ...readCloneState(step), made: fingerprintGuest(guest) });
+  const state = readCloneState(step);
+  // The identity of a class VM changes whenever a snapshot is rolled back.
+  const identity = state.recipe.convert ? fingerprintIdentity(guest.config.options) : undefined;
+  return formatCloneState({ ...state, made: fingerprintGuest(guest), identity });
 }
 
 /** Sends the clone request. Repeating it is safe, because only one clone to a given VMID can succeed. */
 async function startClone(context: StepContext, step: StepRow): Promise<StepRow> {
   const { client, journal, signal } = context;
   const source = await readSource(context, step);
-  const request = { ...describeClone(step, source), signal };
+  const request = { ...describeClone(step, source, context.store.vault), signal };
   const upid = await cloneGuest(client, source.address, request).catch((error: unknown) => {
     throw toCallFailure(error);
   });
@@ -71,12 +76,12 @@ async function startClone(context: StepContext, step: StepRow): Promise<StepRow>
   return journal.writeStep(step, change);
 }
 
-export function describeClone(step: StepRow, source: CopySource): CloneParameters {
+export function describeClone(step: StepRow, source: CopySource, vault: Vault): CloneParameters {
   const { recipe } = readCloneState(step);
   return {
     newid: requireVmid(step),
     name: step.name,
-    description: describeCopy(step, source, recipe.note),
+    description: describeCopy(step, source, { note: recipe.note, vault }),
     full: recipe.full,
     target: recipe.cloneTarget && step.targetNode !== source.address.node ? step.targetNode : undefined,
     storage: recipe.cloneStorage,

@@ -1,6 +1,8 @@
-import { isCopiedDisk } from '../../inventory/lineage/generation.ts';
+import { fingerprintIdentity, isCopiedDisk } from '../../inventory/lineage/generation.ts';
+import { markDescription } from '../../inventory/lineage/marker.ts';
+import { signMarker } from '../../inventory/proof/signature.ts';
 import { StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
-import { getFeature, getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
+import { getFeature, getGuestConfig, updateGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { convertToTemplate } from '../../proxmox/endpoints/guest-tasks.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { TaskResult } from '../../proxmox/tasks/polling.ts';
@@ -25,9 +27,24 @@ export async function convertPhase(context: StepContext, step: StepRow): Promise
   if (result !== undefined && !guest.config.template)
     failWithoutEffect(result, { missing: `guest ${guest.address.vmid} is not a template` });
   if (result === undefined && (await isConverting(context, guest))) return step;
+  if (!guest.config.template) await bindMarker(context, guest);
   const drive = guest.config.template ? await findPlainDrive(context, guest, result) : undefined;
   if (!guest.config.template || drive !== undefined) return startConversion(context, step, { guest, drive });
   return context.journal.writeStep(step, done);
+}
+
+/** Adds the guest's identity to its signed marker, so that the marker cannot be replayed on another guest. */
+async function bindMarker({ client, store, signal }: StepContext, { address, config, marker }: PresentGuest): Promise<void> {
+  if (marker === undefined || !store.vault.canEncrypt) return;
+  const bound = signMarker(store.vault, client.clusterId, { ...marker, guest: fingerprintIdentity(config.options) });
+  if (bound.signature === marker.signature) return;
+  const description = markDescription(config.description, bound);
+  try {
+    await updateGuestConfig(client, address, { set: { description }, digest: config.digest, signal });
+  } catch (error) {
+    // Without VM.Config.Options, the database is the only proof. Later runs log the missing signature.
+    if (!isProxmoxError(error, 'FORBIDDEN')) throw error;
+  }
 }
 
 /**

@@ -11,7 +11,7 @@ import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { parseUpid } from '../../proxmox/tasks/upid.ts';
 import type { Database } from '../../store/database.ts';
-import { describeHidden, inspectVmid, type PresentGuest } from '../inspection.ts';
+import { describeHidden, inspectProvenVmid, inspectVmid, type PresentGuest } from '../inspection.ts';
 import { checkRepurposed } from '../ownership.ts';
 import { type ResultWriter, completeStep } from '../phases/register.ts';
 import {
@@ -102,7 +102,7 @@ async function removePhase(context: StepContext, step: StepRow, hooks: RemovalHo
 
 async function advanceRemoval(context: StepContext, step: StepRow, hooks: RemovalHooks): Promise<StepRow> {
   const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid);
-  const inspection = await inspectVmid(context.client, requireVmid(step), context.signal);
+  const inspection = await inspectProvenVmid(context, requireVmid(step));
   if (inspection.state === 'absent') return finish(context, step, hooks);
   if (inspection.state === 'hidden') throw new StepFailure('leave', describeHidden(requireVmid(step)));
   const { stop, halfMade, original } = readRemoveOptions(step);

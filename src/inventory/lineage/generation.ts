@@ -34,6 +34,15 @@ export function fingerprintMachine(options: Readonly<Record<string, string>>): s
     .slice(0, 16);
 }
 
+/**
+ * Hashes the values that distinguish a guest from a later guest with the same VMID: a VM's UUID, vmgenid and
+ * creation time, or a container's first MAC address. Disk changes and additional network cards do not count.
+ */
+export function fingerprintIdentity(options: Readonly<Record<string, string>>): string {
+  const [uuid, vmgenid, ctime, address] = listIdentityParts(options);
+  return createHash('sha256').update(JSON.stringify([uuid, vmgenid, ctime, address])).digest('hex').slice(0, 16);
+}
+
 /** Checks whether a full clone copies this drive. CD, cloud-init and unused drives are not copied. */
 export function isCopiedDisk(disk: Disk): boolean {
   return disk.volume !== undefined && !disk.cdrom && !disk.cloudinit && !disk.unused;

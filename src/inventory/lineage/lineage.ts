@@ -1,7 +1,7 @@
 import { isTrusted, type TrustRule } from '../../lib/trust.ts';
 import type { ObservedTemplate } from '../observation.ts';
 import { findLegacyReplicas } from './legacy.ts';
-import { registeredToken, unknownGeneration, type Marker, type MarkerTransfer } from './marker.ts';
+import { legacyToken, registeredToken, unknownGeneration, type Marker, type MarkerTransfer } from './marker.ts';
 
 /** The lineage columns of a `Template` row. */
 export interface LineageRow {
@@ -59,7 +59,7 @@ export interface RemoteOrigin {
 }
 
 type LineageTemplate = Pick<ObservedTemplate, 'vmid' | 'name' | 'details'> &
-  Partial<Pick<ObservedTemplate, 'tags' | 'pool'>>;
+  Partial<Pick<ObservedTemplate, 'tags' | 'pool' | 'proof'>>;
 
 export interface LineageInput {
   templates: readonly LineageTemplate[];
@@ -83,7 +83,7 @@ interface LineageIndex {
 /**
  * Resolves the lineage of every template and row, keyed by VMID. Uses the guest's marker if it has one,
  * otherwise its database row, and otherwise the legacy naming convention for replicas. All remaining
- * templates are originals.
+ * templates are originals. A template's `proof` excludes the sources that are not proven.
  */
 export function resolveLineage({
   templates,
@@ -96,6 +96,9 @@ export function resolveLineage({
   const legacy = findLegacyReplicas(templates, nodes);
   for (const row of rows) lineages.set(row.vmid, lineageFromRow(row));
   for (const template of templates) {
+    const { basis = 'name' } = template.proof ?? {};
+    if (basis !== 'name') legacy.delete(template.vmid);
+    if (basis === 'none') lineages.delete(template.vmid);
     const lineage = lineageFromMarker(template) ?? lineages.get(template.vmid);
     lineages.set(template.vmid, lineage ?? { role: 'original', marked: false });
   }
@@ -193,7 +196,7 @@ function lineageFromMarker({ details }: LineageTemplate): Lineage | undefined {
     sourceVmid: marker.source,
     sourceGeneration: marker.generation === unknownGeneration ? undefined : marker.generation,
     classId: marker.classId,
-    marked: true,
+    marked: marker.token !== legacyToken,
     ...(marker.token === registeredToken && { registered: true }),
   };
 }

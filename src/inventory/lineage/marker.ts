@@ -38,6 +38,10 @@ export interface Marker {
   passage?: MarkerTransfer;
   /** Token of the step that created the guest: up to 64 letters, digits, `-` and `_`. */
   token: string;
+  /** The marked guest's identity (see `fingerprintIdentity`). Added when the guest becomes a template. */
+  guest?: string;
+  /** See `signMarker`. A parsed signature has not been verified. */
+  signature?: string;
 }
 
 /** The value stored in a marker if the source's generation is unknown. */
@@ -46,11 +50,14 @@ export const unknownGeneration = '0'.repeat(16);
 /** The token used in the lineage marker of an existing template that was registered as a class base. */
 export const registeredToken = 'registered';
 
+/** The token in the marker of a legacy replica. That marker records lineage but does not allow removal. */
+export const legacyToken = 'legacy';
+
 /** Proxmox's limit for guest descriptions, in characters. */
 export const maxDescriptionLength = 8192;
 
 const markerLine =
-  /^(template-hub: v1 kind=([a-z-]+) vmid=([1-9]\d{2,8}) source=([1-9]\d{2,8}) generation=([0-9a-f]{16})(?: build=([0-9a-f]{16}))?(?: class=([1-9]\d{0,8}))?(?: from=([A-Za-z0-9][\w.-]{0,49}) to=([A-Za-z0-9][\w.-]{0,49}) via=([1-9]\d{2,8}) at=(\d{1,11}))? token=([A-Za-z0-9_-]{1,64})) check=([0-9a-f]{8})$/;
+  /^(template-hub: v1 kind=([a-z-]+) vmid=([1-9]\d{2,8}) source=([1-9]\d{2,8}) generation=([0-9a-f]{16})(?: build=([0-9a-f]{16}))?(?: class=([1-9]\d{0,8}))?(?: from=([A-Za-z0-9][\w.-]{0,49}) to=([A-Za-z0-9][\w.-]{0,49}) via=([1-9]\d{2,8}) at=(\d{1,11}))? token=([A-Za-z0-9_-]{1,64})(?: guest=([0-9a-f]{16}))?(?: sig=([0-9a-f]{32}))?) check=([0-9a-f]{8})$/;
 
 const anyMarkerLine = /^\s*template-hub: v\d/;
 
@@ -60,17 +67,21 @@ export function formatMarker(marker: Marker): string {
   const buildPart = build === undefined ? '' : ` build=${build}`;
   const classPart = classId === undefined ? '' : ` class=${classId}`;
   const transferPart = passage === undefined ? '' : ` ${formatTransfer(passage)}`;
-  const text = `template-hub: v1 kind=${kind} vmid=${vmid} source=${source} generation=${generation}${buildPart}${classPart}${transferPart} token=${token}`;
+  const text = `template-hub: v1 kind=${kind} vmid=${vmid} source=${source} generation=${generation}${buildPart}${classPart}${transferPart} token=${token}${formatProof(marker)}`;
   return `${text} check=${checksum(text)}`;
+}
+
+function formatProof({ guest, signature }: Marker): string {
+  return `${guest ? ` guest=${guest}` : ''}${signature ? ` sig=${signature}` : ''}`;
 }
 
 function formatTransfer({ from, to, via, at }: MarkerTransfer): string {
   return `from=${from} to=${to} via=${via} at=${at}`;
 }
 
-/** Parses the lineage marker for `vmid` from a guest description. Ignores corrupt and inherited markers. */
+/** Parses the unverified lineage marker for `vmid`. Ignores corrupt, inherited and legacy markers. */
 export function parseMarker(description: string | undefined, vmid: number): Marker | undefined {
-  return findMarkers(description).findLast((marker) => marker.vmid === vmid);
+  return findMarkers(description).findLast((marker) => marker.vmid === vmid && marker.token !== legacyToken);
 }
 
 /**
@@ -115,14 +126,15 @@ export function markDescription(description: string | undefined, marker: Marker)
 }
 
 function parseLine(line: string): Marker[] {
-  const [, text, kind, vmid, source, generation, build, classId, from, to, via, at, token, check] =
+  const [, text, kind, vmid, source, generation, build, classId, from, to, via, at, token, guest, signature, check] =
     markerLine.exec(line) ?? [];
   if (text === undefined || !isMarkerKind(kind) || check !== checksum(text)) return [];
   if ((kind === 'arrival') !== (from !== undefined)) return [];
   const ids = { vmid: Number(vmid), source: Number(source), ...(build !== undefined && { build }) };
   const passage =
     from === undefined ? {} : { passage: { from, to: String(to), via: Number(via), at: Number(at) } };
-  const lineage = { kind, ...ids, generation: String(generation), ...passage, token: String(token) };
+  const proof = { ...(guest && { guest }), ...(signature && { signature }) };
+  const lineage = { kind, ...ids, generation: String(generation), ...passage, token: String(token), ...proof };
   return [classId === undefined ? lineage : { ...lineage, classId: Number(classId) }];
 }
 

@@ -7,6 +7,7 @@ import type { GuestKind } from '../../proxmox/guests/address.ts';
 import { parseHostRequirements } from '../../proxmox/guests/host-requirements.ts';
 import {
   fingerprintGeneration,
+  fingerprintIdentity,
   fingerprintMachine,
   isCopiedDisk,
   readBuildTime,
@@ -106,6 +107,7 @@ export function toTemplateDetails(
     machineId: fingerprintMachine(config.options),
     digest: config.digest,
     generation: fingerprintGeneration(kind, config),
+    identity: fingerprintIdentity(config.options),
     description: config.description ?? '',
     marker: parseMarker(config.description, vmid),
     disks: config.disks,

@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import { findGuestConfig } from '../../../guests/index.ts';
-import { fingerprintGeneration } from '../../../inventory/lineage/generation.ts';
+import { fingerprintGeneration, fingerprintIdentity } from '../../../inventory/lineage/generation.ts';
 import {
   markDescription,
   parseMarker,
@@ -8,7 +8,9 @@ import {
   unknownGeneration,
   type Marker,
 } from '../../../inventory/lineage/marker.ts';
+import { signMarker } from '../../../inventory/proof/signature.ts';
 import { toRowKind } from '../../../inventory/template-rows.ts';
+import type { Vault } from '../../../lib/vault.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { updateGuestConfig, type GuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import type { GuestAddress } from '../../../proxmox/guests/address.ts';
@@ -42,7 +44,7 @@ export async function registerClassTemplate(
   if (registration.dryRun) return null;
   if (registration.writeMarker && confirmed !== undefined) {
     const client = getRetryingClient(context, registration.clusterId);
-    await markTemplate(client, confirmed, { ...registration, generation: original.generation });
+    await markTemplate({ client, vault: context.store.vault }, confirmed, { ...registration, generation: original.generation });
   }
   const now = new Date(context.clock.now());
   return context.store.transaction((database) =>
@@ -198,19 +200,21 @@ async function confirmTemplate(
  * is lost.
  */
 async function markTemplate(
-  client: ProxmoxClient,
+  { client, vault }: { client: ProxmoxClient; vault: Vault },
   { guest, config, marker }: ConfirmedTemplate,
   lineage: { classId: number; sourceVmid: number; generation: string | null },
 ): Promise<void> {
   const { classId, sourceVmid: source, generation } = lineage;
   if (marker?.classId === classId && marker.source === source) return;
-  const description = markDescription(config.description, {
+  const signed = signMarker(vault, client.clusterId, {
     kind: 'class-base',
     vmid: guest.vmid,
     source,
     generation: generation ?? unknownGeneration,
     classId,
     token: registeredToken,
+    guest: fingerprintIdentity(config.options),
   });
+  const description = markDescription(config.description, signed);
   await updateGuestConfig(client, guest, { set: { description }, digest: config.digest });
 }

@@ -22,6 +22,7 @@ import {
   type PresentGuest,
 } from '../../../guests/index.ts';
 import { markDescription, unknownGeneration } from '../../../inventory/lineage/marker.ts';
+import { signMarker } from '../../../inventory/proof/signature.ts';
 import { StepFailure, type StepContext, type StepRow } from '../../../jobs/index.ts';
 import type { NodeEndpoint } from '../../../lib/endpoint.ts';
 import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
@@ -133,12 +134,12 @@ async function reassignTargetVmid(
 
 /** Writes a lineage marker with the target VMID to the clone's description. */
 async function writeTargetMarker(
-  { client, lease, signal }: StepContext,
+  { client, store, lease, signal }: StepContext,
   step: StepRow,
   { address, config }: PresentGuest,
 ): Promise<void> {
   const marker = describeLineage(step, step.sourceGeneration ?? unknownGeneration);
-  const description = markDescription(config.description, marker);
+  const description = markDescription(config.description, signMarker(store.vault, step.clusterId, marker));
   lease.assertHeld();
   await updateGuestConfig(client, address, { set: { description }, digest: config.digest, signal });
 }

@@ -1,6 +1,7 @@
 import {
   classifyOwnership,
   formatCloneState,
+  inspectProvenVmid,
   inspectVmid,
   readCloneState,
   readTaskHistory,
@@ -69,7 +70,7 @@ export async function findUntrackedClones(
   );
   const inspections = candidates
     .filter(({ node }) => online.includes(node))
-    .map(({ vmid }) => ignoreProxmoxError(inspectVmid(cluster.client, vmid, signal)));
+    .map(({ vmid }) => ignoreProxmoxError(inspectProvenVmid({ store: engine.store, client: cluster.client, signal }, vmid)));
   const found = (await Promise.all(inspections)).flatMap(
     (inspection) => (inspection && toUntrackedClone(inspection)) ?? [],
   );

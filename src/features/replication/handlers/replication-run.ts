@@ -6,9 +6,10 @@ import {
   type StepSpec,
 } from '../../../guests/index.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
+import { signProvenMarkers } from '../../../inventory/proof/verification.ts';
 import {
   createToken,
-  guardStore,
+  guardClient, guardStore,
   recount,
   type PlanFailure,
   type RunHandler,
@@ -67,6 +68,9 @@ async function planRun(context: ReplicationRunContext, run: RunRow): Promise<Pla
     await context.journal.transaction((database) => savePlanDecisions(database, scan.plan));
     return undefined;
   }
+  const { engine, cluster, lease, signal } = context;
+  const client = guardClient(cluster.client, lease);
+  await signProvenMarkers({ ...engine, client, cache: cluster.cache, signal }, scan.observation);
   const leftovers = await findLeftoverSteps(context);
   const request = readManualRequest(run);
   const reopened = leftovers.map((leftover) =>

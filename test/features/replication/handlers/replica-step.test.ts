@@ -11,6 +11,7 @@ import { toNewStep } from '../../../../src/guests/step-spec.ts';
 import { readCloneState } from '../../../../src/guests/step-state.ts';
 import { toRowKind } from '../../../../src/inventory/template-rows.ts';
 import type { StepRow } from '../../../../src/jobs/rows.ts';
+import { createVault } from '../../../../src/lib/vault.ts';
 import { planInput } from '../plan/support/plan-input.ts';
 import { buildStep } from '../support/rows.ts';
 
@@ -51,7 +52,7 @@ describe('a replica step', () => {
         address,
         config,
         generation: sourceGeneration,
-      });
+      }, createVault(undefined));
       expect(newid).toBe(vmid);
       expect(description).toContain(`source=${planned.sourceVmid} generation=${sourceGeneration}`);
       const { target, storage, format } = clone;

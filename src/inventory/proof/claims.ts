@@ -1,0 +1,34 @@
+import type { GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
+import type { GuestAddress } from '../../proxmox/guests/address.ts';
+import { fingerprintGeneration, fingerprintIdentity } from '../lineage/generation.ts';
+import { findLegacyReplicas } from '../lineage/legacy.ts';
+import { findMarkers, parseMarker, parseTransitMarker } from '../lineage/marker.ts';
+import type { ClusterObservation } from '../observation.ts';
+import type { Claim } from './rules.ts';
+
+/** Lists the claims of the templates whose configuration is known. */
+export function listClaims({ templates, nodes }: ClusterObservation): Claim[] {
+  const legacy = findLegacyReplicas(templates, nodes.map(({ name }) => name));
+  return templates.flatMap(({ vmid, name, details }) => {
+    if (details === undefined) return [];
+    const { identity, generation, description } = details;
+    const markers = findMarkers(description);
+    return {
+      vmid, name, template: true, identity, generation,
+      marker: markers.findLast((marker) => marker.vmid === vmid),
+      inherited: markers.findLast((marker) => marker.vmid !== vmid),
+      legacySource: legacy.get(vmid),
+    };
+  });
+}
+
+/** Reads the claim in the notes of a single guest, which need not be a template. */
+export function readClaim(clusterId: string, { kind, vmid }: GuestAddress, config: GuestConfig): Claim {
+  const { description, name = '', template, options } = config;
+  return {
+    vmid, name, template,
+    identity: fingerprintIdentity(options),
+    generation: fingerprintGeneration(kind, config),
+    marker: parseMarker(description, vmid) ?? parseTransitMarker(description, { vmid, clusterId }),
+  };
+}

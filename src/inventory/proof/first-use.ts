@@ -1,0 +1,109 @@
+/** Trust on first use: the first scan of a cluster pins the claims that its guests have at that time. */
+import { z } from 'zod';
+import { createLimiter } from '../../lib/concurrency.ts';
+import type { ProxmoxClient } from '../../proxmox/client.ts';
+import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
+import { isProxmoxError } from '../../proxmox/errors.ts';
+import type { Database } from '../../store/database.ts';
+import type { Store } from '../../store/store.ts';
+import { listOnlineNodes, type ClusterObservation, type ObservedGuest } from '../observation.ts';
+import { readClaim } from './claims.ts';
+import { hashClaim, type Claim } from './rules.ts';
+
+const pinsSchema = z.record(z.string(), z.string());
+
+/** The `hashClaim` value of each trusted guest, or `unreadPin`, keyed by VMID. */
+export type Pins = z.output<typeof pinsSchema>;
+
+/** Stands for the claim of a guest that the first scan listed but could not read, such as on an offline node. */
+export const unreadPin = 'unread';
+
+export interface ProofContext {
+  store: Store;
+  client: ProxmoxClient;
+  logger: { warn(fields: object, message: string): void };
+  signal?: AbortSignal;
+}
+
+interface PinInput {
+  observation: ClusterObservation;
+  claims: readonly Claim[];
+  /** Whether a known key signed a marker in the cluster. Unsigned claims are then not Template Hub's. */
+  hasSignatures: boolean;
+}
+
+/** Returns a cluster's pins, or undefined before its first scan. */
+export async function readPins({ cluster }: Pick<Database, 'cluster'>, id: string): Promise<Pins | undefined> {
+  const row = await cluster.findUnique({ where: { id }, select: { firstUse: true } });
+  return row?.firstUse ? pinsSchema.parse(JSON.parse(row.firstUse)) : undefined;
+}
+
+/** Returns the VMIDs whose claims were trusted without proof. */
+export function listPinnedVmids(pins: Pins = {}): number[] {
+  return Object.entries(pins).flatMap(([vmid, pin]) => (pin === unreadPin ? [] : Number(vmid)));
+}
+
+export function describeFirstUse(vmids: readonly number[]): string {
+  return `Trusted the lineage markers or legacy replica names of these guests on first use, without proof: ${vmids.join(', ')}. Delete any that Template Hub or the legacy application did not create`;
+}
+
+/** Pins the claims that a scan reads for the first time, and drops the pins of deleted guests. */
+export async function updatePins(context: ProofContext, input: PinInput): Promise<Pins> {
+  const { store, logger } = context;
+  const { clusterId: id, guests, guestsHidden, complete } = input.observation;
+  const stored = await readPins(store.prisma, id);
+  if (guestsHidden) return stored ?? {};
+  const before = stored ?? Object.fromEntries(input.hasSignatures ? [] : guests.map(({ vmid }) => [vmid, unreadPin]));
+  const listed = new Set(guests.map(({ vmid }) => String(vmid)));
+  const pins = Object.fromEntries([
+    ...Object.entries(before).filter(([vmid, pin]) => pin !== unreadPin && (listed.has(vmid) || !complete)),
+    ...(await pinGuests(context, input, guests.filter(({ vmid }) => before[vmid] === unreadPin))),
+  ]);
+  const [previous, next] = [stored ? JSON.stringify(stored) : null, JSON.stringify(pins)];
+  if (next === previous) return pins;
+  const { count } = await store.transaction(({ cluster }) =>
+    cluster.updateMany({ where: { id, firstUse: previous }, data: { firstUse: next } }),
+  );
+  // A concurrent scan has saved its pins first.
+  if (count === 0) return (await readPins(store.prisma, id)) ?? {};
+  const trusted = listPinnedVmids(pins).filter((vmid) => before[vmid] === unreadPin);
+  if (trusted.length > 0) logger.warn({ clusterId: id, code: 'TRUSTED_ON_FIRST_USE' }, describeFirstUse(trusted));
+  return pins;
+}
+
+const readConcurrency = 5;
+
+async function pinGuests(context: ProofContext, { observation, claims }: PinInput, guests: readonly ObservedGuest[]): Promise<[string, string][]> {
+  const online = listOnlineNodes(observation);
+  const claimsByVmid = new Map(claims.map((claim) => [claim.vmid, claim]));
+  const limiter = createLimiter(readConcurrency);
+  const pinGuest = async (guest: ObservedGuest) => {
+    const claim = claimsByVmid.get(guest.vmid);
+    if (claim) return toPin(claim);
+    if (guest.template || !online.includes(guest.node)) return unreadPin;
+    return guest.running ? undefined : limiter.run(() => pinStoppedGuest(context, guest), context.signal);
+  };
+  const pins = await Promise.all(guests.map(pinGuest));
+  return guests.flatMap(({ vmid }, index): [string, string][] => (pins[index] ? [[String(vmid), pins[index]]] : []));
+}
+
+/** The locks under which Proxmox has not yet written a new guest's final configuration. */
+const creationLocks: readonly unknown[] = ['clone', 'create', 'disk'];
+
+/** Reads a stopped guest, which may be a copy that was in progress when the database was lost. */
+async function pinStoppedGuest({ client, signal }: ProofContext, guest: ObservedGuest): Promise<string | undefined> {
+  try {
+    const config = await getGuestConfig(client, guest, { signal });
+    return creationLocks.includes(config.lock) ? unreadPin : toPin(readClaim(client.clusterId, guest, config));
+  } catch (error) {
+    if (isProxmoxError(error)) return unreadPin;
+    throw error;
+  }
+}
+
+function toPin(claim: Claim): string | undefined {
+  const { marker, template, name } = claim;
+  if (marker?.kind === 'teacher' || marker?.kind === 'student') return undefined;
+  // `legacySource` is not enough, because the name of an original on an offline node is unknown.
+  return marker || (template && name.includes('-replica-')) ? hashClaim(claim) : undefined;
+}

@@ -1,0 +1,149 @@
+/** Decides which lineage claims are proven. A guest's owner can write any name and any notes. */
+import { createHash } from 'node:crypto';
+import { formatMarker, legacyToken, unknownGeneration, type Marker, type MarkerKind } from '../lineage/marker.ts';
+import type { LineageProof } from '../observation.ts';
+import type { TemplateRow } from '../template-rows.ts';
+
+/** A guest and the lineage that its notes and name claim. */
+export interface Claim {
+  vmid: number;
+  name: string;
+  template: boolean;
+  /** See `fingerprintIdentity`. */
+  identity: string | undefined;
+  generation: string;
+  /** The marker that names this guest's VMID. */
+  marker?: Marker;
+  /** A marker that names another VMID, as in a restored backup or a clone. */
+  inherited?: Marker;
+  /** VMID of the original, if the guest is named like a legacy replica. */
+  legacySource?: number;
+}
+
+export type EvidenceRow = Pick<
+  TemplateRow,
+  | 'vmid' | 'name' | 'state' | 'integrity' | 'generation' | 'imported' | 'copiedAt'
+  | 'isReplica' | 'isClassTemplate' | 'sourceVmid' | 'sourceGeneration' | 'sourceClusterId'
+>;
+
+/** A recorded step that creates a guest. */
+export interface EvidenceStep {
+  token: string;
+  sourceVmid: number;
+  /** The step's VMID in the guest's cluster; null if the step has released it. */
+  vmid: number | null;
+  isDone: boolean;
+  /** Identity of the template that the step cloned, once the clone is complete. */
+  identity: string | undefined;
+}
+
+/** The facts about a guest that its owner cannot write. */
+export interface Evidence {
+  /** The row for the guest's VMID, unless it is MISSING. */
+  row?: EvidenceRow;
+  /** The steps that have the guest's VMID or the token in its marker, oldest first. */
+  steps: readonly EvidenceStep[];
+  /** The key that signed the guest's marker. */
+  key?: 'current' | 'previous';
+  /** The `hashClaim` value that was trusted on first use. */
+  pin?: string;
+  /** Whether a proven copy names this guest as its source. */
+  hasCopies?: boolean;
+}
+
+const copyKinds: ReadonlySet<MarkerKind> = new Set(['replica', 'class-base', 'arrival']);
+
+/** Hashes a claim, so that trust on first use does not extend to later edits or to another guest. */
+export function hashClaim({ marker, name, identity }: Claim): string {
+  const text = `${identity} ${marker ? formatMarker(marker) : name}`;
+  return createHash('sha256').update(text).digest('base64url').slice(0, 22);
+}
+
+/** Returns whether a row, a recorded step, a signature or trust on first use proves a guest's marker. */
+export function isMarkerProven(claim: Claim, evidence: Evidence): boolean {
+  const { marker, identity, template, vmid } = claim;
+  if (marker === undefined) return false;
+  const row = findOwnRow(claim, evidence);
+  if (row && isCopy(row) && matchesRow(marker, row)) return true;
+
+  const step = evidence.steps.find(({ token }) => token === marker.token);
+  if (template && copyKinds.has(marker.kind)) {
+    const isKnownOriginal = row?.generation === claim.generation && isOriginal(row);
+    const wasRemoved = step?.isDone === true && !(evidence.row && isCopy(evidence.row));
+    if (isKnownOriginal || wasRemoved) return false;
+  }
+  if ((marker.guest ?? identity) !== identity) return false;
+  if (evidence.key && marker.guest !== undefined) return true;
+  if ((step?.identity ?? identity) !== identity) return false;
+  // The clone request is signed before the guest has an identity, so that signature does not prove a template.
+  if (evidence.key && !template) return true;
+  if (evidence.pin === hashClaim(claim)) return true;
+
+  if (step?.sourceVmid !== marker.source) return false;
+  // The token of a finished step is public, because every clone of the guest inherits it.
+  const isTokenEnough = !step.isDone || step.identity !== undefined;
+  if (step.vmid === null) return !template && isTokenEnough;
+  return step.vmid === vmid && (isTokenEnough || !template || !copyKinds.has(marker.kind));
+}
+
+/** Decides which of a template's claims apply. `marker` is set only if the marker is proven. */
+export function proveTemplate(claim: Claim, evidence: Evidence): LineageProof & { marker?: Marker } {
+  const { marker, legacySource, identity: guest } = claim;
+  if (marker && isMarkerProven(claim, evidence)) {
+    const isSigned = evidence.key === 'current' && marker.guest === guest;
+    return { basis: 'marker', marker, unsigned: isSigned ? undefined : { ...marker, guest } };
+  }
+  const row = findOwnRow(claim, evidence);
+  if (row && isCopy(row)) {
+    const isLegacy = legacySource !== undefined && row.sourceGeneration === null && !row.isClassTemplate && !row.imported;
+    return { basis: 'row', unsigned: isLegacy ? toLegacyMarker(claim, row.sourceVmid ?? legacySource) : undefined };
+  }
+  if (!marker && legacySource !== undefined && evidence.pin === hashClaim(claim))
+    return { basis: 'name', unsigned: toLegacyMarker(claim, legacySource) };
+  return { basis: 'none', problem: isEstablishedOriginal(claim, evidence) ? undefined : describeClaim(claim) };
+}
+
+/** Returns whether a template was an original before its claim appeared. Its claim is then ignored. */
+function isEstablishedOriginal(claim: Claim, { row, hasCopies }: Evidence): boolean {
+  if (hasCopies) return true;
+  if (!row || !isOriginal(row)) return false;
+  return row.name === claim.name || (row.generation === claim.generation && claim.legacySource === undefined);
+}
+
+function describeClaim({ marker, inherited, legacySource }: Claim): string | undefined {
+  if (marker) return 'The notes contain a lineage marker that Template Hub cannot verify for this guest';
+  if (inherited)
+    return `The notes contain the lineage marker of guest ${inherited.vmid}, so this is a restored backup or a clone of that guest`;
+  if (legacySource === undefined) return undefined;
+  return `The template is named like a legacy replica of ${legacySource}, but is not recorded as one`;
+}
+
+/** Builds the marker that lets a legacy replica be recognized after the database is lost. */
+function toLegacyMarker({ vmid, identity: guest }: Claim, source: number): Marker {
+  return { kind: 'replica', vmid, source, generation: unknownGeneration, token: legacyToken, guest };
+}
+
+/** Returns the row if it describes this guest, rather than an earlier guest with the same VMID. */
+function findOwnRow({ vmid, generation, identity }: Claim, { row, steps }: Evidence): EvidenceRow | undefined {
+  if (row === undefined) return undefined;
+  if (row.generation !== null) return row.generation === generation ? row : undefined;
+  // No scan has read the guest since its row was written.
+  const step = row.copiedAt && steps.findLast((candidate) => candidate.isDone && candidate.vmid === vmid);
+  return (step?.identity ?? identity) === identity ? row : undefined;
+}
+
+function matchesRow({ kind, source, generation, passage }: Marker, row: EvidenceRow): boolean {
+  if (row.imported || generation !== (row.sourceGeneration ?? unknownGeneration)) return false;
+  if (!copyKinds.has(kind) || (kind === 'class-base') !== row.isClassTemplate) return false;
+  // A superseded link copy and its replicas are recorded as outdated replicas of the newer copy.
+  if (row.isReplica && row.state === 'OUTDATED') return true;
+  return source === row.sourceVmid && (passage?.from ?? null) === row.sourceClusterId;
+}
+
+export function isCopy({ isReplica, isClassTemplate, sourceClusterId }: EvidenceRow): boolean {
+  return isReplica || isClassTemplate || sourceClusterId !== null;
+}
+
+function isOriginal(row: EvidenceRow): boolean {
+  return !isCopy(row) && row.integrity !== 'UNVERIFIED';
+}

@@ -1,0 +1,128 @@
+/** Loads the evidence for lineage claims, and removes the claims that it does not prove. */
+import { z } from 'zod';
+import { updateGuestConfig, type GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
+import { isProxmoxError } from '../../proxmox/errors.ts';
+import type { GuestAddress } from '../../proxmox/guests/address.ts';
+import { chunk } from '../../store/chunk.ts';
+import type { Database } from '../../store/database.ts';
+import type { Store } from '../../store/store.ts';
+import { markDescription } from '../lineage/marker.ts';
+import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
+import type { TemplateCache } from '../scan/cache.ts';
+import { readClusterAddress, whereInCluster } from '../template-rows.ts';
+import { listClaims, readClaim } from './claims.ts';
+import { readPins, unreadPin, updatePins, type ProofContext } from './first-use.ts';
+import { hashClaim, isCopy, isMarkerProven, proveTemplate, type Claim, type Evidence, type EvidenceRow, type EvidenceStep } from './rules.ts';
+import { createMarkerSigner, signMarker, verifyMarker } from './signature.ts';
+
+/**
+ * Returns the observation with only proven markers, and with a `proof` for each template. Every observation
+ * must pass through this function before it is recorded or used for a plan.
+ */
+export async function proveObservation(context: ProofContext, observation: ClusterObservation): Promise<ClusterObservation> {
+  if (!observation.reachable) return observation;
+  const claims = listClaims(observation);
+  const loaded = await loadEvidence(context.store, observation.clusterId, claims);
+  const hasSignatures = loaded.some(({ claim, key }) => key && claim.marker?.guest !== undefined);
+  const pins = await updatePins(context, { observation, claims, hasSignatures });
+  const cases = new Map(loaded.map((item) => [item.claim.vmid, { ...item, pin: pins[item.claim.vmid] }]));
+  const sources = new Set(
+    [...cases.values()].flatMap(({ claim, ...evidence }) =>
+      isMarkerProven(claim, evidence) ? `${claim.marker?.source}/${claim.marker?.generation}` : [],
+    ),
+  );
+  const templates = observation.templates.map((template): ObservedTemplate => {
+    const { vmid, details } = template;
+    const found = cases.get(vmid);
+    if (!found || !details) return { ...template, proof: { basis: pins[vmid] === unreadPin ? 'name' : 'row' } };
+    const hasCopies = !found.claim.marker && sources.has(`${vmid}/${details.generation}`);
+    const { marker, ...proof } = proveTemplate(found.claim, { ...found, hasCopies });
+    return { ...template, proof, details: { ...details, marker } };
+  });
+  return { ...observation, templates };
+}
+
+/** Returns whether a guest that was read outside a scan has a proven marker. */
+export async function hasProvenMarker(store: Store, clusterId: string, { address, config }: { address: GuestAddress; config: GuestConfig }): Promise<boolean> {
+  const claim = readClaim(clusterId, address, config);
+  const [evidence] = await loadEvidence(store, clusterId, [claim]);
+  const pin = (await readPins(store.prisma, clusterId))?.[claim.vmid];
+  return evidence !== undefined && isMarkerProven(claim, { ...evidence, pin: pin === unreadPin ? hashClaim(claim) : pin });
+}
+
+/**
+ * Signs the proven markers that the current key does not verify, as after an upgrade, a key rotation or trust
+ * on first use. A Proxmox error is logged, and the next run tries again.
+ */
+export async function signProvenMarkers(
+  { store, client, cache, logger, signal }: ProofContext & { cache: TemplateCache },
+  { clusterId, templates }: ClusterObservation,
+): Promise<void> {
+  if (!store.vault.canEncrypt) return;
+  for (const template of templates) {
+    const { vmid, seen, details, proof } = template;
+    if (!seen || !details || !proof?.unsigned || details.lock !== undefined) continue;
+    const description = markDescription(details.description, signMarker(store.vault, clusterId, proof.unsigned));
+    try {
+      await updateGuestConfig(client, template, { set: { description }, digest: details.digest, signal });
+    } catch (error) {
+      if (!isProxmoxError(error)) throw error;
+      logger.warn({ clusterId, vmid, code: error.code }, `Failed to sign a lineage marker: ${error.message}`);
+    }
+    cache.guests.delete(vmid);
+  }
+}
+
+async function loadEvidence({ prisma, vault }: Store, clusterId: string, claims: readonly Claim[]): Promise<(Evidence & { claim: Claim })[]> {
+  const known = await readRows(prisma, clusterId, claims);
+  const unrecorded = claims.filter(({ vmid, marker, generation }) => {
+    const row = known.get(vmid);
+    return row && isCopy(row) ? row.generation !== generation : marker !== undefined;
+  });
+  const steps = await readSteps(prisma, clusterId, unrecorded);
+  // A step that finished after the first read would otherwise look like the step of a removed template.
+  const rows = steps.length === 0 ? known : await readRows(prisma, clusterId, claims);
+  const signer = createMarkerSigner(vault);
+  return claims.map((claim) => ({
+    claim,
+    row: rows.get(claim.vmid),
+    steps: steps.filter(({ vmid, token }) => vmid === claim.vmid || token === claim.marker?.token),
+    key: claim.marker && verifyMarker(signer, clusterId, claim.marker),
+  }));
+}
+
+async function readRows(database: Database, id: string, claims: readonly Claim[]): Promise<Map<number, EvidenceRow>> {
+  const host = (await readClusterAddress(database, id)) ?? '';
+  const rows = await database.template.findMany({
+    where: { ...whereInCluster({ id, host }), state: { not: 'MISSING' }, ...(claims.length === 1 && { vmid: claims[0]?.vmid }) },
+    select: {
+      vmid: true, name: true, state: true, integrity: true, generation: true, imported: true, copiedAt: true,
+      isReplica: true, isClassTemplate: true, sourceVmid: true, sourceGeneration: true, sourceClusterId: true,
+    },
+  });
+  // If imported rows share a VMID, the row with lineage is used.
+  return new Map([...rows, ...rows.filter(isCopy)].map((row) => [row.vmid, row]));
+}
+
+const stepStateSchema = z.object({ identity: z.string().optional() });
+
+async function readSteps(database: Database, clusterId: string, claims: readonly Claim[]): Promise<EvidenceStep[]> {
+  const steps: EvidenceStep[] = [];
+  for (const batch of chunk(claims)) {
+    const vmids = { in: batch.map(({ vmid }) => vmid) };
+    const tokens = { in: batch.flatMap(({ marker }) => marker?.token ?? []) };
+    const rows = await database.replicationStep.findMany({
+      where: { OR: [{ clusterId, vmid: vmids }, { remoteClusterId: clusterId, remoteVmid: vmids }, { clusterId, token: tokens }] },
+      orderBy: { id: 'asc' },
+    });
+    for (const row of rows.filter(({ kind }) => kind !== 'REMOVE'))
+      steps.push({
+        token: row.token,
+        sourceVmid: row.sourceVmid,
+        vmid: row.clusterId === clusterId ? row.vmid : row.remoteVmid,
+        isDone: row.phase === 'DONE',
+        identity: stepStateSchema.parse(JSON.parse(row.parameters)).identity,
+      });
+  }
+  return steps;
+}

@@ -1,0 +1,145 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { formatMarker, unknownGeneration, type Marker } from '../../src/inventory/lineage/marker.ts';
+import { openStore } from '../../src/store/store.ts';
+import { z } from 'zod';
+import type { FieldOptions } from './support/open-field.ts';
+import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
+
+async function open(world = 'one', options: FieldOptions = {}) {
+  const lab = await openScenario(world, { families: [familyOf('debian')], ...options });
+  const file = join(lab.folder, 'data', 'template-hub.db');
+  return {
+    ...lab,
+    loseKey: () => rmSync(`${file}.key`),
+    vmids: (cluster?: string) => lab.guests(cluster).map(({ vmid }) => vmid).sort((a, b) => a - b),
+    /** Reads the notes and identity of a guest on pve2. */
+    read: async (vmid: number) =>
+      z.object({ description: z.string(), smbios1: z.string(), meta: z.string() }).parse(await lab.admin('GET', `/nodes/pve2/qemu/${vmid}/config`)),
+    unverified: async () => {
+      const store = await openStore({ url: `file:${file}`, folder: lab.folder });
+      const rows = await store.prisma.template.findMany({ where: { integrity: 'UNVERIFIED' }, orderBy: { vmid: 'asc' } });
+      await store.close();
+      return rows.map(({ vmid }) => vmid);
+    },
+  };
+}
+
+function forge(vmid: number, fields: Partial<Marker> = {}) {
+  return { description: formatMarker({ kind: 'replica', vmid, source: 9000, generation: unknownGeneration, token: 'forged', ...fields }) };
+}
+
+describe('a claim without proof', () => {
+  it('is neither served, copied nor deleted, even after the database is lost', async () => {
+    const lab = await open();
+    await lab.run();
+    await lab.add(500, 'student', { node: 'pve2', config: forge(500) });
+    await lab.add(501, 'debian-1-0-0-replica-pve2', { node: 'pve2' });
+    await lab.add(502, 'debian-1.0.0-replica', { node: 'pve2', template: false, config: forge(502) });
+    for (let round = 0; round < 2; round += 1) {
+      await lab.run();
+      expect(await lab.unverified()).toEqual([500, 501]);
+      expect(lab.vmids()).toEqual([100, 500, 501, 502, 9000]);
+      expect(await lab.resolve('debian@latest', 'pve2')).toBe(100);
+      lab.loseDatabase();
+    }
+  });
+
+  it('does not replace a link copy', async () => {
+    const lab = await open('link', { links: [labToEdge] });
+    await lab.run();
+    await lab.run();
+    const before = lab.vmids('edge');
+    const config = forge(600, { kind: 'arrival', passage: { from: 'lab', to: 'edge', via: 999, at: 4e9 } });
+    await lab.add(600, 'debian-1.0.0', { node: 'edge1', config }, 'edge');
+    await lab.run();
+    expect(await lab.unverified()).toEqual([600]);
+    expect(lab.vmids('edge')).toEqual([...before, 600]);
+    expect(before).toContain(await lab.resolve('debian@latest', 'edge1'));
+  });
+
+  it('does not bring back a revoked build from the backup of a replica', async () => {
+    const lab = await open();
+    await lab.run();
+    await lab.add(9001, 'debian-1.1.0');
+    await lab.run();
+    const config = await lab.read(101);
+    expect(await lab.hub('family', 'revoke', 'debian', '1.1.0', '--reason', 'broken')).toMatchObject({ code: 0 });
+    await lab.add(150, 'debian-1.1.0-replica', { node: 'pve2', config });
+    await lab.run();
+    expect(await lab.unverified()).toEqual([150]);
+    expect(lab.vmids()).toEqual([100, 101, 150, 9000, 9001]);
+    expect(await lab.resolve('debian@latest', 'pve2')).toBe(100);
+  });
+
+  it('does not demote an original, even after the database is lost', async () => {
+    const lab = await open();
+    await lab.run();
+    await lab.set(9000, { description: (await lab.read(100)).description });
+    for (let round = 0; round < 2; round += 1) {
+      await lab.run();
+      expect(await lab.resolve('debian@latest', 'pve1')).toBe(9000);
+      lab.loseDatabase();
+    }
+  });
+});
+
+describe('the signed marker of a deleted replica', () => {
+  it.each(['kept', 'lost'])('does not prove another guest if the database is %s', async (database) => {
+    const lab = await open();
+    await lab.run();
+    const { description } = await lab.read(100);
+    await lab.delete(100);
+    await lab.add(100, 'debian-1.0.0-replica', { node: 'pve2', config: { description } });
+    if (database === 'lost') lab.loseDatabase();
+    await lab.run();
+    expect(await lab.unverified()).toEqual([100]);
+    expect(await lab.resolve('debian@latest', 'pve2')).toBe(101);
+  });
+
+  it('does not prove a guest with a copied identity once the deletion is recorded', async () => {
+    const lab = await open();
+    await lab.run();
+    const config = await lab.read(100);
+    await lab.delete(100);
+    await lab.hub('scan');
+    await lab.add(100, 'debian-1.0.0-replica', { node: 'pve2', config });
+    await lab.hub('scan');
+    await lab.hub('scan');
+    expect(await lab.unverified()).toEqual([100]);
+  });
+});
+
+describe('recovery', () => {
+  it('trusts a replica on a node that is offline in the first scan, but no later guest', async () => {
+    const lab = await open('three');
+    await lab.run();
+    const before = lab.vmids();
+    lab.loseDatabase();
+    lab.loseKey();
+    await lab.apply({ do: 'set-node', node: 'pve2', online: false });
+    await lab.run();
+    await lab.apply({ do: 'set-node', node: 'pve2', online: true });
+    await lab.add(9500, 'student', { node: 'pve2', config: forge(9500) });
+    await lab.run();
+    expect(await lab.unverified()).toEqual([9500]);
+    expect(lab.vmids()).toEqual([...before, 9500]);
+    expect((await lab.hub('doctor')).stdout).toContain('first use');
+  });
+
+  it('keeps replicas and legacy replicas through key rotations and a lost database', async () => {
+    const lab = await open();
+    await lab.add(9001, 'rocky');
+    await lab.add(300, 'rocky-replica-pve2', { node: 'pve2' });
+    await lab.run();
+    await lab.hub('secret', 'rotate');
+    await lab.hub('secret', 'rotate');
+    await lab.run();
+    lab.loseDatabase();
+    await lab.add(500, 'student', { node: 'pve2', config: forge(500) });
+    await lab.run();
+    expect(await lab.unverified()).toEqual([500]);
+    expect(lab.vmids()).toEqual([100, 300, 500, 9000, 9001]);
+  });
+});
