@@ -40,7 +40,11 @@ export async function readSourceIfSame(context: StepContext, step: StepRow): Pro
 }
 
 /** Builds the new guest's description from the note, the source's description and the lineage marker. */
-export function describeCopy(step: StepRow, { config, generation }: CopySource, { note, vault }: { note?: string; vault: Vault }): string {
+export function describeCopy(
+  step: StepRow,
+  { config, generation }: CopySource,
+  { note, vault }: { note?: string; vault: Vault },
+): string {
   const text = note === undefined ? config.description : `${note}\n\n${config.description ?? ''}`;
   return markDescription(text, signMarker(vault, step.clusterId, describeLineage(step, generation)));
 }

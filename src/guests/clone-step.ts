@@ -35,6 +35,14 @@ function nextRound(step: StepRow): { rounds: number; change: { parameters?: stri
   const rounds = state.rounds + 1;
   return {
     rounds,
-    change: { parameters: formatCloneState({ ...state, rounds, made: undefined, identity: undefined, prepared: false }) },
+    change: {
+      parameters: formatCloneState({
+        ...state,
+        rounds,
+        made: undefined,
+        identity: undefined,
+        prepared: false,
+      }),
+    },
   };
 }

@@ -57,7 +57,9 @@ export async function inspectProvenVmid(
 ): Promise<GuestInspection> {
   const inspection = await inspectVmid(client, vmid, signal);
   if (inspection.state !== 'present' || inspection.marker === undefined) return inspection;
-  return (await hasProvenMarker(store, client.clusterId, inspection)) ? inspection : { ...inspection, marker: undefined };
+  return (await hasProvenMarker(store, client.clusterId, inspection))
+    ? inspection
+    : { ...inspection, marker: undefined };
 }
 
 /** Returns the guest's current address, or undefined if the cluster's resource list does not include it. */

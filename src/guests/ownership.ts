@@ -203,7 +203,10 @@ export async function ensureMarked(
   const { client, logger, signal } = context;
   const { address, config } = guest;
   const marker = describeLineage(step, step.sourceGeneration ?? unknownGeneration);
-  const description = markDescription(config.description, signMarker(context.store.vault, step.clusterId, marker));
+  const description = markDescription(
+    config.description,
+    signMarker(context.store.vault, step.clusterId, marker),
+  );
   await updateGuestConfig(client, address, { set: { description }, digest: config.digest, signal });
   const inspection = await inspectVmid(client, address.vmid, signal);
   if (inspection.state === 'present' && inspection.marker?.token === step.token) {

@@ -1,9 +1,9 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { z } from 'zod';
 import { formatMarker, unknownGeneration, type Marker } from '../../src/inventory/lineage/marker.ts';
 import { openStore } from '../../src/store/store.ts';
-import { z } from 'zod';
 import type { FieldOptions } from './support/open-field.ts';
 import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
 
@@ -13,13 +13,22 @@ async function open(world = 'one', options: FieldOptions = {}) {
   return {
     ...lab,
     loseKey: () => rmSync(`${file}.key`),
-    vmids: (cluster?: string) => lab.guests(cluster).map(({ vmid }) => vmid).sort((a, b) => a - b),
+    vmids: (cluster?: string) =>
+      lab
+        .guests(cluster)
+        .map(({ vmid }) => vmid)
+        .sort((a, b) => a - b),
     /** Reads the notes and identity of a guest on pve2. */
     read: async (vmid: number) =>
-      z.object({ description: z.string(), smbios1: z.string(), meta: z.string() }).parse(await lab.admin('GET', `/nodes/pve2/qemu/${vmid}/config`)),
+      z
+        .object({ description: z.string(), smbios1: z.string(), meta: z.string() })
+        .parse(await lab.admin('GET', `/nodes/pve2/qemu/${vmid}/config`)),
     unverified: async () => {
       const store = await openStore({ url: `file:${file}`, folder: lab.folder });
-      const rows = await store.prisma.template.findMany({ where: { integrity: 'UNVERIFIED' }, orderBy: { vmid: 'asc' } });
+      const rows = await store.prisma.template.findMany({
+        where: { integrity: 'UNVERIFIED' },
+        orderBy: { vmid: 'asc' },
+      });
       await store.close();
       return rows.map(({ vmid }) => vmid);
     },
@@ -27,7 +36,16 @@ async function open(world = 'one', options: FieldOptions = {}) {
 }
 
 function forge(vmid: number, fields: Partial<Marker> = {}) {
-  return { description: formatMarker({ kind: 'replica', vmid, source: 9000, generation: unknownGeneration, token: 'forged', ...fields }) };
+  return {
+    description: formatMarker({
+      kind: 'replica',
+      vmid,
+      source: 9000,
+      generation: unknownGeneration,
+      token: 'forged',
+      ...fields,
+    }),
+  };
 }
 
 describe('a claim without proof', () => {
@@ -65,7 +83,9 @@ describe('a claim without proof', () => {
     await lab.add(9001, 'debian-1.1.0');
     await lab.run();
     const config = await lab.read(101);
-    expect(await lab.hub('family', 'revoke', 'debian', '1.1.0', '--reason', 'broken')).toMatchObject({ code: 0 });
+    expect(await lab.hub('family', 'revoke', 'debian', '1.1.0', '--reason', 'broken')).toMatchObject({
+      code: 0,
+    });
     await lab.add(150, 'debian-1.1.0-replica', { node: 'pve2', config });
     await lab.run();
     expect(await lab.unverified()).toEqual([150]);
@@ -118,9 +138,9 @@ describe('recovery', () => {
     const before = lab.vmids();
     lab.loseDatabase();
     lab.loseKey();
-    await lab.apply({ do: 'set-node', node: 'pve2', online: false });
+    await lab.apply({ do: 'node-off', node: 'pve2' });
     await lab.run();
-    await lab.apply({ do: 'set-node', node: 'pve2', online: true });
+    await lab.apply({ do: 'node-on', node: 'pve2' });
     await lab.add(9500, 'student', { node: 'pve2', config: forge(9500) });
     await lab.run();
     expect(await lab.unverified()).toEqual([9500]);

@@ -55,9 +55,7 @@ export async function findLeftoverClones(search: CloneSearch): Promise<LeftoverC
  * Reads a guest that a transfer may have created. Returns undefined if the guest is unrelated or cannot be
  * read; the next run tries again.
  */
-async function inspectClone(
-search: CloneSearch, vmid: number
-): Promise<TransferClone | undefined> {
+async function inspectClone(search: CloneSearch, vmid: number): Promise<TransferClone | undefined> {
   try {
     return toTransferClone(await inspectProvenVmid(search, vmid));
   } catch (error) {

@@ -118,7 +118,16 @@ async function observe({
   const { client, cache, id: clusterId } = cluster;
   const known = await readTrackedTemplates(engine.store.prisma, await readKey(engine, clusterId));
   const trust = await readTrustRule(engine.store.prisma, clusterId);
-  const observation = await observeCluster({ client, clusterId, known, trust, cache, clock: engine.clock, limiter, signal });
+  const observation = await observeCluster({
+    client,
+    clusterId,
+    known,
+    trust,
+    cache,
+    clock: engine.clock,
+    limiter,
+    signal,
+  });
   return proveObservation({ ...engine, client, signal }, observation);
 }
 

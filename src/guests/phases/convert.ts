@@ -34,9 +34,15 @@ export async function convertPhase(context: StepContext, step: StepRow): Promise
 }
 
 /** Adds the guest's identity to its signed marker, so that the marker cannot be replayed on another guest. */
-async function bindMarker({ client, store, signal }: StepContext, { address, config, marker }: PresentGuest): Promise<void> {
+async function bindMarker(
+  { client, store, signal }: StepContext,
+  { address, config, marker }: PresentGuest,
+): Promise<void> {
   if (marker === undefined || !store.vault.canEncrypt) return;
-  const bound = signMarker(store.vault, client.clusterId, { ...marker, guest: fingerprintIdentity(config.options) });
+  const bound = signMarker(store.vault, client.clusterId, {
+    ...marker,
+    guest: fingerprintIdentity(config.options),
+  });
   if (bound.signature === marker.signature) return;
   const description = markDescription(config.description, bound);
   try {

@@ -107,7 +107,13 @@ function finishRollback(context: StepContext, step: StepRow, state: CloneState):
   if (state.verdict === 'RETRY' && state.rounds < settings.rounds) {
     const delayMs = computeBackoff(state.rounds + 1, settings.backOff, random);
     const rounds = state.rounds + 1;
-    const cleared = { verdict: undefined, because: undefined, prepared: false, made: undefined, identity: undefined };
+    const cleared = {
+      verdict: undefined,
+      because: undefined,
+      prepared: false,
+      made: undefined,
+      identity: undefined,
+    };
     const parameters = formatCloneState({ ...state, ...cleared, rounds });
     const notBefore = new Date(now + delayMs);
     return journal.writeStep(step, { ...reset, ...state.because, phase: 'PLANNED', parameters, notBefore });

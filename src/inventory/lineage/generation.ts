@@ -40,7 +40,10 @@ export function fingerprintMachine(options: Readonly<Record<string, string>>): s
  */
 export function fingerprintIdentity(options: Readonly<Record<string, string>>): string {
   const [uuid, vmgenid, ctime, address] = listIdentityParts(options);
-  return createHash('sha256').update(JSON.stringify([uuid, vmgenid, ctime, address])).digest('hex').slice(0, 16);
+  return createHash('sha256')
+    .update(JSON.stringify([uuid, vmgenid, ctime, address]))
+    .digest('hex')
+    .slice(0, 16);
 }
 
 /** Checks whether a full clone copies this drive. CD, cloud-init and unused drives are not copied. */

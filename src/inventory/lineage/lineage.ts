@@ -1,7 +1,13 @@
 import { isTrusted, type TrustRule } from '../../lib/trust.ts';
 import type { ObservedTemplate } from '../observation.ts';
 import { findLegacyReplicas } from './legacy.ts';
-import { legacyToken, registeredToken, unknownGeneration, type Marker, type MarkerTransfer } from './marker.ts';
+import {
+  legacyToken,
+  registeredToken,
+  unknownGeneration,
+  type Marker,
+  type MarkerTransfer,
+} from './marker.ts';
 
 /** The lineage columns of a `Template` row. */
 export interface LineageRow {

@@ -126,15 +126,38 @@ export function markDescription(description: string | undefined, marker: Marker)
 }
 
 function parseLine(line: string): Marker[] {
-  const [, text, kind, vmid, source, generation, build, classId, from, to, via, at, token, guest, signature, check] =
-    markerLine.exec(line) ?? [];
+  const [
+    ,
+    text,
+    kind,
+    vmid,
+    source,
+    generation,
+    build,
+    classId,
+    from,
+    to,
+    via,
+    at,
+    token,
+    guest,
+    signature,
+    check,
+  ] = markerLine.exec(line) ?? [];
   if (text === undefined || !isMarkerKind(kind) || check !== checksum(text)) return [];
   if ((kind === 'arrival') !== (from !== undefined)) return [];
   const ids = { vmid: Number(vmid), source: Number(source), ...(build !== undefined && { build }) };
   const passage =
     from === undefined ? {} : { passage: { from, to: String(to), via: Number(via), at: Number(at) } };
   const proof = { ...(guest && { guest }), ...(signature && { signature }) };
-  const lineage = { kind, ...ids, generation: String(generation), ...passage, token: String(token), ...proof };
+  const lineage = {
+    kind,
+    ...ids,
+    generation: String(generation),
+    ...passage,
+    token: String(token),
+    ...proof,
+  };
   return [classId === undefined ? lineage : { ...lineage, classId: Number(classId) }];
 }
 

@@ -8,13 +8,20 @@ import type { Claim } from './rules.ts';
 
 /** Lists the claims of the templates whose configuration is known. */
 export function listClaims({ templates, nodes }: ClusterObservation): Claim[] {
-  const legacy = findLegacyReplicas(templates, nodes.map(({ name }) => name));
+  const legacy = findLegacyReplicas(
+    templates,
+    nodes.map(({ name }) => name),
+  );
   return templates.flatMap(({ vmid, name, details }) => {
     if (details === undefined) return [];
     const { identity, generation, description } = details;
     const markers = findMarkers(description);
     return {
-      vmid, name, template: true, identity, generation,
+      vmid,
+      name,
+      template: true,
+      identity,
+      generation,
       marker: markers.findLast((marker) => marker.vmid === vmid),
       inherited: markers.findLast((marker) => marker.vmid !== vmid),
       legacySource: legacy.get(vmid),
@@ -26,7 +33,9 @@ export function listClaims({ templates, nodes }: ClusterObservation): Claim[] {
 export function readClaim(clusterId: string, { kind, vmid }: GuestAddress, config: GuestConfig): Claim {
   const { description, name = '', template, options } = config;
   return {
-    vmid, name, template,
+    vmid,
+    name,
+    template,
     identity: fingerprintIdentity(options),
     generation: fingerprintGeneration(kind, config),
     marker: parseMarker(description, vmid) ?? parseTransitMarker(description, { vmid, clusterId }),

@@ -33,7 +33,10 @@ interface PinInput {
 }
 
 /** Returns a cluster's pins, or undefined before its first scan. */
-export async function readPins({ cluster }: Pick<Database, 'cluster'>, id: string): Promise<Pins | undefined> {
+export async function readPins(
+  { cluster }: Pick<Database, 'cluster'>,
+  id: string,
+): Promise<Pins | undefined> {
   const row = await cluster.findUnique({ where: { id }, select: { firstUse: true } });
   return row?.firstUse ? pinsSchema.parse(JSON.parse(row.firstUse)) : undefined;
 }
@@ -53,11 +56,16 @@ export async function updatePins(context: ProofContext, input: PinInput): Promis
   const { clusterId: id, guests, guestsHidden, complete } = input.observation;
   const stored = await readPins(store.prisma, id);
   if (guestsHidden) return stored ?? {};
-  const before = stored ?? Object.fromEntries(input.hasSignatures ? [] : guests.map(({ vmid }) => [vmid, unreadPin]));
+  const before =
+    stored ?? Object.fromEntries(input.hasSignatures ? [] : guests.map(({ vmid }) => [vmid, unreadPin]));
   const listed = new Set(guests.map(({ vmid }) => String(vmid)));
   const pins = Object.fromEntries([
     ...Object.entries(before).filter(([vmid, pin]) => pin !== unreadPin && (listed.has(vmid) || !complete)),
-    ...(await pinGuests(context, input, guests.filter(({ vmid }) => before[vmid] === unreadPin))),
+    ...(await pinGuests(
+      context,
+      input,
+      guests.filter(({ vmid }) => before[vmid] === unreadPin),
+    )),
   ]);
   const [previous, next] = [stored ? JSON.stringify(stored) : null, JSON.stringify(pins)];
   if (next === previous) return pins;
@@ -67,13 +75,18 @@ export async function updatePins(context: ProofContext, input: PinInput): Promis
   // A concurrent scan has saved its pins first.
   if (count === 0) return (await readPins(store.prisma, id)) ?? {};
   const trusted = listPinnedVmids(pins).filter((vmid) => before[vmid] === unreadPin);
-  if (trusted.length > 0) logger.warn({ clusterId: id, code: 'TRUSTED_ON_FIRST_USE' }, describeFirstUse(trusted));
+  if (trusted.length > 0)
+    logger.warn({ clusterId: id, code: 'TRUSTED_ON_FIRST_USE' }, describeFirstUse(trusted));
   return pins;
 }
 
 const readConcurrency = 5;
 
-async function pinGuests(context: ProofContext, { observation, claims }: PinInput, guests: readonly ObservedGuest[]): Promise<[string, string][]> {
+async function pinGuests(
+  context: ProofContext,
+  { observation, claims }: PinInput,
+  guests: readonly ObservedGuest[],
+): Promise<[string, string][]> {
   const online = listOnlineNodes(observation);
   const claimsByVmid = new Map(claims.map((claim) => [claim.vmid, claim]));
   const limiter = createLimiter(readConcurrency);
@@ -84,17 +97,24 @@ async function pinGuests(context: ProofContext, { observation, claims }: PinInpu
     return guest.running ? undefined : limiter.run(() => pinStoppedGuest(context, guest), context.signal);
   };
   const pins = await Promise.all(guests.map(pinGuest));
-  return guests.flatMap(({ vmid }, index): [string, string][] => (pins[index] ? [[String(vmid), pins[index]]] : []));
+  return guests.flatMap(({ vmid }, index): [string, string][] =>
+    pins[index] ? [[String(vmid), pins[index]]] : [],
+  );
 }
 
 /** The locks under which Proxmox has not yet written a new guest's final configuration. */
 const creationLocks: readonly unknown[] = ['clone', 'create', 'disk'];
 
 /** Reads a stopped guest, which may be a copy that was in progress when the database was lost. */
-async function pinStoppedGuest({ client, signal }: ProofContext, guest: ObservedGuest): Promise<string | undefined> {
+async function pinStoppedGuest(
+  { client, signal }: ProofContext,
+  guest: ObservedGuest,
+): Promise<string | undefined> {
   try {
     const config = await getGuestConfig(client, guest, { signal });
-    return creationLocks.includes(config.lock) ? unreadPin : toPin(readClaim(client.clusterId, guest, config));
+    return creationLocks.includes(config.lock)
+      ? unreadPin
+      : toPin(readClaim(client.clusterId, guest, config));
   } catch (error) {
     if (isProxmoxError(error)) return unreadPin;
     throw error;

@@ -1,6 +1,12 @@
 /** Decides which lineage claims are proven. A guest's owner can write any name and any notes. */
 import { createHash } from 'node:crypto';
-import { formatMarker, legacyToken, unknownGeneration, type Marker, type MarkerKind } from '../lineage/marker.ts';
+import {
+  formatMarker,
+  legacyToken,
+  unknownGeneration,
+  type Marker,
+  type MarkerKind,
+} from '../lineage/marker.ts';
 import type { LineageProof } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
 
@@ -22,8 +28,18 @@ export interface Claim {
 
 export type EvidenceRow = Pick<
   TemplateRow,
-  | 'vmid' | 'name' | 'state' | 'integrity' | 'generation' | 'imported' | 'copiedAt'
-  | 'isReplica' | 'isClassTemplate' | 'sourceVmid' | 'sourceGeneration' | 'sourceClusterId'
+  | 'vmid'
+  | 'name'
+  | 'state'
+  | 'integrity'
+  | 'generation'
+  | 'imported'
+  | 'copiedAt'
+  | 'isReplica'
+  | 'isClassTemplate'
+  | 'sourceVmid'
+  | 'sourceGeneration'
+  | 'sourceClusterId'
 >;
 
 /** A recorded step that creates a guest. */
@@ -95,12 +111,19 @@ export function proveTemplate(claim: Claim, evidence: Evidence): LineageProof & 
   }
   const row = findOwnRow(claim, evidence);
   if (row && isCopy(row)) {
-    const isLegacy = legacySource !== undefined && row.sourceGeneration === null && !row.isClassTemplate && !row.imported;
-    return { basis: 'row', unsigned: isLegacy ? toLegacyMarker(claim, row.sourceVmid ?? legacySource) : undefined };
+    const isLegacy =
+      legacySource !== undefined && row.sourceGeneration === null && !row.isClassTemplate && !row.imported;
+    return {
+      basis: 'row',
+      unsigned: isLegacy ? toLegacyMarker(claim, row.sourceVmid ?? legacySource) : undefined,
+    };
   }
   if (!marker && legacySource !== undefined && evidence.pin === hashClaim(claim))
     return { basis: 'name', unsigned: toLegacyMarker(claim, legacySource) };
-  return { basis: 'none', problem: isEstablishedOriginal(claim, evidence) ? undefined : describeClaim(claim) };
+  return {
+    basis: 'none',
+    problem: isEstablishedOriginal(claim, evidence) ? undefined : describeClaim(claim),
+  };
 }
 
 /** Returns whether a template was an original before its claim appeared. Its claim is then ignored. */
@@ -124,7 +147,10 @@ function toLegacyMarker({ vmid, identity: guest }: Claim, source: number): Marke
 }
 
 /** Returns the row if it describes this guest, rather than an earlier guest with the same VMID. */
-function findOwnRow({ vmid, generation, identity }: Claim, { row, steps }: Evidence): EvidenceRow | undefined {
+function findOwnRow(
+  { vmid, generation, identity }: Claim,
+  { row, steps }: Evidence,
+): EvidenceRow | undefined {
   if (row === undefined) return undefined;
   if (row.generation !== null) return row.generation === generation ? row : undefined;
   // No scan has read the guest since its row was written.

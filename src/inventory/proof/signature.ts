@@ -15,7 +15,11 @@ export function signMarker(vault: Vault, clusterId: string, marker: Marker): Mar
 }
 
 /** Returns which key signed a marker that was found in the cluster, or undefined if no known key did. */
-export function verifyMarker(signer: Signer, clusterId: string, marker: Marker): ReturnType<Signer['verify']> {
+export function verifyMarker(
+  signer: Signer,
+  clusterId: string,
+  marker: Marker,
+): ReturnType<Signer['verify']> {
   const { kind, passage, signature } = marker;
   if (signature === undefined) return undefined;
   // The temporary clone of a transfer carries the marker of the guest that it will become.

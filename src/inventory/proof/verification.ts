@@ -12,14 +12,26 @@ import type { TemplateCache } from '../scan/cache.ts';
 import { readClusterAddress, whereInCluster } from '../template-rows.ts';
 import { listClaims, readClaim } from './claims.ts';
 import { readPins, unreadPin, updatePins, type ProofContext } from './first-use.ts';
-import { hashClaim, isCopy, isMarkerProven, proveTemplate, type Claim, type Evidence, type EvidenceRow, type EvidenceStep } from './rules.ts';
+import {
+  hashClaim,
+  isCopy,
+  isMarkerProven,
+  proveTemplate,
+  type Claim,
+  type Evidence,
+  type EvidenceRow,
+  type EvidenceStep,
+} from './rules.ts';
 import { createMarkerSigner, signMarker, verifyMarker } from './signature.ts';
 
 /**
  * Returns the observation with only proven markers, and with a `proof` for each template. Every observation
  * must pass through this function before it is recorded or used for a plan.
  */
-export async function proveObservation(context: ProofContext, observation: ClusterObservation): Promise<ClusterObservation> {
+export async function proveObservation(
+  context: ProofContext,
+  observation: ClusterObservation,
+): Promise<ClusterObservation> {
   if (!observation.reachable) return observation;
   const claims = listClaims(observation);
   const loaded = await loadEvidence(context.store, observation.clusterId, claims);
@@ -34,7 +46,8 @@ export async function proveObservation(context: ProofContext, observation: Clust
   const templates = observation.templates.map((template): ObservedTemplate => {
     const { vmid, details } = template;
     const found = cases.get(vmid);
-    if (!found || !details) return { ...template, proof: { basis: pins[vmid] === unreadPin ? 'name' : 'row' } };
+    if (!found || !details)
+      return { ...template, proof: { basis: pins[vmid] === unreadPin ? 'name' : 'row' } };
     const hasCopies = !found.claim.marker && sources.has(`${vmid}/${details.generation}`);
     const { marker, ...proof } = proveTemplate(found.claim, { ...found, hasCopies });
     return { ...template, proof, details: { ...details, marker } };
@@ -43,11 +56,18 @@ export async function proveObservation(context: ProofContext, observation: Clust
 }
 
 /** Returns whether a guest that was read outside a scan has a proven marker. */
-export async function hasProvenMarker(store: Store, clusterId: string, { address, config }: { address: GuestAddress; config: GuestConfig }): Promise<boolean> {
+export async function hasProvenMarker(
+  store: Store,
+  clusterId: string,
+  { address, config }: { address: GuestAddress; config: GuestConfig },
+): Promise<boolean> {
   const claim = readClaim(clusterId, address, config);
   const [evidence] = await loadEvidence(store, clusterId, [claim]);
   const pin = (await readPins(store.prisma, clusterId))?.[claim.vmid];
-  return evidence !== undefined && isMarkerProven(claim, { ...evidence, pin: pin === unreadPin ? hashClaim(claim) : pin });
+  return (
+    evidence !== undefined &&
+    isMarkerProven(claim, { ...evidence, pin: pin === unreadPin ? hashClaim(claim) : pin })
+  );
 }
 
 /**
@@ -62,7 +82,10 @@ export async function signProvenMarkers(
   for (const template of templates) {
     const { vmid, seen, details, proof } = template;
     if (!seen || !details || !proof?.unsigned || details.lock !== undefined) continue;
-    const description = markDescription(details.description, signMarker(store.vault, clusterId, proof.unsigned));
+    const description = markDescription(
+      details.description,
+      signMarker(store.vault, clusterId, proof.unsigned),
+    );
     try {
       await updateGuestConfig(client, template, { set: { description }, digest: details.digest, signal });
     } catch (error) {
@@ -73,7 +96,11 @@ export async function signProvenMarkers(
   }
 }
 
-async function loadEvidence({ prisma, vault }: Store, clusterId: string, claims: readonly Claim[]): Promise<(Evidence & { claim: Claim })[]> {
+async function loadEvidence(
+  { prisma, vault }: Store,
+  clusterId: string,
+  claims: readonly Claim[],
+): Promise<(Evidence & { claim: Claim })[]> {
   const known = await readRows(prisma, clusterId, claims);
   const unrecorded = claims.filter(({ vmid, marker, generation }) => {
     const row = known.get(vmid);
@@ -91,13 +118,31 @@ async function loadEvidence({ prisma, vault }: Store, clusterId: string, claims:
   }));
 }
 
-async function readRows(database: Database, id: string, claims: readonly Claim[]): Promise<Map<number, EvidenceRow>> {
+async function readRows(
+  database: Database,
+  id: string,
+  claims: readonly Claim[],
+): Promise<Map<number, EvidenceRow>> {
   const host = (await readClusterAddress(database, id)) ?? '';
   const rows = await database.template.findMany({
-    where: { ...whereInCluster({ id, host }), state: { not: 'MISSING' }, ...(claims.length === 1 && { vmid: claims[0]?.vmid }) },
+    where: {
+      ...whereInCluster({ id, host }),
+      state: { not: 'MISSING' },
+      ...(claims.length === 1 && { vmid: claims[0]?.vmid }),
+    },
     select: {
-      vmid: true, name: true, state: true, integrity: true, generation: true, imported: true, copiedAt: true,
-      isReplica: true, isClassTemplate: true, sourceVmid: true, sourceGeneration: true, sourceClusterId: true,
+      vmid: true,
+      name: true,
+      state: true,
+      integrity: true,
+      generation: true,
+      imported: true,
+      copiedAt: true,
+      isReplica: true,
+      isClassTemplate: true,
+      sourceVmid: true,
+      sourceGeneration: true,
+      sourceClusterId: true,
     },
   });
   // If imported rows share a VMID, the row with lineage is used.
@@ -106,13 +151,23 @@ async function readRows(database: Database, id: string, claims: readonly Claim[]
 
 const stepStateSchema = z.object({ identity: z.string().optional() });
 
-async function readSteps(database: Database, clusterId: string, claims: readonly Claim[]): Promise<EvidenceStep[]> {
+async function readSteps(
+  database: Database,
+  clusterId: string,
+  claims: readonly Claim[],
+): Promise<EvidenceStep[]> {
   const steps: EvidenceStep[] = [];
   for (const batch of chunk(claims)) {
     const vmids = { in: batch.map(({ vmid }) => vmid) };
     const tokens = { in: batch.flatMap(({ marker }) => marker?.token ?? []) };
     const rows = await database.replicationStep.findMany({
-      where: { OR: [{ clusterId, vmid: vmids }, { remoteClusterId: clusterId, remoteVmid: vmids }, { clusterId, token: tokens }] },
+      where: {
+        OR: [
+          { clusterId, vmid: vmids },
+          { remoteClusterId: clusterId, remoteVmid: vmids },
+          { clusterId, token: tokens },
+        ],
+      },
       orderBy: { id: 'asc' },
     });
     for (const row of rows.filter(({ kind }) => kind !== 'REMOVE'))

@@ -70,7 +70,8 @@ async function observeGuests(
   const known = new Set(options.known.map(({ vmid }) => vmid));
   pruneCache(cache, guests);
   // A configuration that was cached before the conversion would make a new template look removed.
-  for (const { vmid, template } of guests) if (template === false && known.has(vmid)) cache.guests.delete(vmid);
+  for (const { vmid, template } of guests)
+    if (template === false && known.has(vmid)) cache.guests.delete(vmid);
 
   const nodes = await readNodeVersions(observeNodes(resources, lists.status), { client, cache, signal });
   const online = new Set(nodes.filter(({ state }) => state === 'ONLINE').map(({ name }) => name));

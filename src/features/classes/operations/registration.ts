@@ -44,7 +44,10 @@ export async function registerClassTemplate(
   if (registration.dryRun) return null;
   if (registration.writeMarker && confirmed !== undefined) {
     const client = getRetryingClient(context, registration.clusterId);
-    await markTemplate({ client, vault: context.store.vault }, confirmed, { ...registration, generation: original.generation });
+    await markTemplate({ client, vault: context.store.vault }, confirmed, {
+      ...registration,
+      generation: original.generation,
+    });
   }
   const now = new Date(context.clock.now());
   return context.store.transaction((database) =>

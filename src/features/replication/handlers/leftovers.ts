@@ -70,7 +70,9 @@ export async function findUntrackedClones(
   );
   const inspections = candidates
     .filter(({ node }) => online.includes(node))
-    .map(({ vmid }) => ignoreProxmoxError(inspectProvenVmid({ store: engine.store, client: cluster.client, signal }, vmid)));
+    .map(({ vmid }) =>
+      ignoreProxmoxError(inspectProvenVmid({ store: engine.store, client: cluster.client, signal }, vmid)),
+    );
   const found = (await Promise.all(inspections)).flatMap(
     (inspection) => (inspection && toUntrackedClone(inspection)) ?? [],
   );

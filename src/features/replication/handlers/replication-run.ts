@@ -9,7 +9,8 @@ import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { signProvenMarkers } from '../../../inventory/proof/verification.ts';
 import {
   createToken,
-  guardClient, guardStore,
+  guardClient,
+  guardStore,
   recount,
   type PlanFailure,
   type RunHandler,

@@ -48,11 +48,15 @@ describe('a replica step', () => {
         planned;
       const address = { kind: guestKind, node: cloneSourceNode, vmid: cloneSourceVmid };
       const config = { template: true, tags: [], digest: '', protection: false, disks: [], options: {} };
-      const { newid, description, ...requested } = describeClone(row, {
-        address,
-        config,
-        generation: sourceGeneration,
-      }, createVault(undefined));
+      const { newid, description, ...requested } = describeClone(
+        row,
+        {
+          address,
+          config,
+          generation: sourceGeneration,
+        },
+        createVault(undefined),
+      );
       expect(newid).toBe(vmid);
       expect(description).toContain(`source=${planned.sourceVmid} generation=${sourceGeneration}`);
       const { target, storage, format } = clone;
