@@ -143,7 +143,17 @@ describe('an unrelated template that reuses a VMID', { timeout: 60_000 }, () => 
     const scenario = await openScenario('one');
     await scenario.hub('scan');
     expect(
-      await scenario.hub('class', 'create', 'math', '--template', '9000', '--students', '1'),
+      await scenario.hub(
+        'class',
+        'create',
+        'math',
+        '--cluster',
+        'lab',
+        '--source',
+        '9000',
+        '--students',
+        '1',
+      ),
     ).toMatchObject({ code: 0 });
     await scenario.delete(9000);
     await scenario.add(9000, 'windows-2025');

@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest';
+import { assignBuilds } from '../../../../src/features/families/plan/builds.ts';
+import type { BuildOriginal } from '../../../../src/features/families/plan/claims.ts';
+import { familySchema } from '../../../../src/features/families/spec.ts';
+
+const spec = familySchema.parse({
+  name: 'debian',
+  originals: { names: ['debian-*'] },
+  version: { pattern: 'debian-(?<version>\\d+).*' },
+});
+
+/** Builds an original of version 1. A higher ID is a newer build. */
+function original(id: number, overrides: Partial<BuildOriginal> = {}): BuildOriginal {
+  const identity = { buildId: `build-${id}`, machineId: `machine-${id}`, ctime: id, builtAt: new Date(id) };
+  const location = { clusterId: 'lab', sourceClusterId: null, vmid: id };
+  return {
+    id,
+    name: 'debian-1',
+    tags: [],
+    versionId: null,
+    isMerged: false,
+    ...identity,
+    ...location,
+    ...overrides,
+  };
+}
+
+function listMembers(originals: BuildOriginal[], promotedBuilds?: object): number[] {
+  const version = {
+    id: 1,
+    name: '1',
+    builds: JSON.stringify(promotedBuilds ?? {}),
+    revokedFrom: null,
+    retiredAt: null,
+  };
+  const channels = promotedBuilds ? [{ name: 'stable', versionId: 1 }] : [];
+  return assignBuilds({ families: [{ spec, channels, versions: [version] }], originals, now: 0 })
+    .flatMap(({ members }) => members.map((member) => member.original.id))
+    .sort((a, b) => a - b);
+}
+
+test('originals that the policy merges share a version', () => {
+  expect(listMembers([original(1, { isMerged: true }), original(2)])).toEqual([1, 2]);
+});
+
+test('each cluster can have its own build of a version', () => {
+  expect(listMembers([original(1), original(2, { clusterId: 'edge' })])).toEqual([1, 2]);
+});
+
+test('a build in another cluster cannot join a promoted version', () => {
+  expect(listMembers([original(1), original(2, { clusterId: 'edge' })], { accepted: ['build-1'] })).toEqual([
+    1,
+  ]);
+});
+
+test('a link copy leaves its version when its original is rebuilt', () => {
+  expect(listMembers([original(1, { clusterId: 'edge', sourceClusterId: 'lab' }), original(2)])).toEqual([2]);
+});
+
+test('neither a template nor its clone joins a version if both are discovered together', () => {
+  expect(listMembers([original(1), original(2, { name: 'debian-1-team', ctime: 1 })])).toEqual([]);
+});
+
+test('a version that an earlier release promoted keeps its original', () => {
+  expect(listMembers([original(1, { versionId: 1 }), original(2)], {})).toEqual([1]);
+});
