@@ -17,7 +17,6 @@ export {
 } from './handlers/original-removal.ts';
 export { createRevokedCloneTracker } from './handlers/revoked-clones.ts';
 export { lookUpTemplate } from './lookup.ts';
-export { parseVersionBuilds } from './plan/claims.ts';
 export {
   findVersionInstance,
   resolveTemplate,

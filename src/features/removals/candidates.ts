@@ -12,7 +12,6 @@ import {
   loadFamilyLookup,
   parseStoredFamily,
   parseVersionBuilds,
-  parseVersionBuilds,
 } from '../families/index.ts';
 import { channelTagPrefix, normalizeTag, type PlannedRemoval } from '../replication/index.ts';
 import type { Candidate, CandidateVersion } from './plan/gate.ts';
@@ -98,9 +97,7 @@ function describeCandidate(
   const copies = facts.byBuild.get(build) ?? [];
   const source = row.isReplica ? facts.templates.get(row.sourceVmid ?? 0) : undefined;
   const replacement = cause === 'REPLACED' ? source : undefined;
-  const version =
-    findPromotedVersion(build, facts) ??
-    findVersion([row, ...copies, cause === 'RETIRED' ? source : undefined], facts);
+  const version = findVersion([row, ...copies, cause === 'RETIRED' ? source : undefined], facts);
   const isOutsideFamilies = !version && !matchesFamily(source, facts);
   const basis = formatBasis({ cause, row, version }, facts);
   const buildTags = [...tags, ...copies.flatMap((copy) => splitNames(copy.tags))];
@@ -131,14 +128,6 @@ function matchesFamily(row: TemplateRow | undefined, { findFamily }: Facts): boo
   if (!row) return false;
   const { vmid, name, tags, pool } = row;
   return findFamily({ vmid, name, tags: splitNames(tags), pool: pool ?? undefined }) !== undefined;
-}
-
-/** Finds the promoted version of a build. Directly after a rebuild, none of the build's templates refers to it. */
-function findPromotedVersion(build: string, { families, versions }: Facts): Version | undefined {
-  return families
-    .flatMap(({ dormant, channels }) => (dormant ? [] : channels))
-    .flatMap(({ name, versionId }) => (name === latestChannel ? [] : (versions.get(versionId ?? 0) ?? [])))
-    .find((version) => parseVersionBuilds(version).accepted.includes(build));
 }
 
 function formatBasis(
