@@ -47,8 +47,11 @@ export interface ClusterServices {
   readonly replicator: Replicator | undefined;
   readonly classes: ClassService;
   readonly doctor: Doctor | undefined;
-  /** Updates template versions and tags after a family changes. Has no effect until `start` is called. */
-  reconcileFamilies(): void;
+  /**
+   * Updates template versions and tags after a family changes. After `start`, this happens in the background.
+   * Otherwise the call waits, so that a command records a revocation in Proxmox before it exits.
+   */
+  reconcileFamilies(): Promise<void>;
   readonly links: LinkService | undefined;
   start(): Promise<void>;
   /** Stops the services gracefully. Unfinished Proxmox operations resume on the next start. */
@@ -101,8 +104,9 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
   let configSync = Promise.resolve();
   return {
     replicator,
-    reconcileFamilies: () => {
+    reconcileFamilies: async () => {
       if (isStarted) reconcile();
+      else await tags?.flush();
     },
     links: jobs?.links,
     classes: createClassService({ ...dependencies, replicator }),

@@ -14,6 +14,7 @@ import {
   createRevokedCloneTracker,
   listOriginalRemovals,
   loadFamilyLookup,
+  recoverRevocations,
 } from '../features/families/index.ts';
 import {
   createLinkContext,
@@ -71,6 +72,7 @@ export function createJobServices(options: JobServicesOptions): {
   const linkContext = createLinkContext({ ...options, ...families, links, connect });
   const runtime = createReplicationRuntime(options, {
     ...families,
+    recoverRevocations: (clusterId) => recoverRevocations(options, clusterId),
     listOriginalRemovals: (clusterId) => listOriginalRemovals(options, clusterId),
     gateRemovals: (clusterId, removals) => gateRemovals(options, clusterId, removals),
     approveRemovals: (request) => approveRemovals(store, request),

@@ -193,7 +193,7 @@ function createReloadableServices(
     if (stopped) return changes;
     if (changes.length === 0) {
       await record();
-      services.reconcileFamilies();
+      await services.reconcileFamilies();
       return changes;
     }
     await services.stop();

@@ -27,7 +27,7 @@ export { latestChannel } from './plan/channels.ts';
 export { parseVersionBuilds } from './plan/claims.ts';
 export { computeRemovalDate, fingerprintRules } from './plan/retention.ts';
 export { compareVersions, computeVersionState, isRevoked } from './plan/versions.ts';
-export { createFamilyReconciler } from './reconciler.ts';
+export { createFamilyReconciler, recoverRevocations } from './reconciler.ts';
 export type { ChannelMoveResult, RevocationResult } from './releases.ts';
 export { loadFamilyLookup } from './repository.ts';
 export {

@@ -4,6 +4,7 @@ import type { Store } from '../../store/store.ts';
 import { readCoverage, type Coverage } from './coverage.ts';
 import { assignBuilds, assignDetachedReplicas } from './plan/builds.ts';
 import { computeDesiredFamily, type DesiredFamily } from './plan/desired-state.ts';
+import { findRecoveries, type Recovery } from './plan/recovery.ts';
 import { findNewlyKept, findOriginalsToRemove, fingerprintRules } from './plan/retention.ts';
 import {
   canJoinFamily,
@@ -24,6 +25,7 @@ import {
   type Membership,
   type RemovalNoticeChanges,
 } from './state-writer.ts';
+import { hasLostRevocation, readTaggedTemplates, writeRecoveries } from './tags/recovery.ts';
 
 /** Keeps the versions and channels of each family in sync with the scanned templates. */
 export interface FamilyReconciler {
@@ -102,6 +104,8 @@ export function createChangeDetector({ store, clock }: { store: Store; clock: Cl
 
 /** The difference between the stored and the desired state of all families. */
 interface FamilyDiff {
+  /** Changes to apply first. The rest of the diff does not reflect them and must then be computed again. */
+  readonly recoveries: readonly Recovery[];
   readonly changed: readonly DesiredFamily[];
   /** Originals whose version changed. `version` is undefined if the original no longer has a version. */
   readonly moved: readonly { original: StoredOriginal; family?: string; version?: string }[];
@@ -130,9 +134,11 @@ export async function reconcileFamilies(
   if (isEmptyDiff(diff)) return;
   await store.transaction(async (database) => {
     const isDiffCurrent = (await lockFamilies(database)) === locks + 1;
-    const { changed, moved, replicas, removals, kept } = isDiffCurrent
-      ? diff
-      : await computeDiff(database, coverage, { now, replacing });
+    const recompute = () => computeDiff(database, coverage, { now, replacing });
+    const current = isDiffCurrent ? diff : await recompute();
+    await writeRecoveries(database, current.recoveries, new Date(now));
+    const { changed, moved, replicas, kept, removals } =
+      current.recoveries.length > 0 ? await recompute() : current;
     const changedByName = new Map(changed.map(({ family }) => [family.name, family]));
     const findVersion = await writeFamilies(database, changed, new Date(now));
     const others = await readFamilies(
@@ -171,8 +177,23 @@ async function updateScheduledRevocations(
   await familyVersion.updateMany({ where: due, data: { revokesLater: false } });
 }
 
-function isEmptyDiff({ changed, moved, replicas, kept, removals: { added, removed } }: FamilyDiff): boolean {
-  return [changed, moved, replicas, kept, added, removed].every(({ length }) => length === 0);
+/** Recovers lost revocations before a cluster's replication is planned, so that no revoked build is copied. */
+export async function recoverRevocations(
+  context: { store: Store; clock: Clock },
+  clusterId: string,
+): Promise<void> {
+  if (await hasLostRevocation(context.store.prisma, clusterId)) await reconcileFamilies(context);
+}
+
+function isEmptyDiff({
+  recoveries,
+  changed,
+  moved,
+  replicas,
+  kept,
+  removals: { added, removed },
+}: FamilyDiff): boolean {
+  return [recoveries, changed, moved, replicas, kept, added, removed].every(({ length }) => length === 0);
 }
 
 async function computeDiff(
@@ -212,6 +233,7 @@ async function computeDiff(
     return [...findOriginalsToRemove({ family, members: members.get(name) ?? [], retired, notices, now })];
   });
   return {
+    recoveries: findRecoveries(families, decisions, await readTaggedTemplates(database)),
     changed: desired.filter(isChanged),
     moved: originals.flatMap((original) => {
       const { family, version } = assignments.get(original.id) ?? {};

@@ -323,7 +323,15 @@ export async function unrevokeVersion(
     const unrevokedAt = new Date(Math.max(context.clock.now(), revokedFrom.getTime()));
     await database.familyVersion.update({
       where: { id },
-      data: { revokedFrom: null, revokedReason: null, revokedBy: null, unrevokedAt, retiredAt: null },
+      data: {
+        revokedFrom: null,
+        revokedReason: null,
+        revokedBy: null,
+        revokedByAdmin: false,
+        revokesLater: false,
+        unrevokedAt,
+        retiredAt: null,
+      },
     });
     await database.versionClone.deleteMany({ where: { versionId: id } });
   });

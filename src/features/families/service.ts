@@ -27,13 +27,18 @@ export interface FamilyService {
   removeChannel(removal: ChannelRequest): Promise<{ readonly name: string }>;
 }
 
-/** Creates the service. `onChange` is called after each successful request. */
-export function createFamilyService(context: FamilyContext, onChange?: () => void): FamilyService {
+/** Creates the service. `onChange` is awaited after each successful request, except a dry run. */
+export function createFamilyService(
+  context: FamilyContext,
+  onChange?: () => void | Promise<void>,
+): FamilyService {
   const bind =
-    <Input, Output>(operation: (context: FamilyContext, input: Input) => Promise<Output>) =>
+    <Input extends { readonly dryRun?: boolean }, Output>(
+      operation: (context: FamilyContext, input: Input) => Promise<Output>,
+    ) =>
     async (input: Input): Promise<Output> => {
       const result = await operation(context, input);
-      onChange?.();
+      if (!input.dryRun) await onChange?.();
       return result;
     };
   return {

@@ -192,6 +192,7 @@ async function readPlanInput(
   { ignoreRejections = false, ...basis }: PlanSources,
 ): Promise<PlanInput> {
   const { prisma } = engine.store;
+  await engine.hooks.recoverRevocations(cluster.id);
   const unfinished = { clusterId: cluster.id, phase: { notIn: [...finalPhases] } };
   const [rows, running, rejections, retired, pendingRemovals, findFamily] = await Promise.all([
     readTemplateRows(prisma, await readKey(engine, cluster.id)),

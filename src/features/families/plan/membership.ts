@@ -1,6 +1,7 @@
 import { matchesGlob } from '../../../lib/glob.ts';
 import { channelTagPrefix, type SelectableTemplate } from '../../replication/index.ts';
 import { createVersionReader, type FamilySpec } from '../spec.ts';
+import { isRevocationTag } from './tags.ts';
 
 /** The properties of an original that determine its family and version. */
 export interface Original extends SelectableTemplate {
@@ -85,8 +86,8 @@ function createReader({ from, pattern = '' }: FamilySpec['version']): Claim['rea
   if (from === 'NAME') return ({ name }) => read(name);
   return ({ tags }) =>
     tags
-      // Channel tags move between templates and do not identify a version.
-      .filter((tag) => !tag.toLowerCase().startsWith(channelTagPrefix))
+      // The tags that Template Hub writes do not identify a version.
+      .filter((tag) => !tag.toLowerCase().startsWith(channelTagPrefix) && !isRevocationTag(tag))
       .toSorted()
       .map(read)
       .find((version) => version !== undefined);

@@ -22,9 +22,9 @@ export interface TaggedGuest {
   /** The tags of the replica's original, without channel tags. Undefined if there is no original. */
   readonly originalTags: readonly string[] | undefined;
   readonly channels: {
-    /** The Proxmox tags that represent the channels of the guest's template family. */
+    /** The Proxmox tags that represent the channels and revocations of the guest's template family. */
     readonly own: readonly string[];
-    /** Tags of the channels that point to the guest's version. */
+    /** Tags of the channels that point to the guest's version, and the tag of its revocation. */
     readonly wanted: readonly string[];
   };
 }
@@ -123,4 +123,60 @@ export function computeChannelTags({ channels, versions }: TaggedFamily, now: nu
     own: [...new Set(channels.map(({ name }) => toChannelTag(name)))],
     byVersion: new Map(usable.map(({ id }) => [id, [...new Set(tagsOf(id))]])),
   };
+}
+
+export const revocationTagPrefix = 'revoked-';
+
+/**
+ * Matches `revoked-<guest>-<time>`. The guest's fingerprint keeps the tag from applying to the clones that inherit
+ * it. The time is the start of the revocation, in epoch milliseconds in base 36. The tag is not signed, so that it
+ * also survives the loss of the secret key.
+ */
+const revocationTag = /^revoked-([0-9a-f]{8})-([0-9a-z]{1,10})$/;
+
+export function isRevocationTag(tag: string): boolean {
+  return revocationTag.test(tag);
+}
+
+export interface RevocableGuest {
+  readonly tags: readonly string[];
+  readonly machineId: string | null;
+  readonly generation: string | null;
+}
+
+export interface RevocationTimes {
+  readonly revokedFrom: Date | null;
+  readonly unrevokedAt: Date | null;
+}
+
+function fingerprintGuest({ machineId, generation }: RevocableGuest): string {
+  return (machineId ?? generation ?? '').slice(0, 8);
+}
+
+/** Returns the start of the revocation that a guest's tags record, unless that revocation was undone. */
+export function readRevocationTag(guest: RevocableGuest, unrevokedAt?: Date | null): Date | undefined {
+  return (
+    guest.tags
+      .flatMap((tag) => {
+        const [, fingerprint, time = ''] = revocationTag.exec(tag) ?? [];
+        return fingerprint === fingerprintGuest(guest) ? new Date(Number.parseInt(time, 36)) : [];
+      })
+      // Tags are untrusted input, and the database cannot store years with more than four digits.
+      .find((from) => from.getUTCFullYear() <= 9999 && (!unrevokedAt || from > unrevokedAt))
+  );
+}
+
+/**
+ * Computes a guest's revocation tag. An existing tag stays until the revocation is undone, even if the database
+ * has lost the revocation or the guest has left its family.
+ */
+export function computeRevocationTags(
+  guest: RevocableGuest,
+  version: RevocationTimes | undefined,
+): TaggedGuest['channels'] {
+  const from = version?.revokedFrom ?? readRevocationTag(guest, version?.unrevokedAt);
+  const wanted = from
+    ? [`${revocationTagPrefix}${fingerprintGuest(guest)}-${Math.max(0, from.getTime()).toString(36)}`]
+    : [];
+  return { wanted, own: version ? [...wanted, ...guest.tags.filter(isRevocationTag)] : wanted };
 }

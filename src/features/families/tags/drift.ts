@@ -5,10 +5,13 @@ import type { Database } from '../../../store/database.ts';
 import { normalizeTag, type ReplicaTags } from '../../replication/index.ts';
 import {
   computeDesiredTags,
+  computeRevocationTags,
+  isRevocationTag,
   isSameTags,
   mergeTags,
   type ChannelTags,
   type DesiredTags,
+  type RevocationTimes,
   type TagFacts,
   type TaggedGuest,
 } from '../plan/tags.ts';
@@ -17,7 +20,7 @@ import {
 export interface TaggedCluster {
   readonly clusterId: string;
   readonly policy: ReplicaTags | undefined;
-  /** Returns the channel tags of a version's family, if the family has channel tags enabled. */
+  /** Returns the tags of a version's family, if the family has channel tags or revocations. */
   readonly findFamily: (versionId: number) => FamilyTags | undefined;
 }
 
@@ -123,6 +126,8 @@ async function findBusyVmids(
 
 export interface FamilyTags extends ChannelTags {
   readonly family: string;
+  /** The revocation state of the version that was looked up. */
+  readonly version?: RevocationTimes;
 }
 
 const columns = {
@@ -133,6 +138,8 @@ const columns = {
   kind: true,
   state: true,
   generation: true,
+  machineId: true,
+  buildId: true,
   integrity: true,
   tags: true,
   isReplica: true,
@@ -146,7 +153,7 @@ export interface GuestTagState extends TaggedGuest {
   readonly row: Row & { readonly node: string; readonly generation: string };
   /** The database record of the tags last applied to this template, if any. */
   readonly note: AppliedTags | undefined;
-  /** The template's family, if that family enables channel tags. */
+  /** The template's family, if that family has channel tags or revocations. */
   readonly family: string | undefined;
 }
 
@@ -169,14 +176,10 @@ export async function readTagState(
   const byVmid = new Map(existingLast.map((row) => [row.vmid, row]));
   const guests = rows.flatMap((row): GuestTagState[] => {
     const { node, generation } = row;
-    if (!exists(row) || node === null || generation === null) return [];
+    if (!exists(row) || node === null || generation === null || row.integrity === 'UNVERIFIED') return [];
     const original = findOriginal(row, byVmid);
     const family = original?.versionId ? findFamily(original.versionId) : undefined;
     const note = findRecord(row);
-    const isOriginal = row === original;
-    const isCopy = !isOriginal && row.sourceVmid === original?.vmid && !row.isClassTemplate;
-    const isCurrent = isOriginal || (isCopy && row.state === 'PRESENT' && original && exists(original));
-    const isServed = isCurrent && row.integrity === 'VERIFIED';
     return [
       {
         row: { ...row, node, generation },
@@ -188,21 +191,37 @@ export async function readTagState(
           channels: splitNames(note.channels),
         },
         originalTags:
-          isCopy && original && exists(original)
-            ? without(splitNames(original.tags), [
-                ...(family?.own ?? []),
-                ...splitNames(findRecord(original)?.channels ?? ''),
-              ])
+          original && isCopyOf(row, original)
+            ? without(
+                splitNames(original.tags).filter((tag) => !isRevocationTag(tag)),
+                [...(family?.own ?? []), ...splitNames(findRecord(original)?.channels ?? '')],
+              )
             : undefined,
-        channels: {
-          own: family?.own ?? [],
-          wanted: (isServed && original?.versionId && family?.byVersion.get(original.versionId)) || [],
-        },
+        channels: computeReleaseTags(row, original, family),
       },
     ];
   });
   const matched = new Set(guests.map(({ note }) => note));
   return { guests, gone: records.filter((note) => !matched.has(note)).map(({ vmid }) => vmid) };
+}
+
+/** Computes the channel tags and the revocation tag of a template. */
+function computeReleaseTags(
+  row: Row,
+  original: Row | undefined,
+  family: FamilyTags | undefined,
+): TaggedGuest['channels'] {
+  const guest = { ...row, tags: splitNames(row.tags) };
+  if (!original?.versionId || !family) return computeRevocationTags(guest, undefined);
+  const isSameBuild = !row.isClassTemplate && row.buildId === original.buildId;
+  const revocation = computeRevocationTags(guest, isSameBuild ? family.version : undefined);
+  const isCurrent = row === original || (isCopyOf(row, original) && row.state === 'PRESENT');
+  const channels = isCurrent && row.integrity === 'VERIFIED' ? family.byVersion.get(original.versionId) : [];
+  return { own: [...family.own, ...revocation.own], wanted: [...(channels ?? []), ...revocation.wanted] };
+}
+
+function isCopyOf(row: Row, original: Row): boolean {
+  return row !== original && row.sourceVmid === original.vmid && !row.isClassTemplate && exists(original);
 }
 
 function exists({ state }: Row): boolean {

@@ -12,6 +12,8 @@ export interface TagReconciler {
   trigger(): void;
   /** Resolves when the reconciler is idle. */
   settled(): Promise<void>;
+  /** Requests a reconciliation and waits for it, but no longer than 15 seconds. */
+  flush(): Promise<void>;
   /** Stops the reconciler. A running reconciliation is aborted if it does not finish in a few seconds. */
   stop(): Promise<void>;
 }
@@ -25,6 +27,7 @@ export interface TagReconcilerOptions extends Pick<TagSyncContext, 'clock' | 'ra
 }
 
 const stopTimeoutMs = 3000;
+const flushTimeoutMs = 15_000;
 
 /**
  * Retry delay if another server holds the lease. A retry is needed because that server may be working from
@@ -58,21 +61,28 @@ export function createTagReconciler(options: TagReconcilerOptions): TagReconcile
     }
     running = undefined;
   };
+  const trigger = () => {
+    isPending = true;
+    wakeSignal.notify();
+    running ??= runLoop();
+  };
+  const waitUntilIdle = async (timeoutMs: number) => {
+    const timer = new AbortController();
+    await Promise.race([running, options.clock.sleep(timeoutMs, timer.signal).catch(() => undefined)]);
+    timer.abort();
+  };
   return {
-    trigger: () => {
-      isPending = true;
-      wakeSignal.notify();
-      running ??= runLoop();
+    trigger,
+    flush: () => {
+      trigger();
+      return waitUntilIdle(flushTimeoutMs);
     },
     settled: async () => running,
     stop: async () => {
       isStopping = true;
       isPending = false;
       wakeSignal.notify();
-      const timer = new AbortController();
-      const timeout = options.clock.sleep(stopTimeoutMs, timer.signal).catch(() => undefined);
-      await Promise.race([running, timeout]);
-      timer.abort();
+      await waitUntilIdle(stopTimeoutMs);
       stopping.abort(new Error('The server is shutting down'));
       await running;
     },
@@ -129,14 +139,19 @@ async function readClusters(
   });
 }
 
-/** Returns a function that finds channel tags by version ID, or undefined if no family uses channel tags. */
+/** Returns a function that finds a version's tags, or undefined if there are no channel tags or revocations. */
 async function readChannelTags({
   store,
   clock,
 }: ReconcileContext): Promise<((versionId: number) => FamilyTags | undefined) | undefined> {
-  // Few families enable tags. Filtering first avoids loading every version after each scan.
+  // Few families need tags. Filtering first avoids loading every version after each scan.
   const likely = await store.prisma.family.findMany({
-    where: { spec: { contains: '"channels":"tags"' } },
+    where: {
+      OR: [
+        { spec: { contains: '"channels":"tags"' } },
+        { versions: { some: { OR: [{ revokedFrom: { not: null } }, { unrevokedAt: { not: null } }] } } },
+      ],
+    },
     select: { name: true },
   });
   if (likely.length === 0) return undefined;
@@ -145,12 +160,11 @@ async function readChannelTags({
     likely.map(({ name }) => name),
   );
   const tagsByVersion = new Map(
-    families
-      .filter(({ spec }) => spec.channels === 'tags')
-      .flatMap((family) => {
-        const tags = { family: family.name, ...computeChannelTags(family, clock.now()) };
-        return family.versions.map(({ id }) => [id, tags] as const);
-      }),
+    families.flatMap((family) => {
+      const channels = family.spec.channels === 'tags' ? family.channels : [];
+      const tags = { family: family.name, ...computeChannelTags({ ...family, channels }, clock.now()) };
+      return family.versions.map((version) => [version.id, { ...tags, version }] as const);
+    }),
   );
   return (versionId) => tagsByVersion.get(versionId);
 }

@@ -141,10 +141,11 @@ describe('the channel tag reconciler', { timeout: 90_000 }, () => {
 
     await service.revoke({ family: 'template', version: '9001', reason: 'a key', actor: 'anna' });
     await reconcile({ scan: false });
-    expect(await readTags()).toEqual(everywhere('channel-latest;linux;old', ''));
+    const revoked = expect.stringMatching(/^revoked-[\w-]+$/);
+    expect(await readTags()).toEqual(everywhere('channel-latest;linux;old', revoked));
     await service.rollback({ family: 'template', channel: 'stable', actor: 'anna' });
     await reconcile({ scan: false });
-    expect(await readTags()).toEqual(everywhere('channel-latest;channel-stable;linux;old', ''));
+    expect(await readTags()).toEqual(everywhere('channel-latest;channel-stable;linux;old', revoked));
   });
 
   it('restores manually edited channel tags without changing other tags or marking replicas as outdated', async () => {

@@ -1,0 +1,82 @@
+import { channelTagPrefix, normalizeTag } from '../../replication/index.ts';
+import type { StoredFamily } from '../repository.ts';
+import { familyName } from '../spec.ts';
+import type { VersionDecision } from './builds.ts';
+import { latestChannel } from './channels.ts';
+import { isSource, type BuildOriginal, type VersionBuilds } from './claims.ts';
+import { createAssigner, type Original } from './membership.ts';
+import { readRevocationTag, type RevocableGuest } from './tags.ts';
+
+/** An original, replica or link copy that has a channel tag or a revocation tag. */
+export interface TaggedTemplate extends Original, Omit<RevocableGuest, 'tags'> {
+  readonly id: number;
+  readonly buildId: string | null;
+  /** Whether the template was among the first that the database recorded in its cluster. */
+  readonly isFromFirstScan: boolean;
+}
+
+/** The revocation and the channels of a version that Proxmox tags record but the database lacks. */
+export interface Recovery {
+  readonly family: StoredFamily;
+  readonly version: string;
+  readonly builds: VersionBuilds;
+  readonly revokedFrom: Date | undefined;
+  readonly channels: readonly string[];
+}
+
+type Decision = VersionDecision<BuildOriginal>;
+
+/** Finds the revocations and channels to recover. Only tags on a version's own builds count. */
+export function findRecoveries(
+  families: readonly StoredFamily[],
+  decisions: readonly Decision[],
+  tagged: readonly TaggedTemplate[],
+): Recovery[] {
+  const byName = new Map(families.map((family) => [family.name, family]));
+  const byBuild = Map.groupBy(tagged, ({ buildId }) => buildId);
+  return decisions.flatMap((decision) => {
+    const { version, builds } = decision;
+    const family = byName.get(decision.family);
+    const own = builds.accepted.flatMap((buildId) => byBuild.get(buildId) ?? []);
+    if (family === undefined || version === undefined || own.length === 0) return [];
+    const stored = family.versions.find(({ name }) => name === version);
+    const times = own.flatMap(
+      (template) => readRevocationTag(template, stored?.unrevokedAt)?.getTime() ?? [],
+    );
+    const revokedFrom = stored?.revokedFrom || times.length === 0 ? undefined : new Date(Math.min(...times));
+    const channels = listLostChannels(family, decision, own).filter((channel) => {
+      const assign = createAssigner(families.map(({ spec }) => spec));
+      const rivals = tagged.filter((item) => !own.includes(item) && listChannels(item).includes(channel));
+      return rivals.every((rival) => assign(rival)?.family !== family.name);
+    });
+    return revokedFrom || channels.length > 0 ? { family, version, builds, revokedFrom, channels } : [];
+  });
+}
+
+/**
+ * Lists the unknown channels in the tags of a version's originals. A tag counts only when the database first
+ * discovers the family or the cluster. Otherwise, anyone who can create a template could create a channel.
+ */
+function listLostChannels(
+  { spec, channels, versions }: StoredFamily,
+  { members }: Decision,
+  tagged: readonly TaggedTemplate[],
+): string[] {
+  if (spec.channels !== 'tags') return [];
+  const joining = members
+    .map(({ original }) => original)
+    .filter((item) => isSource(item) && item.versionId === null);
+  const known = new Set([latestChannel, ...channels.map(({ name }) => normalizeTag(name))]);
+  const names = tagged
+    .filter(({ isFromFirstScan }) => isFromFirstScan || versions.length === 0)
+    .filter(({ id }) => joining.some((original) => original.id === id))
+    .flatMap(listChannels);
+  return [...new Set(names).difference(known)].filter((name) => familyName.safeParse(name).success);
+}
+
+function listChannels({ tags }: TaggedTemplate): string[] {
+  return tags
+    .map(normalizeTag)
+    .filter((tag) => tag.startsWith(channelTagPrefix))
+    .map((tag) => tag.slice(channelTagPrefix.length));
+}

@@ -1,0 +1,96 @@
+import { splitNames } from '../../../proxmox/lenient-schemas.ts';
+import type { Database } from '../../../store/database.ts';
+import { channelTagPrefix } from '../../replication/index.ts';
+import type { Recovery, TaggedTemplate } from '../plan/recovery.ts';
+import { readRevocationTag, revocationTagPrefix } from '../plan/tags.ts';
+
+/** Reads the templates that may record a channel or a revocation, except those whose origin is in doubt. */
+export async function readTaggedTemplates({
+  template,
+}: Pick<Database, 'template'>): Promise<TaggedTemplate[]> {
+  const rows = await template.findMany({
+    where: {
+      OR: [channelTagPrefix, revocationTagPrefix].map((prefix) => ({ tags: { contains: prefix } })),
+      isClassTemplate: false,
+      state: { not: 'MISSING' },
+      integrity: { notIn: ['UNVERIFIED', 'UNTRUSTED'] },
+      cluster: { configured: true },
+    },
+    select: {
+      id: true,
+      vmid: true,
+      name: true,
+      tags: true,
+      pool: true,
+      clusterId: true,
+      createdAt: true,
+      buildId: true,
+      machineId: true,
+      generation: true,
+    },
+  });
+  if (rows.length === 0) return [];
+  const clusters = await template.groupBy({ by: ['clusterId'], _min: { createdAt: true } });
+  const firstScans = new Map(clusters.map(({ clusterId, _min }) => [clusterId, _min.createdAt?.getTime()]));
+  return rows.map(({ clusterId, createdAt, tags, pool, ...row }) => ({
+    ...row,
+    clusterId: clusterId ?? '',
+    tags: splitNames(tags),
+    pool: pool ?? undefined,
+    builtAt: createdAt,
+    isFromFirstScan: createdAt.getTime() === firstScans.get(clusterId),
+  }));
+}
+
+/** Returns whether an original in the cluster has a revocation tag that the database does not reflect. */
+export async function hasLostRevocation(
+  { template }: Pick<Database, 'template'>,
+  clusterId: string,
+): Promise<boolean> {
+  const rows = await template.findMany({
+    where: {
+      clusterId,
+      isReplica: false,
+      state: { not: 'MISSING' },
+      tags: { contains: revocationTagPrefix },
+    },
+    select: { tags: true, machineId: true, generation: true, version: true },
+  });
+  return rows.some(
+    ({ version, tags, ...row }) =>
+      !version?.revokedFrom &&
+      readRevocationTag({ ...row, tags: splitNames(tags) }, version?.unrevokedAt) !== undefined,
+  );
+}
+
+const reason = 'Recovered from a tag in Proxmox';
+
+/** Saves recovered revocations and channels, creating their versions if necessary. */
+export async function writeRecoveries(
+  database: Database,
+  recoveries: readonly Recovery[],
+  at: Date,
+): Promise<void> {
+  for (const { family, version, builds, revokedFrom, channels } of recoveries) {
+    const familyId = family.id;
+    const key = { familyId, name: version };
+    const data = {
+      builds: JSON.stringify(builds),
+      ...(revokedFrom && { revokedFrom, revokedReason: reason, revokesLater: revokedFrom > at }),
+    };
+    const { id: versionId } = await database.familyVersion.upsert({
+      where: { familyId_name: key },
+      create: { ...key, ...data, firstSeenAt: at },
+      update: data,
+    });
+    for (const channel of channels) {
+      await database.familyChannel.create({ data: { familyId, name: channel, versionId, movedAt: at } });
+      await database.channelMove.create({ data: { familyId, channel, at, toVersion: version, reason } });
+    }
+    if (revokedFrom === undefined) continue;
+    const message = `The revocation of version ${version} of ${family.name} was recovered from a tag in Proxmox`;
+    await database.hubEvent.create({
+      data: { at, kind: 'VERSION_REVOKED', family: family.name, version, message },
+    });
+  }
+}
