@@ -3,5 +3,5 @@ import type { Prisma, PrismaClient } from '../../prisma/generated/sqlite/client.
 /** The query interface shared by the Prisma client and its interactive transactions. */
 export type Database = Pick<
   PrismaClient,
-  Uncapitalize<Prisma.ModelName> | '$queryRawUnsafe' | '$executeRaw' | '$executeRawUnsafe'
+  Uncapitalize<Prisma.ModelName> | '$queryRaw' | '$queryRawUnsafe' | '$executeRaw' | '$executeRawUnsafe'
 >;
