@@ -23,6 +23,7 @@ import { registerReplicate } from './commands/replication/command.ts';
 import { registerServe } from './commands/serve.ts';
 import { registerServers } from './commands/servers.ts';
 import { registerStats } from './commands/stats.ts';
+import { registerStatus } from './commands/status.ts';
 import { registerTemplate } from './commands/templates.ts';
 import { registerToken } from './commands/tokens.ts';
 import { registerWebhook } from './commands/webhooks.ts';
@@ -115,6 +116,7 @@ const commands = [
   registerMigrate,
   registerImport,
   registerScan,
+  registerStatus,
   registerTemplate,
   registerFamily,
   registerStats,

@@ -1,4 +1,4 @@
-import { canAccessCluster, hasRole, isHubAdmin, type Caller } from '../access/caller.ts';
+import { hasRole, isHubAdmin, type Caller } from '../access/caller.ts';
 import type { TokenService } from '../access/token-service.ts';
 import { findClass, type ClassService } from '../features/classes/index.ts';
 import type { Doctor } from '../features/doctor/index.ts';
@@ -67,10 +67,10 @@ export function guardServices(services: Services, access: { caller: Caller; stor
     },
     get doctor() {
       const { doctor } = services;
-      const canAccess = (clusterId: string) => canAccessCluster(access.caller, clusterId);
       return (
         doctor && {
-          diagnose: async (clusterId: string) => doctor.diagnose(guard.requireCluster(clusterId), canAccess),
+          diagnose: async (clusterId: string) =>
+            doctor.diagnose(guard.requireCluster(clusterId), access.store),
         }
       );
     },

@@ -38,6 +38,7 @@ export {
   findNodeBlocker,
   findPrivilegeBlocker,
   findStartBlockers,
+  lacksGuestPrivilege,
   getFileAvailability,
 } from './preconditions/blockers.ts';
 export {

@@ -100,6 +100,8 @@ const cloneStateSchema = z.object({
   identity: z.string().optional(),
   /** VMIDs that this step must not allocate again because they caused a conflict. */
   avoid: z.array(z.int()).default([]),
+  /** The reason why the finished guest could not be started. */
+  startError: z.string().optional(),
   /** Warnings to report when the step finishes. */
   advice: z.string().optional(),
 });

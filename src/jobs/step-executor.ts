@@ -125,7 +125,7 @@ async function recover(
 }
 
 /** Returns true if the attempts are exhausted or the same error keeps recurring. */
-function isLastAttempt(
+export function isLastAttempt(
   { settings }: StepContext,
   step: StepRow,
   { failure, attempts }: { failure: StepFailure; attempts: number },

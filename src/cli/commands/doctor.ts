@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
 import type { Config } from '../../config/config.ts';
 import {
-  checkLeftoverGuests,
   checkLinks,
+  checkProblems,
   diagnoseCluster,
   withDiagnosticClient,
   withDuplicateClusterGuard,
@@ -23,6 +23,7 @@ import { styled } from '../output/text.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
 import { addStoreOptions, loadSettings, selectConfiguredClusters, type SettingOptions } from '../settings.ts';
 import { fetchLinkPlans, type LinkPlanView } from './links.ts';
+import { fetchProblems, selectProblems } from './status.ts';
 
 interface DoctorOptions extends SettingOptions {
   readonly cluster?: string;
@@ -77,30 +78,8 @@ function printDiagnosis({ clusterId, checks }: Diagnosis, context: CliContext): 
   ]);
 }
 
-const databaseStateDocument = graphql(`
-  {
-    families {
-      name
-      warnings
-    }
-    clusters {
-      clusterId
-      leftoverGuests {
-        vmid
-        name
-        node
-        state
-        classId
-        number
-        reasonCode
-        reason
-      }
-    }
-  }
-`);
-
 /**
- * Reads leftover guests and family warnings from the database and returns them as check results for each
+ * Reads the recorded problems from the database and returns them as check results for each
  * cluster. A missing database is not a failure, because the first scan creates it.
  */
 async function checkDatabaseState(
@@ -108,14 +87,9 @@ async function checkDatabaseState(
   context: CliContext,
 ): Promise<(clusterId: string) => DoctorCheck[]> {
   try {
-    const { clusters, families } = await withApi(options, context, (api) =>
-      api.request(databaseStateDocument, {}),
-    );
-    const guests = new Map(clusters.map(({ clusterId, leftoverGuests }) => [clusterId, leftoverGuests]));
-    const familyChecks = families.flatMap(({ name, warnings }) =>
-      warnings.map((message): DoctorCheck => ({ level: 'warn', subject: `family ${name}`, message })),
-    );
-    return (clusterId) => [...checkLeftoverGuests(clusterId, guests.get(clusterId) ?? []), ...familyChecks];
+    // The selected cluster may not be in the database yet.
+    const problems = await fetchProblems({ ...options, cluster: undefined }, context);
+    return (clusterId) => checkProblems(selectProblems(problems, clusterId));
   } catch (error) {
     if (!(error instanceof DatabaseError)) throw error;
     const level = error.code === 'DATABASE_MISSING' ? 'ok' : 'fail';

@@ -155,10 +155,14 @@ function describeLinkPlan(plan: LinkPlanView, all: boolean): Block[] {
   const visible = lines.filter((line) => all || isWork(line));
   const bytes = lines.reduce((sum, line) => sum + (line.bytes ?? 0n), 0n);
   const work = lines.filter(isWork).length;
-  const sum =
-    errorMessage ?? (work > 0 ? `${work} to transfer, ${formatBytes(bytes)}` : 'everything is synced');
   const quiet = new Set(['EXCLUDED', 'PRESENT']);
   const stuck = lines.filter((line) => line.reason !== null && (all || !quiet.has(line.state)));
+  const blocked = stuck.filter((line) => !quiet.has(line.state) && !isWork(line)).length;
+  const counts = [
+    ...(work > 0 ? [`${work} to transfer, ${formatBytes(bytes)}`] : []),
+    ...(blocked > 0 ? [`${blocked} blocked`] : []),
+  ];
+  const sum = errorMessage ?? (counts.join('; ') || 'nothing to transfer');
   const warnings = new Set(lines.flatMap((line) => line.warnings.map(({ message }) => message)));
   return [
     [styled('bold', formatLinkName(plan)), `: ${sum}`],

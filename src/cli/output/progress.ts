@@ -27,6 +27,9 @@ export function createProgressView(output: TextOutput, clock: Clock): ProgressVi
 /** The step fields needed to display progress, common to database rows and API results. */
 export interface StepView {
   readonly id: number | string;
+  readonly kind?: string;
+  readonly vmid?: number | null;
+  readonly removalCause?: string | null;
   readonly name: string;
   readonly sourceVmid: number | null;
   readonly targetNode: string;
@@ -136,7 +139,7 @@ function renderStepBar(step: StepView, width: number): string {
   const rate = formatRate(transfer);
   const left = formatTimeRemaining(transfer);
   const phase = formatEnum(step.phase);
-  const title = `${toPrintable(step.name)} → ${toPrintable(step.targetNode)}`;
+  const title = toPrintable(formatTitle(step));
   const details = errorMessage
     ? [`${phase}: ${toPrintable(errorMessage)}`]
     : [joinParts([copied, rate, left]), joinParts([copied, left]), left || copied, ''].map((detailText) =>
@@ -170,11 +173,18 @@ function drawBar(percent: number): string {
   return `${'█'.repeat(full)}${'░'.repeat(barLength - full)} ${formatPercent(percent)}`;
 }
 
-function describeFinishedStep({ phase, name, targetNode, errorMessage }: StepView): Line {
-  if (phase === 'DONE') return [styled('green', '✓'), ` ${name} → ${targetNode}`];
-  const reason = errorMessage ? `: ${errorMessage}` : '';
-  if (phase === 'CANCELLED') return [styled('yellow', '–'), ` ${name} → ${targetNode}: cancelled`];
-  return [styled('red', '✗'), ` ${name} → ${targetNode}${reason}`];
+function formatTitle({ kind, name, vmid, targetNode, removalCause }: StepView): string {
+  if (kind !== 'REMOVE') return `${name} → ${targetNode}`;
+  return `${name} (${vmid}) from ${targetNode}${removalCause ? `: ${formatEnum(removalCause)}` : ''}`;
+}
+
+function describeFinishedStep(step: StepView): Line {
+  const { kind, phase, errorMessage } = step;
+  const verb = phase === 'DONE' ? 'removed' : 'did not remove';
+  const title = kind === 'REMOVE' ? `${verb} ${formatTitle(step)}` : formatTitle(step);
+  if (phase === 'CANCELLED') return [styled('yellow', '–'), ` ${title}: cancelled`];
+  const mark = phase === 'DONE' ? styled('green', '✓') : styled('red', '✗');
+  return [mark, ` ${title}${errorMessage ? `: ${errorMessage}` : ''}`];
 }
 
 /**
@@ -218,9 +228,10 @@ function createPlainView(output: TextOutput): ProgressView {
 function describeStep(step: StepView): string {
   const { errorMessage, phase } = step;
   const transfer = formatTransfer(toTransfer(step));
-  const detail = errorMessage && phase !== 'DONE' ? errorMessage : transfer;
-  const detailText = `${formatEnum(phase).padEnd(11)} ${formatPercent(step.percent)}`;
-  return `${detailText}  ${step.name} → ${step.targetNode}${detail ? `  (${detail})` : ''}`;
+  const detail = errorMessage ?? transfer;
+  const state = step.kind === 'REMOVE' && phase === 'DONE' ? 'removed' : formatEnum(phase);
+  const detailText = `${state.padEnd(11)} ${formatPercent(step.percent)}`;
+  return `${detailText}  ${formatTitle(step)}${detail ? `  (${detail})` : ''}`;
 }
 
 function formatPercent(percent: number): string {

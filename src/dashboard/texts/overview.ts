@@ -78,11 +78,8 @@ export const clusterCardTexts = {
 };
 
 export const problemTexts = {
-  placements: (count: number, state: string) => `${pluralize(count, 'placement')} ${state.toLowerCase()}`,
-  more: (count: number) => `and ${formatNumber(count)} more`,
-  placement: (name: string, node: string) => `${name} on ${node}`,
-  truncated: (cached: number) =>
-    `Only the first ${formatNumber(cached)} templates were checked for replication problems.`,
+  count: (count: number) => `${pluralize(count, 'problem')} found.`,
+  more: (count: number) => `${formatNumber(count)} more not shown. Run "hub status" for the full list.`,
 };
 
 export const firstStepsTexts = {

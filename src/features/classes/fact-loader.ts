@@ -3,6 +3,7 @@ import {
   findHostBlocker,
   findPrivilegeBlocker,
   findStartBlockers,
+  lacksGuestPrivilege,
   readReservedVmids,
 } from '../../guests/index.ts';
 import { readClusterFacts } from '../../inventory/cluster-facts.ts';
@@ -33,7 +34,12 @@ export async function loadClassFacts(context: ClassContext, classRow: Deployable
   await refreshInventory(context, clusterId);
   const original = await readOriginal(context, client, classRow);
 
-  const { nodes, cloneBlocker } = await readNodeFacts(prisma, client, classRow, original);
+  const { nodes, cloneBlocker, lacksStartPrivilege } = await readNodeFacts(
+    prisma,
+    client,
+    classRow,
+    original,
+  );
   const source = { ...original, cloneBlocker };
   const { machines, taken } = await syncMachines(context.store, client, classRow.id);
   const claimed = await readReservedVmids(prisma, clusterId);
@@ -44,6 +50,7 @@ export async function loadClassFacts(context: ClassContext, classRow: Deployable
     spec: toClassSpec(classRow),
     source,
     nodes,
+    lacksStartPrivilege,
     taken: new Set([...taken, ...claimed]),
     teacherPresent: hasTeacher(machines),
     bases: (await readBaseFacts(prisma, classRow)).filter((base) => !isPendingRemoval(base)),
@@ -145,7 +152,7 @@ async function readNodeFacts(
   client: ProxmoxClient,
   { clusterId, pool, vmidFirst: first, vmidLast: last }: DeployableClass,
   { vmid, node: sourceNode, kind, guest }: SourceFacts,
-): Promise<Pick<ClassFacts, 'nodes'> & Pick<SourceFacts, 'cloneBlocker'>> {
+): Promise<Pick<ClassFacts, 'nodes' | 'lacksStartPrivilege'> & Pick<SourceFacts, 'cloneBlocker'>> {
   const rows = await readNodes(database, clusterId, kind);
   const nodes = rows.filter(({ online }) => online).map(({ name }) => name);
   const storages = await readStorages(database, clusterId);
@@ -153,11 +160,10 @@ async function readNodeFacts(
   const map = createStorageMap(storages);
   const findBlocker = (target: string, migrates: boolean) =>
     findHostBlocker({ vmid, guest, node: sourceNode, target, migrates, facts })?.message;
-  const privilegeBlocker = findPrivilegeBlocker(facts, {
-    pool: pool ?? undefined,
-    vmidRange: { first, last },
-  });
+  const location = { pool: pool ?? undefined, vmidRange: { first, last } };
+  const privilegeBlocker = findPrivilegeBlocker(facts, location);
   return {
+    lacksStartPrivilege: lacksGuestPrivilege(facts, 'VM.PowerMgmt', location),
     cloneBlocker: privilegeBlocker?.message ?? findBlocker(sourceNode, false),
     nodes: rows.map((node) => {
       if (!node.online) return { ...node, startBlockers: [] };

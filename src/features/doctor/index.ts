@@ -2,11 +2,11 @@
  * Diagnoses why replication does not work on a cluster, without changing anything in Proxmox VE. `diagnosis.ts` queries one
  * cluster and runs the checks in `checks/`: privileges, clocks, storages, VMIDs, replica names and a trial plan. Each check
  * reports `ok`, `warn` or `fail` and, if possible, the commands that fix the problem. A failed request fails only the checks
- * that depend on it. `service.ts` adds the checks for links and leftover guests, and shares one diagnosis between concurrent callers.
+ * that depend on it. `service.ts` adds the checks for links and the status summary, and shares one diagnosis between concurrent callers.
  */
 
-export { checkLeftoverGuests } from './checks/leftover-guests.ts';
 export { checkLinks } from './checks/links.ts';
+export { checkProblems } from './checks/problems.ts';
 export { withDiagnosticClient, withDuplicateClusterGuard } from './client.ts';
 export { diagnoseCluster } from './diagnosis.ts';
 export { createDoctor, type Doctor } from './service.ts';

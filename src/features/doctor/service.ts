@@ -5,8 +5,9 @@ import type { Clock, Random } from '../../lib/clock.ts';
 import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import type { Store } from '../../store/store.ts';
 import type { ReplicationPolicy } from '../replication/index.ts';
-import { checkLeftoverGuests } from './checks/leftover-guests.ts';
+import { listProblems } from '../status/index.ts';
 import { checkLinks, type LinkDiagnosis } from './checks/links.ts';
+import { checkProblems } from './checks/problems.ts';
 import { withDiagnosticClient } from './client.ts';
 import { diagnoseCluster } from './diagnosis.ts';
 import type { DoctorCheck } from './types.ts';
@@ -14,13 +15,13 @@ import type { DoctorCheck } from './types.ts';
 /** Diagnoses problems that prevent replication. */
 export interface Doctor {
   /**
-   * Checks a cluster, its outgoing links and its leftover guests. An unreachable cluster is reported as a
-   * failed check. Concurrent calls share one diagnosis. The optional predicate hides links to clusters that
-   * the caller cannot access.
+   * Checks a cluster, its outgoing links and its recorded problems. An unreachable cluster is reported as a
+   * failed check. Concurrent calls share one diagnosis. Pass the caller's scoped store to hide
+   * inaccessible clusters.
    *
    * @throws {JobError} `CLUSTER_NOT_FOUND`
    */
-  diagnose(clusterId: string, isVisible?: (clusterId: string) => boolean): Promise<readonly DoctorCheck[]>;
+  diagnose(clusterId: string, store?: Store): Promise<readonly DoctorCheck[]>;
 }
 
 export interface DoctorOptions {
@@ -39,14 +40,16 @@ export interface DoctorOptions {
 export function createDoctor(options: DoctorOptions): Doctor {
   const inFlight = new Map<string, Promise<DiagnosisResult>>();
   return {
-    diagnose: async (clusterId, isVisible = () => true) => {
+    diagnose: async (clusterId, store = options.store) => {
       const cluster = findCluster(options, clusterId);
       const diagnosis =
         inFlight.get(clusterId) ?? runDiagnosis(cluster, options).finally(() => inFlight.delete(clusterId));
       inFlight.set(clusterId, diagnosis);
-      const { checks, links, leftovers } = await diagnosis;
-      const visibleLinks = links.filter(({ toClusterId }) => isVisible(toClusterId));
-      return [...checks, ...checkLinks(visibleLinks), ...leftovers];
+      const { checks, links } = await diagnosis;
+      const visibleLinks = links.filter(
+        ({ toClusterId }) => store.scope?.clusters?.includes(toClusterId) ?? true,
+      );
+      return [...checks, ...checkLinks(visibleLinks), ...checkProblems(await listProblems(store, clusterId))];
     },
   };
 }
@@ -62,7 +65,6 @@ interface DiagnosisResult {
   readonly checks: readonly DoctorCheck[];
   /** Diagnostic results for all outgoing links, including links that the caller is not allowed to view. */
   readonly links: readonly LinkDiagnosis[];
-  readonly leftovers: readonly DoctorCheck[];
 }
 
 async function runDiagnosis(cluster: ClusterConfig, options: DoctorOptions): Promise<DiagnosisResult> {
@@ -72,9 +74,5 @@ async function runDiagnosis(cluster: ClusterConfig, options: DoctorOptions): Pro
     diagnoseCluster(cluster, client, policy),
   );
   const links = await options.diagnoseLinks(id);
-  const guests = await options.store.prisma.leftoverGuest.findMany({
-    where: { clusterId: id },
-    orderBy: { vmid: 'asc' },
-  });
-  return { checks, links, leftovers: checkLeftoverGuests(id, guests) };
+  return { checks, links };
 }

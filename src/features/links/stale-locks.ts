@@ -162,6 +162,6 @@ async function isCloning({ client, signal, observation }: RecordedScan): Promise
 /** Formats instructions for removing a partially created guest. */
 function describeLeftover(operation: string, { vmid, node, kind }: ObservedGuest): string {
   const tool = kind === 'qemu' ? 'qm' : 'pct';
-  const command = `${tool} unlock ${vmid} && ${tool} destroy ${vmid} --purge`;
-  return `${operation} was interrupted and left guest ${vmid} on ${node} locked. Only root can remove it: run "${command}" on ${node}, then check for leftover volumes of ${vmid} with "pvesm list".`;
+  const command = `${tool} unlock ${vmid} && ${tool} destroy ${vmid} --purge --destroy-unreferenced-disks 1`;
+  return `${operation} was interrupted and left guest ${vmid} on ${node} locked. Only root can remove it: run "${command}" on ${node}.`;
 }

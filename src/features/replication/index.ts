@@ -4,11 +4,11 @@
  * the Replicator, through which the API and other features request, inspect and cancel runs.
  */
 
+export { parsePlanFindings, type PlanFinding } from './findings.ts';
 export { replicaStepHandler } from './handlers/replica-step.ts';
 export { createReplicationRunHandler } from './handlers/replication-run.ts';
 export {
   computePlacementStatus,
-  formerMemberCode,
   hasPlacements,
   isPlacementNode,
   noGuestsVisibleCode,

@@ -37,8 +37,6 @@ export interface PlacementFacts {
 
 /** The error code recorded for a node if Proxmox listed no guests during the scan. */
 export const noGuestsVisibleCode = 'NO_GUESTS_VISIBLE';
-/** Error code of a node that has left the cluster. */
-export const formerMemberCode = 'NODE_NOT_A_MEMBER';
 
 /** Computes a placement's status. Observed guests and active steps take precedence over the last plan. */
 export function computePlacementStatus(facts: PlacementFacts): PlacementStatus {
@@ -48,7 +46,7 @@ export function computePlacementStatus(facts: PlacementFacts): PlacementStatus {
   if (phase === 'PLANNED') return 'WAITING';
   if (phase !== null && !finishedPhases.has(phase)) return 'IN_PROGRESS';
   if (guest === 'OUTDATED') return isSeen ? 'OUTDATED' : 'UNKNOWN';
-  if (!isSeen) return facts.nodeErrorCode === formerMemberCode ? 'BLOCKED' : 'UNKNOWN';
+  if (!isSeen) return 'UNKNOWN';
   if (decision === 'EXCLUDED' || decision === 'SHARED') {
     // The failure of an on-demand copy is more informative than the exclusion.
     return phase === 'FAILED' && facts.verdictCode === 'ON_DEMAND' ? 'FAILED' : decision;

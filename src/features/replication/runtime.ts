@@ -14,6 +14,7 @@ import { type Limiter, createLimiter } from '../../lib/concurrency.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
+import type { PlanFinding } from './findings.ts';
 import type { PendingOriginalRemoval, DeferralReason, PlanRequest, SelectedRemoval } from './plan/types.ts';
 import type { Replicator } from './types.ts';
 
@@ -115,6 +116,8 @@ export type PlannedStepSpec = StepSpec & { readonly adoptedIn?: StepPhase };
 /** The steps that a feature adds to a replication run. */
 export interface PlannerResult {
   readonly steps: readonly PlannedStepSpec[];
+  /** Problems to include in the status summary. */
+  readonly findings?: readonly PlanFinding[];
   /** Callback that writes additional database rows in the same transaction that creates the steps. */
   onCreated?(database: Database): Promise<void>;
 }

@@ -24,6 +24,7 @@ import './runs/progress.ts';
 import './runs/types.ts';
 import './server/activity.ts';
 import './server/types.ts';
+import './status/types.ts';
 import './templates/changes.ts';
 import './templates/filters.ts';
 import './templates/queries.ts';

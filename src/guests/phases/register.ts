@@ -3,20 +3,21 @@ import { readClusterAddress } from '../../inventory/template-rows.ts';
 import type { PhaseHandler, StepContext, StepRow } from '../../jobs/index.ts';
 import type { Database } from '../../store/database.ts';
 import { readCloneState, requireVmid } from '../step-state.ts';
+import { addAdvice } from '../volumes.ts';
 
 /** Records a step's result in the transaction that marks the step DONE. Must be idempotent. */
 export type ResultWriter = (database: Database, step: StepRow, now: Date) => Promise<void>;
 
 /** Creates the REGISTERING phase, which records the new guest and finishes the step in one transaction. */
 export function createRegisterPhase(write: ResultWriter): PhaseHandler {
-  return (context, step) => completeStep(context, step, { advice: readCloneState(step).advice, write });
+  return (context, step) => completeStep(context, step, { ...readCloneState(step), write });
 }
 
-/** Marks a step DONE. `advice` is reported as a warning about unreferenced volumes. */
+/** Marks a step DONE. `advice` (about unreferenced volumes) and `startError` are reported as warnings. */
 export function completeStep(
   { clock, journal }: StepContext,
   step: StepRow,
-  { advice, write }: { advice: string | undefined; write: ResultWriter },
+  { advice, startError, write }: { advice?: string; startError?: string; write: ResultWriter },
 ): Promise<StepRow> {
   const now = new Date(clock.now());
   const done = {
@@ -27,6 +28,10 @@ export function completeStep(
     errorCode: advice === undefined ? null : 'UNREFERENCED_VOLUMES',
     errorMessage: advice ?? null,
     errorDetail: null,
+    ...(startError !== undefined && {
+      errorCode: 'NOT_STARTED',
+      errorMessage: addAdvice(advice, startError),
+    }),
   } as const;
   return journal.writeStep(step, done, (database, written) => write(database, written, now));
 }

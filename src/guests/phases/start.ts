@@ -1,4 +1,4 @@
-import type { StepContext, StepRow } from '../../jobs/index.ts';
+import { isLastAttempt, StepFailure, toFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
 import { createSnapshot, startGuest } from '../../proxmox/endpoints/guest-tasks.ts';
 import { getGuestStatus } from '../../proxmox/endpoints/guests.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
@@ -6,7 +6,7 @@ import type { TaskResult } from '../../proxmox/tasks/polling.ts';
 import { parseUpid } from '../../proxmox/tasks/upid.ts';
 import type { PresentGuest } from '../inspection.ts';
 import { findOwnGuest } from '../ownership.ts';
-import { readCloneState } from '../step-state.ts';
+import { formatCloneState, readCloneState } from '../step-state.ts';
 import { awaitTask, failWithoutEffect, isSuccess } from '../tasks.ts';
 
 const startTypes = ['qmsnapshot', 'vzsnapshot', 'qmstart', 'vzstart'];
@@ -28,11 +28,26 @@ export async function startPhase(context: StepContext, step: StepRow): Promise<S
     return startTask(context, step, () => createSnapshot(client, address, { snapname, signal }));
   }
   if (recipe.start && !wasStarted(result) && !(await isRunning(context, guest))) {
-    if (result !== undefined && !isSuccess(result))
-      failWithoutEffect(result, { missing: 'the guest is not running' });
-    return startTask(context, step, () => startGuest(client, address, { signal }));
+    try {
+      if (result !== undefined && !isSuccess(result))
+        failWithoutEffect(result, { missing: 'the guest is not running' });
+      return await startTask(context, step, () => startGuest(client, address, { signal }));
+    } catch (error) {
+      return keepStoppedGuest(context, step, error);
+    }
   }
   return journal.writeStep(step, { phase: 'REGISTERING', upid: null, attempts: 0 });
+}
+
+/** Continues with a warning if the start will not be retried, because a rollback would delete a complete guest. */
+function keepStoppedGuest(context: StepContext, step: StepRow, error: unknown): Promise<StepRow> {
+  const failure = isProxmoxError(error) ? toFailure(error) : error;
+  if (context.signal.aborted || !(failure instanceof StepFailure)) throw error;
+  if (failure.action === 'retry' && !isLastAttempt(context, step, { failure, attempts: step.attempts + 1 }))
+    throw error;
+  const startError = `Guest ${step.vmid} was created but could not be started: ${failure.message}`;
+  const parameters = formatCloneState({ ...readCloneState(step), startError });
+  return context.journal.writeStep(step, { phase: 'REGISTERING', upid: null, attempts: 0, parameters });
 }
 
 /** Returns whether the task result shows that the guest was started successfully. */

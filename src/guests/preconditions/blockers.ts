@@ -102,29 +102,35 @@ const allocatePrivilege = 'VM.Allocate';
  * `/vms` or on the policy's pool. Returns undefined if the privileges could not be read.
  */
 export function findPrivilegeBlocker(
-  { permissions, isRoot }: Pick<ClusterFacts, 'permissions' | 'isRoot'>,
-  { pool, vmidRange }: { pool?: string; vmidRange?: { first: number; last: number } },
+  facts: Pick<ClusterFacts, 'permissions' | 'isRoot'>,
+  { pool, vmidRange }: NewGuestLocation,
 ): Reason | undefined {
-  if (isRoot || permissions === undefined) return undefined;
-  const paths = ['/vms', ...(pool === undefined ? [] : [`/pool/${pool}`])];
-  const isGranted = paths.some((path) => permissions[path]?.[allocatePrivilege] !== undefined);
-  // If the privilege is granted on individual VMIDs in the range, let Proxmox decide.
-  const isGrantedInRange = vmidRange !== undefined && canAllocateInRange(permissions, vmidRange);
-  if (isGranted || isGrantedInRange) return undefined;
-  const where = paths.toReversed().join(' and on ');
+  if (!lacksGuestPrivilege(facts, allocatePrivilege, { pool, vmidRange })) return undefined;
+  const where = pool === undefined ? '/vms' : `/pool/${pool} and on /vms`;
   const otherwise =
     pool === undefined ? ', or change the policy to use a pool on which the account has this privilege' : '';
   const message = `The Proxmox account cannot create guests: ${allocatePrivilege} is missing on ${where}. Grant the privilege (hub doctor shows the command)${otherwise}`;
   return { code: 'PRIVILEGE_MISSING', message };
 }
 
-function canAllocateInRange(
-  permissions: NonNullable<ClusterFacts['permissions']>,
-  { first, last }: { first: number; last: number },
+interface NewGuestLocation {
+  pool?: string;
+  vmidRange?: { first: number; last: number };
+}
+
+/** Returns whether the account is known to lack a privilege on the guests that it creates. */
+export function lacksGuestPrivilege(
+  { permissions, isRoot }: Pick<ClusterFacts, 'permissions' | 'isRoot'>,
+  privilege: string,
+  { pool, vmidRange }: NewGuestLocation,
 ): boolean {
-  return Object.entries(permissions).some(([path, granted]) => {
+  if (isRoot || permissions === undefined) return false;
+  const paths = ['/vms', ...(pool === undefined ? [] : [`/pool/${pool}`])];
+  return !Object.entries(permissions).some(([path, granted]) => {
+    // If the privilege is granted on individual VMIDs in the range, let Proxmox decide.
     const vmid = Number(/^\/vms\/(\d+)$/.exec(path)?.[1]);
-    return vmid >= first && vmid <= last && granted[allocatePrivilege] !== undefined;
+    const isInRange = vmidRange !== undefined && vmid >= vmidRange.first && vmid <= vmidRange.last;
+    return (isInRange || paths.includes(path)) && granted[privilege] !== undefined;
   });
 }
 

@@ -94,7 +94,7 @@ export async function resetNodeStates(database: Database, clusterId: string): Pr
   await database.node.updateMany({ where: { clusterId }, data: { state: 'UNKNOWN' } });
 }
 
-/** Saves new and changed nodes. Nodes that left the cluster become UNKNOWN. */
+/** Saves new and changed nodes, and deletes nodes that have left the cluster. */
 export async function recordNodes(database: Database, observation: ClusterObservation): Promise<void> {
   const { clusterId, nodes } = observation;
   const rows = new Map(
@@ -108,18 +108,11 @@ export async function recordNodes(database: Database, observation: ClusterObserv
   const seen = new Map(nodes.map((node) => [node.name, node]));
   for (const row of rows.values()) {
     const node = seen.get(row.name);
-    const data = findChangedColumns(row, node ? toNodeColumns(node) : formerMemberColumns);
+    if (!node) await database.node.delete({ where: { id: row.id } });
+    const data = node && findChangedColumns(row, toNodeColumns(node));
     if (data) await database.node.update({ where: { id: row.id }, data });
   }
 }
-
-type NodeColumns = ReturnType<typeof toNodeColumns>;
-
-const formerMemberColumns: Partial<NodeColumns> = {
-  state: 'UNKNOWN',
-  lastErrorCode: 'NODE_NOT_A_MEMBER',
-  lastErrorMessage: 'The node is no longer a member of the cluster',
-};
 
 function toNodeColumns({ state, version, cpus, memoryTotal, guests, listed, failure }: ObservedNode) {
   return {

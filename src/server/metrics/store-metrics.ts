@@ -4,7 +4,7 @@ import type { Clock } from '../../lib/clock.ts';
 import type { Store } from '../../store/store.ts';
 import type { Logger } from '../../telemetry/logger.ts';
 import {
-  createPlacementCounter,
+  createStatusCounter,
   readStoreStatistics,
   type ClusterScanState,
   type MetricSample,
@@ -30,11 +30,11 @@ export function createStoreMetrics({ store, clock, logger, registry }: StoreMetr
     gauge: createGauge(name, help, labels),
     read,
   }));
-  const countPlacements = createPlacementCounter({ store, clock });
+  const countStatus = createStatusCounter({ store, clock });
 
   const fill = async () => {
     const now = clock.now();
-    const statistics = { ...(await readStoreStatistics(store, now)), placements: await countPlacements() };
+    const statistics = { ...(await readStoreStatistics(store, now)), ...(await countStatus()) };
     for (const { gauge, read } of gauges)
       for (const { labels, value } of read(statistics, now)) gauge.set({ ...labels }, value);
   };
@@ -131,6 +131,12 @@ const storeGauges: readonly StoreGauge[] = [
     help: 'Number of template placements in each state.',
     labels: ['cluster', 'state'],
     read: ({ placements }) => placements,
+  },
+  {
+    name: 'problems',
+    help: 'Number of problems in the status summary.',
+    labels: ['cluster', 'kind', 'severity'],
+    read: ({ problems }) => problems,
   },
   {
     name: 'replica_lag_seconds',

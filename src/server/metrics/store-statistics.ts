@@ -1,4 +1,5 @@
 import type { ClusterStatus } from '../../../prisma/generated/sqlite/enums.ts';
+import { listProblems, problemModels } from '../../features/status/index.ts';
 import { resolveAggregate } from '../../graphql/sql/aggregates.ts';
 import { placementCounts } from '../../graphql/sql/reads/placement-counts.ts';
 import type { Clock } from '../../lib/clock.ts';
@@ -15,6 +16,7 @@ export interface StoreStatistics {
   readonly clusters: readonly ClusterScanState[];
   readonly templates: readonly MetricSample[];
   readonly placements: readonly MetricSample[];
+  readonly problems: readonly MetricSample[];
   readonly runs: readonly MetricSample[];
   readonly steps: readonly MetricSample[];
   /** Bytes copied per cluster. */
@@ -39,7 +41,7 @@ export interface ClusterScanState {
 export async function readStoreStatistics(
   { prisma }: Store,
   now: number,
-): Promise<Omit<StoreStatistics, 'placements'>> {
+): Promise<Omit<StoreStatistics, keyof StatusCounts>> {
   const counted = { _count: { _all: true as const } };
   const [clusters, templates, runs, steps, copied, leases, waiting, failed, outdated] = await Promise.all([
     readClusterScanStates(prisma),
@@ -131,32 +133,44 @@ export function readClusterScanStates(prisma: Store['prisma']): Promise<ClusterS
   });
 }
 
-/** Minimum time to cache placement counts, which are slow to compute on large clusters. */
-const minPlacementCacheMs = 60_000;
+/** Minimum time to cache placement and problem counts, which are slow to compute on large clusters. */
+const minStatusCacheMs = 60_000;
 
-interface CachedPlacementCounts {
-  /** When the placements were counted, in epoch milliseconds. */
+type StatusCounts = Pick<StoreStatistics, 'placements' | 'problems'>;
+
+interface CachedStatusCounts {
+  /** When the counts were read, in epoch milliseconds. */
   readonly at: number;
   readonly versions: TableVersions;
-  readonly samples: readonly MetricSample[];
+  readonly counts: StatusCounts;
 }
 
-/** Creates a function that counts placements by cluster and status, and caches the counts. */
-export function createPlacementCounter({ store, clock }: { store: Store; clock: Pick<Clock, 'now'> }) {
-  const tables = resolveTableNames(store.tables, placementCounts.cacheModels ?? []);
-  let cached: CachedPlacementCounts | undefined;
-  const isFresh = ({ at, versions }: CachedPlacementCounts) =>
-    Math.abs(clock.now() - at) < minPlacementCacheMs ||
-    isUnchanged(tables, versions, store.revision.current());
-  return async (): Promise<readonly MetricSample[]> => {
-    if (cached && isFresh(cached)) return cached.samples;
-    const [at, versions] = [clock.now(), store.revision.current()];
-    const counts = await resolveAggregate(placementCounts, {}, store);
-    const samples = (counts ?? []).map(({ clusterId, status, count }) => ({
+/** Creates a function that counts placements and problems, and caches the counts. */
+export function createStatusCounter({ store, clock }: { store: Store; clock: Pick<Clock, 'now'> }) {
+  const tables = resolveTableNames(store.tables, [...(placementCounts.cacheModels ?? []), ...problemModels]);
+  let cached: CachedStatusCounts | undefined;
+  const isFresh = ({ at, versions }: CachedStatusCounts) =>
+    Math.abs(clock.now() - at) < minStatusCacheMs || isUnchanged(tables, versions, store.revision.current());
+  return async (): Promise<StatusCounts> => {
+    if (!cached || !isFresh(cached))
+      cached = { at: clock.now(), versions: store.revision.current(), counts: await countStatus(store) };
+    return cached.counts;
+  };
+}
+
+async function countStatus(store: Store): Promise<StatusCounts> {
+  const placements = (await resolveAggregate(placementCounts, {}, store)) ?? [];
+  const problems = (await listProblems(store)).map(({ clusterId, kind, severity }) => ({
+    cluster: clusterId ?? '',
+    kind,
+    severity,
+  }));
+  const groups = Map.groupBy(problems, (labels) => JSON.stringify(labels));
+  return {
+    placements: placements.map(({ clusterId, status, count }) => ({
       labels: { cluster: clusterId, state: status },
       value: count,
-    }));
-    cached = { at, versions, samples };
-    return samples;
+    })),
+    problems: [...groups.values()].map((group) => ({ labels: group[0] ?? {}, value: group.length })),
   };
 }

@@ -40,7 +40,7 @@ test('a template transferred over a cross-cluster link appears in the CLI, the G
   expect((await hub('link', 'plan', '--to', 'nowhere')).code).toBe(1);
   expect((await hub('doctor')).stdout).toContain('to south: no problems found');
   expect(await hub('replicate', 'run', '--cluster', 'north', '--vmid', '9000')).toMatchObject({ code: 0 });
-  expect((await hub('link', 'plan')).stdout).toContain('everything is synced');
+  expect((await hub('link', 'plan')).stdout).toContain('nothing to transfer');
   expect((await hub('link', 'list')).stdout).toMatch(/north +south .* 1 +0/);
 
   const config = loadConfig({ environment: { PORT: '0' }, folder: temp.folder });

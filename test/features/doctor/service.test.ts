@@ -7,6 +7,7 @@ import { Secret } from '../../../src/config/secret.ts';
 import { createDoctor } from '../../../src/features/doctor/service.ts';
 import { guardServices } from '../../../src/graphql/services.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
+import { createScopedStore } from '../../../src/store/scoped-store.ts';
 import { openStore, type Store } from '../../../src/store/store.ts';
 import { createStubServices } from '../../server/access/stub-services.ts';
 import { createTestDatabase } from '../../support/database.ts';
@@ -42,7 +43,10 @@ test('doctor shows each concurrent caller only the links to clusters that the ca
   });
   const diagnoseAs = async (clusters: Caller['clusters']): Promise<string[]> => {
     const caller: Caller = { name: 'operator', role: 'OPERATOR', clusters, tokenId: null };
-    const guarded = guardServices({ ...createStubServices(), doctor }, { caller, store });
+    const guarded = guardServices(
+      { ...createStubServices(), doctor },
+      { caller, store: createScopedStore(store, { clusters, hub: false }) },
+    );
     const checks = (await guarded.doctor?.diagnose('north')) ?? [];
     return checks.filter(({ subject }) => subject === 'link').map(({ message }) => message);
   };

@@ -38,6 +38,7 @@ export const queries: Readonly<Record<string, RequestBuilder<string>>> = {
   nodeDistribution: ({ vmid }) =>
     `{ nodeDistribution(vmid: ${vmid}) { clusterId nodes { node name } otherClusters original ${templateFields} } }`,
   pendingRemovals: () => '{ pendingRemovals { clusterId name node } }',
+  problems: () => '{ problems { kind code clusterId node vmid message remedy } }',
   placementCounts: () => '{ placementCounts { clusterId status count } }',
   replicationRun: ({ runId }) =>
     `{ replicationRun(databaseId: ${runId}) { clusterId steps { name } cluster { name } } }`,

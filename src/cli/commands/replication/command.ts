@@ -1,22 +1,16 @@
 import type { Command } from 'commander';
-import type { ApiClient } from '../../api/client.ts';
+import type { Problem } from '../../../features/status/index.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { addRequestOptions, parsePositiveInt } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
-import { writeBlocks, writeJson } from '../../output/writer.ts';
+import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
+import { describeStatus, fetchProblems, selectProblems } from '../status.ts';
 import { registerPause, registerRunControl } from './control.ts';
-import { describePlan, fetchPlans, registerPlan } from './plan.ts';
+import { describePlan, fetchPlans, registerPlan, type PlanView } from './plan.ts';
 import { registerPolicy } from './policy.ts';
 import { registerRemove } from './removal.ts';
-import { fetchRun, listRuns, describeRunDetails, type RunView } from './run-view.ts';
-import {
-  addWatchOptions,
-  followRuns,
-  assertRunsSucceeded,
-  printRuns,
-  requestRuns,
-  type RunRequest,
-} from './run-watcher.ts';
+import { fetchRun, listRuns, describeRunDetails, describeRuns, type RunView } from './run-view.ts';
+import { addWatchOptions, followRuns, assertRunsSucceeded, printRuns, requestRuns } from './run-watcher.ts';
 
 interface RunOptions extends ApiOptions {
   readonly cluster?: string;
@@ -65,35 +59,50 @@ export function registerReplicate(program: Command, context: CliContext): void {
 async function startRun(options: RunOptions, context: CliContext): Promise<void> {
   const { cluster: clusterId, vmid: vmids, node: nodes, retry } = options;
   const request = { clusterId, vmids, nodes, retry };
-  await withApi(options, { ...context, runsJobs: options.wait, needsClusters: true }, async (api) => {
-    const queued = await requestRuns(api, request);
-    const runs = options.wait ? await followRuns(api, queued, { options, context }) : queued;
-    if (options.wait && !options.json) await printIdleRuns(api, runs, { request, context });
-    const busy = options.json || !options.wait ? runs : runs.filter((run) => !isIdle(run));
-    if (options.json || busy.length > 0) printRuns(busy, { options, context });
-    if (options.wait) assertRunsSucceeded(runs);
-  });
+  const { runs, plans } = await withApi(
+    options,
+    { ...context, runsJobs: options.wait, needsClusters: true },
+    async (api) => {
+      const queued = await requestRuns(api, request);
+      if (!options.wait) return { runs: queued, plans: [] };
+      const finished = await followRuns(api, queued, { options, context });
+      // A plan explains why a run copied nothing. A requested VMID or node may exist in only one cluster, so all
+      // clusters are planned together.
+      const needsPlans = !options.json && finished.some(isIdle);
+      return { runs: finished, plans: needsPlans ? await fetchPlans(api, request) : [] };
+    },
+  );
+  if (!options.wait) return printRuns(runs, { options, context });
+  const problems = await fetchProblems(options, context);
+  if (options.json)
+    writeJson(
+      context.stdout,
+      runs.map((run) => ({ ...run, problems: selectProblems(problems, run.clusterId) })),
+    );
+  else writeBlocks(context, describeResults(runs, plans, problems));
+  assertRunsSucceeded(runs);
 }
 
 function isIdle({ outcome, stepsTotal }: RunView): boolean {
   return outcome === 'SUCCEEDED' && stepsTotal === 0;
 }
 
-/** Prints the plan for each run that had no steps, to explain why the run copied nothing. */
-async function printIdleRuns(
-  api: ApiClient,
+/** Formats finished runs and the problems that remain. */
+function describeResults(
   runs: readonly RunView[],
-  { request, context }: { request: RunRequest; context: CliContext },
-): Promise<void> {
-  const idle = runs.filter(isIdle);
-  if (idle.length === 0) return;
-  // Plan all clusters together, because a requested VMID or node may exist in only one of them.
-  const plans = await fetchPlans(api, request);
-  for (const { databaseId, clusterId } of idle)
-    writeBlocks(context, [
+  plans: readonly PlanView[],
+  problems: readonly Problem[],
+): Block[] {
+  const idle = runs
+    .filter(isIdle)
+    .flatMap(({ databaseId, clusterId }) => [
       `Run ${databaseId} on ${clusterId} had nothing to do.`,
-      ...plans.filter((plan) => plan.clusterId === clusterId).flatMap((plan) => describePlan(plan, false)),
+      ...plans.filter((plan) => plan.clusterId === clusterId).flatMap((plan) => describePlan(plan, problems)),
     ]);
+  const busy = runs.filter((run) => !isIdle(run));
+  if (busy.length === 0) return idle;
+  const remaining = new Set(busy.flatMap(({ clusterId }) => selectProblems(problems, clusterId)));
+  return [...idle, ...describeRuns(busy), ...describeStatus([...remaining])];
 }
 
 async function printLatest(options: StatusOptions, context: CliContext): Promise<void> {

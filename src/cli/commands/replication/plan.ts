@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import type { Problem } from '../../../features/status/index.ts';
 import { throwOnUserErrors, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql, type ResultOf } from '../../api/graphql.ts';
@@ -9,6 +10,7 @@ import { formatBytes, getPlacementLabel, formatPlacementState } from '../../outp
 import { createTable, type Cell } from '../../output/table.ts';
 import { createNote, styled } from '../../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
+import { describeProblems, fetchProblems, selectProblems, summarizeProblems } from '../status.ts';
 import { describeRemovals, deferredRemovalFields, removalFields } from './removal.ts';
 import type { RunRequest } from './run-watcher.ts';
 
@@ -37,11 +39,13 @@ async function printPlan(options: PlanOptions, context: CliContext): Promise<voi
     fetchPlans(api, { clusterId, vmids, nodes, retry }),
   );
   if (options.json) writeJson(context.stdout, plans);
-  else
+  else {
+    const problems = await fetchProblems(options, context);
     writeBlocks(
       context,
-      plans.flatMap((plan) => describePlan(plan, options.all ?? false)),
+      plans.flatMap((plan) => describePlan(plan, problems, options.all)),
     );
+  }
   const failed = plans.filter((plan) => plan.errorCode !== null);
   const [first] = failed;
   if (first) throw new CommandFailed(first.errorCode ?? 'NO_PLAN', failed.map(describePlanError).join('\n'));
@@ -96,14 +100,19 @@ export type PlanView = ResultOf<typeof planFields>;
 type PlanLine = PlanView['lines'][number];
 
 /**
- * Formats the copies, removals and blocked placements in a plan. If `all` is set, also lists synced and
- * excluded placements.
+ * Formats the copies, removals and blocked placements in a plan, followed by the cluster's other problems.
+ * If `all` is set, also lists synced and excluded placements.
  */
-export function describePlan(plan: PlanView, all: boolean): Block[] {
+export function describePlan(plan: PlanView, problems: readonly Problem[], all = false): Block[] {
   if (plan.errorCode !== null && plan.lines.length === 0) return [];
   const requested = plan.lines.filter((line) => line.reasonCode !== 'NOT_REQUESTED');
   const visible = requested.filter((line) => (all ? !isBlockedOrFailed(line) : needsCopy(line)));
-  const sum = summarizePlan(requested, plan);
+  const current = selectProblems(problems, plan.clusterId);
+  // Another cluster's problem, such as a blocked link, can keep templates from reaching this cluster.
+  const idle = problems.length === 0 ? 'everything is synced' : 'nothing to copy';
+  const sum =
+    summarizePlan(requested, plan) ||
+    (plan.errorCode === null ? summarizeProblems(current) || idle : 'blocked');
   return [
     [styled('bold', plan.clusterId), `: ${sum}`],
     createTable(['vmid', 'name', 'to', 'state', 'method', 'storage', 'size'], visible.map(planRow)),
@@ -111,7 +120,20 @@ export function describePlan(plan: PlanView, all: boolean): Block[] {
     ...describeReasons(requested.filter((line) => all || !needsNoAction(line))),
     ...describeWarnings(requested),
     ...describePolicyWarnings(plan.warnings),
+    ...describeProblems(omitPlanned(current, plan)),
   ];
+}
+
+/** Omits the problems that the plan's own output already explains. */
+function omitPlanned(problems: readonly Problem[], { lines, keep, warnings }: PlanView): Problem[] {
+  const open = lines.filter((line) => !needsNoAction(line));
+  const placements = new Set(open.map(({ sourceVmid, targetNode }) => `${sourceVmid} ${targetNode}`));
+  const reasons = [...new Set([...warnings, ...[...open, ...keep].flatMap(({ reason }) => reason ?? [])])];
+  return problems.filter(({ subject, vmid, node, message }) =>
+    subject === 'replicas'
+      ? !placements.has(`${vmid} ${node}`)
+      : !reasons.some((reason) => message.endsWith(reason)),
+  );
 }
 
 function needsCopy({ state, method }: PlanLine): boolean {
@@ -139,7 +161,7 @@ function summarizePlan(lines: readonly PlanLine[], { remove, keep }: PlanView): 
     ...(failed ? [`${failed} failed`] : []),
     ...(blocked ? [`${blocked} blocked`] : []),
   ];
-  return parts.join('; ') || 'everything is synced';
+  return parts.join('; ');
 }
 
 function planRow(line: PlanLine): Cell[] {

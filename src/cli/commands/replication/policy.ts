@@ -15,6 +15,7 @@ import type { CliContext } from '../../context.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
 import { selectCluster } from '../clusters/view.ts';
+import { fetchProblems } from '../status.ts';
 import { describePlan, describePolicyWarnings, planFields } from './plan.ts';
 import {
   describePolicy,
@@ -154,7 +155,7 @@ async function setPolicy(
         : validatePolicyOrFail(parseYaml(await readPolicyFile(options.file, context)) ?? {});
     const input = { clusterId, policy: toPolicyInput(updated), dryRun: options.dryRun ?? false };
     const { payload } = await api.request(setDocument, { input });
-    printPolicyResult(clusterId, payload, { options, context });
+    await printPolicyResult(clusterId, payload, { options, context });
   });
 }
 
@@ -165,15 +166,15 @@ function readPolicyFile(file: string, { folder }: CliContext): Promise<string> |
 async function resetPolicy(clusterId: string, options: PolicyOptions, context: CliContext): Promise<void> {
   await withApi(options, { ...context, needsClusters: true }, async (api) => {
     const { payload } = await api.request(resetDocument, { input: { clusterId } });
-    printPolicyResult(clusterId, { ...payload, plan: null, warnings: [] }, { options, context });
+    await printPolicyResult(clusterId, { ...payload, plan: null, warnings: [] }, { options, context });
   });
 }
 
-function printPolicyResult(
+async function printPolicyResult(
   clusterId: string,
   { policy, plan, warnings, userErrors }: ResultOf<typeof setDocument>['payload'],
   { options, context }: { options: PolicyOptions; context: CliContext },
-): void {
+): Promise<void> {
   throwOnUserErrors(userErrors);
   const views = policy ? [toPolicyView(clusterId, policy)] : [];
   if (options.json) return writeJson(context.stdout, { ...views[0], warnings, ...(plan && { plan }) });
@@ -181,7 +182,10 @@ function printPolicyResult(
     printPolicies(views, options, context);
     return writeBlocks(context, describePolicyWarnings(warnings));
   }
-  writeBlocks(context, [...describePlan(plan, false), 'Nothing was saved (--dry-run).']);
+  writeBlocks(context, [
+    ...describePlan(plan, await fetchProblems(options, context)),
+    'Nothing was saved (--dry-run).',
+  ]);
   if (plan.errorCode !== null)
     throw new CommandFailed(
       plan.errorCode,

@@ -70,6 +70,7 @@ const runDocument = graphql(
           targetStorage
           vmid
           method
+          removalCause
           percent
           bytesDone
           bytesTotal
@@ -161,16 +162,16 @@ function stepRow(step: RunStep): Cell[] {
     step.sourceVmid,
     step.targetNode,
     step.vmid,
-    formatState(step.phase),
+    step.kind === 'REMOVE' && step.phase === 'DONE' ? 'removed' : formatState(step.phase),
     Math.round(step.percent),
     step.bytesTotal > 0n ? formatBytes(step.bytesTotal) : null,
   ];
 }
 
-/** Formats the error of each failed or retrying step. */
+/** Formats the error or warning of each step. */
 function describeFailures(steps: readonly RunStep[]): Block[] {
   return steps.flatMap(({ name, targetNode, errorMessage, phase }): Block[] => {
-    if (errorMessage === null || phase === 'DONE') return [];
+    if (errorMessage === null) return [];
     const mark = phase === 'FAILED' ? styled('red', '✗') : styled('yellow', '!');
     return [createNote(mark, `${name} → ${targetNode}: ${errorMessage}`)];
   });

@@ -1,4 +1,4 @@
-import type { ClusterRow, Placement, PlacementStatus, TemplateRow } from '../../live/fragments.ts';
+import type { ClusterRow, PlacementStatus } from '../../live/fragments.ts';
 import { coverageTexts as texts } from '../../texts/overview.ts';
 
 /** The number of placements (template and node pairs) in a cluster that have a given status. */
@@ -35,7 +35,7 @@ export function sumPlacements(placements: readonly PlacementCount[]): Coverage {
 export interface CoverageInput {
   readonly counts: readonly PlacementCount[];
   readonly clusters: readonly Pick<ClusterRow, 'clusterId' | 'name' | 'status' | 'quorate' | 'nodes'>[];
-  /** Reason codes of all blocked placements. Undefined until all placements are loaded. */
+  /** Reason codes of all blocked placements. */
   readonly blockerCodes?: ReadonlySet<string | null>;
 }
 
@@ -108,46 +108,4 @@ function describeClusterProblem({
   if (status !== 'DEGRADED') return [];
   if (quorate === false) return [texts.noQuorum(name)];
   return nodes.some(({ state }) => state === 'OFFLINE') ? [] : [texts.partlyScanned(name)];
-}
-
-/** A group of placements that need attention and have the same status and reason. */
-export interface PlacementProblem {
-  readonly clusterId: string;
-  readonly status: PlacementStatus;
-  readonly reason: string | null;
-  readonly placements: readonly { readonly name: string; readonly vmid: number; readonly node: string }[];
-}
-
-/** Statuses that need attention, most severe first. */
-const problemStatuses: readonly PlacementStatus[] = ['FAILED', 'BLOCKED', 'UNKNOWN', 'OUTDATED', 'MISSING'];
-
-type Original = Pick<TemplateRow, 'name' | 'vmid' | 'clusterId'> & {
-  readonly placements: readonly Pick<Placement, 'node' | 'status' | 'reason'>[];
-};
-
-/** Groups replication problems by cause, so that an offline node is not reported for every template. */
-export function groupProblems(originals: readonly Original[]): PlacementProblem[] {
-  const incomplete = originals.flatMap(({ name, vmid, clusterId, placements }) =>
-    placements
-      .filter(({ status }) => problemStatuses.includes(status))
-      .map(({ node, status, reason }) => ({ clusterId: clusterId ?? '', status, reason, name, vmid, node })),
-  );
-  const groups = Map.groupBy(
-    incomplete,
-    ({ clusterId, status, reason }) => `${clusterId}\n${status}\n${reason}`,
-  );
-  const rank = ({ status }: PlacementProblem) => problemStatuses.indexOf(status);
-  return [...groups.values()]
-    .flatMap((placements) =>
-      placements
-        .slice(0, 1)
-        .map(({ clusterId, status, reason }) => ({ clusterId, status, reason, placements })),
-    )
-    .sort((a, b) => rank(a) - rank(b) || b.placements.length - a.placements.length);
-}
-
-/** Returns the codes of the reasons why templates cannot be copied to their target nodes. */
-export function findBlockerCodes(originals: readonly Pick<TemplateRow, 'placements'>[]): Set<string | null> {
-  const all = originals.flatMap(({ placements }) => placements);
-  return new Set(all.filter(({ status }) => status === 'BLOCKED').map(({ reasonCode }) => reasonCode));
 }

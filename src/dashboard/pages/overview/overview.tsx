@@ -10,7 +10,7 @@ import { useQuery } from '../../live/queries.ts';
 import { overviewTexts as texts } from '../../texts/overview.ts';
 import { ClusterCard } from './cluster-card.tsx';
 import { FirstSteps } from './first-steps.tsx';
-import { Summary } from './summary.tsx';
+import { problemFields, Summary } from './summary.tsx';
 
 const overviewDocument = graphql(
   `
@@ -23,6 +23,9 @@ const overviewDocument = graphql(
         status
         count
       }
+      problems {
+        ...ProblemRow
+      }
       server {
         scanInterval
         nextRunAt
@@ -34,7 +37,7 @@ const overviewDocument = graphql(
       }
     }
   `,
-  [clusterFields, changeFields],
+  [clusterFields, changeFields, problemFields],
 );
 
 type Overview = ResultOf<typeof overviewDocument>;
@@ -42,7 +45,11 @@ type Overview = ResultOf<typeof overviewDocument>;
 /** Shows the overall replication status, the clusters, active runs and recent changes. */
 export function OverviewPage() {
   usePageTitle(texts.title);
-  const state = useQuery(overviewDocument, {}, { kinds: ['clusters', 'templates', 'changes'] });
+  const state = useQuery(
+    overviewDocument,
+    {},
+    { kinds: ['clusters', 'templates', 'changes', 'classes', 'families'] },
+  );
   return (
     <QueryResult result={state}>
       {(overview) =>
@@ -56,7 +63,7 @@ function OverviewContent({ overview }: { overview: Overview }) {
   const { clusters, placementCounts, server, templateChanges } = overview;
   return (
     <>
-      <Summary clusters={clusters} counts={placementCounts} />
+      <Summary clusters={clusters} counts={placementCounts} problems={overview.problems} />
       <section aria-labelledby="clusters">
         <h2 id="clusters">{texts.clusters}</h2>
         <div class="cards">

@@ -1,57 +1,49 @@
 import { formatNumber } from '../../components/format.ts';
-import { QueryResult } from '../../components/query-result.tsx';
 import { StateIcon } from '../../components/state-icon.tsx';
 import type { ClusterRow, PlacementStatus } from '../../live/fragments.ts';
-import { useLiveQuery } from '../../live/queries.ts';
+import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { overviewTexts as texts, problemTexts } from '../../texts/overview.ts';
 import { placementLabels } from '../../texts/states.ts';
-import { originalsQuery, type Originals } from '../templates/originals.ts';
-import {
-  describeCoverage,
-  findBlockerCodes,
-  groupProblems,
-  sumPlacements,
-  type CoverageInput,
-  type PlacementCount,
-  type PlacementProblem,
-} from './coverage.ts';
+import { describeCoverage, sumPlacements, type PlacementCount } from './coverage.ts';
+
+export const problemFields = graphql(`
+  fragment ProblemRow on Problem {
+    kind
+    code
+    severity
+    subject
+    clusterId
+    message
+    remedy
+  }
+`);
 
 interface SummaryProps {
   readonly clusters: readonly ClusterRow[];
   readonly counts: readonly PlacementCount[];
+  readonly problems: readonly ResultOf<typeof problemFields>[];
 }
 
-/** Renders the replication summary. Per-node details are fetched only if there are problems to list. */
-export function Summary({ clusters, counts }: SummaryProps) {
-  const { covered, required } = sumPlacements(counts);
-  const hasGaps = covered < required || counts.some(({ status }) => status === 'OUTDATED');
-  if (hasGaps) return <SummaryWithProblems clusters={clusters} counts={counts} />;
-  return <Headline clusters={clusters} counts={counts} />;
-}
-
-function SummaryWithProblems(props: SummaryProps) {
-  const { state, refetch } = useLiveQuery(originalsQuery);
-  const { data } = state.value;
-  const isComplete = data !== undefined && data.rows.length === data.total;
-  return (
-    <>
-      <Headline {...props} blockerCodes={isComplete ? findBlockerCodes(data.rows) : undefined} />
-      <QueryResult result={{ ...state.value, refetch }}>
-        {(originals) => <ProblemList originals={originals} />}
-      </QueryResult>
-    </>
+/** Renders the placement counts and the server's status summary. */
+export function Summary({ clusters, counts, problems }: SummaryProps) {
+  const blockers = problems.filter(
+    ({ kind, code, subject }) => code === 'NODE_OFFLINE' || (kind === 'BLOCKED' && subject === 'replicas'),
   );
-}
-
-function Headline(input: CoverageInput) {
-  const { sentence, isHealthy } = describeCoverage(input);
+  const coverage = describeCoverage({
+    clusters,
+    counts,
+    blockerCodes: new Set(blockers.map(({ code }) => code)),
+  });
+  const isHealthy = coverage.isHealthy && problems.length === 0;
   return (
     <>
       <h1 class="hidden">{texts.title}</h1>
       <p class={isHealthy ? 'headline good' : 'headline warn'}>
-        <StateIcon state={isHealthy ? 'PRESENT' : 'ORPHANED'} /> {sentence}
+        <StateIcon state={isHealthy ? 'PRESENT' : 'ORPHANED'} />{' '}
+        {coverage.isHealthy && !isHealthy ? problemTexts.count(problems.length) : coverage.sentence}
       </p>
-      <StatusTiles counts={sumPlacements(input.counts).counts} />
+      <StatusTiles counts={sumPlacements(counts).counts} />
+      {problems.length > 0 && <ProblemList problems={problems} />}
     </>
   );
 }
@@ -91,35 +83,22 @@ function StatusTiles({ counts }: { counts: ReadonlyMap<PlacementStatus, number> 
   );
 }
 
-/** Maximum number of affected template and node pairs to list for each problem. */
-const maxNamed = 4;
+const maxProblems = 10;
+const severityIcons = { ERROR: 'FAILED', WARNING: 'BLOCKED', INFO: 'WAITING' } as const;
 
-function ProblemList({ originals: { rows, total } }: { originals: Originals }) {
-  const problems = groupProblems(rows);
-  if (problems.length === 0) return null;
+function ProblemList({ problems }: Pick<SummaryProps, 'problems'>) {
   return (
     <section aria-labelledby="attention">
       <h2 id="attention">{texts.attention}</h2>
-      {rows.length < total && <p class="notice">{problemTexts.truncated(rows.length)}</p>}
       <ul class="lines card">
-        {problems.map((problem) => (
-          <ProblemRow key={`${problem.clusterId} ${problem.status} ${problem.reason}`} problem={problem} />
+        {problems.slice(0, maxProblems).map(({ severity, clusterId, subject, message, remedy }) => (
+          <li key={`${clusterId} ${message}`}>
+            <StateIcon state={severityIcons[severity]} /> {message} <small>{clusterId ?? subject}</small>{' '}
+            {remedy !== null && severity !== 'INFO' && <code>{remedy}</code>}
+          </li>
         ))}
+        {problems.length > maxProblems && <li>{problemTexts.more(problems.length - maxProblems)}</li>}
       </ul>
     </section>
-  );
-}
-
-function ProblemRow({ problem: { clusterId, status, reason, placements } }: { problem: PlacementProblem }) {
-  const href = `/templates?state=${status}&cluster=${encodeURIComponent(clusterId)}`;
-  const named = placements.slice(0, maxNamed).map(({ name, node }) => problemTexts.placement(name, node));
-  const rest = placements.length - named.length;
-  return (
-    <li>
-      <StateIcon state={status} />{' '}
-      <a href={href}>{problemTexts.placements(placements.length, placementLabels[status])}</a>
-      {reason !== null && `: ${reason}`}{' '}
-      <small>{[clusterId, ...named, ...(rest > 0 ? [problemTexts.more(rest)] : [])].join(', ')}</small>
-    </li>
   );
 }

@@ -161,6 +161,7 @@ export function listWarnings(
   return [
     ...listDiskWarnings(facts),
     ...listStartWarnings(facts, create),
+    ...listPrivilegeWarnings(facts, create),
     ...listMemoryWarnings(overcommitted),
     ...listSpaceWarnings(facts, create),
     ...listSnapshotWarnings(facts, capabilities),
@@ -184,6 +185,16 @@ function listStartWarnings({ spec, nodes }: ClassFacts, create: readonly Planned
       : 'no VMs are placed on this node';
     return startBlockers.map((blocker) => `${blocker}: ${consequence}.`);
   });
+}
+
+function listPrivilegeWarnings(
+  { spec, lacksStartPrivilege }: ClassFacts,
+  create: readonly PlannedGuest[],
+): string[] {
+  if (!spec.start || !lacksStartPrivilege || create.length === 0) return [];
+  return [
+    'The student VMs will be created but not started, because the Proxmox account lacks VM.PowerMgmt. Grant the privilege (hub doctor shows the command).',
+  ];
 }
 
 function listMemoryWarnings(overcommitted: number): string[] {

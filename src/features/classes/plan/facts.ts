@@ -105,6 +105,8 @@ export interface ClassFacts {
   nodes: readonly NodeFacts[];
   /** VMIDs in use in the cluster or reserved by active steps. */
   taken: ReadonlySet<number>;
+  /** Whether the Proxmox account is known to lack the privilege to start the class's guests. */
+  lacksStartPrivilege?: boolean;
   teacherPresent: boolean;
   bases: readonly BaseFacts[];
   students: readonly StudentFacts[];

@@ -11,6 +11,7 @@ import { getClient, type LinkContext } from '../context.ts';
 import { findLeftoverClones, type LeftoverClone } from '../leftover-clones.ts';
 import type { Link } from '../link.ts';
 import { loadLinkPlan } from '../plan-loader.ts';
+import { listLinkFindings, toLinkFinding } from '../plan/findings.ts';
 import type { LinkPlan, PlannedTransfer } from '../plan/types.ts';
 import { readLinks } from '../repository.ts';
 import { isSlotComplete, findDueSlot, recordSlot } from '../schedule.ts';
@@ -39,6 +40,7 @@ export async function planTransferSteps(
       ...planned.flatMap(({ steps }) => steps),
       ...orphaned.map((clone) => toRemovalSpec(clone, random)),
     ],
+    findings: planned.flatMap(({ findings = [] }) => findings),
     onCreated: async (database) => {
       for (const link of planned) await link.onCreated?.(database);
     },
@@ -96,11 +98,12 @@ async function planStepsForLink(
     const canStart = plan.blocker === undefined && (request !== undefined || slot !== undefined);
     // Copies that have already arrived are converted regardless of blockers and schedule.
     const conversions = targetCopies.filter(isUnlocked).map((guest) => toConversionSpec(guest, link));
-    if (!canStart) return { steps: conversions };
+    const findings = listLinkFindings(plan, canStart);
+    if (!canStart) return { steps: conversions, findings };
     const steps = [...conversions, ...toLinkStepSpecs({ link, plan, sourceClones, targetCopies, random })];
     const now = context.clock.now();
-    if (slot === undefined || !isSlotComplete(slot, plan, now)) return { steps };
-    return { steps, onCreated: (database) => recordSlot(database, link, now) };
+    if (slot === undefined || !isSlotComplete(slot, plan, now)) return { steps, findings };
+    return { steps, findings, onCreated: (database) => recordSlot(database, link, now) };
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
     const { from, to } = link;
@@ -108,7 +111,7 @@ async function planStepsForLink(
       { from, to, code: error.code },
       `Skipping transfers over this link in the current run: ${describeError(error)}`,
     );
-    return { steps: [] };
+    return { steps: [], findings: [toLinkFinding(to, error)] };
   }
 }
 

@@ -3,7 +3,6 @@ import {
   toRemoveStepSpec,
   type CloneStepSpec,
   type RemovalTarget,
-  type StepSpec,
 } from '../../../guests/index.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { signProvenMarkers } from '../../../inventory/proof/verification.ts';
@@ -18,6 +17,7 @@ import {
   type StepData,
 } from '../../../jobs/index.ts';
 import { chunk } from '../../../store/chunk.ts';
+import { coversCluster, listPlanFindings, savePlanFindings, toRemovalFinding } from '../findings.ts';
 import type { Plan, PlannedRemoval, PlanRequest } from '../plan/types.ts';
 import { partitionRemovals } from '../removals.ts';
 import { retryReplication, storedRequestSchema } from '../requests.ts';
@@ -78,9 +78,18 @@ async function planRun(context: ReplicationRunContext, run: RunRow): Promise<Pla
     reopenStep(leftover, { runId: run.id, plan: scan.plan, request }),
   );
   const drafted = await buildStepSpecs(context, scan, reopened);
-  const contributions = await runPlanners(context, scan.observation, request);
+  const contributions = [
+    await planRemovalSteps(context, scan.plan.removals),
+    ...(await runPlanners(context, scan.observation, request)),
+  ];
   const specs = [...drafted, ...contributions.flatMap((part) => part.steps)];
-  await writePlannedRun(context, run, { plan: scan.plan, reopened, specs, contributions });
+  await writePlannedRun(context, run, {
+    plan: scan.plan,
+    reopened,
+    specs,
+    contributions,
+    isComplete: coversCluster(request),
+  });
   logPlan(context, run, { scan, steps: specs.length });
   return undefined;
 }
@@ -105,12 +114,18 @@ function logPlan(
 /** Adds steps to remove the replicas that this run has replaced. Returns the number of steps added. */
 async function planReplacedRemovals(context: ReplicationRunContext, run: RunRow): Promise<number> {
   const scan = await loadRunPlan(context, run);
-  const specs = await buildRemoveSpecs(
+  const removals = await planRemovalSteps(
     context,
     scan.plan.removals.filter(({ cause }) => cause === 'REPLACED'),
   );
-  await writePlannedRun(context, run, { plan: scan.plan, reopened: [], specs, contributions: [] });
-  return specs.length;
+  await writePlannedRun(context, run, {
+    plan: scan.plan,
+    reopened: [],
+    specs: removals.steps,
+    contributions: [removals],
+    isComplete: false,
+  });
+  return removals.steps.length;
 }
 
 function loadRunPlan(
@@ -145,7 +160,6 @@ async function buildStepSpecs(
     ...surplus.map((untracked) =>
       toRemoveStepSpec(toRemovalTarget(untracked), createToken(random), { halfMade: true }),
     ),
-    ...(await buildRemoveSpecs(context, scan.plan.removals)),
   ];
 }
 
@@ -173,31 +187,36 @@ function toRemovalTarget({ guest }: UntrackedClone): RemovalTarget {
 }
 
 /** Builds the removal steps. Blocked removals are logged and checked again by the next run. */
-async function buildRemoveSpecs(
+async function planRemovalSteps(
   { engine, cluster, signal }: ReplicationRunContext,
   removals: readonly PlannedRemoval[],
-): Promise<StepSpec[]> {
+): Promise<PlannerResult> {
   const { remove, keep } = await partitionRemovals({ client: cluster.client, signal }, removals);
   for (const { vmid, cause, reason } of keep)
     engine.logger.info(
       { clusterId: cluster.id, vmid, cause, code: reason.code },
       `${cause === 'RETIRED_ORIGINAL' ? 'original' : 'replica'} not removed: ${reason.message}`,
     );
-  return remove.map((removal) => toRemoveStepSpec(removal, createToken(engine.random)));
+  return {
+    steps: remove.map((removal) => toRemoveStepSpec(removal, createToken(engine.random))),
+    findings: keep.map(toRemovalFinding),
+  };
 }
 
 interface PlannedRun {
   plan: Plan;
   reopened: readonly Reopening[];
   specs: readonly PlannedStepSpec[];
-  /** Hooks to call in the transaction that creates the steps. */
-  contributions: readonly Pick<PlannerResult, 'onCreated'>[];
+  /** Findings to save and hooks to call in the transaction that creates the steps. */
+  contributions: readonly Pick<PlannerResult, 'onCreated' | 'findings'>[];
+  /** Whether the findings cover the whole cluster and its links. */
+  isComplete: boolean;
 }
 
 async function writePlannedRun(
   { journal, cluster, engine }: ReplicationRunContext,
   run: RunRow,
-  { plan, reopened, specs, contributions }: PlannedRun,
+  { plan, reopened, specs, contributions, isComplete }: PlannedRun,
 ): Promise<void> {
   const clusterId = cluster.id;
   const rows = specs.map((spec) => toRow(spec, { runId: run.id, clusterId, now: engine.clock.now() }));
@@ -210,6 +229,8 @@ async function writePlannedRun(
     for (const data of chunk(rows)) await database.replicationStep.createMany({ data });
     await recount(database, run.id);
     await savePlanDecisions(database, plan);
+    const findings = [...listPlanFindings(plan), ...contributions.flatMap((part) => part.findings ?? [])];
+    await savePlanFindings(database, clusterId, { findings, isComplete });
     for (const part of contributions) await part.onCreated?.(database);
   });
 }

@@ -120,7 +120,10 @@ function admitDraft(
   const reservation = ledger.reserve(draft.route);
   if ('reason' in reservation) return reservation;
   const source = model.sources.find(({ vmid }) => vmid === step.sourceVmid);
-  const nameWarnings = source ? listSameNameWarnings({ source, others: model.sameNames.others(source) }) : [];
+  const nameWarnings =
+    source && input.policy.sameName !== 'merge'
+      ? listSameNameWarnings({ source, others: model.sameNames.others(source) })
+      : [];
   return { ...draft, warnings: [...draft.warnings, ...reservation.warnings, ...nameWarnings] };
 }
 

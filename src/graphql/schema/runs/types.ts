@@ -1,12 +1,21 @@
+import { readRemoveOptions } from '../../../guests/index.ts';
 import { all } from '../../../store/sql/sql.ts';
 import { parseRowId } from '../../ids.ts';
 import { describeField, describeRoot, exposesColumn } from '../../sql/descriptors.ts';
-import { belongsTo, crossClusterField, defineLookupById, related, nodeOptions } from '../../sql/fields.ts';
+import {
+  belongsTo,
+  computed,
+  crossClusterField,
+  defineLookupById,
+  related,
+  nodeOptions,
+} from '../../sql/fields.ts';
 import { pageComplexity, totalCountField, type PageArguments, type PagedList } from '../../sql/pagination.ts';
 import { resolveOne, resolvePage } from '../../sql/resolvers.ts';
 import { equalColumns, numberKeys } from '../../sql/rows.ts';
 import { builder } from '../builder.ts';
 import { GuestKind, RunKind, RunOutcome, RunStatus, RunTrigger, StepKind, StepPhase } from '../enums.ts';
+import { RemovalCause } from '../replication/plan.ts';
 
 export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
   extensions: { model: 'ReplicationRun' },
@@ -217,6 +226,17 @@ builder.prismaNode('ReplicationStep', {
     run: t.relation('run', { ...belongsTo('run'), description: 'The run that contains the step.' }),
   }),
 });
+
+builder.prismaObjectField('ReplicationStep', 'removalCause', (t) =>
+  t.field({
+    type: RemovalCause,
+    nullable: true,
+    description: 'Reason why the step removes a template. Null for other steps.',
+    ...computed({ kind: true, parameters: true }, (step: { kind: string; parameters: string }) =>
+      step.kind === 'REMOVE' ? (readRemoveOptions(step).cause ?? null) : null,
+    ),
+  }),
+);
 
 // Fields of transfers between clusters.
 builder.prismaObjectFields('ReplicationStep', (t) => ({

@@ -13,7 +13,6 @@ import {
 } from '../../../../prisma/generated/sqlite/enums.ts';
 import {
   computePlacementStatus,
-  formerMemberCode,
   hasPlacements,
   isPlacementNode,
   noGuestsVisibleCode,
@@ -116,11 +115,7 @@ function findReason(
  * Error codes that reliably explain why a node's state is unknown. Other codes may be stale, because node
  * errors are not cleared while a cluster is unreachable.
  */
-const currentNodeErrorCodes: ReadonlySet<string> = new Set([
-  'NODE_UNKNOWN',
-  formerMemberCode,
-  noGuestsVisibleCode,
-]);
+const currentNodeErrorCodes: ReadonlySet<string> = new Set(['NODE_UNKNOWN', noGuestsVisibleCode]);
 
 function explainNode({ name, state, lastErrorCode, lastErrorMessage }: PlacementNode): Reason {
   if (state === 'OFFLINE') return { reasonCode: 'NODE_OFFLINE', reason: `Node ${name} is offline` };

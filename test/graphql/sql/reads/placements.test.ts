@@ -14,7 +14,6 @@ const blind: PlacementNode = {
   lastErrorCode: 'NO_GUESTS_VISIBLE',
   lastErrorMessage: 'no privileges',
 };
-const former: PlacementNode = { ...unknown, lastErrorCode: 'NODE_NOT_A_MEMBER', lastErrorMessage: 'left' };
 
 const original = { id: 1, vmid: 111, state: 'PRESENT', isReplica: false } as const;
 const replica = { id: 2, vmid: 201, state: 'PRESENT', isReplica: true } as const;
@@ -63,12 +62,6 @@ test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
     blind,
     { guest: replica },
     ['UNKNOWN', 201, null, 'NO_GUESTS_VISIBLE'],
-  ],
-  [
-    'a replica on a node that left the cluster',
-    former,
-    { guest: replica },
-    ['UNKNOWN', 201, null, 'NODE_NOT_A_MEMBER'],
   ],
 
   ['an outdated replica', online, { guest: outdated }, ['OUTDATED', 201, null, null]],
@@ -160,12 +153,6 @@ test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
   ],
   ['an offline node with a failed step', offline, { step: failed }, ['BLOCKED', null, 7, 'NODE_OFFLINE']],
   ['a node without free space', online, { verdict: noSpace }, ['BLOCKED', null, null, 'NO_SPACE']],
-  [
-    'a node that left the cluster',
-    former,
-    { verdict: noSpace },
-    ['BLOCKED', null, null, 'NODE_NOT_A_MEMBER'],
-  ],
 
   ['a failed step', online, { step: failed }, ['FAILED', null, 7, 'STORAGE_FULL']],
   [

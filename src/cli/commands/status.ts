@@ -1,0 +1,84 @@
+import type { Command } from 'commander';
+import type { Problem } from '../../features/status/index.ts';
+import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
+import { graphql } from '../api/graphql.ts';
+import type { CliContext } from '../context.ts';
+import { CommandFailed } from '../errors.ts';
+import { formatEnum, pluralize } from '../output/format.ts';
+import { createNote, styled } from '../output/text.ts';
+import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
+
+interface StatusOptions extends ApiOptions {
+  readonly cluster?: string;
+}
+
+export function registerStatus(program: Command, context: CliContext): void {
+  const command = program
+    .command('status')
+    .description('list what is blocked, drifted, unverified or pending')
+    .option('--cluster <id>', 'filter by cluster');
+  addApiOptions(command).action(async (options: StatusOptions) => {
+    const problems = await fetchProblems(options, context);
+    if (options.json) writeJson(context.stdout, problems);
+    else writeBlocks(context, problems.length > 0 ? describeStatus(problems) : ['No problems found.']);
+    const errors = problems.filter(({ severity }) => severity === 'ERROR').length;
+    if (errors > 0) throw new CommandFailed('CHECKS_FAILED', `Found ${pluralize(errors, 'error')}`);
+  });
+}
+
+const problemsDocument = graphql(`
+  query ($clusterId: String) {
+    problems(clusterId: $clusterId) {
+      kind
+      code
+      severity
+      subject
+      clusterId
+      node
+      vmid
+      message
+      remedy
+    }
+  }
+`);
+
+/**
+ * Fetches the status summary. Call this after closing the API client that did the work, because closing it waits
+ * until families and tags are reconciled.
+ */
+export async function fetchProblems(options: StatusOptions, context: CliContext): Promise<Problem[]> {
+  const { problems } = await withApi(options, context, (api) =>
+    api.request(problemsDocument, { clusterId: options.cluster }),
+  );
+  return problems;
+}
+
+/** Selects a cluster's problems, including those that are not specific to any cluster. */
+export function selectProblems(problems: readonly Problem[], id: string): Problem[] {
+  return problems.filter(({ clusterId }) => clusterId === null || clusterId === id);
+}
+
+/** Formats problems with one heading for each cluster or family. */
+export function describeStatus(problems: readonly Problem[]): Block[] {
+  return [...Map.groupBy(problems, ({ clusterId, subject }) => clusterId ?? subject)].flatMap(
+    ([name, group]) => [[styled('bold', name), `: ${summarizeProblems(group)}`], ...describeProblems(group)],
+  );
+}
+
+/** Counts problems by kind, as in `2 blocked; 1 drifted`. */
+export function summarizeProblems(problems: readonly Problem[]): string {
+  const kinds = [...Map.groupBy(problems, ({ kind }) => kind)];
+  return kinds.map(([kind, { length }]) => `${length} ${formatEnum(kind)}`).join('; ');
+}
+
+const marks = { ERROR: styled('red', '✗'), WARNING: styled('yellow', '!'), INFO: styled('yellow', '–') };
+
+/** Formats one note for each problem. Problems that share a remedy are listed together, followed by the remedy. */
+export function describeProblems(problems: readonly Problem[]): Block[] {
+  return [...Map.groupBy(problems, ({ remedy }) => remedy)].flatMap(([remedy, group]) => [
+    ...group.map(({ severity, kind, message }) =>
+      createNote(marks[severity], `${formatEnum(kind)}: ${message}`),
+    ),
+    ...(remedy === null ? [] : [`  → ${remedy}`]),
+  ]);
+}

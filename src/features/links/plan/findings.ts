@@ -1,0 +1,42 @@
+import type { PlanFinding } from '../../replication/index.ts';
+import type { LinkPlan } from './types.ts';
+
+/**
+ * Lists the transfers that a link cannot make, and its warnings.
+ *
+ * @param isStarting - Whether the run starts the planned transfers. Otherwise they wait for the link's schedule.
+ */
+export function listLinkFindings(
+  { to: linkTo, blocker, lines }: LinkPlan,
+  isStarting: boolean,
+): PlanFinding[] {
+  if (blocker) return [toLinkFinding(linkTo, blocker)];
+  return lines.flatMap(({ sourceVmid: vmid, sourceName, status, reason, warnings, bytes }) => {
+    const report = (kind: PlanFinding['kind'], { code, message }: Pick<PlanFinding, 'code' | 'message'>) => ({
+      kind,
+      code,
+      message: `${sourceName} (${vmid}) to ${linkTo}: ${message}`,
+      vmid,
+      linkTo,
+    });
+    const findings = warnings.map((warning) => report('DEGRADED', warning));
+    if (reason && status !== 'EXCLUDED' && reason.code !== 'NOT_REQUESTED')
+      findings.push(report(status === 'FAILED' ? status : 'BLOCKED', reason));
+    if (bytes !== undefined && !isStarting)
+      findings.push(
+        report('PENDING', {
+          code: 'TRANSFER_SCHEDULED',
+          message: "The transfer waits for the link's schedule",
+        }),
+      );
+    return findings;
+  });
+}
+
+/** Reports an error that blocks a whole link. */
+export function toLinkFinding(
+  linkTo: string,
+  { code, message }: Pick<PlanFinding, 'code' | 'message'>,
+): PlanFinding {
+  return { kind: 'BLOCKED', code, message: `Link to ${linkTo}: ${message}`, linkTo };
+}

@@ -1,0 +1,67 @@
+/** Stores the problems that only planning can detect, so that the status summary does not have to call Proxmox. */
+import { z } from 'zod';
+import type { Database } from '../../store/database.ts';
+import type { Plan, PlannedRemoval, PlanRequest } from './plan/types.ts';
+
+const findingSchema = z.object({
+  kind: z.enum(['BLOCKED', 'FAILED', 'DEGRADED', 'PENDING']),
+  code: z.string(),
+  message: z.string(),
+  vmid: z.int().optional(),
+  node: z.string().optional(),
+  /** The ID of the target cluster, if the finding concerns a link. */
+  linkTo: z.string().optional(),
+});
+
+/** A warning, blocked removal or blocked transfer. Blocked replicas are stored as placement decisions instead. */
+export type PlanFinding = z.output<typeof findingSchema>;
+
+/** Parses `Cluster.planFindings`. */
+export function parsePlanFindings(json: string): PlanFinding[] {
+  return z.array(findingSchema).parse(JSON.parse(json));
+}
+
+/** Lists a plan's warnings. */
+export function listPlanFindings({ warnings, placements }: Plan): PlanFinding[] {
+  return [
+    ...warnings.map((message): PlanFinding => ({ kind: 'DEGRADED', code: 'POLICY_WARNING', message })),
+    ...placements.flatMap(({ sourceVmid: vmid, node, warnings: found = [] }) =>
+      found.map(({ code, message }): PlanFinding => ({ kind: 'DEGRADED', code, message, vmid, node })),
+    ),
+  ];
+}
+
+/** Reports a removal that passed the gate but is blocked in Proxmox, for example by linked clones. */
+export function toRemovalFinding({
+  vmid,
+  node,
+  name,
+  reason: { code, message },
+}: PlannedRemoval & { reason: { code: string; message: string } }): PlanFinding {
+  return {
+    kind: 'BLOCKED',
+    code,
+    message: `${name} (${vmid}) on ${node} is not removed yet: ${message}`,
+    vmid,
+    node,
+  };
+}
+
+/** Returns whether a request plans the whole cluster, so that its findings supersede all earlier ones. */
+export function coversCluster({ vmids, nodes, places }: PlanRequest = {}): boolean {
+  return (vmids ?? nodes ?? places) === undefined;
+}
+
+/** Saves a plan's findings if they have changed. The findings of a partial plan are added to the stored ones. */
+export async function savePlanFindings(
+  { cluster }: Pick<Database, 'cluster'>,
+  id: string,
+  { findings, isComplete }: { findings: readonly PlanFinding[]; isComplete: boolean },
+): Promise<void> {
+  const stored = await cluster.findUniqueOrThrow({ where: { id }, select: { planFindings: true } });
+  const merged = [...(isComplete ? [] : parsePlanFindings(stored.planFindings)), ...findings];
+  const planFindings = JSON.stringify([
+    ...new Map(merged.map((finding) => [finding.message, finding])).values(),
+  ]);
+  if (planFindings !== stored.planFindings) await cluster.update({ where: { id }, data: { planFindings } });
+}

@@ -1,0 +1,7 @@
+/**
+ * Lists everything that keeps the clusters from their desired state. The CLI, API, dashboard, doctor and metrics all
+ * use this summary. It is derived from the database, so it reflects the last scan and run and never calls Proxmox.
+ */
+
+export type { Problem } from './problem.ts';
+export { listProblems, problemModels } from './summary.ts';

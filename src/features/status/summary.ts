@@ -1,0 +1,79 @@
+import { compareStrings } from '../../lib/compare.ts';
+import type { Store } from '../../store/store.ts';
+import {
+  readClassProblems,
+  readClusterProblems,
+  readFailedRuns,
+  readFamilyProblems,
+  readLeftoverGuests,
+  readPendingRemovals,
+  readTagFailures,
+} from './operations.ts';
+import { readPlacementProblems } from './placements.ts';
+import type { Problem, ProblemSource } from './problem.ts';
+import {
+  readDivergedOriginals,
+  readDuplicates,
+  readIntegrityProblems,
+  readLostOriginals,
+} from './templates.ts';
+
+const sources: readonly ProblemSource[] = [
+  readClusterProblems,
+  readPlacementProblems,
+  readIntegrityProblems,
+  readDuplicates,
+  readLostOriginals,
+  readDivergedOriginals,
+  readFamilyProblems,
+  readTagFailures,
+  readFailedRuns,
+  readClassProblems,
+  readLeftoverGuests,
+  readPendingRemovals,
+];
+
+/** The models that `listProblems` reads, for cache invalidation. */
+export const problemModels = [
+  'AppliedTags',
+  'Class',
+  'Cluster',
+  'Family',
+  'FamilyChannel',
+  'FamilyVersion',
+  'LeftoverGuest',
+  'Node',
+  'PendingRemoval',
+  'PlacementDecision',
+  'ReplicationRun/still',
+  'ReplicationStep/still',
+  'Template',
+  'TemplateChange',
+] as const;
+
+const severityRanks = { ERROR: 0, WARNING: 1, INFO: 2 };
+
+/**
+ * Lists the problems of the configured clusters in the store's access scope, most severe first.
+ *
+ * @param clusterId - Omits the problems of other clusters.
+ */
+export async function listProblems(store: Store, clusterId?: string): Promise<Problem[]> {
+  const clusters = await store.prisma.cluster.findMany({
+    where: { id: clusterId, configured: true },
+    select: { id: true },
+  });
+  if (clusters.length === 0) return [];
+  const clusterIds = clusters.map(({ id }) => id);
+  const problems = await Promise.all(sources.map((read) => read(store, clusterIds)));
+  return problems.flat().sort(compareProblems);
+}
+
+function compareProblems(a: Problem, b: Problem): number {
+  return (
+    severityRanks[a.severity] - severityRanks[b.severity] ||
+    compareStrings(a.clusterId ?? '', b.clusterId ?? '') ||
+    (a.vmid ?? 0) - (b.vmid ?? 0) ||
+    compareStrings(a.message, b.message)
+  );
+}

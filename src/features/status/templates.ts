@@ -1,0 +1,133 @@
+/** Problems of existing templates. */
+import { createProblem, formatGuest, type ProblemSource } from './problem.ts';
+
+const subject = 'templates';
+const guestColumns = { clusterId: true, node: true, vmid: true, name: true } as const;
+
+const integrityProblems = {
+  UNVERIFIED: { kind: 'UNVERIFIED' },
+  // The administrator's trust rule excludes these templates on purpose.
+  UNTRUSTED: { kind: 'UNVERIFIED', severity: 'INFO' },
+  DISK_MISSING: { kind: 'DAMAGED' },
+  MODIFIED: { kind: 'MODIFIED' },
+  DRIFTED: { kind: 'DRIFTED' },
+} as const;
+
+/** Reports the templates that are not served because they failed an integrity check. */
+export const readIntegrityProblems: ProblemSource = async ({ prisma }, clusterIds) => {
+  const rows = await prisma.template.findMany({
+    where: { clusterId: { in: clusterIds }, state: { not: 'MISSING' }, integrity: { not: 'VERIFIED' } },
+    select: { ...guestColumns, integrity: true, integrityDetail: true },
+  });
+  return rows.flatMap(({ integrity: code, integrityDetail, ...guest }) => {
+    if (code === 'VERIFIED') return [];
+    const isAdoptable = code === 'UNVERIFIED' || code === 'MODIFIED';
+    const remedy = isAdoptable
+      ? `hub template adopt ${guest.vmid} --cluster ${guest.clusterId}`
+      : 'hub replicate run';
+    return createProblem(guest, {
+      ...integrityProblems[code],
+      code,
+      subject,
+      message: `${formatGuest(guest)} is not served: ${integrityDetail ?? code}`,
+      remedy: code === 'UNTRUSTED' ? null : remedy,
+    });
+  });
+};
+
+/** Reports each node that has several current replicas of one original. */
+export const readDuplicates: ProblemSource = async ({ prisma }, clusterIds) => {
+  const groups = await prisma.template.groupBy({
+    by: ['clusterId', 'node', 'sourceVmid'],
+    where: {
+      clusterId: { in: clusterIds },
+      state: 'PRESENT',
+      integrity: 'VERIFIED',
+      isReplica: true,
+      isClassTemplate: false,
+    },
+    having: { sourceVmid: { _count: { gt: 1 } } },
+    _count: { vmid: true },
+    _max: { vmid: true },
+  });
+  return groups.map(({ clusterId, node, sourceVmid, _count: { vmid: count }, _max: { vmid } }) =>
+    createProblem(
+      { clusterId, node, vmid },
+      {
+        kind: 'DUPLICATED',
+        code: 'DUPLICATE_REPLICA',
+        subject,
+        message: `Node ${node} has ${count} replicas of template ${sourceVmid}, so replica ${vmid} is not needed`,
+        remedy: `hub replicate remove ${vmid} --cluster ${clusterId}`,
+      },
+    ),
+  );
+};
+
+/** Reports each build that has replicas but no original. This is an error if a channel points to the build. */
+export const readLostOriginals: ProblemSource = async ({ prisma }, clusterIds) => {
+  const orphans = await prisma.template.findMany({
+    where: { clusterId: { in: clusterIds }, state: 'ORPHANED', isReplica: true, isClassTemplate: false },
+    select: { ...guestColumns, sourceVmid: true, buildId: true },
+    orderBy: { vmid: 'asc' },
+  });
+  if (orphans.length === 0) return [];
+  const released = await prisma.template.findMany({
+    where: { buildId: { not: null }, version: { channels: { some: {} } } },
+    select: { buildId: true },
+  });
+  const builds = Map.groupBy(
+    orphans,
+    ({ clusterId, sourceVmid, buildId }) => `${clusterId} ${sourceVmid} ${buildId}`,
+  );
+  return [...builds.values()].flatMap((replicas) => {
+    const [first] = replicas;
+    if (!first) return [];
+    const original = first.sourceVmid === null ? 'The original' : `Original ${first.sourceVmid}`;
+    return createProblem(first, {
+      kind: 'ORPHANED',
+      code: 'ORIGINAL_MISSING',
+      severity: released.some(({ buildId }) => buildId === first.buildId) ? 'ERROR' : 'WARNING',
+      subject,
+      message: `${original} no longer exists, so no more copies can be created. Remaining replicas: ${replicas.map(formatGuest).join(', ')}`,
+      remedy: `hub template adopt ${first.vmid} --cluster ${first.clusterId} --as-original`,
+    });
+  });
+};
+
+/** Reports originals that `sameName: merge` treats as one template although they differ. */
+export const readDivergedOriginals: ProblemSource = async ({ prisma }, clusterIds) => {
+  const decisions = await prisma.placementDecision.groupBy({
+    by: ['clusterId', 'sourceVmid'],
+    where: { clusterId: { in: clusterIds }, reasonCode: 'SAME_NAME' },
+  });
+  if (decisions.length === 0) return [];
+  const merged = new Set(decisions.map(({ clusterId, sourceVmid }) => `${clusterId} ${sourceVmid}`));
+  const originals = await prisma.template.findMany({
+    where: { clusterId: { in: clusterIds }, isReplica: false, state: 'PRESENT' },
+    include: { changes: { where: { kind: 'REBUILT' }, select: { id: true } } },
+    orderBy: { vmid: 'asc' },
+  });
+  const groups = Map.groupBy(
+    originals.filter(({ clusterId, vmid }) => merged.has(`${clusterId} ${vmid}`)),
+    ({ clusterId, kind, name }) => `${clusterId} ${kind} ${name}`,
+  );
+  return [...groups.values()].flatMap((group) => {
+    const properties = {
+      'disk size': group.map(({ diskBytes }) => diskBytes),
+      cores: group.map(({ cores }) => cores),
+      memory: group.map(({ memoryBytes }) => memoryBytes),
+      'OS type': group.map(({ osType }) => osType),
+      'only some were rebuilt': group.map(({ changes }) => changes.length > 0),
+    };
+    const differences = Object.entries(properties).flatMap(([label, values]) =>
+      new Set<unknown>(values).size > 1 ? label : [],
+    );
+    if (differences.length === 0) return [];
+    const message = `${group.map(formatGuest).join(', ')} are treated as one template (sameName: merge) but no longer match (${differences.join(', ')}). Rebuild them, or keep only one`;
+    return createProblem(
+      { clusterId: group[0]?.clusterId },
+      { kind: 'CONFLICT', code: 'SAME_NAME_MISMATCH', subject, message },
+    );
+  });
+};

@@ -1,0 +1,159 @@
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { checkProblems } from '../../../src/features/doctor/index.ts';
+import { savePlanFindings, type PlanFinding } from '../../../src/features/replication/findings.ts';
+import { listProblems } from '../../../src/features/status/index.ts';
+import { createTemplateCache } from '../../../src/inventory/scan/cache.ts';
+import { createScopedStore } from '../../../src/store/scoped-store.ts';
+import type { Store } from '../../../src/store/store.ts';
+import { FakeCluster, fakeTemplate } from '../../inventory/support/fake-cluster.ts';
+import { scanCluster } from '../../inventory/support/scan.ts';
+import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
+
+const clusterId = 'lab';
+const replica = { clusterId, name: 'debian-replica', node: 'pve2', isReplica: true, sourceVmid: 9000 };
+let store: Store;
+let remove: () => Promise<void>;
+
+function scan() {
+  const cluster = new FakeCluster();
+  cluster.guests = [fakeTemplate(9000, 'pve1', { name: 'debian' })];
+  const scanned = {
+    id: clusterId,
+    name: 'Lab',
+    host: '10.0.0.1',
+    client: cluster.client,
+    cache: createTemplateCache(),
+  };
+  return scanCluster(scanned, { store, clock: cluster.clock });
+}
+
+beforeEach(async () => {
+  ({ store, remove } = await openTemporaryStore());
+  await scan();
+  await store.prisma.template.createMany({
+    data: [
+      { ...replica, vmid: 100 },
+      { ...replica, vmid: 101, node: 'pve3' },
+    ],
+  });
+});
+
+afterEach(() => remove());
+
+test('a fully replicated cluster has no problems', async () => {
+  expect(await listProblems(store)).toEqual([]);
+});
+
+test('a missing replica is pending unless the policy excludes it', async () => {
+  await store.prisma.template.deleteMany({ where: { isReplica: true } });
+  await store.prisma.placementDecision.create({
+    data: {
+      clusterId,
+      sourceVmid: 9000,
+      node: 'pve3',
+      status: 'EXCLUDED',
+      reasonCode: 'EXCLUDED_NODE',
+      reason: 'Excluded',
+    },
+  });
+  expect(await listProblems(store)).toMatchObject([{ kind: 'PENDING', vmid: 9000, node: 'pve2' }]);
+});
+
+test('a second replica on a node is reported as a duplicate', async () => {
+  await store.prisma.template.create({ data: { ...replica, vmid: 102 } });
+  expect(await listProblems(store)).toMatchObject([{ kind: 'DUPLICATED', vmid: 102, node: 'pve2' }]);
+});
+
+test.each([
+  ['UNVERIFIED', 'warn'],
+  ['MODIFIED', 'warn'],
+  ['DRIFTED', 'warn'],
+  ['DISK_MISSING', 'fail'],
+] as const)('a replica with integrity %s has the doctor level %s', async (integrity, level) => {
+  await store.prisma.template.updateMany({ where: { vmid: 100 }, data: { integrity } });
+  const problems = await listProblems(store);
+  expect(problems[0]).toMatchObject({ code: integrity, vmid: 100 });
+  expect(checkProblems(problems)[0]).toMatchObject({ level });
+});
+
+test('a removal that needs approval is reported', async () => {
+  const decision = {
+    cause: 'RETIRED',
+    basis: '',
+    passedGate: false,
+    needsApproval: true,
+    reasonCode: 'RULES_CHANGED',
+  };
+  await store.prisma.pendingRemoval.create({
+    data: { clusterId, vmid: 100, name: 'debian', node: 'pve2', ...decision },
+  });
+  expect(await listProblems(store)).toMatchObject([{ kind: 'PENDING_APPROVAL', code: 'RULES_CHANGED' }]);
+});
+
+test('the doctor reports a failed tag update', async () => {
+  await store.prisma.appliedTags.create({
+    data: { clusterId, vmid: 100, generation: '', errorMessage: 'Denied' },
+  });
+  expect(checkProblems(await listProblems(store))).toEqual([
+    { level: 'warn', subject: 'tags', message: 'Denied' },
+  ]);
+});
+
+test('a failed run is reported until a later run succeeds', async () => {
+  const run = { clusterId, trigger: 'TIMER', status: 'FINISHED' } as const;
+  await store.prisma.replicationRun.create({ data: { ...run, outcome: 'FAILED' } });
+  expect(await listProblems(store)).toMatchObject([{ code: 'RUN_FAILED' }]);
+  await store.prisma.replicationRun.create({ data: { ...run, outcome: 'SUCCEEDED' } });
+  expect(await listProblems(store)).toEqual([]);
+});
+
+test.each([
+  [
+    'PENDING_REMOVAL',
+    '200 Rust-1 on pve2 is pending removal: LOCKED: Locked',
+    'hub replicate run --cluster lab',
+  ],
+  ['UNKNOWN', '200 Rust-1 on pve2: Locked', null],
+] as const)('a leftover guest in state %s is reported with its reason', async (state, message, remedy) => {
+  const guest = {
+    clusterId,
+    vmid: 200,
+    name: 'Rust-1',
+    node: 'pve2',
+    kind: 'QEMU',
+    role: 'STUDENT',
+  } as const;
+  await store.prisma.leftoverGuest.create({
+    data: {
+      ...guest,
+      state,
+      reasonCode: 'LOCKED',
+      reason: 'Locked',
+      since: new Date(0),
+      lastCheckedAt: new Date(0),
+    },
+  });
+  expect(await listProblems(store)).toMatchObject([{ code: 'LEFTOVER_GUEST', message, remedy }]);
+});
+
+const findings: PlanFinding[] = [{ kind: 'BLOCKED', code: 'NO_SPACE', message: 'No space', linkTo: 'edge' }];
+
+test('only callers with access to both clusters see the problems of a link', async () => {
+  await savePlanFindings(store.prisma, clusterId, { findings, isComplete: true });
+  const listFor = (...clusters: string[]) => listProblems(createScopedStore(store, { clusters, hub: false }));
+  expect(await listFor('lab')).toEqual([]);
+  expect(await listFor('edge')).toEqual([]);
+  expect(await listFor('lab', 'edge')).toMatchObject([{ code: 'NO_SPACE' }]);
+});
+
+test('a partial run keeps earlier findings', async () => {
+  await savePlanFindings(store.prisma, clusterId, { findings, isComplete: true });
+  await savePlanFindings(store.prisma, clusterId, { findings: [], isComplete: false });
+  expect(await listProblems(store)).toMatchObject([{ code: 'NO_SPACE' }]);
+});
+
+test('a scan deletes a node that has left the cluster', async () => {
+  await store.prisma.node.create({ data: { clusterId, name: 'departed', state: 'OFFLINE' } });
+  await scan();
+  expect(await store.prisma.node.count({ where: { name: 'departed' } })).toBe(0);
+});

@@ -1,0 +1,92 @@
+/** Tests that every command reports what is blocked, lost or left out. */
+import { describe, expect, it } from 'vitest';
+import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
+
+const including = (...items: object[]) =>
+  expect.arrayContaining(items.map((item) => expect.objectContaining(item)));
+
+describe('status reporting', { timeout: 120_000 }, () => {
+  it('ends a successful run with its blocked copies and warnings', async () => {
+    const lab = await openScenario('sdn');
+    const { code, stdout } = await lab.run();
+    expect(code).toBe(0);
+    expect(stdout).toMatch(/^! blocked: .*\(9001\)/m);
+    expect(await lab.hubJson('status')).toEqual(
+      including({ kind: 'BLOCKED', vmid: 9001 }, { code: 'BRIDGE_MISSING', node: 'pve3' }),
+    );
+  });
+
+  it('counts blocked transfers until their link is removed', async () => {
+    const lab = await openScenario('link-formats', { links: [{ ...labToEdge, storage: 'local-lvm' }] });
+    expect((await lab.hub('link', 'plan')).stdout).toMatch(/^lab → edge: 2 blocked$/m);
+    const { stdout } = await lab.run();
+    expect(stdout).toMatch(/^lab: 2 blocked$/m);
+    expect(stdout).not.toContain('everything is synced');
+    lab.configure({}, { links: [] });
+    expect(await lab.hubJson('replicate', 'run')).toMatchObject([{ problems: [] }, { problems: [] }]);
+  });
+
+  it('prints the VMID and the reason of a removal', async () => {
+    const lab = await openScenario('one');
+    await lab.run();
+    await lab.delete(9000);
+    await lab.add(9000, 'debian-1.0.0');
+    expect((await lab.run()).stdout).toMatch(
+      /^removed +100% +debian-1.0.0-replica \(100\) from pve2: replaced$/m,
+    );
+    expect(await lab.hub('status')).toMatchObject({ code: 0, stdout: 'No problems found.\n' });
+  });
+
+  it.each(['8G', '2G'])(
+    'warns if one of several merged originals is rebuilt with a %s disk',
+    async (size) => {
+      const lab = await openScenario('by-hand', { policy: { sameName: 'merge' } });
+      expect(await lab.hubJson('replicate', 'run')).toMatchObject([{ problems: [] }]);
+      const { name, node } = lab.guests().find(({ vmid }) => vmid === 9001) ?? {};
+      await lab.delete(9001);
+      await lab.add(9001, name ?? '', { node, disks: [{ key: 'scsi0', storage: 'local-lvm', size }] });
+      expect((await lab.run()).stdout).toMatch(/^lab: 1 conflict$/m);
+    },
+  );
+
+  it('names the lost original of a promoted version in the run and fails the doctor', async () => {
+    const lab = await openScenario('one', { families: [familyOf('debian')] });
+    await lab.run();
+    await lab.hub('family', 'promote', 'debian', '1.0.0', 'stable');
+    await lab.delete(9000);
+    const lost = expect.stringContaining('Original 9000 no longer exists');
+    expect(await lab.run()).toMatchObject({ stdout: lost });
+    expect(await lab.hub('doctor')).toMatchObject({ code: 1, stdout: lost });
+    expect(await lab.hub('status')).toMatchObject({ code: 1, stdout: lost });
+  });
+
+  it('does not call a cluster without quorum synced', async () => {
+    const lab = await openScenario('one');
+    await lab.run();
+    await lab.apply({ do: 'fault-on', fault: { kind: 'no-quorum' } });
+    expect(await lab.hub('replicate', 'plan')).toMatchObject({
+      code: 1,
+      stdout: expect.stringMatching(/^lab: blocked$/m),
+    });
+  });
+
+  it('warns about a missing start privilege and keeps the student VM', async () => {
+    const lab = await openScenario('one');
+    await lab.hub('scan');
+    await lab.hub(
+      'class',
+      'create',
+      'Rust',
+      '--cluster',
+      'lab',
+      '--source',
+      '9000',
+      '--students',
+      '1',
+      '--start',
+    );
+    expect((await lab.hub('class', 'deploy', '1', '--dry-run')).stdout).toContain('VM.PowerMgmt');
+    expect((await lab.hub('class', 'deploy', '1')).stdout).toContain('could not be started');
+    expect(lab.guests()).toEqual(including({ name: 'Rust-1', running: false }));
+  });
+});
