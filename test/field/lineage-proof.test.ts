@@ -138,9 +138,9 @@ describe('recovery', () => {
     const before = lab.vmids();
     lab.loseDatabase();
     lab.loseKey();
-    await lab.apply({ do: 'node-off', node: 'pve2' });
+    await lab.apply({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve2' } });
     await lab.run();
-    await lab.apply({ do: 'node-on', node: 'pve2' });
+    await lab.apply({ do: 'fault-off' });
     await lab.add(9500, 'student', { node: 'pve2', config: forge(9500) });
     await lab.run();
     expect(await lab.unverified()).toEqual([9500]);
