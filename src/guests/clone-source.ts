@@ -1,6 +1,7 @@
 import { fingerprintGeneration } from '../inventory/lineage/generation.ts';
 import { markDescription, parseMarker, type Marker, type MarkerKind } from '../inventory/lineage/marker.ts';
 import { signMarker } from '../inventory/proof/signature.ts';
+import { hasProvenMarker } from '../inventory/proof/verification.ts';
 import { fromRowKind } from '../inventory/template-rows.ts';
 import { StepFailure, type StepContext, type StepKind, type StepRow } from '../jobs/index.ts';
 import type { Vault } from '../lib/vault.ts';
@@ -26,7 +27,7 @@ export async function readSource(context: StepContext, step: StepRow): Promise<C
   const { client, signal } = context;
   const address = await locate(context, step);
   const config = await getGuestConfig(client, address, { signal });
-  return { address, config, generation: findGeneration(step, address, config) };
+  return { address, config, generation: await findGeneration(context, step, { address, config }) };
 }
 
 /** Looks up the source guest. Returns undefined if the guest is no longer the same as at planning time. */
@@ -73,10 +74,15 @@ async function locate(context: StepContext, step: StepRow): Promise<GuestAddress
 }
 
 /** Returns the source's current generation or, when cloning a replica, the generation in its marker. */
-function findGeneration(step: StepRow, address: GuestAddress, config: GuestConfig): string {
+async function findGeneration(
+  { store }: StepContext,
+  step: StepRow,
+  { address, config }: Pick<CopySource, 'address' | 'config'>,
+): Promise<string> {
   if (address.vmid === step.sourceVmid) return fingerprintGeneration(address.kind, config);
   const marker = parseMarker(config.description, address.vmid);
-  if (marker?.source === step.sourceVmid && marker.generation === step.sourceGeneration)
+  const isCurrent = marker?.source === step.sourceVmid && marker.generation === step.sourceGeneration;
+  if (isCurrent && (await hasProvenMarker(store, step.clusterId, { address, config })))
     return marker.generation;
   const message = `Guest ${address.vmid} is no longer an up-to-date replica of template ${step.sourceVmid}.`;
   throw new StepFailure('give-up', { code: 'SOURCE_CHANGED', message });

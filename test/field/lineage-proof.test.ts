@@ -145,7 +145,7 @@ describe('recovery', () => {
     await lab.run();
     expect(await lab.unverified()).toEqual([9500]);
     expect(lab.vmids()).toEqual([...before, 9500]);
-    expect((await lab.hub('doctor')).stdout).toContain('first use');
+    expect((await lab.hub('audit', '--action', 'trustOnFirstUse', '--json')).stdout).toContain('vmids');
   });
 
   it('keeps replicas and legacy replicas through key rotations and a lost database', async () => {

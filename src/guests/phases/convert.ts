@@ -1,5 +1,6 @@
+import { readCopiedBuildId } from '../../inventory/lineage/builds.ts';
 import { fingerprintIdentity, isCopiedDisk } from '../../inventory/lineage/generation.ts';
-import { markDescription } from '../../inventory/lineage/marker.ts';
+import { formatMarker, markDescription } from '../../inventory/lineage/marker.ts';
 import { signMarker } from '../../inventory/proof/signature.ts';
 import { StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
 import { getFeature, getGuestConfig, updateGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
@@ -27,23 +28,25 @@ export async function convertPhase(context: StepContext, step: StepRow): Promise
   if (result !== undefined && !guest.config.template)
     failWithoutEffect(result, { missing: `guest ${guest.address.vmid} is not a template` });
   if (result === undefined && (await isConverting(context, guest))) return step;
-  if (!guest.config.template) await bindMarker(context, guest);
+  if (!guest.config.template) await bindMarker(context, step, guest);
   const drive = guest.config.template ? await findPlainDrive(context, guest, result) : undefined;
   if (!guest.config.template || drive !== undefined) return startConversion(context, step, { guest, drive });
   return context.journal.writeStep(step, done);
 }
 
-/** Adds the guest's identity to its signed marker, so that the marker cannot be replayed on another guest. */
+/** Adds the build and the guest's identity to the marker, so that it cannot be replayed on another guest. */
 async function bindMarker(
   { client, store, signal }: StepContext,
+  step: StepRow,
   { address, config, marker }: PresentGuest,
 ): Promise<void> {
-  if (marker === undefined || !store.vault.canEncrypt) return;
+  if (marker === undefined) return;
   const bound = signMarker(store.vault, client.clusterId, {
     ...marker,
+    build: marker.build ?? (await readCopiedBuildId(store.prisma, step)) ?? undefined,
     guest: fingerprintIdentity(config.options),
   });
-  if (bound.signature === marker.signature) return;
+  if (formatMarker(bound) === formatMarker(marker)) return;
   const description = markDescription(config.description, bound);
   try {
     await updateGuestConfig(client, address, { set: { description }, digest: config.digest, signal });

@@ -41,15 +41,6 @@ export async function readPins(
   return row?.firstUse ? pinsSchema.parse(JSON.parse(row.firstUse)) : undefined;
 }
 
-/** Returns the VMIDs whose claims were trusted without proof. */
-export function listPinnedVmids(pins: Pins = {}): number[] {
-  return Object.entries(pins).flatMap(([vmid, pin]) => (pin === unreadPin ? [] : Number(vmid)));
-}
-
-export function describeFirstUse(vmids: readonly number[]): string {
-  return `Trusted the lineage markers or legacy replica names of these guests on first use, without proof: ${vmids.join(', ')}. Delete any that Template Hub or the legacy application did not create`;
-}
-
 /** Pins the claims that a scan reads for the first time, and drops the pins of deleted guests. */
 export async function updatePins(context: ProofContext, input: PinInput): Promise<Pins> {
   const { store, logger } = context;
@@ -67,17 +58,39 @@ export async function updatePins(context: ProofContext, input: PinInput): Promis
       guests.filter(({ vmid }) => before[vmid] === unreadPin),
     )),
   ]);
-  const [previous, next] = [stored ? JSON.stringify(stored) : null, JSON.stringify(pins)];
-  if (next === previous) return pins;
-  const { count } = await store.transaction(({ cluster }) =>
-    cluster.updateMany({ where: { id, firstUse: previous }, data: { firstUse: next } }),
-  );
-  // A concurrent scan has saved its pins first.
-  if (count === 0) return (await readPins(store.prisma, id)) ?? {};
-  const trusted = listPinnedVmids(pins).filter((vmid) => before[vmid] === unreadPin);
-  if (trusted.length > 0)
-    logger.warn({ clusterId: id, code: 'TRUSTED_ON_FIRST_USE' }, describeFirstUse(trusted));
+  if (JSON.stringify(pins) === JSON.stringify(stored)) return pins;
+  const vmids = guests
+    .map(({ vmid }) => vmid)
+    .filter((vmid) => before[vmid] === unreadPin && (pins[vmid] ?? unreadPin) !== unreadPin);
+  if (!(await savePins(context, id, { stored, pins, vmids })))
+    return (await readPins(store.prisma, id)) ?? {};
+  if (vmids.length > 0)
+    logger.warn(
+      { clusterId: id, code: 'TRUSTED_ON_FIRST_USE' },
+      `Trusted the lineage markers or legacy replica names of these guests on first use, without proof: ${vmids.join(', ')}. Delete any that Template Hub or the legacy application did not create`,
+    );
   return pins;
+}
+
+/** Saves the pins and audits the newly trusted `vmids`. Returns false if a concurrent scan saved its pins first. */
+function savePins(
+  { store, client }: ProofContext,
+  clusterId: string,
+  { stored, pins, vmids }: { stored: Pins | undefined; pins: Pins; vmids: number[] },
+): Promise<boolean> {
+  return store.transaction(async ({ cluster, auditEvent }) => {
+    const { count } = await cluster.updateMany({
+      where: { id: clusterId, firstUse: stored ? JSON.stringify(stored) : null },
+      data: { firstUse: JSON.stringify(pins) },
+    });
+    if (count === 0) return false;
+    const entry = { at: new Date(client.clock.now()), input: JSON.stringify({ clusterId, vmids }) };
+    if (vmids.length > 0)
+      await auditEvent.create({
+        data: { ...entry, actor: 'scan', action: 'trustOnFirstUse', outcome: 'DONE' },
+      });
+    return true;
+  });
 }
 
 const readConcurrency = 5;
