@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto';
 import {
   formatMarker,
   legacyToken,
+  registeredToken,
   unknownGeneration,
   type Marker,
   type MarkerKind,
@@ -83,7 +84,8 @@ export function isMarkerProven(claim: Claim, evidence: Evidence): boolean {
   if (row && isCopy(row) && matchesRow(marker, row)) return true;
 
   const step = evidence.steps.find(({ token }) => token === marker.token);
-  if (template && copyKinds.has(marker.kind)) {
+  // Deleting a class clears the rows of its registered bases, whose markers remain valid.
+  if (template && copyKinds.has(marker.kind) && marker.token !== registeredToken) {
     const isKnownOriginal = row?.generation === claim.generation && isOriginal(row);
     const wasRemoved = step?.isDone === true && !(evidence.row && isCopy(evidence.row));
     if (isKnownOriginal || wasRemoved) return false;
