@@ -2,6 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { recordConfiguredFamilies } from '../../../src/features/families/definitions.ts';
 import { createFamilyService } from '../../../src/features/families/service.ts';
 import { listVisibleFamilies } from '../../../src/features/families/views.ts';
+import { approveAllRemovals } from '../removals/support.ts';
 import { createLaboratory } from '../replication/support/laboratory.ts';
 import { buildWorld } from '../replication/support/small-world.ts';
 
@@ -20,6 +21,7 @@ async function openWithRetiredVersion() {
   });
   onTestFinished(() => lab.close());
   const run = async () => {
+    await approveAllRemovals(lab);
     const server = lab.boot();
     await lab.settle(server);
     await lab.drive(server.replicator.stop());
