@@ -52,6 +52,8 @@ export interface ClusterServices {
    * Otherwise the call waits, so that a command records a revocation in Proxmox before it exits.
    */
   reconcileFamilies(): Promise<void>;
+  /** Scans all clusters and waits until the template versions reflect the result. */
+  refreshFamilies(): Promise<void>;
   readonly links: LinkService | undefined;
   start(): Promise<void>;
   /** Stops the services gracefully. Unfinished Proxmox operations resume on the next start. */
@@ -104,6 +106,10 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
   let configSync = Promise.resolve();
   return {
     replicator,
+    refreshFamilies: async () => {
+      await replicator?.scan();
+      await families.settled();
+    },
     reconcileFamilies: async () => {
       if (isStarted) reconcile();
       else await tags?.flush();

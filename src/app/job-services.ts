@@ -19,7 +19,7 @@ import {
 import {
   createLinkContext,
   createLinkService,
-  createTransferStepHandler,
+  createRemoteCopyAccess, createTransferStepHandler,
   planTransferSteps,
   recordStaleLocks,
   type Link,
@@ -44,7 +44,7 @@ import {
   type Replicator,
   type ReplicatorOptions,
 } from '../features/replication/index.ts';
-import { createRemoveStepHandler } from '../guests/index.ts';
+import { createRemoveStepHandler, createUpdateStepHandler } from '../guests/index.ts';
 import type { JobHandlers, RunHandler } from '../jobs/index.ts';
 import type { NodeEndpoint } from '../lib/endpoint.ts';
 import { type ProxmoxClient, createProxmoxClient } from '../proxmox/client.ts';
@@ -104,6 +104,7 @@ function createJobHandlers(runtime: ReplicationRuntime, links: LinkContext): Job
     steps: {
       REPLICA: replicaStepHandler,
       TRANSFER: createTransferStepHandler(links),
+      UPDATE: createUpdateStepHandler(createRemoteCopyAccess(links)),
       CLASS_BASE: classBaseStepHandler,
       CLASS_TEACHER: classMachineStepHandler,
       CLASS_STUDENT: classMachineStepHandler,

@@ -1,3 +1,5 @@
+import { omittedScriptNote } from '../inventory/drift.ts';
+import { mapBridges, readSettings, writeBaselineNote } from '../inventory/settings.ts';
 import { fingerprintGeneration } from '../inventory/lineage/generation.ts';
 import { markDescription, parseMarker, type Marker, type MarkerKind } from '../inventory/lineage/marker.ts';
 import { signMarker } from '../inventory/proof/signature.ts';
@@ -9,7 +11,7 @@ import { getGuestConfig, type GuestConfig } from '../proxmox/endpoints/guest-con
 import { isProxmoxError } from '../proxmox/errors.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { findGuest } from './inspection.ts';
-import { requireVmid } from './step-state.ts';
+import { readCloneState, requireVmid } from './step-state.ts';
 
 /** The current state of the guest to clone. */
 export interface CopySource {
@@ -47,7 +49,16 @@ export function describeCopy(
   { note, vault }: { note?: string; vault: Vault },
 ): string {
   const text = note === undefined ? config.description : `${note}\n\n${config.description ?? ''}`;
-  return markDescription(text, signMarker(vault, step.clusterId, describeLineage(step, generation)));
+  return markDescription(noteBaseline(step, config, text), signMarker(vault, step.clusterId, describeLineage(step, generation)));
+}
+
+/** Adds the settings baseline to the notes of a replica or link copy, and removes it from other clones. */
+function noteBaseline(step: StepRow, { options }: GuestConfig, description = ''): string {
+  if (step.classId !== null) return writeBaselineNote(description, undefined);
+  const { remove, crossing } = readCloneState(step).recipe;
+  const kept = Object.fromEntries(Object.entries(options).filter(([key]) => !remove.includes(key)));
+  const text = remove.includes('hookscript') ? `${omittedScriptNote}\n\n${description}` : description;
+  return writeBaselineNote(text, readSettings(mapBridges(kept, crossing?.bridge)));
 }
 
 /**
@@ -96,5 +107,5 @@ function toMarkerKind(kind: StepKind): MarkerKind {
     CLASS_TEACHER: 'teacher',
     CLASS_STUDENT: 'student',
   } as const;
-  return kind === 'REMOVE' ? 'replica' : kinds[kind];
+  return kind === 'REMOVE' || kind === 'UPDATE' ? 'replica' : kinds[kind];
 }

@@ -63,6 +63,7 @@ export {
   supportsLinkedClones,
   type StorageMap,
 } from './preconditions/storage.ts';
+export { planUpdate, type PlannedUpdate } from './preconditions/updates.ts';
 export {
   checkOriginalIdentity,
   checkOriginalRemoval,
@@ -103,4 +104,5 @@ export {
   isSuccess,
   readTaskHistory,
 } from './tasks.ts';
+export { createUpdateStepHandler, readRejectedUpdates, type RemoteCopyAccess } from './update-step.ts';
 export { addVolumeAdvice, findLeftoverVolumes } from './volumes.ts';

@@ -7,6 +7,7 @@ import {
   removeOptionsSchema,
   type CloneOptionsInput,
   type RemoveOptionsInput,
+  type UpdateOptions,
 } from './step-state.ts';
 
 /** Specifies a step that creates a guest by cloning. */
@@ -60,7 +61,18 @@ export interface RemoveStepSpec {
   recipe: RemoveOptionsInput;
 }
 
-export type StepSpec = CloneStepSpec | RemoveStepSpec;
+/** Specifies a step that updates the settings of a replica or a link copy. */
+export interface UpdateStepSpec
+  extends Required<Pick<CloneStepSpec, 'token' | 'guestKind' | 'name' | 'sourceVmid' | 'sourceNode' | 'sourceGeneration' | 'targetNode'>> {
+  kind: 'UPDATE';
+  remoteClusterId?: string;
+  remoteNode?: string;
+  /** Identifies the copy and the wanted settings. If the step fails, the same update is not planned again. */
+  basis: string;
+  recipe: UpdateOptions;
+}
+
+export type StepSpec = CloneStepSpec | RemoveStepSpec | UpdateStepSpec;
 
 export interface RemovalTarget
   extends
@@ -89,6 +101,10 @@ export function toRemoveStepSpec(
 
 /** Converts a step spec to database columns. @throws {ZodError} If its options are invalid. */
 export function toNewStep(spec: StepSpec): NewStep {
+  if (spec.kind === 'UPDATE') {
+    const { recipe, ...columns } = spec;
+    return { ...columns, method: 'UPDATE', parameters: formatInitialState(recipe) };
+  }
   return spec.kind === 'REMOVE' ? toRemoveStep(spec) : toCloneStep(spec);
 }
 

@@ -81,6 +81,21 @@ export const removeOptionsSchema = z.object({
   after: z.array(z.string()).default([]),
 });
 
+/** Options for giving an existing copy the settings of its original. They contain no setting values. */
+const updateOptionsSchema = z.object({
+  /** The copy's VMID. The step's own `vmid` column is for guests that a step creates or removes. */
+  vmid: vmidSchema,
+  node: z.string(),
+  /** The copy's own generation. Guards against VMID reuse. */
+  generation: z.string(),
+  /** Digest of the copy's settings at planning time. Guards against overwriting a manual edit. */
+  baseline: z.string(),
+  keys: z.array(z.string()),
+  /** The link's bridge mapping, in the form `a:b,c:d`. */
+  bridges: z.string().optional(),
+});
+
+export type UpdateOptions = z.output<typeof updateOptionsSchema>;
 export type CloneOptions = z.output<typeof cloneOptionsSchema>;
 export type CloneOptionsInput = z.input<typeof cloneOptionsSchema>;
 export type RemoveOptions = z.output<typeof removeOptionsSchema>;
@@ -136,6 +151,11 @@ export function readRemoveOptions(step: Pick<StepRow, 'parameters'>): RemoveOpti
   return readRemoveState(step).recipe;
 }
 
+/** Parses an update step's `parameters`. @throws {ZodError} If the stored state is invalid. */
+export function readUpdateOptions(step: Pick<StepRow, 'parameters'>): UpdateOptions {
+  return z.object({ recipe: updateOptionsSchema }).parse(JSON.parse(step.parameters)).recipe;
+}
+
 export function formatCloneState(state: CloneState): string {
   return JSON.stringify(state);
 }
@@ -145,7 +165,7 @@ export function formatRemoveState(state: RemoveState): string {
 }
 
 /** Serializes the `parameters` of a new step. */
-export function formatInitialState(recipe: CloneOptions | RemoveOptions): string {
+export function formatInitialState(recipe: CloneOptions | RemoveOptions | UpdateOptions): string {
   return JSON.stringify({ recipe });
 }
 

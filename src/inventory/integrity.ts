@@ -1,5 +1,6 @@
 import type { Integrity } from '../../prisma/generated/sqlite/enums.ts';
 import { isTrusted } from '../lib/trust.ts';
+import { checkDrift, type DriftRow } from './drift.ts';
 import type { Lineage } from './lineage/lineage.ts';
 import type { ClusterObservation, ObservedTemplate } from './observation.ts';
 
@@ -11,7 +12,7 @@ export interface IntegrityResult {
 }
 
 /** The columns of a `Template` row that the integrity rules read. */
-export interface IntegrityRow extends Partial<IntegrityResult> {
+export interface IntegrityRow extends DriftRow {
   vmid: number;
 }
 
@@ -27,7 +28,7 @@ export interface IntegrityContext {
 type IntegrityRule = (template: ObservedTemplate, context: IntegrityContext) => IntegrityResult | undefined;
 
 /** The rules in order of precedence, which is the order of the `Integrity` enum. */
-const rules: readonly IntegrityRule[] = [checkProof, checkTrust];
+const rules: readonly IntegrityRule[] = [checkProof, checkTrust, checkDrift];
 
 /**
  * Computes a template's integrity for both the recorder and the planners. A template that the scan could not

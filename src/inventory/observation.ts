@@ -4,6 +4,7 @@ import type { GuestKind } from '../proxmox/guests/address.ts';
 import type { Disk } from '../proxmox/guests/disks.ts';
 import type { HostRequirements } from '../proxmox/guests/host-requirements.ts';
 import type { Marker } from './lineage/marker.ts';
+import type { Settings } from './settings.ts';
 
 /** The reason why a resource could not be scanned: a stable code and a human-readable message. */
 export interface ScanFailure {
@@ -81,6 +82,11 @@ export interface TemplateDetails {
   marker?: Marker;
   /** All of the template's drives, including EFI, TPM, cloud-init, CD-ROM and unused drives. */
   disks: Disk[];
+  /** Keys of the disks whose volumes do not exist; undefined if the storages could not be listed. */
+  missingDisks?: string[];
+  settings: Settings;
+  /** Digest of all options as Proxmox shows them. Set only if one of them, the cloud-init password, is masked. */
+  visibleDigest?: string;
   /** Total size of the disks that a full clone copies. */
   diskBytes: number;
   /** Whether the template supports linked clones, which requires all of its disks to be base volumes. */

@@ -27,10 +27,10 @@ export function whereInCluster({ id, host }: ClusterKey) {
 export async function readTrackedTemplates(
   database: Pick<Database, 'template'>,
   cluster: ClusterKey,
-): Promise<{ vmid: number }[]> {
+): Promise<Pick<TemplateRow, 'vmid' | 'configDigest'>[]> {
   return database.template.findMany({
     where: { ...whereInCluster(cluster), state: { not: 'MISSING' } },
-    select: { vmid: true },
+    select: { vmid: true, configDigest: true },
     distinct: 'vmid',
     orderBy: { vmid: 'asc' },
   });

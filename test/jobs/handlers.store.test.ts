@@ -61,6 +61,7 @@ function createEngine({ store, clients, clock }: LabServer, random: Random, step
       steps: {
         REPLICA: step,
         TRANSFER: step,
+        UPDATE: step,
         CLASS_BASE: step,
         CLASS_TEACHER: step,
         CLASS_STUDENT: step,

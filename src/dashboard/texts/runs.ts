@@ -73,6 +73,7 @@ export const runTexts = {
   kinds: {
     REPLICA: 'replica',
     REMOVE: 'removal',
+    UPDATE: 'settings update',
     CLASS_BASE: 'class base template',
     CLASS_TEACHER: 'teacher VM',
     CLASS_STUDENT: 'student VM',

@@ -40,6 +40,7 @@ export const copyMethodLabels: Readonly<Record<string, string>> = {
   FULL_CLONE: 'Full clone',
   LINKED_CLONE: 'Linked clone',
   REMOVE: 'Removal',
+  UPDATE: 'Update settings in place',
 };
 
 /** Display names for VM `ostype` codes, matching the Proxmox web UI. Container OS types are not listed. */

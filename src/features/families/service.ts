@@ -27,10 +27,14 @@ export interface FamilyService {
   removeChannel(removal: ChannelRequest): Promise<{ readonly name: string }>;
 }
 
-/** Creates the service. `onChange` is awaited after each successful request, except a dry run. */
+/**
+ * Creates the service. `onChange` is awaited after each successful request, except a dry run. `refresh` scans
+ * the clusters before a promotion, so that the promotion does not rely on cached configurations.
+ */
 export function createFamilyService(
   context: FamilyContext,
   onChange?: () => void | Promise<void>,
+  refresh?: () => Promise<void>,
 ): FamilyService {
   const bind =
     <Input extends { readonly dryRun?: boolean }, Output>(
@@ -44,7 +48,10 @@ export function createFamilyService(
   return {
     save: bind(saveFamily),
     remove: bind(removeFamily),
-    promote: bind(promoteVersion),
+    promote: async (promotion) => {
+ await refresh?.();
+ return bind(promoteVersion)(promotion);
+ },
     rollback: bind(rollbackChannel),
     revoke: bind(revokeVersion),
     unrevoke: bind(unrevokeVersion),

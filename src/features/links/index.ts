@@ -9,7 +9,7 @@
 export { createLinkContext, type LinkContext, type LinksOptions } from './context.ts';
 export { replicateAfterTransfers } from './handlers/follow-up.ts';
 export { planTransferSteps } from './handlers/run-steps.ts';
-export { createTransferStepHandler } from './handlers/transfer.ts';
+export { createRemoteCopyAccess, createTransferStepHandler } from './handlers/transfer.ts';
 export { linkRulesSchema, mapName, type Link } from './link.ts';
 export type { LinkPlanResult } from './plan-loader.ts';
 export { checkLinkEndpoints, type LinkEndpointStatus } from './plan/privileges.ts';

@@ -1,4 +1,4 @@
-import { readCloneState, readFailureCode, readReservedVmids } from '../../guests/index.ts';
+import { readCloneState, readFailureCode, readRejectedUpdates, readReservedVmids } from '../../guests/index.ts';
 import { readClusterFacts } from '../../inventory/cluster-facts.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
 import { unlessScanSuperseded } from '../../inventory/record/recorder.ts';
@@ -46,6 +46,7 @@ export async function loadLinkPlan(
   link: Link,
   options: LinkPlanOptions,
 ): Promise<LinkPlanResult> {
+  if (options.request !== undefined) context.caches.get(link.to)?.guests.expire();
   const target = await observeLinkedCluster(context, link.to, options.signal);
   const input = await loadPlanInput(context, { link, target, options });
   const plan = planLink(input);
@@ -95,6 +96,7 @@ async function loadPlanInput(
     leftovers: leftovers.flatMap(({ reason }) => reason ?? []),
     running,
     rejections,
+    rejectedUpdates: await readRejectedUpdates(prisma, link.from),
     retired,
     revoked: await readRevoked(prisma, link.from),
     request,
@@ -156,7 +158,7 @@ async function readRejectedTransfers(
   { from, to }: Link,
 ): Promise<RejectedTransfer[]> {
   const steps = await store.prisma.replicationStep.findMany({
-    where: { clusterId: from, remoteClusterId: to, phase: { in: ['DONE', 'FAILED'] } },
+    where: { clusterId: from, remoteClusterId: to, kind: 'TRANSFER', phase: { in: ['DONE', 'FAILED'] } },
     orderBy: { id: 'asc' },
   });
   const last = new Map(steps.map((step) => [step.sourceVmid, step]));

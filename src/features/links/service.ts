@@ -31,6 +31,7 @@ export interface LinkService {
 
 export function createLinkService(context: LinkContext): LinkService {
   const plan = async (link: Link): Promise<LinkPlanResult> => {
+    for (const id of [link.from, link.to]) context.caches.get(id)?.guests.expire();
     const observation = await confirmLinkedCluster(context, await observeLinkedCluster(context, link.from));
     return loadLinkPlan(context, link, { observation });
   };

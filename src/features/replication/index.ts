@@ -78,3 +78,4 @@ export type {
   ScanReport,
   Schedule,
 } from './types.ts';
+export { describeModifiedCopy, listRepairWarnings, needsRepair } from './plan/drift.ts';

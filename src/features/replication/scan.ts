@@ -1,4 +1,4 @@
-import { readFailureCode } from '../../guests/index.ts';
+import { readRejectedUpdates, readFailureCode } from '../../guests/index.ts';
 import { readClusterFacts, type ClusterFacts } from '../../inventory/cluster-facts.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { proveObservation } from '../../inventory/proof/verification.ts';
@@ -51,6 +51,7 @@ export interface ClusterPlan {
 export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
   const { engine, cluster, request, signal } = options;
   const policy = options.policy ?? (await readPolicy(engine, cluster.id));
+  if (request !== undefined) cluster.cache.guests.expire();
   const first = await observe(options);
   // Include rejected copies: only the facts read below show whether they are possible now.
   const draft = await computePlan(options, { observation: first, policy, ignoreRejections: true });
@@ -63,7 +64,8 @@ export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
   }
   const { client, cache } = cluster;
   const nodes = first.nodes.map(({ name }) => name);
-  const sources = draft.steps.map(({ sourceVmid }) => sourceVmid);
+  // A replica that is about to be changed may have been edited since it was cached.
+  const sources = draft.placements.flatMap(({ method, sourceVmid, vmid }) => (method ? [sourceVmid, vmid ?? sourceVmid] : []));
   const confirmed = await confirmObservation({ client, observation: first, cache, nodes, sources, signal });
   const observation = await proveObservation({ ...engine, client, signal }, confirmed);
   await record(options, observation);
@@ -75,8 +77,8 @@ export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
   };
 }
 
-function isIdle({ steps, removals }: Plan): boolean {
-  return steps.length === 0 && removals.length === 0;
+function isIdle({ steps, updates, removals }: Plan): boolean {
+  return steps.length === 0 && updates.length === 0 && removals.length === 0;
 }
 
 /**
@@ -88,13 +90,15 @@ async function readFacts(
   { observation, policy }: PlanSources,
 ): Promise<ClusterFacts | undefined> {
   const { cluster, signal } = options;
-  const { steps } = await computePlan(options, { observation, policy, ignoreRejections: true });
-  if (steps.length === 0) return undefined;
-  const vmids = new Set(steps.flatMap(({ sourceVmid, cloneSourceVmid }) => [sourceVmid, cloneSourceVmid]));
+  const { steps, updates } = await computePlan(options, { observation, policy, ignoreRejections: true });
+  // An update becomes a copy if the account lacks a privilege.
+  const work = [...steps, ...updates.map((update) => ({ ...update, cloneSourceVmid: update.sourceVmid }))];
+  if (work.length === 0) return undefined;
+  const vmids = new Set(work.flatMap(({ sourceVmid, cloneSourceVmid }) => [sourceVmid, cloneSourceVmid]));
   const guests = observation.templates.flatMap(({ vmid, details }) =>
     details && vmids.has(vmid) ? [details] : [],
   );
-  const nodes = [...new Set(steps.map(({ targetNode }) => targetNode))];
+  const nodes = [...new Set(work.map(({ targetNode }) => targetNode))];
   return readClusterFacts({ client: cluster.client, guests, nodes, storages: observation.storages, signal });
 }
 
@@ -207,6 +211,7 @@ async function readPlanInput(
     rows,
     running,
     rejections,
+    rejectedUpdates: await readRejectedUpdates(prisma, cluster.id),
     retired,
     revoked: await readRevoked(prisma, cluster.id),
     pendingRemovals,

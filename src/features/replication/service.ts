@@ -111,6 +111,7 @@ function scanClusters(engine: ReplicationRuntime, clusterId?: string): Promise<S
   const clusters = clusterId === undefined ? [...engine.clusters.values()] : [getCluster(engine, clusterId)];
   return Promise.all(
     clusters.map(async (cluster) => {
+      cluster.cache.guests.expire();
       const { observation, summary } = await scanOnce({ engine, cluster });
       const count = (kind: string) => summary.changes.filter((change) => change.kind === kind).length;
       return {

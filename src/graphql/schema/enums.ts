@@ -127,6 +127,7 @@ export const StepKind = builder.enumType(stored.StepKind, {
     CLASS_BASE: { description: 'Creates a base template for a class.' },
     CLASS_STUDENT: { description: 'Creates a student VM.' },
     REMOVE: { description: 'Removes a guest that Template Hub created.' },
+    UPDATE: { description: 'Gives an existing copy the current settings of its original.' },
     TRANSFER: { description: 'Copies a template to another cluster.' },
   },
 });
@@ -137,7 +138,7 @@ export const StepPhase = builder.enumType(stored.StepPhase, {
   values: {
     PLANNED: { description: 'The step has not started.' },
     CLONING: { description: 'Proxmox is cloning the source guest.' },
-    PREPARING: { description: 'The clone is being configured.' },
+    PREPARING: { description: 'The guest is being configured.' },
     MIGRATING: { description: 'The clone is migrating to its target node.' },
     CONVERTING: { description: 'The clone is being converted to a template.' },
     REGISTERING: { description: 'The result of the step is being recorded in the database.' },

@@ -149,7 +149,7 @@ async function findAffectedTemplates(
     select: { id: true, clusterId: true, isReplica: true, sourceVmid: true },
   });
   const steps = await prisma.replicationStep.findMany({
-    where: { id: { in: [...stepIds] }, kind: { in: ['REPLICA', 'REMOVE'] } },
+    where: { id: { in: [...stepIds] }, kind: { in: ['REPLICA', 'UPDATE', 'REMOVE'] } },
     select: {
       id: true,
       clusterId: true,

@@ -1,3 +1,4 @@
+import { freshCopyColumns } from '../../inventory/drift.ts';
 import { readCopiedBuildId } from '../../inventory/lineage/builds.ts';
 import { readClusterAddress } from '../../inventory/template-rows.ts';
 import type { PhaseHandler, StepContext, StepRow } from '../../jobs/index.ts';
@@ -68,7 +69,7 @@ export async function recordCreatedTemplate(
     generation: null,
     versionId: null,
     sourceClusterId: null,
-    configDigest: null,
+    ...freshCopyColumns,
     lastVerifiedAt: now,
     missingSince: null,
     reopenedAt: null,

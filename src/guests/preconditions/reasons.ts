@@ -18,6 +18,8 @@ export type ReasonCode =
   | 'SOURCE_USES_HOST_DEVICES'
   | 'SOURCE_ISO_LOST'
   | 'PRIVILEGE_MISSING'
+  // Existing copy
+  | 'COPY_MODIFIED'
   // Earlier attempts
   | 'PREVIOUSLY_REJECTED'
   // Storage
@@ -48,6 +50,8 @@ export interface Reason {
 /** Machine-readable codes for problems that do not prevent replication. */
 export type WarningCode =
   | 'NO_DISK'
+  | 'DISK_MISSING'
+  | 'SETTINGS_DRIFTED'
   | 'BRIDGE_MISSING'
   | 'SNIPPET_MISSING'
   | 'HOST_DEVICE'

@@ -1,3 +1,4 @@
+import type { DriftColumns } from '../drift.ts';
 import { isCopiedDisk } from '../lineage/generation.ts';
 import type { Lineage } from '../lineage/lineage.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
@@ -23,6 +24,7 @@ export type ScannedColumns = Pick<
   | 'machineId'
   | 'sourceGeneration'
   | 'configDigest'
+  | keyof DriftColumns
   | 'integrity'
   | 'integrityDetail'
   | 'diskBytes'

@@ -1,4 +1,5 @@
 import type { ChangeKind } from '../../../prisma/generated/sqlite/enums.ts';
+import { toDriftColumns } from '../drift.ts';
 import { assessIntegrity } from '../integrity.ts';
 import { resolveBuildId } from '../lineage/builds.ts';
 import { isReopenedSince } from '../lineage/generation.ts';
@@ -74,6 +75,7 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
     const columns = {
       buildId: resolveBuildId(template.vmid, { templatesByVmid, rows: existingRows, lineages }),
       ...toTemplateColumns(template, { row, lineage, state }, context),
+      ...toDriftColumns(template, { templatesByVmid, rows: existingRows, lineages }),
       ...assessIntegrity(template.vmid, { observation, templatesByVmid, rows: existingRows, lineages }),
     };
     if (row) updateRow(row, columns, result);

@@ -61,6 +61,14 @@ export class GuestCache {
     this.#openForWrite().set(vmid, guest);
   }
 
+  /** Makes the next scan read these guests again, by default all. The entries remain for nodes that are offline. */
+  expire(vmids: Iterable<number> = this.#open().keys()): void {
+    for (const vmid of vmids) {
+      const guest = this.get(vmid);
+      if (guest) this.set(vmid, { ...guest, fingerprint: '' });
+    }
+  }
+
   retainOnly(vmids: ReadonlySet<number>): void {
     for (const vmid of this.#open().keys()) if (!vmids.has(vmid)) this.delete(vmid);
   }

@@ -10,6 +10,7 @@ import {
 } from '../observation.ts';
 import { fingerprintRow, type TemplateCache } from './cache.ts';
 import { readGuest } from './guests.ts';
+import { checkTemplateVolumes } from './volumes.ts';
 
 export interface ConfirmOptions {
   client: ProxmoxClient;
@@ -32,7 +33,7 @@ export async function confirmObservation(options: ConfirmOptions): Promise<Clust
   const names = observation.nodes.filter(({ name, state }) => nodes.includes(name) && state === 'ONLINE');
   const live = await Promise.all(names.map(({ name }) => confirmNode(name, options)));
   const withNodes = live.reduce(replaceNode, observation);
-  return rereadSources(withNodes, options);
+  return checkTemplateVolumes(await rereadSources(withNodes, options), options);
 }
 
 /** A node's current guests. If listing them fails, the previous data is kept and `failure` is set. */

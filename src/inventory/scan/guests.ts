@@ -14,6 +14,7 @@ import {
 } from '../lineage/generation.ts';
 import { parseMarker } from '../lineage/marker.ts';
 import { toScanFailure, type ScanFailure, type TemplateDetails } from '../observation.ts';
+import { digestSettings, readSettings } from '../settings.ts';
 import { fingerprintRow, type CachedGuest, type ListedGuest, type TemplateCache } from './cache.ts';
 
 /** The result of reading the configuration of a guest that may be a template. */
@@ -111,6 +112,8 @@ export function toTemplateDetails(
     description: config.description ?? '',
     marker: parseMarker(config.description, vmid),
     disks: config.disks,
+    settings: readSettings(config.options),
+    visibleDigest: 'cipassword' in config.options ? digestSettings({ ...config.options, digest: '' }) : undefined,
     diskBytes: copied.reduce((sum, disk) => sum + (disk.size ?? 0), 0),
     linkedClones: copied.length > 0 && copied.every((disk) => disk.base),
     protection: config.protection,

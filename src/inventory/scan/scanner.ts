@@ -14,10 +14,13 @@ import type { TemplateCache } from './cache.ts';
 import { findConnectionFailure, listCluster, requestStatus, type ClusterLists } from './cluster-lists.ts';
 import { findFreeVmids, readGuests, type GuestReadResult } from './guests.ts';
 import { observeNodes, observeStorages, readNodeVersions } from './nodes.ts';
+import { checkTemplateVolumes } from './volumes.ts';
 
 /** A template in the database that is not marked MISSING. */
 export interface TrackedTemplate {
   vmid: number;
+  /** The recorded digest of the configuration. Null after a step has created or changed the template. */
+  configDigest?: string | null;
 }
 
 export interface ObserveOptions {
@@ -39,7 +42,8 @@ const defaultMaxAgeMs = 10 * 60_000;
 
 /**
  * Scans a cluster with three cluster-wide requests, plus one request for each template that is new, changed
- * or no longer listed. Occasionally also requests each node's version. An unreachable cluster is reported in
+ * or no longer listed, and one for each storage of those templates.
+ * Occasionally also requests each node's version. An unreachable cluster is reported in
  * the result; the promise rejects only if the scan is aborted.
  */
 export async function observeCluster(options: ObserveOptions): Promise<ClusterObservation> {
@@ -52,13 +56,22 @@ export async function observeCluster(options: ObserveOptions): Promise<ClusterOb
     const lists = await listCluster(client, status, signal);
     if (!lists.resources) return describeUnreachable(clusterId, at, lists.failure);
     try {
-      const observation = await observeGuests(options, { at, lists, resources: lists.resources });
+      expireChanged(options);
+      const observation = await checkTemplateVolumes(await observeGuests(options, { at, lists, resources: lists.resources }), options);
       return { ...observation, trust: options.trust };
     } finally {
       cache.guests.pack();
     }
   };
   return limiter ? limiter.run(read, signal) : read();
+}
+
+/** Expires the cached configurations that a step or another server's scan has superseded. */
+function expireChanged({ known, cache: { guests } }: ObserveOptions): void {
+  const changed = known.filter(
+    ({ vmid, configDigest }) => configDigest !== undefined && configDigest !== guests.get(vmid)?.details?.digest,
+  );
+  guests.expire(changed.map(({ vmid }) => vmid));
 }
 
 async function observeGuests(

@@ -4,15 +4,15 @@ import type { Replicator } from '../../replication/index.ts';
 type FollowUpReplicator = Pick<Replicator, 'events' | 'readPolicies' | 'request'>;
 
 /**
- * Queues replication in the target cluster as soon as a transfer completes, instead of waiting for the next
+ * Queues replication in the target cluster as soon as a transfer or an update completes, instead of waiting for the next
  * run.
  */
 export function replicateAfterTransfers(
   replicator: FollowUpReplicator,
   logger: Pick<JobLogger, 'warn'>,
 ): void {
-  replicator.events.on('step', ({ kind, phase, remoteClusterId: clusterId }) => {
-    if (kind !== 'TRANSFER' || phase !== 'DONE' || clusterId === null) return;
+  replicator.events.on('step', ({ phase, remoteClusterId: clusterId }) => {
+    if (phase !== 'DONE' || clusterId === null) return;
     requestReplication(replicator, clusterId).catch((error: unknown) => {
       logger.warn(
         { err: error, clusterId },

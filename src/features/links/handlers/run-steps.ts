@@ -1,5 +1,6 @@
 import { toRemoveStepSpec, type CloneStepSpec } from '../../../guests/index.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
+import { findChangedColumns } from '../../../inventory/record/columns.ts';
 import { toRowKind } from '../../../inventory/template-rows.ts';
 import { createToken } from '../../../jobs/index.ts';
 import type { Random } from '../../../lib/clock.ts';
@@ -89,6 +90,7 @@ async function planStepsForLink(
     const { plan, target } = await loadLinkPlan(context, link, { observation, request, signal });
     logPlan(context, plan);
     await updateCopyStates(store, plan);
+    await recordComparisons(store, plan);
     const client = getClient(context, link.to);
     const received = await findLeftoverClones({ client, store, observation: target, names, signal });
     const targetCopies = received.filter(
@@ -150,7 +152,7 @@ function toTransferSpec(step: PlannedTransfer, link: Link, token: string): Clone
 
 export interface LinkStepsInput {
   link: Link;
-  plan: Pick<LinkPlan, 'lines' | 'steps'>;
+  plan: Pick<LinkPlan, 'lines' | 'steps' | 'updates'>;
   /** Leftover clones in the source cluster that were created for this link. */
   sourceClones: readonly LeftoverClone[];
   /** Copies in the target cluster that have not been converted to templates yet. */
@@ -182,7 +184,8 @@ function toLinkStepSpecs({
       remaining.splice(remaining.indexOf(step), 1);
       return toResumeSpec(guest, step, link);
     });
-  return [...planned, ...remaining.map((step) => toTransferSpec(step, link, createToken(random)))];
+  const updates = plan.updates.map((update) => ({ ...update, token: createToken(random) }));
+  return [...planned, ...updates, ...remaining.map((step) => toTransferSpec(step, link, createToken(random)))];
 }
 
 function isCloneFor({ marker }: LeftoverClone, { sourceVmid, sourceGeneration }: PlannedTransfer): boolean {
@@ -232,12 +235,14 @@ function toRemovalSpec({ address, config, marker }: LeftoverClone, random: Rando
 /** Marks transferred copies as outdated or current. A scan cannot, because it reads only one cluster. */
 async function updateCopyStates(
   store: Pick<Store, 'transaction'>,
-  { from, to, lines }: LinkPlan,
+  { from, to, lines, comparisons }: LinkPlan,
 ): Promise<void> {
   const copies = { clusterId: to, sourceClusterId: from, isReplica: false } as const;
+  // A copy of the current build is not outdated, even if it needs a repair.
+  const sameBuild = comparisons.map(({ vmid }) => vmid);
   const outdated = lines.flatMap(({ status, vmid, replacesVmid }) =>
     status === 'OUTDATED' ? (replacesVmid ?? vmid ?? []) : [],
-  );
+  ).filter((vmid) => !sameBuild.includes(vmid));
   // An original can return to an earlier generation, for example when restored from a backup.
   const current = lines.flatMap(({ status, vmid }) => (status === 'PRESENT' && vmid ? vmid : []));
   if (outdated.length + current.length === 0) return;
@@ -251,4 +256,22 @@ async function updateCopyStates(
       data: { state: 'PRESENT' },
     });
   });
+}
+
+/** Records how the copies compare with their originals, which a scan of the target cluster cannot read. */
+async function recordComparisons(store: Store, { from, to: clusterId, comparisons }: LinkPlan): Promise<void> {
+  const rows = await store.prisma.template.findMany({ where: { clusterId, sourceClusterId: from } });
+  for (const { vmid, ...columns } of comparisons) {
+    const row = rows.find((candidate) => candidate.vmid === vmid);
+    const data = row && findChangedColumns(row, columns);
+    if (!data) continue;
+    await store.transaction(async ({ template }) => {
+      await template.update({ where: { id: row.id }, data });
+      if (columns.integrity !== 'DRIFTED') return;
+      await template.updateMany({
+        where: { clusterId, sourceVmid: vmid, isReplica: true, isClassTemplate: false, integrity: 'VERIFIED' },
+        data: { integrity: 'DRIFTED', integrityDetail: columns.integrityDetail },
+      });
+    });
+  }
 }

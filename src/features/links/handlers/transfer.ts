@@ -11,8 +11,10 @@ import {
   readCloneState,
   requireVmid,
   rollbackPhase,
+  type RemoteCopyAccess,
 } from '../../../guests/index.ts';
 import { readCopiedBuildId } from '../../../inventory/lineage/builds.ts';
+import { freshCopyColumns } from '../../../inventory/drift.ts';
 import { readClusterAddress } from '../../../inventory/template-rows.ts';
 import {
   StepFailure,
@@ -24,7 +26,7 @@ import {
 } from '../../../jobs/index.ts';
 import { parseUpid } from '../../../proxmox/tasks/upid.ts';
 import type { Database } from '../../../store/database.ts';
-import type { LinkContext } from '../context.ts';
+import { getClient, type LinkContext } from '../context.ts';
 import type { Link } from '../link.ts';
 import { probeEndpoints } from '../plan-loader.ts';
 import { readLinks } from '../repository.ts';
@@ -90,6 +92,24 @@ async function convertAtTarget(
 ): Promise<StepRow> {
   const converted = await convertPhase(target.context, target.step);
   return converted === target.step ? step : converted;
+}
+
+/** Lets UPDATE steps change link copies with the link's token, which already needs the `VM.Config.*` privileges. */
+export function createRemoteCopyAccess(linkContext: LinkContext): RemoteCopyAccess {
+  return {
+    getClient: (clusterId) => getClient(linkContext, clusterId),
+    withLinkClient: async (step, signal, work) => {
+      const link = await findLink(linkContext, step);
+      const endpoints = await probeEndpoints(linkContext, { link, paths: [], signal });
+      const reachable = endpoints.find(({ node }) => node !== undefined);
+      if (!reachable) {
+        const message = `Cannot connect to cluster ${link.to} with the link's token: ${endpoints[0]?.error}`;
+        throw new StepFailure('retry', { code: 'NODE_UNREACHABLE', message });
+      }
+      const client = linkContext.connect(link, reachable.entry);
+      await work(client).finally(() => client.close());
+    },
+  };
 }
 
 async function findLink(
@@ -188,7 +208,7 @@ async function recordTransferredTemplate(database: Database, step: StepRow, now:
     // Clear values left by a previous guest with this VMID. The next scan fills them in.
     generation: null,
     versionId: null,
-    configDigest: null,
+    ...freshCopyColumns,
     lastVerifiedAt: now,
     missingSince: null,
     reopenedAt: null,

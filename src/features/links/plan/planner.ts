@@ -1,4 +1,4 @@
-import { createSpaceLedger } from '../../../guests/index.ts';
+import { createSpaceLedger, type PlannedUpdate } from '../../../guests/index.ts';
 import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
 import { isSuccessor } from '../../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
@@ -6,12 +6,16 @@ import {
   buildClusterModel,
   findIntegrityExclusion,
   findSourceBlocker,
+  describeModifiedCopy,
   isRequested,
+  listRepairWarnings,
+  needsRepair,
   matchesSelector,
   type ClusterModel,
   type ObservedPlanTemplate,
   type PlanTemplate,
 } from '../../replication/index.ts';
+import { compareWithOriginal, planCopyUpdate, type ComparedCopy } from './drift.ts';
 import { planTransfer, type TransferContext } from './transfer.ts';
 import type { LinkPlacement, LinkPlan, LinkPlanInput, LinkReason, PlannedTransfer } from './types.ts';
 
@@ -42,21 +46,49 @@ export function planLink(input: LinkPlanInput): LinkPlan {
     blocker,
     lines: results.map(({ line }) => line),
     steps: results.flatMap(({ step }) => step ?? []),
+    updates: results.flatMap(({ update }) => update ?? []),
+    comparisons: results.flatMap(({ compared }) => {
+      if (!compared?.expected) return [];
+      const { vmid, integrity, integrityDetail, expected } = compared;
+      return { vmid, integrity, integrityDetail, originSettings: JSON.stringify(expected) };
+    }),
   };
 }
 
 interface OriginalPlan {
   line: LinkPlacement;
   step?: PlannedTransfer;
+  update?: PlannedUpdate;
+  compared?: ComparedCopy;
 }
 
 function planOriginal(original: PlanTemplate, context: TransferContext, blocker?: LinkReason): OriginalPlan {
   const { input } = context;
+  const copy = findCopy(original, context);
+  if (!copy || !isCurrent(copy, original)) return planNewCopy({ original, copy }, context, blocker);
+  const compared = compareWithOriginal(copy, original, input.link);
+  const warnings = listRepairWarnings(compared);
+  const line = { sourceVmid: original.vmid, sourceName: original.name, vmid: copy.vmid, node: copy.node ?? undefined, warnings };
+  if (compared.integrity === 'MODIFIED')
+    return { compared, line: { ...line, status: 'BLOCKED', reason: describeModifiedCopy(compared) } };
+  if (!needsRepair(compared)) return { compared, line: { ...line, status: 'PRESENT' } };
+  const reason = blocker ?? findExclusion(original, { input, hasCopy: false });
+  const update = reason || input.running.has(original.vmid) ? undefined : planCopyUpdate(compared, original, input);
+  if (update) return { compared, update, line: { ...line, status: 'OUTDATED' } };
+  const planned = planNewCopy({ original, copy }, context, blocker);
+  return { ...planned, compared, line: { ...planned.line, warnings: [...warnings, ...planned.line.warnings] } };
+}
+
+/** Plans the transfer of an original that has no usable copy. `copy` is the copy to replace, if any. */
+function planNewCopy(
+  { original, copy }: { original: PlanTemplate; copy: PlanTemplate | undefined },
+  context: TransferContext,
+  blocker?: LinkReason,
+): OriginalPlan {
+  const { input } = context;
   const { vmid: sourceVmid, name: sourceName } = original;
   const base = { sourceVmid, sourceName, warnings: [] };
-  const copy = findCopy(original, context);
   const existing = copy && { vmid: copy.vmid, node: copy.node ?? undefined };
-  if (copy && isCurrent(copy, original)) return { line: { ...base, ...existing, status: 'PRESENT' } };
   if (input.running.has(sourceVmid)) return { line: { ...base, ...existing, status: 'IN_PROGRESS' } };
   const exclusion =
     findIntegrityExclusion(original) ?? findExclusion(original, { input, hasCopy: copy !== undefined });

@@ -114,7 +114,7 @@ function toPlannedTransfer(
 }
 
 /** Formats a mapping in the Proxmox syntax `a:b,c:d`, listing every name explicitly. */
-function formatMapping(names: readonly string[], map: Readonly<Record<string, string>>): string {
+export function formatMapping(names: readonly string[], map: Readonly<Record<string, string>>): string {
   return names.map((name) => `${name}:${mapName(map, name)}`).join(',');
 }
 

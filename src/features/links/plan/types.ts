@@ -1,5 +1,6 @@
-import type { ReasonCode, Warning } from '../../../guests/index.ts';
+import type { PlannedUpdate, ReasonCode, Warning } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
+import type { IntegrityResult } from '../../../inventory/integrity.ts';
 import type { FamilyLookup } from '../../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import type { NodeEndpoint } from '../../../lib/endpoint.ts';
@@ -67,6 +68,8 @@ export interface LinkPlanInput {
   /** VMIDs of the originals with a transfer in progress. */
   running: ReadonlySet<number>;
   rejections?: readonly RejectedTransfer[];
+  /** The `basis` of each in-place update that failed. */
+  rejectedUpdates?: ReadonlySet<string>;
   /** VMIDs of originals whose version was retired. */
   retired?: ReadonlySet<number>;
   /** VMIDs of originals that get no new copies because their version is revoked. */
@@ -119,4 +122,8 @@ export interface LinkPlan {
   /** The transfer status of each original template, sorted by source VMID. */
   lines: LinkPlacement[];
   steps: PlannedTransfer[];
+  /** The drifted copies to update in place. */
+  updates: PlannedUpdate[];
+  /** The columns to record for each copy that was compared with its original. */
+  comparisons: (IntegrityResult & { vmid: number; originSettings: string })[];
 }

@@ -157,6 +157,7 @@ async function buildStepSpecs(
       adopt(toReplicaStepSpec(step, scan.policy, untracked.guest.marker.token), untracked),
     ),
     ...rest.map((step) => toReplicaStepSpec(step, scan.policy, createToken(random))),
+    ...scan.plan.updates.map((update) => ({ ...update, token: createToken(random) })),
     ...surplus.map((untracked) =>
       toRemoveStepSpec(toRemovalTarget(untracked), createToken(random), { halfMade: true }),
     ),

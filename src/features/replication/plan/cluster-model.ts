@@ -67,7 +67,7 @@ export function buildClusterModel({
     ),
     running: new Map(
       running
-        .filter(({ kind }) => kind === 'REPLICA')
+        .filter(({ kind }) => kind === 'REPLICA' || kind === 'UPDATE')
         .map((step) => [formatPlacementKey(step.sourceVmid, step.targetNode), step]),
     ),
     gone,

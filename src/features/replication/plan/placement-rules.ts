@@ -1,4 +1,4 @@
-import { findNodeBlocker, type Reason, type Warning } from '../../../guests/index.ts';
+import { findNodeBlocker, type PlannedUpdate, type Reason, type Warning } from '../../../guests/index.ts';
 import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
 import type { ObservedStorage } from '../../../inventory/observation.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
@@ -9,6 +9,7 @@ import {
   type PlanContext,
   type PlanTemplate,
 } from './cluster-model.ts';
+import { describeModifiedCopy, listRepairWarnings, needsRepair, permitsUpdate, planReplicaUpdate } from './drift.ts';
 import type { PlanInput, PlannedPlacement, PlanRequest } from './types.ts';
 
 /** A template that must be copied to a node. `outdated` is the replica that the copy would replace. */
@@ -22,6 +23,7 @@ export interface CopyCandidate {
 export interface PlacementEvaluation {
   placement: PlannedPlacement;
   candidate?: CopyCandidate;
+  update?: PlannedUpdate;
 }
 
 /** Decides whether a node needs a replica of a template. Storage and free space are checked later. */
@@ -39,10 +41,15 @@ export function evaluatePlacement(
   if (base.original) return { placement: { ...base, status: 'PRESENT', vmid: source.vmid } };
 
   const replicas = model.replicas.get(formatPlacementKey(source.vmid, node.name)) ?? [];
-  const current = replicas.find((replica) => isCurrentReplica(replica, source));
+  const sameBuild = replicas.filter((replica) => isSameBuild(replica, source));
+  const current = sameBuild.find((replica) => !needsRepair(replica) && replica.integrity !== 'MODIFIED');
   if (current) return { placement: { ...base, status: 'PRESENT', vmid: current.vmid } };
 
-  const outdated = replicas[0];
+  const modified = sameBuild.find(({ integrity }) => integrity === 'MODIFIED');
+  if (modified)
+    return { placement: { ...base, status: 'BLOCKED', vmid: modified.vmid, reason: describeModifiedCopy(modified) } };
+
+  const outdated = sameBuild[0] ?? replicas[0];
   const running = model.running.get(formatPlacementKey(source.vmid, node.name));
   if (running) return { placement: { ...base, status: 'IN_PROGRESS', vmid: running.vmid ?? outdated?.vmid } };
 
@@ -52,10 +59,23 @@ export function evaluatePlacement(
     if (reason) return { placement: { ...base, status: exclusion ? 'EXCLUDED' : 'BLOCKED', reason } };
     return { placement: { ...base, status: 'PLANNED' }, candidate: { source, node: node.name } };
   }
-  const placement: PlannedPlacement = { ...base, status: 'OUTDATED', vmid: outdated.vmid };
+  const warnings = listRepairWarnings(outdated);
+  const placement: PlannedPlacement = { ...base, status: 'OUTDATED', vmid: outdated.vmid, ...(warnings.length > 0 && { warnings }) };
+  return evaluateOutdated({ source, node: node.name, outdated }, { placement, reason }, { input, model });
+}
+
+/** Decides whether a replica that is not current is updated in place, replaced or kept. */
+function evaluateOutdated(
+  candidate: Required<CopyCandidate>,
+  { placement, reason }: { placement: PlannedPlacement; reason: Reason | undefined },
+  { input, model }: PlanContext,
+): PlacementEvaluation {
+  const { source, outdated } = candidate;
+  const mayUpdate = isSameBuild(outdated, source) && permitsUpdate(reason) && isRequested(input.request, candidate);
+  const update = mayUpdate ? planReplicaUpdate(outdated, source, { input, model }) : undefined;
+  if (update) return { placement: { ...placement, method: 'UPDATE' }, update };
   if (reason) return { placement: { ...placement, reason } };
-  if (input.policy.outdated === 'replace')
-    return { placement, candidate: { source, node: node.name, outdated } };
+  if (input.policy.outdated === 'replace' || outdated.integrity === 'DISK_MISSING') return { placement, candidate };
   const message =
     'The outdated replica is not replaced because the policy is configured with "outdated: keep"';
   return { placement: { ...placement, reason: { code: 'OUTDATED_KEPT', message } } };
@@ -86,11 +106,16 @@ function findPlacementReasons(
   };
 }
 
+/** Returns whether a replica needs neither a replacement nor an update. */
+export function isCurrentReplica(replica: PlanTemplate, source: PlanTemplate): boolean {
+  return isSameBuild(replica, source) && !needsRepair(replica);
+}
+
 /**
- * Returns whether a replica is up to date. It is outdated if its generation is known to differ from the
+ * Returns whether a replica has its source's disk content. It does not if its generation is known to differ from the
  * source's, or if the source was turned into a regular guest at any time after the copy was made.
  */
-export function isCurrentReplica({ lineage, row }: PlanTemplate, source: PlanTemplate): boolean {
+function isSameBuild({ lineage, row }: PlanTemplate, source: PlanTemplate): boolean {
   if (isReopenedSince(source.row, row)) return false;
   const generation = source.seen?.details.generation;
   const { sourceGeneration } = lineage;

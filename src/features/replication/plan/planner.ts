@@ -1,5 +1,7 @@
 import { createSpaceLedger, type Reason, type SpaceLedger } from '../../../guests/index.ts';
 import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
+import { diffSettings } from '../../../inventory/settings.ts';
+import { listMetadataWarnings } from './drift.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import { findUnknownPolicyNames } from '../policy/validation.ts';
 import {
@@ -44,11 +46,12 @@ export function planReplication(input: PlanInput): Plan {
     blocker,
     placements: results.map(({ placement }) => placement).sort(bySourceAndNode),
     steps,
+    updates: blocker ? [] : evaluations.flatMap(({ update }) => update ?? []),
     warnings: findUnknownPolicyNames(policy, {
       nodes: observation.nodes.map(({ name }) => name),
       storages: [...new Set(observation.storages.map(({ name }) => name))],
       templates: model.sources,
-    }),
+    }).concat(listMetadataWarnings({ input, model })),
     removals: [...removals.now, ...originals.ready],
     deferredRemovals: originals.deferred,
     laterRemovals: removals.later,
@@ -98,7 +101,8 @@ function planPlacement(
   });
   const result = 'reason' in draft ? draft : admitDraft(draft, { input, model, ledger });
   if ('reason' in result) return { placement: blockPlacement(placement, result.reason) };
-  const { step, warnings } = result;
+  const { step } = result;
+  const warnings = [...(placement.warnings ?? []), ...result.warnings];
   const optionalWarnings = warnings.length === 0 ? {} : { warnings };
   return { placement: { ...placement, method: step.method, ...optionalWarnings }, step };
 }
@@ -142,6 +146,8 @@ function findCloneSources({ source }: CopyCandidate, model: ClusterModel): Obser
       .filter(isObserved)
       .filter(({ integrity }) => integrity === 'VERIFIED')
       .filter((copy) => copy.lineage.marked && !copy.seen.lock && isCurrentReplica(copy, source))
+      // Accepted manual edits must not spread to other nodes.
+      .filter(({ seen }) => diffSettings(seen.details.settings, source.seen?.details.settings ?? {}).length === 0)
       // A replica that was temporarily a regular guest may have been modified.
       .filter((copy) => !isReopenedSince(copy.row, copy.row))
       .sort((a, b) => a.vmid - b.vmid)

@@ -1,4 +1,4 @@
-import type { DependentCode, Reason, RetiredOriginal, Warning } from '../../../guests/index.ts';
+import type { DependentCode, PlannedUpdate, Reason, RetiredOriginal, Warning } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { IntegrityRow } from '../../../inventory/integrity.ts';
 import type { CopyTimes } from '../../../inventory/lineage/generation.ts';
@@ -39,7 +39,7 @@ export interface PlannedPlacement {
   /** VMID of the original or replica on the node. */
   vmid?: number;
   /** The copy method, if the plan has a step for this placement. */
-  method?: CopyMethod;
+  method?: CopyMethod | 'UPDATE';
   /** The reason no copy is planned. */
   reason?: Reason;
   /** Problems that do not prevent the planned copy. */
@@ -176,6 +176,8 @@ export interface Plan {
   placements: PlannedPlacement[];
   /** The copies to make, ordered from largest to smallest. */
   steps: PlannedStep[];
+  /** The drifted replicas to update in place. */
+  updates: PlannedUpdate[];
   removals: PlannedRemoval[];
   /** Templates that cannot be removed yet. */
   deferredRemovals: DeferredPlannedRemoval[];
@@ -189,7 +191,7 @@ export interface Plan {
  * The `Template` columns that the planner reads. They supply the lineage of replicas that have no marker, and
  * describe templates that the scan could not read.
  */
-export interface PlanRow extends LineageRow, IntegrityRow, CopyTimes {
+export interface PlanRow extends LineageRow, Omit<IntegrityRow, keyof CopyTimes>, CopyTimes {
   node: string | null;
   /** When a scan last found that the template was missing or had become a regular guest. */
   reopenedAt: Date | null;
@@ -242,6 +244,8 @@ export interface PlanInput {
   facts?: ClusterFacts;
   /** For each placement, the latest copy that Proxmox rejected with a permanent error. */
   rejections?: readonly PastRejection[];
+  /** The `basis` of each in-place update that failed. */
+  rejectedUpdates?: ReadonlySet<string>;
   /** Limits the plan's steps to the requested placements. In ON_DEMAND mode, copies require a request. */
   request?: PlanRequest;
 }

@@ -40,7 +40,7 @@ function toSpecs(plan: Parameters<typeof toClassStepSpecs>[1], found = row): Ste
 }
 
 function findCreateSpec(specs: readonly StepSpec[], kind: StepSpec['kind']): CloneStepSpec[] {
-  return specs.flatMap((spec) => (spec.kind === kind && spec.kind !== 'REMOVE' ? [spec] : []));
+  return specs.flatMap((spec) => (spec.kind === kind && 'method' in spec ? [spec] : []));
 }
 
 describe('toClassStepSpecs', () => {

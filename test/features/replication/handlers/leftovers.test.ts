@@ -12,7 +12,7 @@ function planWith(status: PlannedPlacementStatus): Plan {
   return {
     clusterId: 'lab',
     placements: [placement],
-    steps: [],
+    steps: [], updates: [],
     removals: [],
     deferredRemovals: [],
     laterRemovals: [],

@@ -1,0 +1,47 @@
+import { planUpdate, type PlannedUpdate } from '../../../guests/index.ts';
+import { compareCopy, describeExpectation, type Expectation } from '../../../inventory/drift.ts';
+import { withBridges } from '../../../inventory/settings.ts';
+import type { PlanTemplate } from '../../replication/index.ts';
+import { mapName, type Link } from '../link.ts';
+import { formatMapping } from './transfer.ts';
+import type { LinkPlanInput } from './types.ts';
+
+/** A link copy whose integrity reflects the current settings of its original, if both could be read. */
+export type ComparedCopy = PlanTemplate & { expected?: Expectation };
+
+/** Compares a link copy with its original, after applying the link's bridge mapping to the original. */
+export function compareWithOriginal(copy: PlanTemplate, original: PlanTemplate, link: Link): ComparedCopy {
+  if (!copy.seen || !original.seen || original.integrity !== 'VERIFIED' || copy.integrity === 'UNVERIFIED') return copy;
+  const { details } = original.seen;
+  const { settings, disks } = describeExpectation(details, { source: original.row, copy: copy.row });
+  const cards = details.needs.cards.map(({ key, bridge }) => ({ key, bridge: mapName(link.bridge, bridge) }));
+  const expected = { settings: withBridges(settings, cards), disks };
+  const drift = compareCopy(copy.seen.details, copy.row, expected);
+  return { ...copy, expected, integrity: 'VERIFIED', integrityDetail: null, ...drift };
+}
+
+/** Plans the in-place update of a link copy, if the copy has drifted and the link's token may change the keys. */
+export function planCopyUpdate(
+  { seen, expected, integrity }: ComparedCopy,
+  original: PlanTemplate,
+  { link, target, rejectedUpdates }: LinkPlanInput,
+): PlannedUpdate | undefined {
+  if (integrity !== 'DRIFTED' || !seen || !expected || !original.seen) return undefined;
+  const bridges = original.seen.details.needs.cards.map(({ bridge }) => bridge);
+  // Planning a transfer reports the missing bridge.
+  if (bridges.some((name) => target.bridges.get(seen.node)?.has(mapName(link.bridge, name)) === false)) return undefined;
+  const update = planUpdate({
+    source: original.seen,
+    copy: seen,
+    expected: expected.settings,
+    permissions: target.endpoints.find(({ node }) => node !== undefined)?.permissions,
+    rejected: rejectedUpdates,
+  });
+  return update && {
+    ...update,
+    targetNode: update.sourceNode,
+    remoteClusterId: link.to,
+    remoteNode: seen.node,
+    recipe: { ...update.recipe, bridges: formatMapping(bridges, link.bridge) },
+  };
+}

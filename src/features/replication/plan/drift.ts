@@ -1,0 +1,82 @@
+import { planUpdate, type PlannedUpdate, type Reason, type ReasonCode, type Warning } from '../../../guests/index.ts';
+import type { IntegrityResult } from '../../../inventory/integrity.ts';
+import type { ObservedTemplate } from '../../../inventory/observation.ts';
+import { channelTagPrefix, normalizeTag } from '../policy/replica-tags.ts';
+import type { PlanContext, PlanTemplate } from './cluster-model.ts';
+
+/** Returns whether a run must update or replace a copy. */
+export function needsRepair({ integrity }: Pick<IntegrityResult, 'integrity'>): boolean {
+  return integrity === 'DRIFTED' || integrity === 'DISK_MISSING';
+}
+
+/** Explains why a copy is repaired. Returns an empty list if the copy needs no repair. */
+export function listRepairWarnings(copy: PlanTemplate | undefined): Warning[] {
+  if (!copy || !needsRepair(copy)) return [];
+  const code = copy.integrity === 'DRIFTED' ? 'SETTINGS_DRIFTED' : 'DISK_MISSING';
+  return [{ code, message: `Copy ${copy.vmid} on ${copy.node} is not served until it is repaired. ${copy.integrityDetail}` }];
+}
+
+/** Explains why a copy that was edited by hand is left alone. */
+export function describeModifiedCopy({ vmid, integrityDetail }: PlanTemplate): Reason {
+  return {
+    code: 'COPY_MODIFIED',
+    message: `Copy ${vmid} is neither served nor overwritten. ${integrityDetail}. Undo the edits, accept them with "hub template adopt", or remove the copy to get a new one`,
+  };
+}
+
+/** Returns whether the reason for not making a new copy, if any, still permits an in-place update. */
+export function permitsUpdate(reason: Reason | undefined): boolean {
+  const copyOnly: readonly ReasonCode[] = ['OUTDATED_KEPT', 'ON_DEMAND', 'SHARED_STORAGE'];
+  return reason === undefined || copyOnly.includes(reason.code);
+}
+
+/** Plans the in-place update of a replica, if the replica has drifted and the account may change the keys. */
+export function planReplicaUpdate(replica: PlanTemplate, source: PlanTemplate, { input }: PlanContext): PlannedUpdate | undefined {
+  if (replica.integrity !== 'DRIFTED' || source.integrity !== 'VERIFIED' || !replica.seen || !source.seen) return undefined;
+  return planUpdate({
+    source: source.seen,
+    copy: replica.seen,
+    expected: source.seen.details.settings,
+    permissions: input.facts?.permissions,
+    rejected: input.rejectedUpdates,
+  });
+}
+
+type ReplicaPair = Record<'replica' | 'original', ObservedTemplate>;
+
+/** Warns about replicas whose pool or tags differ. These replicas are still served. */
+export function listMetadataWarnings({ input: { policy }, model }: PlanContext): string[] {
+  const originals = new Map(model.sources.filter(({ lineage }) => lineage.role === 'original').map(({ vmid, seen }) => [vmid, seen]));
+  const pairs = [...model.replicas.values()].flat().flatMap(({ seen: replica, lineage, integrity }) => {
+    const original = lineage.sourceReused ? undefined : originals.get(lineage.sourceVmid ?? 0);
+    return replica && original && integrity === 'VERIFIED' ? [{ replica, original }] : [];
+  });
+  return [...listPoolWarnings(pairs, policy.pool), ...(policy.tags ? [] : listTagWarnings(pairs))];
+}
+
+function listTagWarnings(pairs: readonly ReplicaPair[]): string[] {
+  const differing = pairs.filter(({ replica, original }) => formatOwnTags(replica) !== formatOwnTags(original));
+  if (differing.length === 0) return [];
+  const vmids = differing.map(({ replica }) => replica.vmid).join(', ');
+  return [`The tags of some replicas (${vmids}) differ from those of their originals. To synchronize tags, set "tags: {}" in the policy`];
+}
+
+function formatOwnTags({ tags }: ObservedTemplate): string {
+  return tags.map(normalizeTag).filter((tag) => !tag.startsWith(channelTagPrefix)).sort().join(';');
+}
+
+/**
+ * Warns about replicas outside the policy's pool or, by default, their original's pool. Pool membership grants
+ * access to a guest, so an administrator must change it.
+ */
+function listPoolWarnings(pairs: readonly ReplicaPair[], policyPool: string | undefined): string[] {
+  const misplaced = pairs.flatMap(({ replica: { vmid, pool: current }, original }) => {
+    const pool = policyPool ?? original.pool;
+    return pool === undefined || pool === current ? [] : [{ vmid, pool, current }];
+  });
+  return [...Map.groupBy(misplaced, ({ pool }) => pool)].map(([pool, replicas]) => {
+    const vmids = replicas.map(({ vmid }) => vmid);
+    const move = replicas.some(({ current }) => current !== undefined) ? ' --allow-move 1' : '';
+    return `Users of pool ${pool} may be unable to clone replicas outside that pool (${vmids.join(', ')}). To add the replicas, run: pveum pool modify ${pool} --vms ${vmids.join(',')}${move}`;
+  });
+}

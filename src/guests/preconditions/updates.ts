@@ -1,0 +1,68 @@
+import { listDifferences } from '../../inventory/drift.ts';
+import type { ObservedTemplate, TemplateDetails } from '../../inventory/observation.ts';
+import { digestSettings, type Settings } from '../../inventory/settings.ts';
+import { toRowKind } from '../../inventory/template-rows.ts';
+import type { Permissions } from '../../proxmox/endpoints/access.ts';
+import type { GuestKind } from '../../proxmox/guests/address.ts';
+import type { UpdateStepSpec } from '../step-spec.ts';
+
+/**
+ * The options that can be updated in place, with the `VM.Config.*` privileges of which each needs one. All other
+ * options refer to volumes or host resources, or can be set only by root, and therefore need a new copy.
+ */
+const optionPrivileges: Readonly<Record<GuestKind, readonly (readonly [RegExp, ...string[]])[]>> = {
+  qemu: [
+    [/^(?:cores|cpu|cpulimit|cpuunits|numa\d*|smp|sockets|vcpus)$/, 'CPU'],
+    [/^(?:memory|balloon|shares)$/, 'Memory'],
+    [/^(?:acpi|hotplug|kvm|machine|scsihw|tablet|vga|watchdog|audio0)$/, 'HWType'],
+    [/^(?:agent|autostart|bios|keyboard|localtime|ostype|reboot|startdate|tdf)$/, 'Options'],
+    [/^(?:boot|bootdisk)$/, 'Disk'],
+    [/^net\d+$/, 'Network'],
+    [/^(?:citype|ciuser|ciupgrade|nameserver|searchdomain|sshkeys|ipconfig\d+)$/, 'Cloudinit', 'Network'],
+  ],
+  lxc: [
+    [/^(?:cores|cpulimit|cpuunits)$/, 'CPU'],
+    [/^(?:memory|swap)$/, 'Memory'],
+    [/^(?:net\d+|nameserver|searchdomain)$/, 'Network'],
+    [/^(?:cmode|console|timezone|tty)$/, 'Options'],
+  ],
+};
+
+export type PlannedUpdate = Omit<UpdateStepSpec, 'token'>;
+
+interface UpdateRequest {
+  source: ObservedTemplate & { details: TemplateDetails };
+  copy: ObservedTemplate & { details: TemplateDetails };
+  expected: Settings;
+  /** The permissions of the account that would update the copy. If undefined, they are assumed to suffice. */
+  permissions: Permissions | undefined;
+  /** The `basis` of each update that Proxmox has rejected. */
+  rejected: ReadonlySet<string> | undefined;
+}
+
+/** Plans the in-place update of a drifted copy. Returns undefined if the copy must be replaced instead. */
+export function planUpdate({ source, copy, expected, permissions, rejected }: UpdateRequest): PlannedUpdate | undefined {
+  const { vmid, node, kind, name, details } = copy;
+  const { generation } = details;
+  const basis = `${generation}:${digestSettings(expected)}`;
+  // The masked password may have changed together with the visible settings, and only cloning copies it.
+  if ('cipassword' in expected || rejected?.has(basis)) return undefined;
+  const keys = listDifferences(details, expected);
+  const granted = permissions && (permissions[`/vms/${vmid}`] ?? permissions['/vms'] ?? {});
+  const canSet = (key: string) => {
+    const [, ...privileges] = optionPrivileges[kind].find(([pattern]) => pattern.test(key)) ?? [];
+    return privileges.some((privilege) => granted === undefined || `VM.Config.${privilege}` in granted);
+  };
+  if (keys.length === 0 || !keys.every(canSet)) return undefined;
+  return {
+    kind: 'UPDATE',
+    guestKind: toRowKind(kind),
+    name,
+    sourceVmid: source.vmid,
+    sourceNode: source.node,
+    sourceGeneration: source.details.generation,
+    targetNode: node,
+    basis,
+    recipe: { vmid, node, generation, keys, baseline: digestSettings(details.settings) },
+  };
+}

@@ -1,0 +1,117 @@
+import { freshCopyColumns } from '../inventory/drift.ts';
+import { fingerprintGeneration } from '../inventory/lineage/generation.ts';
+import { maxDescriptionLength } from '../inventory/lineage/marker.ts';
+import { diffSettings, digestSettings, macAddress, mapBridges, readSettings, writeBaselineNote } from '../inventory/settings.ts';
+import { fromRowKind } from '../inventory/template-rows.ts';
+import { startedColumns, StepFailure, type ConcurrencyGroup, type StepContext, type StepHandler, type StepRow } from '../jobs/index.ts';
+import type { ProxmoxClient } from '../proxmox/client.ts';
+import { getGuestConfig, updateGuestConfig, type GuestConfig, type GuestConfigChange } from '../proxmox/endpoints/guest-config.ts';
+import type { Database } from '../store/database.ts';
+import { readSource } from './clone-source.ts';
+import { completeStep } from './phases/register.ts';
+import { readUpdateOptions } from './step-state.ts';
+
+/** Gives UPDATE steps access to copies in other clusters. */
+export interface RemoteCopyAccess {
+  /** Returns the client of the cluster's own account. */
+  getClient(clusterId: string): ProxmoxClient;
+  /** Runs `work` with a client that uses the token of the step's link. */
+  withLinkClient(step: StepRow, signal: AbortSignal, work: (client: ProxmoxClient) => Promise<void>): Promise<void>;
+}
+
+/**
+ * Creates the handler of UPDATE steps, which give a copy the settings of its original. Values are read when the
+ * step runs, so they are never stored. One atomic request makes the change, so there is nothing to roll back.
+ */
+export function createUpdateStepHandler(remote: RemoteCopyAccess): StepHandler {
+  return {
+    phases: {
+      PLANNED: (context, step) => context.journal.writeStep(step, { phase: 'PREPARING', ...startedColumns(context, step) }),
+      PREPARING: (context, step) => updateCopy(context, step, remote),
+      ROLLING_BACK: ({ journal, clock }, step) => journal.writeStep(step, { phase: 'CANCELLED', finishedAt: new Date(clock.now()) }),
+    },
+    uninterruptible: [],
+    createsGuest: false,
+    concurrencyGroup: () => updateGroup,
+  };
+}
+
+const updateGroup: ConcurrencyGroup = ({ ready, running, limits }) =>
+  ready.slice(0, Math.max(0, limits.perCluster - running.length));
+
+async function updateCopy(context: StepContext, step: StepRow, remote: RemoteCopyAccess): Promise<StepRow> {
+  const { signal } = context;
+  const { vmid, node, generation, keys, baseline, bridges } = readUpdateOptions(step);
+  const address = { vmid, node, kind: fromRowKind(step.guestKind) };
+  const client = step.remoteClusterId === null ? context.client : remote.getClient(step.remoteClusterId);
+  const source = await readSource(context, step);
+  if (source.generation !== step.sourceGeneration) throw changedSincePlan(step.sourceVmid);
+  const wanted = mapBridges(source.config.options, bridges);
+  const listDiffering = ({ options }: GuestConfig) => diffSettings(readSettings(options), readSettings(wanted));
+  const isPending = (config: GuestConfig) => listDiffering(config).some((key) => keys.includes(key));
+
+  let copy = await getGuestConfig(client, address, { signal });
+  if (!copy.template || fingerprintGeneration(address.kind, copy) !== generation) throw changedSincePlan(vmid);
+  if (isPending(copy)) {
+    if (digestSettings(readSettings(copy.options)) !== baseline) throw changedSincePlan(vmid);
+    const change = { ...computeUpdate(copy, wanted, keys), signal };
+    const write = (writer: ProxmoxClient) => {
+      context.lease.assertHeld();
+      return updateGuestConfig(writer, address, change);
+    };
+    await (step.remoteClusterId === null ? write(client) : remote.withLinkClient(step, signal, write));
+    copy = await getGuestConfig(client, address, { signal });
+  }
+  if (isPending(copy)) {
+    const message = `Proxmox did not apply the new settings (${keys.join(', ')}) to template ${vmid}.`;
+    throw new StepFailure('give-up', { code: 'INCOMPLETE_COPY', message });
+  }
+  const isCurrent = listDiffering(copy).length === 0;
+  return completeStep(context, step, {
+    advice: undefined,
+    write: async ({ template }, _step, now) => {
+      await template.updateMany({
+        where: { clusterId: client.clusterId, vmid, integrity: 'DRIFTED' },
+        data: isCurrent ? { ...freshCopyColumns, lastVerifiedAt: now } : { configDigest: null },
+      });
+    },
+  });
+}
+
+function changedSincePlan(vmid: number): StepFailure {
+  const message = `The settings were not updated because template ${vmid} changed after the run was planned. The next run checks the template again.`;
+  return new StepFailure('leave', { code: 'SOURCE_CHANGED', message });
+}
+
+/** Builds the request that sets `keys` to the wanted values and records the new baseline in the notes. */
+function computeUpdate(copy: GuestConfig, wanted: GuestConfig['options'], keys: readonly string[]): GuestConfigChange {
+  const changed = Object.entries(wanted)
+    .filter(([key]) => keys.includes(key))
+    .map(([key, value]): [string, string] => [key, /^net\d+$/.test(key) ? keepMacAddress(value, copy.options[key]) : value]);
+  const unchanged = Object.entries(copy.options).filter(([key]) => !keys.includes(key));
+  const settings = readSettings(Object.fromEntries([...unchanged, ...changed]));
+  const description = writeBaselineNote(copy.description ?? '', settings);
+  return {
+    set: { ...Object.fromEntries(changed), ...(description.length <= maxDescriptionLength && { description }) },
+    remove: keys.filter((key) => !(key in wanted)),
+    digest: copy.digest,
+  };
+}
+
+/** Gives a network card the MAC address of the copy's card. Proxmox generates an address for a new card. */
+function keepMacAddress(card: string, current = ''): string {
+  const pattern = new RegExp(`=${macAddress.source}(?=,|$)`, 'i');
+  return card.replace(pattern, pattern.exec(current)?.[0] ?? '');
+}
+
+/** Returns the `basis` of each update that Proxmox rejected. These copies are replaced instead. */
+export async function readRejectedUpdates(
+  { replicationStep }: Pick<Database, 'replicationStep'>,
+  clusterId: string,
+): Promise<ReadonlySet<string>> {
+  const steps = await replicationStep.findMany({
+    where: { clusterId, kind: 'UPDATE', phase: 'FAILED', errorCode: { not: 'SOURCE_CHANGED' } },
+    select: { basis: true },
+  });
+  return new Set(steps.flatMap(({ basis }) => basis ?? []));
+}

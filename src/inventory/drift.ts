@@ -1,0 +1,182 @@
+/**
+ * Compares copies with their originals. A copy's baseline is a digest of the settings that it had when it last
+ * matched its original. If a differing copy still matches its baseline, the original has changed (DRIFTED).
+ * Otherwise the copy was edited (MODIFIED). The copy's notes repeat the baseline in case the database is lost.
+ */
+import { z } from 'zod';
+import type { Template } from '../../prisma/generated/sqlite/client.ts';
+import { isCopiedDisk } from './lineage/generation.ts';
+import type { Lineage } from './lineage/lineage.ts';
+import type { ObservedTemplate, TemplateDetails } from './observation.ts';
+import { diffSettings, digestSettings, readBaselineNote, type Settings } from './settings.ts';
+
+export type DriftColumns = Pick<Template, 'settingsBaseline' | 'visibleDigest' | 'passwordChangedAt'>;
+
+/** The columns of a `Template` row that drift detection reads. */
+export type DriftRow = Partial<
+  DriftColumns &
+    Pick<Template, 'integrity' | 'integrityDetail' | 'originSettings' | 'configDigest' | 'copiedAt' | 'createdAt'>
+>;
+
+interface DriftContext {
+  templatesByVmid: ReadonlyMap<number, ObservedTemplate>;
+  rows: ReadonlyMap<number, DriftRow>;
+  lineages: ReadonlyMap<number, Lineage>;
+}
+
+export interface Drift {
+  integrity: 'DISK_MISSING' | 'MODIFIED' | 'DRIFTED';
+  integrityDetail: string | null;
+}
+
+const expectationSchema = z.object({ settings: z.record(z.string(), z.string()), disks: z.array(z.string()) });
+
+/** The settings and the disk keys that a copy should have. */
+export type Expectation = z.output<typeof expectationSchema>;
+
+/**
+ * The `settingsBaseline` that accepts a copy's manual edits. The next scan binds the acceptance to the current
+ * settings of the copy and its original, so the copy is reported again if either changes.
+ */
+export const acceptedBaseline = 'accepted';
+
+/** The drift columns of a copy that a step has just created or updated. The next scan fills them in. */
+export const freshCopyColumns = {
+  integrity: 'VERIFIED',
+  integrityDetail: null,
+  settingsBaseline: null,
+  originSettings: null,
+  passwordChangedAt: null,
+  configDigest: null,
+} as const;
+
+/** Checks a template's disks and, for a replica or a link copy, its settings. */
+export function checkDrift({ vmid, details }: ObservedTemplate, context: DriftContext): Drift | undefined {
+  if (!details) return undefined;
+  const row = context.rows.get(vmid);
+  if (!followsSource(vmid, context)) return checkVolumes(details, row);
+  return compareCopy(details, row, findExpectation(vmid, context));
+}
+
+/** Returns whether a template is kept in line with its source. A class keeps the settings it was deployed with. */
+function followsSource(vmid: number, { lineages }: DriftContext): boolean {
+  const { role, origin, classId, sourceVmid = 0 } = lineages.get(vmid) ?? {};
+  if (origin) return true;
+  return role === 'replica' && classId === undefined && lineages.get(sourceVmid)?.role !== 'class-base';
+}
+
+/** Returns what a copy should look like, or undefined if the original of its build cannot be read. */
+function findExpectation(vmid: number, context: DriftContext): Expectation | undefined {
+  const { lineages, rows, templatesByVmid } = context;
+  const { origin, sourceVmid = 0, sourceGeneration, sourceReused } = lineages.get(vmid) ?? {};
+  const row = rows.get(vmid);
+  if (origin) return row?.originSettings ? expectationSchema.parse(JSON.parse(row.originSettings)) : undefined;
+  const source = templatesByVmid.get(sourceVmid);
+  if (sourceReused || !source?.seen || !source.details) return undefined;
+  if (sourceGeneration !== undefined && sourceGeneration !== source.details.generation) return undefined;
+  // The replicas of a stale or edited link copy follow the original in the other cluster.
+  if (lineages.get(sourceVmid)?.origin && checkDrift(source, context)) return findExpectation(sourceVmid, context);
+  return describeExpectation(source.details, { source: rows.get(sourceVmid), copy: row });
+}
+
+/** Derives the expected state of a copy from its source. */
+export function describeExpectation(
+  source: TemplateDetails,
+  rows: { source: DriftRow | undefined; copy: DriftRow | undefined },
+): Expectation {
+  const changedAt = findPasswordChange(source, rows.source);
+  const copiedAt = rows.copy?.copiedAt ?? rows.copy?.createdAt;
+  const hasOldPassword = changedAt !== null && copiedAt !== undefined && copiedAt < changedAt;
+  return {
+    settings: hasOldPassword ? { ...source.settings, cipassword: 'changed' } : source.settings,
+    disks: source.disks.filter(isCopiedDisk).map(({ drive }) => drive),
+  };
+}
+
+/**
+ * Returns when a change of the cloud-init password was last noticed. Proxmox masks the password, so the only
+ * evidence is a configuration file that changed although no visible option did.
+ */
+function findPasswordChange({ visibleDigest, digest, readAt }: TemplateDetails, row: DriftRow = {}): Date | null {
+  if (visibleDigest === undefined) return null;
+  const isChanged = row.visibleDigest === visibleDigest && (row.configDigest ?? digest) !== digest;
+  return isChanged ? new Date(readAt) : (row.passwordChangedAt ?? null);
+}
+
+/** Returns a copy's problem, if any. Without `expected`, only changes to the copy itself can be detected. */
+export function compareCopy(
+  copy: TemplateDetails,
+  row: DriftRow | undefined,
+  expected: Expectation | undefined,
+): Drift | undefined {
+  return checkVolumes(copy, row) ?? (expected ? compareSettings(copy, row, expected) : checkBaseline(copy, row));
+}
+
+function checkVolumes({ missingDisks }: TemplateDetails, row: DriftRow | undefined): Drift | undefined {
+  if (missingDisks === undefined) return keepStored(row, 'DISK_MISSING');
+  return missingDisks.length > 0 ? describeMissingDisks(missingDisks) : undefined;
+}
+
+function describeMissingDisks(drives: readonly string[]): Drift {
+  return { integrity: 'DISK_MISSING', integrityDetail: `Missing disks: ${drives.join(', ')}` };
+}
+
+function keepStored(row: DriftRow | undefined, integrity: Drift['integrity']): Drift | undefined {
+  return row?.integrity === integrity ? { integrity, integrityDetail: row.integrityDetail ?? null } : undefined;
+}
+
+function compareSettings(copy: TemplateDetails, row: DriftRow | undefined, expected: Expectation): Drift | undefined {
+  const keys = listDifferences(copy, expected.settings).join(', ');
+  if (keys === '') return undefined;
+  const lost = expected.disks.filter((key) => !copy.disks.some((disk) => disk.drive === key && isCopiedDisk(disk)));
+  if (lost.length > 0) return describeMissingDisks(lost);
+  const stored = row?.settingsBaseline ?? undefined;
+  if (stored === acceptedBaseline || stored === formatAcceptance(copy, expected)) return undefined;
+  const baselines = [stored, readBaselineNote(copy.description)].filter((baseline) => baseline !== undefined);
+  if (baselines.includes(digestSettings(copy.settings)))
+    return { integrity: 'DRIFTED', integrityDetail: `Settings changed on the original: ${keys}` };
+  const cause = baselines.length > 0 ? 'was edited' : 'has no record of its earlier settings';
+  return { integrity: 'MODIFIED', integrityDetail: `The copy ${cause} and differs from its original in: ${keys}` };
+}
+
+function checkBaseline(copy: TemplateDetails, row: DriftRow | undefined): Drift | undefined {
+  const baseline = row?.settingsBaseline ?? readBaselineNote(copy.description);
+  if (baseline === acceptedBaseline) return undefined;
+  if (baseline?.startsWith(digestSettings(copy.settings))) return keepStored(row, 'DRIFTED');
+  const stored = keepStored(row, 'MODIFIED') ?? keepStored(row, 'DISK_MISSING');
+  if (stored !== undefined || baseline === undefined) return stored;
+  return { integrity: 'MODIFIED', integrityDetail: 'The copy was edited after it was created' };
+}
+
+/**
+ * Lists the keys in which a copy differs. Ignores a hook script that was removed during copying because the
+ * target node does not have the file.
+ */
+export function listDifferences(copy: Pick<TemplateDetails, 'settings' | 'description'>, expected: Settings): string[] {
+  const isScriptOmitted = !('hookscript' in copy.settings) && copy.description.includes(omittedScriptNote);
+  return diffSettings(copy.settings, expected).filter((key) => key !== 'hookscript' || !isScriptOmitted);
+}
+
+/** The line that a copy's notes contain if its hook script was removed on purpose. */
+export const omittedScriptNote = "Template Hub removed the original's hook script from this copy.";
+
+function formatAcceptance(copy: TemplateDetails, expected: Expectation | undefined): string {
+  return `${digestSettings(copy.settings)}:${digestSettings(expected?.settings ?? {})}`;
+}
+
+/** Computes the columns that later scans compare with. An undefined value keeps the stored value. */
+export function toDriftColumns({ vmid, details }: ObservedTemplate, context: DriftContext): Partial<DriftColumns> {
+  if (!details) return {};
+  const row = context.rows.get(vmid);
+  return {
+    visibleDigest: details.visibleDigest ?? null,
+    passwordChangedAt: findPasswordChange(details, row),
+    settingsBaseline: followsSource(vmid, context) ? findNewBaseline(details, row, findExpectation(vmid, context)) : null,
+  };
+}
+
+function findNewBaseline(copy: TemplateDetails, row: DriftRow | undefined, expected: Expectation | undefined): string | undefined {
+  if (expected && listDifferences(copy, expected.settings).length === 0) return digestSettings(copy.settings);
+  if (row?.settingsBaseline === acceptedBaseline) return formatAcceptance(copy, expected);
+  return row?.settingsBaseline ?? readBaselineNote(copy.description);
+}

@@ -1,0 +1,104 @@
+/**
+ * Reduces a guest configuration to the settings that clones inherit, so that a copy can be compared with its
+ * original. Only hashes are kept, because values such as `args` can contain secrets.
+ */
+import { hash } from 'node:crypto';
+import { compareStrings } from '../lib/compare.ts';
+import { isDriveKey, parseDisk } from '../proxmox/guests/disks.ts';
+import { parseProperties } from '../proxmox/guests/host-requirements.ts';
+
+/** Hashes of setting values by configuration key. A network card's bridge has its own key: `net0.bridge`. */
+export type Settings = Readonly<Record<string, string>>;
+
+/** Keys that identify one guest, that clones do not inherit, or that Template Hub changes on copies. */
+const ownKey =
+  /^(?:name|hostname|description|tags|template|digest|lock|parent|snaptime|snapstate|vmstate|running.*|meta|vmgenid|protection|onboot|unused\d+)$/;
+
+export const macAddress = /(?:[0-9a-f]{2}:){5}[0-9a-f]{2}/i;
+
+/** Extracts the inherited settings from a guest's configuration options. */
+export function readSettings(options: Readonly<Record<string, string>>): Settings {
+  const entries = Object.entries(options).flatMap(([key, value]) => normalize(key, value));
+  return Object.fromEntries(entries.sort(byKey).map(([key, value]) => [key, digest(value)]));
+}
+
+/** Removes the parts of an option that cloning and migration change. */
+function normalize(key: string, value: string): [string, string][] {
+  if (ownKey.test(key)) return [];
+  if (isDriveKey(key)) {
+    const { cdrom, cloudinit, options } = parseDisk(key, value);
+    if (cdrom || cloudinit) return [[key, cdrom ? 'cdrom' : 'cloudinit']];
+    return [[key, formatProperties(Object.entries(options), ['size', 'format', 'media'])]];
+  }
+  if (/^net\d+$/.test(key)) return normalizeCard(key, value);
+  if (key !== 'smbios1') return [[key, value.trim()]];
+  const properties = formatProperties(parseProperties(value, ''), ['uuid', 'base64']);
+  return properties === '' ? [] : [[key, properties]];
+}
+
+function normalizeCard(key: string, value: string): [string, string][] {
+  const properties = parseProperties(value, 'model');
+  // `virtio=<MAC>` is short for `model=virtio,macaddr=<MAC>`.
+  const expanded = [...properties].map(([name, text]): [string, string] =>
+    /^(?:hwaddr|macaddr|ip6|gw6)$/.test(name) || !macAddress.test(text) ? [name, text] : ['model', name],
+  );
+  return [
+    [key, formatProperties(expanded, ['hwaddr', 'macaddr', 'bridge', 'type'])],
+    [`${key}.bridge`, properties.get('bridge') ?? ''],
+  ];
+}
+
+function formatProperties(properties: Iterable<readonly [string, string]>, ignored: readonly string[]): string {
+  return [...properties]
+    .filter(([name]) => !ignored.includes(name))
+    .map(([name, value]) => `${name}=${value}`)
+    .sort()
+    .join(',');
+}
+
+/** Returns the settings with each card connected to the given bridge. */
+export function withBridges(settings: Settings, cards: readonly { key: string; bridge: string }[]): Settings {
+  return { ...settings, ...Object.fromEntries(cards.map(({ key, bridge }) => [`${key}.bridge`, digest(bridge)])) };
+}
+
+/** Applies a bridge mapping in the Proxmox syntax `a:b,c:d` to a guest's configuration options. */
+export function mapBridges(options: Readonly<Record<string, string>>, mapping = ''): Record<string, string> {
+  const targets = parseProperties(mapping.replaceAll(':', '='), '');
+  const map = (card: string) => card.replace(/(?<=(?:^|,)bridge=)[^,]+/, (name) => targets.get(name) ?? name);
+  return Object.fromEntries(
+    Object.entries(options).map(([key, value]) => [key, /^net\d+$/.test(key) ? map(value) : value]),
+  );
+}
+
+/** Lists the configuration keys whose values differ, in sorted order. */
+export function diffSettings(first: Settings, second: Settings): string[] {
+  const keys = Object.keys({ ...first, ...second }).filter((key) => first[key] !== second[key]);
+  return [...new Set(keys.map((key) => key.replace(/\.bridge$/, '')))].sort();
+}
+
+/** Hashes all settings to 16 hexadecimal digits, independently of their order. */
+export function digestSettings(settings: Settings): string {
+  return digest(JSON.stringify(Object.entries(settings).sort(byKey)));
+}
+
+function byKey([a]: [string, string], [b]: [string, string]): number {
+  return compareStrings(a, b);
+}
+
+function digest(text: string): string {
+  return hash('sha256', text).slice(0, 16);
+}
+
+const baselineLine = /^template-hub-settings: ([0-9a-f]{16})$\n*/m;
+
+/** Returns the digest of the settings that Template Hub last gave a copy, according to the copy's notes. */
+export function readBaselineNote(description: string): string | undefined {
+  return baselineLine.exec(description)?.[1];
+}
+
+/** Records a digest of the settings in a guest's notes, or removes the digest if `settings` is undefined. */
+export function writeBaselineNote(description: string, settings: Settings | undefined): string {
+  const line = settings ? `template-hub-settings: ${digestSettings(settings)}\n\n` : '';
+  if (baselineLine.test(description)) return description.replace(baselineLine, line).trimEnd();
+  return settings ? `${description.trimEnd()}\n\n${line}`.trim() : description;
+}

@@ -1,0 +1,155 @@
+import { describe, expect, test } from 'vitest';
+import type { WorldCluster } from '../../src/simulator/world/schema.ts';
+import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
+
+/** Adds the privileges that in-place updates need to every role. */
+function allowUpdates(cluster: WorldCluster): WorldCluster {
+  const added = ['VM.Config.Memory', 'VM.Config.Network'];
+  return { ...cluster, roles: cluster.roles.map((role) => ({ ...role, privileges: [...role.privileges, ...added] })) };
+}
+
+async function openReplicated(world: string, options: Parameters<typeof openScenario>[1] = {}) {
+  const field = await openScenario(world, { families: [familyOf('debian')], ...options });
+  await field.run();
+  return {
+    ...field,
+    config: (vmid: number | null, cluster?: string) => field.guests(cluster).find((guest) => guest.vmid === vmid)?.config,
+    served: (node = 'pve2') => field.resolve('debian@latest', node),
+    plan: async () => JSON.stringify(await field.hubJson('replicate', 'plan')),
+  };
+}
+
+const edits = { sshkeys: null, ciuser: 'private-user', net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr0,tag=30' };
+
+describe('a change to the original', () => {
+  test.for([
+    { repair: 'a new copy', change: undefined, vmid: 101 },
+    { repair: 'an update in place', change: allowUpdates, vmid: 100 },
+  ])('reaches the replica through $repair', async ({ change, vmid }) => {
+    const field = await openReplicated('one', { change });
+    await field.set(9000, edits);
+
+    const plan = await field.plan();
+    expect(plan).toContain('ciuser, net0, sshkeys');
+    expect(plan).not.toContain('private-user');
+    expect(await field.served()).not.toBe(100);
+    await field.run();
+
+    expect(await field.served()).toBe(vmid);
+    expect(field.guests()).toHaveLength(2);
+    expect(field.config(vmid)).toMatchObject({ ciuser: 'private-user', net0: expect.stringContaining('tag=30') });
+    expect(field.config(vmid)).not.toHaveProperty('sshkeys');
+    expect(field.config(vmid)?.['net0']).not.toContain('BC:24:11:00:00:01');
+  });
+
+  test('adds a cloud-init drive with a new copy', async () => {
+    const field = await openReplicated('one');
+    await field.admin('PUT', '/nodes/pve1/qemu/9000/config', { ide2: 'local-lvm:cloudinit' });
+    await field.run();
+    expect(field.config(await field.served())?.['ide2']).toContain('vm-101-cloudinit');
+  });
+
+  test('is detected if only the masked password changed', async () => {
+    const field = await openReplicated('one');
+    for (const cipassword of ['first', 'second']) {
+      await field.set(9000, { cipassword });
+      await field.run();
+    }
+    const vmid = await field.served();
+    expect(vmid).not.toBe(9000);
+    expect(field.config(vmid)).toMatchObject({ cipassword: 'second' });
+    expect(await field.plan()).not.toContain('SETTINGS_DRIFTED');
+  });
+
+  test('is repaired after the database was lost', async () => {
+    const field = await openReplicated('one', { change: allowUpdates });
+    await field.set(9000, { memory: '2048' });
+    await field.run();
+    await field.set(9000, { memory: '4096' });
+    field.loseDatabase();
+    await field.run();
+    expect(field.config(100)).toMatchObject({ memory: '4096' });
+  });
+
+  test('is repaired with a new copy after Proxmox rejected the update', async () => {
+    const field = await openReplicated('one', { change: allowUpdates });
+    await field.set(9000, { balloon: 'invalid' });
+    expect((await field.run()).code).toBe(1);
+    await field.run();
+    expect(await field.served()).toBe(101);
+  });
+
+  test('updates a container without changing its MAC address', async () => {
+    const field = await openReplicated('one', { change: allowUpdates });
+    const net0 = 'name=eth0,bridge=vmbr0,hwaddr=BC:24:11:00:00:09,type=veth';
+    const disks = [{ key: 'rootfs', storage: 'local-lvm', size: '1G' }];
+    await field.apply({ do: 'add-guest', guest: { vmid: 8000, type: 'lxc', name: 'alpine', node: 'pve1', template: true, disks, config: { net0 } } });
+    await field.run();
+    const before = field.config(101)?.['net0'];
+    await field.set(8000, { memory: '256', net0: `${net0},tag=7` });
+    await field.run();
+    expect(field.config(101)).toMatchObject({ memory: '256', net0: expect.stringContaining('tag=7') });
+    expect(field.config(101)?.['net0']?.replace(',tag=7', '')).toBe(before);
+  });
+
+  test.for([
+    { repair: 'in place', config: { ciuser: 'new' }, isSameGuest: true },
+    { repair: 'with a new transfer', config: { serial0: 'socket' }, isSameGuest: false },
+  ])('reaches a link copy $repair, and then its replicas', async ({ config, isSameGuest }) => {
+    const field = await openReplicated('link', { links: [labToEdge] });
+    await field.run();
+    const before = await field.served('edge1');
+    const count = field.guests('edge').length;
+    await field.set(9000, Object.fromEntries(Object.entries(config)));
+    await field.run();
+    await field.run();
+    for (const node of ['edge1', 'edge2']) expect(field.config(await field.served(node), 'edge')).toMatchObject(config);
+    expect((await field.served('edge1')) === before).toBe(isSameGuest);
+    expect(field.guests('edge')).toHaveLength(count);
+  });
+
+  test('is reported if it affects tags that the policy does not synchronize', async () => {
+    const field = await openReplicated('one');
+    await field.set(9000, { tags: 'gold' });
+    expect(await field.plan()).toContain('tags: {}');
+  });
+});
+
+describe('a replica', () => {
+  test.for([false, true])('is neither served nor overwritten after a manual edit (database lost: %s)', async (isLost) => {
+    const field = await openReplicated('one', { change: allowUpdates });
+    await field.set(100, { memory: '512' });
+    await field.set(9000, edits);
+    if (isLost) field.loseDatabase();
+    await field.run();
+    expect(field.config(100)).toMatchObject({ memory: '512', ciuser: 'old' });
+    expect(await field.served()).not.toBe(100);
+    expect(await field.plan()).toContain('COPY_MODIFIED');
+  });
+
+  test.for([
+    { do: 'set-guest', vmid: 100, config: { scsi0: null } },
+    { do: 'remove-volume', storage: 'local-lvm', node: 'pve2', name: 'base-100-disk-0' },
+  ] as const)('is replaced after losing its disk through $do', async (step) => {
+    const field = await openReplicated('one');
+    await field.apply(step);
+    expect(await field.plan()).toContain('DISK_MISSING');
+    expect(await field.served()).not.toBe(100);
+    await field.run();
+    expect(await field.served()).toBe(101);
+    expect(field.config(100)).toBeUndefined();
+  });
+
+  test("is reported with a command if it is outside its original's pool", async () => {
+    const field = await openReplicated('pool');
+    expect(await field.plan()).toContain('pveum pool modify Templates --vms 100');
+  });
+});
+
+test('a promotion notices that the original was rebuilt since the last scan', async () => {
+  const field = await openReplicated('one');
+  await field.delete(9000);
+  await field.add(9000, 'debian-1.0.0');
+  const outcome = await field.hub('family', 'promote', 'debian', '1.0.0', 'stable', '--json');
+  expect(outcome.stdout + outcome.stderr).toContain('VERSION_NOT_READY');
+});
