@@ -19,7 +19,8 @@ import {
 import {
   createLinkContext,
   createLinkService,
-  createRemoteCopyAccess, createTransferStepHandler,
+  createRemoteCopyAccess,
+  createTransferStepHandler,
   planTransferSteps,
   recordStaleLocks,
   type Link,

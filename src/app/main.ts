@@ -94,7 +94,11 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
     get links() {
       return clusters.current().links;
     },
-    families: createFamilyService(dependencies, () => clusters.current().reconcileFamilies(), () => clusters.current().refreshFamilies()),
+    families: createFamilyService(
+      dependencies,
+      () => clusters.current().reconcileFamilies(),
+      () => clusters.current().refreshFamilies(),
+    ),
     webhooks: createWebhookService({ ...dependencies, send }),
     tokens: createTokenService(dependencies),
   };

@@ -1,9 +1,9 @@
 import { omittedScriptNote } from '../inventory/drift.ts';
-import { mapBridges, readSettings, writeBaselineNote } from '../inventory/settings.ts';
 import { fingerprintGeneration } from '../inventory/lineage/generation.ts';
 import { markDescription, parseMarker, type Marker, type MarkerKind } from '../inventory/lineage/marker.ts';
 import { signMarker } from '../inventory/proof/signature.ts';
 import { hasProvenMarker } from '../inventory/proof/verification.ts';
+import { mapBridges, readSettings, writeBaselineNote } from '../inventory/settings.ts';
 import { fromRowKind } from '../inventory/template-rows.ts';
 import { StepFailure, type StepContext, type StepKind, type StepRow } from '../jobs/index.ts';
 import type { Vault } from '../lib/vault.ts';
@@ -49,7 +49,10 @@ export function describeCopy(
   { note, vault }: { note?: string; vault: Vault },
 ): string {
   const text = note === undefined ? config.description : `${note}\n\n${config.description ?? ''}`;
-  return markDescription(noteBaseline(step, config, text), signMarker(vault, step.clusterId, describeLineage(step, generation)));
+  return markDescription(
+    noteBaseline(step, config, text),
+    signMarker(vault, step.clusterId, describeLineage(step, generation)),
+  );
 }
 
 /** Adds the settings baseline to the notes of a replica or link copy, and removes it from other clones. */

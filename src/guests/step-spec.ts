@@ -62,8 +62,12 @@ export interface RemoveStepSpec {
 }
 
 /** Specifies a step that updates the settings of a replica or a link copy. */
-export interface UpdateStepSpec
-  extends Required<Pick<CloneStepSpec, 'token' | 'guestKind' | 'name' | 'sourceVmid' | 'sourceNode' | 'sourceGeneration' | 'targetNode'>> {
+export interface UpdateStepSpec extends Required<
+  Pick<
+    CloneStepSpec,
+    'token' | 'guestKind' | 'name' | 'sourceVmid' | 'sourceNode' | 'sourceGeneration' | 'targetNode'
+  >
+> {
   kind: 'UPDATE';
   remoteClusterId?: string;
   remoteNode?: string;

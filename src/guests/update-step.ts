@@ -1,11 +1,30 @@
 import { freshCopyColumns } from '../inventory/drift.ts';
 import { fingerprintGeneration } from '../inventory/lineage/generation.ts';
 import { maxDescriptionLength } from '../inventory/lineage/marker.ts';
-import { diffSettings, digestSettings, macAddress, mapBridges, readSettings, writeBaselineNote } from '../inventory/settings.ts';
+import {
+  diffSettings,
+  digestSettings,
+  macAddress,
+  mapBridges,
+  readSettings,
+  writeBaselineNote,
+} from '../inventory/settings.ts';
 import { fromRowKind } from '../inventory/template-rows.ts';
-import { startedColumns, StepFailure, type ConcurrencyGroup, type StepContext, type StepHandler, type StepRow } from '../jobs/index.ts';
+import {
+  startedColumns,
+  StepFailure,
+  type ConcurrencyGroup,
+  type StepContext,
+  type StepHandler,
+  type StepRow,
+} from '../jobs/index.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
-import { getGuestConfig, updateGuestConfig, type GuestConfig, type GuestConfigChange } from '../proxmox/endpoints/guest-config.ts';
+import {
+  getGuestConfig,
+  updateGuestConfig,
+  type GuestConfig,
+  type GuestConfigChange,
+} from '../proxmox/endpoints/guest-config.ts';
 import type { Database } from '../store/database.ts';
 import { readSource } from './clone-source.ts';
 import { completeStep } from './phases/register.ts';
@@ -16,7 +35,11 @@ export interface RemoteCopyAccess {
   /** Returns the client of the cluster's own account. */
   getClient(clusterId: string): ProxmoxClient;
   /** Runs `work` with a client that uses the token of the step's link. */
-  withLinkClient(step: StepRow, signal: AbortSignal, work: (client: ProxmoxClient) => Promise<void>): Promise<void>;
+  withLinkClient(
+    step: StepRow,
+    signal: AbortSignal,
+    work: (client: ProxmoxClient) => Promise<void>,
+  ): Promise<void>;
 }
 
 /**
@@ -26,9 +49,11 @@ export interface RemoteCopyAccess {
 export function createUpdateStepHandler(remote: RemoteCopyAccess): StepHandler {
   return {
     phases: {
-      PLANNED: (context, step) => context.journal.writeStep(step, { phase: 'PREPARING', ...startedColumns(context, step) }),
+      PLANNED: (context, step) =>
+        context.journal.writeStep(step, { phase: 'PREPARING', ...startedColumns(context, step) }),
       PREPARING: (context, step) => updateCopy(context, step, remote),
-      ROLLING_BACK: ({ journal, clock }, step) => journal.writeStep(step, { phase: 'CANCELLED', finishedAt: new Date(clock.now()) }),
+      ROLLING_BACK: ({ journal, clock }, step) =>
+        journal.writeStep(step, { phase: 'CANCELLED', finishedAt: new Date(clock.now()) }),
     },
     uninterruptible: [],
     createsGuest: false,
@@ -47,11 +72,13 @@ async function updateCopy(context: StepContext, step: StepRow, remote: RemoteCop
   const source = await readSource(context, step);
   if (source.generation !== step.sourceGeneration) throw changedSincePlan(step.sourceVmid);
   const wanted = mapBridges(source.config.options, bridges);
-  const listDiffering = ({ options }: GuestConfig) => diffSettings(readSettings(options), readSettings(wanted));
+  const listDiffering = ({ options }: GuestConfig) =>
+    diffSettings(readSettings(options), readSettings(wanted));
   const isPending = (config: GuestConfig) => listDiffering(config).some((key) => keys.includes(key));
 
   let copy = await getGuestConfig(client, address, { signal });
-  if (!copy.template || fingerprintGeneration(address.kind, copy) !== generation) throw changedSincePlan(vmid);
+  if (!copy.template || fingerprintGeneration(address.kind, copy) !== generation)
+    throw changedSincePlan(vmid);
   if (isPending(copy)) {
     if (digestSettings(readSettings(copy.options)) !== baseline) throw changedSincePlan(vmid);
     const change = { ...computeUpdate(copy, wanted, keys), signal };
@@ -84,15 +111,25 @@ function changedSincePlan(vmid: number): StepFailure {
 }
 
 /** Builds the request that sets `keys` to the wanted values and records the new baseline in the notes. */
-function computeUpdate(copy: GuestConfig, wanted: GuestConfig['options'], keys: readonly string[]): GuestConfigChange {
+function computeUpdate(
+  copy: GuestConfig,
+  wanted: GuestConfig['options'],
+  keys: readonly string[],
+): GuestConfigChange {
   const changed = Object.entries(wanted)
     .filter(([key]) => keys.includes(key))
-    .map(([key, value]): [string, string] => [key, /^net\d+$/.test(key) ? keepMacAddress(value, copy.options[key]) : value]);
+    .map(([key, value]): [string, string] => [
+      key,
+      /^net\d+$/.test(key) ? keepMacAddress(value, copy.options[key]) : value,
+    ]);
   const unchanged = Object.entries(copy.options).filter(([key]) => !keys.includes(key));
   const settings = readSettings(Object.fromEntries([...unchanged, ...changed]));
   const description = writeBaselineNote(copy.description ?? '', settings);
   return {
-    set: { ...Object.fromEntries(changed), ...(description.length <= maxDescriptionLength && { description }) },
+    set: {
+      ...Object.fromEntries(changed),
+      ...(description.length <= maxDescriptionLength && { description }),
+    },
     remove: keys.filter((key) => !(key in wanted)),
     digest: copy.digest,
   };

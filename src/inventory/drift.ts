@@ -15,7 +15,10 @@ export type DriftColumns = Pick<Template, 'settingsBaseline' | 'visibleDigest' |
 /** The columns of a `Template` row that drift detection reads. */
 export type DriftRow = Partial<
   DriftColumns &
-    Pick<Template, 'integrity' | 'integrityDetail' | 'originSettings' | 'configDigest' | 'copiedAt' | 'createdAt'>
+    Pick<
+      Template,
+      'integrity' | 'integrityDetail' | 'originSettings' | 'configDigest' | 'copiedAt' | 'createdAt'
+    >
 >;
 
 interface DriftContext {
@@ -29,7 +32,10 @@ export interface Drift {
   integrityDetail: string | null;
 }
 
-const expectationSchema = z.object({ settings: z.record(z.string(), z.string()), disks: z.array(z.string()) });
+const expectationSchema = z.object({
+  settings: z.record(z.string(), z.string()),
+  disks: z.array(z.string()),
+});
 
 /** The settings and the disk keys that a copy should have. */
 export type Expectation = z.output<typeof expectationSchema>;
@@ -70,12 +76,14 @@ function findExpectation(vmid: number, context: DriftContext): Expectation | und
   const { lineages, rows, templatesByVmid } = context;
   const { origin, sourceVmid = 0, sourceGeneration, sourceReused } = lineages.get(vmid) ?? {};
   const row = rows.get(vmid);
-  if (origin) return row?.originSettings ? expectationSchema.parse(JSON.parse(row.originSettings)) : undefined;
+  if (origin)
+    return row?.originSettings ? expectationSchema.parse(JSON.parse(row.originSettings)) : undefined;
   const source = templatesByVmid.get(sourceVmid);
   if (sourceReused || !source?.seen || !source.details) return undefined;
   if (sourceGeneration !== undefined && sourceGeneration !== source.details.generation) return undefined;
   // The replicas of a stale or edited link copy follow the original in the other cluster.
-  if (lineages.get(sourceVmid)?.origin && checkDrift(source, context)) return findExpectation(sourceVmid, context);
+  if (lineages.get(sourceVmid)?.origin && checkDrift(source, context))
+    return findExpectation(sourceVmid, context);
   return describeExpectation(source.details, { source: rows.get(sourceVmid), copy: row });
 }
 
@@ -97,7 +105,10 @@ export function describeExpectation(
  * Returns when a change of the cloud-init password was last noticed. Proxmox masks the password, so the only
  * evidence is a configuration file that changed although no visible option did.
  */
-function findPasswordChange({ visibleDigest, digest, readAt }: TemplateDetails, row: DriftRow = {}): Date | null {
+function findPasswordChange(
+  { visibleDigest, digest, readAt }: TemplateDetails,
+  row: DriftRow = {},
+): Date | null {
   if (visibleDigest === undefined) return null;
   const isChanged = row.visibleDigest === visibleDigest && (row.configDigest ?? digest) !== digest;
   return isChanged ? new Date(readAt) : (row.passwordChangedAt ?? null);
@@ -109,7 +120,9 @@ export function compareCopy(
   row: DriftRow | undefined,
   expected: Expectation | undefined,
 ): Drift | undefined {
-  return checkVolumes(copy, row) ?? (expected ? compareSettings(copy, row, expected) : checkBaseline(copy, row));
+  return (
+    checkVolumes(copy, row) ?? (expected ? compareSettings(copy, row, expected) : checkBaseline(copy, row))
+  );
 }
 
 function checkVolumes({ missingDisks }: TemplateDetails, row: DriftRow | undefined): Drift | undefined {
@@ -122,13 +135,21 @@ function describeMissingDisks(drives: readonly string[]): Drift {
 }
 
 function keepStored(row: DriftRow | undefined, integrity: Drift['integrity']): Drift | undefined {
-  return row?.integrity === integrity ? { integrity, integrityDetail: row.integrityDetail ?? null } : undefined;
+  return row?.integrity === integrity
+    ? { integrity, integrityDetail: row.integrityDetail ?? null }
+    : undefined;
 }
 
-function compareSettings(copy: TemplateDetails, row: DriftRow | undefined, expected: Expectation): Drift | undefined {
+function compareSettings(
+  copy: TemplateDetails,
+  row: DriftRow | undefined,
+  expected: Expectation,
+): Drift | undefined {
   const keys = listDifferences(copy, expected.settings).join(', ');
   if (keys === '') return undefined;
-  const lost = expected.disks.filter((key) => !copy.disks.some((disk) => disk.drive === key && isCopiedDisk(disk)));
+  const lost = expected.disks.filter(
+    (key) => !copy.disks.some((disk) => disk.drive === key && isCopiedDisk(disk)),
+  );
   if (lost.length > 0) return describeMissingDisks(lost);
   const stored = row?.settingsBaseline ?? undefined;
   if (stored === acceptedBaseline || stored === formatAcceptance(copy, expected)) return undefined;
@@ -136,7 +157,10 @@ function compareSettings(copy: TemplateDetails, row: DriftRow | undefined, expec
   if (baselines.includes(digestSettings(copy.settings)))
     return { integrity: 'DRIFTED', integrityDetail: `Settings changed on the original: ${keys}` };
   const cause = baselines.length > 0 ? 'was edited' : 'has no record of its earlier settings';
-  return { integrity: 'MODIFIED', integrityDetail: `The copy ${cause} and differs from its original in: ${keys}` };
+  return {
+    integrity: 'MODIFIED',
+    integrityDetail: `The copy ${cause} and differs from its original in: ${keys}`,
+  };
 }
 
 function checkBaseline(copy: TemplateDetails, row: DriftRow | undefined): Drift | undefined {
@@ -152,7 +176,10 @@ function checkBaseline(copy: TemplateDetails, row: DriftRow | undefined): Drift 
  * Lists the keys in which a copy differs. Ignores a hook script that was removed during copying because the
  * target node does not have the file.
  */
-export function listDifferences(copy: Pick<TemplateDetails, 'settings' | 'description'>, expected: Settings): string[] {
+export function listDifferences(
+  copy: Pick<TemplateDetails, 'settings' | 'description'>,
+  expected: Settings,
+): string[] {
   const isScriptOmitted = !('hookscript' in copy.settings) && copy.description.includes(omittedScriptNote);
   return diffSettings(copy.settings, expected).filter((key) => key !== 'hookscript' || !isScriptOmitted);
 }
@@ -165,17 +192,26 @@ function formatAcceptance(copy: TemplateDetails, expected: Expectation | undefin
 }
 
 /** Computes the columns that later scans compare with. An undefined value keeps the stored value. */
-export function toDriftColumns({ vmid, details }: ObservedTemplate, context: DriftContext): Partial<DriftColumns> {
+export function toDriftColumns(
+  { vmid, details }: ObservedTemplate,
+  context: DriftContext,
+): Partial<DriftColumns> {
   if (!details) return {};
   const row = context.rows.get(vmid);
   return {
     visibleDigest: details.visibleDigest ?? null,
     passwordChangedAt: findPasswordChange(details, row),
-    settingsBaseline: followsSource(vmid, context) ? findNewBaseline(details, row, findExpectation(vmid, context)) : null,
+    settingsBaseline: followsSource(vmid, context)
+      ? findNewBaseline(details, row, findExpectation(vmid, context))
+      : null,
   };
 }
 
-function findNewBaseline(copy: TemplateDetails, row: DriftRow | undefined, expected: Expectation | undefined): string | undefined {
+function findNewBaseline(
+  copy: TemplateDetails,
+  row: DriftRow | undefined,
+  expected: Expectation | undefined,
+): string | undefined {
   if (expected && listDifferences(copy, expected.settings).length === 0) return digestSettings(copy.settings);
   if (row?.settingsBaseline === acceptedBaseline) return formatAcceptance(copy, expected);
   return row?.settingsBaseline ?? readBaselineNote(copy.description);

@@ -48,7 +48,10 @@ function normalizeCard(key: string, value: string): [string, string][] {
   ];
 }
 
-function formatProperties(properties: Iterable<readonly [string, string]>, ignored: readonly string[]): string {
+function formatProperties(
+  properties: Iterable<readonly [string, string]>,
+  ignored: readonly string[],
+): string {
   return [...properties]
     .filter(([name]) => !ignored.includes(name))
     .map(([name, value]) => `${name}=${value}`)
@@ -58,7 +61,10 @@ function formatProperties(properties: Iterable<readonly [string, string]>, ignor
 
 /** Returns the settings with each card connected to the given bridge. */
 export function withBridges(settings: Settings, cards: readonly { key: string; bridge: string }[]): Settings {
-  return { ...settings, ...Object.fromEntries(cards.map(({ key, bridge }) => [`${key}.bridge`, digest(bridge)])) };
+  return {
+    ...settings,
+    ...Object.fromEntries(cards.map(({ key, bridge }) => [`${key}.bridge`, digest(bridge)])),
+  };
 }
 
 /** Applies a bridge mapping in the Proxmox syntax `a:b,c:d` to a guest's configuration options. */

@@ -5,7 +5,10 @@ import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
 /** Adds the privileges that in-place updates need to every role. */
 function allowUpdates(cluster: WorldCluster): WorldCluster {
   const added = ['VM.Config.Memory', 'VM.Config.Network'];
-  return { ...cluster, roles: cluster.roles.map((role) => ({ ...role, privileges: [...role.privileges, ...added] })) };
+  return {
+    ...cluster,
+    roles: cluster.roles.map((role) => ({ ...role, privileges: [...role.privileges, ...added] })),
+  };
 }
 
 async function openReplicated(world: string, options: Parameters<typeof openScenario>[1] = {}) {
@@ -13,7 +16,8 @@ async function openReplicated(world: string, options: Parameters<typeof openScen
   await field.run();
   return {
     ...field,
-    config: (vmid: number | null, cluster?: string) => field.guests(cluster).find((guest) => guest.vmid === vmid)?.config,
+    config: (vmid: number | null, cluster?: string) =>
+      field.guests(cluster).find((guest) => guest.vmid === vmid)?.config,
     served: (node = 'pve2') => field.resolve('debian@latest', node),
     plan: async () => JSON.stringify(await field.hubJson('replicate', 'plan')),
   };
@@ -37,7 +41,10 @@ describe('a change to the original', () => {
 
     expect(await field.served()).toBe(vmid);
     expect(field.guests()).toHaveLength(2);
-    expect(field.config(vmid)).toMatchObject({ ciuser: 'private-user', net0: expect.stringContaining('tag=30') });
+    expect(field.config(vmid)).toMatchObject({
+      ciuser: 'private-user',
+      net0: expect.stringContaining('tag=30'),
+    });
     expect(field.config(vmid)).not.toHaveProperty('sshkeys');
     expect(field.config(vmid)?.['net0']).not.toContain('BC:24:11:00:00:01');
   });
@@ -83,7 +90,18 @@ describe('a change to the original', () => {
     const field = await openReplicated('one', { change: allowUpdates });
     const net0 = 'name=eth0,bridge=vmbr0,hwaddr=BC:24:11:00:00:09,type=veth';
     const disks = [{ key: 'rootfs', storage: 'local-lvm', size: '1G' }];
-    await field.apply({ do: 'add-guest', guest: { vmid: 8000, type: 'lxc', name: 'alpine', node: 'pve1', template: true, disks, config: { net0 } } });
+    await field.apply({
+      do: 'add-guest',
+      guest: {
+        vmid: 8000,
+        type: 'lxc',
+        name: 'alpine',
+        node: 'pve1',
+        template: true,
+        disks,
+        config: { net0 },
+      },
+    });
     await field.run();
     const before = field.config(101)?.['net0'];
     await field.set(8000, { memory: '256', net0: `${net0},tag=7` });
@@ -103,7 +121,8 @@ describe('a change to the original', () => {
     await field.set(9000, Object.fromEntries(Object.entries(config)));
     await field.run();
     await field.run();
-    for (const node of ['edge1', 'edge2']) expect(field.config(await field.served(node), 'edge')).toMatchObject(config);
+    for (const node of ['edge1', 'edge2'])
+      expect(field.config(await field.served(node), 'edge')).toMatchObject(config);
     expect((await field.served('edge1')) === before).toBe(isSameGuest);
     expect(field.guests('edge')).toHaveLength(count);
   });
@@ -116,16 +135,19 @@ describe('a change to the original', () => {
 });
 
 describe('a replica', () => {
-  test.for([false, true])('is neither served nor overwritten after a manual edit (database lost: %s)', async (isLost) => {
-    const field = await openReplicated('one', { change: allowUpdates });
-    await field.set(100, { memory: '512' });
-    await field.set(9000, edits);
-    if (isLost) field.loseDatabase();
-    await field.run();
-    expect(field.config(100)).toMatchObject({ memory: '512', ciuser: 'old' });
-    expect(await field.served()).not.toBe(100);
-    expect(await field.plan()).toContain('COPY_MODIFIED');
-  });
+  test.for([false, true])(
+    'is neither served nor overwritten after a manual edit (database lost: %s)',
+    async (isLost) => {
+      const field = await openReplicated('one', { change: allowUpdates });
+      await field.set(100, { memory: '512' });
+      await field.set(9000, edits);
+      if (isLost) field.loseDatabase();
+      await field.run();
+      expect(field.config(100)).toMatchObject({ memory: '512', ciuser: 'old' });
+      expect(await field.served()).not.toBe(100);
+      expect(await field.plan()).toContain('COPY_MODIFIED');
+    },
+  );
 
   test.for([
     { do: 'set-guest', vmid: 100, config: { scsi0: null } },

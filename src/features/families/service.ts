@@ -49,9 +49,9 @@ export function createFamilyService(
     save: bind(saveFamily),
     remove: bind(removeFamily),
     promote: async (promotion) => {
- await refresh?.();
- return bind(promoteVersion)(promotion);
- },
+      await refresh?.();
+      return bind(promoteVersion)(promotion);
+    },
     rollback: bind(rollbackChannel),
     revoke: bind(revokeVersion),
     unrevoke: bind(unrevokeVersion),

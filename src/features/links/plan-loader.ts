@@ -1,4 +1,9 @@
-import { readCloneState, readFailureCode, readRejectedUpdates, readReservedVmids } from '../../guests/index.ts';
+import {
+  readCloneState,
+  readFailureCode,
+  readRejectedUpdates,
+  readReservedVmids,
+} from '../../guests/index.ts';
 import { readClusterFacts } from '../../inventory/cluster-facts.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
 import { unlessScanSuperseded } from '../../inventory/record/recorder.ts';

@@ -65,7 +65,9 @@ export async function scanAndPlan(options: ScanOptions): Promise<ClusterPlan> {
   const { client, cache } = cluster;
   const nodes = first.nodes.map(({ name }) => name);
   // A replica that is about to be changed may have been edited since it was cached.
-  const sources = draft.placements.flatMap(({ method, sourceVmid, vmid }) => (method ? [sourceVmid, vmid ?? sourceVmid] : []));
+  const sources = draft.placements.flatMap(({ method, sourceVmid, vmid }) =>
+    method ? [sourceVmid, vmid ?? sourceVmid] : [],
+  );
   const confirmed = await confirmObservation({ client, observation: first, cache, nodes, sources, signal });
   const observation = await proveObservation({ ...engine, client, signal }, confirmed);
   await record(options, observation);

@@ -41,7 +41,13 @@ interface UpdateRequest {
 }
 
 /** Plans the in-place update of a drifted copy. Returns undefined if the copy must be replaced instead. */
-export function planUpdate({ source, copy, expected, permissions, rejected }: UpdateRequest): PlannedUpdate | undefined {
+export function planUpdate({
+  source,
+  copy,
+  expected,
+  permissions,
+  rejected,
+}: UpdateRequest): PlannedUpdate | undefined {
   const { vmid, node, kind, name, details } = copy;
   const { generation } = details;
   const basis = `${generation}:${digestSettings(expected)}`;

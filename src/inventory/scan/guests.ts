@@ -113,7 +113,8 @@ export function toTemplateDetails(
     marker: parseMarker(config.description, vmid),
     disks: config.disks,
     settings: readSettings(config.options),
-    visibleDigest: 'cipassword' in config.options ? digestSettings({ ...config.options, digest: '' }) : undefined,
+    visibleDigest:
+      'cipassword' in config.options ? digestSettings({ ...config.options, digest: '' }) : undefined,
     diskBytes: copied.reduce((sum, disk) => sum + (disk.size ?? 0), 0),
     linkedClones: copied.length > 0 && copied.every((disk) => disk.base),
     protection: config.protection,

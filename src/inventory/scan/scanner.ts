@@ -57,7 +57,10 @@ export async function observeCluster(options: ObserveOptions): Promise<ClusterOb
     if (!lists.resources) return describeUnreachable(clusterId, at, lists.failure);
     try {
       expireChanged(options);
-      const observation = await checkTemplateVolumes(await observeGuests(options, { at, lists, resources: lists.resources }), options);
+      const observation = await checkTemplateVolumes(
+        await observeGuests(options, { at, lists, resources: lists.resources }),
+        options,
+      );
       return { ...observation, trust: options.trust };
     } finally {
       cache.guests.pack();
@@ -69,7 +72,8 @@ export async function observeCluster(options: ObserveOptions): Promise<ClusterOb
 /** Expires the cached configurations that a step or another server's scan has superseded. */
 function expireChanged({ known, cache: { guests } }: ObserveOptions): void {
   const changed = known.filter(
-    ({ vmid, configDigest }) => configDigest !== undefined && configDigest !== guests.get(vmid)?.details?.digest,
+    ({ vmid, configDigest }) =>
+      configDigest !== undefined && configDigest !== guests.get(vmid)?.details?.digest,
   );
   guests.expire(changed.map(({ vmid }) => vmid));
 }

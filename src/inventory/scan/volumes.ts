@@ -24,9 +24,14 @@ interface VolumeCheck extends VolumeOptions {
  * Fills in `missingDisks` for the templates whose configuration was just read. The result is cached with the
  * configuration, so a scan that reads no configuration lists no storage.
  */
-export async function checkTemplateVolumes(observation: ClusterObservation, options: VolumeOptions): Promise<ClusterObservation> {
+export async function checkTemplateVolumes(
+  observation: ClusterObservation,
+  options: VolumeOptions,
+): Promise<ClusterObservation> {
   const check: VolumeCheck = { ...options, storages: observation.storages, listings: new Map() };
-  const templates = await Promise.all(observation.templates.map((template) => checkTemplate(template, check)));
+  const templates = await Promise.all(
+    observation.templates.map((template) => checkTemplate(template, check)),
+  );
   return { ...observation, templates };
 }
 
@@ -37,7 +42,10 @@ async function checkTemplate(template: ObservedTemplate, check: VolumeCheck): Pr
     const checked = { ...details, missingDisks: await findMissingDisks(template, details, check) };
     const cached = check.cache.guests.get(vmid);
     if (checked.missingDisks && cached?.details?.digest === details.digest)
-      check.cache.guests.set(vmid, { ...cached, details: { ...cached.details, missingDisks: checked.missingDisks } });
+      check.cache.guests.set(vmid, {
+        ...cached,
+        details: { ...cached.details, missingDisks: checked.missingDisks },
+      });
     return { ...template, details: checked };
   } catch (error) {
     check.signal?.throwIfAborted();
@@ -47,7 +55,11 @@ async function checkTemplate(template: ObservedTemplate, check: VolumeCheck): Pr
 }
 
 /** Returns the keys of the disks that are certain to be missing, or undefined if the check must be repeated. */
-async function findMissingDisks(template: ObservedTemplate, { disks, digest }: TemplateDetails, check: VolumeCheck): Promise<string[] | undefined> {
+async function findMissingDisks(
+  template: ObservedTemplate,
+  { disks, digest }: TemplateDetails,
+  check: VolumeCheck,
+): Promise<string[] | undefined> {
   const missing: string[] = [];
   for (const disk of disks.filter(isCopiedDisk)) {
     const names = await listVolumeNames(template, disk, check);

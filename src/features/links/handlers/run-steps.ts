@@ -185,7 +185,11 @@ function toLinkStepSpecs({
       return toResumeSpec(guest, step, link);
     });
   const updates = plan.updates.map((update) => ({ ...update, token: createToken(random) }));
-  return [...planned, ...updates, ...remaining.map((step) => toTransferSpec(step, link, createToken(random)))];
+  return [
+    ...planned,
+    ...updates,
+    ...remaining.map((step) => toTransferSpec(step, link, createToken(random))),
+  ];
 }
 
 function isCloneFor({ marker }: LeftoverClone, { sourceVmid, sourceGeneration }: PlannedTransfer): boolean {
@@ -240,9 +244,9 @@ async function updateCopyStates(
   const copies = { clusterId: to, sourceClusterId: from, isReplica: false } as const;
   // A copy of the current build is not outdated, even if it needs a repair.
   const sameBuild = comparisons.map(({ vmid }) => vmid);
-  const outdated = lines.flatMap(({ status, vmid, replacesVmid }) =>
-    status === 'OUTDATED' ? (replacesVmid ?? vmid ?? []) : [],
-  ).filter((vmid) => !sameBuild.includes(vmid));
+  const outdated = lines
+    .flatMap(({ status, vmid, replacesVmid }) => (status === 'OUTDATED' ? (replacesVmid ?? vmid ?? []) : []))
+    .filter((vmid) => !sameBuild.includes(vmid));
   // An original can return to an earlier generation, for example when restored from a backup.
   const current = lines.flatMap(({ status, vmid }) => (status === 'PRESENT' && vmid ? vmid : []));
   if (outdated.length + current.length === 0) return;
@@ -259,7 +263,10 @@ async function updateCopyStates(
 }
 
 /** Records how the copies compare with their originals, which a scan of the target cluster cannot read. */
-async function recordComparisons(store: Store, { from, to: clusterId, comparisons }: LinkPlan): Promise<void> {
+async function recordComparisons(
+  store: Store,
+  { from, to: clusterId, comparisons }: LinkPlan,
+): Promise<void> {
   const rows = await store.prisma.template.findMany({ where: { clusterId, sourceClusterId: from } });
   for (const { vmid, ...columns } of comparisons) {
     const row = rows.find((candidate) => candidate.vmid === vmid);
@@ -269,7 +276,13 @@ async function recordComparisons(store: Store, { from, to: clusterId, comparison
       await template.update({ where: { id: row.id }, data });
       if (columns.integrity !== 'DRIFTED') return;
       await template.updateMany({
-        where: { clusterId, sourceVmid: vmid, isReplica: true, isClassTemplate: false, integrity: 'VERIFIED' },
+        where: {
+          clusterId,
+          sourceVmid: vmid,
+          isReplica: true,
+          isClassTemplate: false,
+          integrity: 'VERIFIED',
+        },
         data: { integrity: 'DRIFTED', integrityDetail: columns.integrityDetail },
       });
     });

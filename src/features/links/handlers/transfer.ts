@@ -13,8 +13,8 @@ import {
   rollbackPhase,
   type RemoteCopyAccess,
 } from '../../../guests/index.ts';
-import { readCopiedBuildId } from '../../../inventory/lineage/builds.ts';
 import { freshCopyColumns } from '../../../inventory/drift.ts';
+import { readCopiedBuildId } from '../../../inventory/lineage/builds.ts';
 import { readClusterAddress } from '../../../inventory/template-rows.ts';
 import {
   StepFailure,

@@ -11,7 +11,8 @@ export type ComparedCopy = PlanTemplate & { expected?: Expectation };
 
 /** Compares a link copy with its original, after applying the link's bridge mapping to the original. */
 export function compareWithOriginal(copy: PlanTemplate, original: PlanTemplate, link: Link): ComparedCopy {
-  if (!copy.seen || !original.seen || original.integrity !== 'VERIFIED' || copy.integrity === 'UNVERIFIED') return copy;
+  if (!copy.seen || !original.seen || original.integrity !== 'VERIFIED' || copy.integrity === 'UNVERIFIED')
+    return copy;
   const { details } = original.seen;
   const { settings, disks } = describeExpectation(details, { source: original.row, copy: copy.row });
   const cards = details.needs.cards.map(({ key, bridge }) => ({ key, bridge: mapName(link.bridge, bridge) }));
@@ -29,7 +30,8 @@ export function planCopyUpdate(
   if (integrity !== 'DRIFTED' || !seen || !expected || !original.seen) return undefined;
   const bridges = original.seen.details.needs.cards.map(({ bridge }) => bridge);
   // Planning a transfer reports the missing bridge.
-  if (bridges.some((name) => target.bridges.get(seen.node)?.has(mapName(link.bridge, name)) === false)) return undefined;
+  if (bridges.some((name) => target.bridges.get(seen.node)?.has(mapName(link.bridge, name)) === false))
+    return undefined;
   const update = planUpdate({
     source: original.seen,
     copy: seen,
@@ -37,11 +39,13 @@ export function planCopyUpdate(
     permissions: target.endpoints.find(({ node }) => node !== undefined)?.permissions,
     rejected: rejectedUpdates,
   });
-  return update && {
-    ...update,
-    targetNode: update.sourceNode,
-    remoteClusterId: link.to,
-    remoteNode: seen.node,
-    recipe: { ...update.recipe, bridges: formatMapping(bridges, link.bridge) },
-  };
+  return (
+    update && {
+      ...update,
+      targetNode: update.sourceNode,
+      remoteClusterId: link.to,
+      remoteNode: seen.node,
+      recipe: { ...update.recipe, bridges: formatMapping(bridges, link.bridge) },
+    }
+  );
 }

@@ -68,15 +68,26 @@ function planOriginal(original: PlanTemplate, context: TransferContext, blocker?
   if (!copy || !isCurrent(copy, original)) return planNewCopy({ original, copy }, context, blocker);
   const compared = compareWithOriginal(copy, original, input.link);
   const warnings = listRepairWarnings(compared);
-  const line = { sourceVmid: original.vmid, sourceName: original.name, vmid: copy.vmid, node: copy.node ?? undefined, warnings };
+  const line = {
+    sourceVmid: original.vmid,
+    sourceName: original.name,
+    vmid: copy.vmid,
+    node: copy.node ?? undefined,
+    warnings,
+  };
   if (compared.integrity === 'MODIFIED')
     return { compared, line: { ...line, status: 'BLOCKED', reason: describeModifiedCopy(compared) } };
   if (!needsRepair(compared)) return { compared, line: { ...line, status: 'PRESENT' } };
   const reason = blocker ?? findExclusion(original, { input, hasCopy: false });
-  const update = reason || input.running.has(original.vmid) ? undefined : planCopyUpdate(compared, original, input);
+  const update =
+    reason || input.running.has(original.vmid) ? undefined : planCopyUpdate(compared, original, input);
   if (update) return { compared, update, line: { ...line, status: 'OUTDATED' } };
   const planned = planNewCopy({ original, copy }, context, blocker);
-  return { ...planned, compared, line: { ...planned.line, warnings: [...warnings, ...planned.line.warnings] } };
+  return {
+    ...planned,
+    compared,
+    line: { ...planned.line, warnings: [...warnings, ...planned.line.warnings] },
+  };
 }
 
 /** Plans the transfer of an original that has no usable copy. `copy` is the copy to replace, if any. */

@@ -27,7 +27,10 @@ export function diffPlacementDecisions(stored: readonly PlacementDecision[], pla
   for (const placement of plan.placements) {
     const key = formatKey(placement);
     const before = obsolete.get(key);
-    const decision = toDecision(placement, { before, hasStep: steps.has(key) || placement.method === 'UPDATE' });
+    const decision = toDecision(placement, {
+      before,
+      hasStep: steps.has(key) || placement.method === 'UPDATE',
+    });
     if (before && decision && isSame(before, decision)) obsolete.delete(key);
     else if (decision) toInsert.push(decision);
   }

@@ -1,4 +1,10 @@
-import { planUpdate, type PlannedUpdate, type Reason, type ReasonCode, type Warning } from '../../../guests/index.ts';
+import {
+  planUpdate,
+  type PlannedUpdate,
+  type Reason,
+  type ReasonCode,
+  type Warning,
+} from '../../../guests/index.ts';
 import type { IntegrityResult } from '../../../inventory/integrity.ts';
 import type { ObservedTemplate } from '../../../inventory/observation.ts';
 import { channelTagPrefix, normalizeTag } from '../policy/replica-tags.ts';
@@ -13,7 +19,12 @@ export function needsRepair({ integrity }: Pick<IntegrityResult, 'integrity'>): 
 export function listRepairWarnings(copy: PlanTemplate | undefined): Warning[] {
   if (!copy || !needsRepair(copy)) return [];
   const code = copy.integrity === 'DRIFTED' ? 'SETTINGS_DRIFTED' : 'DISK_MISSING';
-  return [{ code, message: `Copy ${copy.vmid} on ${copy.node} is not served until it is repaired. ${copy.integrityDetail}` }];
+  return [
+    {
+      code,
+      message: `Copy ${copy.vmid} on ${copy.node} is not served until it is repaired. ${copy.integrityDetail}`,
+    },
+  ];
 }
 
 /** Explains why a copy that was edited by hand is left alone. */
@@ -31,8 +42,13 @@ export function permitsUpdate(reason: Reason | undefined): boolean {
 }
 
 /** Plans the in-place update of a replica, if the replica has drifted and the account may change the keys. */
-export function planReplicaUpdate(replica: PlanTemplate, source: PlanTemplate, { input }: PlanContext): PlannedUpdate | undefined {
-  if (replica.integrity !== 'DRIFTED' || source.integrity !== 'VERIFIED' || !replica.seen || !source.seen) return undefined;
+export function planReplicaUpdate(
+  replica: PlanTemplate,
+  source: PlanTemplate,
+  { input }: PlanContext,
+): PlannedUpdate | undefined {
+  if (replica.integrity !== 'DRIFTED' || source.integrity !== 'VERIFIED' || !replica.seen || !source.seen)
+    return undefined;
   return planUpdate({
     source: source.seen,
     copy: replica.seen,
@@ -46,7 +62,9 @@ type ReplicaPair = Record<'replica' | 'original', ObservedTemplate>;
 
 /** Warns about replicas whose pool or tags differ. These replicas are still served. */
 export function listMetadataWarnings({ input: { policy }, model }: PlanContext): string[] {
-  const originals = new Map(model.sources.filter(({ lineage }) => lineage.role === 'original').map(({ vmid, seen }) => [vmid, seen]));
+  const originals = new Map(
+    model.sources.filter(({ lineage }) => lineage.role === 'original').map(({ vmid, seen }) => [vmid, seen]),
+  );
   const pairs = [...model.replicas.values()].flat().flatMap(({ seen: replica, lineage, integrity }) => {
     const original = lineage.sourceReused ? undefined : originals.get(lineage.sourceVmid ?? 0);
     return replica && original && integrity === 'VERIFIED' ? [{ replica, original }] : [];
@@ -55,14 +73,22 @@ export function listMetadataWarnings({ input: { policy }, model }: PlanContext):
 }
 
 function listTagWarnings(pairs: readonly ReplicaPair[]): string[] {
-  const differing = pairs.filter(({ replica, original }) => formatOwnTags(replica) !== formatOwnTags(original));
+  const differing = pairs.filter(
+    ({ replica, original }) => formatOwnTags(replica) !== formatOwnTags(original),
+  );
   if (differing.length === 0) return [];
   const vmids = differing.map(({ replica }) => replica.vmid).join(', ');
-  return [`The tags of some replicas (${vmids}) differ from those of their originals. To synchronize tags, set "tags: {}" in the policy`];
+  return [
+    `The tags of some replicas (${vmids}) differ from those of their originals. To synchronize tags, set "tags: {}" in the policy`,
+  ];
 }
 
 function formatOwnTags({ tags }: ObservedTemplate): string {
-  return tags.map(normalizeTag).filter((tag) => !tag.startsWith(channelTagPrefix)).sort().join(';');
+  return tags
+    .map(normalizeTag)
+    .filter((tag) => !tag.startsWith(channelTagPrefix))
+    .sort()
+    .join(';');
 }
 
 /**

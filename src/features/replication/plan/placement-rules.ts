@@ -9,7 +9,13 @@ import {
   type PlanContext,
   type PlanTemplate,
 } from './cluster-model.ts';
-import { describeModifiedCopy, listRepairWarnings, needsRepair, permitsUpdate, planReplicaUpdate } from './drift.ts';
+import {
+  describeModifiedCopy,
+  listRepairWarnings,
+  needsRepair,
+  permitsUpdate,
+  planReplicaUpdate,
+} from './drift.ts';
 import type { PlanInput, PlannedPlacement, PlanRequest } from './types.ts';
 
 /** A template that must be copied to a node. `outdated` is the replica that the copy would replace. */
@@ -47,7 +53,9 @@ export function evaluatePlacement(
 
   const modified = sameBuild.find(({ integrity }) => integrity === 'MODIFIED');
   if (modified)
-    return { placement: { ...base, status: 'BLOCKED', vmid: modified.vmid, reason: describeModifiedCopy(modified) } };
+    return {
+      placement: { ...base, status: 'BLOCKED', vmid: modified.vmid, reason: describeModifiedCopy(modified) },
+    };
 
   const outdated = sameBuild[0] ?? replicas[0];
   const running = model.running.get(formatPlacementKey(source.vmid, node.name));
@@ -60,7 +68,12 @@ export function evaluatePlacement(
     return { placement: { ...base, status: 'PLANNED' }, candidate: { source, node: node.name } };
   }
   const warnings = listRepairWarnings(outdated);
-  const placement: PlannedPlacement = { ...base, status: 'OUTDATED', vmid: outdated.vmid, ...(warnings.length > 0 && { warnings }) };
+  const placement: PlannedPlacement = {
+    ...base,
+    status: 'OUTDATED',
+    vmid: outdated.vmid,
+    ...(warnings.length > 0 && { warnings }),
+  };
   return evaluateOutdated({ source, node: node.name, outdated }, { placement, reason }, { input, model });
 }
 
@@ -71,11 +84,13 @@ function evaluateOutdated(
   { input, model }: PlanContext,
 ): PlacementEvaluation {
   const { source, outdated } = candidate;
-  const mayUpdate = isSameBuild(outdated, source) && permitsUpdate(reason) && isRequested(input.request, candidate);
+  const mayUpdate =
+    isSameBuild(outdated, source) && permitsUpdate(reason) && isRequested(input.request, candidate);
   const update = mayUpdate ? planReplicaUpdate(outdated, source, { input, model }) : undefined;
   if (update) return { placement: { ...placement, method: 'UPDATE' }, update };
   if (reason) return { placement: { ...placement, reason } };
-  if (input.policy.outdated === 'replace' || outdated.integrity === 'DISK_MISSING') return { placement, candidate };
+  if (input.policy.outdated === 'replace' || outdated.integrity === 'DISK_MISSING')
+    return { placement, candidate };
   const message =
     'The outdated replica is not replaced because the policy is configured with "outdated: keep"';
   return { placement: { ...placement, reason: { code: 'OUTDATED_KEPT', message } } };

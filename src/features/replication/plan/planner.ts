@@ -1,7 +1,6 @@
 import { createSpaceLedger, type Reason, type SpaceLedger } from '../../../guests/index.ts';
 import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
 import { diffSettings } from '../../../inventory/settings.ts';
-import { listMetadataWarnings } from './drift.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import { findUnknownPolicyNames } from '../policy/validation.ts';
 import {
@@ -12,6 +11,7 @@ import {
   type ObservedPlanTemplate,
   type PlanTemplate,
 } from './cluster-model.ts';
+import { listMetadataWarnings } from './drift.ts';
 import {
   evaluatePlacement,
   isCurrentReplica,
@@ -147,7 +147,9 @@ function findCloneSources({ source }: CopyCandidate, model: ClusterModel): Obser
       .filter(({ integrity }) => integrity === 'VERIFIED')
       .filter((copy) => copy.lineage.marked && !copy.seen.lock && isCurrentReplica(copy, source))
       // Accepted manual edits must not spread to other nodes.
-      .filter(({ seen }) => diffSettings(seen.details.settings, source.seen?.details.settings ?? {}).length === 0)
+      .filter(
+        ({ seen }) => diffSettings(seen.details.settings, source.seen?.details.settings ?? {}).length === 0,
+      )
       // A replica that was temporarily a regular guest may have been modified.
       .filter((copy) => !isReopenedSince(copy.row, copy.row))
       .sort((a, b) => a.vmid - b.vmid)

@@ -1,4 +1,10 @@
-import type { DependentCode, PlannedUpdate, Reason, RetiredOriginal, Warning } from '../../../guests/index.ts';
+import type {
+  DependentCode,
+  PlannedUpdate,
+  Reason,
+  RetiredOriginal,
+  Warning,
+} from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { IntegrityRow } from '../../../inventory/integrity.ts';
 import type { CopyTimes } from '../../../inventory/lineage/generation.ts';

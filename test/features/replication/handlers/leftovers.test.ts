@@ -12,7 +12,8 @@ function planWith(status: PlannedPlacementStatus): Plan {
   return {
     clusterId: 'lab',
     placements: [placement],
-    steps: [], updates: [],
+    steps: [],
+    updates: [],
     removals: [],
     deferredRemovals: [],
     laterRemovals: [],
