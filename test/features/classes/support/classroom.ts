@@ -13,7 +13,7 @@ import { createSimulator, type Simulator } from '../../../../src/simulator/simul
 import type { GuestState } from '../../../../src/simulator/state.ts';
 import { openStore, type Store } from '../../../../src/store/store.ts';
 import { createSimulatorTransport } from '../../../proxmox/support/simulator-transport.ts';
-import { createTestDatabase } from '../../../support/database.ts';
+import { createTestDatabase, secretKeys } from '../../../support/database.ts';
 import { driveUntil } from '../../replication/support/drive-until.ts';
 import { Life } from '../../replication/support/life.ts';
 import { createRandom } from '../../replication/support/random.ts';
@@ -45,7 +45,7 @@ export async function openClassroom(world: ClassWorld = {}): Promise<Classroom> 
   const clock = new ManualClock();
   const simulator = createSimulator({ world: buildClassWorld(world), clock, random });
   const folder = mkdtempSync(join(tmpdir(), 'template-hub-classes-'));
-  const opened = await openStore({ url: await createTestDatabase(join(folder, 'hub.db')) });
+  const opened = await openStore({ url: await createTestDatabase(join(folder, 'hub.db')), secretKeys });
   await opened.prisma.cluster.create({ data: { id: clusterId, name: clusterId, host: 'lab.test' } });
   const life = new Life();
   const store = life.watchStore(opened);
