@@ -126,7 +126,7 @@ export function compareCopy(
 }
 
 function checkVolumes({ missingDisks }: TemplateDetails, row: DriftRow | undefined): Drift | undefined {
-  if (missingDisks === undefined) return keepStored(row, 'DISK_MISSING');
+  if (!missingDisks) return keepStored(row, 'DISK_MISSING');
   return missingDisks.length > 0 ? describeMissingDisks(missingDisks) : undefined;
 }
 

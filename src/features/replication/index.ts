@@ -14,6 +14,7 @@ export {
   noGuestsVisibleCode,
   selectDecision,
   selectLatestStep,
+  selectPlacementState,
   selectReplica,
   type PlacementStatus,
 } from './placement-status.ts';

@@ -88,8 +88,15 @@ export function selectReplica(
     isNotReused(original, replica),
   ]);
   // Prefer a current replica to an outdated one.
-  const order = sql`${replica.column('state')} = 'OUTDATED', ${replica.column('id')}`;
+  const order = sql`${selectPlacementState(replica)} = 'OUTDATED', ${replica.column('state')} = 'OUTDATED', ${replica.column('id')}`;
   return sql`(SELECT ${select(replica)} FROM ${replica.from} WHERE ${condition} ORDER BY ${order} LIMIT 1)`;
+}
+
+/** Selects a template's state as text. A replica that differs from its original counts as OUTDATED. */
+export function selectPlacementState(template: RowRef): Sql {
+  const differs = sql`${template.column('isReplica')} AND ${template.column('state')} = 'PRESENT'
+    AND ${template.column('integrity')} IN ('DRIFTED', 'MODIFIED', 'DISK_MISSING')`;
+  return sql`(CASE WHEN ${differs} THEN 'OUTDATED' ELSE CAST(${template.column('state')} AS TEXT) END)`;
 }
 
 /** Builds a scalar subquery over a placement's latest step. Yields NULL if there is no step. */

@@ -20,6 +20,7 @@ export type ReasonCode =
   | 'PRIVILEGE_MISSING'
   // Existing copy
   | 'COPY_MODIFIED'
+  | 'REPEATED_DISK_LOSS'
   // Earlier attempts
   | 'PREVIOUSLY_REJECTED'
   // Storage

@@ -38,20 +38,17 @@ export async function checkTemplateVolumes(
 async function checkTemplate(template: ObservedTemplate, check: VolumeCheck): Promise<ObservedTemplate> {
   const { vmid, seen, details } = template;
   if (!seen || !details || details.missingDisks !== undefined || details.lock !== undefined) return template;
-  try {
-    const checked = { ...details, missingDisks: await findMissingDisks(template, details, check) };
-    const cached = check.cache.guests.get(vmid);
-    if (checked.missingDisks && cached?.details?.digest === details.digest)
-      check.cache.guests.set(vmid, {
-        ...cached,
-        details: { ...cached.details, missingDisks: checked.missingDisks },
-      });
-    return { ...template, details: checked };
-  } catch (error) {
+  const missingDisks = await findMissingDisks(template, details, check).catch((error: unknown) => {
     check.signal?.throwIfAborted();
-    if (isProxmoxError(error)) return template;
+    // A failure is cached too, so that a storage that times out does not delay every scan.
+    if (isProxmoxError(error)) return null;
     throw error;
-  }
+  });
+  if (missingDisks === undefined) return template;
+  const cached = check.cache.guests.get(vmid);
+  if (cached?.details?.digest === details.digest)
+    check.cache.guests.set(vmid, { ...cached, details: { ...cached.details, missingDisks } });
+  return { ...template, details: { ...details, missingDisks } };
 }
 
 /** Returns the keys of the disks that are certain to be missing, or undefined if the check must be repeated. */
@@ -64,7 +61,8 @@ async function findMissingDisks(
   for (const disk of disks.filter(isCopiedDisk)) {
     const names = await listVolumeNames(template, disk, check);
     if (names === undefined) return undefined;
-    if (!names.has(toVolumeName(disk.volume)) && (await isListable(disk, check))) missing.push(disk.drive);
+    if (!names.has(toVolumeName(disk.volume)) && (await isConfirmedAbsent(template, disk, check)))
+      missing.push(disk.drive);
   }
   if (missing.length === 0) return missing;
   // The guest or its disk may have moved between the two requests.
@@ -95,10 +93,20 @@ function toVolumeName(volume = ''): string {
   return volume.replace(/^.*[:/](?:(?:base|basevol|vm|subvol)-)?/, '');
 }
 
-/** Returns whether the account would see the volume. Proxmox silently omits other volumes from listings. */
-async function isListable({ storage, volume }: Disk, { client, signal }: VolumeCheck): Promise<boolean> {
-  const owner = /^(\d+)-/.exec(toVolumeName(volume))?.[1];
-  if (owner === undefined) return false;
+/**
+ * Confirms that an unlisted volume does not exist. A listing also omits volumes that are classified as another
+ * content type and volumes that the account may not see.
+ */
+async function isConfirmedAbsent(
+  { node }: ObservedTemplate,
+  { storage, volume }: Disk,
+  { client, signal }: VolumeCheck,
+): Promise<boolean> {
+  const name = toVolumeName(volume);
+  const owner = /^(\d+)-/.exec(name)?.[1];
+  if (owner === undefined || storage === undefined) return false;
+  const owned = await listStorageContent(client, { node, storage }, { vmid: Number(owner), signal });
+  if (owned.some((entry) => toVolumeName(entry.volume) === name)) return false;
   const read = async (path: string) => (await getPermissions(client, { path, signal }))[path] ?? {};
   const onStorage = await read(`/storage/${storage}`);
   if ('Datastore.Allocate' in onStorage) return true;

@@ -49,6 +49,7 @@ describe('confirmObservation', () => {
     await confirm(['pve2', 'pve3']);
     expect(cluster.takeCalls()).toEqual([
       '/nodes/pve1/qemu/100/config',
+      '/nodes/pve1/storage/local/content',
       '/nodes/pve2/lxc',
       '/nodes/pve2/qemu',
       '/nodes/pve3/lxc',

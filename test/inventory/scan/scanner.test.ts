@@ -28,10 +28,17 @@ function observe(...known: number[]) {
 }
 
 describe('observeCluster', () => {
-  it('sends three cluster-wide requests, plus one request per template and one per node', async () => {
+  it('sends three cluster-wide requests, plus one per template, storage and node', async () => {
     const seen = await observe();
     expect(cluster.takeCalls()).toEqual(
-      [...lists, ...versions, '/nodes/pve1/qemu/100/config', '/nodes/pve2/qemu/101/config'].sort(),
+      [
+        ...lists,
+        ...versions,
+        '/nodes/pve1/qemu/100/config',
+        '/nodes/pve1/storage/local/content',
+        '/nodes/pve2/storage/local/content',
+        '/nodes/pve2/qemu/101/config',
+      ].sort(),
     );
     expect(seen).toMatchObject({
       reachable: true,
@@ -92,10 +99,12 @@ describe('observeCluster', () => {
     cluster.takeCalls();
     Object.assign(cluster.guests[0] ?? {}, { name: 'renamed' });
     expect((await observe(100, 101)).templates[0]?.name).toBe('renamed');
-    expect(cluster.takeCalls()).toEqual([...lists, '/nodes/pve1/qemu/100/config'].sort());
+    expect(cluster.takeCalls()).toEqual(
+      [...lists, '/nodes/pve1/qemu/100/config', '/nodes/pve1/storage/local/content'].sort(),
+    );
     await cluster.clock.advance(10 * 60_000 + 1);
     await observe(100, 101);
-    expect(cluster.takeCalls()).toHaveLength(5);
+    expect(cluster.takeCalls()).toHaveLength(7);
   });
 
   it('rereads the Proxmox version of a node after an outage, after a failed request and every hour', async () => {

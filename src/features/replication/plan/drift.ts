@@ -35,6 +35,14 @@ export function describeModifiedCopy({ vmid, integrityDetail }: PlanTemplate): R
   };
 }
 
+/** Stops further copies to a node if a replacement has lost its disks too, so that copies do not accumulate. */
+export function findRepeatedDiskLoss(replicas: readonly PlanTemplate[]): Reason | undefined {
+  const damaged = replicas.filter(({ integrity }) => integrity === 'DISK_MISSING').map(({ vmid }) => vmid);
+  if (damaged.length < 2) return undefined;
+  const message = `No further copy is made because several replicas on this node have missing disks. Check the storage, then run: hub replicate remove ${damaged.join(' ')}`;
+  return { code: 'REPEATED_DISK_LOSS', message };
+}
+
 /** Returns whether the reason for not making a new copy, if any, still permits an in-place update. */
 export function permitsUpdate(reason: Reason | undefined): boolean {
   const copyOnly: readonly ReasonCode[] = ['OUTDATED_KEPT', 'ON_DEMAND', 'SHARED_STORAGE'];

@@ -11,6 +11,7 @@ import {
 } from './cluster-model.ts';
 import {
   describeModifiedCopy,
+  findRepeatedDiskLoss,
   listRepairWarnings,
   needsRepair,
   permitsUpdate,
@@ -62,17 +63,15 @@ export function evaluatePlacement(
   if (running) return { placement: { ...base, status: 'IN_PROGRESS', vmid: running.vmid ?? outdated?.vmid } };
 
   const { exclusion, blocker } = findPlacementReasons({ source, node }, { input, model });
-  const reason = exclusion ?? blocker;
+  const reason = exclusion ?? blocker ?? findRepeatedDiskLoss(sameBuild);
   if (!outdated) {
     if (reason) return { placement: { ...base, status: exclusion ? 'EXCLUDED' : 'BLOCKED', reason } };
     return { placement: { ...base, status: 'PLANNED' }, candidate: { source, node: node.name } };
   }
-  const warnings = listRepairWarnings(outdated);
   const placement: PlannedPlacement = {
     ...base,
     status: 'OUTDATED',
     vmid: outdated.vmid,
-    ...(warnings.length > 0 && { warnings }),
   };
   return evaluateOutdated({ source, node: node.name, outdated }, { placement, reason }, { input, model });
 }
@@ -87,7 +86,8 @@ function evaluateOutdated(
   const mayUpdate =
     isSameBuild(outdated, source) && permitsUpdate(reason) && isRequested(input.request, candidate);
   const update = mayUpdate ? planReplicaUpdate(outdated, source, { input, model }) : undefined;
-  if (update) return { placement: { ...placement, method: 'UPDATE' }, update };
+  if (update)
+    return { placement: { ...placement, method: 'UPDATE', warnings: listRepairWarnings(outdated) }, update };
   if (reason) return { placement: { ...placement, reason } };
   if (input.policy.outdated === 'replace' || outdated.integrity === 'DISK_MISSING')
     return { placement, candidate };

@@ -11,7 +11,7 @@ import {
   type ObservedPlanTemplate,
   type PlanTemplate,
 } from './cluster-model.ts';
-import { listMetadataWarnings } from './drift.ts';
+import { listMetadataWarnings, listRepairWarnings } from './drift.ts';
 import {
   evaluatePlacement,
   isCurrentReplica,
@@ -102,7 +102,7 @@ function planPlacement(
   const result = 'reason' in draft ? draft : admitDraft(draft, { input, model, ledger });
   if ('reason' in result) return { placement: blockPlacement(placement, result.reason) };
   const { step } = result;
-  const warnings = [...(placement.warnings ?? []), ...result.warnings];
+  const warnings = [...listRepairWarnings(candidate.outdated), ...result.warnings];
   const optionalWarnings = warnings.length === 0 ? {} : { warnings };
   return { placement: { ...placement, method: step.method, ...optionalWarnings }, step };
 }

@@ -11,6 +11,7 @@ import {
   isPlacementNode,
   selectDecision,
   selectLatestStep,
+  selectPlacementState,
   selectReplica,
   type PlacementStatus,
 } from '../../../features/replication/index.ts';
@@ -81,7 +82,7 @@ function selectPlacements(original: RowRef, conditions: readonly Sql[]): Sql {
   const node = original.sibling('Node');
   const placement = { original, node };
   const isOriginalNode = sql`${node.column('name')} = ${original.column('node')}`;
-  const replica = selectReplica(placement, (row) => row.column('state'));
+  const replica = selectReplica(placement, selectPlacementState);
   const inputs = encodeColumns(
     original,
     ['clusterId'],

@@ -18,6 +18,7 @@ import {
   noGuestsVisibleCode,
   selectDecision,
   selectLatestStep,
+  selectPlacementState,
   selectReplica,
   type PlacementStatus,
 } from '../../../features/replication/index.ts';
@@ -176,7 +177,7 @@ function toOrphanPlacement({ id, vmid }: { id: number; vmid: number }, node: str
 }
 
 function writeGuest(row: RowRef): Sql {
-  return encodeColumns(row, ['id', 'vmid', 'state']);
+  return encodeColumns(row, ['id', 'vmid'], [selectPlacementState(row)]);
 }
 
 function writePlacements(original: RowRef): Sql {
