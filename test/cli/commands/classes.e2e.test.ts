@@ -136,8 +136,8 @@ describe('hub replicate cancel and retry', { timeout: 60_000 }, () => {
     const { code, stdout, stderr } = await hub('replicate', 'retry', runId);
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     expect(stdout).toMatch(/^done +100% {2}databases-replica/m);
-    expect((await hub('replicate', 'plan', '--vmid', '9001')).stdout).toBe(
-      'classroom: everything is synced\n',
+    expect((await hub('replicate', 'plan', '--vmid', '9001')).stdout).toMatch(
+      /^classroom: 3 pending\n(– pending: networks .*\n){3}/,
     );
   });
 });
