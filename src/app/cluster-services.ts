@@ -34,6 +34,8 @@ export interface ClusterServicesOptions {
   readonly tracing: Tracing;
   /** Lease duration in milliseconds. Another server takes over when the lease expires. */
   readonly leaseMs?: number;
+  /** Creates the Proxmox clients. Defaults to clients that use HTTPS. */
+  readonly createClient?: typeof createProxmoxClient;
   /** Called after each Proxmox request. */
   observe(call: ObservedCall): void;
   readonly healthLog: HealthLog;
@@ -81,6 +83,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
           scanMs: config.scanInterval,
           ...(options.leaseMs !== undefined && { leaseMs: options.leaseMs }),
         },
+        createClient: options.createClient,
         runAtStart: config.replicateAtStart,
         links: (config.links ?? []).map(toLink),
       });
@@ -157,10 +160,10 @@ function connectClusters({ config, store, clock, ...dependencies }: ClusterServi
   clients: ReadonlyMap<string, ProxmoxClient>;
   duplicates: DuplicateClusterGuard;
 } {
-  const { logger, random, tracing, observe } = dependencies;
+  const { logger, random, tracing, observe, createClient = createProxmoxClient } = dependencies;
   const limiter = createLimiter(maxInFlight);
   const connect = (cluster: ClusterConfig) =>
-    createProxmoxClient({
+    createClient({
       connection: revealConnection(cluster),
       clock,
       random,

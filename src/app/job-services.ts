@@ -52,6 +52,8 @@ import { type ProxmoxClient, createProxmoxClient } from '../proxmox/client.ts';
 
 export interface JobServicesOptions
   extends ReplicatorOptions, Partial<Pick<LinksOptions, 'links' | 'connect'>> {
+  /** Creates the clients for link targets, unless `connect` is set. */
+  readonly createClient?: typeof createProxmoxClient;
   /** Additional scan listeners, which are called after the built-in listeners. */
   readonly scanListeners?: ReplicationHooks['scanListeners'];
 }
@@ -132,9 +134,10 @@ function createJobHandlers(runtime: ReplicationRuntime, links: LinkContext): Job
 function createLinkClientFactory({
   clock,
   random,
+  createClient = createProxmoxClient,
 }: JobServicesOptions): (link: Link, entry: NodeEndpoint) => ProxmoxClient {
   return ({ to, token, fingerprint }, { host, port }) =>
-    createProxmoxClient({
+    createClient({
       connection: {
         clusterId: to,
         host,

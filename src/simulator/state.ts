@@ -37,6 +37,7 @@ export interface VolumeState {
   readonly vmid: number | undefined;
   readonly size: number;
   readonly data: number;
+  readonly image?: string;
   readonly parent: string | undefined;
 }
 
@@ -70,6 +71,7 @@ export function describeCluster(cluster: Cluster): ClusterState {
       vmid: volume.vmid,
       size: volume.size,
       data: volume.data,
+      image: volume.image,
       parent: volume.parent,
     })),
     tasks: [...cluster.tasks.running(), ...cluster.tasks.finished()].map((task) => ({

@@ -12,6 +12,8 @@ export interface Volume {
   size: number;
   /** The number of bytes written to the volume. */
   data: number;
+  /** A label for the data on the volume. Complete copies inherit it, and the Proxmox API never reveals it. */
+  image?: string;
   /** The name of the base volume, if this is a linked clone. */
   readonly parent: string | undefined;
   /** The time at which the volume was created, in epoch seconds. */

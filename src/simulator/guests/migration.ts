@@ -110,6 +110,7 @@ async function copyAll(
     copies.push({ local, copy });
     await sendImage(call, { local, target: migration.target, log });
     copy.data = measureData(call.cluster, volume);
+    copy.image = volume.image;
     log.write(`successfully imported '${describeVolume(copy)}'`);
     log.write(`volume '${describeVolume(volume)}' is '${describeVolume(copy)}' on the target`);
   }

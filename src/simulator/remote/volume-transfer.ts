@@ -82,6 +82,7 @@ async function receive(
     });
     const { bytes, seconds } = await sendStream(call, transfer, { connection, copy });
     copy.data = measureData(call.cluster, volume);
+    copy.image = volume.image;
     lines.push(...describeTotals(bytes, { seconds, block: 65_536, isPiecewise: true }));
     return { copy, lines };
   } catch (error) {

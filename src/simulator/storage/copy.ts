@@ -47,6 +47,7 @@ export async function copyImage(call: StorageCall, copy: ImageCopy): Promise<voi
     done();
   }
   copy.target.data = data;
+  copy.target.image = copy.source.image;
 }
 
 /** Copies an EFI disk instantly, without logging progress. */
@@ -63,6 +64,7 @@ export function copyFirmware(call: StorageCall, { source, target }: ImageCopy): 
     throw serverError(`command '${command}' failed: exit code 1`);
   }
   target.data = measureData(cluster, source);
+  target.image = source.image;
 }
 
 /** Returns the injected `copy-fails` fault for the node that runs the operation, if such a fault exists. */
@@ -189,6 +191,7 @@ export async function copyTree(call: StorageCall, { source, target, limit }: Ima
     done();
   }
   target.data = data;
+  target.image = source.image;
   worker.log(`Number of files: 20,000 (reg: 15,000, dir: 2,000, link: 3,000)`);
   worker.log(`Total transferred file size: ${data} bytes`);
 }

@@ -40,6 +40,7 @@ export class MirrorJobs {
       throw serverError(`block job (mirror) error: ${describeError(error)}`);
     }
     mirror.target.data = measureData(this.#call.cluster, mirror.source);
+    mirror.target.image = mirror.source.image;
     this.#log(`all 'mirror' jobs are ready`);
   }
 

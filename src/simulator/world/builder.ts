@@ -176,6 +176,7 @@ function createVolume(guest: WorldGuest, { disk, storage, number }: DiskSlot, co
     content: guest.type === 'lxc' ? 'rootdir' : 'images',
     size: disk.size,
     data: disk.data,
+    image: disk.image,
     ...(parent === undefined || ['lvmthin', 'btrfs'].includes(storage.type) ? {} : { parent }),
     createdAt: 0,
   };

@@ -103,6 +103,8 @@ export const diskSchema = z.object({
   format: z.enum(['raw', 'qcow2', 'vmdk', 'subvol']).optional(),
   /** The number of bytes written to the disk, which determines how long a copy takes. */
   data: bytesSchema.default(0),
+  /** A label for the data, which copies inherit. */
+  image: z.string().optional(),
   /** The VMID of the source template, if the disk is a linked clone. */
   base: vmidSchema.optional(),
   /** Additional drive options, such as `iothread=1`. */
@@ -157,6 +159,8 @@ export const volumeSchema = z.object({
   content: z.string().default('images'),
   size: bytesSchema,
   data: bytesSchema.default(0),
+  /** A label for the data, which copies inherit. */
+  image: z.string().optional(),
   /** The name of the base volume, if this is a linked clone. */
   parent: z.string().optional(),
   createdAt: z.int().default(0),
