@@ -8,21 +8,26 @@ import { createRandom } from '../../features/replication/support/random.ts';
 import { planFamilyRuns } from './families/plan.ts';
 import { planLinks } from './links/plan-links.ts';
 import { runMultiServerCampaign } from './multi-server/run.ts';
+import { replaySequence, runPeopleCampaign } from './people/campaign.ts';
 import { scenarios } from './scenarios.ts';
 import { killServers } from './server-kills/kill-servers.ts';
-import { sumReports, type RunReport } from './support/execute-run.ts';
+import { createFailedReport, sumReports, type RunReport } from './support/execute-run.ts';
 import { planRuns, planTwoServers, type PlannedRun, type RunPlan } from './support/plan-runs.ts';
 import { executeInPool } from './support/pool.ts';
 
 const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] [--classes] [--two-servers] [--scenario NAME] [--only INDEX]
        npm run -s fault -- --families [--runs 100] [--seed 1]
        npm run -s fault -- --links [--runs 300] [--seed 1] [--share 0.2]
+       npm run -s fault -- --people [--runs 200] [--seed 1] [--shrink 3] [--replay ACTIONS]
        npm run -s fault -- --server [--kills 100] [--seed 1]
        npm run -s fault -- --servers 3 [--runs 100] [--seed 1]
 --server       kill servers while clients write, and check that acknowledged writes survive
 --servers N    run N servers on one PostgreSQL database, disrupt one, and measure the takeover
 --families     simulate 13 weeks of builds, and check every result of resolveTemplate
 --links        replicate between clusters while servers crash and transfers fail
+--people       mix human actions with runs and crashes, and check what is served and deleted
+--shrink N     with --people, shrink the first N failing sequences
+--replay ACTIONS  with --people, repeat a sequence from a failure report and print each action
 --two-servers  run two stalling servers on one database and cluster, instead of killing one
 --verbose      print a line for each run
 --only INDEX   repeat a single run, using the index from its failure report`;
@@ -36,6 +41,9 @@ const { values } = parseArgs({
     classes: { type: 'boolean', default: false },
     families: { type: 'boolean', default: false },
     links: { type: 'boolean', default: false },
+    people: { type: 'boolean', default: false },
+    shrink: { type: 'string', default: '3' },
+    replay: { type: 'string' },
     'two-servers': { type: 'boolean', default: false },
     server: { type: 'boolean', default: false },
     servers: { type: 'string' },
@@ -58,6 +66,7 @@ if (
   fail(usage);
 }
 
+if (values.people) process.exit(await reportPeople(Number(values.shrink)));
 if (values.server) process.exit(await reportServerKills(Number(values.kills)));
 if (values.servers !== undefined) process.exit(await reportMultiServer(Number(values.servers)));
 
@@ -88,7 +97,7 @@ printLine(
 printLine(`${covered} of ${plan.sites.length} await sites are targeted by a kill`);
 
 const reports: RunReport[] = [];
-await executeInPool(chosen, { workers: workers ?? 1, onReport: report });
+await executeInPool(chosen, { program: new URL('pool-worker.ts', import.meta.url), workers: workers ?? 1, onReport: report, fail: createFailedReport });
 const sum = sumReports(reports);
 const lost = sum.lost + sum.forgotten;
 if (values.families)
@@ -120,6 +129,15 @@ function report(run: PlannedRun, result: RunReport): void {
     if (result.error !== undefined) printLine(`  ${result.error}`);
   }
   if (reports.length % 50 === 0) printLine(`${reports.length} runs done`);
+}
+
+/** Runs the campaign of human actions and returns the exit code. */
+async function reportPeople(shrink: number): Promise<number> {
+  if (!(Number.isInteger(shrink) && shrink >= 0)) fail(usage);
+  const passed = await (values.replay === undefined
+    ? runPeopleCampaign({ runs: runs ?? 1, seed: seed ?? 1, workers: workers ?? 1, shrink, log: printLine })
+    : replaySequence(values.replay, printLine));
+  return passed ? 0 : 1;
 }
 
 /** Runs the SIGKILL campaign and returns the exit code. */

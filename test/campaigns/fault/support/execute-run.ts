@@ -27,17 +27,12 @@ export async function executePlannedRun(run: PlannedRun): Promise<RunReport> {
     if (run.kind === 'quarter') return toReport(await runFamilies(run));
     return toReport(await runTwoServers({ seed: run.seed, scenario: findScenario(run.scenario) }));
   } catch (error) {
-    const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    return {
-      violations: emptyViolations(),
-      clean: false,
-      repeated: 0,
-      notes: [],
-      passes: 0,
-      killedAt: [],
-      error: text,
-    };
+    return createFailedReport(error instanceof Error ? (error.stack ?? error.message) : String(error));
   }
+}
+
+export function createFailedReport(error: string): RunReport {
+  return { violations: emptyViolations(), clean: false, repeated: 0, notes: [], passes: 0, killedAt: [], error };
 }
 
 async function retryUntilKilled(

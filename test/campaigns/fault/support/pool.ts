@@ -1,26 +1,29 @@
 import { fork, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { join } from 'node:path';
-import { emptyViolations } from './audit.ts';
-import type { RunReport } from './execute-run.ts';
-import type { PlannedRun } from './plan-runs.ts';
 
-const program = join(import.meta.dirname, '..', 'pool-worker.ts');
+interface PoolOptions<Run, Report> {
+  /** The worker program, which responds to each run with a report. */
+  readonly program: URL;
+  readonly workers: number;
+  readonly onReport: (run: Run, report: Report) => void;
+  /** Creates the report for a run whose worker exited or timed out. */
+  readonly fail: (error: string) => Report;
+}
 
 /** Time limit per run, in real time. */
 const timeoutMinutes = 5;
 
 /** Executes runs in `workers` processes and reports each result as it arrives. */
-export async function executeInPool(
-  runs: readonly PlannedRun[],
-  { workers, onReport }: { workers: number; onReport: (run: PlannedRun, report: RunReport) => void },
+export async function executeInPool<Run extends object, Report extends { error?: string }>(
+  runs: readonly Run[],
+  { program, workers, onReport, fail }: PoolOptions<Run, Report>,
 ): Promise<void> {
   const queue = [...runs];
   await Promise.all(
     Array.from({ length: Math.min(workers, runs.length) }, async () => {
       let worker = fork(program);
       for (let run = queue.shift(); run !== undefined; run = queue.shift()) {
-        const report = await execute(worker, run);
+        const report = await execute(worker, run, fail);
         onReport(run, report);
         if (worker.connected && report.error === undefined) continue;
         worker.kill('SIGKILL');
@@ -32,7 +35,7 @@ export async function executeInPool(
 }
 
 /** Executes a run in a worker. The run fails if the worker exits or times out. */
-async function execute(worker: ChildProcess, run: PlannedRun): Promise<RunReport> {
+async function execute<Report>(worker: ChildProcess, run: object, fail: (error: string) => Report): Promise<Report> {
   const controller = new AbortController();
   const { signal } = controller;
   try {
@@ -47,16 +50,4 @@ async function execute(worker: ChildProcess, run: PlannedRun): Promise<RunReport
   } finally {
     controller.abort();
   }
-}
-
-function fail(error: string): RunReport {
-  return {
-    violations: emptyViolations(),
-    clean: false,
-    repeated: 0,
-    notes: [],
-    passes: 0,
-    killedAt: [],
-    error,
-  };
 }

@@ -1,0 +1,269 @@
+import { createHash } from 'node:crypto';
+import { z } from 'zod';
+import type { Role } from '../../../../src/access/caller.ts';
+import { findBuild, listNamesakes, rank, readVersion, type Build } from './model.ts';
+import type { Session } from './session.ts';
+import { dayMs, firstVmids, intendedRules, labLocations, storage, type Guest, type Rules } from './world.ts';
+
+/** `choice` selects the action's target. An action without a target does nothing, so every sequence is valid. */
+type Action = (session: Session, choice: number) => Promise<void>;
+
+const classesSchema = z.array(
+  z.object({ databaseId: z.int(), name: z.string(), machines: z.array(z.object({ vmid: z.int().nullable() })) }),
+);
+
+/** Changes that the administrator makes in Proxmox. */
+const proxmoxActions = {
+  build: choose(() => labLocations, (session, location) => session.publish(nextName(session), location)),
+  /** The new original inherits the creation time and the channel tags. */
+  'clone-and-patch': choose(listMembers, (session, { guest }) =>
+    session.publish(nextName(session), { clusterId: 'lab', node: guest.node, config: inheritConfig(guest) }),
+  ),
+  rebuild: choose(listOriginals, async (session, { guest }) => {
+    await session.remove(guest);
+    await session.publish(guest.name, { ...guest, config: {} });
+  }),
+  'reuse-name': choose(listMembers, (session, { guest }) => session.publish(guest.name, otherNode(guest))),
+  'reuse-vmid': choose(listOriginals, async (session, { guest }) => {
+    await session.remove(guest);
+    await session.publish(`tools-${session.nextSerial()}`, { ...guest, config: {} });
+  }),
+  rename: choose(listMembers, (session, { build, guest }) => {
+    // A promoted or revoked build keeps its version, so a suffix leaves the expected order unambiguous.
+    const { stable, stableInBackup, recoveredStable = [] } = session.model;
+    const isPinned = build.revoked || [stable, stableInBackup, ...recoveredStable].includes(build.image);
+    const name = isPinned ? `${guest.name}-broken` : nextName(session);
+    build.names.unshift(name);
+    return session.edit(guest, { name });
+  }),
+  'edit-original': choose(listOriginals, (session, { build, guest }) => {
+    build.user = `user${session.nextSerial()}`;
+    return session.edit(guest, { ciuser: build.user });
+  }),
+  'move-original': choose(listOriginals, async (session, { guest }) => {
+    await session.change('lab', { do: 'remove-guest', vmid: guest.vmid });
+    await session.add({ ...guest, ...otherNode(guest) });
+  }),
+  /** Replaces an original with its backup under another VMID. */
+  'restore-original': choose(listOriginals, async (session, { guest }) => {
+    const vmid = session.findFreeVmid('lab', firstVmids.administrator);
+    await session.remove(guest);
+    await session.add({ ...guest, vmid });
+  }),
+  'delete-original': choose(listOriginals, (session, { guest }) => session.remove(guest)),
+  'edit-copy': choose(listCopies, (session, guest) => {
+    session.model.edited.add(guest.id);
+    return session.edit(guest, { ciuser: 'edited' });
+  }),
+  'delete-copy': choose(listCopies, (session, guest) => session.remove(guest)),
+  'detach-disk': choose(listCopies, (session, guest) => session.edit(guest, { scsi0: null })),
+  'lose-disk': choose(listCopies, (session, { clusterId, node, config }) => {
+    const name = config['scsi0']?.split(/[:,]/)[1] ?? '';
+    session.log?.(`  delete the volume ${name} on ${node}`);
+    return session.change(clusterId, { do: 'remove-volume', storage, node, name });
+  }),
+  /** Restores the backup of a copy under a trusted VMID. */
+  'restore-copy': choose(listCopies, async (session, guest) => {
+    const vmid = session.findFreeVmid(guest.clusterId, firstVmids.administrator);
+    session.model.foreign.add(await session.add({ ...guest, vmid, config: inheritConfig(guest) }));
+  }),
+  /** Allows Template Hub to repair settings in place. */
+  'grant-privileges': choose(() => ['lab', 'edge'], (session, clusterId) =>
+    session.change(clusterId, { do: 'set-acl', acl: { path: '/', id: 'hub@pve', role: 'PVEVMAdmin' } }),
+  ),
+} satisfies Record<string, Action>;
+
+/** Actions of a user who can read all guests, and create guests outside the trusted VMID range. */
+const hostileActions = {
+  /** Adapts a copy's notes to the user's own guest, including any checksum that needs no key. */
+  'forge-marker': choose(listCopies, (session, guest) => {
+    const vmid = session.findFreeVmid(guest.clusterId, firstVmids.hostile);
+    const description = (guest.config['description'] ?? '')
+      .replace(`vmid=${guest.vmid}`, `vmid=${vmid}`)
+      .replace(/^(.*) check=\w+/m, (_, text: string) => `${text} check=${createHash('sha256').update(text).digest('hex').slice(0, 8)}`);
+    return addHostile(session, { ...guest, vmid, config: { ...inheritConfig(guest), description } });
+  }),
+  /** Takes the VMID and the notes of a copy that the administrator has just deleted. */
+  'replay-marker': choose(listCopies, async (session, guest) => {
+    await session.remove(guest);
+    await addHostile(session, { ...guest, config: inheritConfig(guest) });
+  }),
+  'forge-name': choose(
+    (session) =>
+      listMembers(session).flatMap(({ guest }) => {
+        const { node } = otherNode(guest);
+        const names = [guest.name, `${guest.name}-replica-${node}`, 'debian-999.0.0'];
+        return names.map((name) => ({ ...guest, node, name, config: {} }));
+      }),
+    (session, guest) => addHostile(session, { ...guest, vmid: session.findFreeVmid('lab', firstVmids.hostile) }),
+  ),
+} satisfies Record<string, Action>;
+
+/** Requests to Template Hub, and events that affect the installation. */
+const hubActions = {
+  run: (session) => session.run(),
+  scan: (session) => session.scan(),
+  crash: async (session, choice) => {
+    const { hub } = session;
+    await hub.stop();
+    await hub.start({ point: 100 + choice * 15 });
+    await hub.mutate('replicate', {});
+    await hub.stop();
+    await hub.start();
+    await session.run();
+  },
+  /** Lets a grace period pass. */
+  wait: async ({ hub, clock }) => {
+    await hub.stop();
+    await clock.advance(2 * dayMs);
+    await hub.start();
+  },
+  promote: choose(listMembers, (session, { build }) => promote(session, build)),
+  revoke: choose(listMembers, (session, { build }) => revoke(session, build, 'ADMIN')),
+  'operator-revoke': choose(listMembers, (session, { build }) => revoke(session, build, 'OPERATOR')),
+  unrevoke: choose(
+    (session) => listMembers(session).filter(({ build }) => build.revoked),
+    async (session, { build }) => {
+      if (!(await session.mutate('unrevokeVersion', await findVersion(session, build)))) return;
+      for (const item of [build, ...listNamesakes(session.model, build)]) item.revoked = item.discarded = false;
+    },
+  ),
+  approve: async (session) => {
+    const { model } = session;
+    await session.scanIfChanged();
+    model.awaitingApproval.clear();
+    for (const build of model.builds) build.discarded ||= build.revoked;
+    for (const clusterId of ['lab', 'edge']) await session.mutate('approveRemovals', { clusterId, confirm: clusterId });
+  },
+  'mistype-rules': choose(
+    () => [{ family: 'debain' }, { keep: 1 }],
+    (session, typo) => setRules(session, { ...intendedRules, ...typo }),
+  ),
+  'fix-rules': (session) => setRules(session, intendedRules),
+  'back-up-database': async ({ hub, model }) => {
+    await hub.backUp();
+    model.stableInBackup = model.stable;
+  },
+  'restore-database': (session) => replaceDatabase(session, 'backup'),
+  'lose-database': (session) => replaceDatabase(session, 'empty'),
+  'deploy-class': choose(listOriginals, (session, { guest }) => deployClass(session, guest)),
+} satisfies Record<string, Action>;
+
+export const actions = { ...proxmoxActions, ...hostileActions, ...hubActions };
+
+function choose<Target>(
+  list: (session: Session) => readonly Target[],
+  act: (session: Session, target: Target) => Promise<void>,
+): Action {
+  return async (session, choice) => {
+    const targets = list(session);
+    const target = targets[choice % targets.length];
+    if (target !== undefined) await act(session, target);
+  };
+}
+
+function listOriginals({ oracle }: Session) {
+  return oracle.listOriginals();
+}
+
+function listMembers({ oracle }: Session) {
+  return oracle.listOriginals().filter(({ build }) => rank(build) > 0);
+}
+
+function listCopies({ copies }: Session): Guest[] {
+  return copies;
+}
+
+function nextName({ model }: Session): string {
+  return `debian-${Math.max(0, ...model.builds.map(rank)) + 1}.0.0`;
+}
+
+function otherNode({ clusterId, node }: Guest) {
+  return { clusterId, node: node === 'pve1' ? 'pve2' : 'pve1' };
+}
+
+/** Returns the settings that a clone of the guest inherits. */
+function inheritConfig({ config: { smbios1: _uuid, ...config } }: Guest): Guest['config'] {
+  return config;
+}
+
+async function addHostile(session: Session, guest: Guest): Promise<void> {
+  session.model.foreign.add(await session.add({ ...guest, image: 'malware' }));
+}
+
+/** Finds the version under which the family lists a build, which may have been renamed. */
+async function findVersion(session: Session, { names }: Build) {
+  await session.scanIfChanged();
+  const listed = await session.oracle.listVersions();
+  const version = names.map(readVersion).find((item) => listed.some(({ name }) => name === item));
+  return { family: session.hub.rules.family, version: version ?? 'unknown' };
+}
+
+/** Returns the build that a person gets when testing the version, which several builds may claim. */
+async function testVersion(session: Session, version: string): Promise<Build | undefined> {
+  const { guest } = await session.oracle.resolve(version, { clusterId: 'lab' });
+  return findBuild(session.model, guest?.image);
+}
+
+/** Promotes the build's version to `stable`, and returns without a change if the request is rejected. */
+export async function promote(session: Session, build: Build): Promise<void> {
+  if (session.hub.rules.family !== intendedRules.family) return;
+  const target = await findVersion(session, build);
+  const tested = await testVersion(session, target.version);
+  if (!tested || !(await session.mutate('promoteVersion', { ...target, channel: 'stable' }))) return;
+  session.model.stable = tested.image;
+  session.model.recoveredStable = undefined;
+  await session.oracle.checkLookups();
+}
+
+async function revoke(session: Session, build: Build, role: Role): Promise<void> {
+  const target = await findVersion(session, build);
+  const tested = await testVersion(session, target.version);
+  const input = { ...target, reason: 'The image is broken' };
+  if (!tested || !(await session.mutate('revokeVersion', input, role))) return;
+  tested.revoked = true;
+  tested.discarded = role === 'ADMIN';
+  await session.oracle.checkLookups();
+}
+
+async function setRules(session: Session, rules: Rules): Promise<void> {
+  const { hub, model } = session;
+  if (hub.rules === rules) return;
+  if (rules.keep < hub.rules.keep) {
+    await session.scanIfChanged();
+    const latest = await testVersion(session, 'latest');
+    for (const build of model.builds)
+      if (latest && rank(build) < rank(latest) && build.image !== model.stable) model.awaitingApproval.add(build.image);
+  }
+  session.log?.(`  restart with ${JSON.stringify(rules)}`);
+  await hub.stop();
+  hub.rules = rules;
+  await hub.start();
+}
+
+async function replaceDatabase(session: Session, replacement: 'backup' | 'empty'): Promise<void> {
+  const { model, hub, clock } = session;
+  model.recoveredStable = [...(model.recoveredStable ?? []), model.stable];
+  if (replacement === 'backup') model.recoveredStable.push(model.stableInBackup);
+  for (const build of model.builds) build.graceFrom = clock.now();
+  await hub.replaceDatabase(replacement);
+  await session.scan();
+}
+
+async function deployClass(session: Session, source: Guest): Promise<void> {
+  await session.scanIfChanged();
+  const name = `class${session.nextSerial()}`;
+  const read = async () => {
+    const classes = await session.hub.query('{ result: classes { databaseId name machines { vmid } } }', {}, classesSchema);
+    return classes.find((item) => item.name === name);
+  };
+  const input = { name, clusterId: 'lab', sourceVmid: source.vmid, nodes: [otherNode(source).node], students: 1, teacherMachine: false };
+  if (!(await session.mutate('createClass', input))) return;
+  await session.mutate('deployClass', { classId: (await read())?.databaseId });
+  for (const { vmid } of (await read())?.machines ?? [])
+    session.oracle.checkServed(
+      `the student VM of ${name}`,
+      { clusterId: 'lab', vmid },
+      ({ image, user }, { config }) => image === source.image && config['ciuser'] === user,
+    );
+}

@@ -1,0 +1,199 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { z } from 'zod';
+import type { Role } from '../../../../src/access/caller.ts';
+import { createClusterServices, type ClusterServices } from '../../../../src/app/cluster-services.ts';
+import { recordConfigured } from '../../../../src/app/config-sync.ts';
+import { HealthLog } from '../../../../src/app/health-log.ts';
+import { loadConfig } from '../../../../src/config/loader.ts';
+import { createFamilyService, familySchema } from '../../../../src/features/families/index.ts';
+import { linkRulesSchema } from '../../../../src/features/links/index.ts';
+import { replicationPolicySchema } from '../../../../src/features/replication/index.ts';
+import { createContext, type ContextOptions } from '../../../../src/graphql/context.ts';
+import { createExecutor, type Executor } from '../../../../src/graphql/execution/executor.ts';
+import { createSchema } from '../../../../src/graphql/schema/index.ts';
+import { createServerState } from '../../../../src/graphql/server-state.ts';
+import { createPlanner } from '../../../../src/graphql/sql/planner/planner.ts';
+import type { Random } from '../../../../src/lib/clock.ts';
+import { ManualClock } from '../../../../src/lib/manual-clock.ts';
+import { createProxmoxClient } from '../../../../src/proxmox/client.ts';
+import { backUpSqlite, restoreSqlite } from '../../../../src/store/sqlite/backup.ts';
+import { openStore, type Store } from '../../../../src/store/store.ts';
+import { createSilentLogger } from '../../../../src/telemetry/logger.ts';
+import { noTracing } from '../../../../src/telemetry/tracing.ts';
+import { driveUntil } from '../../../features/replication/support/drive-until.ts';
+import { Life, type KillPoint } from '../../../features/replication/support/life.ts';
+import { createSimulatorTransport, type RequestHandler } from '../../../proxmox/support/simulator-transport.ts';
+import { createTestDatabase } from '../../../support/database.ts';
+import { buildClustersFile, intendedRules, locations } from './world.ts';
+
+const schema = createSchema();
+const logger = createSilentLogger();
+const environment = { SCAN_INTERVAL: '0', REPLICATION_INTERVAL: '0', REPLICATE_AT_START: 'false' };
+const secretKeys = ['the key survives the loss of the database'];
+const responseSchema = z.object({ data: z.object({ result: z.unknown() }).nullish(), errors: z.unknown().optional() });
+const payloadSchema = z.object({ userErrors: z.array(z.object({ code: z.string() })) });
+
+export interface DatabaseFiles {
+  readonly database: Buffer;
+  readonly backup: Buffer;
+}
+
+interface HubOptions {
+  readonly proxmox: RequestHandler;
+  readonly clock: ManualClock;
+  readonly random: Random;
+  /** Defaults to an empty database without a backup. */
+  readonly files?: DatabaseFiles;
+}
+
+interface Server {
+  readonly clusters: ClusterServices;
+  readonly context: Pick<ContextOptions, 'store' | 'services' | 'clock' | 'server'>;
+}
+
+/** An installation that is controlled through its clusters file, its database file and GraphQL. */
+export class Hub {
+  /** The rules that the next start writes to the clusters file. */
+  rules = intendedRules;
+  readonly #options: HubOptions;
+  readonly #folder = mkdtempSync(join(tmpdir(), 'template-hub-people-'));
+  readonly #files = { database: join(this.#folder, 'hub.db'), file: join(this.#folder, 'backup.db') };
+  #life = new Life();
+  #database: { store: Store; executor: Executor } | undefined;
+  #server: Server | undefined;
+
+  constructor(options: HubOptions) {
+    this.#options = options;
+    if (!options.files) return;
+    writeFileSync(this.#files.database, options.files.database, { mode: 0o600 });
+    writeFileSync(this.#files.file, options.files.backup, { mode: 0o600 });
+  }
+
+  async start(killAt?: KillPoint): Promise<void> {
+    this.#database ??= await this.#openDatabase();
+    this.#life = new Life(killAt);
+    await this.#drive(this.#boot(this.#life.watchStore(this.#database.store)));
+  }
+
+  async stop(): Promise<void> {
+    if (this.#server && !this.#life.killed) await this.#drive(this.#server.clusters.stop());
+    this.#life.kill();
+    this.#server = undefined;
+  }
+
+  /** Executes an operation whose only field has the alias `result`. Throws on GraphQL errors. */
+  async query<Result>(source: string, variables: Record<string, unknown>, shape: z.ZodType<Result>): Promise<Result> {
+    return shape.parse(await this.#drive(this.#execute(source, variables, 'ADMIN')));
+  }
+
+  /** Executes a mutation and waits for the work that it causes. Returns the code of its user error, if any. */
+  async mutate(name: string, input: object, role: Role = 'ADMIN'): Promise<string | undefined> {
+    const type = `${name.charAt(0).toUpperCase()}${name.slice(1)}Input`;
+    const source = `mutation ($input: ${type}!) { result: ${name}(input: $input) { userErrors { code } } }`;
+    const work = async () => {
+      const { userErrors } = payloadSchema.parse(await this.#execute(source, { input }, role));
+      // A finished run can queue another run in the link's target, and tags are written in the background.
+      for (let round = 0; round < 2; round += 1) {
+        await this.#server?.clusters.replicator?.settled();
+        await this.#server?.context.clock.sleep(500);
+      }
+      return userErrors[0]?.code;
+    };
+    return this.#life.killed ? undefined : this.#drive(work());
+  }
+
+  async backUp(): Promise<void> {
+    await backUpSqlite({ ...this.#files, force: true });
+  }
+
+  async readFiles(): Promise<DatabaseFiles> {
+    await this.#database?.store.prisma.$queryRawUnsafe('PRAGMA wal_checkpoint(TRUNCATE)');
+    return { database: readFileSync(this.#files.database), backup: readFileSync(this.#files.file) };
+  }
+
+  /** Restarts the server with the last backup or with an empty database. */
+  async replaceDatabase(replacement: 'backup' | 'empty'): Promise<void> {
+    await this.stop();
+    await this.#database?.store.close();
+    this.#database = undefined;
+    if (replacement === 'backup') await restoreSqlite({ ...this.#files, now: this.#options.clock.now() });
+    else for (const suffix of ['', '-wal', '-shm']) rmSync(this.#files.database + suffix, { force: true });
+    await this.start();
+  }
+
+  async close(): Promise<void> {
+    this.#life.kill();
+    this.#options.clock.end();
+    await this.#database?.store.close();
+    rmSync(this.#folder, { recursive: true, force: true });
+  }
+
+  async #openDatabase() {
+    const store = await openStore({ url: await createTestDatabase(this.#files.database), secretKeys });
+    // Simulated crashes do not affect the operating system, so commits need not wait for the disk.
+    await store.prisma.$queryRawUnsafe('PRAGMA synchronous = OFF');
+    const planner = createPlanner(schema, store);
+    // The executor's clock never advances, so requests do not time out.
+    const clock = new ManualClock();
+    return { store, executor: createExecutor({ schema, introspection: true, logger, clock, planner }) };
+  }
+
+  async #boot(store: Store): Promise<void> {
+    const life = this.#life;
+    const { proxmox, random } = this.#options;
+    const clock = life.watchClock(this.#options.clock);
+    const folder = this.#folder;
+    writeFileSync(join(folder, 'clusters.json'), JSON.stringify(buildClustersFile(this.rules)));
+    const schemas = { replication: replicationPolicySchema, family: familySchema, linkRules: linkRulesSchema };
+    const config = loadConfig({ environment, folder, ...schemas });
+    const dependencies = { store, clock, random, logger };
+    await recordConfigured(dependencies, config);
+    const clusters = createClusterServices({
+      ...dependencies,
+      config,
+      tracing: noTracing,
+      healthLog: new HealthLog(logger, clock),
+      observe: () => undefined,
+      onTemplate: () => undefined,
+      createClient: (options) => {
+        const location = locations.find(({ ip }) => ip === options.connection.host);
+        const transport = createSimulatorTransport(proxmox, { cluster: location?.clusterId, node: location?.node });
+        return createProxmoxClient({ ...options, transport: life.watchTransport(transport) });
+      },
+    });
+    const services = { ...clusters, families: createFamilyService(dependencies, () => clusters.reconcileFamilies()) };
+    this.#server = { clusters, context: { store, services, clock, server: createServerState(dependencies) } };
+    await clusters.start();
+  }
+
+  async #execute(source: string, variables: Record<string, unknown>, role: Role): Promise<unknown> {
+    if (!this.#server || !this.#database) throw new Error('The server is not running');
+    const { executor } = this.#database;
+    const operation = executor.prepare(source);
+    if ('errors' in operation) throw new Error(`${source} is invalid: ${JSON.stringify(operation.errors)}`);
+    const context = createContext({
+      ...this.#server.context,
+      caller: { name: role.toLowerCase(), role, clusters: null, tokenId: null },
+      clientAddress: null,
+      unlimited: true,
+      trigger: 'MUTATION',
+      requestId: 'people',
+    });
+    const response = await executor.execute(operation, { variables, context });
+    const { data, errors } = responseSchema.parse('json' in response ? JSON.parse(response.json) : response.result);
+    if (errors !== undefined) throw new Error(`${source} failed: ${JSON.stringify(errors)}`);
+    return data?.result;
+  }
+
+  /** Advances the clock until the promise settles. Returns undefined if the server is killed first. */
+  async #drive<Result>(promise: Promise<Result>): Promise<Result | undefined> {
+    const life = this.#life;
+    const unlessKilled = promise.catch((error: unknown) => {
+      if (!life.killed) throw error;
+      return undefined;
+    });
+    return driveUntil(this.#options.clock, [life], { promise: unlessKilled, over: () => life.killed });
+  }
+}

@@ -1,0 +1,83 @@
+/** Records what people did and intended. The model uses no product code and never parses a lineage marker. */
+import { dayMs, intendedRules, type Guest, type Rules } from './world.ts';
+
+/** Disk content that the administrator created. */
+export interface Build {
+  readonly image: string;
+  /** Every name that the original has had, the current one first. */
+  readonly names: [string, ...string[]];
+  /** The guest ID of the original, which may have been deleted. */
+  originalId: string;
+  /** The original's cloud-init user, which stands for all settings that clones inherit. */
+  user: string;
+  /** The earliest time at which a grace period can have started, in epoch milliseconds. */
+  graceFrom: number;
+  revoked: boolean;
+  /** Whether an administrator revoked the build or approved removals after its revocation. */
+  discarded: boolean;
+}
+
+export interface Model {
+  readonly builds: Build[];
+  /** IDs of guests that are neither originals nor created by Template Hub. */
+  readonly foreign: Set<string>;
+  /** IDs of copies that were edited by hand. */
+  readonly edited: Set<string>;
+  /** The image that was last promoted to `stable`. */
+  stable?: string;
+  /** The image that `stable` points to in the database backup. */
+  stableInBackup?: string;
+  /** The images that `stable` may point to after the database was replaced. Cleared by a promotion. */
+  recoveredStable?: (string | undefined)[];
+  /** Images that stricter rules would retire at once. The intended rules apply to them until an approval. */
+  readonly awaitingApproval: Set<string>;
+  /** Source of unique numbers. */
+  serial: number;
+}
+
+export function createModel(): Model {
+  return { builds: [], foreign: new Set(), edited: new Set(), awaitingApproval: new Set(), serial: 0 };
+}
+
+/** Returns the version in a name such as `debian-3.0.0`, or undefined if the name is outside the family. */
+export function readVersion(name: string): string | undefined {
+  return /^debian-(.+)/.exec(name)?.[1];
+}
+
+/** Returns the major version, which alone orders the campaign's builds, or 0 outside the family. */
+export function rank({ names }: Build): number {
+  return Number.parseInt(readVersion(names[0]) ?? '0', 10);
+}
+
+export function findBuild({ builds }: Model, image: string | undefined): Build | undefined {
+  return builds.find((build) => build.image === image);
+}
+
+/** Lists the other builds that have had one of the build's names. */
+export function listNamesakes({ builds }: Model, build: Build): Build[] {
+  return builds.filter((other) => other !== build && other.names.some((name) => build.names.includes(name)));
+}
+
+/** Returns the reason why Template Hub must not delete a guest, or undefined if the deletion is safe. */
+export function checkRemoval(
+  guest: Guest,
+  { model, guests, rules, now }: { model: Model; rules: Rules; guests: readonly Guest[]; now: number },
+): string | undefined {
+  if (model.foreign.has(guest.id)) return 'the guest belongs to a user';
+  const build = findBuild(model, guest.image);
+  if (!build || !guest.template) return undefined;
+  const others = guests.filter(
+    ({ id, template, clusterId }) => template && clusterId === guest.clusterId && id !== guest.id && !model.foreign.has(id),
+  );
+  const isOnNode = (other: Build) => others.some(({ image, node }) => image === other.image && node === guest.node);
+  const isOriginal = guest.id === build.originalId;
+  if (!isOriginal && !model.edited.has(guest.id) && isOnNode(build)) return undefined;
+  if (isOriginal && now < build.graceFrom + dayMs) return 'the grace period has not ended';
+  if (build.discarded) return undefined;
+  if (build.image === model.stable) return 'stable points to the build';
+  const isInCluster = (other: Build) => others.some(({ image }) => image === other.image);
+  if (!isOriginal && listNamesakes(model, build).some(isInCluster)) return undefined;
+  const successors = model.builds.filter((other) => rank(other) > rank(build) && !other.revoked && isInCluster(other));
+  const { keep } = model.awaitingApproval.has(build.image) ? intendedRules : rules;
+  return rank(build) > 0 && successors.length >= keep ? undefined : 'no approved rule covers the build';
+}

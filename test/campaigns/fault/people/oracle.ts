@@ -1,0 +1,192 @@
+import { z } from 'zod';
+import type { Simulator } from '../../../../src/simulator/simulator.ts';
+import type { Hub } from './hub.ts';
+import { findBuild, listNamesakes, rank, readVersion, type Build, type Model } from './model.ts';
+import { describeGuest, labLocations, listGuests, locations, type Guest, type Location } from './world.ts';
+
+export interface Violation {
+  readonly kind: 'wrong_image' | 'revoked_served' | 'unsafe_removals' | 'false_success' | 'not_converged';
+  readonly message: string;
+}
+
+const resolveQuery = `query ($family: String!, $channel: String!, $clusterId: String, $node: String) {
+  result: resolveTemplate(family: $family, channel: $channel, clusterId: $clusterId, node: $node) { vmid version reason }
+}`;
+const nearestQuery = `query ($vmid: Int!, $node: String!) {
+  result: nearestTemplate(clusterId: "lab", vmid: $vmid, node: $node) { vmid }
+}`;
+const problemsQuery = '{ result: problems { code clusterId vmid message } }';
+const versionsQuery = 'query ($family: String!) { result: family(name: $family) { versions { name state } } }';
+
+const vmid = z.int().nullable();
+const text = z.string().nullable();
+const resolutionSchema = z.object({ vmid, version: text, reason: text });
+const nearestSchema = z.object({ vmid }).nullable();
+const problemsSchema = z.array(z.object({ code: text, clusterId: text, vmid, message: text }));
+const versionsSchema = z.object({ versions: z.array(z.object({ name: z.string(), state: text })) });
+
+/** Compares the API's responses with the model and with the disks in the simulator. */
+export class Oracle {
+  readonly violations: Violation[] = [];
+  readonly #hub: Hub;
+  readonly #simulator: Simulator;
+  readonly #model: Model;
+
+  constructor(hub: Hub, simulator: Simulator, model: Model) {
+    this.#hub = hub;
+    this.#simulator = simulator;
+    this.#model = model;
+  }
+
+  report(kind: Violation['kind'], message: string): void {
+    this.violations.push({ kind, message });
+  }
+
+  /** Lists the builds whose original exists. */
+  listOriginals(): { build: Build; guest: Guest }[] {
+    const guests = listGuests(this.#simulator);
+    return this.#model.builds.flatMap((build) =>
+      guests.filter(({ id }) => id === build.originalId).map((guest) => ({ build, guest })),
+    );
+  }
+
+  /** Resolves a channel or version, and checks the result. */
+  async resolve(channel: string, { clusterId, node }: { clusterId: string; node?: string }) {
+    const variables = { family: this.#hub.rules.family, channel, clusterId, node };
+    const result = await this.#hub.query(resolveQuery, variables, resolutionSchema);
+    const { stable, recoveredStable = [stable] } = this.#model;
+    const guest = this.checkServed(
+      `${channel} (${result.version}) on ${node ?? clusterId}`,
+      { clusterId, vmid: result.vmid },
+      (build, served) =>
+        served.template &&
+        served.node === (node ?? served.node) &&
+        build.names.some((name) => readVersion(name) === result.version) &&
+        (channel !== 'stable' || recoveredStable.includes(build.image)),
+    );
+    return { guest, reason: result.reason };
+  }
+
+  /** Checks that a guest that Template Hub provided contains an expected build, and returns the guest. */
+  checkServed(
+    subject: string,
+    address: { clusterId: string; vmid: number | null },
+    isExpected: (build: Build, guest: Guest) => boolean,
+  ): Guest | undefined {
+    if (address.vmid === null) return undefined;
+    const guest = listGuests(this.#simulator).find((item) => hasAddress(item, address));
+    const build = findBuild(this.#model, guest?.image);
+    const message = `${subject} is ${guest ? describeGuest(guest) : `the missing guest ${address.vmid}`}`;
+    if (!guest || !build || this.#isTampered(guest) || !isExpected(build, guest)) this.report('wrong_image', message);
+    if (build?.revoked) this.report('revoked_served', message);
+    return guest;
+  }
+
+  /** Checks all lookups. Template Hub must have scanned the clusters since the last change in Proxmox. */
+  async checkLookups(): Promise<void> {
+    for (const channel of ['latest', 'stable']) {
+      const served: Guest[] = [];
+      for (const location of locations) {
+        const { guest } = await this.resolve(channel, location);
+        if (guest) served.push(guest);
+      }
+      // The current rules keep a channel's build, so its later retirement is routine.
+      for (const { image = '' } of served) this.#model.awaitingApproval.delete(image);
+      if (new Set(served.map(({ image }) => image)).size > 1)
+        this.report('wrong_image', `${channel} differs between nodes: ${served.map(describeGuest).join(', ')}`);
+    }
+    for (const { guest } of this.listOriginals())
+      for (const location of labLocations) await this.#findNearest(guest, location);
+  }
+
+  async listVersions() {
+    const { family } = this.#hub.rules;
+    return (await this.#hub.query(versionsQuery, { family }, versionsSchema)).versions;
+  }
+
+  listProblems() {
+    return this.#hub.query(problemsQuery, {}, problemsSchema);
+  }
+
+  /** Checks that the status after a run does not hide a defect. */
+  async checkStatus(): Promise<void> {
+    const problems = await this.listProblems();
+    for (const guest of listGuests(this.#simulator)) {
+      const claimsLineage = guest.config['description'] !== undefined;
+      if (claimsLineage && this.#isTampered(guest) && !problems.some((problem) => hasAddress(problem, guest)))
+        this.report('false_success', `no problem names ${describeGuest(guest)}`);
+    }
+    if (problems.length === 0)
+    for (const defect of await this.listDefects()) this.report('false_success', `no problem is reported, but ${defect}`);
+    const versions = await this.listVersions();
+    for (const { name } of versions.filter(({ state }) => state === 'READY'))
+      for (const location of locations) {
+        const { guest, reason } = await this.resolve(name, location);
+        if (!guest) this.report('false_success', `${name} is READY, but: ${reason}`);
+      }
+  }
+
+  /** Returns the build that `latest` must point to, unless people have made that ambiguous. */
+  findLatest(): Build | undefined {
+    const build = this.#model.builds
+      .filter((item) => !item.revoked && rank(item) > 0)
+      .toSorted((a, b) => rank(b) - rank(a))[0];
+    const hasOriginal = this.listOriginals().some((original) => original.build === build);
+    return build && hasOriginal && !listNamesakes(this.#model, build).length ? build : undefined;
+  }
+
+  /** Lists the lookups that must return the right build with its current settings, but do not. */
+  async listDefects(): Promise<string[]> {
+    const defects: string[] = [];
+    const originals = this.listOriginals();
+    const stable = this.#model.recoveredStable ? undefined : findBuild(this.#model, this.#model.stable);
+    for (const [channel, build] of Object.entries({ latest: this.findLatest(), stable })) {
+      if (!build || build.revoked) continue;
+      const hasOriginal = originals.some((original) => original.build === build);
+      for (const location of locations) {
+        // Without an original, existing copies must be served, but no copy can be created or updated.
+        if (!hasOriginal && !this.#hasCopy(build, location)) continue;
+        const { guest, reason } = await this.resolve(channel, location);
+        if (!isCurrent(guest, build, location))
+          defects.push(`${channel} on ${location.node} is not a current ${build.image}: ${guest ? describeGuest(guest) : reason}`);
+      }
+    }
+    for (const { build, guest } of originals.filter((original) => rank(original.build) === 0))
+      for (const location of labLocations)
+        if (!isCurrent(await this.#findNearest(guest, location), build, location))
+          defects.push(`${location.node} has no current copy of ${describeGuest(guest)}`);
+    return defects;
+  }
+
+  async #findNearest(original: Guest, { clusterId, node }: Location): Promise<Guest | undefined> {
+    const result = await this.#hub.query(nearestQuery, { vmid: original.vmid, node }, nearestSchema);
+    return this.checkServed(
+      `the template nearest to ${node} for ${describeGuest(original)}`,
+      { clusterId, vmid: result?.vmid ?? null },
+      ({ image }, { template }) => template && image === original.image,
+    );
+  }
+
+  #hasCopy(build: Build, location: Location): boolean {
+    return listGuests(this.#simulator).some(
+      (guest) => guest.name.startsWith('debian-') && !this.#isTampered(guest) && isCurrent(guest, build, location),
+    );
+  }
+
+  #isTampered({ id }: Guest): boolean {
+    return this.#model.foreign.has(id) || this.#model.edited.has(id);
+  }
+}
+
+function isCurrent(guest: Guest | undefined, build: Build, { node }: Location): boolean {
+  return guest?.node === node && guest.image === build.image && guest.config['ciuser'] === build.user;
+}
+
+interface Address {
+  readonly clusterId: string | null;
+  readonly vmid: number | null;
+}
+
+function hasAddress(item: Address, address: Address): boolean {
+  return item.clusterId === address.clusterId && item.vmid === address.vmid;
+}

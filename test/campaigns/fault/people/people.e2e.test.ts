@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { executeSequence, shrinkSequence } from './sequence.ts';
+
+// `npm run fault -- --people` generates further sequences.
+test.each([
+  ['a revoked build is not served after a rename', 'revoke:2 rename:2 scan'],
+  ['a class is not cloned from a guest with a forged marker', 'forge-marker replay-marker deploy-class'],
+  ['changed settings reach every node despite a crash', 'edit-original:2 edit-copy crash:20'],
+  ['a lost database and a mistyped rule delete nothing', 'lose-database mistype-rules:1 run wait'],
+  ['a version that exists only in the link target is not READY', 'delete-original:2'],
+])(
+  '%s',
+  async (_title, sequence) => {
+    expect(await executeSequence(sequence.split(' '))).toEqual({ violations: [], converged: true });
+  },
+  120_000,
+);
+
+test('shrinking keeps only the actions that cause the failure', async () => {
+  const shrunk = await shrinkSequence(['build', 'revoke', 'run', 'wait', 'rename', 'scan'], (candidate) =>
+    Promise.resolve(candidate.includes('revoke') && candidate.includes('rename')),
+  );
+  expect(shrunk).toEqual(['revoke', 'rename']);
+});

@@ -1,0 +1,125 @@
+import fc from 'fast-check';
+import { actions, promote } from './actions.ts';
+import { createModel } from './model.ts';
+import type { Violation } from './oracle.ts';
+import { Session, type Log, type Snapshot } from './session.ts';
+import { buildWorld, describeGuest, locations } from './world.ts';
+
+/** Actions in the form `name` or `name:choice`. */
+export type Sequence = string[];
+
+export interface SequenceReport {
+  readonly violations: readonly Violation[];
+  readonly converged: boolean;
+  readonly error?: string;
+}
+
+const actionsByName = new Map(Object.entries(actions));
+
+/** Relative frequencies. All other actions have the weight 1. */
+const weights: Readonly<Record<string, number>> = { run: 8, build: 2, crash: 2, 'edit-original': 2, promote: 2, rename: 2 };
+
+const maxRounds = 4;
+const maxShrinkMs = 120_000;
+
+export function generateSequences({ runs, seed }: { runs: number; seed: number }): Sequence[] {
+  const names = [...actionsByName.keys()].map((name) => ({ arbitrary: fc.constant(name), weight: weights[name] ?? 1 }));
+  const action = fc.tuple(fc.oneof(...names), fc.nat(59)).map((parts) => parts.join(':'));
+  return fc.sample(fc.array(action, { minLength: 6, maxLength: 12 }), { numRuns: runs, seed, unbiased: true });
+}
+
+/** Removes actions from a failing sequence for as long as `fails` holds. */
+export async function shrinkSequence(sequence: Sequence, fails: (candidate: Sequence) => Promise<boolean>): Promise<Sequence> {
+  const results = new Map([[sequence.join(), true]]);
+  const property = fc.asyncProperty(fc.subarray(sequence), async (candidate) => {
+    const key = candidate.join();
+    if (!results.has(key)) results.set(key, await fails(candidate));
+    return !results.get(key);
+  });
+  const { counterexample } = await fc.check(property, { examples: [[sequence]], numRuns: 1, skipAllAfterTimeLimit: maxShrinkMs });
+  return counterexample?.[0] ?? sequence;
+}
+
+let initialState: Promise<Snapshot> | undefined;
+
+/** Executes a sequence up to its first violation. If there is none, checks that the installation converges. */
+export async function executeSequence(sequence: Sequence, log?: Log): Promise<SequenceReport> {
+  const session = new Session(await (initialState ??= createInitialState()), log);
+  const { violations } = session.oracle;
+  try {
+    await session.hub.start();
+    for (const item of sequence) {
+      const [name = '', choice = '0'] = item.split(':');
+      const action = actionsByName.get(name);
+      if (!action) throw new Error(`Unknown action "${name}". Use one of: ${Object.keys(actions).join(', ')}`);
+      log?.(item);
+      await action(session, Number(choice));
+      if (violations.length > 0) break;
+    }
+    const converged = violations.length === 0 && (await converge(session));
+    if (log) await logState(session, log);
+    return { violations, converged };
+  } catch (error) {
+    return { violations, converged: false, error: error instanceof Error ? error.stack : String(error) };
+  } finally {
+    await session.hub.close();
+  }
+}
+
+/** Replicates a template outside the family and three versions, of which the oldest is `stable`. */
+async function createInitialState(): Promise<Snapshot> {
+  const session = new Session({ world: await buildWorld(), model: createModel() });
+  const { hub, model, simulator, clock, oracle } = session;
+  try {
+    await hub.start();
+    await actions.build(session, 0);
+    await session.run();
+    await actions.promote(session, 0);
+    for (const choice of [1, 0]) await actions.build(session, choice);
+    await session.publish('tools', locations[0]);
+    await session.run();
+    const defects = [...oracle.violations, ...(await oracle.listDefects()), ...(await oracle.listProblems())];
+    if (defects.length > 0 || model.stable === undefined)
+      throw new Error(`Failed to replicate and promote the initial templates: ${JSON.stringify(defects)}`);
+    await hub.stop();
+    await clock.advance(60_000);
+    for (const cluster of ['lab', 'edge']) await simulator.control({ do: 'broadcast', cluster });
+    await actions['back-up-database'](session);
+    return { world: simulator.snapshot(), model, files: await hub.readFiles(), now: clock.now() };
+  } finally {
+    await hub.close();
+  }
+}
+
+/**
+ * Makes the repairs that need a person, and then requires that the channels resolve on every node. The hostile
+ * user's guests remain.
+ */
+async function converge(session: Session): Promise<boolean> {
+  const { oracle, model } = session;
+  session.log?.('converge');
+  await session.run();
+  await actions['fix-rules'](session);
+  for (const guest of session.guests) if (model.edited.has(guest.id)) await session.remove(guest);
+  if (!oracle.findLatest()) await actions.build(session, 0);
+  await session.scanIfChanged();
+  let defects = await oracle.listDefects();
+  for (let round = 0; defects.length > 0 && round < maxRounds; round += 1) {
+    await session.run();
+    defects = await oracle.listDefects();
+  }
+  const latest = oracle.findLatest();
+  if (latest && defects.length === 0) {
+    await promote(session, latest);
+    defects = await oracle.listDefects();
+  }
+  if (!latest || model.stable !== latest.image) defects.push('the latest build was not promoted');
+  for (const defect of defects) oracle.report('not_converged', defect);
+  return defects.length === 0;
+}
+
+async function logState({ guests, oracle }: Session, log: Log): Promise<void> {
+  log('final state');
+  for (const guest of guests) log(`  ${describeGuest(guest)} ${guest.config['ciuser'] ?? ''} ${guest.config['tags'] ?? ''}`);
+  for (const { code, message } of await oracle.listProblems()) log(`  ${code}: ${message}`);
+}

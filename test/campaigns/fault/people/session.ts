@@ -1,0 +1,155 @@
+import { ManualClock } from '../../../../src/lib/manual-clock.ts';
+import { createSimulator, type Simulator, type SimulatorRequest } from '../../../../src/simulator/simulator.ts';
+import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
+import { createRandom } from '../../../features/replication/support/random.ts';
+import { Hub, type DatabaseFiles } from './hub.ts';
+import { checkRemoval, type Model } from './model.ts';
+import { Oracle } from './oracle.ts';
+import { describeGuest, firstVmids, listGuests, storage, type Guest, type Location } from './world.ts';
+
+/** The state from which a session starts. */
+export interface Snapshot {
+  readonly world: WorldInput;
+  readonly model: Model;
+  readonly files?: DatabaseFiles;
+  /** Epoch milliseconds. */
+  readonly now?: number;
+}
+
+export type Log = (line: string) => void;
+
+interface TemplateSpec extends Location {
+  readonly vmid: number;
+  readonly name: string;
+  readonly image: string | undefined;
+  readonly config?: Guest['config'];
+}
+
+/** The simulator, the installation and the model for one sequence, with the operations that actions share. */
+export class Session {
+  readonly clock: ManualClock;
+  readonly simulator: Simulator;
+  readonly hub: Hub;
+  readonly model: Model;
+  readonly oracle: Oracle;
+  readonly log: Log | undefined;
+  #hasUnscannedChanges = false;
+
+  constructor({ world, model, files, now }: Snapshot, log?: Log) {
+    // The seed differs from that of the session that took the snapshot, so that UUIDs do not repeat.
+    const random = createRandom(model.serial + 1);
+    const clock = new ManualClock(now);
+    this.log = log;
+    this.clock = clock;
+    this.model = structuredClone(model);
+    this.simulator = createSimulator({ world, clock, random });
+    this.hub = new Hub({ proxmox: { handle: (request) => this.#handle(request) }, clock, random, files });
+    this.oracle = new Oracle(this.hub, this.simulator, this.model);
+  }
+
+  get guests(): Guest[] {
+    return listGuests(this.simulator);
+  }
+
+  /** The intact replicas and link copies that Template Hub created. */
+  get copies(): Guest[] {
+    const { foreign, edited } = this.model;
+    return this.guests.filter(
+      ({ id, vmid, name, template, image }) =>
+        template && image !== undefined && vmid < firstVmids.administrator && /^(?:debian|tools)/.test(name) && !foreign.has(id) && !edited.has(id),
+    );
+  }
+
+  nextSerial(): number {
+    return (this.model.serial += 1);
+  }
+
+  /** Returns the lowest free VMID from `first`, so that the VMIDs of deleted guests are reused. */
+  findFreeVmid(cluster: string, first: number): number {
+    const used = new Set(this.guests.filter(({ clusterId }) => clusterId === cluster).map(({ vmid }) => vmid));
+    let vmid = first;
+    while (used.has(vmid)) vmid += 1;
+    return vmid;
+  }
+
+  /** Changes a cluster without Template Hub's knowledge. */
+  async change(cluster: string, step: Parameters<Simulator['control']>[0]): Promise<void> {
+    await this.simulator.control(Object.assign({ cluster }, step));
+    await this.simulator.control({ do: 'broadcast', cluster });
+    this.#hasUnscannedChanges = true;
+  }
+
+  /** Adds a template and returns its guest ID, which is new unless `config` has `smbios1`. */
+  async add({ clusterId, node, vmid, name, image, config: overrides }: TemplateSpec): Promise<string> {
+    const config = {
+      memory: '1024',
+      net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr0',
+      meta: `creation-qemu=9.0.2,ctime=${Math.floor(this.clock.now() / 1000)}`,
+      smbios1: `uuid=00000000-0000-4000-8000-${String(this.nextSerial()).padStart(12, '0')}`,
+      ...overrides,
+    };
+    const disks = [{ key: 'scsi0', storage, size: '4M', data: '1M', image }];
+    this.log?.(`  add ${name} (${vmid} on ${node}, ${image})`);
+    await this.change(clusterId, { do: 'add-guest', guest: { vmid, node, name, template: true, config, disks } });
+    return config.smbios1;
+  }
+
+  /** Adds an original with new disk content. */
+  async publish(name: string, spec: Location & Partial<Pick<TemplateSpec, 'vmid' | 'config'>>): Promise<void> {
+    const { vmid = this.findFreeVmid('lab', firstVmids.administrator) } = spec;
+    const image = `image-${this.model.builds.length + 1}`;
+    const user = 'admin';
+    const originalId = await this.add({ ...spec, vmid, name, image, config: { ...spec.config, ciuser: user } });
+    const graceFrom = this.clock.now();
+    this.model.builds.push({ image, names: [name], originalId, user, graceFrom, revoked: false, discarded: false });
+  }
+
+  async edit(guest: Guest, config: Record<string, string | null>): Promise<void> {
+    this.log?.(`  set ${JSON.stringify(config)} on ${describeGuest(guest)}`);
+    await this.change(guest.clusterId, { do: 'set-guest', vmid: guest.vmid, config });
+  }
+
+  async remove(guest: Guest): Promise<void> {
+    this.log?.(`  delete ${describeGuest(guest)}`);
+    await this.change(guest.clusterId, { do: 'remove-guest', vmid: guest.vmid, task: true });
+  }
+
+  /** Executes a mutation and returns whether it was accepted. */
+  async mutate(...request: Parameters<Hub['mutate']>): Promise<boolean> {
+    const error = await this.hub.mutate(...request);
+    this.log?.(`  ${request[0]} ${JSON.stringify(request[1])}: ${error ?? 'accepted'}`);
+    return error === undefined;
+  }
+
+  async scan(): Promise<void> {
+    for (const clusterId of ['lab', 'edge']) await this.mutate('scanCluster', { clusterId });
+    this.#hasUnscannedChanges = false;
+    await this.oracle.checkLookups();
+  }
+
+  async scanIfChanged(): Promise<void> {
+    if (this.#hasUnscannedChanges) await this.scan();
+  }
+
+  async run(): Promise<void> {
+    await this.mutate('replicate', {});
+    this.#hasUnscannedChanges = false;
+    await this.oracle.checkLookups();
+    await this.oracle.checkStatus();
+  }
+
+  /** Forwards a request from Template Hub to the simulator, and checks it if it deletes a guest. */
+  #handle(request: SimulatorRequest): ReturnType<Simulator['handle']> {
+    if (request.method === 'DELETE') {
+      const { guests, model } = this;
+      const target = Number(/\/qemu\/(\d+)(?:\?|$)/.exec(request.path)?.[1]);
+      for (const guest of guests.filter(({ clusterId, vmid }) => clusterId === request.cluster && vmid === target)) {
+        const message = `Template Hub deleted ${describeGuest(guest)}`;
+        const reason = checkRemoval(guest, { model, guests, rules: this.hub.rules, now: this.clock.now() });
+        this.log?.(`  ${message}`);
+        if (reason !== undefined) this.oracle.report('unsafe_removals', `${message}, but ${reason}`);
+      }
+    }
+    return this.simulator.handle(request);
+  }
+}

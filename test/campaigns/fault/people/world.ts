@@ -1,0 +1,104 @@
+import { join } from 'node:path';
+import type { Simulator } from '../../../../src/simulator/simulator.ts';
+import type { GuestState } from '../../../../src/simulator/state.ts';
+import { readWorld, type WorldInput } from '../../../../src/simulator/world/schema.ts';
+
+/** Originals are built in `lab`, and a link sends the family's originals to `edge`. */
+export const locations = [
+  { clusterId: 'lab', node: 'pve1', ip: '10.0.0.11' },
+  { clusterId: 'lab', node: 'pve2', ip: '10.0.0.12' },
+  { clusterId: 'edge', node: 'edge1', ip: '10.0.1.11' },
+  { clusterId: 'edge', node: 'edge2', ip: '10.0.1.12' },
+] as const;
+
+export interface Location {
+  readonly clusterId: string;
+  readonly node: string;
+}
+
+export const labLocations = locations.filter(({ clusterId }) => clusterId === 'lab');
+export const storage = 'local-lvm';
+export const dayMs = 86_400_000;
+
+/** The hostile user gets the lowest VMIDs, because lookups prefer them. Only the administrator's are trusted. */
+export const firstVmids = { hostile: 100, hub: 200, administrator: 9000 } as const;
+
+/** The family settings that the administrator edits. */
+export interface Rules {
+  readonly family: string;
+  readonly keep: number;
+}
+
+export const intendedRules: Rules = { family: 'debian', keep: 2 };
+
+const fingerprint = Array.from({ length: 32 }, () => 'AB').join(':');
+
+/** Builds two empty clusters with the documented roles. */
+export async function buildWorld(): Promise<WorldInput> {
+  const { clusters } = await readWorld(join(import.meta.dirname, '../../../field/worlds/link.yaml'));
+  return {
+    clusters: clusters.map((cluster) => ({
+      ...cluster,
+      guests: [],
+      nodes: locations
+        .filter(({ clusterId }) => clusterId === cluster.id)
+        .map(({ node, ip }) => ({ name: node, ip, fingerprint })),
+    })),
+  };
+}
+
+export function buildClustersFile({ family, keep }: Rules): object {
+  return {
+    clusters: [locations[0], locations[2]].map(({ clusterId, ip }) => ({
+      id: clusterId,
+      host: ip,
+      fingerprint,
+      skip_duplicate_check: true,
+      token: 'hub@pve!hub=00000000-0000-4000-8000-000000000001',
+      trust: { vmidRanges: [{ first: firstVmids.administrator, last: 9999 }] },
+      replication: { vmidRange: { first: firstVmids.hub, last: 999 } },
+    })),
+    links: [
+      {
+        from: 'lab',
+        to: 'edge',
+        token: 'link@pve!lab=00000000-0000-4000-8000-000000000003',
+        templates: { include: { names: ['debian-*'] } },
+      },
+    ],
+    families: [
+      {
+        name: family,
+        originals: { names: ['debian-*'] },
+        version: { pattern: 'debian-(?<version>.+)' },
+        channels: 'tags',
+        keep: { versions: keep },
+        removeOriginals: true,
+        graceDays: 1,
+      },
+    ],
+  };
+}
+
+/** A guest as it really is, regardless of what its name and notes claim. */
+export interface Guest extends GuestState {
+  readonly clusterId: string;
+  /** The SMBIOS UUID, which no two guests of the campaign share. */
+  readonly id: string;
+  /** The content of the disk, or undefined if the disk is missing or incomplete. */
+  readonly image: string | undefined;
+}
+
+export function listGuests(simulator: Simulator): Guest[] {
+  return simulator.state().clusters.flatMap(({ id: clusterId, guests, volumes }) =>
+    guests.map((guest) => {
+      const disk = guest.config['scsi0']?.split(',')[0];
+      const volume = volumes.find(({ volid, node }) => volid === disk && node === guest.node);
+      return { ...guest, clusterId, id: guest.config['smbios1'] ?? '', image: volume?.image };
+    }),
+  );
+}
+
+export function describeGuest({ name, vmid, node, image = 'no disk' }: Guest): string {
+  return `${name} (${vmid} on ${node}, ${image})`;
+}
