@@ -26,6 +26,8 @@ export interface Coverage {
   readonly lacking: ReadonlySet<number>;
   /** IDs of the original templates whose replication status is unknown on at least one node. */
   readonly unknown: ReadonlySet<number>;
+  /** IDs of the link copies whose version no longer exists in the link's source cluster. They also count as lacking. */
+  readonly orphaned: ReadonlySet<number>;
 }
 
 /** A location that requires a version, but in which consumers cannot clone that version. */
@@ -41,6 +43,7 @@ interface Gap extends VersionBlocker {
   readonly ids: readonly number[];
   /** UNAVAILABLE means that the node is offline or in maintenance, which does not delay the version. */
   readonly kind: 'LACKING' | 'UNKNOWN' | 'UNAVAILABLE';
+  readonly isOrphaned?: boolean;
 }
 
 type CoverageStore = SqlTarget & { readonly prisma: Database };
@@ -51,6 +54,7 @@ export async function readCoverage(store: CoverageStore): Promise<Coverage> {
   return {
     lacking: new Set(gaps.flatMap(({ ids, kind }) => (kind === 'LACKING' ? ids : []))),
     unknown: new Set(gaps.flatMap(({ ids, kind }) => (kind === 'UNKNOWN' ? ids : []))),
+    orphaned: new Set(gaps.flatMap(({ ids, isOrphaned }) => (isOrphaned ? ids : []))),
   };
 }
 
@@ -220,7 +224,7 @@ async function readLinkGaps({ prisma, scope }: CoverageStore, versionId: number 
       clusterId: true,
       sourceClusterId: true,
       buildId: true,
-      version: { select: { id: true, retiredAt: true } },
+      version: { select: { id: true, familyId: true, retiredAt: true } },
     },
   });
   const byCluster = Map.groupBy(originals, ({ clusterId }) => clusterId);
@@ -239,6 +243,29 @@ async function readLinkGaps({ prisma, scope }: CoverageStore, versionId: number 
     const reason = link.paused
       ? `The link from ${fromId} is paused`
       : `The link from ${fromId} has not transferred the version yet (see: hub link plan)`;
-    return ids.length === 0 ? [] : [{ ids, clusterId: toId, node: null, reason, kind: 'LACKING' }];
+    const copies = (byCluster.get(toId) ?? []).filter(
+      ({ sourceClusterId, version }) => sourceClusterId === fromId && (versionId === undefined || version?.id === versionId),
+    );
+    const gaps: Gap[] = [
+      { ids, clusterId: toId, node: null, reason, kind: 'LACKING' },
+      findSourceGap(fromId, byCluster.get(fromId) ?? [], copies),
+    ];
+    return gaps.filter((gap) => gap.ids.length > 0);
   });
+}
+
+interface Member {
+  readonly id: number;
+  readonly version: { readonly id: number; readonly familyId: number } | null;
+}
+
+/** Finds the link copies whose version is missing from a source cluster that has other versions of the family. */
+function findSourceGap(clusterId: string, sources: readonly Member[], copies: readonly Member[]): Gap {
+  const families = new Set(sources.map(({ version }) => version?.familyId));
+  const versions = new Set(sources.map(({ version }) => version?.id));
+  const ids = copies
+    .filter(({ version }) => version && families.has(version.familyId) && !versions.has(version.id))
+    .map(({ id }) => id);
+  const reason = 'The original no longer exists. Rebuild it, or run: hub template adopt --as-original';
+  return { ids, clusterId, node: null, reason, kind: 'LACKING', isOrphaned: true };
 }

@@ -43,7 +43,12 @@ export function computeDesiredFamily(
   const versions = listVersions(family, { decisions, coverage, now });
   const nameOf = (id: number | null) => family.versions.find((version) => version.id === id)?.name;
   const current = nameOf(channels.find(({ name }) => name === latestChannel)?.versionId ?? null);
-  const search = { family: spec, current, now };
+  // Link copies alone must not keep `latest` on a version that the source cluster has lost.
+  const isOrphaned = decisions.some(
+    ({ version, members }) =>
+      version === current && members.length > 0 && members.every(({ original }) => coverage.orphaned.has(original.id)),
+  );
+  const search = { family: spec, current: isOrphaned ? undefined : current, now };
   // Restore a retired version rather than leave `latest` empty.
   const latest =
     findLatest({ ...search, versions }) ??
