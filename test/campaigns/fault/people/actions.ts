@@ -45,8 +45,9 @@ const proxmoxActions = {
     await session.add({ ...guest, ...otherNode(guest) });
   }),
   /** Replaces an original with its backup under another VMID. */
-  'restore-original': choose(listOriginals, async (session, { guest }) => {
+  'restore-original': choose(listOriginals, async (session, { build, guest }) => {
     const vmid = session.findFreeVmid('lab', firstVmids.administrator);
+    build.vmids.push(vmid);
     await session.remove(guest);
     await session.add({ ...guest, vmid });
   }),

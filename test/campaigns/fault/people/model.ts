@@ -7,7 +7,9 @@ export interface Build {
   /** Every name that the original has had, the current one first. */
   readonly names: [string, ...string[]];
   /** The guest ID of the original, which may have been deleted. */
-  originalId: string;
+  readonly originalId: string;
+  /** Every VMID that the original has had. */
+  readonly vmids: number[];
   /** The original's cloud-init user, which stands for all settings that clones inherit. */
   user: string;
   /** The earliest time at which a grace period can have started, in epoch milliseconds. */
@@ -76,7 +78,11 @@ export function checkRemoval(
   if (build.discarded) return undefined;
   if (build.image === model.stable) return 'stable points to the build';
   const isInCluster = (other: Build) => others.some(({ image }) => image === other.image);
-  if (!isOriginal && listNamesakes(model, build).some(isInCluster)) return undefined;
+  // `outdated: replace` covers copies whose original was rebuilt, under the same name or within the family.
+  const rebuilds = model.builds.filter(
+    (other) => other !== build && rank(build) > 0 && rank(other) > 0 && other.vmids.some((vmid) => build.vmids.includes(vmid)),
+  );
+  if (!isOriginal && [...rebuilds, ...listNamesakes(model, build)].some(isInCluster)) return undefined;
   const successors = model.builds.filter((other) => rank(other) > rank(build) && !other.revoked && isInCluster(other));
   const { keep } = model.awaitingApproval.has(build.image) ? intendedRules : rules;
   return rank(build) > 0 && successors.length >= keep ? undefined : 'no approved rule covers the build';

@@ -101,7 +101,7 @@ export class Session {
     const user = 'admin';
     const originalId = await this.add({ ...spec, vmid, name, image, config: { ...spec.config, ciuser: user } });
     const graceFrom = this.clock.now();
-    this.model.builds.push({ image, names: [name], originalId, user, graceFrom, revoked: false, discarded: false });
+    this.model.builds.push({ image, names: [name], vmids: [vmid], originalId, user, graceFrom, revoked: false, discarded: false });
   }
 
   async edit(guest: Guest, config: Record<string, string | null>): Promise<void> {
