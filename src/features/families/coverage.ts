@@ -244,7 +244,8 @@ async function readLinkGaps({ prisma, scope }: CoverageStore, versionId: number 
       ? `The link from ${fromId} is paused`
       : `The link from ${fromId} has not transferred the version yet (see: hub link plan)`;
     const copies = (byCluster.get(toId) ?? []).filter(
-      ({ sourceClusterId, version }) => sourceClusterId === fromId && (versionId === undefined || version?.id === versionId),
+      ({ sourceClusterId, version }) =>
+        sourceClusterId === fromId && (versionId === undefined || version?.id === versionId),
     );
     const gaps: Gap[] = [
       { ids, clusterId: toId, node: null, reason, kind: 'LACKING' },

@@ -97,7 +97,12 @@ printLine(
 printLine(`${covered} of ${plan.sites.length} await sites are targeted by a kill`);
 
 const reports: RunReport[] = [];
-await executeInPool(chosen, { program: new URL('pool-worker.ts', import.meta.url), workers: workers ?? 1, onReport: report, fail: createFailedReport });
+await executeInPool(chosen, {
+  program: new URL('pool-worker.ts', import.meta.url),
+  workers: workers ?? 1,
+  onReport: report,
+  fail: createFailedReport,
+});
 const sum = sumReports(reports);
 const lost = sum.lost + sum.forgotten;
 if (values.families)

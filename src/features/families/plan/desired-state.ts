@@ -46,7 +46,9 @@ export function computeDesiredFamily(
   // Link copies alone must not keep `latest` on a version that the source cluster has lost.
   const isOrphaned = decisions.some(
     ({ version, members }) =>
-      version === current && members.length > 0 && members.every(({ original }) => coverage.orphaned.has(original.id)),
+      version === current &&
+      members.length > 0 &&
+      members.every(({ original }) => coverage.orphaned.has(original.id)),
   );
   const search = { family: spec, current: isOrphaned ? undefined : current, now };
   // Restore a retired version rather than leave `latest` empty.

@@ -9,12 +9,19 @@ import { dayMs, firstVmids, intendedRules, labLocations, storage, type Guest, ty
 type Action = (session: Session, choice: number) => Promise<void>;
 
 const classesSchema = z.array(
-  z.object({ databaseId: z.int(), name: z.string(), machines: z.array(z.object({ vmid: z.int().nullable() })) }),
+  z.object({
+    databaseId: z.int(),
+    name: z.string(),
+    machines: z.array(z.object({ vmid: z.int().nullable() })),
+  }),
 );
 
 /** Changes that the administrator makes in Proxmox. */
 const proxmoxActions = {
-  build: choose(() => labLocations, (session, location) => session.publish(nextName(session), location)),
+  build: choose(
+    () => labLocations,
+    (session, location) => session.publish(nextName(session), location),
+  ),
   /** The new original inherits the creation time and the channel tags. */
   'clone-and-patch': choose(listMembers, (session, { guest }) =>
     session.publish(nextName(session), { clusterId: 'lab', node: guest.node, config: inheritConfig(guest) }),
@@ -69,8 +76,10 @@ const proxmoxActions = {
     session.model.foreign.add(await session.add({ ...guest, vmid, config: inheritConfig(guest) }));
   }),
   /** Allows Template Hub to repair settings in place. */
-  'grant-privileges': choose(() => ['lab', 'edge'], (session, clusterId) =>
-    session.change(clusterId, { do: 'set-acl', acl: { path: '/', id: 'hub@pve', role: 'PVEVMAdmin' } }),
+  'grant-privileges': choose(
+    () => ['lab', 'edge'],
+    (session, clusterId) =>
+      session.change(clusterId, { do: 'set-acl', acl: { path: '/', id: 'hub@pve', role: 'PVEVMAdmin' } }),
   ),
 } satisfies Record<string, Action>;
 
@@ -81,7 +90,10 @@ const hostileActions = {
     const vmid = session.findFreeVmid(guest.clusterId, firstVmids.hostile);
     const description = (guest.config['description'] ?? '')
       .replace(`vmid=${guest.vmid}`, `vmid=${vmid}`)
-      .replace(/^(.*) check=\w+/m, (_, text: string) => `${text} check=${createHash('sha256').update(text).digest('hex').slice(0, 8)}`);
+      .replace(
+        /^(.*) check=\w+/m,
+        (_, text: string) => `${text} check=${createHash('sha256').update(text).digest('hex').slice(0, 8)}`,
+      );
     return addHostile(session, { ...guest, vmid, config: { ...inheritConfig(guest), description } });
   }),
   /** Takes the VMID and the notes of a copy that the administrator has just deleted. */
@@ -96,7 +108,8 @@ const hostileActions = {
         const names = [guest.name, `${guest.name}-replica-${node}`, 'debian-999.0.0'];
         return names.map((name) => ({ ...guest, node, name, config: {} }));
       }),
-    (session, guest) => addHostile(session, { ...guest, vmid: session.findFreeVmid('lab', firstVmids.hostile) }),
+    (session, guest) =>
+      addHostile(session, { ...guest, vmid: session.findFreeVmid('lab', firstVmids.hostile) }),
   ),
 } satisfies Record<string, Action>;
 
@@ -126,7 +139,8 @@ const hubActions = {
     (session) => listMembers(session).filter(({ build }) => build.revoked),
     async (session, { build }) => {
       if (!(await session.mutate('unrevokeVersion', await findVersion(session, build)))) return;
-      for (const item of [build, ...listNamesakes(session.model, build)]) item.revoked = item.discarded = false;
+      for (const item of [build, ...listNamesakes(session.model, build)])
+        item.revoked = item.discarded = false;
     },
   ),
   approve: async (session) => {
@@ -134,7 +148,8 @@ const hubActions = {
     await session.scanIfChanged();
     model.awaitingApproval.clear();
     for (const build of model.builds) build.discarded ||= build.revoked;
-    for (const clusterId of ['lab', 'edge']) await session.mutate('approveRemovals', { clusterId, confirm: clusterId });
+    for (const clusterId of ['lab', 'edge'])
+      await session.mutate('approveRemovals', { clusterId, confirm: clusterId });
   },
   'mistype-rules': choose(
     () => [{ family: 'debain' }, { keep: 1 }],
@@ -234,7 +249,8 @@ async function setRules(session: Session, rules: Rules): Promise<void> {
     await session.scanIfChanged();
     const latest = await testVersion(session, 'latest');
     for (const build of model.builds)
-      if (latest && rank(build) < rank(latest) && build.image !== model.stable) model.awaitingApproval.add(build.image);
+      if (latest && rank(build) < rank(latest) && build.image !== model.stable)
+        model.awaitingApproval.add(build.image);
   }
   session.log?.(`  restart with ${JSON.stringify(rules)}`);
   await hub.stop();
@@ -255,10 +271,21 @@ async function deployClass(session: Session, source: Guest): Promise<void> {
   await session.scanIfChanged();
   const name = `class${session.nextSerial()}`;
   const read = async () => {
-    const classes = await session.hub.query('{ result: classes { databaseId name machines { vmid } } }', {}, classesSchema);
+    const classes = await session.hub.query(
+      '{ result: classes { databaseId name machines { vmid } } }',
+      {},
+      classesSchema,
+    );
     return classes.find((item) => item.name === name);
   };
-  const input = { name, clusterId: 'lab', sourceVmid: source.vmid, nodes: [otherNode(source).node], students: 1, teacherMachine: false };
+  const input = {
+    name,
+    clusterId: 'lab',
+    sourceVmid: source.vmid,
+    nodes: [otherNode(source).node],
+    students: 1,
+    teacherMachine: false,
+  };
   if (!(await session.mutate('createClass', input))) return;
   await session.mutate('deployClass', { classId: (await read())?.databaseId });
   for (const { vmid } of (await read())?.machines ?? [])

@@ -1,5 +1,11 @@
 import { executeInPool } from '../support/pool.ts';
-import { executeSequence, generateSequences, shrinkSequence, type Sequence, type SequenceReport } from './sequence.ts';
+import {
+  executeSequence,
+  generateSequences,
+  shrinkSequence,
+  type Sequence,
+  type SequenceReport,
+} from './sequence.ts';
 import type { Log } from './session.ts';
 
 interface CampaignOptions {
@@ -12,7 +18,13 @@ interface CampaignOptions {
 }
 
 /** Executes generated sequences, logs the failures and a summary, and returns whether all sequences passed. */
-export async function runPeopleCampaign({ runs, seed, workers, shrink, log }: CampaignOptions): Promise<boolean> {
+export async function runPeopleCampaign({
+  runs,
+  seed,
+  workers,
+  shrink,
+  log,
+}: CampaignOptions): Promise<boolean> {
   const reports = new Map<Sequence, SequenceReport>();
   await executeInPool<Sequence, SequenceReport>(generateSequences({ runs, seed }), {
     program: new URL('pool-worker.ts', import.meta.url),
@@ -56,7 +68,8 @@ function describeFailure(sequence: Sequence, { violations: [first], error }: Seq
 /** Formats the number of sequences with each kind of violation. */
 function summarize(reports: readonly SequenceReport[]): string {
   const counts = ['wrong_image', 'revoked_served', 'unsafe_removals', 'false_success'].map(
-    (name) => `${name}=${reports.filter(({ violations }) => violations.some(({ kind }) => kind === name)).length}`,
+    (name) =>
+      `${name}=${reports.filter(({ violations }) => violations.some(({ kind }) => kind === name)).length}`,
   );
   return `PEOPLE runs=${reports.length} ${counts.join(' ')} converged=${reports.filter(({ converged }) => converged).length}`;
 }

@@ -24,7 +24,10 @@ import { createSilentLogger } from '../../../../src/telemetry/logger.ts';
 import { noTracing } from '../../../../src/telemetry/tracing.ts';
 import { driveUntil } from '../../../features/replication/support/drive-until.ts';
 import { Life, type KillPoint } from '../../../features/replication/support/life.ts';
-import { createSimulatorTransport, type RequestHandler } from '../../../proxmox/support/simulator-transport.ts';
+import {
+  createSimulatorTransport,
+  type RequestHandler,
+} from '../../../proxmox/support/simulator-transport.ts';
 import { createTestDatabase } from '../../../support/database.ts';
 import { buildClustersFile, intendedRules, locations } from './world.ts';
 
@@ -32,7 +35,10 @@ const schema = createSchema();
 const logger = createSilentLogger();
 const environment = { SCAN_INTERVAL: '0', REPLICATION_INTERVAL: '0', REPLICATE_AT_START: 'false' };
 const secretKeys = ['the key survives the loss of the database'];
-const responseSchema = z.object({ data: z.object({ result: z.unknown() }).nullish(), errors: z.unknown().optional() });
+const responseSchema = z.object({
+  data: z.object({ result: z.unknown() }).nullish(),
+  errors: z.unknown().optional(),
+});
 const payloadSchema = z.object({ userErrors: z.array(z.object({ code: z.string() })) });
 
 export interface DatabaseFiles {
@@ -84,7 +90,11 @@ export class Hub {
   }
 
   /** Executes an operation whose only field has the alias `result`. Throws on GraphQL errors. */
-  async query<Result>(source: string, variables: Record<string, unknown>, shape: z.ZodType<Result>): Promise<Result> {
+  async query<Result>(
+    source: string,
+    variables: Record<string, unknown>,
+    shape: z.ZodType<Result>,
+  ): Promise<Result> {
     return shape.parse(await this.#drive(this.#execute(source, variables, 'ADMIN')));
   }
 
@@ -146,7 +156,11 @@ export class Hub {
     const clock = life.watchClock(this.#options.clock);
     const folder = this.#folder;
     writeFileSync(join(folder, 'clusters.json'), JSON.stringify(buildClustersFile(this.rules)));
-    const schemas = { replication: replicationPolicySchema, family: familySchema, linkRules: linkRulesSchema };
+    const schemas = {
+      replication: replicationPolicySchema,
+      family: familySchema,
+      linkRules: linkRulesSchema,
+    };
     const config = loadConfig({ environment, folder, ...schemas });
     const dependencies = { store, clock, random, logger };
     await recordConfigured(dependencies, config);
@@ -159,11 +173,17 @@ export class Hub {
       onTemplate: () => undefined,
       createClient: (options) => {
         const location = locations.find(({ ip }) => ip === options.connection.host);
-        const transport = createSimulatorTransport(proxmox, { cluster: location?.clusterId, node: location?.node });
+        const transport = createSimulatorTransport(proxmox, {
+          cluster: location?.clusterId,
+          node: location?.node,
+        });
         return createProxmoxClient({ ...options, transport: life.watchTransport(transport) });
       },
     });
-    const services = { ...clusters, families: createFamilyService(dependencies, () => clusters.reconcileFamilies()) };
+    const services = {
+      ...clusters,
+      families: createFamilyService(dependencies, () => clusters.reconcileFamilies()),
+    };
     this.#server = { clusters, context: { store, services, clock, server: createServerState(dependencies) } };
     await clusters.start();
   }
@@ -182,7 +202,9 @@ export class Hub {
       requestId: 'people',
     });
     const response = await executor.execute(operation, { variables, context });
-    const { data, errors } = responseSchema.parse('json' in response ? JSON.parse(response.json) : response.result);
+    const { data, errors } = responseSchema.parse(
+      'json' in response ? JSON.parse(response.json) : response.result,
+    );
     if (errors !== undefined) throw new Error(`${source} failed: ${JSON.stringify(errors)}`);
     return data?.result;
   }

@@ -69,9 +69,11 @@ export function checkRemoval(
   const build = findBuild(model, guest.image);
   if (!build || !guest.template) return undefined;
   const others = guests.filter(
-    ({ id, template, clusterId }) => template && clusterId === guest.clusterId && id !== guest.id && !model.foreign.has(id),
+    ({ id, template, clusterId }) =>
+      template && clusterId === guest.clusterId && id !== guest.id && !model.foreign.has(id),
   );
-  const isOnNode = (other: Build) => others.some(({ image, node }) => image === other.image && node === guest.node);
+  const isOnNode = (other: Build) =>
+    others.some(({ image, node }) => image === other.image && node === guest.node);
   const isOriginal = guest.id === build.originalId;
   if (!isOriginal && !model.edited.has(guest.id) && isOnNode(build)) return undefined;
   if (isOriginal && now < build.graceFrom + dayMs) return 'the grace period has not ended';
@@ -80,10 +82,16 @@ export function checkRemoval(
   const isInCluster = (other: Build) => others.some(({ image }) => image === other.image);
   // `outdated: replace` covers copies whose original was rebuilt, under the same name or within the family.
   const rebuilds = model.builds.filter(
-    (other) => other !== build && rank(build) > 0 && rank(other) > 0 && other.vmids.some((vmid) => build.vmids.includes(vmid)),
+    (other) =>
+      other !== build &&
+      rank(build) > 0 &&
+      rank(other) > 0 &&
+      other.vmids.some((vmid) => build.vmids.includes(vmid)),
   );
   if (!isOriginal && [...rebuilds, ...listNamesakes(model, build)].some(isInCluster)) return undefined;
-  const successors = model.builds.filter((other) => rank(other) > rank(build) && !other.revoked && isInCluster(other));
+  const successors = model.builds.filter(
+    (other) => rank(other) > rank(build) && !other.revoked && isInCluster(other),
+  );
   const { keep } = model.awaitingApproval.has(build.image) ? intendedRules : rules;
   return rank(build) > 0 && successors.length >= keep ? undefined : 'no approved rule covers the build';
 }

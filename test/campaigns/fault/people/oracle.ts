@@ -16,7 +16,8 @@ const nearestQuery = `query ($vmid: Int!, $node: String!) {
   result: nearestTemplate(clusterId: "lab", vmid: $vmid, node: $node) { vmid }
 }`;
 const problemsQuery = '{ result: problems { code clusterId vmid message } }';
-const versionsQuery = 'query ($family: String!) { result: family(name: $family) { versions { name state } } }';
+const versionsQuery =
+  'query ($family: String!) { result: family(name: $family) { versions { name state } } }';
 
 const vmid = z.int().nullable();
 const text = z.string().nullable();
@@ -77,7 +78,8 @@ export class Oracle {
     const guest = listGuests(this.#simulator).find((item) => hasAddress(item, address));
     const build = findBuild(this.#model, guest?.image);
     const message = `${subject} is ${guest ? describeGuest(guest) : `the missing guest ${address.vmid}`}`;
-    if (!guest || !build || this.#isTampered(guest) || !isExpected(build, guest)) this.report('wrong_image', message);
+    if (!guest || !build || this.#isTampered(guest) || !isExpected(build, guest))
+      this.report('wrong_image', message);
     if (build?.revoked) this.report('revoked_served', message);
     return guest;
   }
@@ -93,7 +95,10 @@ export class Oracle {
       // The current rules keep a channel's build, so its later retirement is routine.
       for (const { image = '' } of served) this.#model.awaitingApproval.delete(image);
       if (new Set(served.map(({ image }) => image)).size > 1)
-        this.report('wrong_image', `${channel} differs between nodes: ${served.map(describeGuest).join(', ')}`);
+        this.report(
+          'wrong_image',
+          `${channel} differs between nodes: ${served.map(describeGuest).join(', ')}`,
+        );
     }
     for (const { guest } of this.listOriginals())
       for (const location of labLocations) await this.#findNearest(guest, location);
@@ -117,7 +122,8 @@ export class Oracle {
         this.report('false_success', `no problem names ${describeGuest(guest)}`);
     }
     if (problems.length === 0)
-    for (const defect of await this.listDefects()) this.report('false_success', `no problem is reported, but ${defect}`);
+      for (const defect of await this.listDefects())
+        this.report('false_success', `no problem is reported, but ${defect}`);
     const versions = await this.listVersions();
     for (const { name } of versions.filter(({ state }) => state === 'READY'))
       for (const location of locations) {
@@ -148,7 +154,9 @@ export class Oracle {
         if (!hasOriginal && !this.#hasCopy(build, location)) continue;
         const { guest, reason } = await this.resolve(channel, location);
         if (!isCurrent(guest, build, location))
-          defects.push(`${channel} on ${location.node} is not a current ${build.image}: ${guest ? describeGuest(guest) : reason}`);
+          defects.push(
+            `${channel} on ${location.node} is not a current ${build.image}: ${guest ? describeGuest(guest) : reason}`,
+          );
       }
     }
     for (const { build, guest } of originals.filter((original) => rank(original.build) === 0))
@@ -169,7 +177,8 @@ export class Oracle {
 
   #hasCopy(build: Build, location: Location): boolean {
     return listGuests(this.#simulator).some(
-      (guest) => guest.name.startsWith('debian-') && !this.#isTampered(guest) && isCurrent(guest, build, location),
+      (guest) =>
+        guest.name.startsWith('debian-') && !this.#isTampered(guest) && isCurrent(guest, build, location),
     );
   }
 

@@ -17,26 +17,47 @@ export interface SequenceReport {
 const actionsByName = new Map(Object.entries(actions));
 
 /** Relative frequencies. All other actions have the weight 1. */
-const weights: Readonly<Record<string, number>> = { run: 8, build: 2, crash: 2, 'edit-original': 2, promote: 2, rename: 2 };
+const weights: Readonly<Record<string, number>> = {
+  run: 8,
+  build: 2,
+  crash: 2,
+  'edit-original': 2,
+  promote: 2,
+  rename: 2,
+};
 
 const maxRounds = 4;
 const maxShrinkMs = 120_000;
 
 export function generateSequences({ runs, seed }: { runs: number; seed: number }): Sequence[] {
-  const names = [...actionsByName.keys()].map((name) => ({ arbitrary: fc.constant(name), weight: weights[name] ?? 1 }));
+  const names = [...actionsByName.keys()].map((name) => ({
+    arbitrary: fc.constant(name),
+    weight: weights[name] ?? 1,
+  }));
   const action = fc.tuple(fc.oneof(...names), fc.nat(59)).map((parts) => parts.join(':'));
-  return fc.sample(fc.array(action, { minLength: 6, maxLength: 12 }), { numRuns: runs, seed, unbiased: true });
+  return fc.sample(fc.array(action, { minLength: 6, maxLength: 12 }), {
+    numRuns: runs,
+    seed,
+    unbiased: true,
+  });
 }
 
 /** Removes actions from a failing sequence for as long as `fails` holds. */
-export async function shrinkSequence(sequence: Sequence, fails: (candidate: Sequence) => Promise<boolean>): Promise<Sequence> {
+export async function shrinkSequence(
+  sequence: Sequence,
+  fails: (candidate: Sequence) => Promise<boolean>,
+): Promise<Sequence> {
   const results = new Map([[sequence.join(), true]]);
   const property = fc.asyncProperty(fc.subarray(sequence), async (candidate) => {
     const key = candidate.join();
     if (!results.has(key)) results.set(key, await fails(candidate));
     return !results.get(key);
   });
-  const { counterexample } = await fc.check(property, { examples: [[sequence]], numRuns: 1, skipAllAfterTimeLimit: maxShrinkMs });
+  const { counterexample } = await fc.check(property, {
+    examples: [[sequence]],
+    numRuns: 1,
+    skipAllAfterTimeLimit: maxShrinkMs,
+  });
   return counterexample?.[0] ?? sequence;
 }
 
@@ -51,7 +72,8 @@ export async function executeSequence(sequence: Sequence, log?: Log): Promise<Se
     for (const item of sequence) {
       const [name = '', choice = '0'] = item.split(':');
       const action = actionsByName.get(name);
-      if (!action) throw new Error(`Unknown action "${name}". Use one of: ${Object.keys(actions).join(', ')}`);
+      if (!action)
+        throw new Error(`Unknown action "${name}". Use one of: ${Object.keys(actions).join(', ')}`);
       log?.(item);
       await action(session, Number(choice));
       if (violations.length > 0) break;
@@ -120,6 +142,7 @@ async function converge(session: Session): Promise<boolean> {
 
 async function logState({ guests, oracle }: Session, log: Log): Promise<void> {
   log('final state');
-  for (const guest of guests) log(`  ${describeGuest(guest)} ${guest.config['ciuser'] ?? ''} ${guest.config['tags'] ?? ''}`);
+  for (const guest of guests)
+    log(`  ${describeGuest(guest)} ${guest.config['ciuser'] ?? ''} ${guest.config['tags'] ?? ''}`);
   for (const { code, message } of await oracle.listProblems()) log(`  ${code}: ${message}`);
 }

@@ -1,5 +1,9 @@
 import { ManualClock } from '../../../../src/lib/manual-clock.ts';
-import { createSimulator, type Simulator, type SimulatorRequest } from '../../../../src/simulator/simulator.ts';
+import {
+  createSimulator,
+  type Simulator,
+  type SimulatorRequest,
+} from '../../../../src/simulator/simulator.ts';
 import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
 import { Hub, type DatabaseFiles } from './hub.ts';
@@ -56,7 +60,12 @@ export class Session {
     const { foreign, edited } = this.model;
     return this.guests.filter(
       ({ id, vmid, name, template, image }) =>
-        template && image !== undefined && vmid < firstVmids.administrator && /^(?:debian|tools)/.test(name) && !foreign.has(id) && !edited.has(id),
+        template &&
+        image !== undefined &&
+        vmid < firstVmids.administrator &&
+        /^(?:debian|tools)/.test(name) &&
+        !foreign.has(id) &&
+        !edited.has(id),
     );
   }
 
@@ -66,7 +75,9 @@ export class Session {
 
   /** Returns the lowest free VMID from `first`, so that the VMIDs of deleted guests are reused. */
   findFreeVmid(cluster: string, first: number): number {
-    const used = new Set(this.guests.filter(({ clusterId }) => clusterId === cluster).map(({ vmid }) => vmid));
+    const used = new Set(
+      this.guests.filter(({ clusterId }) => clusterId === cluster).map(({ vmid }) => vmid),
+    );
     let vmid = first;
     while (used.has(vmid)) vmid += 1;
     return vmid;
@@ -90,18 +101,39 @@ export class Session {
     };
     const disks = [{ key: 'scsi0', storage, size: '4M', data: '1M', image }];
     this.log?.(`  add ${name} (${vmid} on ${node}, ${image})`);
-    await this.change(clusterId, { do: 'add-guest', guest: { vmid, node, name, template: true, config, disks } });
+    await this.change(clusterId, {
+      do: 'add-guest',
+      guest: { vmid, node, name, template: true, config, disks },
+    });
     return config.smbios1;
   }
 
   /** Adds an original with new disk content. */
-  async publish(name: string, spec: Location & Partial<Pick<TemplateSpec, 'vmid' | 'config'>>): Promise<void> {
+  async publish(
+    name: string,
+    spec: Location & Partial<Pick<TemplateSpec, 'vmid' | 'config'>>,
+  ): Promise<void> {
     const { vmid = this.findFreeVmid('lab', firstVmids.administrator) } = spec;
     const image = `image-${this.model.builds.length + 1}`;
     const user = 'admin';
-    const originalId = await this.add({ ...spec, vmid, name, image, config: { ...spec.config, ciuser: user } });
+    const originalId = await this.add({
+      ...spec,
+      vmid,
+      name,
+      image,
+      config: { ...spec.config, ciuser: user },
+    });
     const graceFrom = this.clock.now();
-    this.model.builds.push({ image, names: [name], vmids: [vmid], originalId, user, graceFrom, revoked: false, discarded: false });
+    this.model.builds.push({
+      image,
+      names: [name],
+      vmids: [vmid],
+      originalId,
+      user,
+      graceFrom,
+      revoked: false,
+      discarded: false,
+    });
   }
 
   async edit(guest: Guest, config: Record<string, string | null>): Promise<void> {
@@ -143,7 +175,9 @@ export class Session {
     if (request.method === 'DELETE') {
       const { guests, model } = this;
       const target = Number(/\/qemu\/(\d+)(?:\?|$)/.exec(request.path)?.[1]);
-      for (const guest of guests.filter(({ clusterId, vmid }) => clusterId === request.cluster && vmid === target)) {
+      for (const guest of guests.filter(
+        ({ clusterId, vmid }) => clusterId === request.cluster && vmid === target,
+      )) {
         const message = `Template Hub deleted ${describeGuest(guest)}`;
         const reason = checkRemoval(guest, { model, guests, rules: this.hub.rules, now: this.clock.now() });
         this.log?.(`  ${message}`);

@@ -32,7 +32,15 @@ export async function executePlannedRun(run: PlannedRun): Promise<RunReport> {
 }
 
 export function createFailedReport(error: string): RunReport {
-  return { violations: emptyViolations(), clean: false, repeated: 0, notes: [], passes: 0, killedAt: [], error };
+  return {
+    violations: emptyViolations(),
+    clean: false,
+    repeated: 0,
+    notes: [],
+    passes: 0,
+    killedAt: [],
+    error,
+  };
 }
 
 async function retryUntilKilled(

@@ -35,7 +35,11 @@ export async function executeInPool<Run extends object, Report extends { error?:
 }
 
 /** Executes a run in a worker. The run fails if the worker exits or times out. */
-async function execute<Report>(worker: ChildProcess, run: object, fail: (error: string) => Report): Promise<Report> {
+async function execute<Report>(
+  worker: ChildProcess,
+  run: object,
+  fail: (error: string) => Report,
+): Promise<Report> {
   const controller = new AbortController();
   const { signal } = controller;
   try {
