@@ -14,6 +14,7 @@ import { RequestError } from './errors.ts';
 /** The part of the replicator that the API uses. */
 export type ReplicationService = Pick<
   Replicator,
+  | 'adoptTemplate'
   | 'approveRemovals'
   | 'cancel'
   | 'events'
@@ -92,6 +93,8 @@ function guardReplicator(inner: ReplicationService, guard: AccessGuard): Replica
     request: async (request) =>
       inner.request({ ...request, clusterId: guard.resolveCluster(request.clusterId) }),
     plan: async (request) => inner.plan({ ...request, clusterId: guard.resolveCluster(request.clusterId) }),
+    adoptTemplate: async (request) =>
+      inner.adoptTemplate({ ...request, clusterId: guard.requireCluster(request.clusterId) }),
     cancel: async (runId) => inner.cancel(await guard.requireRun(runId)),
     retry: async (runId, trigger) => inner.retry(await guard.requireRetryableRun(runId), trigger),
     pause: async (clusterId, by) => inner.pause(guard.requireCluster(clusterId), by),

@@ -112,6 +112,8 @@ export interface LineageProof {
   problem?: string;
   /** A proven marker that must still be signed with the current key. */
   unsigned?: Marker;
+  /** Whether `unsigned` names a new original, and must therefore be written even without a key. */
+  isRedirected?: boolean;
 }
 
 export interface ObservedTemplate {

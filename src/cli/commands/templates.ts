@@ -8,6 +8,7 @@ import { CommandFailed, UsageError } from '../errors.ts';
 import { formatBytes, formatEnum, formatRelative, formatState, pluralize } from '../output/format.ts';
 import { createTable, toDateCell, type Cell } from '../output/table.ts';
 import { writeBlocks, writeJson, writeLine, type Block } from '../output/writer.ts';
+import { registerAdopt } from './adoption.ts';
 import { assertClusterAndNodeExist } from './clusters/view.ts';
 
 interface ListOptions extends ApiOptions {
@@ -45,6 +46,7 @@ export function registerTemplate(program: Command, context: CliContext): void {
     .option('--cluster <id>', 'filter by cluster');
   addApiOptions(nodes).action((vmid: number, options: ListOptions) => printNodes(vmid, options, context));
   registerResolve(group, context);
+  registerAdopt(group, context);
 }
 
 function parseRole(text: string): string {

@@ -179,6 +179,7 @@ async function recordLeftoverGuest(
 
 const roles = {
   replica: 'REPLICA',
+  original: 'REPLICA',
   'class-base': 'BASE',
   teacher: 'TEACHER',
   student: 'STUDENT',

@@ -1,5 +1,6 @@
 import type { PendingRemoval } from '../../../prisma/generated/sqlite/client.ts';
 import type { OriginalBlocker, StepSpec } from '../../guests/index.ts';
+import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type {
   GuestKind,
   JobEvents,
@@ -206,6 +207,8 @@ export interface Replicator {
   resetPolicy(clusterId: string): Promise<EffectivePolicy>;
   /** Queues the removal of replicas and reports any that cannot be removed yet. @throws {JobError} */
   removeReplicas(request: RemovalRequest): Promise<RemovalResult>;
+  /** Accepts an unverified or modified copy, or makes it an original. @throws {JobError} */
+  adoptTemplate(request: AdoptionRequest): Promise<TemplateRow>;
   /** Queues a run whose steps the caller has planned. @throws {JobError} `INVALID_RUN_REQUEST` */
   submit(spec: RunSpec<StepSpec>): Promise<RunRow>;
   /** Returns a run's progress and estimated completion time. @throws {JobError} `RUN_NOT_FOUND` */
@@ -237,4 +240,12 @@ export interface Schedule {
   /** When the next scan is due on any of the clusters, or undefined if no scan is scheduled. */
   readonly nextScanAt: number | undefined;
   readonly nextRunAt: number | undefined;
+}
+
+/** An administrator's request to accept a template that Template Hub cannot verify by itself. */
+export interface AdoptionRequest {
+  clusterId: string;
+  vmid: number;
+  /** Whether the template becomes an original rather than a copy. */
+  asOriginal: boolean;
 }

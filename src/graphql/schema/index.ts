@@ -27,6 +27,7 @@ import './server/types.ts';
 import './status/types.ts';
 import './templates/changes.ts';
 import './templates/filters.ts';
+import './templates/mutations.ts';
 import './templates/queries.ts';
 import './templates/stats.ts';
 import './templates/types.ts';

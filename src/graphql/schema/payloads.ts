@@ -12,6 +12,7 @@ import { builder } from './builder.ts';
 
 /** User error codes and their schema descriptions. */
 const codes = {
+  ADOPTION_NOT_POSSIBLE: 'The template cannot be adopted in the requested role.',
   CHANNEL_READ_ONLY: 'The `latest` channel cannot be moved manually.',
   CHANNEL_NOT_FOUND: 'The family has no such channel.',
   BELONGS_TO_ANOTHER_CLASS: 'The guest belongs to another class.',

@@ -195,6 +195,7 @@ function identifyRow({
 
 function lineageFromMarker({ details }: LineageTemplate): Lineage | undefined {
   const marker = details?.marker;
+  if (marker?.kind === 'original') return { role: 'original', marked: true };
   if (marker?.kind === 'arrival' && marker.passage) return lineageFromTransfer(marker, marker.passage);
   if (!marker || (marker.kind !== 'replica' && marker.kind !== 'class-base')) return undefined;
   return {

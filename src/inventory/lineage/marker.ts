@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto';
 
-const markerKinds = ['replica', 'class-base', 'teacher', 'student', 'arrival'] as const;
+const markerKinds = ['replica', 'class-base', 'teacher', 'student', 'arrival', 'original'] as const;
 
 /**
  * The role of a guest that has a lineage marker. `arrival` is a copy transferred from another cluster.
+ * `original` is a former replica that replaces a lost original.
  * `transit` is the temporary clone used for such a transfer; this kind is inferred and never stored.
  */
 export type MarkerKind = (typeof markerKinds)[number] | 'transit';
@@ -79,9 +80,11 @@ function formatTransfer({ from, to, via, at }: MarkerTransfer): string {
   return `from=${from} to=${to} via=${via} at=${at}`;
 }
 
-/** Parses the unverified lineage marker for `vmid`. Ignores corrupt, inherited and legacy markers. */
+/** Parses the unverified lineage marker for `vmid`. Ignores corrupt, inherited, legacy and `original` markers. */
 export function parseMarker(description: string | undefined, vmid: number): Marker | undefined {
-  return findMarkers(description).findLast((marker) => marker.vmid === vmid && marker.token !== legacyToken);
+  return findMarkers(description).findLast(
+    (marker) => marker.vmid === vmid && marker.token !== legacyToken && marker.kind !== 'original',
+  );
 }
 
 /**

@@ -1,5 +1,6 @@
 /** Decides which lineage claims are proven. A guest's owner can write any name and any notes. */
 import { createHash } from 'node:crypto';
+import { formatOriginalToken } from '../lineage/adoption.ts';
 import {
   formatMarker,
   legacyToken,
@@ -34,6 +35,7 @@ export type EvidenceRow = Pick<
   | 'state'
   | 'integrity'
   | 'generation'
+  | 'buildId'
   | 'imported'
   | 'copiedAt'
   | 'isReplica'
@@ -80,6 +82,7 @@ export function hashClaim({ marker, name, identity }: Claim): string {
 export function isMarkerProven(claim: Claim, evidence: Evidence): boolean {
   const { marker, identity, template, vmid } = claim;
   if (marker === undefined) return false;
+  if (marker.kind === 'original') return isAdoptionProven(marker, claim, evidence);
   const row = findOwnRow(claim, evidence);
   if (row && isCopy(row) && matchesRow(marker, row)) return true;
 
@@ -102,6 +105,14 @@ export function isMarkerProven(claim: Claim, evidence: Evidence): boolean {
   const isTokenEnough = !step.isDone || step.identity !== undefined;
   if (step.vmid === null) return !template && isTokenEnough;
   return step.vmid === vmid && (isTokenEnough || !template || !copyKinds.has(marker.kind));
+}
+
+function isAdoptionProven({ token, build }: Marker, claim: Claim, evidence: Evidence): boolean {
+  if (token !== formatOriginalToken(claim.generation)) return false;
+  if (evidence.key || evidence.pin === hashClaim(claim)) return true;
+  // Only adoption gives an original the build ID of another guest.
+  const row = findOwnRow(claim, evidence);
+  return row !== undefined && isOriginal(row) && row.buildId === build && build !== claim.generation;
 }
 
 /** Decides which of a template's claims apply. `marker` is set only if the marker is proven. */

@@ -6,6 +6,7 @@ import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { chunk } from '../../store/chunk.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
+import { followAdoptedOriginals } from '../lineage/adoption.ts';
 import { markDescription } from '../lineage/marker.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { TemplateCache } from '../scan/cache.ts';
@@ -52,7 +53,7 @@ export async function proveObservation(
     const { marker, ...proof } = proveTemplate(found.claim, { ...found, hasCopies });
     return { ...template, proof, details: { ...details, marker } };
   });
-  return { ...observation, templates };
+  return { ...observation, templates: followAdoptedOriginals(templates) };
 }
 
 /** Returns whether a guest that was read outside a scan has a proven marker. */
@@ -78,10 +79,10 @@ export async function signProvenMarkers(
   { store, client, cache, logger, signal }: ProofContext & { cache: TemplateCache },
   { clusterId, templates }: ClusterObservation,
 ): Promise<void> {
-  if (!store.vault.canEncrypt) return;
   for (const template of templates) {
     const { vmid, seen, details, proof } = template;
     if (!seen || !details || !proof?.unsigned || details.lock !== undefined) continue;
+    if (!store.vault.canEncrypt && !proof.isRedirected) continue;
     const description = markDescription(
       details.description,
       signMarker(store.vault, clusterId, proof.unsigned),
@@ -136,6 +137,7 @@ async function readRows(
       state: true,
       integrity: true,
       generation: true,
+      buildId: true,
       imported: true,
       copiedAt: true,
       isReplica: true,

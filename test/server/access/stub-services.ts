@@ -14,6 +14,7 @@ export function createStubServices(): Services {
       findRunWaits: async () => new Map(),
       readPolicies: async () => new Map(),
       readSchedule: async () => ({ scanMs: 0, runMs: 0, nextScanAt: undefined, nextRunAt: undefined }),
+      adoptTemplate: reach,
       approveRemovals: reach,
       cancel: reach,
       pause: reach,

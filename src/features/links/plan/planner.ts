@@ -146,13 +146,23 @@ function findCopy(original: PlanTemplate, { input, target }: TransferContext): P
       (copy) =>
         copy.lineage.origin?.generation === original.seen?.details.generation ||
         isSuccessor(identify(copy), identify(original), input.source.findFamily),
+    ) ??
+    target.sources.find(
+      (copy) => copy.lineage.origin?.clusterId === input.link.from && hasAdoptedBuild(copy, original),
     )
   );
+}
+
+/** Returns whether the original is a former replica of the build that the copy holds. */
+function hasAdoptedBuild({ row }: Pick<PlanTemplate, 'row'>, { seen }: PlanTemplate): boolean {
+  const marker = seen?.details.marker;
+  return marker?.kind === 'original' && marker.build !== undefined && marker.build === row?.buildId;
 }
 
 /** Returns whether a copy matches its original's generation. An unknown generation counts as a match. */
 function isCurrent({ lineage, row }: PlanTemplate, original: PlanTemplate): boolean {
   if (isReopenedSince(original.row, row)) return false;
+  if (hasAdoptedBuild({ row }, original)) return true;
   const originalGeneration = original.seen?.details.generation;
   const copyGeneration = lineage.origin?.generation;
   return (

@@ -158,7 +158,7 @@ export function planOriginalRemovals({ input, model }: PlanContext): PlannedOrig
   const planned: PlannedOriginalRemovals = { ready: [], deferred: [] };
   for (const { vmid, removeAfter, blocker, tags: _tags, ...original } of input.pendingRemovals ?? []) {
     const source = model.sources.find((candidate) => candidate.vmid === vmid);
-    const isOriginal = source?.lineage.role === 'original' && !source.lineage.marked;
+    const isOriginal = source?.lineage.role === 'original' && !source.lineage.origin;
     if (!isOriginal || !source.seen || source.name !== original.name) continue;
     const { node, kind: guestKind } = source.seen;
     if (!isRequested(input.request, { source, node })) continue;

@@ -199,6 +199,7 @@ export interface Plan {
  */
 export interface PlanRow extends LineageRow, Omit<IntegrityRow, keyof CopyTimes>, CopyTimes {
   node: string | null;
+  buildId?: string | null;
   /** When a scan last found that the template was missing or had become a regular guest. */
   reopenedAt: Date | null;
   /** The guest's creation time. Proxmox does not record it for containers. */

@@ -1,0 +1,99 @@
+import { acceptedBaseline } from '../../../inventory/drift.ts';
+import { formatOriginalToken } from '../../../inventory/lineage/adoption.ts';
+import { unknownGeneration, type Marker } from '../../../inventory/lineage/marker.ts';
+import type { Claim } from '../../../inventory/proof/rules.ts';
+import type { TemplateRow } from '../../../inventory/template-rows.ts';
+import { JobError } from '../../../jobs/index.ts';
+
+interface AdoptionInput {
+  row: TemplateRow;
+  claim: Claim;
+  /** All template rows of the cluster, including those of missing templates. */
+  rows: readonly TemplateRow[];
+  asOriginal: boolean;
+  /** A unique token for a new replica marker. */
+  token: string;
+  now: Date;
+}
+
+/** The changes that adopt a template. */
+export interface Adoption {
+  columns: Partial<TemplateRow>;
+  /** The marker to write. Null removes all markers, and undefined leaves the guest unchanged. */
+  marker?: Marker | null;
+}
+
+const verified = { integrity: 'VERIFIED', integrityDetail: null } as const;
+
+/** Decides how to adopt a template. @throws {JobError} `ADOPTION_NOT_POSSIBLE` */
+export function planAdoption(input: AdoptionInput): Adoption {
+  const { row, asOriginal } = input;
+  const { integrity, integrityDetail } = row;
+  if (integrity === 'UNTRUSTED')
+    rejectAdoption(row, `${integrityDetail}. Move it to a trusted pool or extend the trust rule.`);
+  if (integrity === 'DISK_MISSING') rejectAdoption(row, `${integrityDetail}. Choose an intact template.`);
+  if (integrity === 'UNVERIFIED')
+    return asOriginal ? { columns: verified, marker: null } : acceptClaim(input);
+  if (asOriginal) return replaceOriginal(input);
+  if (integrity === 'MODIFIED') return { columns: { settingsBaseline: acceptedBaseline } };
+  return rejectAdoption(
+    row,
+    'It is neither unverified nor modified. To replace a lost original, adopt it as an original.',
+  );
+}
+
+function acceptClaim({ row, claim, rows, token, now }: AdoptionInput): Adoption {
+  const { vmid, identity: guest, legacySource } = claim;
+  const claimed = claim.marker ?? claim.inherited;
+  const source = claimed?.source ?? legacySource;
+  const isOtherKind = claimed && (claimed.kind !== 'replica' || claimed.classId !== undefined);
+  if (source === undefined || source === vmid || isOtherKind)
+    rejectAdoption(
+      row,
+      'It does not claim to be a replica of another template. Adopt it as an original or delete it.',
+    );
+  const generation =
+    claimed?.generation ?? rows.find((other) => other.vmid === source)?.generation ?? unknownGeneration;
+  const sourceGeneration = generation === unknownGeneration ? null : generation;
+  return {
+    columns: { isReplica: true, sourceVmid: source, sourceGeneration, copiedAt: now },
+    marker: { kind: 'replica', vmid, source, generation, build: claimed?.build, token, guest },
+  };
+}
+
+function replaceOriginal({ row, claim, rows }: AdoptionInput): Adoption {
+  const { vmid, sourceVmid: source, sourceGeneration, buildId } = row;
+  if (!row.isReplica || row.isClassTemplate || row.classId !== null || source === null)
+    rejectAdoption(row, 'Only a replica that belongs to no class can replace an original.');
+  const originals = rows.filter(
+    (other) => !other.isReplica && !other.isClassTemplate && other.buildId === buildId,
+  );
+  const existing = originals.find(({ state }) => state !== 'MISSING');
+  if (existing || row.state === 'PRESENT')
+    rejectAdoption(
+      row,
+      `Proxmox still lists its original ${existing?.vmid ?? source}. Delete that template or, if its node is permanently lost, its configuration file in /etc/pve/nodes.`,
+    );
+  // Families derive the version from the original's name.
+  const name = originals.at(-1)?.name ?? row.name.replace(/-replica(?:-.+)?$/, '');
+  const lineage = { isReplica: false, sourceVmid: null, sourceNode: null, sourceGeneration: null };
+  return {
+    columns: { ...verified, ...lineage, name, state: 'PRESENT', reopenedAt: null },
+    marker: {
+      kind: 'original',
+      vmid,
+      source,
+      generation: sourceGeneration ?? unknownGeneration,
+      build: buildId ?? undefined,
+      token: formatOriginalToken(claim.generation),
+      guest: claim.identity,
+    },
+  };
+}
+
+/** @throws {JobError} `ADOPTION_NOT_POSSIBLE` */
+export function rejectAdoption({ vmid }: { vmid: number }, reason: string): never {
+  throw new JobError('ADOPTION_NOT_POSSIBLE', `Cannot adopt template ${vmid}. ${reason}`, {
+    field: ['vmid'],
+  });
+}

@@ -1,0 +1,45 @@
+import type { Template } from '../../../../prisma/generated/sqlite/client.ts';
+import { builder } from '../builder.ts';
+import { inputArgument } from '../inputs.ts';
+import { definePayload, requireService, runMutation } from '../payloads.ts';
+import { TemplateRef } from './types.ts';
+
+const AdoptInput = builder.inputType('AdoptTemplateInput', {
+  description: 'Input for `adoptTemplate`.',
+  fields: (t) => ({
+    clusterId: t.string({ required: true, description: 'ID of the cluster that hosts the template.' }),
+    vmid: t.int({ required: true, description: 'VMID of the template.' }),
+    asOriginal: t.boolean({
+      description:
+        'Makes the template an original. A replica takes the place of its lost original; an unverified template becomes an independent build. Defaults to false.',
+    }),
+  }),
+});
+
+const AdoptPayload = definePayload<Template>('AdoptTemplatePayload', {
+  fields: (t) => ({
+    template: t.expose('result', {
+      type: TemplateRef,
+      nullable: true,
+      description: 'The adopted template. Null on error.',
+    }),
+  }),
+});
+
+builder.mutationField('adoptTemplate', (t) =>
+  t.field({
+    type: AdoptPayload,
+    authScopes: { admin: true },
+    args: inputArgument(AdoptInput, 'The template to adopt.'),
+    description:
+      "Accepts an unverified template as the replica that it claims to be, accepts a modified replica's edits, or makes either one an original. Disk contents are not checked.",
+    resolve: (_parent, { input: { clusterId, vmid, asOriginal } }, context) =>
+      runMutation(() =>
+        requireService(context, 'replicator').adoptTemplate({
+          clusterId,
+          vmid,
+          asOriginal: asOriginal ?? false,
+        }),
+      ),
+  }),
+);

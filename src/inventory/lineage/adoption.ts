@@ -1,0 +1,39 @@
+/**
+ * A replica that an administrator made the original has a marker of kind `original`. That marker names the lost
+ * original, so a single write redirects all other replicas, including those on nodes that are offline.
+ */
+import type { ObservedTemplate } from '../observation.ts';
+
+/** Returns the token of an `original` marker. The marker no longer applies once the guest's disks change. */
+export function formatOriginalToken(generation: string): string {
+  return `original-${generation}`;
+}
+
+/**
+ * Points the replicas of each lost original at the replica that replaced it, and flags their markers for
+ * rewriting. `templates` must contain only proven markers.
+ */
+export function followAdoptedOriginals(templates: readonly ObservedTemplate[]): ObservedTemplate[] {
+  const successors = new Map<string, { source: number; generation: string; build: string | undefined }>();
+  for (const { vmid, details } of templates) {
+    if (details?.marker?.kind !== 'original') continue;
+    const { source, generation, build } = details.marker;
+    const hasReturned = templates.some(
+      (other) => other.vmid === source && (other.details?.generation ?? generation) === generation,
+    );
+    if (!hasReturned)
+      successors.set(`${source}/${generation}`, { source: vmid, generation: details.generation, build });
+  }
+  return templates.map((template) => {
+    const { details } = template;
+    if (details?.marker?.kind !== 'replica') return template;
+    const successor = successors.get(`${details.marker.source}/${details.marker.generation}`);
+    if (successor === undefined) return template;
+    const marker = { ...details.marker, ...successor, guest: details.identity };
+    return {
+      ...template,
+      details: { ...details, marker },
+      proof: { basis: 'marker', unsigned: marker, isRedirected: true },
+    };
+  });
+}
