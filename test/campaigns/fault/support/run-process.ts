@@ -63,7 +63,14 @@ export async function runProcess({
   const folder = mkdtempSync(join(tmpdir(), 'template-hub-fault-'));
   const databaseUrl = `file:${join(folder, 'hub.db')}`;
   const store = await openStore({ url: databaseUrl });
-  await store.prisma.cluster.create({ data: { id: clusterId, name: clusterId, host: 'lab.test' } });
+  await store.prisma.cluster.create({
+    data: {
+      id: clusterId,
+      name: clusterId,
+      host: 'lab.test',
+      trust: JSON.stringify({ vmidRanges: [{ first: 100, last: 999_999_999 }] }),
+    },
+  });
   const { host = '127.0.0.1', port = 0 } = addresses[0] ?? {};
   const options = { scenario: name, databaseUrl, host, port, seed, share, speed };
   const before = simulator.state();
