@@ -74,6 +74,8 @@ export interface TemplateDetails {
   generation: string;
   /** A hash that a restored backup shares with the template (see `fingerprintMachine`). */
   machineId?: string;
+  /** Creation time of the root disk in epoch milliseconds. Read only for containers without a machine ID. */
+  diskCreatedAt?: number;
   /** The hash that binds a marker to this guest (see `fingerprintIdentity`). */
   identity?: string;
   /** The template's full description in Proxmox, including any lineage markers. */

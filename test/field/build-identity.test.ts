@@ -164,3 +164,23 @@ describe('an unrelated template that reuses a VMID', { timeout: 60_000 }, () => 
     expect(scenario.guests()).toHaveLength(1);
   });
 });
+
+test(
+  'the replica of a rebuilt container without a network interface is replaced',
+  { timeout: 60_000 },
+  async () => {
+    const scenario = await openScenario('one', { families: [familyOf('alpine')] });
+    const disks = [{ key: 'rootfs', storage: 'local-lvm', size: '1G' }];
+    const rebuild = async () => {
+      await scenario.delete(9000);
+      await scenario.apply({
+        do: 'add-guest',
+        guest: { vmid: 9000, type: 'lxc', name: 'alpine-3', node: 'pve1', template: true, disks },
+      });
+      await scenario.run();
+      return scenario.resolve('alpine@latest', 'pve2');
+    };
+    expect(await rebuild()).toBe(100);
+    expect(await rebuild()).toBe(101);
+  },
+);

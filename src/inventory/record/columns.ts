@@ -35,6 +35,7 @@ export type ScannedColumns = Pick<
   | 'memoryBytes'
   | 'osType'
   | 'builtAt'
+  | 'diskCreatedAt'
   | 'tags'
   | 'pool'
   | 'imported'
@@ -124,6 +125,7 @@ function toDetailColumns(
   const storages = [...new Set(disks.filter(isCopiedDisk).flatMap(({ storage }) => storage ?? []))].sort();
   return {
     generation,
+    diskCreatedAt: details.diskCreatedAt === undefined ? undefined : new Date(details.diskCreatedAt),
     machineId: details.machineId ?? null,
     configDigest: digest,
     diskBytes: BigInt(diskBytes),

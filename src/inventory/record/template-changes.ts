@@ -55,6 +55,11 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
   const gone = new Set(observation.gone);
   const context = { observation, host, classIds, activeClassIds, clusterIds, templatesByVmid };
   const existingRows = new Map(input.rows.map((row) => [row.vmid, primaryRows.get(row.vmid) ?? row]));
+  for (const template of templates) {
+    const row = existingRows.get(template.vmid);
+    if (row && hasNewDisk(row, template))
+      existingRows.set(row.vmid, { ...row, reopenedAt: new Date(observation.at) });
+  }
 
   const trustedRows = [...existingRows.values()].map((row) =>
     isRowStale(row, templatesByVmid) ? clearLineage(row) : row,
@@ -73,6 +78,7 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
     const lineage = lineages.get(template.vmid) ?? { role: 'original', marked: false };
     const state = computeState({ lineage, row, templatesByVmid, gone, existingRows });
     const columns = {
+      reopenedAt: existingRows.get(template.vmid)?.reopenedAt,
       buildId: resolveBuildId(template.vmid, { templatesByVmid, rows: existingRows, lineages }),
       ...toTemplateColumns(template, { row, lineage, state }, context),
       ...toDriftColumns(template, { templatesByVmid, rows: existingRows, lineages }),
@@ -125,6 +131,15 @@ function isRowStale(row: TemplateRow, templatesByVmid: ReadonlyMap<number, Obser
     return isImportedVmidReused(row, { name, builtAt: details?.builtAt }, source?.details?.builtAt);
   }
   return details !== undefined && row.generation !== null && row.generation !== details.generation;
+}
+
+/**
+ * Returns whether an original's disk was recreated. This is the only sign that a container without a network
+ * interface was rebuilt. Moving the disk has the same effect, which merely refreshes the copies.
+ */
+function hasNewDisk({ sourceVmid, diskCreatedAt }: TemplateRow, { details }: ObservedTemplate): boolean {
+  if (sourceVmid !== null || diskCreatedAt === null || details?.diskCreatedAt === undefined) return false;
+  return diskCreatedAt.getTime() !== details.diskCreatedAt;
 }
 
 function clearLineage(row: TemplateRow): TemplateRow {

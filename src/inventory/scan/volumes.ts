@@ -14,10 +14,13 @@ interface VolumeOptions {
   signal?: AbortSignal;
 }
 
+/** The names of a storage's volumes, and their creation times in epoch seconds if the storage reports them. */
+type VolumeTimes = ReadonlyMap<string, number | undefined>;
+
 interface VolumeCheck extends VolumeOptions {
   storages: ClusterObservation['storages'];
-  /** Volume names by storage, so that a scan lists each storage once. */
-  listings: Map<string, Promise<ReadonlySet<string>>>;
+  /** Volumes by storage, so that a scan lists each storage once. */
+  listings: Map<string, Promise<VolumeTimes>>;
 }
 
 /**
@@ -45,10 +48,23 @@ async function checkTemplate(template: ObservedTemplate, check: VolumeCheck): Pr
     throw error;
   });
   if (missingDisks === undefined) return template;
+  const diskCreatedAt = missingDisks ? await readDiskCreationTime(template, details, check) : undefined;
   const cached = check.cache.guests.get(vmid);
   if (cached?.details?.digest === details.digest)
-    check.cache.guests.set(vmid, { ...cached, details: { ...cached.details, missingDisks } });
-  return { ...template, details: { ...details, missingDisks } };
+    check.cache.guests.set(vmid, { ...cached, details: { ...cached.details, missingDisks, diskCreatedAt } });
+  return { ...template, details: { ...details, missingDisks, diskCreatedAt } };
+}
+
+/** Returns when the root disk of a container without a machine ID was created, in epoch milliseconds. */
+async function readDiskCreationTime(
+  template: ObservedTemplate,
+  { disks, machineId }: TemplateDetails,
+  check: VolumeCheck,
+): Promise<number | undefined> {
+  const root = disks.find(({ drive }) => drive === 'rootfs');
+  if (root === undefined || machineId !== undefined) return undefined;
+  const seconds = (await listVolumes(template, root, check))?.get(toVolumeName(root.volume));
+  return seconds === undefined ? undefined : seconds * 1000;
 }
 
 /** Returns the keys of the disks that are certain to be missing, or undefined if the check must be repeated. */
@@ -59,7 +75,7 @@ async function findMissingDisks(
 ): Promise<string[] | undefined> {
   const missing: string[] = [];
   for (const disk of disks.filter(isCopiedDisk)) {
-    const names = await listVolumeNames(template, disk, check);
+    const names = await listVolumes(template, disk, check);
     if (names === undefined) return undefined;
     if (!names.has(toVolumeName(disk.volume)) && (await isConfirmedAbsent(template, disk, check)))
       missing.push(disk.drive);
@@ -70,11 +86,11 @@ async function findMissingDisks(
   return config.digest === digest ? missing : undefined;
 }
 
-function listVolumeNames(
+function listVolumes(
   { node, kind }: ObservedTemplate,
   disk: Disk,
   { client, storages, listings, signal }: VolumeCheck,
-): Promise<ReadonlySet<string>> | undefined {
+): Promise<VolumeTimes> | undefined {
   const storage = storages.find((candidate) => candidate.node === node && candidate.name === disk.storage);
   const content = kind === 'qemu' ? 'images' : 'rootdir';
   if (!storage?.active || !storage.content.includes(content)) return undefined;
@@ -82,7 +98,7 @@ function listVolumeNames(
   const listing =
     listings.get(key) ??
     listStorageContent(client, { node, storage: storage.name }, { content, signal }).then(
-      (volumes) => new Set(volumes.map(({ volume }) => toVolumeName(volume))),
+      (volumes) => new Map(volumes.map(({ volume, ctime }) => [toVolumeName(volume), ctime])),
     );
   listings.set(key, listing);
   return listing;

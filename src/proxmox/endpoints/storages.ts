@@ -23,6 +23,8 @@ export interface StorageVolume {
   vmid?: number;
   /** Base volume of a linked clone. The format depends on the storage type. */
   parent?: string;
+  /** Creation time in epoch seconds. Not every storage type reports it. */
+  ctime?: number;
 }
 
 const definition = z
@@ -48,6 +50,7 @@ const volume = z
     size: maybe(number),
     vmid: maybe(integer),
     parent: maybe(text),
+    ctime: maybe(integer),
   })
   .transform(({ volid, ...rest }): StorageVolume => ({ volume: volid, ...rest }));
 

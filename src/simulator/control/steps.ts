@@ -162,7 +162,13 @@ function runAddGuest(cluster: Cluster, { guest }: StepByAction<'add-guest'>): Co
     volumes: [],
   });
   for (const volume of expanded.volumes) {
-    cluster.volumes.add({ ...volume, node: volume.node, vmid: volume.vmid, parent: volume.parent });
+    cluster.volumes.add({
+      ...volume,
+      node: volume.node,
+      vmid: volume.vmid,
+      parent: volume.parent,
+      createdAt: cluster.nowSeconds(),
+    });
   }
   for (const expandedGuest of expanded.guests) addGuest(cluster, expandedGuest);
   return {};

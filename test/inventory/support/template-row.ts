@@ -48,6 +48,7 @@ export function templateRow(overrides: Partial<TemplateRow> = {}): TemplateRow {
     reopenedAt: null,
     copiedAt: null,
     builtAt: null,
+    diskCreatedAt: null,
     versionId: null,
     ...overrides,
   };
