@@ -21,12 +21,17 @@ export function parsePlanFindings(json: string): PlanFinding[] {
   return z.array(findingSchema).parse(JSON.parse(json));
 }
 
+/** A template's integrity already reports these, and a stored finding would outlast the repair. */
+const repairCodes: ReadonlySet<string> = new Set(['DISK_MISSING', 'SETTINGS_DRIFTED']);
+
 /** Lists a plan's warnings. */
 export function listPlanFindings({ warnings, placements }: Plan): PlanFinding[] {
   return [
     ...warnings.map((message): PlanFinding => ({ kind: 'DEGRADED', code: 'POLICY_WARNING', message })),
     ...placements.flatMap(({ sourceVmid: vmid, node, warnings: found = [] }) =>
-      found.map(({ code, message }): PlanFinding => ({ kind: 'DEGRADED', code, message, vmid, node })),
+      found
+        .filter(({ code }) => !repairCodes.has(code))
+        .map(({ code, message }): PlanFinding => ({ kind: 'DEGRADED', code, message, vmid, node })),
     ),
   ];
 }
