@@ -107,7 +107,7 @@ describe('a change to the original', () => {
     await field.set(8000, { memory: '256', net0: `${net0},tag=7` });
     await field.run();
     expect(field.config(101)).toMatchObject({ memory: '256', net0: expect.stringContaining('tag=7') });
-    expect(field.config(101)?.['net0']?.replace(',tag=7', '')).toBe(before);
+    expect(field.config(101)?.['net0']?.split(',').sort()).toEqual(`${before},tag=7`.split(',').sort());
   });
 
   test.for([
