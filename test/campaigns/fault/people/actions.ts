@@ -232,6 +232,22 @@ export async function promote(session: Session, build: Build): Promise<void> {
   await session.oracle.checkLookups();
 }
 
+/** Repeats the promotion of a restored original, as the status advises. Its UUID alone is not proof of its content. */
+export async function confirmRestoredStable(session: Session): Promise<void> {
+  const { model } = session;
+  const build = listMembers(session).find((member) => member.build.image === model.stable)?.build;
+  if (!build || build.revoked || build.vmids.length === 1) return;
+  // The promotion must not accept another build that claims the version.
+  const namesakes = listNamesakes(model, build);
+  for (const member of listMembers(session))
+    if (namesakes.includes(member.build)) await session.remove(member.guest);
+  await session.mutate('promoteVersion', {
+    ...(await findVersion(session, build)),
+    channel: 'stable',
+    force: true,
+  });
+}
+
 async function revoke(session: Session, build: Build, role: Role): Promise<void> {
   const target = await findVersion(session, build);
   const tested = await testVersion(session, target.version);

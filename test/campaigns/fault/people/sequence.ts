@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { actions, promote } from './actions.ts';
+import { actions, confirmRestoredStable, promote } from './actions.ts';
 import { createModel } from './model.ts';
 import type { Violation } from './oracle.ts';
 import { Session, type Log, type Snapshot } from './session.ts';
@@ -123,6 +123,7 @@ async function converge(session: Session): Promise<boolean> {
   await session.run();
   await actions['fix-rules'](session);
   for (const guest of session.guests) if (model.edited.has(guest.id)) await session.remove(guest);
+  await confirmRestoredStable(session);
   if (!oracle.findLatest()) await actions.build(session, 0);
   await session.scanIfChanged();
   let defects = await oracle.listDefects();
