@@ -5,7 +5,7 @@
  */
 import { z } from 'zod';
 import type { Template } from '../../prisma/generated/sqlite/client.ts';
-import { isCopiedDisk } from './lineage/generation.ts';
+import { isCopiedDisk, listStorageNames } from './lineage/generation.ts';
 import type { Lineage } from './lineage/lineage.ts';
 import type { ObservedTemplate, TemplateDetails } from './observation.ts';
 import { diffSettings, digestSettings, readBaselineNote, type Settings } from './settings.ts';
@@ -18,7 +18,8 @@ export type DriftRow = Partial<
     Pick<
       Template,
       'integrity' | 'integrityDetail' | 'originSettings' | 'configDigest' | 'copiedAt' | 'createdAt'
-    >
+    > &
+    Pick<Template, 'node' | 'generation' | 'machineId' | 'storageNames' | 'diskBytes'>
 >;
 
 interface DriftContext {
@@ -57,11 +58,45 @@ export const freshCopyColumns = {
 } as const;
 
 /** Checks a template's disks and, for a replica or a link copy, its settings. */
-export function checkDrift({ vmid, details }: ObservedTemplate, context: DriftContext): Drift | undefined {
+export function checkDrift(
+  { vmid, node, details }: ObservedTemplate,
+  context: DriftContext,
+): Drift | undefined {
   if (!details) return undefined;
   const row = context.rows.get(vmid);
-  if (!followsSource(vmid, context)) return checkVolumes(details, row);
-  return compareCopy(details, row, findExpectation(vmid, context));
+  if (!followsSource(vmid, context))
+    return checkDetachedDisks(vmid, details, context) ?? checkVolumes(details, row);
+  return compareCopy({ node, details }, row, findExpectation(vmid, context));
+}
+
+/** Detects an original that no longer has any disk. As a new build, it would replace its intact copies. */
+function checkDetachedDisks(
+  vmid: number,
+  details: TemplateDetails,
+  { rows, lineages, templatesByVmid }: DriftContext,
+): Drift | undefined {
+  if (hasDataDisk(details)) return undefined;
+  const row = rows.get(vmid);
+  const hadDisk =
+    isSameMachine(details, row) &&
+    (row.integrity === 'DISK_MISSING' || (row.diskBytes ?? 0) > details.diskBytes);
+  const hasIntactCopy = [...lineages].some(
+    ([copy, { sourceVmid, sourceReused }]) =>
+      sourceVmid === vmid && !sourceReused && hasDataDisk(templatesByVmid.get(copy)?.details),
+  );
+  return hadDisk || hasIntactCopy
+    ? { integrity: 'DISK_MISSING', integrityDetail: 'All disks were detached from the template' }
+    : undefined;
+}
+
+function hasDataDisk(details: TemplateDetails | undefined): boolean {
+  return (
+    details?.disks.some((disk) => isCopiedDisk(disk) && !/^(?:efidisk|tpmstate)/.test(disk.drive)) ?? false
+  );
+}
+
+function isSameMachine({ machineId }: TemplateDetails, row: DriftRow | undefined): row is DriftRow {
+  return machineId !== undefined && machineId === row?.machineId;
 }
 
 /** Returns whether a template is kept in line with its source. A class keeps the settings it was deployed with. */
@@ -116,13 +151,30 @@ function findPasswordChange(
 
 /** Returns a copy's problem, if any. Without `expected`, only changes to the copy itself can be detected. */
 export function compareCopy(
-  copy: TemplateDetails,
+  { node, details: copy }: { node: string; details: TemplateDetails },
   row: DriftRow | undefined,
   expected: Expectation | undefined,
 ): Drift | undefined {
-  return (
-    checkVolumes(copy, row) ?? (expected ? compareSettings(copy, row, expected) : checkBaseline(copy, row))
-  );
+  const drift =
+    checkVolumes(copy, row) ?? (expected ? compareSettings(copy, row, expected) : checkBaseline(copy, row));
+  if (drift?.integrity === 'DISK_MISSING' || row?.settingsBaseline === acceptedBaseline) return drift;
+  if (!isSameMachine(copy, row)) return drift;
+  if (row.integrityDetail === replacedDisk.integrityDetail) return replacedDisk;
+  return drift?.integrity !== 'MODIFIED' && hasReplacedDisk(copy, node, row) ? replacedDisk : drift;
+}
+
+/** Only one scan can observe the replacement, so the result is kept until the copy is adopted or removed. */
+const replacedDisk: Drift = {
+  integrity: 'MODIFIED',
+  integrityDetail: 'A disk of the copy was replaced or resized',
+};
+
+/** Compares a copy's volumes with the last scan. Proxmox also renames volumes when it moves them. */
+function hasReplacedDisk({ generation, disks }: TemplateDetails, node: string, row: DriftRow): boolean {
+  // Undoing a reported edit, such as an added disk, changes the generation too.
+  if (row.integrity !== 'VERIFIED' && row.integrity !== 'DRIFTED') return false;
+  const isMoved = row.node !== node || row.storageNames !== listStorageNames(disks).join(',');
+  return !isMoved && (row.generation ?? generation) !== generation;
 }
 
 function checkVolumes({ missingDisks }: TemplateDetails, row: DriftRow | undefined): Drift | undefined {

@@ -28,7 +28,7 @@ export interface IntegrityContext {
 type IntegrityRule = (template: ObservedTemplate, context: IntegrityContext) => IntegrityResult | undefined;
 
 /** The rules in order of precedence, which is the order of the `Integrity` enum. */
-const rules: readonly IntegrityRule[] = [checkProof, checkTrust, checkDrift];
+const rules: readonly IntegrityRule[] = [checkProof, checkTrust, checkRemoteTrust, checkDrift];
 
 /**
  * Computes a template's integrity for both the recorder and the planners. A template that the scan could not
@@ -49,6 +49,19 @@ export function assessIntegrity(vmid: number, context: IntegrityContext): Integr
 
 function checkProof({ proof }: ObservedTemplate): IntegrityResult | undefined {
   return proof?.problem ? { integrity: 'UNVERIFIED', integrityDetail: proof.problem } : undefined;
+}
+
+/** Applies a link plan's finding that an original is untrusted to its link copy and to that copy's replicas. */
+function checkRemoteTrust(
+  { vmid }: ObservedTemplate,
+  { lineages, rows }: IntegrityContext,
+): IntegrityResult | undefined {
+  const { role, sourceVmid = vmid, sourceReused } = lineages.get(vmid) ?? {};
+  const copy = role === 'replica' && !sourceReused ? sourceVmid : vmid;
+  const row = rows.get(copy);
+  return lineages.get(copy)?.origin && row?.integrity === 'UNTRUSTED'
+    ? { integrity: 'UNTRUSTED', integrityDetail: row.integrityDetail ?? null }
+    : undefined;
 }
 
 /**

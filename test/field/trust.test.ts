@@ -59,6 +59,24 @@ test('a link sends only trusted originals, and the target trusts the copies', as
   expect(await field.resolve('debian@1.0.0', 'edge2')).not.toBeNull();
 });
 
+test(
+  'link copies follow changes to the trust rule of their source cluster',
+  { timeout: 60_000 },
+  async () => {
+    const field = await openScenario('link', { families: [familyOf('debian')], links: [labToEdge] });
+    await field.run();
+    field.configure({ trust: { pools: ['templates'] } });
+    await field.run();
+    await field.hub('scan');
+    expect(await field.resolve('debian@1.0.0', 'edge1')).toBeNull();
+
+    field.configure({ trust });
+    await field.run();
+    await field.run();
+    expect(await field.resolve('debian@1.0.0', 'edge2')).toBe(101);
+  },
+);
+
 test('removeOriginals requires a trust rule in the clusters file and in the API', async () => {
   const field = await openScenario('one', { families: [removing] });
   const checked = await field.hub('config', 'check');

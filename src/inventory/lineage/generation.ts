@@ -51,6 +51,11 @@ export function isCopiedDisk(disk: Disk): boolean {
   return disk.volume !== undefined && !disk.cdrom && !disk.cloudinit && !disk.unused;
 }
 
+/** Lists the storages of the disks that a full clone copies, in sorted order. */
+export function listStorageNames(disks: readonly Disk[]): string[] {
+  return [...new Set(disks.filter(isCopiedDisk).flatMap(({ storage }) => storage ?? []))].sort();
+}
+
 function listIdentityParts(options: Readonly<Record<string, string>>): string[] {
   const parts = [
     matchGroup(options['smbios1'], /(?:^|,)uuid=([^,]+)/),

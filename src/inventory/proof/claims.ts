@@ -23,7 +23,8 @@ export function listClaims({ templates, nodes }: ClusterObservation): Claim[] {
       identity,
       generation,
       marker: markers.findLast((marker) => marker.vmid === vmid),
-      inherited: markers.findLast((marker) => marker.vmid !== vmid),
+      // A clone of an adopted original is treated like a clone of any other original.
+      inherited: markers.findLast((marker) => marker.vmid !== vmid && marker.kind !== 'original'),
       legacySource: legacy.get(vmid),
     };
   });

@@ -1,5 +1,5 @@
 import type { DriftColumns } from '../drift.ts';
-import { isCopiedDisk } from '../lineage/generation.ts';
+import { listStorageNames } from '../lineage/generation.ts';
 import type { Lineage } from '../lineage/lineage.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
 import { toRowKind, type TemplateRow } from '../template-rows.ts';
@@ -122,7 +122,7 @@ function toDetailColumns(
   { observation }: RowContext,
 ): Partial<ScannedColumns> {
   const { generation, digest, diskBytes, disks, linkedClones, cores, memoryBytes, osType, builtAt } = details;
-  const storages = [...new Set(disks.filter(isCopiedDisk).flatMap(({ storage }) => storage ?? []))].sort();
+  const storages = listStorageNames(disks);
   return {
     generation,
     diskCreatedAt: details.diskCreatedAt === undefined ? undefined : new Date(details.diskCreatedAt),

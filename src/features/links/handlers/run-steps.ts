@@ -274,7 +274,7 @@ async function recordComparisons(
     if (!data) continue;
     await store.transaction(async ({ template }) => {
       await template.update({ where: { id: row.id }, data });
-      if (columns.integrity !== 'DRIFTED') return;
+      if (columns.integrity !== 'DRIFTED' && columns.integrity !== 'UNTRUSTED') return;
       await template.updateMany({
         where: {
           clusterId,
@@ -283,7 +283,7 @@ async function recordComparisons(
           isClassTemplate: false,
           integrity: 'VERIFIED',
         },
-        data: { integrity: 'DRIFTED', integrityDetail: columns.integrityDetail },
+        data: { integrity: columns.integrity, integrityDetail: columns.integrityDetail },
       });
     });
   }

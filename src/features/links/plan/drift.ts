@@ -11,13 +11,17 @@ export type ComparedCopy = PlanTemplate & { expected?: Expectation };
 
 /** Compares a link copy with its original, after applying the link's bridge mapping to the original. */
 export function compareWithOriginal(copy: PlanTemplate, original: PlanTemplate, link: Link): ComparedCopy {
-  if (!copy.seen || !original.seen || original.integrity !== 'VERIFIED' || copy.integrity === 'UNVERIFIED')
-    return copy;
+  if (!copy.seen || !original.seen || copy.integrity === 'UNVERIFIED') return copy;
   const { details } = original.seen;
   const { settings, disks } = describeExpectation(details, { source: original.row, copy: copy.row });
   const cards = details.needs.cards.map(({ key, bridge }) => ({ key, bridge: mapName(link.bridge, bridge) }));
   const expected = { settings: withBridges(settings, cards), disks };
-  const drift = compareCopy(copy.seen.details, copy.row, expected);
+  if (original.integrity === 'UNTRUSTED') {
+    const integrityDetail = `Original ${original.vmid} is not trusted in the source cluster`;
+    return { ...copy, expected, integrity: 'UNTRUSTED', integrityDetail };
+  }
+  if (original.integrity !== 'VERIFIED') return copy;
+  const drift = compareCopy(copy.seen, copy.row, expected);
   return { ...copy, expected, integrity: 'VERIFIED', integrityDetail: null, ...drift };
 }
 

@@ -75,6 +75,8 @@ function planOriginal(original: PlanTemplate, context: TransferContext, blocker?
     node: copy.node ?? undefined,
     warnings,
   };
+  if (original.integrity === 'UNTRUSTED')
+    return { compared, line: { ...line, status: 'EXCLUDED', reason: findIntegrityExclusion(original) } };
   if (compared.integrity === 'MODIFIED')
     return { compared, line: { ...line, status: 'BLOCKED', reason: describeModifiedCopy(compared) } };
   if (!needsRepair(compared)) return { compared, line: { ...line, status: 'PRESENT' } };

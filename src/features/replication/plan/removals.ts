@@ -130,8 +130,8 @@ function isReferencedByMarker(vmid: number, { replicas }: ClusterModel): boolean
 }
 
 /**
- * Decides whether an outdated replica can be removed. Its node must have a current replica, and no step may
- * be in progress for the placement.
+ * Decides whether an outdated replica can be removed. Its node must have a verified replacement, and no step
+ * may be in progress for the placement.
  */
 function decideOutdatedRemoval(
   replica: ObservedPlanTemplate,
@@ -140,8 +140,9 @@ function decideOutdatedRemoval(
   const { node } = replica.seen;
   const pair = formatPlacementKey(source.vmid, node);
   if (isCurrentReplica(replica, source) || model.running.has(pair)) return undefined;
-  const hasReplacement = model.replicas.get(pair)?.some((other) => isCurrentReplica(other, source));
-  if (source.node === node || hasReplacement) return 'NOW';
+  const current = model.replicas.get(pair)?.filter((other) => isCurrentReplica(other, source)) ?? [];
+  if ([source, ...current].some((other) => other.node === node && other.integrity === 'VERIFIED'))
+    return 'NOW';
   return planned.has(pair) ? 'LATER' : undefined;
 }
 

@@ -1,0 +1,60 @@
+import { expect, test } from 'vitest';
+import { z } from 'zod';
+import { familyOf, openScenario } from './support/scenario.ts';
+
+/** Opens a cluster with original 9000 on pve1 and replica 100 on pve2. */
+async function openReplicated() {
+  const lab = await openScenario('one', { families: [familyOf('debian')] });
+  await lab.run();
+  return {
+    ...lab,
+    vmids: () =>
+      lab
+        .guests()
+        .map(({ vmid }) => vmid)
+        .sort((a, b) => a - b),
+    readNotes: async () =>
+      z.object({ description: z.string() }).parse(await lab.admin('GET', '/nodes/pve2/qemu/100/config')),
+  };
+}
+
+test('an original without disks replaces its replicas only after it gets a new disk', async () => {
+  const lab = await openReplicated();
+  await lab.set(9000, { scsi0: null });
+  await lab.run();
+  expect(lab.vmids()).toEqual([100, 9000]);
+  expect(await lab.resolve('debian@latest', 'pve1')).toBeNull();
+
+  await lab.admin('PUT', '/nodes/pve1/qemu/9000/config', { scsi0: 'local-lvm:3' });
+  await lab.run();
+  expect(lab.vmids()).toEqual([101, 9000]);
+});
+
+test("an unverified template with the original's VMID does not replace the replica on its node", async () => {
+  const lab = await openReplicated();
+  await lab.delete(9000);
+  await lab.hub('scan');
+  await lab.add(9000, 'debian-1.0.0', { node: 'pve2', config: await lab.readNotes() });
+  await lab.run();
+  expect(lab.vmids()).toEqual([100, 9000]);
+});
+
+test('a replica with a replaced disk is not served until it is adopted', async () => {
+  const lab = await openReplicated();
+  await lab.admin('PUT', '/nodes/pve2/qemu/100/config', { scsi0: 'local-lvm:2' });
+  await lab.run();
+  await lab.hub('scan');
+  expect(await lab.resolve('debian@1.0.0', 'pve2')).toBeNull();
+
+  expect(await lab.hub('template', 'adopt', '100')).toMatchObject({ code: 0 });
+  expect(await lab.resolve('debian@1.0.0', 'pve2')).toBe(100);
+});
+
+test('a clone of an adopted original can be a new version', async () => {
+  const lab = await openReplicated();
+  await lab.delete(9000);
+  expect(await lab.hub('template', 'adopt', '100', '--as-original')).toMatchObject({ code: 0 });
+  await lab.add(9001, 'debian-1.1.0', { config: await lab.readNotes() });
+  await lab.hub('scan');
+  expect(await lab.resolve('debian@1.1.0', 'pve1')).toBe(9001);
+});
