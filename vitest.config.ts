@@ -49,6 +49,8 @@ export default defineConfig({
     maxWorkers: 3,
     // Test files share a process: importing the sources again for each file would dominate the run time.
     isolate: false,
+    // The workers already use every core, so fewer garbage collections without helper threads cost less.
+    execArgv: ['--min-semi-space-size=64', '--max-semi-space-size=64', '--single-threaded-gc'],
     setupFiles: './test/support/setup.ts',
     // The tests start the CLI several hundred times.
     env: { NODE_COMPILE_CACHE: join(tmpdir(), 'template-hub-compile-cache') },

@@ -34,7 +34,9 @@ import './templates/types.ts';
 import './webhooks/mutations.ts';
 import './webhooks/types.ts';
 
-/** Builds the schema. It holds no state: resolvers get their dependencies from the context. */
+let schema: GraphQLSchema | undefined;
+
+/** Builds the schema once per process. It holds no state: resolvers get their dependencies from the context. */
 export function createSchema(): GraphQLSchema {
-  return builder.toSchema();
+  return (schema ??= builder.toSchema());
 }

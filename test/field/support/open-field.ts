@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createScaledClock } from '../../../src/cli/commands/demo/scaled-clock.ts';
 import { simulatedClusterConfigs } from '../../../src/cli/commands/demo/simulated-config.ts';
@@ -7,6 +7,7 @@ import { startSimulator, type Simulator } from '../../../src/simulator/simulator
 import type { ClusterState } from '../../../src/simulator/state.ts';
 import { readWorld, type World, type WorldCluster } from '../../../src/simulator/world/schema.ts';
 import { createTempFolder, runHubInProcess, type Outcome } from '../../cli/support.ts';
+import { createTestDatabase } from '../../support/database.ts';
 import { startIdleClock } from '../../support/idle-clock.ts';
 
 /** A simulated cluster served over HTTPS, and a CLI with its own database. */
@@ -49,10 +50,12 @@ export async function openField(name: string, options: FieldOptions = {}): Promi
   const read = await readWorld(join(import.meta.dirname, '..', 'worlds', `${name}.yaml`));
   const changed = read.clusters.map((item) => change(adaptForTests(item)));
   const world: World = { clusters: [...changed, ...(beside ? changed.map(beside) : [])] };
+  const place = createTempFolder();
+  mkdirSync(join(place.folder, 'data'), { mode: 0o700 });
+  await createTestDatabase(join(place.folder, 'data', 'template-hub.db'));
   const idle = startIdleClock();
   const clock = simulatorSpeed ? createScaledClock(systemClock, simulatorSpeed) : idle.clock;
   const { simulator, addresses, close } = await startSimulator({ world, clock });
-  const place = createTempFolder();
   const entries = simulatedClusterConfigs(world, addresses).map(
     ({ id, host, port, token, user, password, tls }) => ({
       id,
