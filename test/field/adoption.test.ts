@@ -1,5 +1,8 @@
+import { cpSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
+import { worldSchema } from '../../src/simulator/world/schema.ts';
 import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
 
 const trust = { vmidRanges: [{ first: 9000, last: 9099 }] };
@@ -118,4 +121,29 @@ test('a link does not send a build again after a replica replaces its original',
   await field.run();
   expect(field.guests('edge')).toHaveLength(2);
   expect(await field.resolve('debian@1.0.0', 'edge2')).not.toBeNull();
+});
+
+test('a promoted build resolves and reaches a new node after the node of its original left the cluster', async () => {
+  const before = await openReplicated('three');
+  await before.hub('family', 'promote', 'debian', '1.0.0', 'stable');
+  const replica = await before.resolve('debian@stable', 'pve2');
+  const [saved] = worldSchema.parse(before.simulator.snapshot()).clusters;
+  const field = await openScenario('three', {
+    families: [familyOf('debian')],
+    change: (cluster) => ({
+      ...cluster,
+      nodes: cluster.nodes.map((node) => (node.name === 'pve3' ? { ...node, name: 'pve4' } : node)),
+      guests: saved?.guests.filter(({ node }) => node !== 'pve3') ?? [],
+      volumes: saved?.volumes.filter(({ node }) => node !== 'pve3') ?? [],
+    }),
+  });
+  cpSync(join(before.folder, 'data'), join(field.folder, 'data'), { recursive: true });
+  await field.advance(3_600_000);
+
+  expect((await field.run()).stdout).toContain('Original 9000 no longer exists');
+  expect(await field.resolve('debian@stable', 'pve2')).toBe(replica);
+  expect((await field.hub('cluster', 'list')).stdout).toContain('3/3');
+  expect(await field.hub('template', 'adopt', String(replica), '--as-original')).toMatchObject({ code: 0 });
+  await field.run();
+  expect(await field.resolve('debian@stable', 'pve4')).toBe(102);
 });

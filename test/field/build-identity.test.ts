@@ -4,6 +4,11 @@ import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
 type Scenario = Awaited<ReturnType<typeof openScenario>>;
 
 const families = [familyOf('debian')];
+const talos = {
+  name: 'talos',
+  originals: { tags: ['talos_version_*'] },
+  version: { from: 'TAG', pattern: 'talos_version_(?<version>.+)' },
+};
 
 async function openReplicated(...args: Parameters<typeof openScenario>) {
   const scenario = await openScenario(...args);
@@ -55,8 +60,6 @@ describe('builds that claim the same version', { timeout: 60_000 }, () => {
   });
 
   test('a clone that inherited a version tag never joins the version', async () => {
-    const version = { from: 'TAG', pattern: 'talos_version_(?<version>.+)' };
-    const talos = { name: 'talos', originals: { tags: ['talos_version_*'] }, version };
     const scenario = await openReplicated('tagged', { families: [talos] });
     await cloneOriginal(scenario, 500, 'team-database');
     await scenario.run();
@@ -65,6 +68,23 @@ describe('builds that claim the same version', { timeout: 60_000 }, () => {
     await scenario.run();
     expect(await scenario.resolve('talos@v1.9.5', 'pve1')).toBeNull();
     expect(await scenario.hubJson('family', 'show', 'talos')).toMatchObject(withWarning(/team-database/));
+  });
+
+  test('a clone that inherited a version tag is not removed with the retired version', async () => {
+    const scenario = await openScenario('tagged');
+    scenario.configure(
+      { trust: { vmidRanges: [{ first: 500, last: 9999 }] } },
+      { families: [{ ...talos, keep: { versions: 1 }, removeOriginals: true }] },
+    );
+    await scenario.run();
+    await cloneOriginal(scenario, 500, 'team-database');
+    await scenario.run();
+    await scenario.add(9001, 'talos-next', { config: { tags: 'talos_version_v1.10.3' } });
+    await scenario.run();
+    await scenario.run();
+    const removals = await scenario.hubJson('removal', 'list');
+    expect(removals).toContainEqual(expect.objectContaining({ vmid: 9000 }));
+    expect(removals).not.toContainEqual(expect.objectContaining({ vmid: 500 }));
   });
 });
 

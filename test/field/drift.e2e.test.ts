@@ -1,5 +1,6 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import type { WorldCluster } from '../../src/simulator/world/schema.ts';
+import { startHub } from '../cli/support.ts';
 import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
 
 /** Adds the privileges that in-place updates need to every role. */
@@ -22,6 +23,8 @@ async function openReplicated(world: string, options: Parameters<typeof openScen
     plan: async () => JSON.stringify(await field.hubJson('replicate', 'plan')),
   };
 }
+
+const reporting = (text: string) => ({ problems: [{ message: expect.stringContaining(text) }] });
 
 const edits = { sshkeys: null, ciuser: 'private-user', net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr0,tag=30' };
 
@@ -131,6 +134,16 @@ describe('a change to the original', () => {
     const field = await openReplicated('one');
     await field.set(9000, { tags: 'gold' });
     expect(await field.plan()).toContain('tags: {}');
+    expect(await field.hubJson('replicate', 'run')).toMatchObject([reporting('tags: {}')]);
+  });
+
+  test('is reported until a link copy has the same tags', async () => {
+    const field = await openReplicated('link', { links: [labToEdge], policy: { tags: {} } });
+    await field.set(9000, { tags: 'gold' });
+    expect((await field.run()).stdout).toContain("/nodes/edge1/qemu/100/config --tags 'gold'");
+    await field.set(100, { tags: 'gold' }, 'edge');
+    await field.run();
+    expect(await field.hubJson('status')).toEqual([]);
   });
 });
 
@@ -163,8 +176,12 @@ describe('a replica', () => {
   });
 
   test("is reported with a command if it is outside its original's pool", async () => {
-    const field = await openReplicated('pool');
-    expect(await field.plan()).toContain('pveum pool modify Templates --vms 100');
+    const field = await openScenario('pool');
+    expect(await field.hubJson('replicate', 'run')).toMatchObject([reporting('pveum pool modify Templates')]);
+    field.configure({ replication: { pool: 'Templates' } });
+    expect(await field.hubJson('replicate', 'run')).toMatchObject([
+      reporting('pveum pool modify Templates --vms 100'),
+    ]);
   });
 });
 
@@ -175,3 +192,32 @@ test('a promotion notices that the original was rebuilt since the last scan', as
   const outcome = await field.hub('family', 'promote', 'debian', '1.0.0', 'stable', '--json');
   expect(outcome.stdout + outcome.stderr).toContain('VERSION_NOT_READY');
 });
+
+test(
+  'a running server notices a rebuilt original in a requested scan or run',
+  { timeout: 120_000 },
+  async () => {
+    const field = await openScenario('one', { families: [familyOf('debian')], simulatorSpeed: 100 });
+    const environment = { SCAN_INTERVAL: '0' };
+    const server = startHub(['serve', '--port', '0'], { folder: field.folder, environment });
+    onTestFinished(async () => {
+      server.kill();
+      await server.ended;
+    });
+    const [url] = await server.waitFor(/http:\/\/[\w.]+:\d+/);
+    const request = (...args: string[]) => field.hubJson(...args, '--server', url);
+    const rebuild = async () => {
+      await field.delete(9000);
+      await field.add(9000, 'debian-1.0.0');
+    };
+    await request('replicate', 'run');
+
+    await rebuild();
+    await request('replicate', 'run', '--vmid', '9000');
+    expect(await request('template', 'show', '101')).toMatchObject([{ state: 'PRESENT', sourceVmid: 9000 }]);
+
+    await rebuild();
+    await request('scan');
+    expect(await request('template', 'show', '101')).toMatchObject([{ state: 'OUTDATED' }]);
+  },
+);

@@ -93,6 +93,27 @@ describe('a claim without proof', () => {
     expect(await lab.resolve('debian@latest', 'pve2')).toBe(100);
   });
 
+  it('does not turn the restored backup of a container replica into an original', async () => {
+    const lab = await open();
+    const disks = [{ key: 'rootfs', storage: 'local-lvm', size: '1G' }];
+    const container = { type: 'lxc' as const, template: true, disks };
+    await lab.delete(9000);
+    await lab.apply({
+      do: 'add-guest',
+      cluster: 'lab',
+      guest: { ...container, node: 'pve1', vmid: 8000, name: 'debian-2' },
+    });
+    await lab.run();
+    const config = z
+      .object({ description: z.string() })
+      .parse(await lab.admin('GET', '/nodes/pve2/lxc/100/config'));
+    const guest = { ...container, node: 'pve2', vmid: 8500, name: 'debian-2-replica', config };
+    await lab.apply({ do: 'add-guest', cluster: 'lab', guest });
+    await lab.run();
+    expect(await lab.unverified()).toEqual([8500]);
+    expect(lab.vmids()).toEqual([100, 8000, 8500]);
+  });
+
   it('does not demote an original, even after the database is lost', async () => {
     const lab = await open();
     await lab.run();
@@ -132,6 +153,16 @@ describe('the signed marker of a deleted replica', () => {
 });
 
 describe('recovery', () => {
+  it.each(['scan', 'replicate run'])(
+    'reports trust on first use once, in the output of "%s"',
+    async (command) => {
+      const lab = await open();
+      await lab.add(300, 'debian-1-0-0-replica-pve2', { node: 'pve2' });
+      expect((await lab.hub(...command.split(' '))).stderr).toMatch(/first use.*300/s);
+      expect((await lab.hub(...command.split(' '))).stderr).not.toContain('first use');
+    },
+  );
+
   it('trusts a replica on a node that is offline in the first scan, but no later guest', async () => {
     const lab = await open('three');
     await lab.run();

@@ -4,6 +4,7 @@ import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql } from '../api/graphql.ts';
 import { parseVmidArgument } from '../arguments.ts';
 import type { CliContext } from '../context.ts';
+import { createNote, styled } from '../output/text.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
 import { selectCluster } from './clusters/view.ts';
 
@@ -60,6 +61,8 @@ async function adoptTemplate(vmid: number, options: AdoptOptions, context: CliCo
   const role = sourceVmid === null ? 'an original' : `a copy of ${sourceVmid}`;
   writeBlocks(context, [
     `Adopted ${name} (${vmid}) as ${role}.`,
-    ...(integrityDetail === null ? [] : [`Lookups do not return it yet. ${integrityDetail}`]),
+    ...(integrityDetail === null
+      ? []
+      : [createNote(styled('yellow', '!'), `Lookups do not return it yet. ${integrityDetail}`)]),
   ]);
 }

@@ -6,7 +6,8 @@ import { collectVmids } from '../arguments.ts';
 import { confirmByName } from '../confirmation.ts';
 import type { CliContext } from '../context.ts';
 import { pluralize } from '../output/format.ts';
-import { writeBlocks, writeJson, writeLine } from '../output/writer.ts';
+import { createNote } from '../output/text.ts';
+import { writeBlocks, writeJson, writeLine, type Block } from '../output/writer.ts';
 import { selectCluster } from './clusters/view.ts';
 import { removalCauses } from './replication/removal.ts';
 
@@ -74,10 +75,10 @@ const approveDocument = graphql(
   [pendingFields],
 );
 
-function describe(removals: readonly ResultOf<typeof pendingFields>[]): string[] {
+function describe(removals: readonly ResultOf<typeof pendingFields>[]): Block[] {
   return removals.flatMap(({ clusterId, vmid, name, node, cause, reason }) => [
     `${clusterId}: ${vmid} ${name} on ${node} (${removalCauses[cause] ?? cause})`,
-    `  ${reason ?? 'The template will be removed once the deletion checks pass.'}`,
+    createNote(' ', reason ?? 'The template will be removed once the deletion checks pass.'),
   ]);
 }
 

@@ -47,7 +47,9 @@ export { formatReplicaName, sanitizeGuestName } from './policy/replica-name.ts';
 export {
   channelTagPrefix,
   computeReplicaTags,
+  formatOwnTags,
   normalizeTag,
+  revocationTagPrefix,
   type ReplicaTags,
 } from './policy/replica-tags.ts';
 export { matchesSelector, type SelectableTemplate } from './policy/selection.ts';

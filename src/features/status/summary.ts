@@ -15,6 +15,7 @@ import {
   readDivergedOriginals,
   readDuplicates,
   readIntegrityProblems,
+  readLinkTagDifferences,
   readLostOriginals,
 } from './templates.ts';
 
@@ -27,6 +28,7 @@ const sources: readonly ProblemSource[] = [
   readDivergedOriginals,
   readFamilyProblems,
   readTagFailures,
+  readLinkTagDifferences,
   readFailedRuns,
   readClassProblems,
   readLeftoverGuests,

@@ -7,6 +7,7 @@ import { confirmByName } from '../../confirmation.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed } from '../../errors.ts';
 import { pluralize } from '../../output/format.ts';
+import { createNote, type Note } from '../../output/text.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
 import { selectCluster } from '../clusters/view.ts';
 import { runFields } from './run-view.ts';
@@ -46,16 +47,14 @@ interface Removals {
   readonly keep: readonly ResultOf<typeof deferredRemovalFields>[];
 }
 
-/** Formats one line for each template that will be removed or whose removal is postponed. */
-export function describeRemovals({ remove, keep }: Removals): string[] {
+/** Formats one note for each template that will be removed or whose removal is postponed. */
+export function describeRemovals({ remove, keep }: Removals): Note[] {
   return [
-    ...remove.map(
-      ({ vmid, name, node, cause }) =>
-        `  remove  ${vmid} ${name} on ${node} (${removalCauses[cause] ?? cause})`,
+    ...remove.map(({ vmid, name, node, cause }) =>
+      createNote('  remove ', `${vmid} ${name} on ${node} (${removalCauses[cause] ?? cause})`),
     ),
-    ...keep.map(
-      ({ vmid, name, node, reasonCode, reason }) =>
-        `  keep    ${vmid} ${name} on ${node}: ${reasonCode}: ${reason}`,
+    ...keep.map(({ vmid, name, node, reasonCode, reason }) =>
+      createNote('  keep   ', `${vmid} ${name} on ${node}: ${reasonCode}: ${reason}`),
     ),
   ];
 }

@@ -1,4 +1,5 @@
 import {
+  revocationTagPrefix,
   channelTagPrefix,
   normalizeTag,
   computeReplicaTags,
@@ -124,8 +125,6 @@ export function computeChannelTags({ channels, versions }: TaggedFamily, now: nu
     byVersion: new Map(usable.map(({ id }) => [id, [...new Set(tagsOf(id))]])),
   };
 }
-
-export const revocationTagPrefix = 'revoked-';
 
 /**
  * Matches `revoked-<guest>-<time>`. The guest's fingerprint keeps the tag from applying to the clones that inherit

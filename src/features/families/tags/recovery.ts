@@ -1,8 +1,8 @@
 import { splitNames } from '../../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../../store/database.ts';
-import { channelTagPrefix } from '../../replication/index.ts';
+import { channelTagPrefix, revocationTagPrefix } from '../../replication/index.ts';
 import type { Recovery, TaggedTemplate } from '../plan/recovery.ts';
-import { readRevocationTag, revocationTagPrefix } from '../plan/tags.ts';
+import { readRevocationTag } from '../plan/tags.ts';
 
 /** Reads the templates that may record a channel or a revocation, except those whose origin is in doubt. */
 export async function readTaggedTemplates({

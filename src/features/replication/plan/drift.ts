@@ -7,7 +7,7 @@ import {
 } from '../../../guests/index.ts';
 import type { IntegrityResult } from '../../../inventory/integrity.ts';
 import type { ObservedTemplate } from '../../../inventory/observation.ts';
-import { channelTagPrefix, normalizeTag } from '../policy/replica-tags.ts';
+import { formatOwnTags } from '../policy/replica-tags.ts';
 import type { PlanContext, PlanTemplate } from './cluster-model.ts';
 
 /** Returns whether a run must update or replace a copy. */
@@ -82,21 +82,13 @@ export function listMetadataWarnings({ input: { policy }, model }: PlanContext):
 
 function listTagWarnings(pairs: readonly ReplicaPair[]): string[] {
   const differing = pairs.filter(
-    ({ replica, original }) => formatOwnTags(replica) !== formatOwnTags(original),
+    ({ replica, original }) => formatOwnTags(replica.tags) !== formatOwnTags(original.tags),
   );
   if (differing.length === 0) return [];
   const vmids = differing.map(({ replica }) => replica.vmid).join(', ');
   return [
     `The tags of some replicas (${vmids}) differ from those of their originals. To synchronize tags, set "tags: {}" in the policy`,
   ];
-}
-
-function formatOwnTags({ tags }: ObservedTemplate): string {
-  return tags
-    .map(normalizeTag)
-    .filter((tag) => !tag.startsWith(channelTagPrefix))
-    .sort()
-    .join(';');
 }
 
 /**

@@ -3,6 +3,9 @@ import { z } from 'zod';
 /** Prefix of the Proxmox tags that mark the templates that a channel points to. */
 export const channelTagPrefix = 'channel-';
 
+/** Prefix of the Proxmox tags that record a revocation. */
+export const revocationTagPrefix = 'revoked-';
+
 /** The tag format that Proxmox accepts. */
 const tag = z
   .string()
@@ -52,4 +55,13 @@ export function computeReplicaTags(
 ): readonly string[] {
   const removed = new Set(remove.map(normalizeTag));
   return [...(copy ? originalTags.filter((name) => !removed.has(normalizeTag(name))) : []), ...add];
+}
+
+/** Formats tags for comparison, without the channel and revocation tags that Template Hub manages. */
+export function formatOwnTags(tags: readonly string[]): string {
+  return tags
+    .map(normalizeTag)
+    .filter((name) => !name.startsWith(channelTagPrefix) && !name.startsWith(revocationTagPrefix))
+    .sort()
+    .join(';');
 }

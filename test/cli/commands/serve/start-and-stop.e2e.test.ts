@@ -194,6 +194,15 @@ describe('signal handling', { timeout: 120_000 }, () => {
     hanging.destroy();
   });
 
+  it('SIGKILL to the launcher leaves no server running', async () => {
+    const started = start(process.execPath, [join(root, 'bin', 'template-hub.js'), 'serve']);
+    const url = await started.waitFor(listening);
+    expect(findServer(started).pid).toBe(started.child.pid);
+    started.child.kill('SIGKILL');
+    await started.ended;
+    expect(await isListening(url)).toBe(false);
+  });
+
   it('SIGUSR1 does not open the Node.js inspector', async () => {
     const started = start(process.execPath, [join(root, 'bin', 'template-hub.js'), 'serve']);
     const url = await started.waitFor(listening);
