@@ -45,8 +45,8 @@ export default defineConfig({
         },
       },
     ],
-    // Tests often wait for processes and timers, so three workers keep two cores busy.
-    maxWorkers: 3,
+    // Tests often wait for processes and timers, so four workers keep two cores busy.
+    maxWorkers: 4,
     // Test files share a process: importing the sources again for each file would dominate the run time.
     isolate: false,
     // The workers already use every core, so fewer garbage collections without helper threads cost less.

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
-import { legacyClusters, createTempFolder, runHub, startHub } from './support.ts';
+import { legacyClusters, createTempFolder, runHub, runHubInProcess, startHub } from './support.ts';
 
 let temp: ReturnType<typeof createTempFolder>;
 
@@ -13,7 +13,7 @@ beforeAll(() => {
 afterAll(() => temp.remove());
 
 function hub(...args: string[]) {
-  return runHub(args, { folder: temp.folder });
+  return runHubInProcess(args, { folder: temp.folder });
 }
 
 describe('help', () => {
@@ -23,7 +23,7 @@ describe('help', () => {
   });
 
   it('`hub --version` prints the package version', async () => {
-    expect(await hub('--version')).toMatchObject({ code: 0, stdout: `${manifest.version}\n` });
+    expect(await runHub(['--version'], temp)).toMatchObject({ code: 0, stdout: `${manifest.version}\n` });
   });
 
   it('`hub --help` lists the top-level commands', async () => {
@@ -50,6 +50,10 @@ describe('the argument parser', () => {
     expect(code).toBe(2);
     expect(stdout).toBe('');
     expect(stderr).toMatch(message);
+  });
+
+  it('sets the exit code of the process', async () => {
+    expect(await runHub(['frob'], temp)).toMatchObject({ code: 2, stdout: '' });
   });
 });
 
@@ -81,7 +85,7 @@ describe('config', () => {
       expect(code).toBe(1);
       expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'AUTH_NOT_CONFIGURED' } });
       expect(stderr).toMatch(/HOST=0\.0\.0\.0 is reachable .*"hub token create <name> --role admin/);
-      await runHub(['token', 'create', 'me', '--role', 'admin'], { folder: temp.folder });
+      await runHubInProcess(['token', 'create', 'me', '--role', 'admin'], { folder: temp.folder });
       const server = startHub(args, { folder: temp.folder });
       const [, port] = await server.waitFor(/"url":"http:.*:(\d+)"/);
       expect((await fetch(`http://127.0.0.1:${port}/health`)).status).toBe(401);

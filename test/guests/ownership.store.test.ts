@@ -24,7 +24,8 @@ async function open(
   world: WorldInput,
   policy: unknown = {},
 ): Promise<{ lab: Laboratory; server: LabServer }> {
-  laboratory = await createLaboratory({ world, policy });
+  // Polling at the default interval would dominate the run time of the long simulated waits.
+  laboratory = await createLaboratory({ world, policy, intervals: { pollMs: 20_000 } });
   const server = laboratory.boot();
   await laboratory.settle(server);
   return { lab: laboratory, server };

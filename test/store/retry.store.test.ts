@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { Database } from '../../src/store/database.ts';
 import type { Store } from '../../src/store/store.ts';
 import { openTemporaryStore } from '../inventory/support/temporary-store.ts';
 
@@ -26,13 +27,13 @@ it('the store attempts a transaction up to five times if the transaction violate
 });
 
 it.each([
-  ['a missing row', () => store.prisma.lease.findUniqueOrThrow({ where: { name: 'nobody' } })],
+  ['a missing row', (database: Database) => database.lease.findUniqueOrThrow({ where: { name: 'nobody' } })],
   ['an application error', () => Promise.reject(new Error('P2034'))],
 ])('the store does not retry a transaction that fails because of %s', async (_why, fail) => {
   let tries = 0;
-  const work = () => {
+  const work = (database: Database) => {
     tries += 1;
-    return fail();
+    return fail(database);
   };
   await expect(store.transaction(work)).rejects.toThrow();
   expect(tries).toBe(1);

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { findSample, createTempFolder, runHub, startHub } from '../cli/support.ts';
+import { findSample, createTempFolder, runHub, runHubInProcess, startHub } from '../cli/support.ts';
 import { startOtlpReceiver, type OtlpReceiver, type ReceivedSpan } from './support/otlp-receiver.ts';
 
 const temp = createTempFolder();
@@ -63,7 +63,7 @@ it(
   longTimeout,
   async () => {
     const apiToken = 'a-token-that-no-trace-may-ever-tell';
-    await runHub(['import', findSample('lab_portal')], { folder: temp.folder });
+    await runHubInProcess(['import', findSample('lab_portal')], { folder: temp.folder });
     const environment = {
       OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: `${receiver.url}/v1/traces`,
       OFFLINE: 'true',

@@ -34,7 +34,9 @@ function timeIn({ clock }: Laboratory, hours: number): string {
 }
 
 test('a link schedule starts one run per scheduled time but does not delay manual requests', async () => {
-  const open = await openSites({ links: [northToSouth({ templates: pick('debian-12') })] });
+  // Polling at the default interval for seven simulated hours would dominate the run time.
+  const intervals = { pollMs: 120_000 };
+  const open = await openSites({ links: [northToSouth({ templates: pick('debian-12') })], intervals });
   laboratory = open;
   const [hours, minutes] = timeIn(open, 6).split(':').map(Number);
   const later = northToSouth({ schedule: `${minutes} ${hours} * * *` });

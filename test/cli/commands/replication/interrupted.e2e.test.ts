@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { createTempFolder, runHub, startHub, type RunningHub } from '../../support.ts';
+import { createTempFolder, runHubInProcess, startHub, type RunningHub } from '../../support.ts';
 
 const temp = createTempFolder();
 const world = join(import.meta.dirname, '..', '..', '..', 'field', 'worlds', 'prot.yaml');
@@ -32,7 +32,9 @@ describe('hub replicate run', { timeout: 120_000 }, () => {
   ] as const)(
     'handles %s by reporting that the run will continue and exiting with code %i',
     async (signal, expected) => {
-      expect(await runHub(['replicate', 'pause', 'lab', '--server', url], temp)).toMatchObject({ code: 0 });
+      expect(await runHubInProcess(['replicate', 'pause', 'lab', '--server', url], temp)).toMatchObject({
+        code: 0,
+      });
       const watching = startHub(['replicate', 'run', '--server', url], temp);
       await watching.waitFor(/^run \d+ is waiting: /);
       watching.kill(signal);
@@ -45,9 +47,11 @@ describe('hub replicate run', { timeout: 120_000 }, () => {
   );
 
   it('can be interrupted without stopping the run on the server', async () => {
-    expect(await runHub(['replicate', 'resume', 'lab', '--server', url], temp)).toMatchObject({ code: 0 });
+    expect(await runHubInProcess(['replicate', 'resume', 'lab', '--server', url], temp)).toMatchObject({
+      code: 0,
+    });
     const read = async () => {
-      const { stdout } = await runHub(['replicate', 'status', '--server', url, '--json'], temp);
+      const { stdout } = await runHubInProcess(['replicate', 'status', '--server', url, '--json'], temp);
       return z.array(z.unknown()).parse(JSON.parse(stdout))[0];
     };
     await expect.poll(read, { timeout: 60_000 }).toMatchObject({ status: 'FINISHED', outcome: 'SUCCEEDED' });

@@ -29,7 +29,7 @@ let suspension: { ms: number; fall(): void } | undefined;
 
 beforeEach(async () => {
   laboratory = await createLaboratory({
-    world: buildWorld({ nodes: 3, local: 2, shared: 0 }),
+    world: buildWorld({ nodes: 3, local: 2, shared: 0, bytes: 1024 ** 2 }),
     onRequest: recordChange,
   });
   await configure(9000, { tags: 'linux;old' });
