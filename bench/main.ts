@@ -23,6 +23,7 @@ const benchmarks = new Map<string, Benchmark>([
   ['servers', { file: './servers.ts', builds: server }],
   ['soak', { file: './soak.ts', builds: server }],
   ['replication', { file: './replication.ts', builds: sources }],
+  ['fanout', { file: './fanout.ts', builds: sources }],
   ['classes', { file: './classes.ts', builds: sources }],
   ['links', { file: './links.ts', builds: sources }],
 ]);

@@ -1,5 +1,5 @@
 import type { WorldInput } from '../../src/simulator/world/schema.ts';
-import { createLaboratory } from '../../test/features/replication/support/laboratory.ts';
+import { createLaboratory, type Laboratory } from '../../test/features/replication/support/laboratory.ts';
 import {
   buildTemplate,
   clusterId,
@@ -31,14 +31,31 @@ export const templates = [
 
 export const nodeCount = 8;
 
-/** Builds a cluster of eight nodes with local storage only. */
-function buildBenchWorld(): WorldInput {
+interface Original {
+  readonly gib: number;
+  /** Node number, starting at 1. */
+  readonly node: number;
+}
+
+export interface Scenario {
+  readonly nodes: number;
+  readonly originals: readonly Original[];
+  readonly policy?: unknown;
+}
+
+function buildOriginal({ gib, node }: Original, index: number) {
+  const bytes = gib * gibibyte;
+  return buildTemplate(9000 + index, `pve${node}`, { storage: 'data', bytes, size: bytes });
+}
+
+/** Builds a cluster with local storage only. */
+function buildBenchWorld({ nodes, originals }: Scenario): WorldInput {
   return {
     clusters: [
       {
         id: clusterId,
         name: clusterId,
-        nodes: Array.from({ length: nodeCount }, (_, index) => ({
+        nodes: Array.from({ length: nodes }, (_, index) => ({
           name: `pve${index + 1}`,
           bandwidth: linkBandwidth,
         })),
@@ -47,57 +64,67 @@ function buildBenchWorld(): WorldInput {
         ],
         users: [{ id: user, password }],
         acl: [{ path: '/', type: 'user', id: user, role: 'Administrator' }],
-        guests: templates.map(({ gib, node }, index) =>
-          buildTemplate(9000 + index, `pve${node}`, {
-            storage: 'data',
-            bytes: gib * gibibyte,
-            size: gib * gibibyte,
-          }),
-        ),
+        guests: originals.map(buildOriginal),
       },
     ],
   };
 }
 
 /**
- * Computes the minimum duration in seconds if each replica is copied from its original. The bound is the load
- * of the busiest disk or network link at full bandwidth. The source disk handles each replica twice (clone
- * and migration). The target disk and both network links handle it once.
+ * Computes a lower bound in seconds if any node that holds a template can be the source. The bound spreads the
+ * total load evenly over all disks and network links at full bandwidth. Each replica passes a disk three times
+ * (the clone, and both ends of the migration) and a network link twice.
  */
-export function computeBound(): number {
-  const nodes = Array.from({ length: nodeCount }, (_, index) => index + 1);
-  const sum = (list: readonly { gib: number }[]) =>
-    list.reduce((total, { gib }) => total + gib, 0) * gibibyte;
-  const loads = nodes.map((node) => {
-    const own = sum(templates.filter((template) => template.node === node));
-    const others = sum(templates) - own;
-    const out = own * (nodeCount - 1);
-    return Math.max((2 * out + others) / diskBandwidth, (out + others) / linkBandwidth);
-  });
-  return Math.max(...loads);
+export function computeBound({ nodes, originals }: Scenario): number {
+  const bytes = originals.reduce((total, { gib }) => total + gib, 0) * gibibyte * (nodes - 1);
+  return Math.max((3 * bytes) / diskBandwidth, (2 * bytes) / linkBandwidth) / nodes;
 }
 
 export interface Measurement {
-  /** Simulated seconds from the first clone request to the last replica. */
+  /** Simulated seconds from the start of the first step to the end of the last step. */
   seconds: number;
   replicas: number;
 }
 
-/** Replicates all templates in the simulator with the given policy. */
-export async function measure(policy: unknown): Promise<Measurement> {
-  const laboratory = await createLaboratory({ world: buildBenchWorld(), policy });
+/** Replicates all originals. With `rebuild`, then rebuilds them and measures only the replacement of the replicas. */
+export async function measure(scenario: Scenario, { rebuild = false } = {}): Promise<Measurement> {
+  const laboratory = await createLaboratory({ world: buildBenchWorld(scenario), policy: scenario.policy });
   try {
+    const { replicationStep } = laboratory.store.prisma;
     const server = laboratory.boot();
+    const { replicator } = server;
     await laboratory.settle(server);
-    await laboratory.drive(server.replicator.stop());
-    const steps = await laboratory.store.prisma.replicationStep.findMany();
+    const skip = rebuild ? await replicationStep.count() : 0;
+    if (rebuild) {
+      await rebuildOriginals(laboratory, scenario);
+      await laboratory.drive(replicator.request({ trigger: 'COMMAND' }).then(() => replicator.settled()));
+    }
+    await laboratory.drive(replicator.stop());
+    const steps = await replicationStep.findMany({ orderBy: { id: 'asc' }, skip });
     const failed = steps.find(({ phase }) => phase !== 'DONE');
     if (failed !== undefined)
       throw new Error(`A step did not complete: ${failed.errorMessage ?? failed.phase}`);
-    const times = (pick: 'startedAt' | 'finishedAt') => steps.map((step) => step[pick]?.getTime() ?? 0);
+    const replicas = steps.filter(({ kind }) => kind === 'REPLICA').length;
+    const expected = scenario.originals.length * (scenario.nodes - 1);
+    if (replicas !== expected) throw new Error(`The run created ${replicas} of ${expected} replicas`);
+    const times = (pick: 'startedAt' | 'finishedAt') => steps.flatMap((step) => step[pick]?.getTime() ?? []);
     const seconds = (Math.max(...times('finishedAt')) - Math.min(...times('startedAt'))) / 1000;
-    return { seconds, replicas: steps.length };
+    return { seconds, replicas };
   } finally {
     await laboratory.close();
   }
+}
+
+/** Replaces each original with a new build that has the same name and VMID. */
+async function rebuildOriginals({ simulator, clock }: Laboratory, { originals }: Scenario): Promise<void> {
+  for (const guest of originals.map(buildOriginal)) {
+    const config = {
+      ...guest.config,
+      smbios1: `uuid=11111111-0000-4000-8000-00000000${guest.vmid}`,
+      meta: `creation-qemu=9.0.2,ctime=${Math.floor(clock.now() / 1000)}`,
+    };
+    await simulator.control({ do: 'remove-guest', vmid: guest.vmid, task: true });
+    await simulator.control({ do: 'add-guest', guest: { ...guest, config } });
+  }
+  await simulator.control({ do: 'broadcast' });
 }

@@ -1,0 +1,34 @@
+/**
+ * `npm run -s bench -- fanout`: measures how quickly templates spread from one node, in simulated time and with
+ * the default policy.
+ */
+import { measure, nodeCount, templates } from './replication/scenario.ts';
+
+/**
+ * The duration of the `one_source` scenario at commit a03b730, which read every copy from the original. See
+ * docs/development/benchmarks.md to repeat the measurement.
+ */
+const baselineSeconds = 2989.79;
+
+const originals = [{ gib: 100, node: 1 }];
+const single = await report('one copy of 100 GiB', { nodes: 2, originals });
+const nodes16 = await report('16 nodes', { nodes: 16, originals });
+const nodes32 = await report('32 nodes', { nodes: 32, originals });
+const rebuild16 = await report('16 nodes after a rebuild', { nodes: 16, originals }, { rebuild: true });
+const oneSource = await report(
+  `${templates.length} templates on one of ${nodeCount} nodes (recorded baseline ${Math.round(baselineSeconds)} s)`,
+  { nodes: nodeCount, originals: templates.map(({ gib }) => ({ gib, node: 1 })) },
+);
+
+const inCopies = (seconds: number) => (seconds / single).toFixed(2);
+process.stdout.write(
+  `FANOUT nodes16=${inCopies(nodes16)} nodes32=${inCopies(nodes32)} rebuild16=${inCopies(rebuild16)} ` +
+    `one_source=${(baselineSeconds / oneSource).toFixed(2)}\n`,
+);
+
+/** Measures a scenario, prints its duration and returns the duration in seconds. */
+async function report(label: string, ...scenario: Parameters<typeof measure>): Promise<number> {
+  const { seconds } = await measure(...scenario);
+  process.stdout.write(`${label}: ${Math.round(seconds)} s\n`);
+  return seconds;
+}
