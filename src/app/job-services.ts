@@ -39,6 +39,7 @@ import {
   createReplicationRunHandler,
   createReplicationRuntime,
   createReplicator,
+  readPolicy,
   replicaStepHandler,
   type ReplicationHooks,
   type ReplicationRuntime,
@@ -72,7 +73,13 @@ export function createJobServices(options: JobServicesOptions): {
   } = options;
   const now = () => new Date(clock.now());
   const families = { loadFamilyLookup: (clusterId: string) => loadFamilyLookup(store.prisma, clusterId) };
-  const linkContext = createLinkContext({ ...options, ...families, links, connect });
+  const linkContext: LinkContext = createLinkContext({
+    ...options,
+    ...families,
+    links,
+    connect,
+    readSpacePolicy: (clusterId) => readPolicy(runtime, clusterId),
+  });
   const runtime = createReplicationRuntime(options, {
     ...families,
     recoverRevocations: (clusterId) => recoverRevocations(options, clusterId),

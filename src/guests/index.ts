@@ -53,7 +53,12 @@ export {
   type CopiedDisk,
   type CopySource,
 } from './preconditions/source-disks.ts';
-export { createSpaceLedger, type SpaceDemand, type SpaceLedger } from './preconditions/space.ts';
+export {
+  createSpaceLedger,
+  type SpaceDemand,
+  type SpaceLedger,
+  type SpacePolicy,
+} from './preconditions/space.ts';
 export {
   acceptsDisks,
   canMigrateVolume,

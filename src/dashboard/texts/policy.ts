@@ -44,6 +44,7 @@ export const policyFieldTexts: Readonly<Record<keyof PolicyForm, readonly [strin
   timezone: ['Time zone', 'The time zone of the replication schedule and quiet hours.'],
   sharedStorage: ['Templates on shared storage'],
   fullCloneOnly: ['Nodes without linked clone support'],
+  reservePercent: ['Storage reserve (%)', 'Copies must leave this percentage of each storage free.'],
   overcommit: [
     'Thin storage overcommit ratio',
     'On thin-provisioned storage, the total disk size may be at most the free space multiplied by this ratio. If left empty, only the data actually written must fit.',

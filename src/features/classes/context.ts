@@ -12,13 +12,13 @@ import type { ClassRow } from './model.ts';
 
 /** Dependencies of the class operations that contact Proxmox. */
 export interface ClassContext extends ClassServiceOptions {
-  replicator: Pick<Replicator, 'scan' | 'submit'>;
+  replicator: Pick<Replicator, 'scan' | 'submit' | 'readPolicies'>;
 }
 
 /** Dependencies of the class service. `replicator` is absent in offline mode. */
 export interface ClassServiceOptions {
   store: Store;
-  replicator?: Pick<Replicator, 'scan' | 'submit'>;
+  replicator?: Pick<Replicator, 'scan' | 'submit' | 'readPolicies'>;
   /** Proxmox clients, keyed by cluster ID. */
   clients: ReadonlyMap<string, ProxmoxClient>;
   clock: Clock;

@@ -18,6 +18,7 @@ export type ClassErrorCode =
   | 'POOL_NOT_FOUND'
   | 'COPY_NOT_POSSIBLE'
   | 'NO_NODE'
+  | 'NO_SPACE'
   | 'LINKED_CLONES_NOT_POSSIBLE'
   | 'VMID_RANGE_TAKEN'
   | 'VMID_RANGE_TOO_SMALL'

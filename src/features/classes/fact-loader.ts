@@ -12,6 +12,7 @@ import type { ObservedStorage } from '../../inventory/observation.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import type { Database } from '../../store/database.ts';
+import { defaultPolicy } from '../replication/index.ts';
 import { findManagedBaseVmids, readBases } from './bases.ts';
 import { getRetryingClient, refreshInventory, type ClassContext, type DeployableClass } from './context.ts';
 import { ClassError } from './errors.ts';
@@ -46,7 +47,9 @@ export async function loadClassFacts(context: ClassContext, classRow: Deployable
   const pendingRemovals = await inspectPendingRemovals(context.store, client, classRow.id);
   const isPendingRemoval = ({ vmid }: { vmid: number }) =>
     pendingRemovals.some((guest) => guest.vmid === vmid);
+  const policies = await context.replicator.readPolicies([clusterId]);
   return {
+    policy: policies.get(clusterId)?.policy ?? defaultPolicy,
     spec: toClassSpec(classRow),
     source,
     nodes,
@@ -134,6 +137,7 @@ export async function readNodes(
         type: storage.type,
         shared: storage.shared,
         usable: storage.active && storage.enabled && splitList(storage.content).includes(content),
+        total: findMeasurement(measures, storage).total ?? undefined,
         available: findMeasurement(measures, storage).available ?? undefined,
       })),
   }));

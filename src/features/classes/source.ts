@@ -125,8 +125,8 @@ async function describeTemplate(
 }
 
 function toDrive(disk: Disk): SourceDrive[] {
-  const { drive, storage, unused } = disk;
-  return storage === undefined || unused ? [] : [{ drive, storage, use: getDriveUse(disk) }];
+  const { drive, storage, size, unused } = disk;
+  return storage === undefined || unused ? [] : [{ drive, storage, size, use: getDriveUse(disk) }];
 }
 
 function getDriveUse({ cdrom, cloudinit }: Disk): DriveUse {

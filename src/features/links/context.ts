@@ -1,3 +1,4 @@
+import type { SpacePolicy } from '../../guests/index.ts';
 import type { FamilyLookup } from '../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { proveObservation } from '../../inventory/proof/verification.ts';
@@ -22,6 +23,7 @@ export interface LinksOptions {
   /** Creates a client that authenticates to the target with the link's token. The caller must close it. */
   connect(link: Link, entry: NodeEndpoint): ProxmoxClient;
   loadFamilyLookup(clusterId: string): Promise<FamilyLookup>;
+  readSpacePolicy(clusterId: string): Promise<SpacePolicy>;
   readonly store: Store;
   readonly clock: Clock;
   readonly random: Random;
@@ -85,11 +87,12 @@ export async function confirmLinkedCluster(
   return proveObservation({ ...context, client, signal }, confirmed);
 }
 
-/** Combines a cluster's scan result with its templates and families from the database. */
+/** Combines a cluster's scan result with its templates, families and policy from the database. */
 export async function loadLinkSide(context: LinkContext, observation: ClusterObservation): Promise<LinkSide> {
   const key = await readClusterKey(context, observation.clusterId);
   const findFamily = await context.loadFamilyLookup(key.id);
-  return { observation, findFamily, rows: await readTemplateRows(context.store.prisma, key) };
+  const policy = await context.readSpacePolicy(key.id);
+  return { observation, findFamily, policy, rows: await readTemplateRows(context.store.prisma, key) };
 }
 
 function readClusterKey({ store }: LinkContext, id: string) {

@@ -4,6 +4,7 @@
  * the Replicator, through which the API and other features request, inspect and cancel runs.
  */
 
+export { readPolicy } from './effective-policy.ts';
 export { parsePlanFindings, type PlanFinding } from './findings.ts';
 export { replicaStepHandler } from './handlers/replica-step.ts';
 export { createReplicationRunHandler } from './handlers/replication-run.ts';

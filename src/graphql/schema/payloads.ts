@@ -39,6 +39,7 @@ const codes = {
   NOT_A_TEMPLATE: 'The guest is not a template.',
   NOT_MANAGED: 'Template Hub did not create the guest.',
   NODE_NOT_FOUND: 'There is no node with that name.',
+  NO_SPACE: 'The full clones do not fit in the free space above the storage reserve.',
   COPY_NOT_POSSIBLE: 'The original template cannot be cloned because Proxmox would reject the request.',
   NO_NODE: 'No node can host the guest.',
   NO_QUORUM: 'The cluster has no quorum.',

@@ -10,6 +10,7 @@ export interface SpaceUse {
   bytes: number;
   /** Key of the source storage. */
   from: string;
+  /** Identifies the recipient, usually a node. Each recipient gets at most one copy of a source disk. */
   target: string;
 }
 
@@ -21,15 +22,25 @@ export interface SpaceDemand {
   temporary: SpaceUse[];
 }
 
+/** The options of a cluster's replication policy that limit the space that copies may use. */
+export interface SpacePolicy {
+  /** The percentage of each storage's capacity that must stay free. */
+  reservePercent: number;
+  overcommit?: number;
+}
+
+type StorageSpace = Omit<ObservedStorage, 'content' | 'active'>;
+
 /** Tracks the free space of each storage as a plan adds copies. */
 export interface SpaceLedger {
   /** Reserves storage space for a copy. Returns any overcommit warnings, or the reason it does not fit. */
   reserve(demand: SpaceDemand): { reason: Reason } | { warnings: Warning[] };
-  /** Returns the free bytes minus the reservations. Negative if the storage is overcommitted. */
+  /** Returns the usable bytes minus the reservations. Negative if the storage is overcommitted. */
   getUnreservedBytes(key: string): number | undefined;
 }
 
 interface StorageBalance {
+  /** The free bytes above the reserve. */
   free: number;
   thin: boolean;
   /** Total virtual disk size of the planned copies in bytes, grouped by source storage and target node. */
@@ -40,17 +51,17 @@ type SpaceCheckResult = { reason: Reason } | { warnings: Warning[]; balance: Sto
 
 /**
  * Creates a ledger from the free space that each storage reports. A storage that reports no value is treated
- * as unlimited.
+ * as unlimited. The policy's reserve does not count as free space, even for a temporary clone.
  *
  * On thin-provisioned storage, reservations may total `overcommit` times the free space. If `overcommit` is
  * not set, reservations are accepted as long as all data written on the source storage would fit.
  */
-export function createSpaceLedger(storages: readonly ObservedStorage[], overcommit?: number): SpaceLedger {
-  const balances = createBalances(storages);
+export function createSpaceLedger(storages: readonly StorageSpace[], policy: SpacePolicy): SpaceLedger {
+  const balances = createBalances(storages, policy);
   const used = getUsedBytes(storages);
   const check = (key: string, uses: readonly SpaceUse[], code: SpaceCode): SpaceCheckResult | undefined => {
     const balance = balances.get(key);
-    return balance && checkSpace({ key, uses, code, balance, used, overcommit });
+    return balance && checkSpace({ key, uses, code, balance, used, policy });
   };
   return {
     getUnreservedBytes(key) {
@@ -86,16 +97,18 @@ interface SpaceCheckInput {
   balance: StorageBalance;
   /** Used space of each storage in bytes, indexed by storage key. */
   used: ReadonlyMap<string, number>;
-  overcommit?: number;
+  policy: SpacePolicy;
 }
 
-function checkSpace({ key, uses, code, balance, used, overcommit }: SpaceCheckInput): SpaceCheckResult {
+function checkSpace({ key, uses, code, balance, used, policy }: SpaceCheckInput): SpaceCheckResult {
+  const { overcommit, reservePercent } = policy;
   const next = { ...balance, reserved: addReservations(balance, uses) };
   const bytes = sum([...next.reserved.values()].map((entry) => entry.bytes));
   const { free, thin } = balance;
   if (bytes <= free) return { warnings: [], balance: next };
-  const needs = `The copies planned for storage ${key} need ${formatBytes(bytes)}, but only ${formatBytes(free)} is free`;
-  if (!thin) return blockedBy(code, needs);
+  const reserve = reservePercent > 0 ? ` above the policy's ${reservePercent}% reserve (reservePercent)` : '';
+  const needs = `The copies planned for storage ${key} need ${formatBytes(bytes)}, but only ${formatBytes(free)} is free${reserve}`;
+  if (!thin) return blockedBy(code, `${needs}. Free some space or choose another storage`);
   const limit = `increase the policy's overcommit factor`;
   if (overcommit === undefined) {
     const written = estimateWrittenBytes(next, used);
@@ -134,19 +147,23 @@ function estimateWrittenBytes({ reserved }: StorageBalance, used: ReadonlyMap<st
  * Creates one balance per storage. If nodes report different free space for a shared storage, the lowest
  * value is used.
  */
-function createBalances(storages: readonly ObservedStorage[]): Map<string, StorageBalance> {
+function createBalances(
+  storages: readonly StorageSpace[],
+  { reservePercent }: SpacePolicy,
+): Map<string, StorageBalance> {
   const balances = new Map<string, StorageBalance>();
   for (const storage of storages) {
-    const { available, type } = storage;
+    const { available, total = 0, type } = storage;
     const key = getStorageKey(storage);
     if (available === undefined) continue;
-    const free = Math.min(available, balances.get(key)?.free ?? available);
+    const usable = Math.max(0, available - Math.ceil((total * reservePercent) / 100));
+    const free = Math.min(usable, balances.get(key)?.free ?? usable);
     balances.set(key, { free, thin: isThinStorage(type), reserved: new Map() });
   }
   return balances;
 }
 
-function getUsedBytes(storages: readonly ObservedStorage[]): Map<string, number> {
+function getUsedBytes(storages: readonly StorageSpace[]): Map<string, number> {
   return new Map(
     storages.flatMap((storage) => {
       const { total, available } = storage;

@@ -19,7 +19,11 @@ interface Pool {
 /** Plans the copy of a thin disk from pve1 to pve2. All sizes are in GiB. */
 function plan(
   { size, sourcePool, targetPool }: { size: number; sourcePool: Pool; targetPool: Pool },
-  { overcommit, type = 'lvmthin' }: { overcommit?: number; type?: string } = {},
+  {
+    overcommit,
+    reservePercent = 0,
+    type = 'lvmthin',
+  }: { reservePercent?: number; overcommit?: number; type?: string } = {},
 ) {
   const pool = (place: string, { total, used }: Pool) =>
     storage(`${place}/pool`, { type, total: total * gibibyte, available: (total - used) * gibibyte });
@@ -33,7 +37,7 @@ function plan(
     storages: [pool('pve1', sourcePool), pool('pve2', targetPool)],
     templates: [source],
   });
-  const planned = planReplication(input(observation, { policy: { overcommit } }));
+  const planned = planReplication(input(observation, { policy: { overcommit, reservePercent } }));
   const placement = planned.placements.find((item) => item.node === 'pve2');
   return {
     method: placement?.method,
@@ -43,6 +47,34 @@ function plan(
 }
 
 const big = { total: 1000, used: 0 };
+const noReserve = { reservePercent: 0 };
+
+describe.each(['lvmthin', 'zfspool'])('the reserve on %s storage', (type) => {
+  const check = (source: number, target: number, overcommit?: number) =>
+    plan(
+      { size: 100, sourcePool: { ...big, used: source }, targetPool: { ...big, used: target } },
+      { type, overcommit, reservePercent: 10 },
+    ).reason;
+
+  it('allows a copy that leaves exactly the reserve free', () => {
+    expect(check(800, 800)).toBeUndefined();
+  });
+
+  it('blocks a replica that would use the reserve, and names the option', () => {
+    expect(check(800, 801)).toMatchObject({
+      code: 'NO_SPACE',
+      message: expect.stringContaining('reservePercent'),
+    });
+  });
+
+  it('blocks a temporary clone that would use the reserve', () => {
+    expect(check(801, 800)?.code).toBe('NO_SPACE_ON_SOURCE');
+  });
+
+  it('cannot be overcommitted', () => {
+    expect(check(800, 900, 1000)?.code).toBe('NO_SPACE');
+  });
+});
 
 describe('a thin disk of 200 GiB', () => {
   it('is accepted on a 100 GiB pool with a warning if the disk contains only 5 GiB of data', () => {
@@ -78,10 +110,13 @@ describe('a thin disk of 200 GiB', () => {
       permanent: [{ key: 'pve1/thin', from, target: 'pve1', bytes }],
       temporary: [],
     });
-    const ledger = createSpaceLedger([
-      storage('pve1/thin', { type: 'lvmthin', total: 100, available: 100 }),
-      storage('pve2/silent', { total: undefined }),
-    ]);
+    const ledger = createSpaceLedger(
+      [
+        storage('pve1/thin', { type: 'lvmthin', total: 100, available: 100 }),
+        storage('pve2/silent', { total: undefined }),
+      ],
+      noReserve,
+    );
     expect(ledger.reserve(route(101, 'pve2/silent'))).toMatchObject({ reason: { code: 'NO_SPACE' } });
     expect(ledger.reserve(route(100, 'pve2/silent'))).toEqual({ warnings: [] });
   });
@@ -121,7 +156,7 @@ describe('the storage space ledger', () => {
     ];
     fc.assert(
       fc.property(fc.array(use, { maxLength: 12 }), fc.constantFrom(1, 1.5, 4), (uses, overcommit) => {
-        const ledger = createSpaceLedger(storages, overcommit);
+        const ledger = createSpaceLedger(storages, { ...noReserve, overcommit });
         const taken = new Map<string, number>();
         for (const item of uses) {
           const route = { permanent: [item], temporary: [] };
@@ -143,7 +178,7 @@ describe('the storage space ledger', () => {
     const written = { 'pve2/thin': 50, 'pve3/thin': 150 };
     fc.assert(
       fc.property(fc.array(use, { maxLength: 12 }), (uses) => {
-        const ledger = createSpaceLedger(storages);
+        const ledger = createSpaceLedger(storages, noReserve);
         const taken = { 'pve2/thin': 0, 'pve3/thin': 0 };
         for (const item of uses.filter(({ key }) => key === 'pve1/thin')) {
           const route = { permanent: [item], temporary: [] };
@@ -159,7 +194,7 @@ describe('the storage space ledger', () => {
 });
 
 it('computes the unreserved space as the free space minus all reservations', () => {
-  const ledger = createSpaceLedger([storage('pve2/pool', { available: 100 * gibibyte })]);
+  const ledger = createSpaceLedger([storage('pve2/pool', { available: 100 * gibibyte })], noReserve);
   const permanent = [{ key: 'pve2/pool', bytes: 30 * gibibyte, from: 'pve1/pool', target: 'pve2' }];
   ledger.reserve({ permanent, temporary: [] });
   expect(['pve2/pool', 'pve3/pool'].map((key) => ledger.getUnreservedBytes(key))).toEqual([

@@ -78,6 +78,7 @@ export function PolicyFields({ cluster, form, change }: PolicyFieldsProps) {
         <SelectField {...bind('sharedStorage')} labels={choices.sharedStorage} />
         <SelectField {...bind('fullCloneOnly')} labels={choices.fullCloneOnly} />
         <SelectField {...bind('sameName')} labels={choices.sameName} />
+        <TextField {...bind('reservePercent')} inputMode="numeric" />
         <TextField {...bind('overcommit')} inputMode="decimal" />
       </div>
     </>

@@ -59,6 +59,7 @@ export const policyFields = graphql(`
     timezone
     sharedStorage
     fullCloneOnly
+    reservePercent
     overcommit
     sameName
     outdated
@@ -153,6 +154,7 @@ export function toForm(policy: Policy) {
     timezone: policy.timezone,
     sharedStorage: policy.sharedStorage,
     fullCloneOnly: policy.fullCloneOnly,
+    reservePercent: formatNumber(policy.reservePercent),
     overcommit: formatNumber(policy.overcommit),
     sameName: policy.sameName,
     outdated: policy.outdated,
@@ -197,6 +199,10 @@ export function toInput(form: PolicyForm): PolicyInput {
     timezone: form.timezone.trim(),
     sharedStorage: form.sharedStorage,
     fullCloneOnly: form.fullCloneOnly,
+    // 0 disables the reserve, so invalid text becomes -1, which the server rejects.
+    reservePercent: readOptional(form.reservePercent, (text) =>
+      /^\d+$/.test(text.trim()) ? Number(text) : -1,
+    ),
     overcommit: readOptional(form.overcommit, (text) => Number(text) || 0),
     sameName: form.sameName,
     outdated: form.outdated,

@@ -3,7 +3,7 @@ import { isCurrentBase, planBases, planCopy, type BaseChoice } from './bases.ts'
 import type { ClassFacts, NodeFacts } from './facts.ts';
 import { formatStudentName, formatTeacherName } from './names.ts';
 import { findUsableNodes, placeStudents } from './placement.ts';
-import { computeStorageCapabilities, type StorageCapabilities } from './storage.ts';
+import { checkSpace, computeStorageCapabilities, type StorageCapabilities } from './storage.ts';
 import type { GuestPlan, PlannedGuest } from './types.ts';
 import { countFree } from './vmid-range.ts';
 
@@ -18,7 +18,8 @@ export interface DeploymentRequest {
  * Plans the missing bases, teacher guest and student guests of a class. Existing guests are left unchanged,
  * so repeating a completed request yields an empty plan.
  *
- * @throws {ClassError} `COPY_NOT_POSSIBLE`, `NO_NODE`, `LINKED_CLONES_NOT_POSSIBLE` or `VMID_RANGE_TOO_SMALL`
+ * @throws {ClassError} `COPY_NOT_POSSIBLE`, `NO_NODE`, `NO_SPACE`, `LINKED_CLONES_NOT_POSSIBLE` or
+ * `VMID_RANGE_TOO_SMALL`
  */
 export function planDeployment(facts: ClassFacts, request: DeploymentRequest): GuestPlan {
   const capabilities = computeStorageCapabilities(facts.spec, facts.source, facts.nodes);
@@ -38,7 +39,10 @@ export function planDeployment(facts: ClassFacts, request: DeploymentRequest): G
   const create = [...bases.create, ...teacher, ...students];
   assertCloneable(facts, create.length);
   assertEnoughVmids(facts, create.length);
-  const warnings = listWarnings(facts, { create, capabilities, overcommitted: placed.overcommitted });
+  const warnings = [
+    ...listWarnings(facts, { create, capabilities, overcommitted: placed.overcommitted }),
+    ...checkSpace(facts, create),
+  ];
   return { ...describeCopies(facts, capabilities), create, remove: [], attempt: [], keep: [], warnings };
 }
 
@@ -163,7 +167,6 @@ export function listWarnings(
     ...listStartWarnings(facts, create),
     ...listPrivilegeWarnings(facts, create),
     ...listMemoryWarnings(overcommitted),
-    ...listSpaceWarnings(facts, create),
     ...listSnapshotWarnings(facts, capabilities),
     ...listGenerationWarnings(facts, create),
   ];
@@ -202,20 +205,6 @@ function listMemoryWarnings(overcommitted: number): string[] {
   return [
     `There is not enough free memory for ${overcommitted} of the VMs if all of them run at the same time.`,
   ];
-}
-
-function listSpaceWarnings({ nodes, source, spec }: ClassFacts, create: readonly PlannedGuest[]): string[] {
-  const name = spec.storage ?? source.drives.find(({ use }) => use === 'DISK')?.storage;
-  return nodes.flatMap((node) => {
-    const needed = create
-      .filter((guest) => guest.node === node.name)
-      .reduce((sum, { bytes }) => sum + bytes, 0);
-    const freeBytes = node.storages.find((other) => other.name === name)?.available;
-    if (freeBytes === undefined || needed <= freeBytes) return [];
-    return [
-      `Storage ${name} on node ${node.name} has ${freeBytes} bytes free, but the full clones may need ${needed} bytes.`,
-    ];
-  });
 }
 
 /**

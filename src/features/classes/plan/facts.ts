@@ -1,3 +1,4 @@
+import type { SpacePolicy } from '../../../guests/index.ts';
 import type { GuestRequirements } from '../../../inventory/cluster-facts.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type { ClassGuest } from './deletion.ts';
@@ -30,6 +31,8 @@ export interface SourceDrive {
   drive: string;
   use: DriveUse;
   storage: string;
+  /** Size in bytes, if the configuration specifies it. */
+  size?: number;
 }
 
 /** The original template of a class. */
@@ -62,6 +65,8 @@ export interface StorageFacts {
   shared: boolean;
   /** Whether the storage is active, enabled and accepts guest disks. */
   usable: boolean;
+  /** Capacity, in bytes. */
+  total?: number;
   /** Free space, in bytes. */
   available?: number;
 }
@@ -103,6 +108,7 @@ export interface ClassFacts {
   spec: ClassSpec;
   source: SourceFacts;
   nodes: readonly NodeFacts[];
+  policy: SpacePolicy;
   /** VMIDs in use in the cluster or reserved by active steps. */
   taken: ReadonlySet<number>;
   /** Whether the Proxmox account is known to lack the privilege to start the class's guests. */

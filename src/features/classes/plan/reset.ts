@@ -12,7 +12,7 @@ import {
 } from './deployment.ts';
 import type { BaseFacts, ClassFacts, StudentFacts } from './facts.ts';
 import { findUsableNodes, placeStudents } from './placement.ts';
-import { computeStorageCapabilities } from './storage.ts';
+import { checkSpace, computeStorageCapabilities } from './storage.ts';
 import type { GuestPlan, PlannedGuest } from './types.ts';
 
 export interface ResetRequest {
@@ -31,7 +31,7 @@ export interface ResetRequest {
  * Plans a fresh guest for each student, on the same node if possible. The old guest is removed after its
  * replacement exists, unless the removal is blocked. Outdated bases that become unused are also removed.
  *
- * @throws {ClassError} `STUDENT_NOT_FOUND`, `NOT_MANAGED`, `COPY_NOT_POSSIBLE`, `NO_NODE`,
+ * @throws {ClassError} `STUDENT_NOT_FOUND`, `NOT_MANAGED`, `COPY_NOT_POSSIBLE`, `NO_NODE`, `NO_SPACE`,
  * `LINKED_CLONES_NOT_POSSIBLE` or `VMID_RANGE_TOO_SMALL`
  */
 export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
@@ -46,7 +46,8 @@ export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
     planStudent(facts, { number, node: targetNodes[index] ?? '', full, choices: bases.choices }),
   );
   assertCloneable(facts, students.length);
-  assertEnoughVmids(facts, bases.create.length + students.length);
+  const create = [...bases.create, ...students];
+  assertEnoughVmids(facts, create.length);
   const replaced = old.map((student): ClassGuest => ({
     role: 'STUDENT',
     ...student,
@@ -57,9 +58,9 @@ export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
   const guests = [...replaced, ...unusedBases.map((base) => toGuest(base, getInspection(inspections, base)))];
   return {
     ...describeCopies(facts, capabilities),
-    create: [...bases.create, ...students],
+    create,
     ...planRemovals(guests),
-    warnings: [],
+    warnings: checkSpace(facts, create),
   };
 }
 

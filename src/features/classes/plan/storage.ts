@@ -1,6 +1,8 @@
+import { createSpaceLedger, getStorageKey } from '../../../guests/index.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
-import type { ClassSpec, NodeFacts, SourceFacts } from './facts.ts';
-import type { PlannedStorage } from './types.ts';
+import { ClassError } from '../errors.ts';
+import type { ClassFacts, ClassSpec, NodeFacts, SourceFacts } from './facts.ts';
+import type { PlannedGuest, PlannedStorage } from './types.ts';
 
 /** The clone methods supported by the storages used for a class's base templates. */
 export interface StorageCapabilities {
@@ -71,6 +73,42 @@ export function findNodeBlocker(node: NodeFacts, capabilities: StorageCapabiliti
   const unusable = node.storages.find(({ name, usable }) => names.includes(name) && !usable);
   if (unusable === undefined) return undefined;
   return `storage ${unusable.name} on node ${node.name} is unavailable or does not accept disk images`;
+}
+
+/**
+ * Checks that a plan's full clones fit, and returns the overcommit warnings. Linked clones need no space.
+ *
+ * @throws {ClassError} `NO_SPACE`
+ */
+export function checkSpace(
+  { spec, source, nodes, policy }: ClassFacts,
+  create: readonly PlannedGuest[],
+): string[] {
+  const storages = nodes.flatMap((node) => node.storages.map((storage) => ({ ...storage, node: node.name })));
+  const getKey = (node: string, name: string) =>
+    getStorageKey({
+      node,
+      name,
+      shared: storages.some((storage) => storage.name === name && storage.shared),
+    });
+  const disks = source.drives.filter(({ use }) => use === 'DISK');
+  const listUses = (guests: readonly PlannedGuest[]) =>
+    guests.flatMap(({ key, node }) =>
+      disks.map(({ storage, size = 0 }) => ({
+        key: getKey(node, spec.storage ?? storage),
+        bytes: size,
+        from: getKey(source.node, storage),
+        target: key,
+      })),
+    );
+  const clones = create.filter(({ full }) => full);
+  const migrated = clones.find(({ transfer }) => transfer === 'MIGRATE');
+  const result = createSpaceLedger(storages, policy).reserve({
+    permanent: listUses(clones),
+    temporary: listUses(migrated ? [{ ...migrated, node: source.node }] : []),
+  });
+  if ('reason' in result) throw new ClassError('NO_SPACE', `${result.reason.message}.`);
+  return result.warnings.map(({ message }) => `${message}.`);
 }
 
 function listStorages(source: SourceFacts, uses: readonly string[]): string[] {

@@ -30,8 +30,8 @@ export function planLink(input: LinkPlanInput): LinkPlan {
     source: buildClusterModel({ ...source, running: [] }),
     target: buildClusterModel({ ...target, running: [] }),
     ledgers: {
-      source: createSpaceLedger(source.observation.storages),
-      target: createSpaceLedger(target.observation.storages),
+      source: createSpaceLedger(source.observation.storages, source.policy),
+      target: createSpaceLedger(target.observation.storages, target.policy),
     },
     taken: new Set(),
   };

@@ -1,4 +1,4 @@
-import type { PlannedUpdate, ReasonCode, Warning } from '../../../guests/index.ts';
+import type { PlannedUpdate, ReasonCode, SpacePolicy, Warning } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { IntegrityResult } from '../../../inventory/integrity.ts';
 import type { FamilyLookup } from '../../../inventory/lineage/lineage.ts';
@@ -29,6 +29,7 @@ export interface LinkSide {
   findFamily?: FamilyLookup;
   observation: ClusterObservation;
   rows: readonly PlanRow[];
+  policy: SpacePolicy;
 }
 
 /** The result of probing an endpoint with the link's token. */

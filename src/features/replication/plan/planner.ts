@@ -33,7 +33,7 @@ export function planReplication(input: PlanInput): Plan {
   const { observation, policy } = input;
   const model = buildClusterModel(input);
   const blocker = findClusterBlocker(input);
-  const ledger = createSpaceLedger(observation.storages, policy.overcommit);
+  const ledger = createSpaceLedger(observation.storages, policy);
   const evaluations = model.sources
     .flatMap((source) => model.nodes.map((node) => evaluatePlacement({ source, node }, { input, model })))
     .sort(bySizeDescending);

@@ -86,6 +86,8 @@ export const replicationPolicySchema = z.strictObject({
   sharedStorage: z.enum(['replicate', 'skip']).default('replicate'),
   /** Whether to use or skip target storage that does not support linked clones, such as thick LVM. */
   fullCloneOnly: z.enum(['skip', 'replicate']).default('skip'),
+  /** The percentage of each storage's capacity that copies must leave free. */
+  reservePercent: z.int().min(0).max(90).default(10),
   /**
    * The factor by which copies may exceed the free space of thin-provisioned storage. By default,
    * overcommitting is not allowed.

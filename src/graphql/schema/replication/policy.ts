@@ -222,6 +222,10 @@ export const policyFields = {
     type: FullCloneOnlyRule,
     description: 'How to handle nodes whose storage does not support linked clones, such as thick LVM.',
   },
+  reservePercent: {
+    description:
+      'Percentage of the capacity of each storage that replicas, temporary clones, link copies and full clones for classes must leave free.',
+  },
   overcommit: {
     description:
       'Overcommit factor for thin-provisioned storage. The total size of planned copies may not exceed the free space multiplied by this factor.',

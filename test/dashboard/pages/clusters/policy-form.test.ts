@@ -38,6 +38,7 @@ const policy: Policy = {
   timezone: 'Europe/Vienna',
   sharedStorage: 'SKIP',
   fullCloneOnly: 'REPLICATE',
+  reservePercent: 15,
   overcommit: 1.5,
   sameName: 'MERGE',
   outdated: 'KEEP',
@@ -87,6 +88,10 @@ describe('policy form', () => {
     );
     expect(templates?.include).toEqual(nothing);
     expect(nodes?.include).toEqual([]);
+  });
+
+  it('does not disable the storage reserve if its value is mistyped', () => {
+    expect(toInput({ ...toForm(policy), reservePercent: 'ten' }).reservePercent).toBe(-1);
   });
 
   it('converts invalid numbers to 0 so that the server rejects them', () => {

@@ -37,6 +37,7 @@ async function overtake(
     random: createRandom(2),
     logger: { info: silent, warn: silent },
     replicator: {
+      readPolicies: (ids) => replicator.readPolicies(ids),
       submit: (params) => replicator.submit(params),
       scan: async (id) => {
         const reports = await replicator.scan(id);

@@ -68,32 +68,6 @@ describe('listWarnings for a node that cannot start VMs', () => {
   });
 });
 
-describe('the free space check for full clones', () => {
-  const nodes = ['pve1', 'pve2'].map((name) =>
-    createNodeFacts(name, { storages: [createStorageFacts({ available: 2 * gib })] }),
-  );
-
-  it.each([
-    [[guest('BASE', 'pve1', 2 * gib)], 0],
-    [[guest('BASE', 'pve1', 2 * gib), guest('TEACHER', 'pve1', 1)], 1],
-    [[guest('BASE', 'pve1', 2 * gib), guest('TEACHER', 'pve2', 1)], 0],
-  ])('warns only if the clones need more space than is free on their node (case %#)', (create, count) => {
-    expect(warn(createClassFacts({ nodes }), create)).toHaveLength(count);
-  });
-
-  it('checks the requested storage and does not warn if the amount of free space is unknown', () => {
-    const { spec } = createClassFacts();
-    const storages = [createStorageFacts({ available: 0 }), createStorageFacts({ name: 'big' })];
-    const facts = createClassFacts({
-      nodes: [createNodeFacts('pve1', { storages })],
-      spec: { ...spec, storage: 'big' },
-    });
-    expect(warn(facts, [guest('BASE', 'pve1', gib)])).toEqual([]);
-    const unknown = [createNodeFacts('pve1', { storages: [createStorageFacts({ available: undefined })] })];
-    expect(warn(createClassFacts({ nodes: unknown }), [guest('BASE', 'pve1', gib)])).toEqual([]);
-  });
-});
-
 it.each([
   ['lvm', 'first', 1],
   ['lvm', undefined, 0],

@@ -274,12 +274,49 @@ describe('planDeployment', () => {
   });
 
   it('warns if memory is low, disk space is low or the original template was rebuilt', () => {
-    const tight = [createStorageFacts({ available: gib })];
+    const tight = [createStorageFacts({ available: gib, total: 1.5 * gib })];
     const facts = createClassFacts({
       nodes: [createNodeFacts('pve1', { freeMemory: gib, storages: tight })],
       bases: [{ vmid: 10_050, node: 'pve2', name: 'old', sourceGeneration: 'other', removable: true }],
     });
     const { warnings } = planDeployment(facts, { students: 2, teacher: false });
-    expect(warnings.join('\n')).toMatch(/not enough free memory for 1 .*\n.*bytes free.*\n.*rebuilt/);
+    expect(warnings.join('\n')).toMatch(/not enough free memory for 1 .*\n.*rebuilt.*\n.*thin-provisioned/);
+  });
+});
+
+describe('the space for full clones of an 8 GiB template', () => {
+  const noSpace = expect.objectContaining({ code: 'NO_SPACE' });
+  const withFree = (sizes: number[], shared = false) =>
+    createClassFacts({
+      nodes: sizes.map((free, index) =>
+        createNodeFacts(`pve${index + 1}`, {
+          storages: [createStorageFacts({ total: 100 * gib, available: free * gib, shared })],
+        }),
+      ),
+    });
+  const deploy = (facts: ClassFacts, spec: Partial<ClassFacts['spec']> = {}) =>
+    planDeployment({ ...facts, spec: { ...facts.spec, ...spec } }, { students: 4, teacher: true });
+
+  it('is counted per node and excludes linked clones', () => {
+    expect(deploy(withFree([26, 18])).warnings).toEqual([]);
+  });
+
+  it.each([
+    ['a base template', withFree([26, 17]), {}],
+    ['the teacher VM', withFree([25, 18]), {}],
+    ['the temporary clone', withFree([17, 90]), { nodes: ['pve2'] }],
+    ['a clone on shared storage', withFree([25, 25], true), {}],
+  ])('is insufficient if %s would use the reserve', (_, facts, spec) => {
+    expect(() => deploy(facts, spec)).toThrow(noSpace);
+    expect(deploy({ ...facts, policy: { reservePercent: 0 } }, spec).warnings).toEqual([]);
+  });
+
+  it('is unlimited if the requested storage does not report its free space', () => {
+    const storages = [
+      createStorageFacts({ available: 0 }),
+      createStorageFacts({ name: 'big', available: undefined }),
+    ];
+    const facts = createClassFacts({ nodes: [createNodeFacts('pve1', { storages })] });
+    expect(deploy(facts, { storage: 'big' }).warnings).toEqual([]);
   });
 });

@@ -37,10 +37,11 @@ function plan(
   const south = { ...cluster(...copies), clusterId: 'south', guests: copies.map(toGuest) };
   return planLink({
     link: plain,
-    source: { observation: north, rows: [], isRoot: false },
+    source: { observation: north, rows: [], policy: { reservePercent: 10 }, isRoot: false },
     target: {
       observation: south,
       rows: [],
+      policy: { reservePercent: 10 },
       endpoints: endpoints,
       bridges: new Map(),
       firstVmid: 100,
@@ -156,6 +157,10 @@ describe('planLink', () => {
   ])('plans no transfer if %s', (_title, result, code) => {
     expect(findReason(result)).toBe(code);
     expect(result.steps).toEqual([]);
+  });
+
+  it('keeps the storage reserve of the target cluster free', () => {
+    expect(findReason(plan([original], [], { target: { policy: { reservePercent: 90 } } }))).toBe('NO_SPACE');
   });
 
   it('plans no transfer if the target lacks a bridge or free space', () => {

@@ -165,10 +165,11 @@ describe('planReplication', () => {
   it('planReplication accounts for the storage space reserved by earlier steps', () => {
     const observation = cluster(template({ vmid: 100, node: 'pve1' }), template({ vmid: 101, node: 'pve1' }));
     for (const item of observation.storages) if (item.node === 'pve2') item.available = 15 * gibibyte;
-    expect(placements(input(observation)).filter((item) => item.includes('pve2'))).toEqual([
-      '100@pve2 PLANNED LOCAL_MIGRATE',
-      '101@pve2 BLOCKED NO_SPACE',
-    ]);
+    expect(
+      placements(input(observation, { policy: { reservePercent: 0 } })).filter((item) =>
+        item.includes('pve2'),
+      ),
+    ).toEqual(['100@pve2 PLANNED LOCAL_MIGRATE', '101@pve2 BLOCKED NO_SPACE']);
     for (const item of observation.storages) if (item.node === 'pve1') item.available = 5 * gibibyte;
     expect(placements(input(observation)).filter((item) => item.includes('pve3'))).toEqual([
       '100@pve3 BLOCKED NO_SPACE_ON_SOURCE',

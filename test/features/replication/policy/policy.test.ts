@@ -9,6 +9,7 @@ describe('replicationPolicySchema', () => {
   it('defaults to replicating every template to every node', () => {
     expect(defaultPolicy).toEqual({
       paused: false,
+      reservePercent: 10,
       sameName: 'separate',
       mode: 'ALL_NODES',
       templates: { exclude: { names: [], tags: [], pools: [], vmids: [] } },
