@@ -55,9 +55,10 @@ describe('the simulator', () => {
   test.each(fieldWorlds)(
     'gives each node a separate address when it loads the field test world definition %s',
     async (file) => {
-      started = await startSimulator({ world: await readWorld(new URL(file, fieldFolder)) });
+      const world = await readWorld(new URL(file, fieldFolder));
+      started = await startSimulator({ world });
       const hosts = started.addresses.flatMap(({ node, host }) => (node === undefined ? [] : [host]));
-      expect(hosts).toEqual(['127.0.0.11', '127.0.0.12']);
+      expect(hosts).toEqual(world.clusters[0]?.nodes.map((_node, index) => `127.0.0.${11 + index}`));
       expect(started.simulator.state().clusters[0]?.guests.some((guest) => guest.template)).toBe(true);
     },
   );
