@@ -70,6 +70,7 @@ const clusterKeys: Record<keyof ClusterEntry, string> = {
   token: 'Proxmox API token, as `user@realm!tokenid=secret`.',
   user: 'User for password authentication, including the realm.',
   password: 'Password of `user`.',
+  headers: 'Secret headers for an authenticating [reverse proxy](#proxies).',
   verify_ssl: 'Verify the certificate. Defaults to `true`.',
   fingerprint: 'SHA-256 fingerprint of the certificate, or a list of fingerprints.',
   ca_file: 'PEM file of the certificate authority to trust.',

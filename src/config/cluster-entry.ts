@@ -53,6 +53,46 @@ const tokenSchema = nonEmptyString.transform((raw, context) => {
   return z.NEVER;
 });
 
+/** Headers that describe the HTTP exchange and must not be overridden. */
+const reservedHeaders = /^(?:host|connection|content-.*|(?:accept|transfer)-encoding|csrfpreventiontoken)$/;
+
+const headerListSchema = z.array(
+  z.tuple([
+    z
+      .string()
+      .trim()
+      .toLowerCase()
+      .regex(/^[\w.-]+$/),
+    z
+      .string()
+      .trim()
+      .regex(/^[ -~]+$/),
+  ]),
+);
+
+/** Parses an object or `Name: value` lines. Messages never quote the input, because it contains secrets. */
+const headersSchema = z.unknown().transform((raw, context): Readonly<Record<string, string>> => {
+  const headers = headerListSchema.safeParse(listHeaders(raw)).data;
+  if (headers?.every(([name]) => !reservedHeaders.test(name))) return Object.fromEntries(headers);
+  const message = headers
+    ? 'must not set Host, Connection, Content-*, Accept-Encoding, Transfer-Encoding or CSRFPreventionToken'
+    : 'must map header names to ASCII strings, as an object or as one "Name: value" per line';
+  context.addIssue({ code: 'custom', message });
+  return z.NEVER;
+});
+
+function listHeaders(raw: unknown): unknown {
+  if (typeof raw === 'string')
+    return raw
+      .trim()
+      .split(/[\r\n]+/)
+      .map((line) => line.split(/:(.*)/, 2));
+  return z
+    .record(z.string(), z.unknown())
+    .transform((record) => Object.entries(record))
+    .safeParse(raw).data;
+}
+
 /** An entry in the clusters file. Entries written for the legacy application remain valid. */
 export const clusterEntrySchema = z.object({
   id: z.coerce.string().regex(/^[A-Za-z0-9][\w.-]{0,49}$/, 'must be 1–50 letters, digits, ".", "_" or "-"'),
@@ -62,6 +102,7 @@ export const clusterEntrySchema = z.object({
   user: nonEmptyString.refine(isProxmoxUser, 'must include a realm, such as root@pam').optional(),
   password: z.string().min(1, 'must not be empty').optional(),
   token: tokenSchema.optional(),
+  headers: headersSchema.optional(),
   verify_ssl: lenientBoolean.default(true),
   fingerprint: fingerprintSchema.optional(),
   ca_file: nonEmptyString.optional(),

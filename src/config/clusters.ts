@@ -45,6 +45,7 @@ export function readCluster(raw: unknown, context: ClusterEntryContext): Cluster
   const entry = readEntry(raw, context);
   const policy = readPolicy(raw, context);
   const tls = chooseTrust(entry, context);
+  const headers = readHeaders(entry, context);
   if (context.issues.length > before || !isComplete(entry)) return undefined;
   const [location, ...alternatives] = listNodeEndpoints(entry);
   const { id, user } = entry;
@@ -57,6 +58,7 @@ export function readCluster(raw: unknown, context: ClusterEntryContext): Cluster
     user,
     password: toSecret(entry.password),
     token: toSecret(entry.token),
+    ...(headers && { headers }),
     tls,
     ...(entry.trust && { trust: entry.trust }),
     replication: policy,
@@ -94,6 +96,20 @@ function readPolicy(raw: unknown, context: ClusterEntryContext): unknown {
   const where = (key: string) => context.where(key ? `replication.${key}` : 'replication');
   context.issues.push(...toConfigIssues(result.error, { schema, where }));
   return undefined;
+}
+
+/** Wraps the header values as secrets, and reports a header that would replace the Proxmox credentials. */
+function readHeaders(
+  { headers, token }: Partial<ClusterEntry>,
+  { issues, where }: ClusterEntryContext,
+): ClusterConfig['headers'] {
+  if (headers === undefined) return undefined;
+  const reserved = token === undefined ? 'Cookie' : 'Authorization';
+  if (reserved.toLowerCase() in headers) {
+    const message = `must not set ${reserved}, which carries the Proxmox credentials; configure the proxy to read another header`;
+    issues.push({ where: where('headers'), message });
+  }
+  return Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, new Secret(value)]));
 }
 
 type RawEntry = Readonly<Record<string, unknown>>;
@@ -221,6 +237,7 @@ const entryKeysByVariable = {
   PVE_ADMIN_USER: 'user',
   PVE_ADMIN_PASS: 'password',
   PVE_TOKEN: 'token',
+  PVE_HEADERS: 'headers',
   PVE_VERIFY: 'verify_ssl',
   PVE_FINGERPRINT: 'fingerprint',
   PVE_CA_FILE: 'ca_file',

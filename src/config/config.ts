@@ -41,6 +41,8 @@ export interface ClusterConfig {
   readonly password?: Secret;
   /** Proxmox API token (`user@realm!tokenid=secret`). Takes precedence over `user` and `password`. */
   readonly token?: Secret;
+  /** Headers for an authenticating reverse proxy, by lowercase name. */
+  readonly headers?: Readonly<Record<string, Secret>>;
   readonly tls: TlsTrust;
   /** Limits which originals are replicated and served. If omitted, every original is trusted. */
   readonly trust?: TrustRule;
@@ -153,11 +155,15 @@ export interface RevealedConnection {
   readonly user?: string;
   readonly password?: string;
   readonly token?: string;
+  readonly headers?: Readonly<Record<string, string>>;
   readonly tls: TlsTrust;
 }
 
 export function revealConnection(cluster: ClusterConfig): RevealedConnection {
   const { id, host, port, alternatives, user, password, token, tls } = cluster;
   const secrets = { password: password?.reveal(), token: token?.reveal() };
-  return { clusterId: id, host, port, alternatives, user, ...secrets, tls };
+  const headers =
+    cluster.headers &&
+    Object.fromEntries(Object.entries(cluster.headers).map(([name, value]) => [name, value.reveal()]));
+  return { clusterId: id, host, port, alternatives, user, ...secrets, headers, tls };
 }

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { redactUrl } from '../lib/url-redaction.ts';
-import type { ClusterConfig, Config } from './config.ts';
+import { revealConnection, type ClusterConfig, type Config } from './config.ts';
 import type { Settings } from './environment.ts';
 
 /** A setting that is safe to display. */
@@ -140,6 +140,7 @@ const clusterSettings: readonly (readonly [string, (cluster: ClusterConfig) => u
     ({ host, port, alternatives, skipDuplicateCheck }) => [host, port, alternatives, skipDuplicateCheck],
   ],
   ['credential', ({ user, password, token }) => [user, password?.reveal(), token?.reveal()]],
+  ['headers', (cluster) => revealConnection(cluster).headers],
   ['certificate', ({ tls }) => tls],
   ['trust rule', ({ trust }) => trust],
   ['replication policy', ({ replication }) => replication],

@@ -15,12 +15,13 @@ const secretNames = [
   'DATABASE_URL',
   'OIDC_CLIENT_SECRET',
   'PVE_ADMIN_PASS',
+  'PVE_HEADERS',
   'PVE_TOKEN',
   'SECRET_KEY',
   'SECRET_KEY_PREVIOUS',
   'WEBHOOK_SECRET',
 ];
-const clusterSecretPattern = /^PVE_(TOKEN|ADMIN_PASS)_[A-Z0-9_]+$/;
+const clusterSecretPattern = /^PVE_(TOKEN|ADMIN_PASS|HEADERS)_[A-Z0-9_]+$/;
 const linkSecretPattern = /^PVE_LINK_TOKEN_[A-Z0-9_]+$/;
 
 const maxSecretBytes = 10_000;
@@ -66,9 +67,13 @@ export function requireSecrets(options: Pick<SecretsContext, 'environment' | 'fo
 }
 
 /** Returns the names of the variables that hold a cluster's secrets, such as `PVE_TOKEN_LAB_1`. */
-function clusterSecretVariables(id: string): { readonly token: string; readonly password: string } {
+function clusterSecretVariables(id: string): Readonly<Record<'token' | 'password' | 'headers', string>> {
   const suffix = toSuffix(id);
-  return { token: `PVE_TOKEN_${suffix}`, password: `PVE_ADMIN_PASS_${suffix}` };
+  return {
+    token: `PVE_TOKEN_${suffix}`,
+    password: `PVE_ADMIN_PASS_${suffix}`,
+    headers: `PVE_HEADERS_${suffix}`,
+  };
 }
 
 /**
@@ -140,14 +145,17 @@ function listCredentials({ environment, issues }: SecretsContext): string[] {
 
 const entryWithId = z.looseObject({ id: z.coerce.string() });
 
-/** Adds a token or password from the environment if the cluster entry has neither. */
+/** Adds the credentials and headers from the environment, unless the cluster entry has its own. */
 export function addClusterSecrets(entry: unknown, environment: Environment): unknown {
   const { data } = entryWithId.safeParse(entry);
-  if (!data || 'token' in data || 'password' in data) return entry;
+  if (!data) return entry;
   const names = clusterSecretVariables(data.id);
+  const headers = environment[names.headers];
+  const completed = headers ? { ...data, headers: data['headers'] ?? headers } : data;
+  if ('token' in data || 'password' in data) return completed;
   const token = environment[names.token];
   const password = environment[names.password];
-  return { ...data, ...(token && { token }), ...(password && { password }) };
+  return { ...completed, ...(token && { token }), ...(password && { password }) };
 }
 
 /** Returns a warning for each secret variable whose name refers to an unknown cluster. */

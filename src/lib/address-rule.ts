@@ -38,6 +38,11 @@ export function isLoopbackAddress(text: string): boolean {
   return isIP(text) !== 0 && ipaddr.process(text).range() === 'loopback';
 }
 
+/** Checks whether `entry` is an IP address or CIDR network that contains the IP address `address`. */
+export function isInNetwork(address: string, entry: string): boolean {
+  return isNetwork(entry) && isWithin(ipaddr.process(address), [parseNetwork(entry)]);
+}
+
 function isPublic(address: Address): boolean {
   if (address.range() !== 'unicast') return false;
   return address.kind() === 'ipv4' ? !isWithin(address, providers) : isWithin(address, [globalUnicast]);

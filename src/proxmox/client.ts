@@ -105,6 +105,7 @@ class Client implements ProxmoxClient {
       transport,
       timeouts,
       limiters,
+      headers: connection.headers,
     });
     this.close = close;
     this.#session = this.#openSession(connection);

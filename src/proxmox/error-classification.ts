@@ -22,9 +22,38 @@ export function classifyFailure({
   if (status === 401) return never('UNAUTHENTICATED');
   if (status === 403)
     return never(/pool '[^']*' does not exist/.test(message) ? 'POOL_NOT_FOUND' : 'FORBIDDEN');
-  if (status === 595) return { code: 'NODE_UNREACHABLE', retryable: 'safe' };
-  if (status > 595 || [502, 503, 504].includes(status))
-    return classifyLostResponse(method, 'NODE_UNREACHABLE');
+  return classifyOutage({ method, status, message }) ?? classifyServerError({ method, status, message });
+}
+
+/** Classifies a temporary failure of a node or of a reverse proxy. Returns undefined for other errors. */
+function classifyOutage({ method, status, message }: ErrorResponse): FailureClass | undefined {
+  // A proxy sends these statuses instead of forwarding the request.
+  if ([408, 425, 429].includes(status)) return { code: 'UNREACHABLE', retryable: 'safe' };
+  if (status === 595 || isRequestInitFailure(status, message))
+    return { code: 'NODE_UNREACHABLE', retryable: 'safe' };
+  if (status > 595 || isHostFailure(status, message)) return classifyLostResponse(method, 'NODE_UNREACHABLE');
+  return undefined;
+}
+
+/** Checks whether a node executed nothing because its cluster file system (pmxcfs) is down. */
+export function isRequestInitFailure(status: number, message: string): boolean {
+  return status === 500 && message.includes('RPCEnvironment init request failed');
+}
+
+/**
+ * Checks whether a host cannot serve requests: its cluster file system is down, or its reverse proxy received
+ * no valid response (502–504, or Cloudflare's 520–530). The request may have been executed.
+ */
+export function isHostFailure(status: number, message: string): boolean {
+  if (status === 500)
+    return (
+      isRequestInitFailure(status, message) ||
+      /ipcc_send_rec\S* failed: Connection refused|pve configuration filesystem not mounted/.test(message)
+    );
+  return (status >= 502 && status <= 504) || (status >= 520 && status <= 530);
+}
+
+function classifyServerError({ method, status, message }: ErrorResponse): FailureClass {
   if (/not implemented/.test(message) && status === 501) return never('NOT_IMPLEMENTED');
   if (status !== 500 || /at character offset \d/.test(message)) return never('REQUEST_REFUSED');
   return classifyMessage(message) ?? { code: 'SERVER_ERROR', retryable: method === 'GET' ? 'safe' : 'never' };

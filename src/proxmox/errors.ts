@@ -15,6 +15,8 @@ export interface ProxmoxErrorOptions {
   parameterErrors?: Readonly<Record<string, string>>;
   /** A suggested fix, appended to the message. */
   advice?: string;
+  /** The delay that the response's Retry-After header requests, in milliseconds. */
+  retryAfterMs?: number;
 }
 
 /**
@@ -31,6 +33,7 @@ export class ProxmoxError extends HubError {
   readonly status: number | undefined;
   readonly serverMessage: string;
   readonly parameterErrors: Readonly<Record<string, string>>;
+  readonly retryAfterMs: number | undefined;
 
   constructor(options: ProxmoxErrorOptions) {
     super(options.failure.code, formatMessage(options));
@@ -42,12 +45,18 @@ export class ProxmoxError extends HubError {
     this.status = options.status;
     this.serverMessage = options.serverMessage;
     this.parameterErrors = options.parameterErrors ?? {};
+    this.retryAfterMs = options.retryAfterMs;
   }
 }
 
 /** Checks whether `error` is a `ProxmoxError` and, if codes are given, has one of them. */
 export function isProxmoxError(error: unknown, ...codes: ProxmoxErrorCode[]): error is ProxmoxError {
   return error instanceof ProxmoxError && (codes.length === 0 || codes.includes(error.code));
+}
+
+/** Returns the minimum delay in milliseconds that the server requested before a retry, or 0. */
+export function getRetryAfterMs(error: unknown): number {
+  return isProxmoxError(error) ? (error.retryAfterMs ?? 0) : 0;
 }
 
 function formatMessage({
@@ -160,6 +169,7 @@ export interface FailureClass {
 
 /** Suggests a fix for a network or TLS error code. */
 export function getConnectionHint(code: string, clusterId: string): string | undefined {
+  if (code === 'PROXY_FAILED') return 'Check HTTPS_PROXY, or add the host to NO_PROXY to connect directly.';
   if (code === 'FINGERPRINT_MISMATCH')
     return `Compare the fingerprint with "pvenode cert info" on the node. If the certificate was renewed, run: hub cluster pin ${clusterId} --replace`;
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID')

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { revealConnection } from '../../src/config/config.ts';
 import { ConfigError } from '../../src/config/errors.ts';
 import { loadConfig, loadStoreConfig } from '../../src/config/loader.ts';
 import { replicationPolicySchema } from '../../src/features/replication/policy/policy.ts';
@@ -163,4 +164,26 @@ describe('configuration validation', () => {
       load({ SSH_AUTH_SOCK: 'x', REPORT: 'x', HOSTNAME: 'x', LOG_DIR: 'x', SSL_CERT_FILE: 'x' }).warnings,
     ).toEqual([]);
   });
+});
+
+describe('cluster headers', () => {
+  it.each([
+    [{ headers: { 'X-Id': 'hub', 'X-Key': 's3:cret' } }, {}],
+    [{}, { PVE_HEADERS_LAB_FILE: 'headers' }],
+  ])('are read as secrets from %j and %j', (entry, environment) => {
+    write([{ id: 'lab', host: 'pve1', token, ...entry }]);
+    writeFileSync(join(folder, 'headers'), 'X-Id: hub\r\nX-Key: s3:cret\n');
+    const config = load(environment);
+    expect(config.clusters.map(revealConnection)[0]?.headers).toEqual({ 'x-id': 'hub', 'x-key': 's3:cret' });
+    expect(JSON.stringify(config)).not.toContain('s3:cret');
+  });
+
+  it.each(['s3cret', { 'X-Key': 's3cret\nHost: a' }, { Host: 's3cret' }, { Authorization: 's3cret' }])(
+    'are rejected without quoting the value: %j',
+    (headers) => {
+      write([{ id: 'lab', host: 'pve1', token, headers }]);
+      expect(findIssues()).toContain('[0].headers');
+      expect(findIssues()).not.toContain('s3cret');
+    },
+  );
 });

@@ -28,6 +28,8 @@ export interface ProxmoxConnection extends ProxmoxCredentials {
   /** Failover nodes, tried in order. */
   alternatives?: readonly { readonly host: string; readonly port: number }[];
   tls: TlsTrust;
+  /** Secret headers for an authenticating reverse proxy, sent with every request. */
+  headers?: Readonly<Record<string, string>>;
 }
 
 export const defaultPort = 8006;

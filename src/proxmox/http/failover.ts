@@ -1,5 +1,6 @@
 import type { Clock } from '../../lib/clock.ts';
 import { abortable } from '../../lib/concurrency.ts';
+import { isHostFailure, isRequestInitFailure } from '../error-classification.ts';
 import {
   TransportError,
   withTimeout,
@@ -13,8 +14,8 @@ const quorumTtlMs = 10_000;
 
 /**
  * Creates a transport that sends each request to the first healthy node from `listNodes`. A node that is
- * unreachable or lacks quorum is avoided until it reports quorum again. Quorum is checked before reads to
- * avoid stale data. A write that may have reached one node is never resent to another.
+ * unreachable, cannot serve requests or lacks quorum is avoided until it reports quorum again. Quorum is
+ * checked before reads to avoid stale data. A write that may have been executed is never resent.
  */
 export function createFailover(listNodes: () => readonly [FailoverNode, ...FailoverNode[]]): Transport {
   return async (request) => {
@@ -50,7 +51,7 @@ export function createFailover(listNodes: () => readonly [FailoverNode, ...Failo
       // If two nodes cannot reach the target node, assume that it is down.
       else if (errorResponse && isProxyFailure(errorResponse) && isProxyFailure(response))
         return errorResponse;
-      else errorResponse ??= response;
+      else errorResponse = pickErrorResponse(errorResponse, response);
     }
     if (errorResponse) return errorResponse;
     throw summarize(failures);
@@ -84,7 +85,18 @@ function isRead({ method, path }: TransportRequest): boolean {
 
 /** Returns whether the request should be resent to another node after this response. */
 function shouldFailOver(request: TransportRequest, response: TransportResponse): boolean {
-  return lacksQuorum(request, response) || (isProxyFailure(response) && isIdempotent(request));
+  const { status, reason, body } = response;
+  if (lacksQuorum(request, response)) return true;
+  if (isIdempotent(request)) return isProxyFailure(response) || isUnavailable(response);
+  return isRequestInitFailure(status, `${reason} ${body}`);
+}
+
+/** Keeps the earlier response unless its host was unavailable and therefore reported nothing about the cluster. */
+function pickErrorResponse(
+  earlier: TransportResponse | undefined,
+  later: TransportResponse,
+): TransportResponse {
+  return earlier === undefined || isUnavailable(earlier) ? later : earlier;
 }
 
 /** Returns the healthiest node. If several nodes are equally healthy, returns the first in the set. */
@@ -208,10 +220,12 @@ export class FailoverNode {
     // If the account may not read the status (403), a response is the best available sign of health.
     const isStatusResponse = request.path === statusPath && [200, 403].includes(response.status);
     if (isStatusResponse) this.#quorumCheckedAt = this.#clock.now();
-    if (lacksQuorum(request, response)) this.#setHealth('DEGRADED');
+    // A request for a specific node may have been forwarded, so the failure may be that of another node.
+    const isDown = isUnavailable(response) && !request.path.startsWith('/api2/json/nodes/');
+    if (isDown || lacksQuorum(request, response)) this.#setHealth('DEGRADED');
     else if (isStatusResponse) this.#setHealth('HEALTHY');
     else if (this.isUnreachable) this.#setHealth('DEGRADED');
-    else if (isProxyFailure(response)) this.#recheck(request);
+    else if (isProxyFailure(response) || isUnavailable(response)) this.#recheck(request);
   }
 
   #setHealth(health: NodeHealth): void {
@@ -229,6 +243,10 @@ function isIdempotent({ method, path }: TransportRequest): boolean {
 function lacksQuorum({ path }: TransportRequest, { status, reason, body }: TransportResponse): boolean {
   if (status >= 500) return /no quorum/i.test(`${reason} ${body}`);
   return path === statusPath && /"quorate":\s*"?0/.test(body);
+}
+
+function isUnavailable({ status, reason, body }: TransportResponse): boolean {
+  return isHostFailure(status, `${reason} ${body}`);
 }
 
 /** Checks whether the contacted node failed to forward the request to the node that should handle it. */

@@ -79,6 +79,8 @@ function createHostTransport(options: TrustedAgentOptions): HttpsTransport {
         reason: response.statusMessage ?? '',
         body: text,
         address: response.ip,
+        location: response.headers.location,
+        retryAfter: response.headers['retry-after'],
       };
     } catch (error) {
       signal?.throwIfAborted();

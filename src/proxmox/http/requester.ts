@@ -21,6 +21,7 @@ import type { Authorization } from '../session.ts';
 import { isUpid } from '../tasks/upid.ts';
 import { encodeForm, type Call } from './call.ts';
 import { checkRowLimit, checkValueLimit, parseEnvelope, parseErrorBody, truncate } from './response.ts';
+import { parseRetryAfter } from './retry.ts';
 import {
   TransportError,
   withTimeout,
@@ -38,6 +39,8 @@ export interface RequesterOptions {
   tracing?: Tracing;
   transport: Transport;
   timeouts: ClientTimeouts;
+  /** Secret headers to add to every request. */
+  headers?: Authorization['headers'];
   /** The concurrency limiters to acquire, in order: first the cluster's, then the global limiter. */
   limiters: readonly Limiter[];
 }
@@ -80,9 +83,11 @@ export class Requester {
   }
 
   async #send<Result>(call: Call<Result>, { headers, secrets: own }: Authorization): Promise<Result> {
-    const secrets = [...own, ...(call.secrets ?? [])];
-    const response = await this.#exchange(call, headers, secrets);
+    const { headers: extra = {} } = this.#options;
+    const secrets = [...own, ...(call.secrets ?? []), ...Object.values(extra)];
+    const response = await this.#exchange(call, { ...extra, ...headers }, secrets);
     if (response.status >= 400) throw this.#toError(call, response, secrets);
+    if (response.status >= 300) throw this.#toRedirectError(call, response, secrets);
     return this.#read(call, response);
   }
 
@@ -117,7 +122,11 @@ export class Requester {
     }
   }
 
-  #toError(call: Call<unknown>, { status, reason, body }: TransportResponse, secrets: readonly string[]) {
+  #toError(
+    call: Call<unknown>,
+    { status, reason, body, retryAfter }: TransportResponse,
+    secrets: readonly string[],
+  ) {
     const { message, parameterErrors } = parseErrorBody({ reason, body });
     const failure = classifyFailure({ method: call.method, status, message, parameterErrors });
     const clean = Object.entries(parameterErrors).map(([key, detail]) => [key, redact(detail, secrets)]);
@@ -126,6 +135,21 @@ export class Requester {
       advice: failure.code === 'UNAUTHENTICATED' ? getCredentialsHint(this.#options.clusterId) : undefined,
       serverMessage: redact(message, secrets),
       parameterErrors: Object.fromEntries(clean),
+      retryAfterMs: parseRetryAfter(retryAfter, this.#options.clock.now()),
+    });
+  }
+
+  #toRedirectError(
+    call: Call<unknown>,
+    { status, location = '' }: TransportResponse,
+    secrets: readonly string[],
+  ) {
+    // The query string of a login URL can contain a session token.
+    const target = location.replace(/[?#;].*/, '').replace(/\/\/[^/]*@/, '//') || 'another address';
+    return this.#error(call, classifyMalformedResponse(call.method), {
+      status,
+      serverMessage: truncate(redact(`the server redirected the request to ${target}`, secrets), 200),
+      advice: `If a proxy requires authentication, set "headers" for cluster ${this.#options.clusterId}. Otherwise, correct the host and port.`,
     });
   }
 
@@ -137,7 +161,7 @@ export class Requester {
     const envelope = parseEnvelope(body);
     const malformed = (serverMessage: string) =>
       this.#error(call, classifyMalformedResponse(call.method), { status, serverMessage });
-    if (envelope === undefined || status >= 300) {
+    if (envelope === undefined) {
       throw malformed(
         'the response is not Proxmox API JSON. Check that the host and port belong to a Proxmox VE node',
       );
@@ -155,7 +179,10 @@ export class Requester {
   #error(
     { method, path }: Call<unknown>,
     failure: FailureClass,
-    rest: Pick<ProxmoxErrorOptions, 'status' | 'serverMessage' | 'parameterErrors' | 'advice'>,
+    rest: Pick<
+      ProxmoxErrorOptions,
+      'status' | 'serverMessage' | 'parameterErrors' | 'advice' | 'retryAfterMs'
+    >,
   ): ProxmoxError {
     return new ProxmoxError({ failure, clusterId: this.#options.clusterId, method, path, ...rest });
   }

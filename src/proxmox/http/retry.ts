@@ -1,5 +1,6 @@
 import { computeBackoff, type Backoff } from '../../lib/backoff.ts';
 import type { Clock, Random } from '../../lib/clock.ts';
+import { getRetryAfterMs } from '../errors.ts';
 
 export interface RetryOptions {
   clock: Clock;
@@ -12,6 +13,11 @@ export interface RetryOptions {
 }
 
 const requestBackoff: Backoff = { firstMs: 500, maxMs: 10_000, jitter: [0.5, 1.5] };
+
+/** The longest Retry-After delay that a request waits for. The caller must schedule a later retry itself. */
+const maxWaitMs = 60_000;
+/** The upper limit for Retry-After, so that an incorrect header cannot suspend a step for days. */
+const maxRetryAfterMs = 15 * 60_000;
 
 /**
  * Retries with exponential backoff and jitter until the operation succeeds, fails permanently or runs out of
@@ -26,12 +32,25 @@ export async function withRetries<Result>(
       return await attempt();
     } catch (error) {
       if (tried >= options.attempts || options.signal?.aborted || !options.repeatable(error)) throw error;
+      const delayMs = Math.max(computeRetryDelay(tried, options.random), getRetryAfterMs(error));
+      if (delayMs > maxWaitMs) throw error;
+      await options.clock.sleep(delayMs, options.signal);
     }
-    await options.clock.sleep(computeRetryDelay(tried, options.random), options.signal);
   }
 }
 
 /** Returns the retry delay in milliseconds: 0.5 s, doubling up to 10 s, with ±50% jitter. */
 export function computeRetryDelay(tried: number, random: Random): number {
   return computeBackoff(tried, requestBackoff, random);
+}
+
+/**
+ * Converts a Retry-After header to milliseconds from `now`. Returns undefined if the header is missing or invalid.
+ *
+ * @see RFC 9110, section 10.2.3
+ */
+export function parseRetryAfter(header: string | undefined, now: number): number | undefined {
+  if (header === undefined) return undefined;
+  const ms = /^\d+$/.test(header) ? Number(header) * 1000 : Date.parse(header) - now;
+  return ms > 0 ? Math.min(ms, maxRetryAfterMs) : undefined;
 }

@@ -4,8 +4,10 @@ import { Agent, type AgentOptions } from 'node:https';
 import { isIP, Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { connect, type ConnectionOptions, type PeerCertificate, type TLSSocket } from 'node:tls';
+import type { NodeEndpoint } from '../../lib/endpoint.ts';
 import { parseFingerprint } from '../../lib/fingerprint.ts';
 import { describeError } from '../../lib/hub-error.ts';
+import { openProxyTunnel } from '../../lib/proxy.ts';
 import { defaultPort, type TlsTrust } from './connection.ts';
 import { TransportError } from './transport.ts';
 
@@ -55,7 +57,7 @@ export class TrustedAgent extends Agent {
 
   async #open(): Promise<TLSSocket> {
     const { host, port, tls, connectMs, onCertificate } = this.#trust;
-    const socket = connect({ host, port, servername: getServerName(host), ...(await this.#trustOptions()) });
+    const socket = await startHandshake({ host, port }, await this.#trustOptions(), { timeoutMs: connectMs });
     await waitForHandshake(socket, connectMs);
     if (tls.mode === 'fingerprint') checkOrDestroy(socket, tls.sha256);
     onCertificate?.(Date.parse(socket.getPeerCertificate().valid_to) || undefined);
@@ -117,11 +119,11 @@ export async function fetchServerCertificate({
   signal?: AbortSignal;
 }): Promise<ServerCertificate> {
   signal?.throwIfAborted();
-  const options = { host, port, servername: getServerName(host), rejectUnauthorized: false };
-  const socket = connect(options);
+  const socket = await startHandshake({ host, port }, { rejectUnauthorized: false }, { timeoutMs, signal });
   const onAbort = () => socket.destroy(new Error('aborted'));
   signal?.addEventListener('abort', onAbort);
   try {
+    signal?.throwIfAborted();
     await waitForHandshake(socket, timeoutMs);
     const certificate = new X509Certificate(socket.getPeerCertificate().raw);
     return {
@@ -137,6 +139,20 @@ export async function fetchServerCertificate({
     socket.destroy();
     signal?.throwIfAborted();
   }
+}
+
+/** Starts a TLS connection, through the proxy if one applies to the endpoint. */
+async function startHandshake(
+  endpoint: NodeEndpoint,
+  trust: ConnectionOptions,
+  limits: { timeoutMs: number; signal?: AbortSignal },
+): Promise<TLSSocket> {
+  const socket = await openProxyTunnel(endpoint, limits).catch((error: unknown) => {
+    limits.signal?.throwIfAborted();
+    throw new TransportError({ phase: 'connect', code: 'PROXY_FAILED', message: describeError(error) });
+  });
+  // In a tunnel, `host` is still the name or address that the certificate must match.
+  return connect({ ...endpoint, socket, servername: getServerName(endpoint.host), ...trust });
 }
 
 /** Waits for the TLS handshake. Rejects with a `TransportError` in the `connect` phase. */

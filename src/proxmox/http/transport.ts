@@ -23,6 +23,10 @@ export interface TransportResponse {
   body: string;
   /** The server's IP address, if known. */
   address?: string;
+  /** The Location header of a redirect. */
+  location?: string;
+  /** The Retry-After header: a number of seconds or an HTTP date. */
+  retryAfter?: string;
 }
 
 /**

@@ -93,6 +93,7 @@ class StatusPoller {
       const isOutage =
         isProxmoxError(error) && error.retryable === 'safe' && error.code !== 'MALFORMED_RESPONSE';
       if (!isOutage) throw error;
+      if (error.retryAfterMs) await this.#client.clock.sleep(error.retryAfterMs, signal);
       return this.#unreachable(error.serverMessage);
     }
   }

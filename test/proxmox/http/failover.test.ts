@@ -9,10 +9,16 @@ import {
 import { drive } from '../../../src/simulator/drive.ts';
 
 /**
- * Simulated failures: connection refused, connection reset, no response, lost quorum, or no route to other
- * nodes.
+ * Simulated failures: connection refused, connection reset, no response, lost quorum, no route to other
+ * nodes, a stopped cluster file system, or a reverse proxy that receives no response.
  */
-type NodeFailure = 'refuses' | 'breaks' | 'hangs' | 'partitioned' | 'cut off';
+type NodeFailure = 'refuses' | 'breaks' | 'hangs' | 'partitioned' | 'cut off' | 'no pmxcfs' | 'gateway';
+
+const initFailure = {
+  status: 500,
+  reason: 'RPCEnvironment init request failed: Unable to load access control list: Connection refused',
+  body: '',
+};
 
 const get = { method: 'GET', path: '/api2/json/version', headers: { cookie: 'ticket' } } as const;
 const status = { ...get, path: '/api2/json/cluster/status' } as const;
@@ -54,6 +60,8 @@ async function respond(
   if (failure === 'refuses') throw fail('connect', 'ECONNREFUSED');
   if (failure === 'breaks') throw fail('exchange', 'ECONNRESET');
   if (failure === 'hangs') return new Promise(() => undefined);
+  if (failure === 'no pmxcfs') return initFailure;
+  if (failure === 'gateway') return { status: 524, reason: '', body: '' };
   if (isStatus)
     return { status: 200, reason: 'OK', body: `"quorate":${failure === 'partitioned' ? 0 : 1}, ${name}` };
   if (failure === 'partitioned' && isWrite)
@@ -201,4 +209,29 @@ test('the connection error lists every node if no node is reachable', async () =
     code: 'ECONNREFUSED',
     message: 'pve1: refuses; pve2: refuses; pve3: refuses',
   });
+});
+
+test.each([get, status, login, post])(
+  '$method $path fails over from a host whose cluster file system is down',
+  async (request) => {
+    const { send, takeRequests } = createNodes({ pve1: 'no pmxcfs' });
+    expect((await send(request)).body).toContain('pve2');
+    takeRequests();
+    await send(post);
+    expect(takeRequests()).toEqual(['pve2']);
+  },
+);
+
+test('a host stays preferred after it forwards the file system failure of another node', async () => {
+  const { send, failure } = createNodes({});
+  await send(get);
+  failure.set('pve1', 'no pmxcfs');
+  await send({ ...get, path: '/api2/json/nodes/pve4/qemu' });
+  failure.clear();
+  expect((await send(get)).body).toBe('pve1');
+});
+
+test('a gateway error causes a read to fail over, but not a write', async () => {
+  expect((await createNodes({ pve1: 'gateway' }).send(get)).body).toBe('pve2');
+  expect((await createNodes({ pve1: 'gateway' }).send(post)).status).toBe(524);
 });

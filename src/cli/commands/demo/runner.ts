@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { measureStep, type StepRow } from '../../../jobs/index.ts';
+import { bypassProxyForLoopback } from '../../../lib/proxy.ts';
 import { startSimulator } from '../../../simulator/simulator.ts';
 import type { Store } from '../../../store/store.ts';
 import { waitForAbort, type CliContext } from '../../context.ts';
@@ -57,6 +58,7 @@ export async function runDemo(options: DemoOptions, context: CliContext): Promis
       context.clock,
       isUnattended ? speedFactors.unattended : speedFactors.interactive,
     );
+    bypassProxyForLoopback();
     const running = await startSimulator({
       world,
       host: '127.0.0.1',
