@@ -148,13 +148,18 @@ export function guardStore(store: Store, lease: Pick<Lease, 'guard'>): Store {
  */
 export function guardClient(client: ProxmoxClient, lease: Pick<Lease, 'assertHeld'>): ProxmoxClient {
   const { clusterId, isRoot, clock, random } = client;
-  const beforeSending = () => lease.assertHeld();
   return {
     clusterId,
     isRoot,
     clock,
     random,
-    call: (call) => client.call(call.method === 'GET' ? call : { ...call, beforeSending }),
+    call: (call) => {
+      const beforeSending = () => {
+        lease.assertHeld();
+        call.beforeSending?.();
+      };
+      return client.call(call.method === 'GET' ? call : { ...call, beforeSending });
+    },
     certificateEnd: () => client.certificateEnd(),
     close: () => client.close(),
   };

@@ -1,5 +1,6 @@
 import { computeBackoff } from '../lib/backoff.ts';
-import { isProxmoxError, ProxmoxError } from '../proxmox/errors.ts';
+import type { ProxmoxClient } from '../proxmox/client.ts';
+import { getRetryAfterMs, isProxmoxError, ProxmoxError } from '../proxmox/errors.ts';
 import type { RejectionRecord, StepContext, StepHandler } from './handlers.ts';
 import { isFinal, type StepRow } from './rows.ts';
 import { isRejection, isRepeatedFailure, StepFailure, toFailure } from './step-failure.ts';
@@ -33,7 +34,7 @@ function isWaiting({ clock }: StepContext, { phase, notBefore }: StepRow): boole
 async function advance({ context, step, cancelled, handler }: StepRun): Promise<StepRow> {
   const ignoresCancellation = isUninterruptible(handler, step);
   const signal = ignoresCancellation ? context.signal : AbortSignal.any([context.signal, cancelled]);
-  const interruptible = { ...context, signal };
+  const interruptible = { ...context, signal, client: completeSentWrites(context, signal) };
   try {
     signal.throwIfAborted();
     await awaitBackoff(interruptible, step);
@@ -44,6 +45,25 @@ async function advance({ context, step, cancelled, handler }: StepRun): Promise<
     const latest = await reload(context, step.id);
     return recover(context, latest, { handler, failure: toStepFailure(error, context, latest) });
   }
+}
+
+/**
+ * Returns a client on which cancellation prevents a write but does not abort one that was already sent. The
+ * response contains the UPID, without which the rollback could not stop the task and would wait for the whole
+ * copy. A shutdown or a lost lease still aborts the request.
+ */
+function completeSentWrites({ client, signal }: StepContext, cancellable: AbortSignal): ProxmoxClient {
+  return {
+    ...client,
+    call: (call) => {
+      if (call.method === 'GET' || call.signal !== cancellable) return client.call(call);
+      const beforeSending = () => {
+        cancellable.throwIfAborted();
+        call.beforeSending?.();
+      };
+      return client.call({ ...call, signal, beforeSending });
+    },
+  };
 }
 
 function isUninterruptible({ uninterruptible }: StepHandler, { phase }: StepRow): boolean {
@@ -106,7 +126,11 @@ async function recover(
   const { code: errorCode, message: errorMessage, detail: errorDetail = null } = failure;
   const reason = { errorCode, errorMessage, errorDetail, ...rejection };
   logger.warn({ stepId: step.id, phase: step.phase, attempts, code: failure.code }, failure.message);
-  const notBefore = new Date(clock.now() + computeBackoff(attempts, settings.backOff, random));
+  const delayMs = Math.max(
+    computeBackoff(attempts, settings.backOff, random),
+    getRetryAfterMs(failure.cause),
+  );
+  const notBefore = new Date(clock.now() + delayMs);
   // A failed request does not mean that the task failed, so keep the UPID and poll it again.
   const task = failure.cause instanceof ProxmoxError ? {} : { upid: null };
   const retry = { attempts, notBefore, ...task, ...reason };

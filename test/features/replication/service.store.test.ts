@@ -79,6 +79,20 @@ test('cancelling a run stops its Proxmox task and removes the incomplete guest',
   });
 });
 
+test('a run cancelled before the clone response arrives stops the clone task', async () => {
+  const fault = { kind: 'slow-answers', ms: 2000, method: 'POST', path: '/clone$' } as const;
+  await laboratory.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
+  const run = await replicate({ vmids: [9000] });
+  const findCopy = () => guests().find(({ vmid }) => vmid === 100);
+  await laboratory.drive(new Promise(() => undefined), () => findCopy() !== undefined);
+  await laboratory.drive(server.replicator.cancel(run.id));
+  const isCopied = () => findCopy()?.config['scsi0'] !== undefined;
+  expect(await laboratory.drive(server.replicator.finished(run.id), isCopied)).toMatchObject({
+    outcome: 'CANCELLED',
+  });
+  expect(findCopy()).toBeUndefined();
+});
+
 test('a run cancelled at the end of a migration leaves no locked guest and can be retried', async () => {
   const run = await replicate({ vmids: [9000] });
   const isHandedOver = () =>
