@@ -39,19 +39,22 @@ export {
   findPrivilegeBlocker,
   findStartBlockers,
   lacksGuestPrivilege,
-  getFileAvailability,
 } from './preconditions/blockers.ts';
 export {
   describeDependentCopies,
   findDependentBlocker,
   type DependentCode,
 } from './preconditions/dependents.ts';
+export { planPreparation, type CopyPreparation } from './preconditions/preparation.ts';
 export { blockedBy, type Reason, type ReasonCode, type Warning } from './preconditions/reasons.ts';
 export {
+  canCloneInPlace,
+  findConversion,
   listSpaceUses,
   resolveCopySource,
   type CopiedDisk,
   type CopySource,
+  type DiskConversion,
 } from './preconditions/source-disks.ts';
 export {
   createSpaceLedger,
@@ -64,7 +67,6 @@ export {
   canMigrateVolume,
   createStorageMap,
   getStorageKey,
-  isFileStorage,
   supportsLinkedClones,
   type StorageMap,
 } from './preconditions/storage.ts';

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { rollbackStateSchema, StepFailure, type StepPhase, type StepRow } from '../jobs/index.ts';
 
 const vmidSchema = z.int().min(100).max(999_999_999);
+const vmidRangeSchema = z.object({ first: vmidSchema, last: vmidSchema });
 
 /**
  * Options for cloning a guest and then optionally configuring, migrating, converting and starting it. Stored
@@ -34,7 +35,7 @@ export const cloneOptionsSchema = z.object({
   /** Whether to start the finished guest. */
   start: z.boolean().default(false),
   /** VMID range to allocate from. By default, allocation starts at Proxmox's `nextid`. */
-  vmids: z.object({ first: vmidSchema, last: vmidSchema }).optional(),
+  vmids: vmidRangeSchema.optional(),
   /** Keys (see `getStorageKey`) of the storages used by the copy. Used to limit concurrency per storage. */
   storages: z.array(z.string()).default([]),
   /** The tokens that identify this step's prerequisites: steps in the same run that must be DONE first. */
@@ -44,6 +45,8 @@ export const cloneOptionsSchema = z.object({
     .object({
       storage: z.string(),
       bridge: z.string().optional(),
+      /** The VMID range of the target cluster. */
+      vmids: vmidRangeSchema.optional(),
       /** Fingerprint of the planning inputs. A rejected transfer is not retried until the inputs change. */
       basis: z.string(),
       /** Maximum number of concurrent transfers to the target cluster. */

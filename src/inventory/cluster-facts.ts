@@ -1,7 +1,7 @@
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import { getPermissions, type Permissions } from '../proxmox/endpoints/access.ts';
 import { listMappings, listNodesInMaintenance } from '../proxmox/endpoints/cluster.ts';
-import { listBridges } from '../proxmox/endpoints/nodes.ts';
+import { listBridges, listMachineVersions } from '../proxmox/endpoints/nodes.ts';
 import { listStorageContent, listStorageDefinitions } from '../proxmox/endpoints/storages.ts';
 import { isProxmoxError } from '../proxmox/errors.ts';
 import type { Disk } from '../proxmox/guests/disks.ts';
@@ -17,6 +17,8 @@ export interface ClusterFacts {
   bridges: ReadonlyMap<string, ReadonlySet<string>>;
   /** The volume IDs of the snippet files on each storage, keyed by `node/storage`. */
   files: ReadonlyMap<string, ReadonlySet<string>>;
+  /** The supported QEMU machine versions by node. */
+  machines: ReadonlyMap<string, ReadonlySet<string>>;
   /** Storages that are confirmed not to exist. */
   missingStorages: ReadonlySet<string>;
   /** The nodes that provide each mapped device, keyed by mapping name (such as `pci/gpu`). */
@@ -40,6 +42,7 @@ export interface GuestRequirements {
 export const unknownFacts: ClusterFacts = {
   bridges: new Map(),
   files: new Map(),
+  machines: new Map(),
   missingStorages: new Set(),
   mappings: new Map(),
   privileges: new Map(),
@@ -77,6 +80,7 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
   return {
     bridges: new Map([...bridges].filter(([, names]) => names.size > 0)),
     files,
+    machines: await readMachineVersions(request),
     missingStorages,
     mappings,
     privileges,
@@ -102,6 +106,11 @@ async function collect(
 ): Promise<Map<string, ReadonlySet<string>>> {
   const results = await Promise.all(keys.map(async (key) => [key, await load(key)] as const));
   return new Map(results.flatMap(([key, names]) => (names ? [[key, new Set(names)] as const] : [])));
+}
+
+function readMachineVersions({ client, guests, nodes, signal }: FactsRequest): Promise<ClusterFacts['machines']> {
+  const queried = guests.some(({ needs }) => needs.machine) ? unique(nodes) : [];
+  return collect(queried, (node) => tryRequest(listMachineVersions(client, node, { signal }), signal));
 }
 
 async function listFiles(client: ProxmoxClient, key: string, signal?: AbortSignal): Promise<string[]> {

@@ -95,6 +95,10 @@ export interface TemplateDetails {
   linkedClones: boolean;
   protection: boolean;
   onboot: boolean;
+  /** Whether a container is privileged. Undefined for a VM. */
+  privileged?: boolean;
+  /** A container's feature flags, such as `nesting=1`. */
+  features?: string[];
   needs: HostRequirements;
   cores?: number;
   memoryBytes?: number;

@@ -5,6 +5,8 @@ export interface Behaviour {
   /** The major and minor version, such as `8.4`. */
   readonly release: string;
   readonly major: number;
+  /** The QEMU version of a world that does not specify one. */
+  readonly qemu: string;
   readonly schema: SchemaVersion;
   /** Whether error messages appear in the JSON body as well as in the HTTP reason phrase. */
   readonly messageInBody: boolean;
@@ -59,6 +61,7 @@ export function describeVersion(version: string): Behaviour {
     version,
     release: `${major}.${minor}`,
     major,
+    qemu: at(9, 0) ? '10.1.2' : '9.0.2',
     schema: chooseSchema(at),
     messageInBody: at(8, 4),
     brokenJson: { status: at(8, 4) ? 500 : 501, line: at(9, 0) ? 934 : at(8, 4) ? 917 : 867 },

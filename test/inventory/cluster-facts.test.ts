@@ -41,6 +41,7 @@ it('readClusterFacts reports an unlisted storage as missing only if the account 
   expect(await read(responses)).toEqual({
     bridges: new Map([['pve1', new Set(['vmbr0'])]]),
     files: new Map([['pve1/local', new Set(['local:snippets/a.pl'])]]),
+    machines: new Map(),
     missingStorages: new Set(['gone']),
     mappings: new Map([['pci/gpu', new Set(['pve1'])]]),
     privileges: new Map([['/mapping/pci/gpu', new Set(['Mapping.Use'])]]),
@@ -53,6 +54,7 @@ it('readClusterFacts reports an unlisted storage as missing only if the account 
 const empty = {
   bridges: new Map(),
   files: new Map(),
+  machines: new Map(),
   mappings: new Map(),
   privileges: new Map(),
   missingStorages: new Set(),

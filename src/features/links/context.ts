@@ -1,4 +1,3 @@
-import type { SpacePolicy } from '../../guests/index.ts';
 import type { FamilyLookup } from '../../inventory/lineage/lineage.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { proveObservation } from '../../inventory/proof/verification.ts';
@@ -13,6 +12,7 @@ import { describeUnknownCluster } from '../../lib/suggestions.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { readTrustRule } from '../../store/clusters.ts';
 import type { Store } from '../../store/store.ts';
+import type { ReplicationPolicy } from '../replication/index.ts';
 import type { Link } from './link.ts';
 import type { LinkSide } from './plan/types.ts';
 
@@ -23,7 +23,7 @@ export interface LinksOptions {
   /** Creates a client that authenticates to the target with the link's token. The caller must close it. */
   connect(link: Link, entry: NodeEndpoint): ProxmoxClient;
   loadFamilyLookup(clusterId: string): Promise<FamilyLookup>;
-  readSpacePolicy(clusterId: string): Promise<SpacePolicy>;
+  readPolicy(clusterId: string): Promise<ReplicationPolicy>;
   readonly store: Store;
   readonly clock: Clock;
   readonly random: Random;
@@ -91,7 +91,7 @@ export async function confirmLinkedCluster(
 export async function loadLinkSide(context: LinkContext, observation: ClusterObservation): Promise<LinkSide> {
   const key = await readClusterKey(context, observation.clusterId);
   const findFamily = await context.loadFamilyLookup(key.id);
-  const policy = await context.readSpacePolicy(key.id);
+  const policy = await context.readPolicy(key.id);
   return { observation, findFamily, policy, rows: await readTemplateRows(context.store.prisma, key) };
 }
 

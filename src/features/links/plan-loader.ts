@@ -4,7 +4,7 @@ import {
   readRejectedUpdates,
   readReservedVmids,
 } from '../../guests/index.ts';
-import { readClusterFacts } from '../../inventory/cluster-facts.ts';
+import { listClonePrivileges, readClusterFacts, type ClusterFacts } from '../../inventory/cluster-facts.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
 import { unlessScanSuperseded } from '../../inventory/record/recorder.ts';
 import { finalPhases } from '../../jobs/index.ts';
@@ -82,12 +82,12 @@ async function loadPlanInput(
   );
   const cluster = await prisma.cluster.findUnique({ where: { id: link.to }, select: { paused: true } });
   const leftovers = await prisma.leftoverGuest.findMany({ where: { clusterId: link.to, role: 'TRANSFER' } });
-  const [source, targetSide, endpoints, bridges, firstVmid, claimed, running, rejections, retired] =
+  const [source, targetSide, endpoints, facts, firstVmid, claimed, running, rejections, retired] =
     await Promise.all([
       loadLinkSide(context, observation),
       loadLinkSide(context, target),
       probeEndpoints(context, { link, paths, signal }),
-      readBridges(context, { link, target, options }),
+      readFacts(context, { link, target, options }),
       readFirstVmid(context, link, signal),
       readReservedVmids(prisma, link.to),
       readRunning(context, link),
@@ -96,8 +96,8 @@ async function loadPlanInput(
     ]);
   return {
     link,
-    source: { ...source, isRoot: getClient(context, link.from).isRoot },
-    target: { ...targetSide, endpoints, bridges, firstVmid, claimed, paused: cluster?.paused },
+    source: { ...source, facts: facts.source },
+    target: { ...targetSide, endpoints, facts: facts.target, firstVmid, claimed, paused: cluster?.paused },
     leftovers: leftovers.flatMap(({ reason }) => reason ?? []),
     running,
     rejections,
@@ -109,7 +109,7 @@ async function loadPlanInput(
 }
 
 /**
- * Lists the ACL paths to check in the target cluster. They cover guests, and the storages and bridges that
+ * Lists the ACL paths to check in the target cluster. They cover guests, and the storages, bridges and devices that
  * the transferred templates will use.
  */
 function listAclPaths({ templates }: ClusterObservation, link: Link): string[] {
@@ -118,20 +118,19 @@ function listAclPaths({ templates }: ClusterObservation, link: Link): string[] {
   const bridges = details.flatMap(({ needs }) => needs.cards.map(({ bridge }) => bridge));
   const storagePaths = new Set(storages.map((name) => `/storage/${mapName(link.storage, name)}`));
   const bridgePaths = new Set(bridges.map((name) => toNetworkPath(mapName(link.bridge, name))));
-  return ['/', '/vms', ...storagePaths, ...bridgePaths];
+  const devicePaths = details.flatMap(listClonePrivileges).map(({ path }) => path);
+  return [...new Set(['/', '/vms', ...storagePaths, ...bridgePaths, ...devicePaths])];
 }
 
-async function readBridges(
+/** Reads what the source cluster needs to clone the templates, and what the target needs to start their clones. */
+async function readFacts(
   context: LinkContext,
-  { link, target, options }: PlanInputQuery,
-): Promise<LinkPlanInput['target']['bridges']> {
-  const guests = options.observation.templates.flatMap(({ details }) =>
-    details ? [{ needs: { cards: details.needs.cards, devices: [], files: [] }, disks: [] }] : [],
-  );
-  const nodes = listOnlineNodes(target);
-  const client = getClient(context, link.to);
-  const facts = await readClusterFacts({ client, guests, nodes, storages: [], signal: options.signal });
-  return facts.bridges;
+  { target, options: { observation, signal } }: PlanInputQuery,
+): Promise<{ source: ClusterFacts; target: ClusterFacts }> {
+  const guests = observation.templates.flatMap(({ details }) => details ?? []);
+  const read = ({ clusterId, storages }: ClusterObservation, nodes: readonly string[]) =>
+    readClusterFacts({ client: getClient(context, clusterId), guests, nodes, storages, signal });
+  return { source: await read(observation, []), target: await read(target, listOnlineNodes(target)) };
 }
 
 /**

@@ -26,6 +26,7 @@ export {
   type PlanTemplate,
 } from './plan/cluster-model.ts';
 export { findIntegrityExclusion, findSourceBlocker, isRequested } from './plan/placement-rules.ts';
+export { digestPrivileges } from './plan/rejections.ts';
 export { planReplication } from './plan/planner.ts';
 export type {
   DeferralReason,

@@ -4,6 +4,7 @@ import {
   type GuestRequirements,
 } from '../../inventory/cluster-facts.ts';
 import type { ObservedNode } from '../../inventory/observation.ts';
+import { isOlderVersion } from '../../lib/compare.ts';
 import type { RequiredFile } from '../../proxmox/guests/host-requirements.ts';
 import type { Reason, Warning } from './reasons.ts';
 import type { StorageMap } from './storage.ts';
@@ -143,7 +144,7 @@ export interface StartBlockerInput {
 }
 
 /**
- * Lists the bridges, files and mapped devices that are missing on a node but required to start the guest.
+ * Lists the bridges, files, devices and QEMU versions that are missing on a node but required to start the guest.
  * Callers treat these as warnings for templates and as blockers for guests that must run.
  */
 export function findStartBlockers({ guest, node, facts, storages }: StartBlockerInput): Warning[] {
@@ -165,7 +166,17 @@ export function findStartBlockers({ guest, node, facts, storages }: StartBlocker
       const message = `Node ${node} has no device for mapping ${mapping} (${key})`;
       return [{ code: 'MAPPING_MISSING', message }];
     }),
+    ...listMachineWarnings({ guest, node, facts }),
   ];
+}
+
+function listMachineWarnings({ guest, node, facts }: Omit<StartBlockerInput, 'storages'>): Warning[] {
+  const { machine } = guest.needs;
+  const supported = [...(facts.machines.get(node) ?? [])];
+  if (!machine || supported.length === 0) return [];
+  if (supported.some((version) => !isOlderVersion(version, machine.version))) return [];
+  const message = `QEMU on node ${node} is too old for machine type ${machine.type} (machine)`;
+  return [{ code: 'MACHINE_UNSUPPORTED', message }];
 }
 
 /** Determines whether a file on a storage is available to a node. */

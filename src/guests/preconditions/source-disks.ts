@@ -2,9 +2,9 @@ import { isCopiedDisk } from '../../inventory/lineage/generation.ts';
 import type { ObservedStorage } from '../../inventory/observation.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
-import type { Reason } from './reasons.ts';
+import { blockedBy, type Reason } from './reasons.ts';
 import type { SpaceUse } from './space.ts';
-import { getStorageKey, getVolumeFormat, type StorageMap, type VolumeFormat } from './storage.ts';
+import { acceptsDisks, canMigrateVolume, getStorageKey, getVolumeFormat, isFileStorage, type StorageMap, type VolumeFormat } from './storage.ts';
 
 /** A disk that a full clone copies. */
 export interface CopiedDisk {
@@ -64,6 +64,41 @@ export function listSpaceUses(
     from: getStorageKey(disk.storage),
     target,
   }));
+}
+
+/**
+ * Returns whether a clone can omit the `storage` parameter. Proxmox allows this only if the source storages
+ * accept guest disks.
+ */
+export function canCloneInPlace({ disks, kind }: CopySource): boolean {
+  return disks.every(({ storage }) => acceptsDisks(storage, kind));
+}
+
+/** The storage and format of a clone whose disks can be migrated to their destination. */
+export interface DiskConversion {
+  via: ObservedStorage;
+  format?: 'raw';
+}
+
+/**
+ * Chooses an intermediate storage on the source node, because a full clone can convert disk formats but a
+ * migration cannot. Prefers the candidate with the destination's name, then the first suitable candidate.
+ */
+export function findConversion(
+  source: CopySource,
+  candidates: readonly ObservedStorage[],
+  destination: ObservedStorage,
+): DiskConversion | { reason: Reason } {
+  const { name, type, node } = destination;
+  const suitable = candidates.filter((via) => canMigrateVolume({ from: via.type, format: 'raw', to: type }));
+  const via = suitable.find((candidate) => candidate.name === name) ?? suitable[0];
+  if (!via) {
+    const message = `Disks cannot be migrated from any storage on node ${source.node} to storage ${name} (${type}) on node ${node}. Add a storage of the same type to both nodes`;
+    return blockedBy('FORMAT_NOT_CONVERTIBLE', message);
+  }
+  // Block storage accepts only raw images, and a clone to file storage keeps the source format by default.
+  const needsRaw = source.kind === 'qemu' && isFileStorage(via.type) && !isFileStorage(type);
+  return { via, format: needsRaw && source.disks.some(({ format }) => format !== 'raw') ? 'raw' : undefined };
 }
 
 /** Detects a passed-through device or bind mount, which cannot be cloned. */

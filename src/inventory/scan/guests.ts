@@ -119,6 +119,8 @@ export function toTemplateDetails(
     linkedClones: copied.length > 0 && copied.every((disk) => disk.base),
     protection: config.protection,
     onboot: config.options['onboot'] === '1',
+    privileged: kind === 'lxc' ? config.options['unprivileged'] !== '1' : undefined,
+    features: config.options['features']?.split(','),
     needs: parseHostRequirements(kind, config.options),
     cores: config.cores,
     memoryBytes: config.memory === undefined ? undefined : config.memory * mebibyte,

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
-import { get, type CallOptions } from '../http/call.ts';
-import { flag, listOf, maybe, text } from '../lenient-schemas.ts';
+import { buildPath, get, type CallOptions } from '../http/call.ts';
+import { flag, listOf, maybe, nothing, text } from '../lenient-schemas.ts';
 
 /** Granted privileges by ACL path. Each boolean says whether the privilege propagates to child paths. */
 export type Permissions = Readonly<Record<string, Readonly<Record<string, boolean>>>>;
@@ -36,4 +36,16 @@ const pool = z
 /** Lists the pools visible to the caller. */
 export function listPools(client: ProxmoxClient, options?: CallOptions): Promise<Pool[]> {
   return client.call(get('/pools', listOf(pool), options));
+}
+
+/** Adds a guest to a pool. Requires Pool.Allocate on the pool, and fails if the guest is already in a pool. */
+export function addPoolMember(
+  client: ProxmoxClient,
+  { poolId, vmid, ...options }: CallOptions & { poolId: string; vmid: number },
+): Promise<void> {
+  // Nested pools need the newer form of the request, which does not exist before Proxmox VE 8.1.
+  const request = poolId.includes('/')
+    ? { path: '/pools', parameters: { poolid: poolId, vms: vmid } }
+    : { path: buildPath('pools', poolId), parameters: { vms: vmid } };
+  return client.call({ method: 'PUT', ...request, schema: nothing, ...options });
 }

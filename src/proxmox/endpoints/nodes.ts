@@ -34,6 +34,13 @@ export function listBridges(client: ProxmoxClient, node: string, options?: CallO
   return client.call(get(path, bridgesResponse, { parameters: { type: 'any_bridge' }, ...options }));
 }
 
+const machinesResponse = listOf(z.object({ version: text }).transform(({ version }) => version));
+
+/** Lists the machine versions that a node's QEMU supports, such as `9.2` and `9.2+pve1`. */
+export function listMachineVersions(client: ProxmoxClient, node: string, options?: CallOptions): Promise<string[]> {
+  return client.call(get(buildPath('nodes', node, 'capabilities', 'qemu', 'machines'), machinesResponse, options));
+}
+
 const caFingerprintResponse = listOf(
   z.object({ filename: maybe(text), fingerprint: maybe(text), subject: maybe(text) }),
 ).transform((rows) => rows.find(isClusterCa)?.fingerprint);

@@ -33,6 +33,8 @@ export interface HostRequirements {
   devices: HostDevice[];
   cards: NetworkCard[];
   files: RequiredFile[];
+  /** A pinned machine type, such as `pc-q35-10.0+pve1`, and the QEMU version that it needs, such as `10.0`. */
+  machine?: { type: string; version: string };
 }
 
 /** Extracts the host requirements from a guest configuration, sorted by option key. */
@@ -45,7 +47,14 @@ export function parseHostRequirements(
     devices: kind === 'qemu' ? lines.flatMap(readDevice) : [],
     cards: lines.flatMap(readCard),
     files: lines.flatMap(readFiles),
+    machine: readMachine(options['machine']),
   };
+}
+
+function readMachine(value = ''): HostRequirements['machine'] {
+  const type = parseProperties(value, 'type').get('type') ?? '';
+  const version = /-(\d+\.\d+)/.exec(type)?.[1];
+  return version === undefined ? undefined : { type, version };
 }
 
 function readDevice([key, value]: [string, string]): HostDevice[] {

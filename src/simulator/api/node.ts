@@ -6,11 +6,18 @@ export const nodeHandlers: Handlers = {
     ['qemu', 'lxc', 'storage', 'tasks', 'status', 'version', 'certificates'].map((name) => ({ name })),
   'GET /nodes/{node}/status': getStatus,
   'GET /nodes/{node}/certificates/info': listCertificates,
+  'GET /nodes/{node}/capabilities/qemu/machines': listMachines,
   'GET /nodes/{node}/time': ({ cluster }) => {
     const time = cluster.nowSeconds();
     return { time, localtime: time, timezone: 'UTC' };
   },
 };
+
+/** Lists the newest machine types of the installed QEMU. A real node also lists the older types. */
+function listMachines({ cluster }: ApiCall): object[] {
+  const version = (cluster.world.qemu ?? cluster.behaviour.qemu).split('.', 2).join('.');
+  return ['i440fx', 'q35'].map((type) => ({ id: `pc-${type}-${version}`, type, version }));
+}
 
 /** Lists the cluster's CA certificate and the node's certificate, if they have been generated. */
 function listCertificates({ cluster, node }: ApiCall): object[] {

@@ -65,6 +65,12 @@ function loadEndpoints(version: SchemaVersion): Endpoint[] {
     .map((endpoint) => ({ ...endpoint, parameters: chooseParameters(endpoint.parameters, version) }));
 }
 
+/** Returns whether a guest option exists only in other Proxmox versions. */
+export function isUnsupportedOption(type: 'qemu' | 'lxc', key: string, version: SchemaVersion): boolean {
+  const options = allEndpoints.find(({ id }) => id === `PUT /nodes/{node}/${type}/{vmid}/config`)?.parameters;
+  return options?.[key.replace(/\d+$/, '[n]')]?.versions?.includes(version) === false;
+}
+
 function chooseParameters(
   parameters: Endpoint['parameters'],
   version: SchemaVersion,

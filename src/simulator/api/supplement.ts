@@ -36,6 +36,7 @@ export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown
     ...listHa(),
     ...listNetworks(),
     define('GET /nodes/{node}/certificates/info', all, { node }, proxied),
+    define('GET /nodes/{node}/capabilities/qemu/machines', all, { node }, proxied),
     ...listRemoteEndpoints(bundled),
   ];
 }

@@ -1,3 +1,4 @@
+import { isOlderVersion } from '../../lib/compare.ts';
 import type { Cluster } from '../engine/cluster.ts';
 import { isCdrom, isCloudinit, listDrives, parseVolumeId } from '../engine/drives.ts';
 import { isTemplate, type Guest } from '../engine/guests.ts';
@@ -79,6 +80,7 @@ function checkStart(call: StorageCall, guest: Guest): void {
   if (guest.type === 'lxc') return checkContainerStart(call, guest);
   checkSnippets(call, guest);
   checkHookScript(call, guest);
+  checkMachine(call.cluster, guest);
   for (const device of listHostDevices(guest.config)) checkDevice(call, device);
   for (const volume of listStartVolumes(guest)) requireContent(call, volume);
   if (call.cluster.behaviour.readsBridgeSize) requireReadableBridges(call, guest);
@@ -187,4 +189,11 @@ function checkContainerStart(call: StorageCall, guest: Guest): void {
   if (!missing) return;
   call.worker.log(`bridge '${missing.bridge}' does not exist`);
   throw serverError(`startup for container '${guest.vmid}' failed`);
+}
+
+function checkMachine({ world, behaviour }: Cluster, { config }: Guest): void {
+  const installed = world.qemu ?? behaviour.qemu;
+  const type = parseProperties(config.get('machine') ?? '', 'type').get('type') ?? '';
+  if (isOlderVersion(installed, /-(\d+\.\d+)/.exec(type)?.[1] ?? installed))
+    throw serverError(`Installed QEMU version '${installed}' is too old to run machine type '${type}'`);
 }

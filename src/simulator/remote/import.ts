@@ -1,6 +1,7 @@
+import { isUnsupportedOption } from '../api/schema.ts';
 import type { Storage } from '../engine/cluster.ts';
 import { createGuest } from '../engine/guests.ts';
-import { serverError } from '../errors.ts';
+import { permissionError, serverError } from '../errors.ts';
 import { describeChange } from '../guests/config-change.ts';
 import { checkValues, normaliseTags } from '../guests/config-update.ts';
 import { requireGuest } from '../guests/guest-lock.ts';
@@ -16,7 +17,7 @@ import type { StorageCall } from '../storage/storage-lock.ts';
 import type { Tunnel, TunnelGuest } from './tunnel.ts';
 
 /** Restricted options that are imported without a privilege check. */
-const uncheckedKeys: ReadonlySet<string> = new Set(['vmgenid', 'meta', 'unprivileged', 'arch']);
+const uncheckedKeys: ReadonlySet<string> = new Set(['vmgenid', 'meta', 'unprivileged']);
 
 /** Writes the configuration received through the tunnel. Rejects options that the caller may not set. */
 export function importConfig(call: StorageCall, tunnel: Tunnel, config: ReadonlyMap<string, string>): void {
@@ -24,6 +25,9 @@ export function importConfig(call: StorageCall, tunnel: Tunnel, config: Readonly
   const { vmid, type } = tunnel.guest;
   const guest = requireGuest(cluster, type, { node, vmid });
   const set = new Map([...config].filter(([key]) => key !== 'lock' && !uncheckedKeys.has(key)));
+  const unknown = [...set.keys()].find((key) => isUnsupportedOption(type, key, cluster.behaviour.schema));
+  if (unknown !== undefined)
+    throw serverError(`vm ${vmid} - unable to parse value of '${unknown}' - unknown setting '${unknown}'`);
   checkPrivileges(call, tunnel, { config, keys: [...set.keys()] });
   if (type === 'qemu') for (const line of describeChange(guest, { set, remove: [] })) call.worker.log(line);
   checkValues(cluster, guest, {
@@ -49,13 +53,15 @@ function checkPrivileges(
   { config, keys }: { readonly config: ReadonlyMap<string, string>; readonly keys: readonly string[] },
 ): void {
   const access = { cluster, identity, vmid };
-  if (type === 'lxc' && config.get('unprivileged') !== '1')
+  if (type === 'lxc' && config.get('unprivileged') !== '1' && cluster.behaviour.major >= 9)
     requirePrivilege(cluster, identity, '/', 'Sys.Modify');
   if (isRootUser(identity)) return;
   // Proxmox iterates over a Perl hash, so it reports an arbitrary one of several missing privileges.
   const ordered = keys.toSorted().toReversed();
   if (type === 'qemu') checkVmOptions(access, ordered);
   else checkContainerOptions(access, createGuest({ vmid, type, node }, config), ordered);
+  if ((config.get('features') ?? 'nesting=1') !== 'nesting=1')
+    throw permissionError('changing feature flags (except nesting) is only allowed for root@pam');
   requireBridges(cluster, identity, config);
 }
 

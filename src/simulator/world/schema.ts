@@ -246,7 +246,7 @@ export const clusterSchema = z.object({
   host: z.string().optional(),
   version: versionSchema.default('8.4.21'),
   /** The QEMU version recorded in the `meta` option of new VMs. */
-  qemu: z.string().default('9.0.2'),
+  qemu: z.string().optional(),
   repoid: z.string().optional(),
   /** Corosync configuration version. */
   configVersion: z.int().default(3),

@@ -7,8 +7,11 @@ export interface LinkDiagnosis {
   readonly errorCode: string | null;
   readonly errorMessage: string | null;
   readonly endpoints: readonly { readonly address: string; readonly error: string | null }[];
-  readonly lines: readonly { readonly state: string; readonly reason: string | null }[];
+  readonly lines: readonly { readonly state: string; readonly reason: string | null; readonly warnings?: readonly { readonly code: string; readonly message: string }[] }[];
 }
+
+/** The plan warnings that an administrator must fix in the target cluster. */
+const setupWarnings = new Set(['SNIPPET_MISSING', 'MACHINE_UNSUPPORTED', 'POOL_NOT_ASSIGNED']);
 
 /**
  * Reports problems with endpoints, privileges, storages, bridges or VMIDs that block transfers to other
@@ -30,7 +33,10 @@ function checkLink({ toClusterId, errorCode, errorMessage, endpoints, lines }: L
   const blockers = lines.flatMap(({ state, reason }) =>
     reason !== null && (state === 'BLOCKED' || state === 'FAILED') ? reason : [],
   );
-  const reasons = [...new Set(blockers)].map((reason) => toCheck('warn', reason));
+  const warnings = lines
+    .flatMap((line) => line.warnings ?? [])
+    .flatMap(({ code, message }) => (setupWarnings.has(code) ? message : []));
+  const reasons = [...new Set([...blockers, ...warnings])].map((reason) => toCheck('warn', reason));
   const problems = [...endpointFailures, ...reasons];
   return problems.length > 0 ? problems : [toCheck('ok', 'no problems found')];
 }

@@ -77,11 +77,17 @@ export async function migrateToTarget(
   const guest = await findOwnGuest(context, step, migrationTaskTypes);
   if (guest === undefined) return step;
   if (inspection.state === 'present') return reassignTargetVmid(context, step, { target, guest, result });
-  if (result !== undefined)
-    failWithoutEffect(result, {
-      missing: `guest ${target.vmid} was not found in target cluster ${route.link.to}`,
-    });
+  if (result !== undefined) failMigration(result, target.vmid, route.link);
   return startMigration(context, step, { guest, target, route });
+}
+
+/** Fails the phase. A permission error in the migration task comes from the target, not from the source node. */
+function failMigration(result: TaskResult, vmid: number, { to }: Link): never {
+  if (result.failure?.code !== 'FORBIDDEN')
+    failWithoutEffect(result, { missing: `guest ${vmid} was not found in target cluster ${to}` });
+  const failure = describeTaskFailure(result);
+  const message = `Cluster ${to} denied a request of the link's token. ${failure.message}`;
+  throw new StepFailure('give-up', { ...failure, message });
 }
 
 /** Resumes tracking a migration that an earlier process started without saving the task ID (UPID). */

@@ -124,8 +124,8 @@ function logPlan({ logger }: LinkContext, { from, to, lines }: LinkPlan): void {
 }
 
 function toTransferSpec(step: PlannedTransfer, link: Link, token: string): CloneStepSpec {
-  const { sourceVmid, sourceNode, sourceGeneration, name, detach, remove, storages } = step;
-  const { storage, bridge, basis, node, vmid } = step;
+  const { sourceVmid, sourceNode, sourceGeneration, name, clone } = step;
+  const { storage, bridge, basis, node, vmid, vmids } = step;
   return {
     kind: 'TRANSFER',
     token,
@@ -142,10 +142,8 @@ function toTransferSpec(step: PlannedTransfer, link: Link, token: string): Clone
     bytes: BigInt(step.bytes),
     remote: { clusterId: link.to, node, vmid },
     recipe: {
-      detach,
-      remove,
-      storages,
-      crossing: { storage, bridge, basis, concurrency: link.concurrency },
+      ...clone,
+      crossing: { storage, bridge, basis, vmids, concurrency: link.concurrency },
     },
   };
 }

@@ -12,7 +12,9 @@ import {
 } from '../../../guests/index.ts';
 import { guardClient, StepFailure, type StepContext, type StepRow } from '../../../jobs/index.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
+import { addPoolMember } from '../../../proxmox/endpoints/access.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
+import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { findQuietEnd } from '../../replication/index.ts';
 import type { Link } from '../link.ts';
 
@@ -89,7 +91,7 @@ export async function startTransfer(
  */
 export async function allocateTargetVmid(
   { store, client: source }: StepContext,
-  { context, vmid }: TransferTarget,
+  { context, step, vmid }: TransferTarget,
 ): Promise<number> {
   const { client, signal } = context;
   const [claimed, { guests }] = await Promise.all([
@@ -97,7 +99,23 @@ export async function allocateTargetVmid(
     listClusterResources(source, { type: 'vm', signal }),
   ]);
   return pickVmid(client, {
+    range: readCloneState(step).recipe.crossing?.vmids,
     claimed: new Set([...claimed, vmid, ...guests.map((guest) => guest.vmid)]),
     signal,
   });
+}
+
+/**
+ * Adds the transferred guest to a pool, which a remote migration cannot do. A rejection does not fail the transfer:
+ * either an earlier attempt has added the guest, or the link's plan reports `POOL_NOT_ASSIGNED`.
+ */
+export async function joinTargetPool(target: TransferTarget, poolId: string): Promise<void> {
+  const { client, signal } = target.context;
+  if ((await inspectTransferTarget(target)).ownership !== 'OURS') return;
+  try {
+    await addPoolMember(client, { poolId, vmid: target.vmid, signal });
+  } catch (error) {
+    if (!isProxmoxError(error)) throw error;
+    if (error.code !== 'FORBIDDEN' && !/already|does not exist/.test(error.message)) throw error;
+  }
 }

@@ -33,6 +33,7 @@ import { readLinks } from '../repository.ts';
 import { migrateToTarget, recordStaleVolumes, type TransferRoute } from './remote-migration.ts';
 import {
   inspectTransferTarget,
+  joinTargetPool,
   openTransferTarget,
   startTransfer,
   type TransferTarget,
@@ -67,7 +68,7 @@ export function createTransferStepHandler(linkContext: LinkContext): StepHandler
           route: createTransferRoute(linkContext, link, context.signal),
         });
       }),
-      CONVERTING: withTarget(convertAtTarget),
+      CONVERTING: withTarget((_context, step, target) => convertAtTarget(linkContext, step, target)),
       REGISTERING: createRegisterPhase(recordTransferredTemplate),
       ROLLING_BACK: withTarget(rollBackTransfer),
     },
@@ -86,10 +87,12 @@ export function createTransferStepHandler(linkContext: LinkContext): StepHandler
  * Returns `step` itself if nothing changed.
  */
 async function convertAtTarget(
-  _context: StepContext,
+  linkContext: LinkContext,
   step: StepRow,
   target: TransferTarget,
 ): Promise<StepRow> {
+  const { pool } = await linkContext.readPolicy(target.context.client.clusterId);
+  if (pool !== undefined && step.upid === null) await joinTargetPool(target, pool);
   const converted = await convertPhase(target.context, target.step);
   return converted === target.step ? step : converted;
 }

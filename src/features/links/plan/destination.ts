@@ -1,37 +1,57 @@
 import {
   acceptsDisks,
+  blockedBy,
+  canCloneInPlace,
   canMigrateVolume,
+  createStorageMap,
+  findConversion,
+  findHostBlocker,
   findNodeBlocker,
   getStorageKey,
+  planPreparation,
   supportsLinkedClones,
   type CopiedDisk,
+  type CopyPreparation,
+  type CopySource,
+  type DiskConversion,
   type SpaceLedger,
+  type Warning,
 } from '../../../guests/index.ts';
-import type { ObservedStorage } from '../../../inventory/observation.ts';
+import type { ObservedNode, ObservedStorage } from '../../../inventory/observation.ts';
 import type { ClusterModel, ObservedPlanTemplate } from '../../replication/index.ts';
 import { mapName } from '../link.ts';
+import { findOptionBlocker } from './options.ts';
 import { describeMissingPrivileges, findMissingPrivileges, listRequiredPrivileges } from './privileges.ts';
 import type { EndpointFacts, LinkPlanInput, LinkReason } from './types.ts';
 
-/** The target node of a transfer and the target storage of each disk. */
-export interface TransferDestination {
+interface DiskPlacement {
+  /** The target storage of each disk. */
+  disks: { disk: CopiedDisk; storage: ObservedStorage }[];
+  /** Set if the disks cannot be sent as they are. */
+  conversion?: Partial<DiskConversion>;
+}
+
+/** The target node of a transfer, and the changes that the clone needs in order to get there. */
+export interface TransferDestination extends DiskPlacement {
   node: string;
   facts: EndpointFacts;
-  disks: { disk: CopiedDisk; storage: ObservedStorage }[];
+  prepare: CopyPreparation;
+  warnings: Warning[];
 }
 
 interface DestinationQuery {
   original: ObservedPlanTemplate;
-  disks: readonly CopiedDisk[];
+  copy: CopySource;
   input: LinkPlanInput;
+  source: ClusterModel;
   target: ClusterModel;
   ledgers: { target: SpaceLedger };
 }
 
+type DestinationResult = { destination: TransferDestination } | { reason: LinkReason };
+
 /** Chooses the eligible target node with the most free space, or explains why no node is eligible. */
-export function chooseDestination(
-  query: DestinationQuery,
-): { destination: TransferDestination } | { reason: LinkReason } {
+export function chooseDestination(query: DestinationQuery): DestinationResult {
   const reachable = query.input.target.endpoints.filter(({ node }) => node !== undefined);
   const results = reachable.map((facts) => evaluateEndpoint(facts, query));
   const destinations = results.flatMap((result) => ('destination' in result ? [result.destination] : []));
@@ -48,73 +68,107 @@ function measureFreeSpace({ disks }: TransferDestination, ledger: SpaceLedger): 
   return Math.min(...freeBytes, Number.MAX_SAFE_INTEGER);
 }
 
-function evaluateEndpoint(
-  facts: EndpointFacts,
-  query: DestinationQuery,
-): { destination: TransferDestination } | { reason: LinkReason } {
-  const { input, target, disks, original } = query;
+function evaluateEndpoint(facts: EndpointFacts, query: DestinationQuery): DestinationResult {
+  const { input, target } = query;
   const node = target.nodes.find(({ name }) => name === facts.node);
   if (!node) {
     const message = `${facts.entry.host} identifies itself as node ${facts.node ?? 'unknown'}, which is not a member of cluster ${input.link.to}`;
-    return { reason: { code: 'NODE_UNKNOWN', message } };
+    return blockedBy('NODE_UNKNOWN', message);
   }
-  const blocker = findNodeBlocker(node, target) ?? findMissingBridge(node.name, query);
+  const blocker = findNodeBlocker(node, target);
   if (blocker) return { reason: blocker };
-  const placed: TransferDestination['disks'] = [];
-  for (const disk of disks) {
-    const found = findStorage(disk, { node: node.name, query });
-    if ('reason' in found) return found;
-    placed.push({ disk, storage: found.storage });
-  }
-  const missing = findMissingPrivileges(
-    listRequiredPrivileges(
-      {
-        storages: [...new Set(placed.map(({ storage }) => storage.name))],
-        bridges: listBridges(query),
-        cloudinit: original.seen.details.disks.some(({ cloudinit }) => cloudinit),
-      },
-      input.target.observation.version,
-    ),
-    facts.permissions,
-  );
+  const prepared = prepareForNode(node.name, query);
+  if ('reason' in prepared) return prepared;
+  const placed = placeDisks(node.name, query);
+  if ('reason' in placed) return placed;
+  const destination = { node: node.name, facts, ...prepared, ...placed };
+  const reason = findTokenBlocker(destination, node, query);
+  return reason ? { reason } : { destination };
+}
+
+/** Applies the host rules of local copies. In addition, a remote migration fails if a bridge is missing. */
+function prepareForNode(
+  node: string,
+  { original: { vmid, seen }, input: { link, source, target } }: DestinationQuery,
+): Pick<TransferDestination, 'prepare' | 'warnings'> | { reason: LinkReason } {
+  const { needs } = seen.details;
+  const cards = needs.cards.map(({ key, bridge }) => ({ key, bridge: mapName(link.bridge, bridge) }));
+  const guest = { ...seen.details, needs: { ...needs, cards } };
+  const facts = { ...source.facts, mappings: target.facts.mappings };
+  const reason = findHostBlocker({ vmid, guest, node: seen.node, target: node, migrates: true, facts });
+  if (reason) return { reason };
+  const prepared = planPreparation({
+    vmid,
+    guest,
+    node,
+    migration: 'remote',
+    facts: { ...target.facts, isRoot: source.facts.isRoot },
+    // A storage that the target's nodes share is not shared with the source cluster.
+    storages: createStorageMap(target.observation.storages.map((storage) => ({ ...storage, shared: false }))),
+  });
+  const bridge = prepared.warnings.find(({ code }) => code === 'BRIDGE_MISSING');
+  if (!bridge) return prepared;
+  const message = `${bridge.message}. Create the bridge in cluster ${link.to} or change the link's "bridge" mapping`;
+  return { reason: { code: 'BRIDGE_MISSING', message } };
+}
+
+/** Checks that the link's token may create the guest, with all of its options, on the target node. */
+function findTokenBlocker(
+  { disks, facts: { permissions }, prepare }: TransferDestination,
+  node: ObservedNode,
+  { original: { seen }, input: { link, target } }: DestinationQuery,
+): LinkReason | undefined {
+  const version = node.version ?? target.observation.version;
+  const guest = {
+    storages: [...new Set(disks.map(({ storage }) => storage.name))],
+    bridges: [...new Set(seen.details.needs.cards.map(({ bridge }) => mapName(link.bridge, bridge)))],
+    cloudinit: seen.details.disks.some(({ cloudinit }) => cloudinit),
+  };
+  const missing = findMissingPrivileges(listRequiredPrivileges(guest, version), permissions);
   if (missing.length > 0)
-    return {
-      reason: { code: 'PRIVILEGE_MISSING', message: describeMissingPrivileges(missing, input.link.to) },
-    };
-  return { destination: { node: node.name, facts, disks: placed } };
+    return { code: 'PRIVILEGE_MISSING', message: describeMissingPrivileges(missing, link.to) };
+  return findOptionBlocker(seen, { clusterId: link.to, version, permissions, removed: prepare.remove });
 }
 
-function listBridges({ original, input }: DestinationQuery): string[] {
-  const { cards } = original.seen.details.needs;
-  return [...new Set(cards.map(({ bridge }) => mapName(input.link.bridge, bridge)))];
-}
-
-function findMissingBridge(node: string, query: DestinationQuery): LinkReason | undefined {
-  const bridges = query.input.target.bridges.get(node);
-  const missing = listBridges(query).find((bridge) => bridges?.has(bridge) === false);
-  if (missing === undefined) return undefined;
-  const message = `Node ${node} of cluster ${query.input.link.to} has no bridge ${missing}; create the bridge or change the link's "bridge" mapping`;
-  return { code: 'BRIDGE_MISSING', message };
-}
-
-function findStorage(
-  disk: CopiedDisk,
-  { node, query }: { node: string; query: DestinationQuery },
-): { storage: ObservedStorage } | { reason: LinkReason } {
-  const { input, target, original } = query;
-  const name = mapName(input.link.storage, disk.storage.name);
-  const storage = target.storages.find(node, name);
-  const where = `on node ${node} in cluster ${input.link.to}`;
-  if (!storage || !acceptsDisks(storage, original.seen.kind)) {
-    const message = `Storage ${name} ${where} is unavailable or does not accept guest disks; change the link's "storage" mapping for ${disk.storage.name}`;
-    return { reason: { code: 'STORAGE_UNAVAILABLE', message } };
+/** Assigns each disk to the storage that the link maps it to. */
+function placeDisks(node: string, query: DestinationQuery): DiskPlacement | { reason: LinkReason } {
+  const { input, target, copy } = query;
+  const disks: DiskPlacement['disks'] = [];
+  for (const disk of copy.disks) {
+    const name = mapName(input.link.storage, disk.storage.name);
+    const storage = target.storages.find(node, name);
+    const subject = `Storage ${name} on node ${node} in cluster ${input.link.to}`;
+    if (!storage || !acceptsDisks(storage, copy.kind)) {
+      const message = `${subject} is unavailable or does not accept guest disks; change the link's "storage" mapping for ${disk.storage.name}`;
+      return blockedBy('STORAGE_UNAVAILABLE', message);
+    }
+    if (!supportsLinkedClones(storage.type) && input.target.policy.fullCloneOnly !== 'replicate') {
+      const message = `${subject} (${storage.type}) does not support linked clones; change the link's "storage" mapping, or set fullCloneOnly: replicate in that cluster's policy`;
+      return blockedBy('STORAGE_CANNOT_HOLD_BASES', message);
+    }
+    disks.push({ disk, storage });
   }
-  if (!supportsLinkedClones(storage.type)) {
-    const message = `Storage ${name} (${storage.type}) ${where} does not support linked clones; change the link's "storage" mapping`;
-    return { reason: { code: 'STORAGE_CANNOT_HOLD_BASES', message } };
+  return addConversion(disks, query);
+}
+
+/** Lets the clone convert the disks if they cannot be migrated to their target storages as they are. */
+function addConversion(
+  disks: DiskPlacement['disks'],
+  { input, source, copy }: DestinationQuery,
+): DiskPlacement | { reason: LinkReason } {
+  const canSend = (format?: 'raw') =>
+    canCloneInPlace(copy) &&
+    disks.every(({ disk, storage }) =>
+      canMigrateVolume({ from: disk.storage.type, format: format ?? disk.format, to: storage.type }),
+    );
+  const [storage, ...others] = new Set(disks.map((placed) => placed.storage));
+  if (!storage || canSend()) return { disks };
+  if (others.length > 0) {
+    if (copy.kind === 'qemu' && canSend('raw')) return { disks, conversion: { format: 'raw' } };
+    const message = `The disks must be converted for cluster ${input.link.to}, which puts them all on one storage; change the link's "storage" mapping to a single target`;
+    return blockedBy('FORMAT_NOT_CONVERTIBLE', message);
   }
-  if (canMigrateVolume({ from: disk.storage.type, format: disk.format, to: storage.type }))
-    return { storage };
-  const message = `Disk ${disk.drive} (${disk.format} on ${disk.storage.type}) cannot be migrated to storage ${name} (${storage.type}) ${where}; change the link's "storage" mapping`;
-  return { reason: { code: 'FORMAT_NOT_CONVERTIBLE', message } };
+  // A remote migration copies shared disks too, so every storage is a candidate.
+  const result = findConversion(copy, source.storages.usable(copy.node, copy.kind), storage);
+  return 'reason' in result ? result : { disks, conversion: result };
 }

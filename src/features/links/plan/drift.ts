@@ -34,7 +34,7 @@ export function planCopyUpdate(
   if (integrity !== 'DRIFTED' || !seen || !expected || !original.seen) return undefined;
   const bridges = original.seen.details.needs.cards.map(({ bridge }) => bridge);
   // Planning a transfer reports the missing bridge.
-  if (bridges.some((name) => target.bridges.get(seen.node)?.has(mapName(link.bridge, name)) === false))
+  if (bridges.some((name) => target.facts.bridges.get(seen.node)?.has(mapName(link.bridge, name)) === false))
     return undefined;
   const update = planUpdate({
     source: original.seen,

@@ -16,7 +16,7 @@ import {
   type PlanTemplate,
 } from '../../replication/index.ts';
 import { compareWithOriginal, planCopyUpdate, type ComparedCopy } from './drift.ts';
-import { planTransfer, type TransferContext } from './transfer.ts';
+import { listPoolWarnings, planTransfer, type TransferContext } from './transfer.ts';
 import type { LinkPlacement, LinkPlan, LinkPlanInput, LinkReason, PlannedTransfer } from './types.ts';
 
 /**
@@ -67,7 +67,7 @@ function planOriginal(original: PlanTemplate, context: TransferContext, blocker?
   const copy = findCopy(original, context);
   if (!copy || !isCurrent(copy, original)) return planNewCopy({ original, copy }, context, blocker);
   const compared = compareWithOriginal(copy, original, input.link);
-  const warnings = listRepairWarnings(compared);
+  const warnings = [...listRepairWarnings(compared), ...listPoolWarnings(input, copy)];
   const line = {
     sourceVmid: original.vmid,
     sourceName: original.name,

@@ -50,10 +50,10 @@ export function toNetworkPath(bridge: string): string {
 }
 
 /** Returns the required privileges that are missing from the token, ignoring unreadable ACL paths. */
-export function findMissingPrivileges(
-  needed: readonly RequiredPrivilege[],
+export function findMissingPrivileges<Needed extends RequiredPrivilege>(
+  needed: readonly Needed[],
   permissions: Permissions | undefined,
-): RequiredPrivilege[] {
+): Needed[] {
   if (permissions === undefined) return [];
   return needed.filter(({ path, privilege }) => {
     const granted = permissions[path];

@@ -1,15 +1,16 @@
 import { createHash } from 'node:crypto';
 import {
-  findHostBlocker,
+  findPrivilegeBlocker,
   getStorageKey,
+  lacksGuestPrivilege,
   listSpaceUses,
   resolveCopySource,
+  type CloneOptionsInput,
   type CopySource,
   type SpaceLedger,
   type Warning,
 } from '../../../guests/index.ts';
-import { unknownFacts } from '../../../inventory/cluster-facts.ts';
-import type { ClusterModel, ObservedPlanTemplate } from '../../replication/index.ts';
+import { digestPrivileges, type ClusterModel, type ObservedPlanTemplate, type PlanTemplate } from '../../replication/index.ts';
 import { mapName } from '../link.ts';
 import { chooseDestination, type TransferDestination } from './destination.ts';
 import type { LinkPlanInput, LinkReason, PlannedTransfer } from './types.ts';
@@ -29,25 +30,18 @@ type TransferResult = { step: PlannedTransfer; warnings: Warning[] } | { reason:
 /** Plans the transfer of one original, or returns the reason why the transfer would fail. */
 export function planTransfer(original: ObservedPlanTemplate, context: TransferContext): TransferResult {
   const { input, source } = context;
-  const { vmid, seen } = original;
-  const { kind, node, details } = seen;
-  const facts = { ...unknownFacts, isRoot: input.source.isRoot };
-  const blocker = findHostBlocker({ vmid, guest: details, node, target: '', migrates: true, facts });
+  const { kind, node, details } = original.seen;
+  const blocker = findAccountBlocker(input);
   if (blocker) return { reason: blocker };
-  const script = details.needs.files.find(({ key }) => key === 'hookscript');
-  if (script && !input.source.isRoot) {
-    const message = `Template ${vmid} has a hook script (${script.volume}), which only root can set in the target cluster; remove it with: qm set ${vmid} --delete hookscript`;
-    return { reason: { code: 'HOOK_SCRIPT', message } };
-  }
   const described = resolveCopySource({ kind, node, disks: details.disks }, source.storages);
   if ('reason' in described) return described;
-  const chosen = chooseDestination({ original, disks: described.source.disks, ...context });
+  const chosen = chooseDestination({ original, copy: described.source, ...context });
   if ('reason' in chosen) return chosen;
   const { source: copy } = described;
   const { destination } = chosen;
   const free = pickVmid(context);
   if (free === undefined) {
-    const message = `No VMID is free in both cluster ${input.link.to} and cluster ${input.link.from}`;
+    const message = `No VMID is free in both cluster ${input.link.to} and cluster ${input.link.from}; widen the vmidRange in the policy of ${input.link.to}`;
     return { reason: { code: 'NO_FREE_VMID', message } };
   }
   const step = toPlannedTransfer(original, { copy, destination, vmid: free, input });
@@ -56,7 +50,32 @@ export function planTransfer(original: ObservedPlanTemplate, context: TransferCo
   const reservation = reserveSpace(copy, destination, context);
   return 'reason' in reservation
     ? reservation
-    : { step, warnings: [...reservation.warnings, ...listDriveWarnings(original, step)] };
+    : { step, warnings: [...reservation.warnings, ...destination.warnings, ...listPoolWarnings(input)] };
+}
+
+/** Checks that the clusters' own accounts may create the clone and convert the copy, which arrives in no pool. */
+function findAccountBlocker({ link, source, target }: LinkPlanInput): LinkReason | undefined {
+  if (!lacksGuestPrivilege(target.facts, 'VM.Allocate', { vmidRange: target.policy.vmidRange }))
+    return findPrivilegeBlocker(source.facts, source.policy);
+  const message = `The Proxmox account of cluster ${link.to} cannot convert the copy to a template. Grant its role, including VM.Allocate, on /vms, because a transferred guest arrives outside of any pool`;
+  return { code: 'PRIVILEGE_MISSING', message };
+}
+
+/** Warns if an existing copy is in no pool despite the target's policy, or if a new copy cannot join the pool. */
+export function listPoolWarnings({ link, target }: LinkPlanInput, copy?: PlanTemplate): Warning[] {
+  const { pool } = target.policy;
+  const { permissions } = target.facts;
+  if (pool === undefined || permissions === undefined) return [];
+  const paths = Object.keys(permissions).filter((path) => path === '/' || `/pool/${pool}/`.startsWith(`${path}/`));
+  const has = (privilege: string) => paths.some((path) => permissions[path]?.[privilege] !== undefined);
+  const warn = (message: string): Warning[] => [{ code: 'POOL_NOT_ASSIGNED', message }];
+  if (copy) {
+    // Proxmox reports a guest's pool only to accounts with Pool.Audit.
+    if (!copy.seen || copy.seen.pool !== undefined || !has('Pool.Audit')) return [];
+    return warn(`Copy ${copy.vmid} is not in pool ${pool}. In cluster ${link.to}, run: pveum pool modify ${pool} --vms ${copy.vmid}`);
+  }
+  if (has('Pool.Allocate')) return [];
+  return warn(`The copy cannot be added to pool ${pool}. Grant Pool.Allocate on /pool/${pool} to the Proxmox account of cluster ${link.to}`);
 }
 
 /**
@@ -66,8 +85,8 @@ export function planTransfer(original: ObservedPlanTemplate, context: TransferCo
 function pickVmid({ input: { source, target }, taken }: TransferContext): number | undefined {
   const guests = [...source.observation.guests, ...target.observation.guests];
   const used = new Set([...guests.map(({ vmid }) => vmid), ...target.claimed, ...taken]);
-  const last = target.firstVmid + used.size;
-  for (let vmid = target.firstVmid; vmid <= last; vmid += 1) if (!used.has(vmid)) return vmid;
+  const { first = target.firstVmid, last = first + used.size } = target.policy.vmidRange ?? {};
+  for (let vmid = first; vmid <= last; vmid += 1) if (!used.has(vmid)) return vmid;
   return undefined;
 }
 
@@ -84,15 +103,20 @@ function toPlannedTransfer(
 ): PlannedTransfer {
   const { seen, name } = original;
   const { details, kind, node } = seen;
-  const { protection, onboot, disks, needs } = details;
   const storages = [...new Set(copy.disks.map(({ storage }) => storage.name))].sort();
-  const bridges = [...new Set(needs.cards.map(({ bridge }) => bridge))].sort();
-  const { link } = input;
-  const storage = formatMapping(storages, link.storage);
+  const bridges = [...new Set(details.needs.cards.map(({ bridge }) => bridge))].sort();
+  const { link, target } = input;
+  // A resumed clone may be on another intermediate storage, so its mapping names only the target.
+  const onlyStorage = destination.conversion?.via && destination.disks[0]?.storage.name;
+  const storage = onlyStorage ?? formatMapping(storages, link.storage);
   // Proxmox requires a bridge even if the guest has no network device.
   const bridge = formatMapping(bridges, link.bridge) || mapName(link.bridge, 'vmbr0');
-  const { permissions, entry } = destination.facts;
-  const hasScript = needs.files.some(({ key }) => key === 'hookscript');
+  const privileges = [destination.facts, input.source.facts, target.facts].map(({ permissions = {} }) =>
+    digestPrivileges(permissions, [original.vmid]),
+  );
+  // The chosen endpoint varies with the free space, so the basis covers all endpoints.
+  const endpoints = link.endpoints.map(({ host, port }) => `${host}:${port}`).sort();
+  const ranges = [input.source.policy.vmidRange, target.policy.vmidRange];
   return {
     guestKind: kind,
     sourceVmid: original.vmid,
@@ -104,12 +128,27 @@ function toPlannedTransfer(
     vmid,
     storage,
     bridge,
-    detach: disks.filter((disk) => disk.cdrom && (disk.volume ?? disk.hostDrive)).map(({ drive }) => drive),
-    remove: [protection && 'protection', onboot && 'onboot', hasScript && 'hookscript'].filter(
-      (key) => key !== false,
-    ),
-    storages: [...new Set(copy.disks.map((disk) => getStorageKey(disk.storage)))].sort(),
-    basis: digest([details.digest, storage, bridge, entry, permissions]),
+    vmids: target.policy.vmidRange,
+    clone: planClone(copy, destination, input),
+    basis: digest([details.digest, storage, bridge, endpoints, privileges, ranges]),
+  };
+}
+
+function planClone(
+  { disks }: CopySource,
+  { conversion: { via, format } = {}, prepare }: TransferDestination,
+  { source: { facts, policy } }: LinkPlanInput,
+): CloneOptionsInput {
+  const { vmidRange, pool } = policy;
+  const storages = [...disks.map(({ storage }) => storage), ...(via ? [via] : [])];
+  return {
+    ...prepare,
+    cloneStorage: via?.name,
+    cloneFormat: format,
+    vmids: vmidRange,
+    // The clone leaves the cluster, so it joins the pool only if the account's privileges depend on that.
+    pool: lacksGuestPrivilege(facts, 'VM.Allocate', { vmidRange }) ? pool : undefined,
+    storages: [...new Set(storages.map(getStorageKey))].sort(),
   };
 }
 
@@ -137,7 +176,7 @@ function reserveSpace(
 ): { warnings: Warning[] } | { reason: LinkReason } {
   const sourceSpace = ledgers.source.reserve({
     permanent: [],
-    temporary: listSpaceUses(copy.disks, { target: copy.node }),
+    temporary: listSpaceUses(copy.disks, { target: copy.node, storage: destination.conversion?.via }),
   });
   if ('reason' in sourceSpace) return sourceSpace;
   const permanent = destination.disks.map(({ disk, storage }) => ({
@@ -150,11 +189,4 @@ function reserveSpace(
   if ('reason' in targetSpace)
     return { reason: { ...targetSpace.reason, message: `${input.link.to}: ${targetSpace.reason.message}` } };
   return { warnings: [...sourceSpace.warnings, ...targetSpace.warnings] };
-}
-
-function listDriveWarnings({ vmid }: ObservedPlanTemplate, { detach, node }: PlannedTransfer): Warning[] {
-  return detach.map((drive) => ({
-    code: 'ISO_EJECTED',
-    message: `CD drive ${drive} of the copy on ${node} will be empty: the media of template ${vmid} is not transferred`,
-  }));
 }

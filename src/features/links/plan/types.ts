@@ -1,4 +1,4 @@
-import type { PlannedUpdate, ReasonCode, SpacePolicy, Warning } from '../../../guests/index.ts';
+import type { CloneOptionsInput, PlannedUpdate, ReasonCode, Warning } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import type { IntegrityResult } from '../../../inventory/integrity.ts';
 import type { FamilyLookup } from '../../../inventory/lineage/lineage.ts';
@@ -6,7 +6,7 @@ import type { ClusterObservation } from '../../../inventory/observation.ts';
 import type { NodeEndpoint } from '../../../lib/endpoint.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
-import type { PlannedPlacementStatus, PlanRequest, PlanRow } from '../../replication/index.ts';
+import type { PlannedPlacementStatus, PlanRequest, PlanRow, ReplicationPolicy } from '../../replication/index.ts';
 import type { Link } from '../link.ts';
 
 /** Machine-readable reasons why a template is not transferred. */
@@ -17,6 +17,7 @@ export type LinkReasonCode =
   | 'BRIDGE_MISSING'
   | 'NO_FREE_VMID'
   | 'LEFTOVERS'
+  | 'OPTION_REJECTED'
   | 'HOOK_SCRIPT';
 
 export interface LinkReason {
@@ -29,7 +30,7 @@ export interface LinkSide {
   findFamily?: FamilyLookup;
   observation: ClusterObservation;
   rows: readonly PlanRow[];
-  policy: SpacePolicy;
+  policy: ReplicationPolicy;
 }
 
 /** The result of probing an endpoint with the link's token. */
@@ -54,11 +55,11 @@ export interface RejectedTransfer {
 
 export interface LinkPlanInput {
   link: Link;
-  source: LinkSide & { isRoot: boolean };
+  source: LinkSide & { facts: ClusterFacts };
   target: LinkSide & {
     endpoints: readonly EndpointFacts[];
     paused?: boolean;
-    bridges: ClusterFacts['bridges'];
+    facts: ClusterFacts;
     /** The next free VMID in the target cluster. */
     firstVmid: number;
     /** VMIDs reserved by other steps. */
@@ -104,14 +105,13 @@ export interface PlannedTransfer {
   /** The destination node in the target cluster. */
   node: string;
   vmid: number;
-  /** The source-to-target storage mapping, in the Proxmox syntax `a:b,c:d`. */
+  /** The source-to-target storage mapping, in the Proxmox syntax `a:b,c:d`, or one storage for all disks. */
   storage: string;
   bridge: string;
-  /** The CD drives to eject before the migration. */
-  detach: string[];
-  remove: string[];
-  /** Source storages that the transfer reads and writes. */
-  storages: string[];
+  /** The range for another target VMID, in case `vmid` is taken. */
+  vmids?: ReplicationPolicy['vmidRange'];
+  /** The options of the temporary clone in the source cluster. */
+  clone: CloneOptionsInput;
   basis: string;
 }
 

@@ -1,9 +1,10 @@
 import {
   acceptsDisks,
   blockedBy,
+  canCloneInPlace,
   canMigrateVolume,
+  findConversion,
   getStorageKey,
-  isFileStorage,
   listSpaceUses,
   supportsLinkedClones,
   type CopiedDisk,
@@ -60,7 +61,7 @@ function findRouteByNames(request: RouteRequest): RouteResult {
   if (!same.every((storage) => storage !== undefined)) {
     return routeToAnyStorage(request, `No storage on node ${target} accepts the template's disks`);
   }
-  if (!canCloneInPlace(request)) return routeToAnyStorage(request, '');
+  if (!canCloneInPlace(source)) return routeToAnyStorage(request, '');
   const blocked = checkLinkedCloneSupport(request, same);
   if (blocked) {
     const fallback = routeToAnyStorage(request, '');
@@ -94,7 +95,7 @@ function routeToStorage(request: RouteRequest, storage: ObservedStorage): RouteR
     };
   }
   const direct = source.disks.every((disk) => canMove(disk, storage) && !disk.storage.shared);
-  if (direct && !storage.shared && canCloneInPlace(request)) {
+  if (direct && !storage.shared && canCloneInPlace(source)) {
     const migrate = { target, targetStorage: storage.name };
     const temporary = listSpaceUses(source.disks, { target });
     return {
@@ -109,14 +110,6 @@ function routeToStorage(request: RouteRequest, storage: ObservedStorage): RouteR
     };
   }
   return findConvertingRoute(request, storage);
-}
-
-/**
- * Returns whether a clone can omit the `storage` parameter. Proxmox allows this only if the source storages
- * accept guest disks.
- */
-function canCloneInPlace({ source }: RouteRequest): boolean {
-  return source.disks.every(({ storage }) => acceptsDisks(storage, source.kind));
 }
 
 /**
@@ -180,46 +173,25 @@ function checkLinkedCloneSupport(
   return blockedBy('STORAGE_CANNOT_HOLD_BASES', message);
 }
 
-/**
- * Finds a route through an intermediate storage on the source node, because a full clone can convert disk
- * formats but a migration cannot. If the destination is shared, the clone writes to it directly.
- */
+/** Finds a route on which the clone converts the disks. A shared destination is written to directly. */
 function findConvertingRoute(
   { source, target, storages }: RouteRequest,
   storage: ObservedStorage,
 ): RouteResult {
   const candidates = storages
     .usable(source.node, source.kind)
-    .filter((candidate) => canMigrateVia(candidate, storage));
-  // Prefer a storage with the same name, which needs no mapping, then the one with the most free space.
-  const via = candidates.find(({ name }) => name === storage.name) ?? candidates[0];
-  if (!via) {
-    const message = `Disks cannot be migrated from any storage on node ${source.node} to storage ${storage.name} (${storage.type}) on node ${target}. Add a storage of the same type to both nodes`;
-    return blockedBy('FORMAT_NOT_CONVERTIBLE', message);
-  }
+    .filter(({ shared, name }) => (storage.shared ? shared && name === storage.name : !shared));
+  const conversion = findConversion(source, candidates, storage);
+  if ('reason' in conversion) return conversion;
+  const { via, format } = conversion;
   const renamed = via.name !== storage.name;
   const route: CopyRoute = {
     method: 'CONVERTING_CLONE',
-    clone: { storage: via.name, format: needsRaw(source, via, storage) ? 'raw' : undefined },
+    clone: { storage: via.name, format },
     migrate: { target, targetStorage: renamed ? storage.name : undefined },
     targetStorage: storage.name,
     permanent: listSpaceUses(source.disks, { target, storage }),
     temporary: via.shared ? [] : listSpaceUses(source.disks, { target, storage: via }),
   };
   return { route };
-}
-
-function canMigrateVia(via: ObservedStorage, storage: ObservedStorage): boolean {
-  if (storage.shared) return via.shared && via.name === storage.name;
-  if (via.shared) return false;
-  return canMigrateVolume({ from: via.type, format: 'raw', to: storage.type });
-}
-
-/**
- * Returns whether the clone must convert its disks to raw format. A clone to file storage keeps the source
- * format by default, but only raw images can be migrated to block storage.
- */
-function needsRaw(source: CopySource, via: ObservedStorage, storage: ObservedStorage): boolean {
-  const hasNonRawDisk = source.disks.some(({ format }) => format !== 'raw');
-  return source.kind === 'qemu' && isFileStorage(via.type) && !isFileStorage(storage.type) && hasNonRawDisk;
 }

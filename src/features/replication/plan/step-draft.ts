@@ -2,22 +2,21 @@ import {
   blockedBy,
   findHostBlocker,
   findPrivilegeBlocker,
-  findStartBlockers,
-  getFileAvailability,
   getStorageKey,
+  planPreparation,
   resolveCopySource,
+  type CopyPreparation,
   type Reason,
   type Warning,
 } from '../../../guests/index.ts';
 import { unknownFacts } from '../../../inventory/cluster-facts.ts';
-import { isCopiedDisk } from '../../../inventory/lineage/generation.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
 import { formatReplicaName } from '../policy/replica-name.ts';
 import { getTargetStorage } from '../policy/selection.ts';
 import type { ClusterModel, ObservedPlanTemplate } from './cluster-model.ts';
 import { computeBasis } from './rejections.ts';
 import { findRoute, type CopyRoute, type RouteResult } from './routes.ts';
-import type { CopyMethod, CopyPreparation, PlannedStep } from './types.ts';
+import type { CopyMethod, PlannedStep } from './types.ts';
 
 export interface DraftRequest {
   source: ObservedPlanTemplate;
@@ -95,15 +94,12 @@ interface SelectedRoute {
 
 function buildDraft(request: DraftRequest, { copy, route }: SelectedRoute): StepDraft {
   const { source, target, policy, model } = request;
-  const { prepare, warnings } = planPreparation(copy, { target, route, model });
+  const { prepare, warnings } = planPreparation({
+vmid: copy.vmid, guest: copy.seen.details, node: target, migration: route.migrate ? 'local' : 'none', facts: model.facts ?? unknownFacts, storages: model.storages });
   const step = buildStep(request, { copy, route, prepare });
   const { facts, storages } = model;
   const basis = computeBasis({ step, source, copy, policy, storages, facts });
-  return {
-    step: { ...step, basis },
-    route,
-    warnings: [...warnings, ...listHostWarnings(request, { copy, route }, prepare)],
-  };
+  return { step: { ...step, basis }, route, warnings };
 }
 
 function buildStep(
@@ -142,83 +138,4 @@ function listSourceStorageKeys({ seen }: ObservedPlanTemplate, model: ClusterMod
       storage === undefined || cdrom || unused ? undefined : model.storages.find(seen.node, storage);
     return found ? [getStorageKey(found)] : [];
   });
-}
-
-/** Determines the CD images and options to remove from the copy, and the resulting warnings. */
-function planPreparation(
-  { seen, vmid }: ObservedPlanTemplate,
-  { target, route, model }: { target: string; route: CopyRoute; model: ClusterModel },
-): { prepare: CopyPreparation; warnings: Warning[] } {
-  const { disks, protection, onboot, needs } = seen.details;
-  const { facts = unknownFacts, storages } = model;
-  const isShared = (storage: string) => {
-    const onTarget = storages.find(target, storage);
-    return onTarget?.shared === true && onTarget.active;
-  };
-  const detached = disks.filter(({ cdrom, storage, hostDrive }) =>
-    storage === undefined ? hostDrive && route.migrate !== undefined : cdrom && !isShared(storage),
-  );
-  const script = needs.files.find(({ key }) => key === 'hookscript');
-  // Only root@pam may change the hook script. With other accounts, the copy keeps it.
-  const drop =
-    script !== undefined &&
-    facts.isRoot &&
-    getFileAvailability(script, { node: target, facts, storages }) === 'MISSING';
-  const remove = [protection && 'protection', onboot && 'onboot', drop && 'hookscript'];
-  return {
-    prepare: {
-      detach: detached.map(({ drive }) => drive),
-      remove: remove.filter((key) => key !== false),
-    },
-    warnings: [
-      ...detached.map(({ drive, volume }): Warning => ({
-        code: 'ISO_EJECTED',
-        message: `CD drive ${drive} of the replica will be empty: ${volume ?? 'the host drive'} of template ${vmid} cannot be moved to node ${target}`,
-      })),
-      ...(drop
-        ? [
-            {
-              code: 'HOOK_SCRIPT_REMOVED' as const,
-              message: `The replica will have no hook script because ${script.volume} is missing on node ${target}`,
-            },
-          ]
-        : []),
-    ],
-  };
-}
-
-/** Lists warnings about host resources that are missing or different on the target node. */
-function listHostWarnings(
-  { target, model }: DraftRequest,
-  { copy, route }: SelectedRoute,
-  prepare: CopyPreparation,
-): Warning[] {
-  const { seen, vmid } = copy;
-  const { needs, disks } = seen.details;
-  const { facts = unknownFacts, storages } = model;
-  const files = needs.files.filter(({ key }) => !prepare.remove.includes(key));
-  const missing = findStartBlockers({
-    guest: { disks, needs: { ...needs, files } },
-    node: target,
-    facts,
-    storages,
-  });
-  const local = route.migrate === undefined ? needs.devices.filter((device) => device.local) : [];
-  return [
-    ...missing.map(({ code, message }) => ({
-      code,
-      message: `${message}, so clones of template ${vmid} will not start on that node`,
-    })),
-    ...local.map(({ key }): Warning => ({
-      code: 'HOST_DEVICE',
-      message: `${key} is a host device, so the replica will use the corresponding device on the target node`,
-    })),
-    ...listDiskWarnings(copy),
-  ];
-}
-
-function listDiskWarnings({ seen, vmid }: ObservedPlanTemplate): Warning[] {
-  if (seen.details.disks.some(isCopiedDisk)) return [];
-  const message = `Template ${vmid} has no disks, so its clones will be empty`;
-  return [{ code: 'NO_DISK', message }];
 }

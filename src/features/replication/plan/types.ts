@@ -1,4 +1,4 @@
-import type {
+import type { CopyPreparation,
   DependentCode,
   PlannedUpdate,
   Reason,
@@ -66,17 +66,6 @@ export interface CloneParameters {
 export interface MigrateParameters {
   target: string;
   targetStorage?: string;
-}
-
-/** Changes to the copy's configuration before migration and conversion. Inherited tags are kept. */
-export interface CopyPreparation {
-  /** The CD drives to eject because the target node cannot access their ISO images. */
-  detach: string[];
-  /**
-   * Options to remove: `protection` (would block a rollback), `onboot` (would start the incomplete copy when
-   * its node boots), and `hookscript` if the target lacks the file and the account is root@pam.
-   */
-  remove: string[];
 }
 
 /**

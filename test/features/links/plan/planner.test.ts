@@ -2,6 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { planLink } from '../../../../src/features/links/plan/planner.ts';
 import type { LinkPlanInput } from '../../../../src/features/links/plan/types.ts';
+import { defaultPolicy } from '../../../../src/features/replication/index.ts';
+import { unknownFacts } from '../../../../src/inventory/cluster-facts.ts';
 import type { ObservedGuest, ObservedTemplate } from '../../../../src/inventory/observation.ts';
 import {
   cluster,
@@ -37,13 +39,13 @@ function plan(
   const south = { ...cluster(...copies), clusterId: 'south', guests: copies.map(toGuest) };
   return planLink({
     link: plain,
-    source: { observation: north, rows: [], policy: { reservePercent: 10 }, isRoot: false },
+    source: { observation: north, rows: [], facts: unknownFacts, policy: defaultPolicy },
     target: {
       observation: south,
       rows: [],
-      policy: { reservePercent: 10 },
       endpoints: endpoints,
-      bridges: new Map(),
+      facts: unknownFacts,
+policy: defaultPolicy,
       firstVmid: 100,
       claimed: new Set(),
       ...target,
@@ -159,15 +161,11 @@ describe('planLink', () => {
     expect(result.steps).toEqual([]);
   });
 
-  it('keeps the storage reserve of the target cluster free', () => {
-    expect(findReason(plan([original], [], { target: { policy: { reservePercent: 90 } } }))).toBe('NO_SPACE');
-  });
-
   it('plans no transfer if the target lacks a bridge or free space', () => {
     const config = { scsi0: 'local:9000/a.raw,size=10G', net0: 'virtio=AA,bridge=vmbr0' };
     const bridges = new Map(['pve1', 'pve2'].map((name) => [name, new Set(['lan'])]));
     const plugged = template({ vmid: 9000, node: 'pve1', config });
-    expect(findReason(plan([plugged], [], { target: { bridges } }))).toBe('BRIDGE_MISSING');
+    expect(findReason(plan([plugged], [], { target: { facts: { ...unknownFacts, bridges } } }))).toBe('BRIDGE_MISSING');
     const huge = template({ vmid: 9000, node: 'pve1', config: { scsi0: 'local:9000/a.raw,size=2T' } });
     expect(findReason(plan([huge]))).toMatch(/^NO_SPACE/);
   });

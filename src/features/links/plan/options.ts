@@ -1,0 +1,91 @@
+/**
+ * Predicts which options the target of a transfer rejects. The target sets every option with the link's token, and
+ * does so only after it has received all disks. A migration within a cluster has no such check.
+ */
+import { listClonePrivileges } from '../../../inventory/cluster-facts.ts';
+import { isOlderVersion } from '../../../lib/compare.ts';
+import type { GuestKind } from '../../../proxmox/guests/address.ts';
+import type { ObservedPlanTemplate } from '../../replication/index.ts';
+import { findMissingPrivileges, type RequiredPrivilege } from './privileges.ts';
+import type { EndpointFacts, LinkReason } from './types.ts';
+
+/** Options that only root@pam may set. An API token never qualifies, even if it belongs to root@pam. */
+const rootOnlyOptions: Readonly<Record<GuestKind, RegExp>> = {
+  qemu: /^(?:affinity|amd-sev|arch|args|hookscript|hugepages|intel-tdx|keephugepages|spice_enhancements)$/,
+  lxc: /^(?:dev\d+|hookscript)$/,
+};
+
+/** The options that older nodes reject, each with the first Proxmox VE release that may accept it. */
+const firstReleases: readonly (readonly [RegExp, string])[] = [
+  [/^ciupgrade$/, '8.0'],
+  [/^virtiofs\d+$/, '8.4'],
+  [/^(?:allow-ksm|entrypoint|env)$/, '9.0'],
+];
+
+type Template = ObservedPlanTemplate['seen'];
+
+interface OptionTarget extends Pick<EndpointFacts, 'permissions'> {
+  clusterId: string;
+  /** The Proxmox VE version of the target node, if known. */
+  version: string | undefined;
+  /** The options that are removed from the clone before it is sent. */
+  removed: readonly string[];
+}
+
+/** Returns a reason that names every option that the target is known to reject, if there are any. */
+export function findOptionBlocker(template: Template, target: OptionTarget): LinkReason | undefined {
+  const { clusterId, version, permissions, removed } = target;
+  const keys = Object.keys(template.details.settings).filter((key) => !removed.includes(key));
+  const missing = findMissingPrivileges(listOptionPrivileges(template, version), permissions);
+  const reasons = [
+    ...keys.flatMap((key) => checkOption(key, template, version) ?? []),
+    ...missing.map(({ key, path, privilege }): LinkReason => ({
+      code: 'PRIVILEGE_MISSING',
+      message: `The link's token needs ${privilege} on ${path} to set ${key}; grant the privilege or change the template`,
+    })),
+  ];
+  const details = reasons.map(({ message }) => message).join('. ');
+  const message = `Cluster ${clusterId} would reject template ${template.vmid}. ${details}`;
+  return reasons[0] && { code: reasons[0].code, message };
+}
+
+function checkOption(key: string, template: Template, version: string | undefined): LinkReason | undefined {
+  const { kind, vmid } = template;
+  const advice = `remove the option (${kind === 'qemu' ? 'qm' : 'pct'} set ${vmid} --delete ${key})`;
+  const rootOnly = key === 'features' ? describeRootFeatures(template) : rootOnlyOptions[kind].exec(key)?.[0];
+  if (rootOnly !== undefined) {
+    const message = `Only root can set ${rootOnly}, but a link uses an API token; ${advice}`;
+    return { code: key === 'hookscript' ? 'HOOK_SCRIPT' : 'OPTION_REJECTED', message };
+  }
+  const release = firstReleases.find(([pattern]) => pattern.test(key))?.[1];
+  if (release === undefined || version === undefined || !isOlderVersion(version, release)) return undefined;
+  const message = `Proxmox VE ${version} does not support ${key}; upgrade the target or ${advice}`;
+  return { code: 'OPTION_REJECTED', message };
+}
+
+/** Names the container features that need root: all except `nesting=1` on an unprivileged container. */
+function describeRootFeatures({ details: { features = [], privileged } }: Template): string | undefined {
+  if (privileged) return `features (${features.join(', ')}) on a privileged container`;
+  const restricted = features.filter((feature) => feature !== 'nesting=1');
+  return restricted.length > 0 ? `features (${restricted.join(', ')})` : undefined;
+}
+
+/** Lists the privileges that individual options need in addition to `listRequiredPrivileges`. */
+function listOptionPrivileges(
+  { kind, details: { settings, needs, disks, privileged } }: Template,
+  version: string | undefined,
+): (RequiredPrivilege & { key: string })[] {
+  const modifySystem = { path: '/', privilege: 'Sys.Modify' };
+  if (kind === 'lxc') {
+    const isRestricted = privileged && version !== undefined && !isOlderVersion(version, '9.0');
+    return isRestricted ? [{ key: 'unprivileged=0 (a privileged container)', ...modifySystem }] : [];
+  }
+  return [
+    { key: 'startup', ...modifySystem },
+    { key: 'freeze', path: '/vms', privilege: 'VM.PowerMgmt' },
+    ...disks
+      .filter(({ cdrom }) => cdrom)
+      .map(({ drive }) => ({ key: drive, path: '/vms', privilege: 'VM.Config.CDROM' })),
+    ...listClonePrivileges({ needs, disks: [] }),
+  ].filter(({ key }) => key in settings);
+}

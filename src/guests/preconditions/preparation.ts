@@ -1,0 +1,94 @@
+import type { ClusterFacts } from '../../inventory/cluster-facts.ts';
+import { isCopiedDisk } from '../../inventory/lineage/generation.ts';
+import type { TemplateDetails } from '../../inventory/observation.ts';
+import { findStartBlockers, getFileAvailability } from './blockers.ts';
+import type { Warning } from './reasons.ts';
+import type { StorageMap } from './storage.ts';
+
+/** Changes to the copy's configuration before migration and conversion. Inherited tags are kept. */
+export interface CopyPreparation {
+  /** The CD drives to eject because the target node cannot access their ISO images. */
+  detach: string[];
+  /**
+   * Options to remove: `protection` (would block a rollback), `onboot` (would start the incomplete copy when
+   * its node boots), and `hookscript` if the target cannot use the script and the account is root@pam.
+   */
+  remove: string[];
+}
+
+interface PreparationInput {
+  vmid: number;
+  guest: Pick<TemplateDetails, 'disks' | 'needs' | 'protection' | 'onboot'>;
+  /** The target node. */
+  node: string;
+  /** Whether the copy is migrated, and whether it leaves its cluster. */
+  migration: 'none' | 'local' | 'remote';
+  /** The facts of the target's cluster. `isRoot` refers to the account that creates the clone. */
+  facts: ClusterFacts;
+  /** The storages of the target's cluster. `shared` means shared with the source. */
+  storages: StorageMap;
+}
+
+/** Determines what to remove from a copy, and warns about that and about resources that the target lacks. */
+export function planPreparation(input: PreparationInput): { prepare: CopyPreparation; warnings: Warning[] } {
+  const { vmid, guest, node, migration, storages } = input;
+  const isShared = (storage: string) => {
+    const onTarget = storages.find(node, storage);
+    return onTarget?.shared === true && onTarget.active;
+  };
+  const detached = guest.disks.filter(({ cdrom, storage, hostDrive }) =>
+    storage === undefined ? hostDrive && migration !== 'none' : cdrom && !isShared(storage),
+  );
+  const scriptWarnings = listScriptWarnings(input);
+  const remove = [
+    guest.protection && 'protection',
+    guest.onboot && 'onboot',
+    scriptWarnings.length > 0 && 'hookscript',
+  ].filter((key) => key !== false);
+  return {
+    prepare: { detach: detached.map(({ drive }) => drive), remove },
+    warnings: [
+      ...detached.map(({ drive, volume }): Warning => ({
+        code: 'ISO_EJECTED',
+        message: `CD drive ${drive} of the copy will be empty: ${volume ?? 'the host drive'} of template ${vmid} cannot be moved to node ${node}`,
+      })),
+      ...scriptWarnings,
+      ...listHostWarnings(input, remove),
+      ...listDiskWarnings(input),
+    ],
+  };
+}
+
+/** Returns a warning if the hook script is removed from the copy, which only root@pam may do. */
+function listScriptWarnings(input: PreparationInput): Warning[] {
+  const { guest, node, migration, facts } = input;
+  const script = guest.needs.files.find(({ key }) => key === 'hookscript');
+  if (!script || !facts.isRoot) return [];
+  if (migration !== 'remote' && getFileAvailability(script, input) !== 'MISSING') return [];
+  const cause =
+    migration === 'remote' ? "a link's token cannot set one" : `${script.volume} is missing on node ${node}`;
+  return [{ code: 'HOOK_SCRIPT_REMOVED', message: `The copy will have no hook script because ${cause}` }];
+}
+
+/** Lists warnings about host resources that are missing or different on the target node. */
+function listHostWarnings(input: PreparationInput, removed: readonly string[]): Warning[] {
+  const { needs, disks } = input.guest;
+  const files = needs.files.filter(({ key }) => !removed.includes(key));
+  const missing = findStartBlockers({ ...input, guest: { disks, needs: { ...needs, files } } });
+  const local = input.migration === 'none' ? needs.devices.filter((device) => device.local) : [];
+  return [
+    ...missing.map(({ code, message }) => ({
+      code,
+      message: `${message}, so clones of template ${input.vmid} will not start on that node`,
+    })),
+    ...local.map(({ key }): Warning => ({
+      code: 'HOST_DEVICE',
+      message: `${key} is a host device, so the replica will use the corresponding device on the target node`,
+    })),
+  ];
+}
+
+function listDiskWarnings({ guest, vmid }: PreparationInput): Warning[] {
+  if (guest.disks.some(isCopiedDisk)) return [];
+  return [{ code: 'NO_DISK', message: `Template ${vmid} has no disks, so its clones will be empty` }];
+}
