@@ -73,7 +73,13 @@ export function createJobServices(options: JobServicesOptions): {
   } = options;
   const now = () => new Date(clock.now());
   const families = { loadFamilyLookup: (clusterId: string) => loadFamilyLookup(store.prisma, clusterId) };
-  const linkContext: LinkContext = createLinkContext({ ...options, ...families, links, connect, readPolicy: (clusterId) => readPolicy(runtime, clusterId) });
+  const linkContext: LinkContext = createLinkContext({
+    ...options,
+    ...families,
+    links,
+    connect,
+    readPolicy: (clusterId) => readPolicy(runtime, clusterId),
+  });
   const runtime = createReplicationRuntime(options, {
     ...families,
     recoverRevocations: (clusterId) => recoverRevocations(options, clusterId),

@@ -108,7 +108,12 @@ async function collect(
   return new Map(results.flatMap(([key, names]) => (names ? [[key, new Set(names)] as const] : [])));
 }
 
-function readMachineVersions({ client, guests, nodes, signal }: FactsRequest): Promise<ClusterFacts['machines']> {
+function readMachineVersions({
+  client,
+  guests,
+  nodes,
+  signal,
+}: FactsRequest): Promise<ClusterFacts['machines']> {
   const queried = guests.some(({ needs }) => needs.machine) ? unique(nodes) : [];
   return collect(queried, (node) => tryRequest(listMachineVersions(client, node, { signal }), signal));
 }

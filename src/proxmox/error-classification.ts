@@ -221,7 +221,7 @@ const rules: readonly Rule[] = [
   rule('NODE_UNREACHABLE', 'safe', /^(?:500 )?can't connect to \S+:\d+ \(/i),
   rule('INTERRUPTED', 'safe', /failed to decode tunnel reply|(?:reading from|writing to) tunnel failed/),
   rule('FORBIDDEN', 'never', /^(?:500 )?401 (?:authentication failed|no ticket)/i),
-  rule('PARAMETER', 'never', /'config' command - .*(?:unable to parse|parameter verification failed)/i),
+  rule('PARAMETER', 'never', /vm \d+ - unable to parse value of '/),
 
   // Parameters and permissions
   rule('FORBIDDEN', 'never', /permission check failed/i),

@@ -34,10 +34,12 @@ export class Sites {
     this.simulator = createSimulator({ world, clock: this.clock, random: seededRandom() });
   }
 
-  static async open(): Promise<Sites> {
+  /** Opens the world. `version` overrides the Proxmox VE version of both clusters. */
+  static async open(version?: string): Promise<Sites> {
     const world = await readWorld(findWorld('two-sites'));
     const clusters = world.clusters.map((cluster) => ({
       ...cluster,
+      version: version ?? cluster.version,
       nodes: cluster.nodes.map((node) => ({ ...node, fingerprint })),
     }));
     return new Sites({ clusters });

@@ -54,7 +54,11 @@ export interface LinkDiagnosis {
   readonly errorCode: string | null;
   readonly errorMessage: string | null;
   readonly endpoints: readonly { readonly address: string; readonly error: string | null }[];
-  readonly lines: readonly { readonly state: string; readonly reason: string | null; readonly warnings: readonly Warning[] }[];
+  readonly lines: readonly {
+    readonly state: string;
+    readonly reason: string | null;
+    readonly warnings: readonly Warning[];
+  }[];
 }
 
 /** Checks both ends of each outgoing link of a cluster without starting any transfer. */
@@ -71,6 +75,10 @@ function toDiagnosis({ plan, input }: LinkPlanResult): LinkDiagnosis {
     errorCode: blocker?.code ?? null,
     errorMessage: blocker?.message ?? null,
     endpoints: checkLinkEndpoints(input).map(({ address, error }) => ({ address, error: error ?? null })),
-    lines: lines.map(({ status: state, reason, warnings }) => ({ state, warnings, reason: reason?.message ?? null })),
+    lines: lines.map(({ status: state, reason, warnings }) => ({
+      state,
+      warnings,
+      reason: reason?.message ?? null,
+    })),
   };
 }

@@ -4,7 +4,15 @@ import type { GuestKind } from '../../proxmox/guests/address.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
 import { blockedBy, type Reason } from './reasons.ts';
 import type { SpaceUse } from './space.ts';
-import { acceptsDisks, canMigrateVolume, getStorageKey, getVolumeFormat, isFileStorage, type StorageMap, type VolumeFormat } from './storage.ts';
+import {
+  acceptsDisks,
+  canMigrateVolume,
+  getStorageKey,
+  getVolumeFormat,
+  isFileStorage,
+  type StorageMap,
+  type VolumeFormat,
+} from './storage.ts';
 
 /** A disk that a full clone copies. */
 export interface CopiedDisk {

@@ -37,8 +37,14 @@ export function listBridges(client: ProxmoxClient, node: string, options?: CallO
 const machinesResponse = listOf(z.object({ version: text }).transform(({ version }) => version));
 
 /** Lists the machine versions that a node's QEMU supports, such as `9.2` and `9.2+pve1`. */
-export function listMachineVersions(client: ProxmoxClient, node: string, options?: CallOptions): Promise<string[]> {
-  return client.call(get(buildPath('nodes', node, 'capabilities', 'qemu', 'machines'), machinesResponse, options));
+export function listMachineVersions(
+  client: ProxmoxClient,
+  node: string,
+  options?: CallOptions,
+): Promise<string[]> {
+  return client.call(
+    get(buildPath('nodes', node, 'capabilities', 'qemu', 'machines'), machinesResponse, options),
+  );
 }
 
 const caFingerprintResponse = listOf(

@@ -128,6 +128,9 @@ async function composeConfig(
   if (!config.has('boot')) config.set('boot', composeBootOrder(config));
   if (!config.has('smbios1')) config.set('smbios1', `uuid=${cluster.randomUuid()}`);
   if (!config.has('vmgenid')) config.set('vmgenid', cluster.randomUuid());
-  config.set('meta', `creation-qemu=${cluster.world.qemu ?? cluster.behaviour.qemu},ctime=${cluster.nowSeconds()}`);
+  config.set(
+    'meta',
+    `creation-qemu=${cluster.world.qemu ?? cluster.behaviour.qemu},ctime=${cluster.nowSeconds()}`,
+  );
   return config;
 }

@@ -7,7 +7,11 @@ export interface LinkDiagnosis {
   readonly errorCode: string | null;
   readonly errorMessage: string | null;
   readonly endpoints: readonly { readonly address: string; readonly error: string | null }[];
-  readonly lines: readonly { readonly state: string; readonly reason: string | null; readonly warnings?: readonly { readonly code: string; readonly message: string }[] }[];
+  readonly lines: readonly {
+    readonly state: string;
+    readonly reason: string | null;
+    readonly warnings?: readonly { readonly code: string; readonly message: string }[];
+  }[];
 }
 
 /** The plan warnings that an administrator must fix in the target cluster. */

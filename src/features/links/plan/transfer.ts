@@ -10,7 +10,12 @@ import {
   type SpaceLedger,
   type Warning,
 } from '../../../guests/index.ts';
-import { digestPrivileges, type ClusterModel, type ObservedPlanTemplate, type PlanTemplate } from '../../replication/index.ts';
+import {
+  digestPrivileges,
+  type ClusterModel,
+  type ObservedPlanTemplate,
+  type PlanTemplate,
+} from '../../replication/index.ts';
 import { mapName } from '../link.ts';
 import { chooseDestination, type TransferDestination } from './destination.ts';
 import type { LinkPlanInput, LinkReason, PlannedTransfer } from './types.ts';
@@ -66,16 +71,22 @@ export function listPoolWarnings({ link, target }: LinkPlanInput, copy?: PlanTem
   const { pool } = target.policy;
   const { permissions } = target.facts;
   if (pool === undefined || permissions === undefined) return [];
-  const paths = Object.keys(permissions).filter((path) => path === '/' || `/pool/${pool}/`.startsWith(`${path}/`));
+  const paths = Object.keys(permissions).filter(
+    (path) => path === '/' || `/pool/${pool}/`.startsWith(`${path}/`),
+  );
   const has = (privilege: string) => paths.some((path) => permissions[path]?.[privilege] !== undefined);
   const warn = (message: string): Warning[] => [{ code: 'POOL_NOT_ASSIGNED', message }];
   if (copy) {
     // Proxmox reports a guest's pool only to accounts with Pool.Audit.
     if (!copy.seen || copy.seen.pool !== undefined || !has('Pool.Audit')) return [];
-    return warn(`Copy ${copy.vmid} is not in pool ${pool}. In cluster ${link.to}, run: pveum pool modify ${pool} --vms ${copy.vmid}`);
+    return warn(
+      `Copy ${copy.vmid} is not in pool ${pool}. In cluster ${link.to}, run: pveum pool modify ${pool} --vms ${copy.vmid}`,
+    );
   }
   if (has('Pool.Allocate')) return [];
-  return warn(`The copy cannot be added to pool ${pool}. Grant Pool.Allocate on /pool/${pool} to the Proxmox account of cluster ${link.to}`);
+  return warn(
+    `The copy cannot be added to pool ${pool}. Grant Pool.Allocate on /pool/${pool} to the Proxmox account of cluster ${link.to}`,
+  );
 }
 
 /**

@@ -6,7 +6,12 @@ import type { ClusterObservation } from '../../../inventory/observation.ts';
 import type { NodeEndpoint } from '../../../lib/endpoint.ts';
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
-import type { PlannedPlacementStatus, PlanRequest, PlanRow, ReplicationPolicy } from '../../replication/index.ts';
+import type {
+  PlannedPlacementStatus,
+  PlanRequest,
+  PlanRow,
+  ReplicationPolicy,
+} from '../../replication/index.ts';
 import type { Link } from '../link.ts';
 
 /** Machine-readable reasons why a template is not transferred. */

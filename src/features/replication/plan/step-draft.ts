@@ -95,7 +95,13 @@ interface SelectedRoute {
 function buildDraft(request: DraftRequest, { copy, route }: SelectedRoute): StepDraft {
   const { source, target, policy, model } = request;
   const { prepare, warnings } = planPreparation({
-vmid: copy.vmid, guest: copy.seen.details, node: target, migration: route.migrate ? 'local' : 'none', facts: model.facts ?? unknownFacts, storages: model.storages });
+    vmid: copy.vmid,
+    guest: copy.seen.details,
+    node: target,
+    migration: route.migrate ? 'local' : 'none',
+    facts: model.facts ?? unknownFacts,
+    storages: model.storages,
+  });
   const step = buildStep(request, { copy, route, prepare });
   const { facts, storages } = model;
   const basis = computeBasis({ step, source, copy, policy, storages, facts });

@@ -1,4 +1,5 @@
-import type { CopyPreparation,
+import type {
+  CopyPreparation,
   DependentCode,
   PlannedUpdate,
   Reason,

@@ -45,7 +45,7 @@ function plan(
       rows: [],
       endpoints: endpoints,
       facts: unknownFacts,
-policy: defaultPolicy,
+      policy: defaultPolicy,
       firstVmid: 100,
       claimed: new Set(),
       ...target,
@@ -165,7 +165,9 @@ describe('planLink', () => {
     const config = { scsi0: 'local:9000/a.raw,size=10G', net0: 'virtio=AA,bridge=vmbr0' };
     const bridges = new Map(['pve1', 'pve2'].map((name) => [name, new Set(['lan'])]));
     const plugged = template({ vmid: 9000, node: 'pve1', config });
-    expect(findReason(plan([plugged], [], { target: { facts: { ...unknownFacts, bridges } } }))).toBe('BRIDGE_MISSING');
+    expect(findReason(plan([plugged], [], { target: { facts: { ...unknownFacts, bridges } } }))).toBe(
+      'BRIDGE_MISSING',
+    );
     const huge = template({ vmid: 9000, node: 'pve1', config: { scsi0: 'local:9000/a.raw,size=2T' } });
     expect(findReason(plan([huge]))).toMatch(/^NO_SPACE/);
   });
@@ -183,6 +185,30 @@ describe('planLink', () => {
         rejections: [{ ...rejections[0], basis: 'x', sourceVmid: 9000, runId: 7, message: '' }],
       }).steps,
     ).toHaveLength(1);
+  });
+
+  it('remembers a rejection regardless of the order in which Proxmox lists the privileges', () => {
+    const [first, second] = [
+      { '/a': { x: true, y: true }, '/b': {} },
+      { '/b': {}, '/a': { y: true, x: true } },
+    ].map((permissions) => {
+      const target = { endpoints: endpoints.map((endpoint) => ({ ...endpoint, permissions })) };
+      return plan([original], [], { target }).steps[0]?.basis;
+    });
+    expect(first).toBeDefined();
+    expect(second).toBe(first);
+  });
+
+  it('uses another endpoint while a node is in maintenance mode', () => {
+    const facts = { ...unknownFacts, maintenance: new Set(['pve1']) };
+    expect(plan([original], [], { target: { facts } }).steps).toMatchObject([{ node: 'pve2' }]);
+  });
+
+  it("plans no transfer if the target's VMID range is full", () => {
+    const policy = { ...defaultPolicy, vmidRange: { first: 500, last: 500 } };
+    expect(findReason(plan([original], [], { target: { policy, claimed: new Set([500]) } }))).toBe(
+      'NO_FREE_VMID',
+    );
   });
 
   it('does not replace an outdated copy if the link is configured to keep outdated copies', () => {

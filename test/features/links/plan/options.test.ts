@@ -1,0 +1,31 @@
+import { assert, expect, test } from 'vitest';
+import { findOptionBlocker } from '../../../../src/features/links/plan/options.ts';
+import type { GuestKind } from '../../../../src/proxmox/guests/address.ts';
+import { template } from '../../replication/plan/support/observed.ts';
+
+function check(kind: GuestKind, config: Record<string, string>, version: string, granted = {}) {
+  const { details, ...seen } = template({ vmid: 9000, node: 'pve1', kind, config });
+  assert(details);
+  const permissions = { '/': granted, '/vms': granted, '/mapping/pci/gpu': granted };
+  return findOptionBlocker({ ...seen, details }, { clusterId: 'edge', version, permissions, removed: [] });
+}
+
+test.each([
+  ['qemu', { args: '-x', hugepages: '2', startup: 'order=1' }, '9.2.11', /args.*hugepages.*startup/],
+  ['qemu', { 'allow-ksm': '0' }, '8.4.21', /allow-ksm/],
+  ['qemu', { hostpci0: 'mapping=gpu' }, '9.2.11', /Mapping\.Use.*hostpci0/],
+  ['lxc', { unprivileged: '1', features: 'keyctl=1,nesting=1' }, '8.4.21', /features \(keyctl=1\)/],
+  ['lxc', { features: 'nesting=1' }, '8.4.21', /privileged container/],
+  ['lxc', {}, '9.2.11', /Sys\.Modify.*unprivileged/],
+] as const)('a %s template with %j is blocked for version %s', (kind, config, version, named) => {
+  expect(check(kind, config, version)?.message).toMatch(named);
+});
+
+test.each([
+  ['qemu', { startup: 'order=1' }, '9.2.11', { 'Sys.Modify': true }],
+  ['qemu', { 'allow-ksm': '0', rng0: '/dev/urandom' }, '10.0.1', {}],
+  ['lxc', { unprivileged: '1', features: 'nesting=1' }, '9.2.11', {}],
+  ['lxc', {}, '8.4.21', {}],
+] as const)('a %s template with %j is accepted for version %s with %j', (kind, config, version, granted) => {
+  expect(check(kind, config, version, granted)).toBeUndefined();
+});
