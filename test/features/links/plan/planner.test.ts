@@ -161,6 +161,11 @@ describe('planLink', () => {
     expect(result.steps).toEqual([]);
   });
 
+  it('keeps the storage reserve of the target cluster free', () => {
+    const policy = { ...defaultPolicy, reservePercent: 90 };
+    expect(findReason(plan([original], [], { target: { policy } }))).toBe('NO_SPACE');
+  });
+
   it('plans no transfer if the target lacks a bridge or free space', () => {
     const config = { scsi0: 'local:9000/a.raw,size=10G', net0: 'virtio=AA,bridge=vmbr0' };
     const bridges = new Map(['pve1', 'pve2'].map((name) => [name, new Set(['lan'])]));
