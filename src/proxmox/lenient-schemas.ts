@@ -1,4 +1,5 @@
 import { z, type ZodType } from 'zod';
+import { compareStrings } from '../lib/compare.ts';
 
 /** Schema for a number or a numeric string. Proxmox may serialize a number either way. */
 export const number = z
@@ -38,6 +39,9 @@ export const maybeFlag = flag.nullish().transform((value) => value ?? false);
 /** Parses an optional delimited string, such as a tag list, into an array of names. */
 export const names = text.nullish().transform((value) => splitNames(value ?? ''));
 
+/** Parses and sorts names that Proxmox lists in random order, such as a storage's content types. */
+export const sortedNames = names.transform((list) => list.toSorted());
+
 /** Splits a Proxmox list, such as tags, at semicolons, commas and whitespace. */
 export function splitNames(value: string): string[] {
   return value.split(/[;,\s]+/).filter((name) => name !== '');
@@ -49,6 +53,16 @@ export function listOf<Value>(row: ZodType<Value>) {
     .array(row)
     .nullable()
     .transform((rows) => rows ?? []);
+}
+
+/** Creates a schema for a list that Proxmox returns in random order. The result is sorted by `getKey`. */
+export function sortedListOf<Value>(row: ZodType<Value>, getKey: (row: Value) => string) {
+  return listOf(row).transform((rows) => rows.toSorted((a, b) => compareStrings(getKey(a), getKey(b))));
+}
+
+/** Sorts an object's keys, which Proxmox returns in a different order on each request. */
+export function sortKeys<Value>(record: Readonly<Record<string, Value>>): Record<string, Value> {
+  return Object.fromEntries(Object.entries(record).sort(([a], [b]) => compareStrings(a, b)));
 }
 
 /** Schema that accepts any response data and discards it. */

@@ -13,14 +13,15 @@ async function listNames(lab: Lab, path: string, options = {}): Promise<string[]
   return z
     .array(z.object({ iface: z.string() }))
     .parse(data)
-    .map(({ iface }) => iface);
+    .map(({ iface }) => iface)
+    .sort();
 }
 
 describe('the node network API', () => {
   test('lists the bridges and VNets available on each node', async () => {
     const lab = new Lab(createCluster({ nodes, vnets }));
     expect(await listNames(lab, '/nodes/pve1/network?type=any_bridge')).toEqual(['vmbr0', 'vmbr1']);
-    expect(await listNames(lab, '/nodes/pve2/network?type=any_bridge')).toEqual(['vmbr0', 'students']);
+    expect(await listNames(lab, '/nodes/pve2/network?type=any_bridge')).toEqual(['students', 'vmbr0']);
     expect(await listNames(lab, '/nodes/pve2/network?type=any_local_bridge')).toEqual(['vmbr0']);
     expect(await listNames(lab, '/nodes/pve1/network')).toEqual(['enp1s0', 'enp2s0', 'vmbr0', 'vmbr1']);
     await lab.control({ do: 'set-node', node: 'pve2', bridges: ['vmbr9'] });

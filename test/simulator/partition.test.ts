@@ -7,7 +7,10 @@ const open = z.array(z.looseObject({ name: z.string().optional(), online: z.numb
 
 async function onlineFrom(lab: Lab, node: string): Promise<string[]> {
   const { data } = await lab.call('GET', '/cluster/status', { node });
-  return open.parse(data).flatMap(({ name, online }) => (online === 1 && name !== undefined ? [name] : []));
+  return open
+    .parse(data)
+    .flatMap(({ name, online }) => (online === 1 && name !== undefined ? [name] : []))
+    .sort();
 }
 
 describe('a partitioned cluster', () => {
@@ -63,11 +66,12 @@ describe('a partitioned cluster', () => {
     expect(await getStatus('pve2')).toBe('unknown');
     expect(await getStatus('pve1')).toBe('stopped');
     const rows = await lab.call('GET', '/nodes', { node: 'pve2' });
-    expect(rows.data).toMatchObject([
-      { node: 'pve1', status: 'offline' },
-      { status: 'online' },
-      { status: 'online' },
-    ]);
+    const states = z.array(z.object({ node: z.string(), status: z.string() })).parse(rows.data);
+    expect(Object.fromEntries(states.map(({ node, status }) => [node, status]))).toEqual({
+      pve1: 'offline',
+      pve2: 'online',
+      pve3: 'online',
+    });
   });
 
   test('aborts a migration across the partition', async () => {

@@ -201,14 +201,11 @@ describe('the storage status API', () => {
   test('lists inactive storages unless the `enabled` or `content` filter excludes them', async () => {
     const list = async (query: string) => {
       const { data } = await lab.call('GET', `/nodes/pve1/storage${query}`);
-      return Array.isArray(data) ? data.map((row) => [row.storage, row.enabled]) : data;
+      return Array.isArray(data) ? Object.fromEntries(data.map((row) => [row.storage, row.enabled])) : data;
     };
-    expect(await list('')).toEqual([
-      ['off', 0],
-      ['elsewhere', 0],
-    ]);
-    expect(await list('?enabled=1')).toEqual([['elsewhere', 0]]);
-    expect(await list('?content=images')).toEqual([]);
+    expect(await list('')).toEqual({ off: 0, elsewhere: 0 });
+    expect(await list('?enabled=1')).toEqual({ elsewhere: 0 });
+    expect(await list('?content=images')).toEqual({});
     expect((await lab.call('GET', '/nodes/pve1/storage?storage=nosuch')).errors).toEqual({
       storage: 'No such storage.',
     });

@@ -1,15 +1,15 @@
 import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
 import { buildPath, get, type CallOptions } from '../http/call.ts';
-import { flag, listOf, maybe, nothing, text } from '../lenient-schemas.ts';
+import { flag, maybe, nothing, sortedListOf, sortKeys, text } from '../lenient-schemas.ts';
 
 /** Granted privileges by ACL path. Each boolean says whether the privilege propagates to child paths. */
 export type Permissions = Readonly<Record<string, Readonly<Record<string, boolean>>>>;
 
 const permissionsResponse = z
-  .record(z.string(), z.record(z.string(), flag))
+  .record(z.string(), z.record(z.string(), flag).transform(sortKeys))
   .nullable()
-  .transform((paths) => paths ?? {});
+  .transform((paths) => sortKeys(paths ?? {}));
 
 /**
  * Fetches the permissions of the caller, or of another `user` (requires Sys.Audit on /access). Pass `path` to
@@ -33,9 +33,11 @@ const pool = z
   .object({ poolid: text, comment: maybe(text) })
   .transform(({ poolid, comment }): Pool => ({ id: poolid, comment }));
 
+const poolsResponse = sortedListOf(pool, ({ id }) => id);
+
 /** Lists the pools visible to the caller. */
 export function listPools(client: ProxmoxClient, options?: CallOptions): Promise<Pool[]> {
-  return client.call(get('/pools', listOf(pool), options));
+  return client.call(get('/pools', poolsResponse, options));
 }
 
 /** Adds a guest to a pool. Requires Pool.Allocate on the pool, and fails if the guest is already in a pool. */

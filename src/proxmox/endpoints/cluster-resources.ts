@@ -1,8 +1,19 @@
 import { z } from 'zod';
+import { compareStrings } from '../../lib/compare.ts';
 import type { ProxmoxClient } from '../client.ts';
 import type { GuestKind } from '../guests/address.ts';
 import { get, type CallOptions } from '../http/call.ts';
-import { flag, integer, listOf, maybe, maybeFlag, maybeNonEmpty, names, number } from '../lenient-schemas.ts';
+import {
+  flag,
+  integer,
+  listOf,
+  maybe,
+  maybeFlag,
+  maybeNonEmpty,
+  names,
+  number,
+  sortedNames,
+} from '../lenient-schemas.ts';
 
 /**
  * A guest in `/cluster/resources`. Node, lock, tags and pool are live. Other fields are up to about 14 s old,
@@ -85,15 +96,17 @@ const row = z.object({
   uptime: maybe(number),
   shared: maybeFlag,
   plugintype: maybeNonEmpty,
-  content: names,
+  content: sortedNames,
 });
 
 type Row = z.output<typeof row>;
 
 const resourcesResponse = listOf(row).transform((rows): ClusterResources => ({
   guests: rows.flatMap(toGuest),
-  nodes: rows.flatMap(toNode),
-  storages: rows.flatMap(toStorage),
+  nodes: rows.flatMap(toNode).sort((a, b) => compareStrings(a.node, b.node)),
+  storages: rows
+    .flatMap(toStorage)
+    .sort((a, b) => compareStrings(a.storage, b.storage) || compareStrings(a.node, b.node)),
 }));
 
 /**

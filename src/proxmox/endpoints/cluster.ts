@@ -1,8 +1,9 @@
 import { z } from 'zod';
+import { compareStrings } from '../../lib/compare.ts';
 import type { ProxmoxClient } from '../client.ts';
 import { parseProperties } from '../guests/host-requirements.ts';
 import { buildPath, get, type CallOptions } from '../http/call.ts';
-import { integer, listOf, maybe, maybeFlag, text } from '../lenient-schemas.ts';
+import { integer, listOf, maybe, maybeFlag, sortedListOf, text } from '../lenient-schemas.ts';
 
 export interface ClusterMember {
   name: string;
@@ -35,7 +36,10 @@ const statusRow = z.object({
 
 const statusResponse = z.array(statusRow).transform((rows): ClusterStatus => {
   const cluster = rows.find((row) => row.type === 'cluster');
-  const members = rows.filter((row) => row.type === 'node').map(toMember);
+  const members = rows
+    .filter((row) => row.type === 'node')
+    .map(toMember)
+    .sort((a, b) => compareStrings(a.name, b.name));
   return { name: cluster?.name, quorate: cluster?.quorate ?? true, members };
 });
 
@@ -83,11 +87,12 @@ export interface Mapping {
   nodes: string[];
 }
 
-const mappingsResponse = listOf(
+const mappingsResponse = sortedListOf(
   z.object({ id: text, map: maybe(z.array(text)) }).transform(({ id, map = [] }): Mapping => ({
     id,
     nodes: map.flatMap((entry) => parseProperties(entry, '').get('node') ?? []),
   })),
+  ({ id }) => id,
 );
 
 /**

@@ -3,7 +3,17 @@ import type { ProxmoxClient } from '../client.ts';
 import { guestPath, type GuestAddress } from '../guests/address.ts';
 import { parseDisks, type Disk } from '../guests/disks.ts';
 import { get, type CallOptions, type ParameterValue } from '../http/call.ts';
-import { flag, integer, maybe, maybeFlag, maybeNonEmpty, names, nothing, text } from '../lenient-schemas.ts';
+import {
+  flag,
+  integer,
+  maybe,
+  maybeFlag,
+  maybeNonEmpty,
+  names,
+  nothing,
+  sortKeys,
+  text,
+} from '../lenient-schemas.ts';
 
 /** A guest's configuration, with commonly used fields parsed and raw values in `options`. */
 export interface GuestConfig {
@@ -125,7 +135,7 @@ export function getFeature(
 
 /** Converts options to strings, dropping null and nested values such as a container's `lxc` entries. */
 function toOptions(raw: Record<string, unknown>): Record<string, string> {
-  const plain = Object.entries(raw).filter(([, value]) => typeof value !== 'object');
+  const plain = Object.entries(sortKeys(raw)).filter(([, value]) => typeof value !== 'object');
   return Object.fromEntries(plain.map(([key, value]) => [key, String(value)]));
 }
 

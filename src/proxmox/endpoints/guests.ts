@@ -41,6 +41,8 @@ const row = state
   .extend({ vmid: integer })
   .transform(({ vmid, ...found }): GuestRow => ({ vmid, ...toState(found) }));
 
+const guestsResponse = listOf(row).transform((rows) => rows.toSorted((a, b) => a.vmid - b.vmid));
+
 const managedState = state
   .extend({ ha: maybe(z.object({ managed: maybeFlag })) })
   .transform(({ ha, ...found }) => ({ ...toState(found), haManaged: ha?.managed ?? false }));
@@ -65,7 +67,7 @@ export function listGuests(
   options?: CallOptions,
 ): Promise<GuestRow[]> {
   return client.call(
-    get(buildPath('nodes', node, kind), listOf(row), { retryOn: ['GUEST_NOT_FOUND'], ...options }),
+    get(buildPath('nodes', node, kind), guestsResponse, { retryOn: ['GUEST_NOT_FOUND'], ...options }),
   );
 }
 

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
 import { buildPath, get, type CallOptions } from '../http/call.ts';
-import { listOf, maybe, text } from '../lenient-schemas.ts';
+import { listOf, maybe, sortedListOf, text } from '../lenient-schemas.ts';
 
 export interface Version {
   /** The full version, such as `9.2.11`. */
@@ -23,7 +23,10 @@ export function getNodeVersion(client: ProxmoxClient, node: string, options?: Ca
   return client.call(get(buildPath('nodes', node, 'version'), versionResponse, options));
 }
 
-const bridgesResponse = listOf(z.object({ iface: text }).transform(({ iface }) => iface));
+const bridgesResponse = sortedListOf(
+  z.object({ iface: text }).transform(({ iface }) => iface),
+  (name) => name,
+);
 
 /**
  * Lists the bridges and SDN networks available to guests on a node. The list is empty without SDN.Use or

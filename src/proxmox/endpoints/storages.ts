@@ -1,7 +1,16 @@
 import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
 import { buildPath, get, type CallOptions } from '../http/call.ts';
-import { integer, listOf, maybe, maybeFlag, names, number, text } from '../lenient-schemas.ts';
+import {
+  integer,
+  listOf,
+  maybe,
+  maybeFlag,
+  number,
+  sortedListOf,
+  sortedNames,
+  text,
+} from '../lenient-schemas.ts';
 
 /** A storage's cluster-wide configuration. */
 export interface StorageDefinition {
@@ -31,16 +40,18 @@ const definition = z
   .object({
     storage: text,
     type: text,
-    content: names,
+    content: sortedNames,
     shared: maybeFlag,
     disable: maybeFlag,
-    nodes: names,
+    nodes: sortedNames,
   })
   .transform(({ disable, nodes, ...rest }): StorageDefinition => ({
     ...rest,
     disabled: disable,
     nodes: nodes.length === 0 ? undefined : nodes,
   }));
+
+const definitionsResponse = sortedListOf(definition, ({ storage }) => storage);
 
 const volume = z
   .object({
@@ -72,5 +83,5 @@ export function listStorageDefinitions(
   client: ProxmoxClient,
   options?: CallOptions,
 ): Promise<StorageDefinition[]> {
-  return client.call(get('/storage', listOf(definition), options));
+  return client.call(get('/storage', definitionsResponse, options));
 }

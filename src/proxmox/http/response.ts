@@ -1,6 +1,7 @@
 import { promisify } from 'node:util';
 import { gunzip } from 'node:zlib';
 import { z } from 'zod';
+import { sortKeys } from '../lenient-schemas.ts';
 import { TransportError, type TransportResponse } from './transport.ts';
 
 export interface ErrorBody {
@@ -29,7 +30,7 @@ export function parseErrorBody({ body, reason }: Pick<TransportResponse, 'body' 
   const parsed = failure.safeParse(parseJson(beginning));
   const { message, errors } = parsed.success ? parsed.data : {};
   const parameterErrors = Object.fromEntries(
-    Object.entries(errors ?? {}).map(([parameter, detail]) => [parameter, truncate(detail.trim())]),
+    Object.entries(sortKeys(errors ?? {})).map(([parameter, detail]) => [parameter, truncate(detail.trim())]),
   );
   const general = message?.trim() || plainText(beginning) || reason.trim();
   const combined = [general, flatten(parameterErrors)].filter(Boolean).join(' ');

@@ -60,7 +60,7 @@ function getStatus({ cluster, contacted }: ApiCall): object[] {
     version: cluster.world.configVersion,
     quorate: cluster.isQuorate(contacted) ? 1 : 0,
   };
-  return [head, ...nodes];
+  return [head, ...cluster.order.shuffle(nodes)];
 }
 
 function getNextId({ cluster, parameters }: ApiCall): string {

@@ -20,14 +20,15 @@ export interface NodeRow {
 
 /** Handles `GET /cluster/resources`. Metrics come from each node's most recent status broadcast. */
 export function listResources(call: ApiCall): ApiResult {
+  const { order } = call.cluster;
   const type = call.parameters.text('type');
   const wants = (kind: string): boolean => type === undefined || type === kind;
   const rows = [
     ...(type === undefined ? listPoolRows(call) : []),
-    ...(wants('node') ? listNodeResources(call) : []),
-    ...(wants('storage') ? listStorageRows(call) : []),
+    ...(wants('node') ? order.shuffle(listNodeResources(call)) : []),
+    ...(wants('storage') ? order.shuffle(listStorageRows(call)) : []),
     ...(wants('sdn') ? listSdnRows(call) : []),
-  ].map((row) => JSON.stringify(row));
+  ].map((row) => order.stringify(row));
   const guests = wants('vm') ? joinGuestRows(call) : '';
   return new ApiResult(undefined, { text: `[${[...(guests === '' ? [] : [guests]), ...rows].join(',')}]` });
 }
@@ -129,7 +130,7 @@ export function describeStorage(
     plugintype: storage.type,
     status: hasMetrics ? 'available' : 'unknown',
     shared: storage.shared ? 1 : 0,
-    content: storage.content.join(','),
+    content: cluster.order.shuffle(storage.content).join(','),
     ...(hasMetrics ? { maxdisk: space.total, disk: space.used } : {}),
   };
 }
@@ -203,7 +204,7 @@ function describeGuest(call: ApiCall, guest: Guest, texts: Map<string, string>):
   const visiblePool =
     pool !== undefined && cluster.permissions.has(identity, `/pool/${pool}`, 'Pool.Audit') ? pool : '';
   const key = `${guest.vmid} ${getPartitionKey(call)} ${visiblePool}`;
-  const found = texts.get(key) ?? JSON.stringify(composeGuestRow(call, guest, visiblePool));
+  const found = texts.get(key) ?? cluster.order.stringify(composeGuestRow(call, guest, visiblePool));
   texts.set(key, found);
   return found;
 }

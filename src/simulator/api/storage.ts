@@ -13,7 +13,11 @@ const base = '/nodes/{node}/storage';
 export const storageHandlers: Handlers = {
   'GET /storage': listDefinitions,
   'GET /storage/{storage}': ({ cluster, parameters }) =>
-    describeDefinition(cluster.requireStorage(parameters.require('storage')), digestDefinitions(cluster)),
+    describeDefinition(
+      cluster,
+      cluster.requireStorage(parameters.require('storage')),
+      digestDefinitions(cluster),
+    ),
   [`GET ${base}`]: listNodeStorages,
   [`GET ${base}/{storage}/status`]: getState,
   [`GET ${base}/{storage}/content`]: listContent,
@@ -34,7 +38,7 @@ function listDefinitions({ cluster, identity, parameters }: ApiCall): object[] {
   return [...cluster.storages.values()]
     .filter((storage) => type === undefined || storage.type === type)
     .filter(({ id }) => hasAny({ cluster, identity }, id, ['Datastore.Audit', 'Datastore.AllocateSpace']))
-    .map((storage) => describeDefinition(storage, digest));
+    .map((storage) => describeDefinition(cluster, storage, digest));
 }
 
 function digestDefinitions(cluster: ApiCall['cluster']): string {
@@ -43,15 +47,15 @@ function digestDefinitions(cluster: ApiCall['cluster']): string {
     .digest('hex');
 }
 
-function describeDefinition(storage: Storage, digest: string): object {
+function describeDefinition(cluster: ApiCall['cluster'], storage: Storage, digest: string): object {
   return {
     storage: storage.id,
     type: storage.type,
-    content: storage.content.join(','),
+    content: cluster.order.shuffle(storage.content).join(','),
     digest,
     ...(storage.path === undefined ? {} : { path: storage.path }),
     ...(storage.shared ? { shared: 1 } : {}),
-    ...(storage.nodes ? { nodes: storage.nodes.join(',') } : {}),
+    ...(storage.nodes ? { nodes: cluster.order.shuffle(storage.nodes).join(',') } : {}),
     ...(storage.disabled ? { disable: 1 } : {}),
     ...storage.options,
   };
@@ -101,7 +105,7 @@ function describeState({ cluster, node }: ApiCall, storage: Storage): Record<str
   return {
     storage: storage.id,
     type: storage.type,
-    content: storage.content.join(','),
+    content: cluster.order.shuffle(storage.content).join(','),
     shared: storage.shared ? 1 : 0,
     enabled: isUsable(storage, node) ? 1 : 0,
     active: active ? 1 : 0,

@@ -9,6 +9,7 @@ import { findKind } from '../storage/kinds.ts';
 import type { WorldCluster, WorldNode, WorldStorage } from '../world/schema.ts';
 import { GuestRegistry } from './guests.ts';
 import { LockTable } from './locks.ts';
+import { ResponseOrder } from './response-order.ts';
 import { Statistics } from './statistics-cache.ts';
 import { TaskRegistry } from './tasks.ts';
 import { Transfers } from './transfers.ts';
@@ -68,6 +69,7 @@ export class Cluster {
   readonly pools = new Map<string, Pool>();
   readonly access: AccessRegistry;
   readonly permissions: Permissions;
+  readonly order: ResponseOrder;
   readonly tickets: TicketIssuer;
   readonly faults = new FaultRegistry();
   readonly guests: GuestRegistry;
@@ -101,7 +103,9 @@ export class Cluster {
     this.options = new Map(Object.entries(world.options));
     this.access = new AccessRegistry(this.behaviour);
     this.permissions = new Permissions(this.access, (path) => this.findPool(path));
-    this.tickets = new TicketIssuer(`${world.id} ${random()}`);
+    const seed = random();
+    this.order = new ResponseOrder(seed);
+    this.tickets = new TicketIssuer(`${world.id} ${seed}`);
     this.locks = new LockTable(clock);
     this.statistics = new Statistics(clock.now());
     this.guests = new GuestRegistry(() => refresh(this));

@@ -29,12 +29,7 @@ export async function withConnectionFaults(
   const refused = faults.trigger('refuse', matches);
   if (refused) {
     const { status, reason, message } = refused;
-    const response = wrapApiError(
-      new ApiError(status, message ?? reason),
-      'json',
-      cluster.behaviour,
-      clock.now(),
-    );
+    const response = wrapApiError(new ApiError(status, message ?? reason), 'json', cluster);
     return { ...response, reason };
   }
   const response = await serve();

@@ -23,6 +23,23 @@ import type { SimulatorRequest, SimulatorResponse } from './message.ts';
 /** Minimum delay of a 401 response, in milliseconds. */
 const unauthorizedTime = 3000;
 
+/** Endpoints that return their rows in no defined order. */
+const unorderedLists = new Set([
+  'GET /access/acl',
+  'GET /access/roles',
+  'GET /access/users',
+  'GET /cluster/ha/resources',
+  'GET /cluster/mapping/dir',
+  'GET /cluster/mapping/pci',
+  'GET /cluster/mapping/usb',
+  'GET /nodes',
+  'GET /nodes/{node}/lxc',
+  'GET /nodes/{node}/network',
+  'GET /nodes/{node}/qemu',
+  'GET /nodes/{node}/storage',
+  'GET /storage',
+]);
+
 export interface Server {
   readonly cluster: Cluster;
   readonly router: Router;
@@ -42,11 +59,7 @@ export async function serveRequest(
   const format = address?.format === 'extjs' ? 'extjs' : 'json';
   let response: SimulatorResponse;
   try {
-    response = wrapResult(
-      await handleRequest(server, { request, address, contacted }),
-      format,
-      cluster.clock.now(),
-    );
+    response = wrapResult(await handleRequest(server, { request, address, contacted }), format, cluster);
   } catch (error) {
     response = wrapError(cluster, error, format);
   }
@@ -58,7 +71,7 @@ export async function serveRequest(
 function wrapError(cluster: Cluster, error: unknown, format: Format): SimulatorResponse {
   const now = cluster.clock.now();
   if (error instanceof HttpError) return wrapHttpError(error, cluster.behaviour, now);
-  if (error instanceof ApiError) return wrapApiError(error, format, cluster.behaviour, now);
+  if (error instanceof ApiError) return wrapApiError(error, format, cluster);
   throw error;
 }
 
@@ -135,7 +148,8 @@ async function execute(
   return forwardCall({ cluster, endpoint, node, contacted, isLocal }, () => {
     const parameters = checkParameters(endpoint, sent, cluster.behaviour);
     const call: ApiCall = { cluster, identity, node, contacted, parameters };
-    return server.handlers[endpoint.id]?.(call);
+    const result = server.handlers[endpoint.id]?.(call);
+    return Array.isArray(result) && unorderedLists.has(endpoint.id) ? cluster.order.shuffle(result) : result;
   });
 }
 

@@ -1,5 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import type { Behaviour } from '../behaviour.ts';
+import type { Cluster } from '../engine/cluster.ts';
 import type { ApiError, HttpError } from '../errors.ts';
 import type { SimulatorResponse } from './message.ts';
 
@@ -21,10 +22,11 @@ export class ApiResult {
 const jsonType = ['Content-Type', 'application/json;charset=UTF-8'] as const;
 
 /** Wraps the result of an API handler in an HTTP 200 response. */
-export function wrapResult(result: unknown, format: Format, now: number): SimulatorResponse {
+export function wrapResult(result: unknown, format: Format, { clock, order }: Cluster): SimulatorResponse {
+  const now = clock.now();
   if (result instanceof Download) return wrapDownload(result, now);
   const apiResult = result instanceof ApiResult ? result : new ApiResult(result ?? null);
-  const data = apiResult.text ?? JSON.stringify(apiResult.data ?? null);
+  const data = apiResult.text ?? order.stringify(apiResult.data ?? null);
   const total = apiResult.total === undefined ? '' : `,"total":${apiResult.total}`;
   const success = format === 'extjs' ? ',"success":1' : '';
   return compose({
@@ -57,18 +59,24 @@ function wrapDownload({ text, type, fileName }: Download, now: number): Simulato
 export function wrapApiError(
   error: ApiError,
   format: Format,
-  version: Behaviour,
-  now: number,
+  { behaviour: version, clock, order }: Cluster,
 ): SimulatorResponse {
+  const now = clock.now();
   const [firstLine = ''] = error.message.split('\n');
   // Only the "not implemented" message has no trailing newline.
   const message = error.status === 501 || error.message.endsWith('\n') ? error.message : `${error.message}\n`;
   const errors = error.errors ? { errors: error.errors } : {};
   if (format === 'extjs') {
-    const body = JSON.stringify({ data: null, ...errors, message, status: String(error.status), success: 0 });
+    const body = order.stringify({
+      data: null,
+      ...errors,
+      message,
+      status: String(error.status),
+      success: 0,
+    });
     return compose({ status: 200, reason: 'OK', body, extra: [jsonType], now });
   }
-  const body = JSON.stringify({ data: null, ...errors, ...(version.messageInBody ? { message } : {}) });
+  const body = order.stringify({ data: null, ...errors, ...(version.messageInBody ? { message } : {}) });
   return compose({ status: error.status, reason: firstLine, body, extra: [jsonType], now });
 }
 
