@@ -136,10 +136,10 @@ export interface LinkConfig {
   /** API token for the target cluster: `user@realm!tokenid=secret`. */
   readonly token: Secret;
   /**
-   * SHA-256 fingerprint of the target's certificate. Without a fingerprint, the source nodes must trust the
+   * SHA-256 fingerprints of the target's certificates. Without a fingerprint, the source nodes must trust the
    * CA that signed the certificate.
    */
-  readonly fingerprint?: string;
+  readonly fingerprint?: string | readonly string[];
   /** Target node addresses that are reachable from the source nodes. */
   readonly endpoints: readonly NodeEndpoint[];
   /** The link's replication rules: template selection, schedule and limits. */

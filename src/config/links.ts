@@ -24,14 +24,7 @@ export const linkEntrySchema = z.strictObject({
   token: token.unwrap(),
   user: noPassword.optional(),
   password: noPassword.optional(),
-  fingerprint: fingerprint
-    .unwrap()
-    .refine(
-      (value) => typeof value === 'string',
-      'must be a single fingerprint; use the fingerprint of the target node',
-    )
-    .transform(String)
-    .optional(),
+  fingerprint,
   endpoints: host.optional(),
 });
 
@@ -125,22 +118,18 @@ function findCluster(
 }
 
 /**
- * Selects the fingerprint that a link's source nodes use to verify the target cluster's certificate. The
+ * Selects the fingerprints that a link's source nodes use to verify the target cluster's certificates. The
  * source nodes connect directly, so Template Hub's own TLS settings do not apply.
  */
 function chooseFingerprint(
   { fingerprint }: LinkEntry,
   { tls, id }: ClusterConfig,
   { issues, locate }: LinkEntryContext,
-): string | undefined {
+): LinkConfig['fingerprint'] {
   if (fingerprint !== undefined) return fingerprint;
-  if (tls.mode === 'fingerprint' && typeof tls.sha256 === 'string') return tls.sha256;
+  if (tls.mode === 'fingerprint') return tls.sha256;
   if (tls.mode === 'system') return undefined;
-  const reason =
-    tls.mode === 'fingerprint'
-      ? `cluster ${id} has several fingerprints`
-      : `cluster ${id} has no pinned fingerprint`;
-  const message = `is required because ${reason}. Get the target node's SHA-256 fingerprint with: pvenode cert info`;
+  const message = `is required because cluster ${id} has no pinned fingerprint. Get the SHA-256 fingerprint of each target node with: pvenode cert info`;
   issues.push({ where: locate('fingerprint'), message });
   return undefined;
 }

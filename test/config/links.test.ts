@@ -14,6 +14,7 @@ const own = { token: 'hub@pve!hub=1', fingerprint };
 const clusters = [
   { id: 'lab', host: 'lab.test', ...own },
   { id: 'edge', host: ['edge1.test', 'edge2.test:8007'], ...own },
+  { id: 'unpinned', host: 'unpinned.test', token: own.token, verify_ssl: false },
   {
     id: 'several',
     host: 'several.test',
@@ -44,6 +45,11 @@ test('a link inherits the endpoints and fingerprint of its target cluster', () =
   expect(read?.token.reveal()).toBe(link.token);
   expect(JSON.stringify(read)).not.toContain('top-secret');
   expect(load(undefined)).toEqual([]);
+});
+
+test('a link inherits all fingerprints of its target cluster', () => {
+  const [read] = load([{ ...link, to: 'several' }]) ?? [];
+  expect(read?.fingerprint).toEqual([fingerprint, fingerprint.replaceAll('AB', 'CD')]);
 });
 
 test('a link can specify a single target storage and take its token from the environment', () => {
@@ -78,7 +84,10 @@ test.each([
     /links\[0\]\.templates\.includ: is not recognized; did you mean "include"/,
   ],
   [[{ ...link, schedule: 'at night' }], /links\[0\]\.schedule: must be a cron expression/],
-  [[{ ...link, to: 'several' }], /links\[0\]\.fingerprint: is required because cluster several has several/],
+  [
+    [{ ...link, to: 'unpinned' }],
+    /links\[0\]\.fingerprint: is required because cluster unpinned has no pinned/,
+  ],
   [[{ from: 'lab', to: 'edge' }], /links\[0\]\.token: is missing/],
   [[link, link], /links\[1\]: duplicate link lab → edge/],
 ])(

@@ -71,13 +71,13 @@ async function checkLinks(options: PlanOptions, context: CliContext): Promise<vo
   const plans = await fetchLinkPlans(options, context);
   if (options.json) writeJson(context.stdout, plans);
   else writeBlocks(context, plans.flatMap(describeEndpoints));
-  const blocked = plans.filter(isBlocked);
-  if (blocked.length > 0)
-    throw new CommandFailed('CHECKS_FAILED', `${blocked.length} of the links failed the check`);
+  const failed = plans.filter(hasError);
+  if (failed.length > 0)
+    throw new CommandFailed('CHECKS_FAILED', `${failed.length} of the links failed the check`);
 }
 
-function isBlocked({ errorCode, endpoints }: LinkPlanView): boolean {
-  return errorCode !== null || endpoints.every(({ error }) => error !== null);
+function hasError({ errorCode, endpoints }: LinkPlanView): boolean {
+  return errorCode !== null || endpoints.some(({ error }) => error !== null);
 }
 
 /** The link fields printed by `hub link list --json`. */

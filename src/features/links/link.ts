@@ -11,8 +11,8 @@ export interface LinkAccess {
   readonly to: string;
   /** API token for the target cluster. `reveal` returns `user@realm!tokenid=secret`. */
   readonly token: { reveal(): string };
-  /** SHA-256 fingerprint of the certificate that the target presents to the source nodes. */
-  readonly fingerprint?: string;
+  /** SHA-256 fingerprints, in any order. The certificate of each endpoint must match one of them. */
+  readonly fingerprint?: string | readonly string[];
   readonly endpoints: readonly NodeEndpoint[];
 }
 

@@ -202,8 +202,11 @@ async function probeEndpoint(
     return { entry, node, permissions, error };
   } catch (error) {
     signal?.throwIfAborted();
-    if (isProxmoxError(error)) return { entry, error: describeError(error) };
-    throw error;
+    if (!isProxmoxError(error)) throw error;
+    if (error.code !== 'TLS_UNTRUSTED') return { entry, error: describeError(error) };
+    // The usual advice, to pin the cluster again, does not change a link's own fingerprints.
+    const advice = `Run "pvenode cert info" on the node and add its fingerprint to the link's "fingerprint" list, which defaults to that of cluster ${link.to}`;
+    return { entry, error: `Cannot verify ${entry.host}: ${error.serverMessage}. ${advice}` };
   } finally {
     client.close();
   }

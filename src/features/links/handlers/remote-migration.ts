@@ -44,8 +44,8 @@ const maxFailedMigrations = 2;
 
 export interface TransferRoute {
   link: Link;
-  /** Returns the endpoint of a target node. */
-  findEndpoint(node: string): Promise<NodeEndpoint>;
+  /** Returns the endpoint of a target node and, if it is pinned, the fingerprint of its certificate. */
+  findEndpoint(node: string): Promise<NodeEndpoint & { fingerprint?: string }>;
 }
 
 /**
@@ -163,8 +163,8 @@ async function startMigration(
   }
   // A crash may have occurred between updating the step and updating the marker.
   if (guest.marker?.vmid !== target.vmid) await writeTargetMarker(context, step, guest);
-  const { host, port } = await route.findEndpoint(target.node);
-  const { token, fingerprint, bandwidthLimit: bwlimit } = route.link;
+  const { host, port, fingerprint } = await route.findEndpoint(target.node);
+  const { token, bandwidthLimit: bwlimit } = route.link;
   const endpoint = { host, port, token: token.reveal(), fingerprint };
   lease.assertHeld();
   const { storage, bridge } = mapping;

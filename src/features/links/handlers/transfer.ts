@@ -24,6 +24,9 @@ import {
   type StepPhase,
   type StepRow,
 } from '../../../jobs/index.ts';
+import type { NodeEndpoint } from '../../../lib/endpoint.ts';
+import { getVersion } from '../../../proxmox/endpoints/nodes.ts';
+import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { parseUpid } from '../../../proxmox/tasks/upid.ts';
 import type { Database } from '../../../store/database.ts';
 import { getClient, type LinkContext } from '../context.ts';
@@ -133,7 +136,8 @@ function createTransferRoute(linkContext: LinkContext, link: Link, signal: Abort
     findEndpoint: async (node) => {
       const endpoints = await probeEndpoints(linkContext, { link, paths: [], signal });
       const found = endpoints.find((candidate) => candidate.node === node);
-      if (found) return found.entry;
+      if (found)
+        return { ...found.entry, fingerprint: await findFingerprint(linkContext, link, found.entry, signal) };
       const error =
         endpoints.find((candidate) => candidate.error !== undefined)?.error ??
         'the link has no endpoint for this node';
@@ -141,6 +145,31 @@ function createTransferRoute(linkContext: LinkContext, link: Link, signal: Abort
       throw new StepFailure('retry', { code: 'NODE_UNREACHABLE', message });
     },
   };
+}
+
+/**
+ * Finds the pinned fingerprint that matches an endpoint, because `remote_migrate` accepts only one. The last
+ * candidate needs no request: the source node verifies the certificate before it sends the token.
+ */
+async function findFingerprint(
+  linkContext: LinkContext,
+  link: Link,
+  endpoint: NodeEndpoint,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const candidates = [link.fingerprint ?? []].flat();
+  for (const fingerprint of candidates.slice(0, -1)) {
+    const client = linkContext.connect({ ...link, fingerprint }, endpoint);
+    try {
+      await getVersion(client, { signal });
+      return fingerprint;
+    } catch (error) {
+      if (!isProxmoxError(error, 'TLS_UNTRUSTED')) throw error;
+    } finally {
+      client.close();
+    }
+  }
+  return candidates.at(-1);
 }
 
 /**
