@@ -3,7 +3,12 @@ import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import type { CliContext } from '../context.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
 import { printScan, scanClusters } from './clusters/scan.ts';
-import { addWatchOptions, followRuns, assertRunsSucceeded, requestRuns } from './replication/run-watcher.ts';
+import {
+  addWatchOptions,
+  followReplication,
+  assertRunsSucceeded,
+  requestRuns,
+} from './replication/run-watcher.ts';
 import { describeStats, readStats } from './stats.ts';
 
 interface MigrateOptions extends ApiOptions {
@@ -29,7 +34,7 @@ async function migrate(options: MigrateOptions, context: CliContext): Promise<vo
     if (!options.json) printScan(succeeded, options, context);
     const runs = options.scanOnly
       ? []
-      : await followRuns(api, await requestRuns(api, {}), { options, context });
+      : await followReplication(api, await requestRuns(api, {}), { options, context });
     const stats = await readStats(api);
     if (options.json) writeJson(context.stdout, { scans, runs, stats });
     else writeBlocks(context, describeStats(stats));

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { createScaledClock } from '../../../src/cli/commands/demo/scaled-clock.ts';
 import { simulatedClusterConfigs } from '../../../src/cli/commands/demo/simulated-config.ts';
 import { systemClock } from '../../../src/lib/clock.ts';
-import { startSimulator, type Simulator } from '../../../src/simulator/simulator.ts';
+import { startSimulator, type Simulator, type SimulatorAddress } from '../../../src/simulator/simulator.ts';
 import type { ClusterState } from '../../../src/simulator/state.ts';
 import { readWorld, type World, type WorldCluster } from '../../../src/simulator/world/schema.ts';
 import { createTempFolder, runHubInProcess, type Outcome } from '../../cli/support.ts';
@@ -13,6 +13,7 @@ import { startIdleClock } from '../../support/idle-clock.ts';
 /** A simulated cluster served over HTTPS, and a CLI with its own database. */
 export interface Field {
   readonly simulator: Simulator;
+  readonly addresses: readonly SimulatorAddress[];
   /** The folder that contains the clusters file and the database. */
   readonly folder: string;
   /** Returns the simulator state of the first cluster. */
@@ -80,6 +81,7 @@ export async function openField(name: string, options: FieldOptions = {}): Promi
   const hub = (...args: string[]) => runHubInProcess(args, { folder: place.folder, clock: here });
   return {
     simulator,
+    addresses,
     folder: place.folder,
     state: () => simulator.state().clusters[0] ?? fail(),
     hub,

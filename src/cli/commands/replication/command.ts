@@ -10,7 +10,14 @@ import { describePlan, fetchPlans, registerPlan, type PlanView } from './plan.ts
 import { registerPolicy } from './policy.ts';
 import { registerRemove } from './removal.ts';
 import { fetchRun, listRuns, describeRunDetails, describeRuns, type RunView } from './run-view.ts';
-import { addWatchOptions, followRuns, assertRunsSucceeded, printRuns, requestRuns } from './run-watcher.ts';
+import {
+  addWatchOptions,
+  followReplication,
+  isIdle,
+  assertRunsSucceeded,
+  printRuns,
+  requestRuns,
+} from './run-watcher.ts';
 
 interface RunOptions extends ApiOptions {
   readonly cluster?: string;
@@ -65,7 +72,7 @@ async function startRun(options: RunOptions, context: CliContext): Promise<void>
     async (api) => {
       const queued = await requestRuns(api, request);
       if (!options.wait) return { runs: queued, plans: [] };
-      const finished = await followRuns(api, queued, { options, context });
+      const finished = await followReplication(api, queued, { options, context });
       // A plan explains why a run copied nothing. A requested VMID or node may exist in only one cluster, so all
       // clusters are planned together.
       const needsPlans = !options.json && finished.some(isIdle);
@@ -83,23 +90,19 @@ async function startRun(options: RunOptions, context: CliContext): Promise<void>
   assertRunsSucceeded(runs);
 }
 
-function isIdle({ outcome, stepsTotal }: RunView): boolean {
-  return outcome === 'SUCCEEDED' && stepsTotal === 0;
-}
-
 /** Formats finished runs and the problems that remain. */
 function describeResults(
   runs: readonly RunView[],
   plans: readonly PlanView[],
   problems: readonly Problem[],
 ): Block[] {
+  const busy = runs.filter((run) => !isIdle(run));
   const idle = runs
-    .filter(isIdle)
+    .filter(({ clusterId }) => !busy.some((run) => run.clusterId === clusterId))
     .flatMap(({ databaseId, clusterId }) => [
       `Run ${databaseId} on ${clusterId} had nothing to do.`,
       ...plans.filter((plan) => plan.clusterId === clusterId).flatMap((plan) => describePlan(plan, problems)),
     ]);
-  const busy = runs.filter((run) => !isIdle(run));
   if (busy.length === 0) return idle;
   const remaining = new Set(busy.flatMap(({ clusterId }) => selectProblems(problems, clusterId)));
   return [...idle, ...describeRuns(busy), ...describeStatus([...remaining])];

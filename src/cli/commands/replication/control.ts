@@ -9,6 +9,7 @@ import { clusterFields, selectCluster } from '../clusters/view.ts';
 import { encodeRunId, runFields } from './run-view.ts';
 import {
   addWatchOptions,
+  followReplication,
   followRuns,
   assertRunsSucceeded,
   printRuns,
@@ -69,7 +70,8 @@ export function registerRunControl(
       const { payload } = await api.request(document, { input: { runId: encodeRunId(runId) } });
       throwOnUserErrors(payload.userErrors);
       const queued = payload.run ? [payload.run] : [];
-      const runs = await followRuns(api, queued, { options, context });
+      const follow = verb === 'retry' ? followReplication : followRuns;
+      const runs = await follow(api, queued, { options, context });
       printRuns(runs, { options, context });
       if (verb === 'retry') assertRunsSucceeded(runs);
     }),

@@ -8,7 +8,7 @@ import { CommandFailed, noClustersError } from '../../errors.ts';
 import { formatEnum, formatSeconds, pluralize } from '../../output/format.ts';
 import { createProgressView, type ProgressView } from '../../output/progress.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
-import { describeRuns, fetchRun, runFields, type RunDetails, type RunView } from './run-view.ts';
+import { describeRuns, fetchRun, listRuns, runFields, type RunDetails, type RunView } from './run-view.ts';
 
 const requestDocument = graphql(
   `
@@ -66,16 +66,122 @@ export function addWatchOptions(command: Command): Command {
  *
  * @throws {CommandFailed} `INTERRUPTED` or `TIMEOUT`. The runs are not cancelled.
  */
-export async function followRuns(
+export function followRuns(
   api: ApiClient,
   runs: readonly RunView[],
-  { options, context }: WatchInvocation,
+  invocation: WatchInvocation,
 ): Promise<readonly RunDetails[]> {
+  return watchRuns(api, runs, startWatch(invocation));
+}
+
+/**
+ * Follows the requested runs like `followRuns`. Without `--server`, all work stops when this process exits,
+ * so it also follows resumed transfers and the runs that transfers start in other clusters.
+ *
+ * @returns The requested runs, then the related runs that finished and had something to do.
+ */
+export async function followReplication(
+  api: ApiClient,
+  runs: readonly RunView[],
+  invocation: WatchInvocation,
+): Promise<readonly RunDetails[]> {
+  const watch = startWatch(invocation);
+  const requested = await watchRuns(api, runs, watch);
+  if (invocation.options.server !== undefined) return requested;
+  const related: RunDetails[] = [];
+  for (;;) {
+    const seen = new Set([...requested, ...related].map((run) => run.databaseId));
+    const found = (await listRelatedRuns(api, requested)).filter((run) => !seen.has(run.databaseId));
+    const watched = await watchRuns(api, found, {
+      ...watch,
+      isDone: (run) => isFinished(run) || isSuspended(run),
+    });
+    related.push(...watched);
+    // Only a completed step can start another run.
+    if (watched.every((run) => run.stepsDone === 0)) break;
+  }
+  for (const { databaseId, clusterId } of related.filter(isSuspended))
+    invocation.context.stderr.write(
+      `Run ${databaseId} on ${clusterId} has not finished. Unless a server is running, continue it\nlater with: hub replicate run --cluster ${clusterId}\n`,
+    );
+  return [...requested, ...related.filter((run) => isFinished(run) && !isIdle(run))];
+}
+
+const linksDocument = graphql(`
+  {
+    links {
+      fromClusterId
+      toClusterId
+    }
+  }
+`);
+
+/**
+ * Lists the replication runs, in the clusters of the given runs and in their link targets, that had not finished
+ * when the given runs started. The result is ordered by ID.
+ */
+async function listRelatedRuns(api: ApiClient, requested: readonly RunView[]): Promise<RunView[]> {
+  const { links } = await api.request(linksDocument, {});
+  const related = new Map<number, RunView>();
+  for (const { clusterId: from, createdAt, startedAt } of requested.filter(isReplication)) {
+    const targets = links.filter((link) => link.fromClusterId === from).map((link) => link.toClusterId);
+    for (const clusterId of [from, ...targets]) {
+      // A resumed transfer can start a run in the target while the requested run is still queued.
+      const since = Date.parse((clusterId === from ? startedAt : null) ?? createdAt);
+      const overlaps = ({ finishedAt }: RunView) => finishedAt === null || Date.parse(finishedAt) > since;
+      const runs = await listRuns(api, { clusterId, first: 100 });
+      for (const run of runs.filter(isReplication).filter(overlaps)) related.set(run.databaseId, run);
+    }
+  }
+  return [...related.values()].sort((a, b) => a.databaseId - b.databaseId);
+}
+
+function isReplication({ kind }: RunView): boolean {
+  return kind === 'REPLICATION';
+}
+
+function isFinished({ status }: RunView): boolean {
+  return status === 'FINISHED';
+}
+
+/** Returns whether a run waits for a pause or for quiet hours to end. */
+function isSuspended({ waitingFor }: RunView): boolean {
+  return waitingFor?.reason === 'PAUSED' || waitingFor?.reason === 'QUIET_HOURS';
+}
+
+/** Returns whether a run succeeded without any steps. */
+export function isIdle({ outcome, stepsTotal }: RunView): boolean {
+  return outcome === 'SUCCEEDED' && stepsTotal === 0;
+}
+
+interface Watch extends WatchInvocation {
+  /** When to stop waiting, in epoch milliseconds. Infinity without a timeout. */
+  readonly deadline: number;
+  /** Returns whether to stop waiting for a run. */
+  readonly isDone: (run: RunView) => boolean;
+}
+
+function startWatch({ options, context }: WatchInvocation): Watch {
+  return {
+    options,
+    context,
+    deadline: context.clock.now() + (options.timeout ?? Infinity),
+    isDone: isFinished,
+  };
+}
+
+async function watchRuns(
+  api: ApiClient,
+  runs: readonly RunView[],
+  watch: Watch,
+): Promise<readonly RunDetails[]> {
+  if (runs.length === 0) return [];
+  const { options, context } = watch;
   const { stdout, stderr, clock } = context;
   const view = createProgressView(options.json ? stderr : stdout, clock);
   const runIds = runs.map((run) => run.databaseId);
   try {
-    const watched = await pollRuns(api, runIds, { view, context, options });
+    const watched = await pollRuns(api, runIds, { ...watch, view });
     if (watched.end === 'FINISHED') return watched.runs;
     view.end();
     throw watchEndedError(watched, runIds, options);
@@ -137,10 +243,9 @@ export interface PollResult {
 async function pollRuns(
   api: ApiClient,
   runIds: readonly number[],
-  { view, context, options: { timeout } }: WatchInvocation & { view: ProgressView },
+  { view, context, deadline, isDone }: Watch & { view: ProgressView },
 ): Promise<PollResult> {
   const { clock, signal } = context;
-  const deadline = timeout === undefined ? undefined : clock.now() + timeout;
   const waitMessages = new Map<number, string>();
   let runs: RunDetails[] = [];
   let interval = pollIntervalMs.first;
@@ -149,8 +254,8 @@ async function pollRuns(
     if (!seen) break;
     runs = seen;
     showRuns(runs, view, waitMessages);
-    if (runs.every((run) => run.status === 'FINISHED')) return { runs, end: 'FINISHED' };
-    const left = deadline === undefined ? interval : deadline - clock.now();
+    if (runs.every(isDone)) return { runs, end: 'FINISHED' };
+    const left = deadline - clock.now();
     if (left <= 0) return { runs, end: 'TIMEOUT' };
     await sleepUnlessAborted(clock, Math.min(left, interval), signal);
     interval = Math.min(interval * 1.5, pollIntervalMs.last);
