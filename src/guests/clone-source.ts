@@ -1,5 +1,7 @@
+import { toTemplateDetails } from '../inventory/scan/guests.ts';
+import { digestContent } from './preconditions/content.ts';
 import { omittedScriptNote } from '../inventory/drift.ts';
-import { fingerprintGeneration } from '../inventory/lineage/generation.ts';
+import { fingerprintGeneration, isReopenedSince } from '../inventory/lineage/generation.ts';
 import { markDescription, parseMarker, type Marker, type MarkerKind } from '../inventory/lineage/marker.ts';
 import { signMarker } from '../inventory/proof/signature.ts';
 import { hasProvenMarker } from '../inventory/proof/verification.ts';
@@ -11,7 +13,7 @@ import { getGuestConfig, type GuestConfig } from '../proxmox/endpoints/guest-con
 import { isProxmoxError } from '../proxmox/errors.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { findGuest } from './inspection.ts';
-import { readCloneState, requireVmid } from './step-state.ts';
+import { readCloneState, requireVmid, formatCloneState } from './step-state.ts';
 
 /** The current state of the guest to clone. */
 export interface CopySource {
@@ -60,7 +62,8 @@ function noteBaseline(step: StepRow, { options }: GuestConfig, description = '')
   if (step.classId !== null) return writeBaselineNote(description, undefined);
   const { remove, crossing } = readCloneState(step).recipe;
   const kept = Object.fromEntries(Object.entries(options).filter(([key]) => !remove.includes(key)));
-  const text = remove.includes('hookscript') ? `${omittedScriptNote}\n\n${description}` : description;
+  const needsNote = remove.includes('hookscript') && !description.includes(omittedScriptNote);
+  const text = needsNote ? `${omittedScriptNote}\n\n${description}` : description;
   return writeBaselineNote(text, readSettings(mapBridges(kept, crossing?.bridge)));
 }
 
@@ -91,15 +94,68 @@ async function locate(context: StepContext, step: StepRow): Promise<GuestAddress
 async function findGeneration(
   { store }: StepContext,
   step: StepRow,
-  { address, config }: Pick<CopySource, 'address' | 'config'>,
+  { address, config }: Guest,
 ): Promise<string> {
   if (address.vmid === step.sourceVmid) return fingerprintGeneration(address.kind, config);
   const marker = parseMarker(config.description, address.vmid);
   const isCurrent = marker?.source === step.sourceVmid && marker.generation === step.sourceGeneration;
-  if (isCurrent && (await hasProvenMarker(store, step.clusterId, { address, config })))
+  if (isCurrent && (await hasProvenMarker(store, step.clusterId, { address, config })) && (await isUnmodified(store, step, { address, config, marker })))
     return marker.generation;
-  const message = `Guest ${address.vmid} is no longer an up-to-date replica of template ${step.sourceVmid}.`;
+  const message = `Guest ${address.vmid} is no longer an up-to-date, unmodified copy of template ${step.sourceVmid}.`;
   throw new StepFailure('give-up', { code: 'SOURCE_CHANGED', message });
+}
+
+type Guest = Pick<CopySource, 'address' | 'config'>;
+
+/** Compares a copy with the step's expected content and with the copy's last verified state. */
+async function isUnmodified({ prisma }: StepContext['store'], step: StepRow, guest: Guest & { marker: Marker }): Promise<boolean> {
+  const { address, config, marker } = guest;
+  if (!config.template || !hasExpectedContent(step, guest)) return false;
+  const row = await prisma.template.findFirst({
+    where: { clusterId: step.clusterId, vmid: address.vmid, state: 'PRESENT', integrity: 'VERIFIED', passwordChangedAt: null },
+  });
+  if (row === null || isReopenedSince(row, row)) return false;
+  // The row has no fingerprints until a scan has read the copy, and that scan may come after an edit.
+  const creator = await prisma.replicationStep.findFirst({
+    where: { token: marker.token, runId: row.generation === null ? undefined : step.runId },
+  });
+  const known = (creator && readCloneState(creator).result) ?? row;
+  // Proxmox masks the password, so only the digest of the whole file reveals a change.
+  const hasSamePassword = !('cipassword' in config.options) || known.configDigest === config.digest;
+  return hasSamePassword && known.generation === fingerprintGeneration(address.kind, config);
+}
+
+function hasExpectedContent(step: StepRow, { address, config }: Guest): boolean {
+  const { recipe } = readCloneState(step);
+  if (recipe.content === undefined) return true;
+  return digestContent(toTemplateDetails(config, { ...address, readAt: 0 }), recipe) === recipe.content;
+}
+
+/** Returns whether a step clones another copy instead of the template that its lineage names. */
+export function clonesCopy({ cloneSourceVmid, sourceVmid }: StepRow): boolean {
+  return cloneSourceVmid !== null && cloneSourceVmid !== sourceVmid;
+}
+
+/**
+ * Checks a finished clone of another copy. The clone itself is compared too, because an edit of the source may
+ * have been undone. Later changes to the source cannot affect the clone.
+ *
+ * @throws {StepFailure} `SOURCE_CHANGED`
+ */
+export async function verifyClone(context: StepContext, step: StepRow, clone: Guest): Promise<void> {
+  if (!clonesCopy(step) || readCloneState(step).prepared) return;
+  if (hasExpectedContent(step, clone) && (await readSourceIfSame(context, step))) return;
+  const message = `Guest ${step.cloneSourceVmid} was changed or deleted while it was cloned, so clone ${clone.address.vmid} is discarded.`;
+  throw new StepFailure('roll-back', { code: 'SOURCE_CHANGED', message });
+}
+
+/** Returns the step's `parameters` with the fingerprints that let other steps clone its finished template. */
+export function withResult(step: StepRow, template: Guest): string {
+  const { address, config } = template;
+  const result = hasExpectedContent(step, template)
+    ? { generation: fingerprintGeneration(address.kind, config), configDigest: config.digest }
+    : undefined;
+  return formatCloneState({ ...readCloneState(step), result });
 }
 
 function toMarkerKind(kind: StepKind): MarkerKind {

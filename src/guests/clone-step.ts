@@ -1,5 +1,5 @@
 import type { StepFailure, StepHandler, StepPhase, StepRow } from '../jobs/index.ts';
-import { fullCloneGroup, linkedCloneGroup } from './concurrency.ts';
+import { estimateOverlap, fullCloneGroup, linkedCloneGroup } from './concurrency.ts';
 import { readCloneState, formatCloneState } from './step-state.ts';
 import { addAdvice } from './volumes.ts';
 
@@ -7,6 +7,7 @@ import { addAdvice } from './volumes.ts';
 export const cloneStepTraits: Omit<StepHandler, 'phases'> = {
   uninterruptible: ['REGISTERING'],
   createsGuest: true,
+  estimateOverlap,
   concurrencyGroup: (step) => (readCloneState(step).recipe.full ? fullCloneGroup : linkedCloneGroup),
   restart: (step, failure) => {
     const { rounds, change } = nextRound(step);

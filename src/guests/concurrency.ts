@@ -1,3 +1,4 @@
+import { assignSource, canReplaceSource, formatBuildKey, listSources, readSourceHistory, type SourceChoice, type SourceHistory } from './source-selection.ts';
 import { fromRowKind } from '../inventory/template-rows.ts';
 import type { ConcurrencyGroup, ConcurrencyLimits, StepRow } from '../jobs/index.ts';
 import { compareStrings } from '../lib/compare.ts';
@@ -15,7 +16,8 @@ export interface Schedulable {
   bytes: number;
   /** Keys of the storages that the copy reads from or writes to. */
   storages: readonly string[];
-  replacesVmid?: number;
+  /** The sources to choose from, in order of preference. By default, the source is fixed. */
+  sources?: readonly SourceChoice[];
 }
 
 export interface ScheduleInput<Step extends Schedulable> {
@@ -25,24 +27,37 @@ export interface ScheduleInput<Step extends Schedulable> {
 }
 
 /**
- * Selects the full clones to start now, in order. Copies that use the busiest node or storage go first,
- * largest first, so that a long copy does not delay the end of the run.
+ * Selects the full clones to start now, and merges the chosen source into each. The copy between the least busy
+ * nodes goes first. Ties go to the template with the fewest sources, because each copy adds a source, and then
+ * to the largest backlog and the largest copy, so that a long copy does not delay the end of the run.
  */
 export function selectFullClones<Step extends Schedulable>({
   ready,
   running,
   limits,
-}: ScheduleInput<Step>): Step[] {
+}: ScheduleInput<Step>): (Step & Partial<Pick<SourceChoice, 'route'>>)[] {
   const load = measureLoad([...ready, ...running]);
-  const queue = [...ready].sort(
-    (a, b) => peakLoad(b, load) - peakLoad(a, load) || b.bytes - a.bytes || comparePlacements(a, b),
-  );
-  const active: Schedulable[] = [...running];
-  return queue.filter((step) => {
-    if (!isWithinLimits(step, active, limits)) return false;
-    active.push(step);
-    return true;
-  });
+  let candidates = ready
+    .map((step) => ({ step, holders: step.sources?.length ?? 1, backlog: peakLoad(step, load) }))
+    .sort((a, b) => a.holders - b.holders || b.backlog - a.backlog || b.step.bytes - a.step.bytes || comparePlacements(a.step, b.step))
+    .flatMap(({ step }) => (step.sources ?? [{}]).map((source) => ({ step, copy: { ...step, ...source } })));
+  const selected: Step[] = [];
+  for (;;) {
+    const active = [...running, ...selected];
+    candidates = candidates.filter(({ copy }) => isWithinLimits(copy, active, limits));
+    if (candidates.length === 0) return selected;
+    const best = candidates
+      .map((candidate) => ({ ...candidate, contention: countContention(candidate.copy, active) }))
+      .reduce((a, b) => (b.contention < a.contention ? b : a));
+    selected.push(best.copy);
+    candidates = candidates.filter(({ step }) => step !== best.step);
+  }
+}
+
+/** Counts the active copies on a step's source node and on its target node. */
+function countContention(step: Schedulable, active: readonly Schedulable[]): number {
+  const countOn = (node: string) => active.filter(({ cloneSourceNode, targetNode }) => cloneSourceNode === node || targetNode === node).length;
+  return countOn(step.cloneSourceNode) + countOn(step.targetNode);
 }
 
 function listResources({ cloneSourceNode, targetNode, storages }: Schedulable): string[] {
@@ -77,14 +92,9 @@ function isWithinLimits(
   );
 }
 
-/**
- * Returns whether two steps must not run at the same time. A container is locked while it is cloned, and
- * replicas of the same source are replaced one at a time.
- */
+/** Returns whether two steps must not run at the same time. A container is locked while it is cloned. */
 function excludes(other: Schedulable, step: Schedulable): boolean {
-  if (step.guestKind === 'lxc' && other.cloneSourceVmid === step.cloneSourceVmid) return true;
-  const replacing = step.replacesVmid !== undefined && other.replacesVmid !== undefined;
-  return replacing && other.sourceVmid === step.sourceVmid;
+  return step.guestKind === 'lxc' && other.cloneSourceVmid === step.cloneSourceVmid;
 }
 
 function comparePlacements(a: Schedulable, b: Schedulable): number {
@@ -116,10 +126,40 @@ export function selectLinkedClones<Step extends Schedulable>({
 }
 
 /** The concurrency group for full clones, which are limited per cluster, node and storage. */
-export const fullCloneGroup: ConcurrencyGroup = ({ ready, running, limits }) =>
-  selectFullClones({ ready: ready.map(toSchedulable), running: running.map(toSchedulable), limits }).map(
-    ({ row }) => row,
+export const fullCloneGroup: ConcurrencyGroup = ({ ready, running, limits, all }) => {
+  if (running.length >= limits.perCluster) return [];
+  const histories = new Map<string, SourceHistory>();
+  const waiting = ready.map((row) => {
+    const state = readCloneState(row);
+    if (state.recipe.sources === undefined) return toSchedulable(row);
+    const history = histories.get(formatBuildKey(row)) ?? readSourceHistory(row, all);
+    histories.set(formatBuildKey(row), history);
+    return { ...toSchedulable(row), sources: listSources(row, state, history) };
+  });
+  return selectFullClones({ ready: waiting, running: running.map(toSchedulable), limits }).map(
+    ({ row, route, ...source }) => (route ? assignSource(row, { ...source, route }) : row),
   );
+};
+
+/**
+ * Estimates the whole bytes of waiting copies that add no time at the current rate. Assumes that copies run in
+ * rounds, and that each finished copy is a source in the next round.
+ */
+export function estimateOverlap(waiting: readonly StepRow[], running: readonly StepRow[], limits: ConcurrencyLimits): number {
+  const copies = waiting.filter(canReplaceSource).map(toSchedulable);
+  const [first] = copies;
+  if (first === undefined || running.length === 0) return 0;
+  const isOnOneStorage = copies.every(({ storages }) => storages.join() === first.storages.join());
+  const targets = new Set(copies.map(({ targetNode }) => targetNode)).size;
+  const limit = Math.min(limits.perCluster, isOnOneStorage ? limits.perStorage : targets * limits.perTarget);
+  let rounds = 0;
+  for (let left = copies.length, parallel = running.length; left > 0; left -= parallel) {
+    parallel = Math.min(limit, parallel * (1 + limits.perSource));
+    rounds += 1;
+  }
+  const averageBytes = copies.reduce((sum, { bytes }) => sum + bytes, 0) / copies.length;
+  return Math.round(averageBytes * Math.max(0, copies.length - rounds * running.length));
+}
 
 /** The concurrency group for linked clones, which are limited only by Proxmox locks. */
 export const linkedCloneGroup: ConcurrencyGroup = ({ ready, running }) =>
@@ -138,6 +178,5 @@ export function toSchedulable(row: StepRow): Schedulable & { row: StepRow } {
     targetNode,
     bytes: Number(row.bytesTotal),
     storages: readCloneState(row).recipe.storages,
-    replacesVmid: row.replacesVmid ?? undefined,
   };
 }

@@ -40,6 +40,7 @@ export {
   findStartBlockers,
   lacksGuestPrivilege,
 } from './preconditions/blockers.ts';
+export { digestContent, type InheritedContent } from './preconditions/content.ts';
 export {
   describeDependentCopies,
   findDependentBlocker,
@@ -83,6 +84,8 @@ export { findConfirmationError, maxUnconfirmedRemovals } from './removal/confirm
 export { beginDeletion } from './removal/deletion.ts';
 export { dependsOnTemplate, findLinkedClones, referencesBase } from './removal/linked-clones.ts';
 export { createRemoveStepHandler } from './removal/remove-step.ts';
+export { withSourceFailover } from './source-failover.ts';
+export { groupSources, type PlannedSource } from './source-selection.ts';
 export {
   toNewStep,
   toRemoveStepSpec,
@@ -100,6 +103,7 @@ export {
   requireVmid,
   type CloneOptionsInput,
   type RetiredOriginal,
+  type SourceRoute,
 } from './step-state.ts';
 export {
   awaitTask,

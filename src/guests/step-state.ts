@@ -4,6 +4,33 @@ import { rollbackStateSchema, StepFailure, type StepPhase, type StepRow } from '
 const vmidSchema = z.int().min(100).max(999_999_999);
 const vmidRangeSchema = z.object({ first: vmidSchema, last: vmidSchema });
 
+/** The options that depend on where the source's disks are stored. */
+const routeOptions = {
+  /** Whether to clone directly to the target node (shared storage) instead of migrating. */
+  cloneTarget: z.boolean().default(false),
+  /** Target storage of a full clone. */
+  cloneStorage: z.string().optional(),
+  cloneFormat: z.enum(['raw', 'qcow2', 'vmdk']).optional(),
+  /** The storage to migrate the disks to, or a list of `source:target` storage pairs such as `a:b,c:d`. */
+  migrateStorage: z.string().optional(),
+};
+
+/** A way to copy a template to a step's target node, and the sources to which it applies. */
+const sourceRouteSchema = z.object({
+  ...routeOptions,
+  method: z.string(),
+  /** Whether the route is slower than the planned route, and is therefore used only after a failure. */
+  isFallback: z.boolean(),
+  /** Names of the local storages that the copy uses on the source node. */
+  sourceStorages: z.array(z.string()),
+  /** Keys of the other storages that the copy uses. */
+  storages: z.array(z.string()),
+  /** An entry without a VMID refers to the copy that the same run creates on that node. */
+  holders: z.array(z.object({ node: z.string(), vmid: z.int().optional() })),
+});
+
+export type SourceRoute = z.output<typeof sourceRouteSchema>;
+
 /**
  * Options for cloning a guest and then optionally configuring, migrating, converting and starting it. Stored
  * under `recipe` in the step's `parameters` JSON, so that any server can resume the step.
@@ -11,14 +38,8 @@ const vmidRangeSchema = z.object({ first: vmidSchema, last: vmidSchema });
 export const cloneOptionsSchema = z.object({
   /** Whether to create a full clone instead of a linked clone. */
   full: z.boolean().default(true),
-  /** Whether to clone directly to the target node (shared storage) instead of migrating. */
-  cloneTarget: z.boolean().default(false),
-  /** Target storage of a full clone. */
-  cloneStorage: z.string().optional(),
-  cloneFormat: z.enum(['raw', 'qcow2', 'vmdk']).optional(),
+  ...routeOptions,
   pool: z.string().optional(),
-  /** The storage to migrate the disks to, or a list of `source:target` storage pairs such as `a:b,c:d`. */
-  migrateStorage: z.string().optional(),
   /** Bandwidth limit in KiB/s. Applies to both the clone and the migration. */
   bandwidthLimit: z.int().positive().optional(),
   /** CD drives to eject before the migration. */
@@ -55,6 +76,10 @@ export const cloneOptionsSchema = z.object({
     .optional(),
   /** Token of the step that creates the source guest. */
   sourceStep: z.string().optional(),
+  /** The templates that the step can clone, the planned source first. By default, the source is fixed. */
+  sources: z.array(sourceRouteSchema).optional(),
+  /** Digest of the settings and CD media that the copy must have (see `digestContent`). */
+  content: z.string().optional(),
 });
 
 export const removalCauseSchema = z.enum([
@@ -116,6 +141,10 @@ const cloneStateSchema = z.object({
   made: z.string().optional(),
   /** Identity of the clone that will become a template (see `fingerprintIdentity`). */
   identity: z.string().optional(),
+  /** VMIDs of the sources from which this step failed to copy. */
+  failedSources: z.array(z.int()).optional(),
+  /** Fingerprints of the finished template. Set only if other steps may clone that template. */
+  result: z.object({ generation: z.string(), configDigest: z.string() }).optional(),
   /** VMIDs that this step must not allocate again because they caused a conflict. */
   avoid: z.array(z.int()).default([]),
   /** The reason why the finished guest could not be started. */

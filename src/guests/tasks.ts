@@ -200,8 +200,9 @@ function cloneSourceVmid(step: Pick<StepRow, 'cloneSourceVmid' | 'sourceVmid'>):
 }
 
 /** Lists the nodes on which the step's clone task may run. */
-export function cloneSourceNodes(step: Pick<StepRow, 'cloneSourceNode' | 'sourceNode'>): string[] {
-  return [...new Set([step.cloneSourceNode, step.sourceNode].filter((node) => node !== null))];
+export function cloneSourceNodes(step: StepRow): string[] {
+  const originalNode = cloneSourceVmid(step) === step.sourceVmid ? step.sourceNode : null;
+  return [...new Set([step.cloneSourceNode, originalNode].filter((node) => node !== null))];
 }
 
 /**

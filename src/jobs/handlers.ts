@@ -38,6 +38,11 @@ export interface StepHandler {
   concurrencyGroup(step: StepRow): ConcurrencyGroup;
   /** Returns whether the step may start alongside the other active steps of the same kind. */
   canStart?(step: StepRow, active: readonly StepRow[]): boolean;
+  /**
+   * Estimates by how many bytes the remaining work effectively shrinks because more steps will run concurrently
+   * than do now. Both lists contain only steps of this kind.
+   */
+  estimateOverlap?(waiting: readonly StepRow[], running: readonly StepRow[], limits: ConcurrencyLimits): number;
   /** Returns whether the step is just waiting for a long Proxmox task, so that other runs can proceed. */
   isDetached?(step: StepRow): boolean;
   /** Resets the handler's state before a failed step returns to PLANNED. The step fails if `rounds` exceeds the limit. */
@@ -48,11 +53,14 @@ export interface StepHandler {
 
 /**
  * Selects which of the ready steps to start now. Steps share concurrency limits if their handlers return the
- * same function from `concurrencyGroup`.
+ * same function from `concurrencyGroup`. A group may assign resources by returning modified rows, which the
+ * PLANNED phase receives and must store.
  */
 export type ConcurrencyGroup = (steps: {
   ready: readonly StepRow[];
   running: readonly StepRow[];
+  /** All steps of the run, in any group and phase. */
+  all: readonly StepRow[];
   limits: ConcurrencyLimits;
 }) => readonly StepRow[];
 

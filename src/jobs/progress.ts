@@ -68,13 +68,15 @@ const minPercentForEstimate = 2;
  * Estimates a run's completion time in epoch milliseconds. Uses the average rate if no copy is in progress.
  */
 export function estimateRunEnd(
-  run: Measured & CountedRun & Pick<RunRow, 'startedAt'>,
+  run: Measured & CountedRun & Pick<RunRow, 'startedAt' | 'overlapBytes'>,
   now: number,
 ): number | undefined {
   if (run.status !== 'RUNNING') return undefined;
-  const live = estimateEnd(run, now);
+  const remaining = run.bytesTotal - run.bytesDone;
+  const serial = run.overlapBytes < remaining ? { ...run, bytesTotal: run.bytesTotal - run.overlapBytes } : run;
+  const live = estimateEnd(serial, now);
   if (live !== undefined || run.startedAt === null) return live;
-  const share = measureShare(run) ?? measureRun(run);
+  const share = measureShare(serial) ?? measureRun(run);
   if (share < minPercentForEstimate) return undefined;
   return Math.round(now + ((now - run.startedAt.getTime()) / share) * (100 - share));
 }

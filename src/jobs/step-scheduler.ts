@@ -1,6 +1,7 @@
 import {
   Stopped,
   type ConcurrencyGroup,
+  type ConcurrencyLimits,
   type JobHandlers,
   type RunContext,
   type StepContext,
@@ -136,15 +137,28 @@ async function startPlannedSteps(execution: Execution, steps: readonly StepRow[]
   const backingOff = steps.filter(
     (step) => !isFinal(step) && step.phase !== 'PLANNED' && !active.has(step.id),
   );
-  const working = steps.filter(({ id }) => active.has(id));
-  for (const step of selectSteps(handlers, { ready, running: [...working, ...backingOff], limits }))
-    startStep(execution, step);
+  // The resources that were assigned to a step are not stored until it leaves PLANNED.
+  const working = steps.filter(({ id }) => active.has(id)).map((step) => (step.phase === 'PLANNED' ? (active.get(step.id) ?? step) : step));
+  const selected = selectSteps(handlers, { ready, running: [...working, ...backingOff], all: steps, limits });
+  for (const step of selected) startStep(execution, step);
+  if (selected.length > 0) await updateOverlap(execution, waiting.filter(({ id }) => !active.has(id)), limits);
+}
+
+/** Stores the handlers' forecast, from which `estimateRunEnd` corrects the current transfer rate. */
+async function updateOverlap(execution: Execution, waiting: readonly StepRow[], limits: ConcurrencyLimits): Promise<void> {
+  const { context, run, active } = execution;
+  let overlapBytes = 0n;
+  for (const [kind, running] of Map.groupBy(active.values(), (step) => step.kind)) {
+    const sameKind = waiting.filter((step) => step.kind === kind);
+    overlapBytes += BigInt(context.engine.handlers.steps[kind].estimateOverlap?.(sameKind, running, limits) ?? 0);
+  }
+  if (overlapBytes !== run.overlapBytes) execution.run = await context.journal.writeRun(run, { overlapBytes });
 }
 
 /** Selects the steps to start, applying the limits of each step's kind and concurrency group. */
 function selectSteps(
   { steps: handlers }: JobHandlers,
-  { ready, running, limits }: Parameters<ConcurrencyGroup>[0],
+  { ready, running, all, limits }: Parameters<ConcurrencyGroup>[0],
 ): StepRow[] {
   const admitted: StepRow[] = [];
   for (const step of ready) {
@@ -154,7 +168,7 @@ function selectSteps(
   const getGroup = (step: StepRow) => handlers[step.kind].concurrencyGroup(step);
   const active = Map.groupBy(running, getGroup);
   return [...Map.groupBy(admitted, getGroup)].flatMap(([group, steps]) =>
-    group({ ready: steps, running: active.get(group) ?? [], limits }),
+    group({ ready: steps, running: active.get(group) ?? [], all, limits }),
   );
 }
 

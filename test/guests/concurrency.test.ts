@@ -17,7 +17,6 @@ const anyCopy = fc
     sourceVmid: fc.integer({ min: 100, max: 104 }),
     bytes: fc.integer({ min: 1, max: 64 }),
     guestKind: fc.constantFrom('qemu' as const, 'lxc' as const),
-    replacesVmid: fc.option(fc.integer({ min: 900, max: 903 }), { nil: undefined }),
     shared: fc.boolean(),
   })
   .map(({ from, to, sourceVmid, shared, ...overrides }) =>
@@ -51,12 +50,10 @@ describe('selectFullClones', () => {
     ).toBe('pve2');
   });
 
-  it('does not run steps concurrently if they copy the same container or replace replicas of the same template', () => {
+  it('does not run steps concurrently if they copy the same container', () => {
     const two = { ...limits, perSource: 2 };
     const containers = ['pve2', 'pve3'].map((to) => copy('pve1', to, { guestKind: 'lxc' }));
     expect(selectFullClones({ ready: containers, running: [], limits: two })).toHaveLength(1);
-    const replacing = ['pve2', 'pve3'].map((to, index) => copy('pve1', to, { replacesVmid: 900 + index }));
-    expect(selectFullClones({ ready: replacing, running: [], limits: two })).toHaveLength(1);
   });
 
   it.each<[string, Schedulable[], boolean]>([
@@ -99,19 +96,6 @@ describe('selectFullClones', () => {
       true,
     ],
     ['allows concurrent copies of the same VM', {}, {}, true],
-    [
-      'defers replacing a replica while another replica of the same original is being replaced',
-      { replacesVmid: 900 },
-      { replacesVmid: 901 },
-      false,
-    ],
-    ['allows a replica to be replaced while a new replica is being created', { replacesVmid: 900 }, {}, true],
-    [
-      'allows replicas of different originals to be replaced concurrently',
-      { replacesVmid: 900 },
-      { replacesVmid: 901, sourceVmid: 101 },
-      true,
-    ],
   ])('%s', (_, step, other, isSelected) => {
     const wide = { perSource: 9, perTarget: 9, perStorage: 9, perCluster: 9 };
     const chosen = selectFullClones({

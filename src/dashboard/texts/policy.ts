@@ -32,7 +32,7 @@ export const policyFieldTexts: Readonly<Record<keyof PolicyForm, readonly [strin
     'Bandwidth per copy (KiB/s)',
     'Leave empty to use the bandwidth limits configured in Proxmox.',
   ],
-  'limits.perCluster': ['Per cluster'],
+  'limits.perCluster': ['Per cluster', 'If empty, half the number of nodes, and at least 3.'],
   'limits.perSource': ['Per source node'],
   'limits.perTarget': ['Per target node'],
   'limits.perStorage': ['Per storage'],

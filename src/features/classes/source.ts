@@ -1,3 +1,4 @@
+import { readSettings } from '../../inventory/settings.ts';
 import { fingerprintGeneration, isCopiedDisk } from '../../inventory/lineage/generation.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
@@ -9,7 +10,6 @@ import type { DeployableClass } from './context.ts';
 import { ClassError } from './errors.ts';
 import type { TemplateRow } from './model.ts';
 import type { DriveUse, SourceDrive, SourceFacts } from './plan/facts.ts';
-import type { SourceTemplate } from './plan/types.ts';
 
 const mebibyte = 1024 ** 2;
 
@@ -119,6 +119,7 @@ async function describeTemplate(
     canLink: has,
     bytes: copied.reduce((sum, { size = 0 }) => sum + size, 0),
     memory: (config.memory ?? 0) * mebibyte,
+    content: { settings: readSettings(config.options), disks: config.disks, onboot: config.options['onboot'] === '1' },
     replicas: [],
     gone: false,
   };
@@ -139,7 +140,7 @@ async function findReplicas(
   database: Pick<Database, 'template'>,
   { clusterId, vmid }: OriginalAddress,
   generation: string,
-): Promise<SourceTemplate[]> {
+): Promise<SourceFacts['replicas']> {
   const rows = await database.template.findMany({
     where: {
       clusterId,
@@ -152,5 +153,5 @@ async function findReplicas(
     },
     orderBy: { vmid: 'asc' },
   });
-  return rows.flatMap((row) => (row.node === null ? [] : [{ vmid: row.vmid, node: row.node, generation }]));
+  return rows.flatMap((row) => (row.node === null ? [] : [{ vmid: row.vmid, node: row.node, generation, storageNames: row.storageNames }]));
 }

@@ -41,6 +41,7 @@ export type {
 } from './plan/types.ts';
 export {
   defaultPolicy,
+  getDefaultClusterLimit,
   replicationPolicySchema,
   type EffectivePolicy,
   type ReplicationPolicy,

@@ -1,3 +1,4 @@
+import { getDefaultClusterLimit } from './policy/policy.ts';
 import { toNewStep } from '../../guests/index.ts';
 import {
   cancelRun,
@@ -63,7 +64,11 @@ export function createReplicator(runtime: ReplicationRuntime, handlers: JobHandl
 function createScheduler(engine: ReplicationRuntime): ClusterScheduler {
   return {
     isPaused: (clusterId) => isPausedOrQuiet(engine, clusterId),
-    readLimits: async (clusterId) => (await readPolicy(engine, clusterId)).limits,
+    readLimits: async (clusterId) => {
+const { limits } = await readPolicy(engine, clusterId);
+const perCluster = limits.perCluster ?? getDefaultClusterLimit(await engine.store.prisma.node.count({ where: { clusterId } }));
+return { ...limits, perCluster };
+},
     runTimers: (cluster, signal) => runTimers(engine, cluster, signal),
     onPolicyChanged: (context) => refreshPlan({ ...context, engine }),
   };

@@ -15,6 +15,8 @@ interface OptionField {
   readonly inputDescription?: string;
   /** Text appended to the description of the output field. */
   readonly outputNote?: string;
+  /** The value of the output field if an optional option is not set. Makes the field non-nullable. */
+  readonly outputDefault?: number;
   /**
    * Text appended to the description of the input field. If omitted, a note such as "Default 2." is generated
    * for scalar and enum options.
@@ -70,12 +72,12 @@ export function deriveOutputFields<Parent>(
   group: OptionGroup,
   getValues: (parent: Parent) => Values,
 ): FieldMap {
-  return mapOptions(group, ({ name, type, isList, isOptional, description, outputNote }) =>
+  return mapOptions(group, ({ name, type, isList, isOptional, description, outputNote, outputDefault }) =>
     t.field({
       type: isList ? [type.output] : type.output,
-      nullable: isOptional,
+      nullable: isOptional && outputDefault === undefined,
       description: outputNote ? `${description} ${outputNote}` : description,
-      resolve: (parent) => getValues(parent)[name],
+      resolve: (parent) => getValues(parent)[name] ?? outputDefault,
     }),
   );
 }

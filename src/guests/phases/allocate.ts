@@ -85,7 +85,9 @@ async function filterUnreported(
 
 async function resolveSource(context: StepContext, step: StepRow): Promise<Partial<StepRow>> {
   const token = readCloneState(step).recipe.sourceStep;
-  if (token === undefined) return {};
+  // The scheduler has chosen these values, but has not stored them.
+  const { cloneSourceVmid, cloneSourceNode, method, parameters } = step;
+  if (token === undefined) return { cloneSourceVmid, cloneSourceNode, method, parameters };
   const sourceStep = await context.store.prisma.replicationStep.findUnique({ where: { token } });
   if (sourceStep?.phase === 'DONE' && sourceStep.vmid !== null) {
     return {

@@ -1,3 +1,4 @@
+import { canReplaceSource } from '../source-selection.ts';
 import { fingerprintIdentity } from '../../inventory/lineage/generation.ts';
 import {
   StepFailure,
@@ -66,7 +67,10 @@ function withFingerprint(step: StepRow, guest: PresentGuest): string {
 /** Sends the clone request. Repeating it is safe, because only one clone to a given VMID can succeed. */
 async function startClone(context: StepContext, step: StepRow): Promise<StepRow> {
   const { client, journal, signal } = context;
-  const source = await readSource(context, step);
+  const source = await readSource(context, step).catch((error: unknown) => {
+    if (!(error instanceof ProxmoxError) || !canReplaceSource(step)) throw error;
+    throw new StepFailure('restart', { code: error.code, message: error.message }, error);
+  });
   const request = { ...describeClone(step, source, context.store.vault), signal };
   const upid = await cloneGuest(client, source.address, request).catch((error: unknown) => {
     throw toCallFailure(error);

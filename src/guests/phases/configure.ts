@@ -1,3 +1,4 @@
+import { verifyClone } from '../clone-source.ts';
 import type { StepContext, StepPhase, StepRow } from '../../jobs/index.ts';
 import { updateGuestConfig, type GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { isCopiedOnce } from '../copy-progress.ts';
@@ -10,6 +11,7 @@ const emptyDrive = 'none,media=cdrom';
 export async function configurePhase(context: StepContext, step: StepRow): Promise<StepRow> {
   const guest = await findOwnGuest(context, step, ['qmconfig', 'qmclone', 'vzclone']);
   if (guest === undefined) return step;
+  await verifyClone(context, step, guest);
   const { address, config } = guest;
   const change = config.template ? undefined : computeChange(config, readCloneState(step).recipe);
   if (change !== undefined) {

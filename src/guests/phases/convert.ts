@@ -1,3 +1,4 @@
+import { withResult } from '../clone-source.ts';
 import { readCopiedBuildId } from '../../inventory/lineage/builds.ts';
 import { fingerprintIdentity, isCopiedDisk } from '../../inventory/lineage/generation.ts';
 import { formatMarker, markDescription } from '../../inventory/lineage/marker.ts';
@@ -31,7 +32,7 @@ export async function convertPhase(context: StepContext, step: StepRow): Promise
   if (!guest.config.template) await bindMarker(context, step, guest);
   const drive = guest.config.template ? await findPlainDrive(context, guest, result) : undefined;
   if (!guest.config.template || drive !== undefined) return startConversion(context, step, { guest, drive });
-  return context.journal.writeStep(step, done);
+  return context.journal.writeStep(step, { ...done, parameters: withResult(step, guest) });
 }
 
 /** Adds the build and the guest's identity to the marker, so that it cannot be replayed on another guest. */

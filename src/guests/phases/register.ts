@@ -1,3 +1,4 @@
+import { clonesCopy } from '../clone-source.ts';
 import { freshCopyColumns } from '../../inventory/drift.ts';
 import { readCopiedBuildId } from '../../inventory/lineage/builds.ts';
 import { readClusterAddress } from '../../inventory/template-rows.ts';
@@ -73,7 +74,7 @@ export async function recordCreatedTemplate(
     lastVerifiedAt: now,
     missingSince: null,
     reopenedAt: null,
-    copiedAt: step.startedAt ?? now,
+    copiedAt: (await readCopyTime(database, step)) ?? now,
   } as const;
   const known = await database.template.findFirst({ where: { clusterId, vmid }, orderBy: { id: 'asc' } });
   const template = known
@@ -83,4 +84,11 @@ export async function recordCreatedTemplate(
       });
   const change = { at: now, templateId: template.id, clusterId, vmid, name, node, runId } as const;
   await database.templateChange.create({ data: { ...change, kind: 'REPLICATED', detail } });
+}
+
+/** Returns when the data was read from the original. A copy of a copy is as old as its source. */
+async function readCopyTime(database: Database, step: StepRow): Promise<Date | null> {
+  if (!clonesCopy(step)) return step.startedAt;
+  const where = { clusterId: step.clusterId, vmid: step.cloneSourceVmid ?? step.sourceVmid };
+  return (await database.template.findFirst({ where }))?.copiedAt ?? step.startedAt;
 }

@@ -115,6 +115,7 @@ async function advanceRemoval(context: StepContext, step: StepRow, hooks: Remova
       otherwise: 'leave',
     });
   if (inspection.config.lock !== undefined && (await awaitLock(context, inspection))) return step;
+  await checkNotBeingCloned(context, step);
   const passGate = () => hooks.passGate(context, step, inspection);
   if (original) {
     const authorize = () => hooks.authorizeOriginal(context, step, original);
@@ -128,6 +129,17 @@ async function advanceRemoval(context: StepContext, step: StepRow, hooks: Remova
   }
   const updated = halfMade ? await recordLeftoverVolumes(context, step, inspection) : step;
   return beginDeletion(context, updated, { guest: inspection, stop, halfMade, passGate });
+}
+
+/** Keeps a guest that another step is cloning. Proxmox does not lock the source of a VM clone. */
+async function checkNotBeingCloned({ store }: StepContext, step: StepRow): Promise<void> {
+  const vmid = requireVmid(step);
+  const reader = await store.prisma.replicationStep.findFirst({
+    where: { clusterId: step.clusterId, cloneSourceVmid: vmid, phase: { in: ['CLONING', 'PREPARING'] } },
+  });
+  if (reader === null) return;
+  const message = `Cannot remove guest ${vmid} while it is being copied. Try again after run ${reader.runId}.`;
+  throw new StepFailure('leave', { code: 'BEING_COPIED', message });
 }
 
 async function recordLeftoverVolumes(

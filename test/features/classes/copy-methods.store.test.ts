@@ -34,6 +34,13 @@ describe('class base creation', () => {
     expect(counts()).toMatchObject({ fullClones: 2 + 3, migrations: 2, linkedClones: 4 });
   });
 
+  it('clones finished base templates to further nodes', async () => {
+    classroom = await openClassroom({ nodes: 4 });
+    await deploy({ teacherMachine: false, nodes: ['pve2', 'pve3', 'pve4'] });
+    const steps = await classroom.store.prisma.replicationStep.findMany({ where: { kind: 'CLASS_BASE' }, orderBy: { targetNode: 'asc' } });
+    expect(steps).toMatchObject(['pve1', 'pve1', 'pve2'].map((cloneSourceNode) => ({ cloneSourceNode, sourceVmid: original })));
+  });
+
   it('migrates the base templates to the requested nodes', async () => {
     classroom = await openClassroom({ nodes: 3 });
     const id = await deploy({ nodes: ['pve2', 'pve3'] });

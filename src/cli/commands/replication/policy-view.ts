@@ -23,7 +23,7 @@ const optionSelection = selectFields(replicationPolicySchema.omit({ storage: tru
  * map in the zod schema but a list in the API.
  */
 export const policyFields = graphql(
-  `fragment PolicyFields on ReplicationPolicy { source storedAt storage { node storage } ${optionSelection} }` as const,
+  `fragment PolicyFields on ReplicationPolicy { source storedAt storage { node storage } limits { scalesWithNodes perCluster } ${optionSelection} }` as const,
 );
 
 /** Builds a GraphQL selection of every field in a zod schema. Returns an empty string for a scalar. */
@@ -71,9 +71,11 @@ export async function listPolicies(api: ApiClient): Promise<PolicyView[]> {
 /** Converts a policy returned by the API to the format used in the clusters file. */
 export function toPolicyView(clusterId: string, apiPolicy: ResultOf<typeof policyFields>): PolicyView {
   const { source, storedAt, storage, ...rest } = apiPolicy;
+  const { scalesWithNodes, perCluster, ...limits } = apiPolicy.limits;
   const raw = {
     ...Object.fromEntries(Object.entries(rest).map(([name, value]) => [name, fromEnumValue(name, value)])),
     storage: Object.fromEntries(storage.map((choice) => [choice.node, choice.storage])),
+    limits: { ...limits, perCluster: scalesWithNodes ? null : perCluster },
   };
   return { clusterId, source, storedAt, policy: validatePolicy(dropNulls(raw)) };
 }

@@ -49,6 +49,7 @@ export const policyFields = graphql(`
       perTarget
       perStorage
       perCluster
+      scalesWithNodes
     }
     schedule
     quietHours {
@@ -148,7 +149,7 @@ export function toForm(policy: Policy) {
     'limits.perSource': formatNumber(limits.perSource),
     'limits.perTarget': formatNumber(limits.perTarget),
     'limits.perStorage': formatNumber(limits.perStorage),
-    'limits.perCluster': formatNumber(limits.perCluster),
+    'limits.perCluster': limits.scalesWithNodes ? '' : formatNumber(limits.perCluster),
     schedule: policy.schedule ?? '',
     quietHours: [...policy.quietHours],
     timezone: policy.timezone,

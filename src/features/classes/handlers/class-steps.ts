@@ -7,6 +7,7 @@ import {
   createRegisterPhase,
   migratePhase,
   rollbackPhase,
+  withSourceFailover,
   startPhase,
 } from '../../../guests/index.ts';
 import type { StepHandler } from '../../../jobs/index.ts';
@@ -17,9 +18,9 @@ export const classBaseStepHandler: StepHandler = {
   ...cloneStepTraits,
   phases: {
     PLANNED: allocatePhase,
-    CLONING: clonePhase,
-    PREPARING: configurePhase,
-    MIGRATING: migratePhase,
+    CLONING: withSourceFailover(clonePhase),
+    PREPARING: withSourceFailover(configurePhase),
+    MIGRATING: withSourceFailover(migratePhase),
     CONVERTING: convertPhase,
     REGISTERING: createRegisterPhase(recordClassBase),
     ROLLING_BACK: rollbackPhase,
@@ -33,9 +34,9 @@ export const classMachineStepHandler: StepHandler = {
   ...cloneStepTraits,
   phases: {
     PLANNED: allocatePhase,
-    CLONING: clonePhase,
-    PREPARING: configurePhase,
-    MIGRATING: migratePhase,
+    CLONING: withSourceFailover(clonePhase),
+    PREPARING: withSourceFailover(configurePhase),
+    MIGRATING: withSourceFailover(migratePhase),
     STARTING: startPhase,
     REGISTERING: createRegisterPhase(recordClassMachine),
     ROLLING_BACK: rollbackPhase,

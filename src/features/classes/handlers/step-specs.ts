@@ -1,4 +1,4 @@
-import type { CloneOptionsInput, CloneStepSpec, RemoveStepSpec, StepSpec } from '../../../guests/index.ts';
+import { digestContent, groupSources, type CloneOptionsInput, type CloneStepSpec, type RemoveStepSpec, type StepSpec } from '../../../guests/index.ts';
 import { toRowKind } from '../../../inventory/template-rows.ts';
 import { parseClassSettings, splitList, type ClassRow } from '../model.ts';
 import type {
@@ -85,8 +85,24 @@ function toCloneOptions(
     start: role === 'STUDENT' && start,
     vmids: first === null || last === null ? undefined : { first, last },
     storages: listStorages(guest, plan.storages),
+    ...toSourceOptions(guest, plan, storage),
     sourceStep: baseKey === undefined ? undefined : tokenOf(baseKey),
   };
+}
+
+function toSourceOptions(guest: PlannedGuest, { content, detach, storages }: GuestPlan, cloneStorage: string | undefined): Pick<CloneOptionsInput, 'content' | 'sources'> {
+  const planned = guest.copy ?? guest.source;
+  if (!planned || !content || !guest.alternatives) return {};
+  const sources = [{ ...planned, transfer: guest.transfer }, ...guest.alternatives].map(({ vmid, node, transfer }) => ({
+    vmid,
+    node,
+    method: fullCopyMethods[transfer],
+    cloneTarget: transfer === 'TARGET',
+    cloneStorage,
+    isFallback: transfer !== guest.transfer,
+    storages: listStorages({ ...guest, transfer, copy: { ...planned, node } }, storages),
+  }));
+  return { content: digestContent(content, { detach, remove: notInherited }), sources: groupSources(sources) };
 }
 
 function toRemovalSpec(

@@ -1,3 +1,4 @@
+import { addAlternatives } from './sources.ts';
 import { ClassError } from '../errors.ts';
 import { isCurrentBase, planBases, planCopy, type BaseChoice } from './bases.ts';
 import type { ClassFacts, NodeFacts } from './facts.ts';
@@ -36,7 +37,7 @@ export function planDeployment(facts: ClassFacts, request: DeploymentRequest): G
   const students = numbers.map((number, index) =>
     planStudent(facts, { number, node: placed.nodes[index] ?? '', full, choices: bases.choices }),
   );
-  const create = [...bases.create, ...teacher, ...students];
+  const create = addAlternatives(facts, capabilities, [...bases.create, ...teacher, ...students]);
   assertCloneable(facts, create.length);
   assertEnoughVmids(facts, create.length);
   const warnings = [
@@ -50,8 +51,8 @@ export function planDeployment(facts: ClassFacts, request: DeploymentRequest): G
 export function describeCopies(
   { source }: ClassFacts,
   { detach, storages }: StorageCapabilities,
-): Pick<GuestPlan, 'guestKind' | 'detach' | 'storages'> {
-  return { guestKind: source.kind, detach, storages };
+): Pick<GuestPlan, 'guestKind' | 'content' | 'detach' | 'storages'> {
+  return { guestKind: source.kind, content: source.content, detach, storages };
 }
 
 /**

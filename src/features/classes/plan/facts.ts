@@ -1,4 +1,4 @@
-import type { SpacePolicy } from '../../../guests/index.ts';
+import type { InheritedContent, SpacePolicy } from '../../../guests/index.ts';
 import type { GuestRequirements } from '../../../inventory/cluster-facts.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type { ClassGuest } from './deletion.ts';
@@ -52,8 +52,9 @@ export interface SourceFacts extends SourceTemplate {
   bytes: number;
   /** Memory per clone in bytes, or 0 if unknown. */
   memory: number;
-  /** The up-to-date replicas of the original template. */
-  replicas: readonly SourceTemplate[];
+  /** The up-to-date replicas of the original template. Storage names are separated by commas. */
+  replicas: readonly (SourceTemplate & { storageNames?: string | null })[];
+  content?: InheritedContent;
   /** Whether the original template was deleted. If so, the other fields describe a base template. */
   gone: boolean;
 }

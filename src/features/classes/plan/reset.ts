@@ -1,3 +1,4 @@
+import { addAlternatives } from './sources.ts';
 import { ClassError } from '../errors.ts';
 import type { ClassGuestInspection } from '../guest-inspection.ts';
 import { isCurrentBase, planBases } from './bases.ts';
@@ -46,7 +47,7 @@ export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
     planStudent(facts, { number, node: targetNodes[index] ?? '', full, choices: bases.choices }),
   );
   assertCloneable(facts, students.length);
-  const create = [...bases.create, ...students];
+  const create = addAlternatives(facts, capabilities, [...bases.create, ...students]);
   assertEnoughVmids(facts, create.length);
   const replaced = old.map((student): ClassGuest => ({
     role: 'STUDENT',

@@ -80,10 +80,14 @@ export function findNodeBlocker(node: NodeFacts, capabilities: StorageCapabiliti
  *
  * @throws {ClassError} `NO_SPACE`
  */
-export function checkSpace(
-  { spec, source, nodes, policy }: ClassFacts,
-  create: readonly PlannedGuest[],
-): string[] {
+export function checkSpace(facts: ClassFacts, create: readonly PlannedGuest[]): string[] {
+  const result = reserveSpace(facts, create, facts.source.node);
+  if ('reason' in result) throw new ClassError('NO_SPACE', `${result.reason.message}.`);
+  return result.warnings.map(({ message }) => `${message}.`);
+}
+
+/** Tests whether a plan's full clones fit if the migrated clones are created on `sourceNode`. */
+export function reserveSpace({ spec, source, nodes, policy }: ClassFacts, create: readonly PlannedGuest[], sourceNode: string) {
   const storages = nodes.flatMap((node) => node.storages.map((storage) => ({ ...storage, node: node.name })));
   const getKey = (node: string, name: string) =>
     getStorageKey({
@@ -103,12 +107,11 @@ export function checkSpace(
     );
   const clones = create.filter(({ full }) => full);
   const migrated = clones.find(({ transfer }) => transfer === 'MIGRATE');
-  const result = createSpaceLedger(storages, policy).reserve({
-    permanent: listUses(clones),
-    temporary: listUses(migrated ? [{ ...migrated, node: source.node }] : []),
-  });
-  if ('reason' in result) throw new ClassError('NO_SPACE', `${result.reason.message}.`);
-  return result.warnings.map(({ message }) => `${message}.`);
+  const ledger = createSpaceLedger(storages, policy);
+  const permanent = ledger.reserve({ permanent: listUses(clones), temporary: [] });
+  if ('reason' in permanent || !migrated) return permanent;
+  const temporary = ledger.reserve({ permanent: [], temporary: listUses([{ ...migrated, key: 'temporary', node: sourceNode }]) });
+  return 'reason' in temporary ? temporary : { warnings: [...permanent.warnings, ...temporary.warnings] };
 }
 
 function listStorages(source: SourceFacts, uses: readonly string[]): string[] {

@@ -1,4 +1,4 @@
-import type { DeletionBlockerCode } from '../../../guests/index.ts';
+import type { DeletionBlockerCode, InheritedContent } from '../../../guests/index.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 
 export type GuestRole = 'TEACHER' | 'BASE' | 'STUDENT';
@@ -16,6 +16,13 @@ export interface SourceTemplate {
   node: string;
   /** A fingerprint of the template's content that changes when the template is rebuilt, if known. */
   generation?: string;
+}
+
+/** A template that a guest can also be cloned from. Without a VMID, it is the base planned for that node. */
+export interface AlternativeSource {
+  vmid?: number;
+  node: string;
+  transfer: NodeTransfer;
 }
 
 /** A guest to create for a class. */
@@ -36,6 +43,7 @@ export interface PlannedGuest {
   baseKey?: string;
   /** A replica to clone in place of `source`. */
   copy?: SourceTemplate;
+  alternatives?: AlternativeSource[];
   /** Bytes to be copied; 0 for linked clones. */
   bytes: number;
 }
@@ -99,6 +107,8 @@ export interface GuestPlan {
   guestKind: GuestKind;
   /** CD drives whose ISO image must be ejected in each clone because the image is on local storage. */
   detach: string[];
+  /** The original's configuration, which any other source must match. */
+  content?: InheritedContent;
   /** Storages used by the class's guests. */
   storages: PlannedStorage[];
   /** The guests to create, ordered so that each guest follows its prerequisites. */

@@ -24,6 +24,8 @@ export interface LeftoverStep {
   step: StepRow;
   /** The result of inspecting the step's VMID, or undefined if the inspection failed. */
   inspection: GuestInspection | undefined;
+  /** Whether a later step for the same placement also left a guest. Only one of them may be resumed. */
+  isSuperseded?: boolean;
 }
 
 /** A partially created replica that has no corresponding step in the database. */
@@ -50,6 +52,7 @@ export async function findLeftoverSteps({
   return Promise.all(
     steps.map(async (step) => ({
       step,
+      isSuperseded: steps.some((other) => other.id > step.id && isSamePlacement(other, step)),
       inspection: await ignoreProxmoxError(inspectVmid(cluster.client, step.vmid ?? 0, signal)),
     })),
   );
@@ -204,12 +207,12 @@ export interface Reopening {
  * whether the replica is needed.
  */
 export function reopenStep(
-  { step, inspection }: LeftoverStep,
-  { runId, plan, request }: { runId: number; plan: Plan; request?: PlanRequest },
+  { step, inspection, isSuperseded = false }: LeftoverStep,
+  { runId, plan, request, offline }: { runId: number; plan: Plan; request?: PlanRequest; offline?: ReadonlySet<string | null> },
 ): Reopening {
   // Block the placement until the guest can be inspected. A hidden guest may never become readable, so an
-  // explicit retry creates a copy with another VMID.
-  if (inspection === undefined) return { step, change: {}, active: true };
+  // explicit retry creates a copy with another VMID. If the source node is offline, another source takes over.
+  if (inspection === undefined) return { step, change: {}, active: !offline?.has(step.cloneSourceNode) };
   if (inspection.state === 'hidden') return { step, change: {}, active: request?.retry !== true };
   const ownership = classifyOwnership(inspection, step);
   if (ownership === 'ABSENT' || ownership === 'FOREIGN')
@@ -218,7 +221,11 @@ export function reopenStep(
   if (finished && inspection.address.node === step.targetNode)
     return { step, change: { ...doneColumns, bytesDone: step.bytesTotal }, active: false };
   const demand = findDemand(step, plan);
-  if (demand === 'UNKNOWN') return { step, change: {}, active: false };
+  if (demand === 'UNKNOWN' || (demand === 'PLANNED' && isSuperseded)) return { step, change: {}, active: false };
+  return resumeStep(step, { runId, plan, demand });
+}
+
+function resumeStep(step: StepRow, { runId, plan, demand }: { runId: number; plan: Plan; demand: 'PLANNED' | 'EXCLUDED' }): Reopening {
   const state = readCloneState(step);
   const reset = { runId, attempts: 0, notBefore: null, upid: null, finishedAt: null, refusedAt: null };
   if (demand === 'PLANNED' && state.verdict === undefined)
@@ -264,7 +271,7 @@ function findDemand(step: StepRow, { steps, placements }: Plan): 'PLANNED' | 'EX
 const doneColumns = { phase: 'DONE', errorCode: null, errorMessage: null, errorDetail: null } as const;
 
 export function isSamePlacement(
-  planned: PlannedStep,
+  planned: Pick<StepRow, 'kind' | 'sourceVmid' | 'targetNode'>,
   step: Pick<StepRow, 'kind' | 'sourceVmid' | 'targetNode'>,
 ): boolean {
   return (

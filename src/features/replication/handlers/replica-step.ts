@@ -9,6 +9,7 @@ import {
   migratePhase,
   recordCreatedTemplate,
   rollbackPhase,
+  withSourceFailover,
   type CloneStepSpec,
 } from '../../../guests/index.ts';
 import { observeStorages } from '../../../inventory/scan/nodes.ts';
@@ -113,9 +114,9 @@ export const replicaStepHandler: StepHandler = {
   ...cloneStepTraits,
   phases: {
     PLANNED: allocatePhase,
-    CLONING: clonePhase,
-    PREPARING: configurePhase,
-    MIGRATING: migratePhase,
+    CLONING: withSourceFailover(clonePhase),
+    PREPARING: withSourceFailover(configurePhase),
+    MIGRATING: withSourceFailover(migratePhase),
     CONVERTING: convertPhase,
     REGISTERING: createRegisterPhase((database, step, current) =>
       recordCreatedTemplate(database, step, { now: current }),
@@ -161,6 +162,8 @@ export function toReplicaStepSpec(
       remove: prepare.remove,
       vmids: policy.vmidRange,
       storages,
+      content: step.content,
+      sources: step.sources,
     },
   };
 }

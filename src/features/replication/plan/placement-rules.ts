@@ -1,8 +1,9 @@
+import { listSubstitutes } from './sources.ts';
 import { findNodeBlocker, type PlannedUpdate, type Reason, type Warning } from '../../../guests/index.ts';
 import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
 import type { ObservedStorage } from '../../../inventory/observation.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
-import { findNodeExclusion, findTemplateExclusion } from '../policy/selection.ts';
+import { type SelectableTemplate, findNodeExclusion, findTemplateExclusion } from '../policy/selection.ts';
 import {
   formatPlacementKey,
   type ClusterModel,
@@ -108,6 +109,8 @@ function findPlacementReasons(
 ): PlacementReasons {
   const pair = { source, node: node.name };
   const { policy } = input;
+  // Replacing a replica requires a comparison with the source, so only first copies can do without it.
+  const hasSubstitute = !model.replicas.has(formatPlacementKey(source.vmid, node.name)) && listSubstitutes(source, { input, model }).length > 0;
   return {
     exclusion:
       findIntegrityExclusion(source) ??
@@ -116,7 +119,7 @@ function findPlacementReasons(
       findSameNameExclusion({ ...pair, policy, others: model.sameNames.others(source) }),
     blocker:
       findNodeBlocker(node, model) ??
-      findSourceBlocker(source, model) ??
+(hasSubstitute ? undefined : findSourceBlocker(source, model)) ??
       findSharedStorageBlocker(pair, { input, model }),
   };
 }
@@ -154,8 +157,7 @@ function findExclusion(
       return { code: 'VERSION_REVOKED', message };
     }
     const requested = request !== undefined && isRequested(request, { source, node });
-    const { vmid, name, seen } = source;
-    return findTemplateExclusion(policy, { vmid, name, tags: seen?.tags ?? [], pool: seen?.pool }, requested);
+    return findTemplateExclusion(policy, toSelectable(source), requested);
   }
   const demand = classes.find(({ classId }) => classId === source.lineage.classId);
   if (demand?.nodes.includes(node)) return undefined;
@@ -163,6 +165,12 @@ function findExclusion(
     code: 'NOT_REQUIRED_BY_CLASS',
     message: `No class requires base template ${source.vmid} on node ${node}`,
   };
+}
+
+/** Uses the last known tags and pool of a template that the scan could not read. */
+function toSelectable({ vmid, name, seen, row }: PlanTemplate): SelectableTemplate {
+  if (seen) return { vmid, name, tags: seen.tags, pool: seen.pool };
+  return { vmid, name, tags: row?.tags ? row.tags.split(';') : [], pool: row?.pool ?? undefined };
 }
 
 /** Returns the reason why an untrusted or unverified template is not copied. */

@@ -1,23 +1,16 @@
 import { createSpaceLedger, type Reason, type SpaceLedger } from '../../../guests/index.ts';
-import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
-import { diffSettings } from '../../../inventory/settings.ts';
+import { listCopies, planSources } from './sources.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import { findUnknownPolicyNames } from '../policy/validation.ts';
 import {
   buildClusterModel,
-  formatPlacementKey,
-  type ClusterModel,
   type PlanContext,
-  type ObservedPlanTemplate,
-  type PlanTemplate,
 } from './cluster-model.ts';
 import { listMetadataWarnings, listRepairWarnings } from './drift.ts';
 import {
   evaluatePlacement,
-  isCurrentReplica,
   isRequested,
   listSameNameWarnings,
-  type CopyCandidate,
   type PlacementEvaluation,
 } from './placement-rules.ts';
 import { findRejectionBlocker } from './rejections.ts';
@@ -38,7 +31,7 @@ export function planReplication(input: PlanInput): Plan {
     .flatMap((source) => model.nodes.map((node) => evaluatePlacement({ source, node }, { input, model })))
     .sort(bySizeDescending);
   const results = evaluations.map((evaluation) => planPlacement(evaluation, { input, model, ledger }));
-  const steps = blocker ? [] : results.flatMap(({ step }) => step ?? []);
+  const steps = blocker ? [] : addSources(results.flatMap(({ draft }) => draft ?? []), { input, model, ledger });
   const removals = blocker ? { now: [], later: [] } : planReplicaRemovals({ input, model }, steps);
   const originals = blocker ? { ready: [], deferred: [] } : planOriginalRemovals({ input, model });
   return {
@@ -84,8 +77,10 @@ interface PlanningContext extends PlanContext {
 function planPlacement(
   { placement, candidate }: PlacementEvaluation,
   { input, model, ledger }: PlanningContext,
-): { placement: PlannedPlacement; step?: PlannedStep } {
-  if (!candidate || !isObserved(candidate.source)) return { placement };
+): { placement: PlannedPlacement; draft?: StepDraft } {
+  const copies = candidate ? listCopies(candidate.source, { input, model }) : [];
+  const [reference] = copies;
+  if (!candidate || !reference) return { placement };
   if (!isRequested(input.request, candidate)) {
     const message =
       'The policy requires this replica, but its template or target node was not selected in this replication request';
@@ -93,7 +88,8 @@ function planPlacement(
   }
   const draft = draftStep({
     source: candidate.source,
-    copies: [candidate.source, ...findCloneSources(candidate, model)],
+    reference,
+copies,
     target: candidate.node,
     policy: input.policy,
     model,
@@ -104,7 +100,7 @@ function planPlacement(
   const { step } = result;
   const warnings = [...listRepairWarnings(candidate.outdated), ...result.warnings];
   const optionalWarnings = warnings.length === 0 ? {} : { warnings };
-  return { placement: { ...placement, method: step.method, ...optionalWarnings }, step };
+  return { placement: { ...placement, method: step.method, ...optionalWarnings }, draft: result };
 }
 
 /**
@@ -137,27 +133,12 @@ function blockPlacement(placement: PlannedPlacement, reason: Reason): PlannedPla
   return { ...placement, status: placement.status === 'OUTDATED' ? 'OUTDATED' : status, reason };
 }
 
-/** Lists the current replicas on online nodes that can be cloned instead of the source. */
-function findCloneSources({ source }: CopyCandidate, model: ClusterModel): ObservedPlanTemplate[] {
-  const online = model.nodes.filter(({ state }) => state === 'ONLINE');
-  return (
-    online
-      .flatMap(({ name }) => model.replicas.get(formatPlacementKey(source.vmid, name)) ?? [])
-      .filter(isObserved)
-      .filter(({ integrity }) => integrity === 'VERIFIED')
-      .filter((copy) => copy.lineage.marked && !copy.seen.lock && isCurrentReplica(copy, source))
-      // Accepted manual edits must not spread to other nodes.
-      .filter(
-        ({ seen }) => diffSettings(seen.details.settings, source.seen?.details.settings ?? {}).length === 0,
-      )
-      // A replica that was temporarily a regular guest may have been modified.
-      .filter((copy) => !isReopenedSince(copy.row, copy.row))
-      .sort((a, b) => a.vmid - b.vmid)
-  );
-}
-
-function isObserved(item: PlanTemplate): item is ObservedPlanTemplate {
-  return item.seen !== undefined;
+function addSources(drafts: readonly StepDraft[], context: PlanningContext): PlannedStep[] {
+  const bySource = Map.groupBy(drafts, ({ step }) => step.sourceVmid);
+  return drafts.map((draft) => ({
+    ...draft.step,
+    sources: planSources(draft, bySource.get(draft.step.sourceVmid) ?? [], context),
+  }));
 }
 
 /** Sorts the largest copies first, so that a long copy does not delay the end of the run. */

@@ -1,5 +1,8 @@
+import { unknownGeneration } from '../../../inventory/lineage/marker.ts';
 import {
   blockedBy,
+  digestContent,
+  type CopySource,
   findHostBlocker,
   findPrivilegeBlocker,
   getStorageKey,
@@ -13,13 +16,15 @@ import { unknownFacts } from '../../../inventory/cluster-facts.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
 import { formatReplicaName } from '../policy/replica-name.ts';
 import { getTargetStorage } from '../policy/selection.ts';
-import type { ClusterModel, ObservedPlanTemplate } from './cluster-model.ts';
+import type { ClusterModel, ObservedPlanTemplate, PlanTemplate } from './cluster-model.ts';
 import { computeBasis } from './rejections.ts';
-import { findRoute, type CopyRoute, type RouteResult } from './routes.ts';
+import { findRoute, type CopyRoute } from './routes.ts';
 import type { CopyMethod, PlannedStep } from './types.ts';
 
 export interface DraftRequest {
-  source: ObservedPlanTemplate;
+  source: PlanTemplate;
+  /** The template that the copy must match: the source or, if its node is offline, a replica. */
+  reference: ObservedPlanTemplate;
   /** The guests that can be cloned: the source first, then its current replicas. */
   copies: readonly ObservedPlanTemplate[];
   target: string;
@@ -33,6 +38,10 @@ export interface StepDraft {
   step: PlannedStep;
   route: CopyRoute;
   warnings: Warning[];
+  /** The drives of the guest that the step prefers to clone. */
+  layout: CopySource;
+  /** The existing templates that give the same result. */
+  copies: ObservedPlanTemplate[];
 }
 
 /** The copy methods, ordered from cheapest to most expensive. */
@@ -47,11 +56,11 @@ const methodsByCost: readonly CopyMethod[] = [
 export function draftStep(request: DraftRequest): StepDraft | { reason: Reason } {
   const results = request.copies.map((copy) => ({ copy, result: routeFrom(copy, request) }));
   const routes = results.flatMap(({ copy, result }) =>
-    'route' in result ? [{ copy, route: result.route }] : [],
+    'route' in result && givesSameResult(request, { copy, ...result }) ? [{ copy, ...result }] : [],
   );
   // The sort is stable, so the source wins a tie with its replicas.
   const [best] = routes.sort((a, b) => getRouteCost(a.route) - getRouteCost(b.route));
-  if (best) return buildDraft(request, best);
+  if (best) return { ...buildDraft(request, best), copies: routes.map(({ copy }) => copy) };
   const [blocked] = results.flatMap(({ result }) => ('reason' in result ? [result] : []));
   return (
     blocked ??
@@ -62,12 +71,20 @@ export function draftStep(request: DraftRequest): StepDraft | { reason: Reason }
   );
 }
 
+/** Rejects a replica that lacks something that the new copy would keep, such as an ISO or a hook script. */
+function givesSameResult(request: DraftRequest, { copy, route }: SelectedRoute): boolean {
+  const { reference } = request;
+  if (copy === reference) return true;
+  const { prepare } = prepareCopy(request, route);
+  return digestContent(copy.seen.details, prepare) === digestContent(reference.seen.details, prepare);
+}
+
 /** Ranks routes by whether they need temporary space on the source node, then by copy method. */
 function getRouteCost(route: CopyRoute): number {
   return (route.temporary.length > 0 ? methodsByCost.length : 0) + methodsByCost.indexOf(route.method);
 }
 
-function routeFrom(copy: ObservedPlanTemplate, { target, policy, model }: DraftRequest): RouteResult {
+function routeFrom(copy: ObservedPlanTemplate, { target, policy, model }: DraftRequest): { route: CopyRoute; layout: CopySource } | { reason: Reason } {
   const { kind, node, details } = copy.seen;
   const described = resolveCopySource({ kind, node, disks: details.disks }, model.storages);
   if ('reason' in described) return described;
@@ -84,7 +101,7 @@ function routeFrom(copy: ObservedPlanTemplate, { target, policy, model }: DraftR
   const reason =
     findPrivilegeBlocker(facts, policy) ??
     findHostBlocker({ vmid: copy.vmid, guest: details, node, target, migrates, facts });
-  return reason ? { reason } : result;
+  return reason ? { reason } : { ...result, layout: described.source };
 }
 
 interface SelectedRoute {
@@ -92,36 +109,46 @@ interface SelectedRoute {
   route: CopyRoute;
 }
 
-function buildDraft(request: DraftRequest, { copy, route }: SelectedRoute): StepDraft {
-  const { source, target, policy, model } = request;
-  const { prepare, warnings } = planPreparation({
-    vmid: copy.vmid,
-    guest: copy.seen.details,
+function buildDraft(request: DraftRequest, { copy, route, layout }: SelectedRoute & { layout: CopySource }): Omit<StepDraft, 'copies'> {
+  const { reference, policy, model } = request;
+  const { prepare, warnings } = prepareCopy(request, route);
+  const step = buildStep(request, { copy, route, prepare });
+  const { facts, storages } = model;
+  const basis = computeBasis({ step, source: reference, copy, policy, storages, facts });
+  return {
+    step: { ...step, basis },
+    route,
+    layout,
+    warnings,
+  };
+}
+
+function prepareCopy({ reference, target, model }: DraftRequest, route: CopyRoute) {
+  return planPreparation({
+    vmid: reference.vmid,
+    guest: reference.seen.details,
     node: target,
     migration: route.migrate ? 'local' : 'none',
     facts: model.facts ?? unknownFacts,
     storages: model.storages,
   });
-  const step = buildStep(request, { copy, route, prepare });
-  const { facts, storages } = model;
-  const basis = computeBasis({ step, source, copy, policy, storages, facts });
-  return { step: { ...step, basis }, route, warnings };
 }
 
 function buildStep(
-  { source, target, policy, model, replacesVmid }: DraftRequest,
+  { source, reference, target, policy, model, replacesVmid }: DraftRequest,
   { copy, route, prepare }: SelectedRoute & { prepare: CopyPreparation },
 ): Omit<PlannedStep, 'basis'> {
-  const { vmid, name, seen, lineage } = source;
+  const { vmid, name, lineage } = source;
+  const { seen } = reference;
   const writtenStorages = [...route.temporary, ...route.permanent].map(({ key }) => key);
   return {
     kind: 'REPLICA',
     guestKind: seen.kind,
     method: route.method,
     sourceVmid: vmid,
-    sourceNode: seen.node,
-    sourceGeneration: seen.details.generation,
-    sourceDescription: seen.details.description,
+    sourceNode: source.node ?? seen.node,
+    sourceGeneration: source.seen?.details.generation ?? source.row?.generation ?? unknownGeneration,
+    content: digestContent(seen.details, prepare),
     cloneSourceVmid: copy.vmid,
     cloneSourceNode: copy.seen.node,
     targetNode: target,

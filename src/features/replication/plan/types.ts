@@ -4,6 +4,7 @@ import type {
   PlannedUpdate,
   Reason,
   RetiredOriginal,
+  SourceRoute,
   Warning,
 } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
@@ -97,9 +98,11 @@ export interface PlannedStep {
   sourceVmid: number;
   sourceNode: string;
   sourceGeneration: string;
-  /** The source's description, to which the lineage marker is appended. */
-  sourceDescription: string;
-  /** The guest to clone: the source, or a current replica if that avoids a network transfer. */
+  /** Digest of the settings and CD media that the copy must have (see `digestContent`). */
+  content: string;
+  /** All templates that the step can clone. One is chosen when the step starts. */
+  sources?: SourceRoute[];
+  /** The preferred guest to clone: the source, or a current replica if that avoids a network transfer. */
   cloneSourceVmid: number;
   cloneSourceNode: string;
   targetNode: string;
@@ -190,6 +193,10 @@ export interface Plan {
 export interface PlanRow extends LineageRow, Omit<IntegrityRow, keyof CopyTimes>, CopyTimes {
   node: string | null;
   buildId?: string | null;
+  /** Tags from the last scan, separated by semicolons. */
+  tags?: string;
+  pool?: string | null;
+  onSharedStorage?: boolean | null;
   /** When a scan last found that the template was missing or had become a regular guest. */
   reopenedAt: Date | null;
   /** The guest's creation time. Proxmox does not record it for containers. */

@@ -74,9 +74,10 @@ export const replicationPolicySchema = z.strictObject({
       perSource: concurrency.default(1),
       perTarget: concurrency.default(1),
       perStorage: concurrency.default(2),
-      perCluster: concurrency.default(3),
+      /** Defaults to `getDefaultClusterLimit`. */
+      perCluster: concurrency.optional(),
     })
-    .default({ perSource: 1, perTarget: 1, perStorage: 2, perCluster: 3 }),
+    .default({ perSource: 1, perTarget: 1, perStorage: 2 }),
   /** Cron expression for automatic runs. If omitted, runs start at the server's configured interval. */
   schedule: cron.optional(),
   quietHours: z.array(quietHoursSchema).default([]),
@@ -110,6 +111,11 @@ export type ReplicationPolicyInput = z.input<typeof replicationPolicySchema>;
 export type TemplateSelector = z.output<typeof templateSelectorSchema>;
 
 export const defaultPolicy: ReplicationPolicy = replicationPolicySchema.parse({});
+
+/** Returns the default of `limits.perCluster`, which lets half of the nodes copy to the other half. */
+export function getDefaultClusterLimit(nodeCount: number): number {
+  return Math.max(3, Math.ceil(nodeCount / 2));
+}
 
 function isTimezone(zone: string): boolean {
   try {

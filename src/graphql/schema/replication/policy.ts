@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import {
-  replicationPolicySchema,
+  getDefaultClusterLimit, replicationPolicySchema,
   type EffectivePolicy,
   type ReplicationPolicy,
 } from '../../../features/replication/index.ts';
@@ -138,9 +138,20 @@ const CopyLimits = defineOptionTypes('CopyLimits', shape.limits.unwrap(), {
     perSource: { description: 'Maximum number of concurrent copies per source node.' },
     perTarget: { description: 'Maximum number of concurrent copies per target node.' },
     perStorage: { description: 'Maximum number of concurrent copies per storage.' },
-    perCluster: { description: 'Maximum number of concurrent copies per cluster.' },
+    perCluster: {
+description: 'Maximum number of concurrent copies per cluster.',
+inputNote: 'Defaults to half the number of nodes, and at least 3.',
+outputNote: 'If `scalesWithNodes` is true, this is the limit for clusters of up to six nodes.',
+outputDefault: getDefaultClusterLimit(0) },
   },
 });
+
+builder.objectField(CopyLimits.output, 'scalesWithNodes', (t) =>
+  t.boolean({
+    description: 'Whether the policy omits `perCluster`, so that the limit grows to half the number of nodes.',
+    resolve: (limits) => limits['perCluster'] === undefined,
+  }),
+);
 
 export const QuietHours = defineOptionTypes('QuietHours', shape.quietHours.unwrap().element, {
   description: 'A recurring time window during which no new copy operations are started.',

@@ -60,8 +60,8 @@ builder.prismaObjectFields('ReplicationRun', (t) => ({
     nullable: true,
     description:
       'Estimated time at which the run will finish, based on the current or average transfer rate. Null if unknown.',
-    ...computed<RateRow & CompletionRow & Pick<ReplicationRun, 'startedAt'>, Date | null>(
-      { ...rateColumns, ...completionColumns, startedAt: true },
+    ...computed<RateRow & CompletionRow & Pick<ReplicationRun, 'startedAt' | 'overlapBytes'>, Date | null>(
+      { ...rateColumns, ...completionColumns, startedAt: true, overlapBytes: true },
       (run, now) => (run.status === 'RUNNING' ? toDate(estimateRunEnd(run, now())) : null),
     ),
   }),

@@ -32,7 +32,7 @@ const policy: Policy = {
   tags: { copy: true, add: ['replica'], remove: ['golden'] },
   vmidRange: { first: 20_000, last: 29_999 },
   bandwidthLimit: 102_400,
-  limits: { perSource: 2, perTarget: 3, perStorage: 4, perCluster: 5 },
+  limits: { perSource: 2, perTarget: 3, perStorage: 4, perCluster: 5, scalesWithNodes: false },
   schedule: '0 2 * * *',
   quietHours: [{ from: '07:00', to: '19:00', days: [1, 2, 3, 4, 5] }],
   timezone: 'Europe/Vienna',
@@ -60,7 +60,8 @@ const defaults: Policy = {
 };
 
 function withoutOrigin({ source: _source, storedAt: _storedAt, ...rest }: Policy) {
-  return rest;
+  const { scalesWithNodes, perCluster, ...limits } = rest.limits;
+  return { ...rest, limits: { ...limits, perCluster: scalesWithNodes ? undefined : perCluster } };
 }
 
 describe('policy form', () => {

@@ -16,7 +16,7 @@ describe('replicationPolicySchema', () => {
       nodes: { exclude: [] },
       storage: {},
       namePattern: '<name>-replica',
-      limits: { perSource: 1, perTarget: 1, perStorage: 2, perCluster: 3 },
+      limits: { perSource: 1, perTarget: 1, perStorage: 2 },
       quietHours: [],
       timezone: 'UTC',
       sharedStorage: 'replicate',

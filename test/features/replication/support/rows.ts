@@ -68,6 +68,7 @@ export function buildRun(overrides: Partial<RunRow> = {}): RunRow {
     stepsTotal: 0,
     stepsDone: 0,
     stepsFailed: 0,
+    overlapBytes: 0n,
     bytesTotal: 0n,
     bytesDone: 0n,
     bytesPerSecond: null,

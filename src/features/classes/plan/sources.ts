@@ -1,0 +1,35 @@
+import type { ClassFacts } from './facts.ts';
+import { findNodeBlocker, reserveSpace, type StorageCapabilities } from './storage.ts';
+import type { AlternativeSource, PlannedGuest } from './types.ts';
+
+/**
+ * Adds the other templates that each guest can be cloned from. A clone of a local replica falls back to the
+ * original. A base template that must be migrated can also come from a replica or from another new base.
+ */
+export function addAlternatives(facts: ClassFacts, capabilities: StorageCapabilities, create: readonly PlannedGuest[]): PlannedGuest[] {
+  const { vmid, node } = facts.source;
+  const original: AlternativeSource = { vmid, node, transfer: capabilities.copyToTarget ? 'TARGET' : 'MIGRATE' };
+  const holders = listHolders(facts, create).filter(
+    (holder) =>
+      facts.nodes.some((other) => other.name === holder.node && !findNodeBlocker(other, capabilities)) &&
+      !('reason' in reserveSpace(facts, create, holder.node)),
+  );
+  return create.map((guest) => {
+    if (guest.copy) return { ...guest, alternatives: [original] };
+    if (guest.role !== 'BASE' || guest.transfer !== 'MIGRATE') return guest;
+    return { ...guest, alternatives: holders.filter((holder) => holder.node !== guest.node) };
+  });
+}
+
+/** Lists the replicas and planned bases whose clones get the same storages as a clone of the original. */
+function listHolders({ spec, source }: ClassFacts, create: readonly PlannedGuest[]): AlternativeSource[] {
+  const disks = source.drives.filter(({ use }) => use === 'DISK');
+  const replicas = source.replicas.filter(
+    ({ storageNames }) => spec.storage !== undefined || disks.every(({ storage }) => storage === storageNames),
+  );
+  const bases = create.filter(({ role, transfer }) => role === 'BASE' && transfer === 'MIGRATE');
+  return [
+    ...replicas.map(({ vmid, node }) => ({ vmid, node, transfer: 'MIGRATE' as const })),
+    ...bases.map(({ node, transfer }) => ({ node, transfer })),
+  ];
+}

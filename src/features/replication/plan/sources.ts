@@ -1,0 +1,150 @@
+/** Finds the templates that a planned copy can clone instead of the original. */
+import {
+  findNodeBlocker,
+  groupSources,
+  isFileStorage,
+  resolveCopySource,
+  type CopyPreparation,
+  type CopySource,
+  type PlannedSource,
+  type SourceRoute,
+  type SpaceLedger,
+} from '../../../guests/index.ts';
+import { listDifferences, omittedScriptNote } from '../../../inventory/drift.ts';
+import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
+import { digestSettings, readBaselineNote } from '../../../inventory/settings.ts';
+import { findNodeExclusion } from '../policy/selection.ts';
+import { formatPlacementKey, type ObservedPlanTemplate, type PlanContext, type PlanTemplate } from './cluster-model.ts';
+import { formatOwnTags } from '../policy/replica-tags.ts';
+import { findRoute, type CopyRoute } from './routes.ts';
+import type { StepDraft } from './step-draft.ts';
+
+/**
+ * Lists the templates that can be cloned: the source, then its verified, current and unmodified replicas. The
+ * first entry defines what a new copy must look like.
+ */
+export function listCopies(source: PlanTemplate, context: PlanContext): ObservedPlanTemplate[] {
+  if (!isObserved(source)) return listSubstitutes(source, context);
+  const { generation, settings } = source.seen.details;
+  const replicas = listIntactReplicas(source, generation, context)
+    // Accepted manual edits must not spread to other nodes.
+    .filter(({ seen }) => listDifferences(seen.details, settings).length === 0)
+    .filter(({ seen }) => context.input.policy.tags !== undefined || formatOwnTags(seen.tags) === formatOwnTags(source.seen.tags));
+  return [source, ...replicas];
+}
+
+/** Lists the replicas that can be cloned while the source's node is offline, the most complete first. */
+export function listSubstitutes(source: PlanTemplate, context: PlanContext): ObservedPlanTemplate[] {
+  const { row, node, integrity, seen: observed } = source;
+  if (observed || integrity !== 'VERIFIED' || !row?.generation) return [];
+  if (!context.model.nodes.some(({ name, state }) => name === node && state === 'OFFLINE')) return [];
+  if (row.onSharedStorage && context.input.policy.sharedStorage === 'skip') return [];
+  return listIntactReplicas(source, row.generation, context)
+    .filter(({ seen: { details } }) => readBaselineNote(details.description) === digestSettings(details.settings))
+    .filter(({ seen }) => !seen.details.description.includes(omittedScriptNote))
+    .sort((a, b) => countMedia(b) - countMedia(a));
+}
+
+function countMedia({ seen }: ObservedPlanTemplate): number {
+  return seen.details.disks.filter(({ cdrom, storage }) => cdrom && storage !== undefined).length;
+}
+
+function listIntactReplicas(source: PlanTemplate, generation: string, { input, model }: PlanContext): ObservedPlanTemplate[] {
+  return model.nodes
+    .filter((node) => !findNodeBlocker(node, model) && !findNodeExclusion(input.policy, node.name))
+    .flatMap(({ name }) => model.replicas.get(formatPlacementKey(source.vmid, name)) ?? [])
+    .filter(isObserved)
+    .filter(({ integrity, seen, row }) => integrity === 'VERIFIED' && !seen.lock && !row?.passwordChangedAt)
+    .filter(({ lineage }) => lineage.marked && lineage.sourceGeneration === generation)
+    // A template that was temporarily a regular guest may have been modified.
+    .filter(({ row }) => !isReopenedSince(source.row, row) && !isReopenedSince(row, row))
+    .sort((a, b) => a.vmid - b.vmid);
+}
+
+function isObserved(item: PlanTemplate): item is ObservedPlanTemplate {
+  return item.seen !== undefined;
+}
+
+/** An existing template or, without a VMID, a copy that the plan creates. */
+interface Holder {
+  vmid?: number;
+  layout: CopySource;
+}
+
+/**
+ * Lists all sources of a step, the planned source first. A source qualifies if its copy has the same content on
+ * the same storages, and if its node has room for the temporary clone.
+ *
+ * @param siblings - The drafts that copy the same template.
+ * @param context - Its ledger must contain the reservations of the whole plan.
+ */
+export function planSources(
+  draft: StepDraft,
+  siblings: readonly StepDraft[],
+  context: PlanContext & { ledger: SpaceLedger },
+): SourceRoute[] {
+  const { step, route: planned } = draft;
+  const { cloneSourceVmid, cloneSourceNode, targetNode: target } = step;
+  const { policy } = context.input;
+  const others = listHolders(draft, siblings, context).flatMap(({ vmid, layout }): PlannedSource[] => {
+    if (vmid === cloneSourceVmid || layout.node === target) return [];
+    const result = findRoute({
+      source: layout,
+      target,
+      policyStorage: step.targetStorage,
+      storages: context.model.storages,
+      fullCloneOnly: policy.fullCloneOnly === 'replicate',
+    });
+    if ('reason' in result || formatDestination(result.route) !== formatDestination(planned)) return [];
+    const { temporary, permanent, migrate } = result.route;
+    if ('reason' in context.ledger.reserve({ permanent: [], temporary })) return [];
+    const storages = [...new Set([...temporary, ...permanent].flatMap(({ key, from }) => [key, from]))];
+    const isFallback = migrate !== undefined && planned.migrate === undefined;
+    return [{ node: layout.node, vmid, storages, isFallback, ...toOptions(result.route) }];
+  });
+  const first = { node: cloneSourceNode, vmid: cloneSourceVmid, storages: step.storages, isFallback: false };
+  return groupSources([{ ...first, ...toOptions(planned) }, ...others]);
+}
+
+function formatDestination({ permanent }: CopyRoute): string {
+  return permanent.map(({ key }) => key).join();
+}
+
+function toOptions({ method, clone, migrate }: CopyRoute) {
+  return {
+    method,
+    cloneTarget: clone.target !== undefined,
+    cloneStorage: clone.storage,
+    cloneFormat: clone.format,
+    migrateStorage: migrate?.targetStorage,
+  };
+}
+
+function listHolders({ step, copies }: StepDraft, siblings: readonly StepDraft[], context: PlanContext): Holder[] {
+  const existing = copies.flatMap(({ vmid, seen: { kind, node, details } }) => {
+    const resolved = resolveCopySource({ kind, node, disks: details.disks }, context.model.storages);
+    return 'source' in resolved ? { vmid, layout: resolved.source } : [];
+  });
+  const future = siblings
+    .filter((sibling) => isSubset(sibling.step.prepare, step.prepare))
+    .map((sibling) => ({ layout: predictLayout(sibling, context) }));
+  return [...existing, ...future];
+}
+
+/** Returns whether everything that one copy loses is also removed from the other. */
+function isSubset(lost: CopyPreparation, { detach, remove }: CopyPreparation): boolean {
+  return lost.detach.every((drive) => detach.includes(drive)) && lost.remove.every((key) => remove.includes(key));
+}
+
+/** Predicts the storages and formats of the copy that a step creates. */
+function predictLayout({ step, layout }: StepDraft, { model }: PlanContext): CopySource {
+  const { targetNode: node, targetStorage, clone, prepare } = step;
+  const disks = layout.disks.map((disk) => {
+    const storage = model.storages.find(node, targetStorage ?? disk.storage.name) ?? disk.storage;
+    if (layout.kind === 'lxc' && storage.type !== disk.storage.type)
+      return { ...disk, storage, format: storage.type === 'zfspool' ? 'subvol' : 'raw' } as const;
+    const keepsFormat = layout.kind === 'lxc' || isFileStorage(storage.type);
+    return { ...disk, storage, format: clone.format ?? (keepsFormat ? disk.format : 'raw') };
+  });
+  return { ...layout, node, disks, cds: layout.cds.filter(({ drive }) => !prepare.detach.includes(drive)) };
+}
