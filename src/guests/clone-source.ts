@@ -1,10 +1,9 @@
-import { toTemplateDetails } from '../inventory/scan/guests.ts';
-import { digestContent } from './preconditions/content.ts';
 import { omittedScriptNote } from '../inventory/drift.ts';
 import { fingerprintGeneration, isReopenedSince } from '../inventory/lineage/generation.ts';
 import { markDescription, parseMarker, type Marker, type MarkerKind } from '../inventory/lineage/marker.ts';
 import { signMarker } from '../inventory/proof/signature.ts';
 import { hasProvenMarker } from '../inventory/proof/verification.ts';
+import { toTemplateDetails } from '../inventory/scan/guests.ts';
 import { mapBridges, readSettings, writeBaselineNote } from '../inventory/settings.ts';
 import { fromRowKind } from '../inventory/template-rows.ts';
 import { StepFailure, type StepContext, type StepKind, type StepRow } from '../jobs/index.ts';
@@ -13,6 +12,7 @@ import { getGuestConfig, type GuestConfig } from '../proxmox/endpoints/guest-con
 import { isProxmoxError } from '../proxmox/errors.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { findGuest } from './inspection.ts';
+import { digestContent } from './preconditions/content.ts';
 import { readCloneState, requireVmid, formatCloneState } from './step-state.ts';
 
 /** The current state of the guest to clone. */
@@ -99,7 +99,11 @@ async function findGeneration(
   if (address.vmid === step.sourceVmid) return fingerprintGeneration(address.kind, config);
   const marker = parseMarker(config.description, address.vmid);
   const isCurrent = marker?.source === step.sourceVmid && marker.generation === step.sourceGeneration;
-  if (isCurrent && (await hasProvenMarker(store, step.clusterId, { address, config })) && (await isUnmodified(store, step, { address, config, marker })))
+  if (
+    isCurrent &&
+    (await hasProvenMarker(store, step.clusterId, { address, config })) &&
+    (await isUnmodified(store, step, { address, config, marker }))
+  )
     return marker.generation;
   const message = `Guest ${address.vmid} is no longer an up-to-date, unmodified copy of template ${step.sourceVmid}.`;
   throw new StepFailure('give-up', { code: 'SOURCE_CHANGED', message });
@@ -108,11 +112,21 @@ async function findGeneration(
 type Guest = Pick<CopySource, 'address' | 'config'>;
 
 /** Compares a copy with the step's expected content and with the copy's last verified state. */
-async function isUnmodified({ prisma }: StepContext['store'], step: StepRow, guest: Guest & { marker: Marker }): Promise<boolean> {
+async function isUnmodified(
+  { prisma }: StepContext['store'],
+  step: StepRow,
+  guest: Guest & { marker: Marker },
+): Promise<boolean> {
   const { address, config, marker } = guest;
   if (!config.template || !hasExpectedContent(step, guest)) return false;
   const row = await prisma.template.findFirst({
-    where: { clusterId: step.clusterId, vmid: address.vmid, state: 'PRESENT', integrity: 'VERIFIED', passwordChangedAt: null },
+    where: {
+      clusterId: step.clusterId,
+      vmid: address.vmid,
+      state: 'PRESENT',
+      integrity: 'VERIFIED',
+      passwordChangedAt: null,
+    },
   });
   if (row === null || isReopenedSince(row, row)) return false;
   // The row has no fingerprints until a scan has read the copy, and that scan may come after an edit.

@@ -1,8 +1,16 @@
-import { assignSource, canReplaceSource, formatBuildKey, listSources, readSourceHistory, type SourceChoice, type SourceHistory } from './source-selection.ts';
 import { fromRowKind } from '../inventory/template-rows.ts';
 import type { ConcurrencyGroup, ConcurrencyLimits, StepRow } from '../jobs/index.ts';
 import { compareStrings } from '../lib/compare.ts';
 import type { GuestKind } from '../proxmox/guests/address.ts';
+import {
+  assignSource,
+  canReplaceSource,
+  formatBuildKey,
+  listSources,
+  readSourceHistory,
+  type SourceChoice,
+  type SourceHistory,
+} from './source-selection.ts';
 import { readCloneState } from './step-state.ts';
 
 /** The properties of a copy that affect scheduling. */
@@ -39,7 +47,13 @@ export function selectFullClones<Step extends Schedulable>({
   const load = measureLoad([...ready, ...running]);
   let candidates = ready
     .map((step) => ({ step, holders: step.sources?.length ?? 1, backlog: peakLoad(step, load) }))
-    .sort((a, b) => a.holders - b.holders || b.backlog - a.backlog || b.step.bytes - a.step.bytes || comparePlacements(a.step, b.step))
+    .sort(
+      (a, b) =>
+        a.holders - b.holders ||
+        b.backlog - a.backlog ||
+        b.step.bytes - a.step.bytes ||
+        comparePlacements(a.step, b.step),
+    )
     .flatMap(({ step }) => (step.sources ?? [{}]).map((source) => ({ step, copy: { ...step, ...source } })));
   const selected: Step[] = [];
   for (;;) {
@@ -56,7 +70,9 @@ export function selectFullClones<Step extends Schedulable>({
 
 /** Counts the active copies on a step's source node and on its target node. */
 function countContention(step: Schedulable, active: readonly Schedulable[]): number {
-  const countOn = (node: string) => active.filter(({ cloneSourceNode, targetNode }) => cloneSourceNode === node || targetNode === node).length;
+  const countOn = (node: string) =>
+    active.filter(({ cloneSourceNode, targetNode }) => cloneSourceNode === node || targetNode === node)
+      .length;
   return countOn(step.cloneSourceNode) + countOn(step.targetNode);
 }
 
@@ -145,7 +161,11 @@ export const fullCloneGroup: ConcurrencyGroup = ({ ready, running, limits, all }
  * Estimates the whole bytes of waiting copies that add no time at the current rate. Assumes that copies run in
  * rounds, and that each finished copy is a source in the next round.
  */
-export function estimateOverlap(waiting: readonly StepRow[], running: readonly StepRow[], limits: ConcurrencyLimits): number {
+export function estimateOverlap(
+  waiting: readonly StepRow[],
+  running: readonly StepRow[],
+  limits: ConcurrencyLimits,
+): number {
   const copies = waiting.filter(canReplaceSource).map(toSchedulable);
   const [first] = copies;
   if (first === undefined || running.length === 0) return 0;

@@ -68,6 +68,7 @@ export {
   canMigrateVolume,
   createStorageMap,
   getStorageKey,
+  isFileStorage,
   supportsLinkedClones,
   type StorageMap,
 } from './preconditions/storage.ts';

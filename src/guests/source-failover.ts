@@ -1,6 +1,6 @@
-import { canReplaceSource } from './source-selection.ts';
 import { isLastAttempt, StepFailure, type PhaseHandler } from '../jobs/index.ts';
 import { clonesCopy } from './clone-source.ts';
+import { canReplaceSource } from './source-selection.ts';
 import { formatCloneState, readCloneState } from './step-state.ts';
 
 /**
@@ -16,7 +16,8 @@ export function withSourceFailover(phase: PhaseHandler): PhaseHandler {
       if (!(failure instanceof StepFailure) || !canReplaceSource(step)) throw failure;
       const { action } = failure;
       if (action === 'leave' || action === 'new-vmid') throw failure;
-      const isFinal = action === 'give-up' || isLastAttempt(context, step, { failure, attempts: step.attempts + 1 });
+      const isFinal =
+        action === 'give-up' || isLastAttempt(context, step, { failure, attempts: step.attempts + 1 });
       if (isFinal ? !clonesCopy(step) : action === 'retry') throw failure;
       const latest = await context.store.prisma.replicationStep.findUniqueOrThrow({ where: { id: step.id } });
       const state = readCloneState(latest);
@@ -26,4 +27,3 @@ export function withSourceFailover(phase: PhaseHandler): PhaseHandler {
     }
   };
 }
-

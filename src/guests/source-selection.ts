@@ -77,11 +77,27 @@ export function canReplaceSource(step: StepRow): boolean {
 }
 
 /** Returns the step with the columns and clone options for the chosen source. */
-export function assignSource(step: StepRow, { cloneSourceVmid, cloneSourceNode, storages, route }: SourceChoice): StepRow {
+export function assignSource(
+  step: StepRow,
+  { cloneSourceVmid, cloneSourceNode, storages, route }: SourceChoice,
+): StepRow {
   const state = readCloneState(step);
   const { method, cloneTarget, cloneStorage, cloneFormat, migrateStorage } = route;
-  const recipe = { ...state.recipe, cloneTarget, cloneStorage, cloneFormat, migrateStorage, storages: [...storages] };
-  return { ...step, cloneSourceVmid, cloneSourceNode, method, parameters: formatCloneState({ ...state, recipe }) };
+  const recipe = {
+    ...state.recipe,
+    cloneTarget,
+    cloneStorage,
+    cloneFormat,
+    migrateStorage,
+    storages: [...storages],
+  };
+  return {
+    ...step,
+    cloneSourceVmid,
+    cloneSourceNode,
+    method,
+    parameters: formatCloneState({ ...state, recipe }),
+  };
 }
 
 /** One possible source of a planned step. `storages` contains the keys of all storages that the copy uses. */

@@ -42,7 +42,11 @@ export interface StepHandler {
    * Estimates by how many bytes the remaining work effectively shrinks because more steps will run concurrently
    * than do now. Both lists contain only steps of this kind.
    */
-  estimateOverlap?(waiting: readonly StepRow[], running: readonly StepRow[], limits: ConcurrencyLimits): number;
+  estimateOverlap?(
+    waiting: readonly StepRow[],
+    running: readonly StepRow[],
+    limits: ConcurrencyLimits,
+  ): number;
   /** Returns whether the step is just waiting for a long Proxmox task, so that other runs can proceed. */
   isDetached?(step: StepRow): boolean;
   /** Resets the handler's state before a failed step returns to PLANNED. The step fails if `rounds` exceeds the limit. */

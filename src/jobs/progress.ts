@@ -73,7 +73,8 @@ export function estimateRunEnd(
 ): number | undefined {
   if (run.status !== 'RUNNING') return undefined;
   const remaining = run.bytesTotal - run.bytesDone;
-  const serial = run.overlapBytes < remaining ? { ...run, bytesTotal: run.bytesTotal - run.overlapBytes } : run;
+  const serial =
+    run.overlapBytes < remaining ? { ...run, bytesTotal: run.bytesTotal - run.overlapBytes } : run;
   const live = estimateEnd(serial, now);
   if (live !== undefined || run.startedAt === null) return live;
   const share = measureShare(serial) ?? measureRun(run);

@@ -138,21 +138,35 @@ async function startPlannedSteps(execution: Execution, steps: readonly StepRow[]
     (step) => !isFinal(step) && step.phase !== 'PLANNED' && !active.has(step.id),
   );
   // The resources that were assigned to a step are not stored until it leaves PLANNED.
-  const working = steps.filter(({ id }) => active.has(id)).map((step) => (step.phase === 'PLANNED' ? (active.get(step.id) ?? step) : step));
+  const working = steps
+    .filter(({ id }) => active.has(id))
+    .map((step) => (step.phase === 'PLANNED' ? (active.get(step.id) ?? step) : step));
   const selected = selectSteps(handlers, { ready, running: [...working, ...backingOff], all: steps, limits });
   for (const step of selected) startStep(execution, step);
-  if (selected.length > 0) await updateOverlap(execution, waiting.filter(({ id }) => !active.has(id)), limits);
+  if (selected.length > 0)
+    await updateOverlap(
+      execution,
+      waiting.filter(({ id }) => !active.has(id)),
+      limits,
+    );
 }
 
 /** Stores the handlers' forecast, from which `estimateRunEnd` corrects the current transfer rate. */
-async function updateOverlap(execution: Execution, waiting: readonly StepRow[], limits: ConcurrencyLimits): Promise<void> {
+async function updateOverlap(
+  execution: Execution,
+  waiting: readonly StepRow[],
+  limits: ConcurrencyLimits,
+): Promise<void> {
   const { context, run, active } = execution;
   let overlapBytes = 0n;
   for (const [kind, running] of Map.groupBy(active.values(), (step) => step.kind)) {
     const sameKind = waiting.filter((step) => step.kind === kind);
-    overlapBytes += BigInt(context.engine.handlers.steps[kind].estimateOverlap?.(sameKind, running, limits) ?? 0);
+    overlapBytes += BigInt(
+      context.engine.handlers.steps[kind].estimateOverlap?.(sameKind, running, limits) ?? 0,
+    );
   }
-  if (overlapBytes !== run.overlapBytes) execution.run = await context.journal.writeRun(run, { overlapBytes });
+  if (overlapBytes !== run.overlapBytes)
+    execution.run = await context.journal.writeRun(run, { overlapBytes });
 }
 
 /** Selects the steps to start, applying the limits of each step's kind and concurrency group. */

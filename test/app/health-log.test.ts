@@ -35,6 +35,7 @@ const run: RunRow = {
   stepsTotal: 0,
   stepsDone: 0,
   stepsFailed: 0,
+  overlapBytes: 0n,
   bytesTotal: 0n,
   bytesDone: 0n,
   bytesPerSecond: null,

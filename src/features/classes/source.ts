@@ -1,5 +1,5 @@
-import { readSettings } from '../../inventory/settings.ts';
 import { fingerprintGeneration, isCopiedDisk } from '../../inventory/lineage/generation.ts';
+import { readSettings } from '../../inventory/settings.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getFeature, getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
@@ -119,7 +119,11 @@ async function describeTemplate(
     canLink: has,
     bytes: copied.reduce((sum, { size = 0 }) => sum + size, 0),
     memory: (config.memory ?? 0) * mebibyte,
-    content: { settings: readSettings(config.options), disks: config.disks, onboot: config.options['onboot'] === '1' },
+    content: {
+      settings: readSettings(config.options),
+      disks: config.disks,
+      onboot: config.options['onboot'] === '1',
+    },
     replicas: [],
     gone: false,
   };
@@ -153,5 +157,7 @@ async function findReplicas(
     },
     orderBy: { vmid: 'asc' },
   });
-  return rows.flatMap((row) => (row.node === null ? [] : [{ vmid: row.vmid, node: row.node, generation, storageNames: row.storageNames }]));
+  return rows.flatMap((row) =>
+    row.node === null ? [] : [{ vmid: row.vmid, node: row.node, generation, storageNames: row.storageNames }],
+  );
 }

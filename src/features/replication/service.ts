@@ -1,4 +1,3 @@
-import { getDefaultClusterLimit } from './policy/policy.ts';
 import { toNewStep } from '../../guests/index.ts';
 import {
   cancelRun,
@@ -19,6 +18,7 @@ import { adoptTemplate } from './adoption.ts';
 import { isPausedOrQuiet, readPolicies, readPolicy } from './effective-policy.ts';
 import { previewPlan } from './plan-preview.ts';
 import { resetPolicy, setPaused, setPolicy } from './policy-changes.ts';
+import { getDefaultClusterLimit } from './policy/policy.ts';
 import { removeReplicas } from './removals.ts';
 import { requestReplication } from './requests.ts';
 import { readRunWaits, type RunWait } from './run-waits.ts';
@@ -65,10 +65,12 @@ function createScheduler(engine: ReplicationRuntime): ClusterScheduler {
   return {
     isPaused: (clusterId) => isPausedOrQuiet(engine, clusterId),
     readLimits: async (clusterId) => {
-const { limits } = await readPolicy(engine, clusterId);
-const perCluster = limits.perCluster ?? getDefaultClusterLimit(await engine.store.prisma.node.count({ where: { clusterId } }));
-return { ...limits, perCluster };
-},
+      const { limits } = await readPolicy(engine, clusterId);
+      const perCluster =
+        limits.perCluster ??
+        getDefaultClusterLimit(await engine.store.prisma.node.count({ where: { clusterId } }));
+      return { ...limits, perCluster };
+    },
     runTimers: (cluster, signal) => runTimers(engine, cluster, signal),
     onPolicyChanged: (context) => refreshPlan({ ...context, engine }),
   };

@@ -1,4 +1,3 @@
-import { canReplaceSource } from '../source-selection.ts';
 import { fingerprintIdentity } from '../../inventory/lineage/generation.ts';
 import {
   StepFailure,
@@ -15,6 +14,7 @@ import { describeCopy, readSource, readSourceIfSame, type CopySource } from '../
 import { countCloned } from '../copy-progress.ts';
 import { describeHidden, inspectVmid, type PresentGuest, type GuestInspection } from '../inspection.ts';
 import { awaitUnlock, classifyOwnership, ensureMarked, fingerprintGuest, isComplete } from '../ownership.ts';
+import { canReplaceSource } from '../source-selection.ts';
 import { formatCloneState, readCloneState, requireVmid } from '../step-state.ts';
 import {
   awaitTask,

@@ -1,6 +1,6 @@
-import { verifyClone } from '../clone-source.ts';
 import type { StepContext, StepPhase, StepRow } from '../../jobs/index.ts';
 import { updateGuestConfig, type GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
+import { verifyClone } from '../clone-source.ts';
 import { isCopiedOnce } from '../copy-progress.ts';
 import { findOwnGuest } from '../ownership.ts';
 import { formatCloneState, nextPhase, readCloneState, type CloneOptions } from '../step-state.ts';

@@ -1,4 +1,3 @@
-import { withResult } from '../clone-source.ts';
 import { readCopiedBuildId } from '../../inventory/lineage/builds.ts';
 import { fingerprintIdentity, isCopiedDisk } from '../../inventory/lineage/generation.ts';
 import { formatMarker, markDescription } from '../../inventory/lineage/marker.ts';
@@ -8,6 +7,7 @@ import { getFeature, getGuestConfig, updateGuestConfig } from '../../proxmox/end
 import { convertToTemplate } from '../../proxmox/endpoints/guest-tasks.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { TaskResult } from '../../proxmox/tasks/polling.ts';
+import { withResult } from '../clone-source.ts';
 import type { PresentGuest } from '../inspection.ts';
 import { findOwnGuest } from '../ownership.ts';
 import { nextPhase, readCloneState } from '../step-state.ts';

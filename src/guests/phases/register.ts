@@ -1,9 +1,9 @@
-import { clonesCopy } from '../clone-source.ts';
 import { freshCopyColumns } from '../../inventory/drift.ts';
 import { readCopiedBuildId } from '../../inventory/lineage/builds.ts';
 import { readClusterAddress } from '../../inventory/template-rows.ts';
 import type { PhaseHandler, StepContext, StepRow } from '../../jobs/index.ts';
 import type { Database } from '../../store/database.ts';
+import { clonesCopy } from '../clone-source.ts';
 import { readCloneState, requireVmid } from '../step-state.ts';
 import { addAdvice } from '../volumes.ts';
 

@@ -14,7 +14,10 @@ interface Preparation {
  * Hashes the settings and CD media that a clone has after the given preparation. Two templates of one build
  * are interchangeable as the source of a step if their digests are equal.
  */
-export function digestContent({ settings, disks, onboot }: InheritedContent, { detach, remove }: Preparation): string {
+export function digestContent(
+  { settings, disks, onboot }: InheritedContent,
+  { detach, remove }: Preparation,
+): string {
   const media = disks
     .filter(({ cdrom, storage, hostDrive }) => cdrom && (storage !== undefined || hostDrive))
     .filter(({ drive }) => !detach.includes(drive))

@@ -37,8 +37,13 @@ describe('class base creation', () => {
   it('clones finished base templates to further nodes', async () => {
     classroom = await openClassroom({ nodes: 4 });
     await deploy({ teacherMachine: false, nodes: ['pve2', 'pve3', 'pve4'] });
-    const steps = await classroom.store.prisma.replicationStep.findMany({ where: { kind: 'CLASS_BASE' }, orderBy: { targetNode: 'asc' } });
-    expect(steps).toMatchObject(['pve1', 'pve1', 'pve2'].map((cloneSourceNode) => ({ cloneSourceNode, sourceVmid: original })));
+    const steps = await classroom.store.prisma.replicationStep.findMany({
+      where: { kind: 'CLASS_BASE' },
+      orderBy: { targetNode: 'asc' },
+    });
+    expect(steps).toMatchObject(
+      ['pve1', 'pve1', 'pve2'].map((cloneSourceNode) => ({ cloneSourceNode, sourceVmid: original })),
+    );
   });
 
   it('migrates the base templates to the requested nodes', async () => {

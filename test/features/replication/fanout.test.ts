@@ -12,7 +12,11 @@ async function open(nodes: number) {
   onTestFinished(() => lab.close());
   const control = (step: ControlStep) => lab.drive(lab.simulator.control(step));
   /** Runs replication, applies `change` once a step matches `when`, and returns the run's copy steps. */
-  async function run({ policy, when, change }: { policy?: object; when?: (step: StepRow) => boolean; change?: ControlStep } = {}) {
+  async function run({
+    policy,
+    when,
+    change,
+  }: { policy?: object; when?: (step: StepRow) => boolean; change?: ControlStep } = {}) {
     await lab.drive(lab.clock.sleep(60_000));
     const server = lab.boot({ policy });
     const stop = server.replicator.events.on('step', (step) => {
@@ -32,7 +36,8 @@ function listRoutes(steps: readonly StepRow[]): string[] {
   return steps.map(({ cloneSourceNode, targetNode, phase }) => `${cloneSourceNode}>${targetNode} ${phase}`);
 }
 
-const isCloningReplica = ({ phase, cloneSourceVmid, upid }: StepRow) => phase === 'CLONING' && cloneSourceVmid === 100 && upid !== null;
+const isCloningReplica = ({ phase, cloneSourceVmid, upid }: StepRow) =>
+  phase === 'CLONING' && cloneSourceVmid === 100 && upid !== null;
 const withoutLastNode = { nodes: { exclude: ['pve3'] } };
 
 test('finished replicas are sources for first copies and for replacements', async () => {
@@ -45,13 +50,20 @@ test('finished replicas are sources for first copies and for replacements', asyn
   expect(listRoutes(steps)).toEqual(tree);
   expect(steps[2]?.cloneSourceVmid).toBe(steps[0]?.vmid);
   const replica = { sourceVmid: 9000, sourceNode: 'pve1', state: 'PRESENT', integrity: 'VERIFIED' };
-  expect(await lab.store.prisma.template.findMany({ where: { isReplica: true } })).toMatchObject([replica, replica, replica]);
+  expect(await lab.store.prisma.template.findMany({ where: { isReplica: true } })).toMatchObject([
+    replica,
+    replica,
+    replica,
+  ]);
 });
 
 const changes: [string, ControlStep][] = [
   ['edited', { do: 'set-guest', vmid: 100, config: { memory: '64' } }],
   ['replaced', { do: 'set-guest', vmid: 100, config: { meta: 'ctime=1730000000' } }],
-  ['given another disk', { do: 'set-guest', vmid: 100, config: { scsi0: 'data:200/vm-200-disk-0.qcow2,size=1G' } }],
+  [
+    'given another disk',
+    { do: 'set-guest', vmid: 100, config: { scsi0: 'data:200/vm-200-disk-0.qcow2,size=1G' } },
+  ],
   ['made a regular guest', { do: 'set-guest', vmid: 100, config: { template: null } }],
   ['deleted', { do: 'remove-guest', vmid: 100 }],
 ];
@@ -65,7 +77,10 @@ test.each(changes)('a clone is discarded if its source replica is %s during the 
 
 test('a replica that is edited after its creation is not cloned', async () => {
   const lab = await open(4);
-  const steps = await lab.run({ when: ({ phase }) => phase === 'DONE', change: { do: 'set-guest', vmid: 100, config: { memory: '64' } } });
+  const steps = await lab.run({
+    when: ({ phase }) => phase === 'DONE',
+    change: { do: 'set-guest', vmid: 100, config: { memory: '64' } },
+  });
   expect(steps.map(({ phase }) => phase)).toEqual(['DONE', 'DONE', 'DONE']);
   expect(steps[2]?.cloneSourceNode).not.toBe('pve2');
   expect(lab.simulator.state().clusters[0]?.counts.clones).toBe(3);
@@ -77,7 +92,9 @@ test("a new node is served from a replica while the original's node is offline",
   await lab.run({ policy: withoutLastNode });
   await lab.control({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve1' } });
   expect(await lab.run({ policy: { templates: { exclude: { tags: ['gold'] } } } })).toEqual([]);
-  expect(await lab.run()).toMatchObject([{ phase: 'DONE', cloneSourceVmid: 100, sourceVmid: 9000, targetNode: 'pve3' }]);
+  expect(await lab.run()).toMatchObject([
+    { phase: 'DONE', cloneSourceVmid: 100, sourceVmid: 9000, targetNode: 'pve3' },
+  ]);
 });
 
 test('a clone that is stranded on an offline source node does not block its target', async () => {
@@ -102,6 +119,9 @@ test('the first time estimate accounts for the sources that the run will create'
     const measured = { ...run, bytesPerSecond: Number(run.bytesTotal) / 7, progressAt: new Date(0) };
     if (run.bytesTotal > 0n) estimates.push(estimateRunEnd(measured, 0) ?? 0);
   });
-  await lab.drive(server.replicator.start().then(() => server.replicator.settled()), () => estimates.length > 0);
+  await lab.drive(
+    server.replicator.start().then(() => server.replicator.settled()),
+    () => estimates.length > 0,
+  );
   expect(estimates[0]).toBe(3000);
 });

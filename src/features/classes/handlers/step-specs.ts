@@ -1,4 +1,11 @@
-import { digestContent, groupSources, type CloneOptionsInput, type CloneStepSpec, type RemoveStepSpec, type StepSpec } from '../../../guests/index.ts';
+import {
+  digestContent,
+  groupSources,
+  type CloneOptionsInput,
+  type CloneStepSpec,
+  type RemoveStepSpec,
+  type StepSpec,
+} from '../../../guests/index.ts';
 import { toRowKind } from '../../../inventory/template-rows.ts';
 import { parseClassSettings, splitList, type ClassRow } from '../model.ts';
 import type {
@@ -90,19 +97,28 @@ function toCloneOptions(
   };
 }
 
-function toSourceOptions(guest: PlannedGuest, { content, detach, storages }: GuestPlan, cloneStorage: string | undefined): Pick<CloneOptionsInput, 'content' | 'sources'> {
+function toSourceOptions(
+  guest: PlannedGuest,
+  { content, detach, storages }: GuestPlan,
+  cloneStorage: string | undefined,
+): Pick<CloneOptionsInput, 'content' | 'sources'> {
   const planned = guest.copy ?? guest.source;
   if (!planned || !content || !guest.alternatives) return {};
-  const sources = [{ ...planned, transfer: guest.transfer }, ...guest.alternatives].map(({ vmid, node, transfer }) => ({
-    vmid,
-    node,
-    method: fullCopyMethods[transfer],
-    cloneTarget: transfer === 'TARGET',
-    cloneStorage,
-    isFallback: transfer !== guest.transfer,
-    storages: listStorages({ ...guest, transfer, copy: { ...planned, node } }, storages),
-  }));
-  return { content: digestContent(content, { detach, remove: notInherited }), sources: groupSources(sources) };
+  const sources = [{ ...planned, transfer: guest.transfer }, ...guest.alternatives].map(
+    ({ vmid, node, transfer }) => ({
+      vmid,
+      node,
+      method: fullCopyMethods[transfer],
+      cloneTarget: transfer === 'TARGET',
+      cloneStorage,
+      isFallback: transfer !== guest.transfer,
+      storages: listStorages({ ...guest, transfer, copy: { ...planned, node } }, storages),
+    }),
+  );
+  return {
+    content: digestContent(content, { detach, remove: notInherited }),
+    sources: groupSources(sources),
+  };
 }
 
 function toRemovalSpec(

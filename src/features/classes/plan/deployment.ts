@@ -1,9 +1,9 @@
-import { addAlternatives } from './sources.ts';
 import { ClassError } from '../errors.ts';
 import { isCurrentBase, planBases, planCopy, type BaseChoice } from './bases.ts';
 import type { ClassFacts, NodeFacts } from './facts.ts';
 import { formatStudentName, formatTeacherName } from './names.ts';
 import { findUsableNodes, placeStudents } from './placement.ts';
+import { addAlternatives } from './sources.ts';
 import { checkSpace, computeStorageCapabilities, type StorageCapabilities } from './storage.ts';
 import type { GuestPlan, PlannedGuest } from './types.ts';
 import { countFree } from './vmid-range.ts';

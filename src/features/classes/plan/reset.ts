@@ -1,4 +1,3 @@
-import { addAlternatives } from './sources.ts';
 import { ClassError } from '../errors.ts';
 import type { ClassGuestInspection } from '../guest-inspection.ts';
 import { isCurrentBase, planBases } from './bases.ts';
@@ -13,6 +12,7 @@ import {
 } from './deployment.ts';
 import type { BaseFacts, ClassFacts, StudentFacts } from './facts.ts';
 import { findUsableNodes, placeStudents } from './placement.ts';
+import { addAlternatives } from './sources.ts';
 import { checkSpace, computeStorageCapabilities } from './storage.ts';
 import type { GuestPlan, PlannedGuest } from './types.ts';
 

@@ -6,9 +6,17 @@ import type { AlternativeSource, PlannedGuest } from './types.ts';
  * Adds the other templates that each guest can be cloned from. A clone of a local replica falls back to the
  * original. A base template that must be migrated can also come from a replica or from another new base.
  */
-export function addAlternatives(facts: ClassFacts, capabilities: StorageCapabilities, create: readonly PlannedGuest[]): PlannedGuest[] {
+export function addAlternatives(
+  facts: ClassFacts,
+  capabilities: StorageCapabilities,
+  create: readonly PlannedGuest[],
+): PlannedGuest[] {
   const { vmid, node } = facts.source;
-  const original: AlternativeSource = { vmid, node, transfer: capabilities.copyToTarget ? 'TARGET' : 'MIGRATE' };
+  const original: AlternativeSource = {
+    vmid,
+    node,
+    transfer: capabilities.copyToTarget ? 'TARGET' : 'MIGRATE',
+  };
   const holders = listHolders(facts, create).filter(
     (holder) =>
       facts.nodes.some((other) => other.name === holder.node && !findNodeBlocker(other, capabilities)) &&
@@ -25,7 +33,8 @@ export function addAlternatives(facts: ClassFacts, capabilities: StorageCapabili
 function listHolders({ spec, source }: ClassFacts, create: readonly PlannedGuest[]): AlternativeSource[] {
   const disks = source.drives.filter(({ use }) => use === 'DISK');
   const replicas = source.replicas.filter(
-    ({ storageNames }) => spec.storage !== undefined || disks.every(({ storage }) => storage === storageNames),
+    ({ storageNames }) =>
+      spec.storage !== undefined || disks.every(({ storage }) => storage === storageNames),
   );
   const bases = create.filter(({ role, transfer }) => role === 'BASE' && transfer === 'MIGRATE');
   return [

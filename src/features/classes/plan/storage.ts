@@ -87,7 +87,11 @@ export function checkSpace(facts: ClassFacts, create: readonly PlannedGuest[]): 
 }
 
 /** Tests whether a plan's full clones fit if the migrated clones are created on `sourceNode`. */
-export function reserveSpace({ spec, source, nodes, policy }: ClassFacts, create: readonly PlannedGuest[], sourceNode: string) {
+export function reserveSpace(
+  { spec, source, nodes, policy }: ClassFacts,
+  create: readonly PlannedGuest[],
+  sourceNode: string,
+) {
   const storages = nodes.flatMap((node) => node.storages.map((storage) => ({ ...storage, node: node.name })));
   const getKey = (node: string, name: string) =>
     getStorageKey({
@@ -110,7 +114,10 @@ export function reserveSpace({ spec, source, nodes, policy }: ClassFacts, create
   const ledger = createSpaceLedger(storages, policy);
   const permanent = ledger.reserve({ permanent: listUses(clones), temporary: [] });
   if ('reason' in permanent || !migrated) return permanent;
-  const temporary = ledger.reserve({ permanent: [], temporary: listUses([{ ...migrated, key: 'temporary', node: sourceNode }]) });
+  const temporary = ledger.reserve({
+    permanent: [],
+    temporary: listUses([{ ...migrated, key: 'temporary', node: sourceNode }]),
+  });
   return 'reason' in temporary ? temporary : { warnings: [...permanent.warnings, ...temporary.warnings] };
 }
 

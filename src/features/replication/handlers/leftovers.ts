@@ -208,7 +208,12 @@ export interface Reopening {
  */
 export function reopenStep(
   { step, inspection, isSuperseded = false }: LeftoverStep,
-  { runId, plan, request, offline }: { runId: number; plan: Plan; request?: PlanRequest; offline?: ReadonlySet<string | null> },
+  {
+    runId,
+    plan,
+    request,
+    offline,
+  }: { runId: number; plan: Plan; request?: PlanRequest; offline?: ReadonlySet<string | null> },
 ): Reopening {
   // Block the placement until the guest can be inspected. A hidden guest may never become readable, so an
   // explicit retry creates a copy with another VMID. If the source node is offline, another source takes over.
@@ -221,11 +226,15 @@ export function reopenStep(
   if (finished && inspection.address.node === step.targetNode)
     return { step, change: { ...doneColumns, bytesDone: step.bytesTotal }, active: false };
   const demand = findDemand(step, plan);
-  if (demand === 'UNKNOWN' || (demand === 'PLANNED' && isSuperseded)) return { step, change: {}, active: false };
+  if (demand === 'UNKNOWN' || (demand === 'PLANNED' && isSuperseded))
+    return { step, change: {}, active: false };
   return resumeStep(step, { runId, plan, demand });
 }
 
-function resumeStep(step: StepRow, { runId, plan, demand }: { runId: number; plan: Plan; demand: 'PLANNED' | 'EXCLUDED' }): Reopening {
+function resumeStep(
+  step: StepRow,
+  { runId, plan, demand }: { runId: number; plan: Plan; demand: 'PLANNED' | 'EXCLUDED' },
+): Reopening {
   const state = readCloneState(step);
   const reset = { runId, attempts: 0, notBefore: null, upid: null, finishedAt: null, refusedAt: null };
   if (demand === 'PLANNED' && state.verdict === undefined)

@@ -74,7 +74,9 @@ async function planRun(context: ReplicationRunContext, run: RunRow): Promise<Pla
   await signProvenMarkers({ ...engine, client, cache: cluster.cache, signal }, scan.observation);
   const leftovers = await findLeftoverSteps(context);
   const request = readManualRequest(run);
-  const offline = new Set(scan.observation.nodes.filter(({ state }) => state === 'OFFLINE').map(({ name }) => name));
+  const offline = new Set(
+    scan.observation.nodes.filter(({ state }) => state === 'OFFLINE').map(({ name }) => name),
+  );
   const reopened = leftovers.map((leftover) =>
     reopenStep(leftover, { runId: run.id, plan: scan.plan, request, offline }),
   );

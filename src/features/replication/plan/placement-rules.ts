@@ -1,4 +1,3 @@
-import { listSubstitutes } from './sources.ts';
 import { findNodeBlocker, type PlannedUpdate, type Reason, type Warning } from '../../../guests/index.ts';
 import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
 import type { ObservedStorage } from '../../../inventory/observation.ts';
@@ -18,6 +17,7 @@ import {
   permitsUpdate,
   planReplicaUpdate,
 } from './drift.ts';
+import { listSubstitutes } from './sources.ts';
 import type { PlanInput, PlannedPlacement, PlanRequest } from './types.ts';
 
 /** A template that must be copied to a node. `outdated` is the replica that the copy would replace. */
@@ -110,7 +110,9 @@ function findPlacementReasons(
   const pair = { source, node: node.name };
   const { policy } = input;
   // Replacing a replica requires a comparison with the source, so only first copies can do without it.
-  const hasSubstitute = !model.replicas.has(formatPlacementKey(source.vmid, node.name)) && listSubstitutes(source, { input, model }).length > 0;
+  const hasSubstitute =
+    !model.replicas.has(formatPlacementKey(source.vmid, node.name)) &&
+    listSubstitutes(source, { input, model }).length > 0;
   return {
     exclusion:
       findIntegrityExclusion(source) ??
@@ -119,7 +121,7 @@ function findPlacementReasons(
       findSameNameExclusion({ ...pair, policy, others: model.sameNames.others(source) }),
     blocker:
       findNodeBlocker(node, model) ??
-(hasSubstitute ? undefined : findSourceBlocker(source, model)) ??
+      (hasSubstitute ? undefined : findSourceBlocker(source, model)) ??
       findSharedStorageBlocker(pair, { input, model }),
   };
 }

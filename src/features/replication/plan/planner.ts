@@ -1,11 +1,7 @@
 import { createSpaceLedger, type Reason, type SpaceLedger } from '../../../guests/index.ts';
-import { listCopies, planSources } from './sources.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import { findUnknownPolicyNames } from '../policy/validation.ts';
-import {
-  buildClusterModel,
-  type PlanContext,
-} from './cluster-model.ts';
+import { buildClusterModel, type PlanContext } from './cluster-model.ts';
 import { listMetadataWarnings, listRepairWarnings } from './drift.ts';
 import {
   evaluatePlacement,
@@ -15,6 +11,7 @@ import {
 } from './placement-rules.ts';
 import { findRejectionBlocker } from './rejections.ts';
 import { planOriginalRemovals, planReplicaRemovals } from './removals.ts';
+import { listCopies, planSources } from './sources.ts';
 import { draftStep, type StepDraft } from './step-draft.ts';
 import type { PlannedPlacement, Plan, PlanInput, PlannedStep } from './types.ts';
 
@@ -31,7 +28,12 @@ export function planReplication(input: PlanInput): Plan {
     .flatMap((source) => model.nodes.map((node) => evaluatePlacement({ source, node }, { input, model })))
     .sort(bySizeDescending);
   const results = evaluations.map((evaluation) => planPlacement(evaluation, { input, model, ledger }));
-  const steps = blocker ? [] : addSources(results.flatMap(({ draft }) => draft ?? []), { input, model, ledger });
+  const steps = blocker
+    ? []
+    : addSources(
+        results.flatMap(({ draft }) => draft ?? []),
+        { input, model, ledger },
+      );
   const removals = blocker ? { now: [], later: [] } : planReplicaRemovals({ input, model }, steps);
   const originals = blocker ? { ready: [], deferred: [] } : planOriginalRemovals({ input, model });
   return {
@@ -89,7 +91,7 @@ function planPlacement(
   const draft = draftStep({
     source: candidate.source,
     reference,
-copies,
+    copies,
     target: candidate.node,
     policy: input.policy,
     model,

@@ -13,9 +13,14 @@ import {
 import { listDifferences, omittedScriptNote } from '../../../inventory/drift.ts';
 import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
 import { digestSettings, readBaselineNote } from '../../../inventory/settings.ts';
-import { findNodeExclusion } from '../policy/selection.ts';
-import { formatPlacementKey, type ObservedPlanTemplate, type PlanContext, type PlanTemplate } from './cluster-model.ts';
 import { formatOwnTags } from '../policy/replica-tags.ts';
+import { findNodeExclusion } from '../policy/selection.ts';
+import {
+  formatPlacementKey,
+  type ObservedPlanTemplate,
+  type PlanContext,
+  type PlanTemplate,
+} from './cluster-model.ts';
 import { findRoute, type CopyRoute } from './routes.ts';
 import type { StepDraft } from './step-draft.ts';
 
@@ -29,7 +34,11 @@ export function listCopies(source: PlanTemplate, context: PlanContext): Observed
   const replicas = listIntactReplicas(source, generation, context)
     // Accepted manual edits must not spread to other nodes.
     .filter(({ seen }) => listDifferences(seen.details, settings).length === 0)
-    .filter(({ seen }) => context.input.policy.tags !== undefined || formatOwnTags(seen.tags) === formatOwnTags(source.seen.tags));
+    .filter(
+      ({ seen }) =>
+        context.input.policy.tags !== undefined ||
+        formatOwnTags(seen.tags) === formatOwnTags(source.seen.tags),
+    );
   return [source, ...replicas];
 }
 
@@ -40,7 +49,9 @@ export function listSubstitutes(source: PlanTemplate, context: PlanContext): Obs
   if (!context.model.nodes.some(({ name, state }) => name === node && state === 'OFFLINE')) return [];
   if (row.onSharedStorage && context.input.policy.sharedStorage === 'skip') return [];
   return listIntactReplicas(source, row.generation, context)
-    .filter(({ seen: { details } }) => readBaselineNote(details.description) === digestSettings(details.settings))
+    .filter(
+      ({ seen: { details } }) => readBaselineNote(details.description) === digestSettings(details.settings),
+    )
     .filter(({ seen }) => !seen.details.description.includes(omittedScriptNote))
     .sort((a, b) => countMedia(b) - countMedia(a));
 }
@@ -49,16 +60,22 @@ function countMedia({ seen }: ObservedPlanTemplate): number {
   return seen.details.disks.filter(({ cdrom, storage }) => cdrom && storage !== undefined).length;
 }
 
-function listIntactReplicas(source: PlanTemplate, generation: string, { input, model }: PlanContext): ObservedPlanTemplate[] {
-  return model.nodes
-    .filter((node) => !findNodeBlocker(node, model) && !findNodeExclusion(input.policy, node.name))
-    .flatMap(({ name }) => model.replicas.get(formatPlacementKey(source.vmid, name)) ?? [])
-    .filter(isObserved)
-    .filter(({ integrity, seen, row }) => integrity === 'VERIFIED' && !seen.lock && !row?.passwordChangedAt)
-    .filter(({ lineage }) => lineage.marked && lineage.sourceGeneration === generation)
-    // A template that was temporarily a regular guest may have been modified.
-    .filter(({ row }) => !isReopenedSince(source.row, row) && !isReopenedSince(row, row))
-    .sort((a, b) => a.vmid - b.vmid);
+function listIntactReplicas(
+  source: PlanTemplate,
+  generation: string,
+  { input, model }: PlanContext,
+): ObservedPlanTemplate[] {
+  return (
+    model.nodes
+      .filter((node) => !findNodeBlocker(node, model) && !findNodeExclusion(input.policy, node.name))
+      .flatMap(({ name }) => model.replicas.get(formatPlacementKey(source.vmid, name)) ?? [])
+      .filter(isObserved)
+      .filter(({ integrity, seen, row }) => integrity === 'VERIFIED' && !seen.lock && !row?.passwordChangedAt)
+      .filter(({ lineage }) => lineage.marked && lineage.sourceGeneration === generation)
+      // A template that was temporarily a regular guest may have been modified.
+      .filter(({ row }) => !isReopenedSince(source.row, row) && !isReopenedSince(row, row))
+      .sort((a, b) => a.vmid - b.vmid)
+  );
 }
 
 function isObserved(item: PlanTemplate): item is ObservedPlanTemplate {
@@ -120,7 +137,11 @@ function toOptions({ method, clone, migrate }: CopyRoute) {
   };
 }
 
-function listHolders({ step, copies }: StepDraft, siblings: readonly StepDraft[], context: PlanContext): Holder[] {
+function listHolders(
+  { step, copies }: StepDraft,
+  siblings: readonly StepDraft[],
+  context: PlanContext,
+): Holder[] {
   const existing = copies.flatMap(({ vmid, seen: { kind, node, details } }) => {
     const resolved = resolveCopySource({ kind, node, disks: details.disks }, context.model.storages);
     return 'source' in resolved ? { vmid, layout: resolved.source } : [];
@@ -133,7 +154,9 @@ function listHolders({ step, copies }: StepDraft, siblings: readonly StepDraft[]
 
 /** Returns whether everything that one copy loses is also removed from the other. */
 function isSubset(lost: CopyPreparation, { detach, remove }: CopyPreparation): boolean {
-  return lost.detach.every((drive) => detach.includes(drive)) && lost.remove.every((key) => remove.includes(key));
+  return (
+    lost.detach.every((drive) => detach.includes(drive)) && lost.remove.every((key) => remove.includes(key))
+  );
 }
 
 /** Predicts the storages and formats of the copy that a step creates. */

@@ -1,4 +1,3 @@
-import { unknownGeneration } from '../../../inventory/lineage/marker.ts';
 import {
   blockedBy,
   digestContent,
@@ -13,6 +12,7 @@ import {
   type Warning,
 } from '../../../guests/index.ts';
 import { unknownFacts } from '../../../inventory/cluster-facts.ts';
+import { unknownGeneration } from '../../../inventory/lineage/marker.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
 import { formatReplicaName } from '../policy/replica-name.ts';
 import { getTargetStorage } from '../policy/selection.ts';
@@ -84,7 +84,10 @@ function getRouteCost(route: CopyRoute): number {
   return (route.temporary.length > 0 ? methodsByCost.length : 0) + methodsByCost.indexOf(route.method);
 }
 
-function routeFrom(copy: ObservedPlanTemplate, { target, policy, model }: DraftRequest): { route: CopyRoute; layout: CopySource } | { reason: Reason } {
+function routeFrom(
+  copy: ObservedPlanTemplate,
+  { target, policy, model }: DraftRequest,
+): { route: CopyRoute; layout: CopySource } | { reason: Reason } {
   const { kind, node, details } = copy.seen;
   const described = resolveCopySource({ kind, node, disks: details.disks }, model.storages);
   if ('reason' in described) return described;
@@ -109,7 +112,10 @@ interface SelectedRoute {
   route: CopyRoute;
 }
 
-function buildDraft(request: DraftRequest, { copy, route, layout }: SelectedRoute & { layout: CopySource }): Omit<StepDraft, 'copies'> {
+function buildDraft(
+  request: DraftRequest,
+  { copy, route, layout }: SelectedRoute & { layout: CopySource },
+): Omit<StepDraft, 'copies'> {
   const { reference, policy, model } = request;
   const { prepare, warnings } = prepareCopy(request, route);
   const step = buildStep(request, { copy, route, prepare });

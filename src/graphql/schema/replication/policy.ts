@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import {
-  getDefaultClusterLimit, replicationPolicySchema,
+  getDefaultClusterLimit,
+  replicationPolicySchema,
   type EffectivePolicy,
   type ReplicationPolicy,
 } from '../../../features/replication/index.ts';
@@ -139,16 +140,18 @@ const CopyLimits = defineOptionTypes('CopyLimits', shape.limits.unwrap(), {
     perTarget: { description: 'Maximum number of concurrent copies per target node.' },
     perStorage: { description: 'Maximum number of concurrent copies per storage.' },
     perCluster: {
-description: 'Maximum number of concurrent copies per cluster.',
-inputNote: 'Defaults to half the number of nodes, and at least 3.',
-outputNote: 'If `scalesWithNodes` is true, this is the limit for clusters of up to six nodes.',
-outputDefault: getDefaultClusterLimit(0) },
+      description: 'Maximum number of concurrent copies per cluster.',
+      inputNote: 'Defaults to half the number of nodes, and at least 3.',
+      outputNote: 'If `scalesWithNodes` is true, this is the limit for clusters of up to six nodes.',
+      outputDefault: getDefaultClusterLimit(0),
+    },
   },
 });
 
 builder.objectField(CopyLimits.output, 'scalesWithNodes', (t) =>
   t.boolean({
-    description: 'Whether the policy omits `perCluster`, so that the limit grows to half the number of nodes.',
+    description:
+      'Whether the policy omits `perCluster`, so that the limit grows to half the number of nodes.',
     resolve: (limits) => limits['perCluster'] === undefined,
   }),
 );

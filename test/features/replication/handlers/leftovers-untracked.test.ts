@@ -14,7 +14,7 @@ function planned(targetNode: string): PlannedStep {
     sourceVmid: 9000,
     sourceNode: 'pve1',
     sourceGeneration: '0123456789abcdef',
-    sourceDescription: '',
+    content: '',
     cloneSourceVmid: 9000,
     cloneSourceNode: 'pve1',
     targetNode,
