@@ -9,6 +9,8 @@ export const cliCommandNames = [
   'template',
   'family',
   'stats',
+  'status',
+  'removal',
   'replicate',
   'class',
   'cluster',
