@@ -54,7 +54,10 @@ export function selectFullClones<Step extends Schedulable>({
         b.step.bytes - a.step.bytes ||
         comparePlacements(a.step, b.step),
     )
-    .flatMap(({ step }) => (step.sources ?? [{}]).map((source) => ({ step, copy: { ...step, ...source } })));
+    .flatMap(
+      ({ step }) =>
+        step.sources?.map((source) => ({ step, copy: { ...step, ...source } })) ?? [{ step, copy: step }],
+    );
   const selected: Step[] = [];
   for (;;) {
     const active = [...running, ...selected];
