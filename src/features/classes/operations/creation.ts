@@ -119,6 +119,8 @@ const previewDefaults = {
   joinExpiresAt: null,
   joinNeverExpires: false,
   sourceTemplateId: null,
+  ownerId: null,
+  owner: null,
 } as const;
 
 /** Returns the deployment plan for a class without creating the class. */
