@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ChangeKind, HubEventKind } from '../../prisma/generated/sqlite/enums.ts';
+import { ChangeKind, HubEventKind, WebhookFormat } from '../../prisma/generated/sqlite/enums.ts';
 import { parseInput } from '../lib/validation.ts';
 import { WebhookError } from './errors.ts';
 
@@ -34,6 +34,7 @@ const secret = z
     (text) => !text.startsWith(standardPrefix) || (decodeStandardSecret(text)?.length ?? 0) >= minKeyBytes,
     `must contain at least ${minKeyBytes} base64-encoded bytes after "${standardPrefix}"`,
   );
+const format = z.enum(WebhookFormat);
 const kinds = z.array(z.enum(ChangeKind)).max(100);
 const events = z.array(z.enum(HubEventKind)).max(100);
 const clusterId = z.string().min(1).max(200);
@@ -41,6 +42,7 @@ const clusterId = z.string().min(1).max(200);
 export const createWebhookSchema = z.strictObject({
   url,
   secret,
+  format: format.optional(),
   /** Change kinds to deliver. If `kinds` and `events` are both empty, everything is delivered. */
   kinds: kinds.default([]),
   events: events.default([]),
@@ -50,7 +52,7 @@ export const createWebhookSchema = z.strictObject({
 
 /** Schema for a webhook update. Omitted fields are left unchanged. */
 export const updateWebhookSchema = z
-  .strictObject({ url, secret, kinds, events, clusterId: clusterId.nullable(), active: z.boolean() })
+  .strictObject({ url, secret, format, kinds, events, clusterId: clusterId.nullable(), active: z.boolean() })
   .partial();
 
 export type CreateWebhookInput = z.input<typeof createWebhookSchema>;
@@ -62,6 +64,11 @@ export function parseWebhookInput<Schema extends z.ZodType>(
   input: z.input<Schema>,
 ): z.output<Schema> {
   return parseInput(schema, input, ({ message, field }) => new WebhookError('INVALID_INPUT', message, field));
+}
+
+/** Returns a webhook's URL for display. The path of a notification URL is a credential, so it is masked. */
+export function displayWebhookUrl(webhook: { readonly url: string; readonly format: WebhookFormat }): string {
+  return webhook.format === 'JSON' ? webhook.url : `${new URL(webhook.url).origin}/***`;
 }
 
 function findUrlIssue(text: string): string | undefined {

@@ -58,11 +58,11 @@ export async function claimNextDelivery(
 
 /**
  * Builds a Prisma filter that matches a delivery only while this server's claim is current and the webhook's
- * URL and secret are unchanged.
+ * URL, format and secret are unchanged.
  */
 export function whereClaimed({ id, attempts, webhook }: ClaimedDelivery): Prisma.WebhookDeliveryWhereInput {
-  const { url, secret } = webhook;
-  return { id, attempts, deliveredAt: null, failedAt: null, webhook: { url, secret } };
+  const { url, format, secret } = webhook;
+  return { id, attempts, deliveredAt: null, failedAt: null, webhook: { url, format, secret } };
 }
 
 /** Releases this server's reservation of a webhook delivery, so that any server can retry it immediately. */
@@ -72,7 +72,7 @@ export async function releaseClaim({ prisma }: Store, delivery: ClaimedDelivery)
 
 /**
  * Schedules a webhook's pending deliveries for immediate retry and resets their attempt counts. Call this in
- * the transaction that changes the webhook's URL or secret.
+ * the transaction that changes the webhook's URL, format or secret.
  */
 export async function resetPendingDeliveries(database: Database, webhookId: number): Promise<void> {
   await database.webhookDelivery.updateMany({

@@ -14,6 +14,7 @@ import { WebhookError, webhookNotFoundError } from './errors.ts';
 import { lockEventTables, readLatestCursors, serializeKinds } from './fan-out.ts';
 import {
   createWebhookSchema,
+  displayWebhookUrl,
   parseWebhookInput,
   updateWebhookSchema,
   type CreateWebhookInput,
@@ -64,8 +65,8 @@ async function createWebhook(
   request: CreateWebhookRequest,
 ): Promise<Webhook> {
   const { idempotencyKey, ...input } = request;
-  const { url, secret, kinds, events, clusterId } = parseWebhookInput(createWebhookSchema, input);
-  const fields = { url, secret, kinds: serializeKinds(kinds), clusterId };
+  const { url, secret, format, kinds, events, clusterId } = parseWebhookInput(createWebhookSchema, input);
+  const fields = { url, secret, kinds: serializeKinds(kinds), clusterId, ...(format && { format }) };
   // Omit empty `events`, so that the input hash matches idempotency keys stored by older versions.
   const data = events.length === 0 ? fields : { ...fields, events: serializeKinds(events) };
   const { store, clock } = options;
@@ -105,7 +106,7 @@ async function createOnce(
 }
 
 /**
- * Updates a webhook. If the URL or secret changes, pending deliveries are retried immediately with the new
+ * Updates a webhook. If the URL, format or secret changes, pending deliveries are retried immediately with the new
  * values.
  */
 async function updateWebhook(
@@ -120,12 +121,16 @@ async function updateWebhook(
     await requireCluster(database, others.clusterId);
     const isActivating = active === true && !webhook.active;
     if (active === false && webhook.active) await deactivateWebhook(database, id, new Date(clock.now()));
-    const isUrlChanged = others.url !== undefined && others.url !== webhook.url;
-    if (isUrlChanged || secret !== undefined) await resetPendingDeliveries(database, id);
+    // A client that submits the masked URL that it has read does not intend to change the URL.
+    const url = others.url === displayWebhookUrl(webhook) ? webhook.url : (others.url ?? webhook.url);
+    const { format = webhook.format } = others;
+    if (url !== webhook.url || format !== webhook.format || secret !== undefined)
+      await resetPendingDeliveries(database, id);
     return database.webhook.update({
       where: { id },
       data: {
         ...others,
+        url,
         secret: secret && store.vault.encrypt(secret),
         active,
         kinds: kinds && serializeKinds(kinds),

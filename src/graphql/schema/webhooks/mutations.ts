@@ -8,11 +8,12 @@ import { builder } from '../builder.ts';
 import { ChangeKind, HubEventKind } from '../enums.ts';
 import { dropNulls, idempotencyKeyDescription, inputArgument } from '../inputs.ts';
 import { definePayload, runMutation } from '../payloads.ts';
-import { WebhookRef } from './types.ts';
+import { WebhookFormat, WebhookRef } from './types.ts';
 
 const webhookFields = {
   id: 'Global ID or database ID of the webhook.',
   url: 'HTTP or HTTPS URL that receives the deliveries. The URL must not contain credentials or exceed 2000 characters.',
+  format: 'Format of the deliveries. By default, a new webhook sends JSON.',
   secret:
     'Signing secret of 16 to 200 characters, preferably in the Standard Webhooks format `whsec_<base64>`. The API never returns the secret.',
   kinds:
@@ -32,6 +33,7 @@ const CreateWebhookInput = builder.inputType('CreateWebhookInput', {
   description: 'Input for `createWebhook`.',
   fields: (t) => ({
     url: t.string({ required: true, description: webhookFields.url }),
+    format: t.field({ type: WebhookFormat, description: webhookFields.format }),
     secret: t.string({ required: true, description: webhookFields.secret }),
     kinds: t.field({ type: [ChangeKind], description: webhookFields.kinds }),
     events: t.field({ type: [HubEventKind], description: webhookFields.events }),
@@ -45,6 +47,7 @@ const UpdateWebhookInput = builder.inputType('UpdateWebhookInput', {
   fields: (t) => ({
     id: t.id({ required: true, description: webhookFields.id }),
     url: t.string({ description: webhookFields.url }),
+    format: t.field({ type: WebhookFormat, description: webhookFields.format }),
     secret: t.string({ description: webhookFields.secret }),
     kinds: t.field({ type: [ChangeKind], description: webhookFields.kinds }),
     events: t.field({ type: [HubEventKind], description: webhookFields.events }),
@@ -85,7 +88,7 @@ builder.mutationFields((t) => ({
     authScopes: { hubAdmin: true },
     type: UpdatePayload,
     args: inputArgument(UpdateWebhookInput, 'The webhook to update and the new values of its fields.'),
-    description: 'Updates a webhook. Pending deliveries use the new URL and secret.',
+    description: 'Updates a webhook. Pending deliveries use the new URL, format and secret.',
     resolve: (_parent, { input: { id, clusterId, ...changes } }, context) =>
       runMutation(async () =>
         requireWebhooks(context).update(parseId('Webhook', id), { ...dropNulls(changes), clusterId }),

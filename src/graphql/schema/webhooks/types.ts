@@ -1,6 +1,7 @@
 import * as stored from '../../../../prisma/generated/sqlite/enums.ts';
 import type { RowRef } from '../../../store/sql/row-ref.ts';
 import { all, sql, type Sql } from '../../../store/sql/sql.ts';
+import { displayWebhookUrl } from '../../../webhooks/input.ts';
 import { nodeOptions } from '../../sql/fields.ts';
 import { pageComplexity, totalCountField, type PageArguments, type PagedList } from '../../sql/pagination.ts';
 import { resolvePage } from '../../sql/resolvers.ts';
@@ -8,6 +9,17 @@ import { builder } from '../builder.ts';
 import { splitList } from '../conversions.ts';
 import { ChangeKind, HubEventKind, RunOutcome } from '../enums.ts';
 import { TemplateChangeRef } from '../templates/changes.ts';
+
+export const WebhookFormat = builder.enumType(stored.WebhookFormat, {
+  name: 'WebhookFormat',
+  description: 'Format of the requests that a webhook sends.',
+  values: {
+    JSON: { description: 'Structured JSON for programs.' },
+    SLACK: { description: 'A sentence and a link for a Slack-compatible incoming webhook.' },
+    DISCORD: { description: 'A sentence and a link for a Discord webhook.' },
+    NTFY: { description: 'A sentence and a link for an ntfy topic.' },
+  },
+});
 
 const WebhookDeliveryState = builder.enumType('WebhookDeliveryState', {
   description: 'State of a webhook delivery.',
@@ -152,7 +164,12 @@ export const WebhookRef = builder.prismaNode('Webhook', {
     'An HTTP endpoint that receives template changes and events as signed POST requests. The API never returns the signing secret.',
   fields: (t) => ({
     databaseId: t.exposeInt('id', { description: 'Database ID of the webhook.' }),
-    url: t.exposeString('url', { description: 'Delivery URL.' }),
+    url: t.string({
+      select: { url: true, format: true },
+      description: 'Delivery URL. Unless the format is JSON, the path is a credential and is shown as `***`.',
+      resolve: (webhook) => displayWebhookUrl(webhook),
+    }),
+    format: t.expose('format', { type: WebhookFormat, description: 'Format of the deliveries.' }),
     kinds: t.field({
       type: [ChangeKind],
       select: { kinds: true },
