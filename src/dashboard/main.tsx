@@ -1,11 +1,14 @@
 /** Entry point of the dashboard, a single-page client of the public GraphQL API. */
+// The tokens declare the order of the CSS layers, so they must precede every page's styles.
+import './styles/tokens.css';
 import { render } from 'preact';
 import { App } from './app.tsx';
 import { applyColorScheme } from './layout/color-scheme.ts';
 import { startLiveUpdates } from './live/feed.ts';
-import './styles/tokens.css';
 import './styles/base.css';
 import './styles/parts.css';
+import './styles/page.css';
+import './styles/table.css';
 import './styles/pages.css';
 import './styles/overview.css';
 import './styles/runs.css';

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { showToast } from '../components/toasts.tsx';
 import { RequestError } from '../live/client.ts';
 import { graphql, type ResultOf } from '../live/graphql.ts';
 import { queryTexts as texts } from '../texts/common.ts';
@@ -35,18 +36,23 @@ interface ActionButtonProps {
   readonly children: ComponentChildren;
   readonly isPrimary?: boolean;
   readonly isDisabled?: boolean;
+  /** Toast message to show on success. */
+  readonly success?: string;
 }
 
 /** Renders a button that runs an action immediately. Errors are displayed beside the button. */
-export function ActionButton({ action, children, isPrimary, isDisabled }: ActionButtonProps) {
+export function ActionButton({ action, children, isPrimary, isDisabled, success }: ActionButtonProps) {
   const { isBusy, errors, run } = useAction();
+  const start = async () => {
+    if ((await run(action)) && success) showToast(success);
+  };
   return (
     <>
       <button
         type="button"
         class={isPrimary ? 'primary' : undefined}
         disabled={isBusy || isDisabled}
-        onClick={() => void run(action)}
+        onClick={() => void start()}
       >
         {children}
       </button>

@@ -1,6 +1,8 @@
+import { TriangleAlert } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useId, useRef, useState } from 'preact/hooks';
 import { Sheet } from '../components/sheet.tsx';
+import { showToast } from '../components/toasts.tsx';
 import { RequestError } from '../live/client.ts';
 import { sheetTexts as texts } from '../texts/common.ts';
 import { useAction, UserErrors, type Action, type UserError } from './action.tsx';
@@ -23,26 +25,34 @@ export interface ActionRequest {
   readonly confirm?: string;
 }
 
-interface ActionSheetProps<Plan> {
+interface ConfirmationProps {
   readonly title: string;
-  /** Label of the submit button. */
-  readonly start?: string;
+  /** Label of the submit button, which must name the action. */
+  readonly start: string;
   readonly isDestructive?: boolean;
+  /** Names the data that the action destroys. Shown as a warning; implies `isDestructive`. */
+  readonly warning?: string;
+  /** Toast message to show on success. */
+  readonly success?: string;
+  onClose(): void;
+}
+
+interface ActionSheetProps<Plan> extends ConfirmationProps {
   /** Returns the name the user must type to confirm, or undefined if no confirmation is required. */
   nameToConfirm?(plan: Plan): string | undefined;
   /** Returns whether the plan contains any changes. */
   hasWork?(plan: Plan): boolean;
   submit(request: ActionRequest): Promise<ActionResult<Plan>>;
   describe(plan: Plan): ComponentChildren;
-  onClose(): void;
 }
 
-/** Renders a dialog that shows the result of a dry run and lets the user start the action. */
+/** Renders a dialog that shows the result of a dry run and closes when the user has started the action. */
 export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
   const {
     title,
-    start = texts.start,
-    isDestructive,
+    start,
+    warning,
+    success = texts.started,
     nameToConfirm,
     hasWork,
     submit,
@@ -52,7 +62,7 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
   const key = useRef(crypto.getRandomValues(new Uint32Array(4)).join('-'));
   const [result, setResult] = useState<ActionResult<Plan>>();
   const [failure, setFailure] = useState<string>();
-  const [phase, setPhase] = useState<'planning' | 'planned' | 'starting' | 'started'>('planning');
+  const [phase, setPhase] = useState<'planning' | 'planned' | 'starting'>('planning');
   const [typed, setTyped] = useState('');
 
   const request = async (dryRun: boolean) => {
@@ -60,8 +70,13 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
     setFailure(undefined);
     try {
       const response = await submit({ dryRun, idempotencyKey: key.current, confirm: typed || undefined });
-      setResult(response);
-      setPhase(dryRun || response.userErrors.length > 0 ? 'planned' : 'started');
+      if (dryRun || response.userErrors.length > 0) {
+        setResult(response);
+        setPhase('planned');
+      } else {
+        showToast(success, response.runNumber);
+        onClose();
+      }
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
       setFailure(error.message);
@@ -76,10 +91,10 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
     result !== undefined &&
     (hasWork?.(result.plan) ?? result.userErrors.length === 0) &&
     (confirmName === undefined || typed === confirmName);
-  const action = phase !== 'started' && (
+  const action = (
     <button
       type="button"
-      class={isDestructive ? 'danger' : 'primary'}
+      class={getSubmitClass(props)}
       disabled={!isReady}
       onClick={() => void request(false)}
     >
@@ -88,19 +103,14 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
   );
   return (
     <Sheet title={title} onClose={onClose} actions={action}>
+      <DataLossWarning text={warning} />
       <div aria-live="polite">
         {phase === 'planning' && <p class="loading">{texts.planning}</p>}
         {failure !== undefined && <p class="notice bad">{failure}</p>}
         {result && <UserErrors errors={result.userErrors} />}
-        {result && phase !== 'started' && describe(result.plan)}
-        {phase === 'started' && (
-          <p class="notice good">
-            {texts.started}{' '}
-            {result?.runNumber !== undefined && <a href={`/runs/${result.runNumber}`}>{texts.seeRun}</a>}
-          </p>
-        )}
+        {result && describe(result.plan)}
       </div>
-      {confirmName !== undefined && phase !== 'started' && (
+      {confirmName !== undefined && (
         <label class="field">
           {texts.confirm(confirmName)}
           <input value={typed} onInput={({ currentTarget }) => setTyped(currentTarget.value)} />
@@ -110,35 +120,47 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
   );
 }
 
-interface FormSheetProps {
-  readonly title: string;
-  /** Label of the submit button. */
-  readonly start: string;
-  readonly isDestructive?: boolean;
-  readonly children: ComponentChildren;
+interface FormSheetProps extends ConfirmationProps {
+  readonly children?: ComponentChildren;
   readonly action: Action;
-  onClose(): void;
 }
 
 /** Shows a form or confirmation dialog that closes when its action succeeds. */
-export function FormSheet({ title, start, isDestructive, children, action, onClose }: FormSheetProps) {
+export function FormSheet(props: FormSheetProps) {
+  const { title, start, warning, success, children, action, onClose } = props;
   const { isBusy, errors, run } = useAction();
   const form = useId();
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
-    if (await run(action)) onClose();
+    if (!(await run(action))) return;
+    if (success) showToast(success);
+    onClose();
   };
   const button = (
-    <button form={form} class={isDestructive ? 'danger' : 'primary'} disabled={isBusy}>
+    <button form={form} class={getSubmitClass(props)} disabled={isBusy}>
       {start}
     </button>
   );
   return (
     <Sheet title={title} onClose={onClose} actions={button}>
+      <DataLossWarning text={warning} />
       <form id={form} onSubmit={(event) => void submit(event)}>
         <FieldErrorsContext.Provider value={errors}>{children}</FieldErrorsContext.Provider>
       </form>
       <UserErrors errors={errors} />
     </Sheet>
+  );
+}
+
+function getSubmitClass({ isDestructive, warning }: ConfirmationProps): string {
+  return isDestructive || warning ? 'primary danger' : 'primary';
+}
+
+function DataLossWarning({ text }: { text: string | undefined }) {
+  if (!text) return null;
+  return (
+    <p class="notice bad">
+      <TriangleAlert /> {text}
+    </p>
   );
 }

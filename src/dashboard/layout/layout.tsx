@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useLocation } from 'preact-iso/router';
 import { useEffect, useRef } from 'preact/hooks';
 import { formatDateTime, formatRate } from '../components/format.ts';
+import { Toasts } from '../components/toasts.tsx';
 import icon from '../icon.svg';
 import { activeRuns } from '../live/active-runs.ts';
 import { connectionStatus, dataUpdatedAt } from '../live/connection.ts';
@@ -67,6 +68,7 @@ export function Layout({ children }: { children: ComponentChildren }) {
           {texts.keys}
         </button>
       </footer>
+      <Toasts />
       <KeyboardShortcuts />
     </>
   );

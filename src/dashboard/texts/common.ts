@@ -25,10 +25,19 @@ export const pagerTexts = {
   next: 'Next',
 };
 
+export const pageTexts = { breadcrumbs: 'Breadcrumbs', docs: 'Read the guide' };
+
+export const tableTexts = {
+  filter: 'Filter…',
+  filterLabel: (table: string) => `Filter ${table}`,
+  selectAll: 'Select all',
+  noResults: 'No results.',
+};
+
 export const sheetTexts = {
   close: 'Close',
   planning: 'Loading preview…',
-  start: 'Start',
+  dismiss: 'Dismiss',
   started: 'Request accepted.',
   seeRun: 'View run',
   confirm: (name: string) => `Type “${name}” to confirm`,

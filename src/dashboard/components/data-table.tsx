@@ -1,0 +1,222 @@
+import {
+  createTable,
+  functionalUpdate,
+  getCoreRowModel,
+  getFilteredRowModel,
+  getSortedRowModel,
+  type ColumnDef,
+  type Table,
+} from '@tanstack/table-core';
+import { ArrowDown, ArrowUp, ChevronsUpDown } from 'lucide-preact';
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import { tableTexts as texts } from '../texts/common.ts';
+
+export interface Column<Row> {
+  /** Column header. Must be unique within the table. */
+  readonly name: string;
+  /** Returns the value to sort and filter by. Without this function, the column cannot be sorted. */
+  value?(row: Row): string | number | null | undefined;
+  /** Renders the cell. By default, the cell shows `value`. */
+  render?(row: Row): ComponentChildren;
+  /** Whether to right-align the column. On phones, the value is preceded by the column name. */
+  readonly isNumeric?: boolean;
+  /** Whether to hide the column on phones, where a row should fit on two lines. */
+  readonly isMinor?: boolean;
+  /** Whether the column contains the row's buttons. */
+  readonly isActions?: boolean;
+}
+
+interface DataTableProps<Row> {
+  /** Accessible name of the table. */
+  readonly label: string;
+  readonly rows: readonly Row[];
+  /** The first column is the row header. */
+  readonly columns: readonly Column<Row>[];
+  getKey(row: Row): string | number;
+  /** Initial sort order. By default, rows appear in the order given. */
+  readonly sort?: { readonly column: string; readonly isDescending?: boolean };
+  /** Whether to show a field that filters the rows by their column values. */
+  readonly hasFilter?: boolean;
+  /** Controls to show above the table, such as actions for the selected rows. */
+  readonly toolbar?: ComponentChildren;
+  /** Content that replaces the table if there are no rows, usually an `EmptyState`. */
+  readonly empty?: ComponentChildren;
+  /** Adds checkboxes. "Select all" applies to the rows that match the filter. */
+  readonly selection?: {
+    /** Keys of the selected rows, as strings. */
+    readonly keys: ReadonlySet<string>;
+    change(keys: Set<string>): void;
+    /** Returns the accessible name of a row's checkbox. */
+    getLabel(row: Row): string;
+    canSelect?(row: Row): boolean;
+  };
+}
+
+/** Renders a table with sorting, filtering and selection. On phones, each row is a title above its details. */
+export function DataTable<Row>(props: DataTableProps<Row>) {
+  const { label, columns, hasFilter, toolbar, empty, selection } = props;
+  const table = useTable(props);
+  const { rows } = table.getRowModel();
+  if (props.rows.length === 0 && empty) return <>{empty}</>;
+  return (
+    <div class="data-table">
+      {(hasFilter || toolbar) && (
+        <div class="toolbar">
+          {hasFilter && (
+            <input
+              type="search"
+              aria-label={texts.filterLabel(label)}
+              placeholder={texts.filter}
+              value={table.getState().globalFilter ?? ''}
+              onInput={({ currentTarget }) => table.setGlobalFilter(currentTarget.value)}
+            />
+          )}
+          {toolbar}
+        </div>
+      )}
+      <div class="scroll">
+        <table class={selection ? 'list selectable' : 'list'} aria-label={label}>
+          <thead>
+            <tr>
+              {selection && <SelectAll table={table} />}
+              {columns.map((column) => (
+                <ColumnHeader key={column.name} table={table} column={column} />
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map((row) => (
+              <tr key={row.id}>
+                {selection && (
+                  <td class="select">
+                    <input
+                      type="checkbox"
+                      aria-label={selection.getLabel(row.original)}
+                      checked={row.getIsSelected()}
+                      disabled={!row.getCanSelect()}
+                      onChange={() => row.toggleSelected()}
+                    />
+                  </td>
+                )}
+                {columns.map((column, index) => renderCell(column, row.original, index === 0))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+      {rows.length === 0 && (
+        <p class="no-rows" role="status">
+          {texts.noResults}
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** Connects a TanStack table to the component's state and props. */
+function useTable<Row>({ rows, columns, getKey, sort, selection }: DataTableProps<Row>): Table<Row> {
+  const [table] = useState(() =>
+    createTable<Row>({
+      data: [],
+      columns: [],
+      state: {},
+      initialState: { sorting: sort ? [{ id: sort.column, desc: sort.isDescending ?? false }] : [] },
+      onStateChange: () => undefined,
+      renderFallbackValue: null,
+      // Live updates replace the rows, which must not reset the state.
+      autoResetAll: false,
+      sortDescFirst: false,
+      getColumnCanGlobalFilter: () => true,
+      getCoreRowModel: getCoreRowModel(),
+      getFilteredRowModel: getFilteredRowModel(),
+      getSortedRowModel: getSortedRowModel(),
+    }),
+  );
+  const [state, setState] = useState(table.initialState);
+  const rowSelection = Object.fromEntries([...(selection?.keys ?? [])].map((key) => [key, true]));
+  table.setOptions((options) => ({
+    ...options,
+    data: [...rows],
+    columns: columns.map(defineColumn),
+    state: { ...state, rowSelection },
+    getRowId: (row) => String(getKey(row)),
+    enableRowSelection: ({ original }) => selection?.canSelect?.(original) ?? true,
+    onStateChange: setState,
+    onRowSelectionChange: (update) =>
+      selection?.change(new Set(Object.keys(functionalUpdate(update, rowSelection)))),
+  }));
+  return table;
+}
+
+const collator = new Intl.Collator('en', { numeric: true });
+
+function defineColumn<Row>({ name, value }: Column<Row>): ColumnDef<Row> {
+  if (!value) return { id: name };
+  return {
+    id: name,
+    accessorFn: (row) => value(row) ?? undefined,
+    sortUndefined: 'last',
+    sortingFn: (first, second) => {
+      const [left, right] = [value(first.original), value(second.original)];
+      if (typeof left === 'number' && typeof right === 'number') return left - right;
+      return collator.compare(String(left), String(right));
+    },
+  };
+}
+
+function SelectAll<Row>({ table }: { table: Table<Row> }) {
+  return (
+    <th scope="col" class="select">
+      <label>
+        <input
+          type="checkbox"
+          checked={table.getIsAllRowsSelected()}
+          indeterminate={table.getIsSomePageRowsSelected()}
+          onChange={() => table.toggleAllRowsSelected()}
+        />
+        <span class="hidden">{texts.selectAll}</span>
+      </label>
+    </th>
+  );
+}
+
+const directions = {
+  asc: { name: 'ascending', Icon: ArrowUp },
+  desc: { name: 'descending', Icon: ArrowDown },
+  none: { name: undefined, Icon: ChevronsUpDown },
+} as const;
+
+function ColumnHeader<Row>({ table, column }: { table: Table<Row>; column: Column<Row> }) {
+  const model = table.getColumn(column.name);
+  const { name, Icon } = directions[model?.getIsSorted() || 'none'];
+  return (
+    <th scope="col" class={getClassName(column)} aria-sort={name}>
+      {column.value ? (
+        <button type="button" onClick={() => model?.toggleSorting()}>
+          {column.name}
+          <Icon />
+        </button>
+      ) : (
+        column.name
+      )}
+    </th>
+  );
+}
+
+function renderCell<Row>(column: Column<Row>, row: Row, isHeader: boolean) {
+  const content = (column.render ?? column.value)?.(row);
+  return isHeader ? (
+    <th key={column.name} scope="row">
+      {content}
+    </th>
+  ) : (
+    <td key={column.name} class={getClassName(column)} data-name={column.name}>
+      {content}
+    </td>
+  );
+}
+
+function getClassName<Row>({ isNumeric, isMinor, isActions }: Column<Row>): string {
+  return [isNumeric && 'numeric', isMinor && 'minor', isActions && 'row-actions'].filter(Boolean).join(' ');
+}
