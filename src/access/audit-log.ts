@@ -1,6 +1,7 @@
 import type { Clock } from '../lib/clock.ts';
 import type { Log } from '../lib/log.ts';
 import type { Store } from '../store/store.ts';
+import { describeAuditTarget, isDryRun } from './audit-target.ts';
 import type { Caller } from './caller.ts';
 import { redactInput } from './redaction.ts';
 
@@ -57,7 +58,14 @@ export function createAuditLog(options: AuditLogOptions): AuditLog {
     record: async ({ caller, clientAddress, action, input }, work, toResult) => {
       const { name: actor, role, tokenId } = caller;
       const event = { actor, role, tokenId, clientAddress, action, input: redactInput(input) };
-      const { id } = await auditEvent.create({ data: { ...event, at: new Date(clock.now()) } });
+      const { id } = await auditEvent.create({
+        data: {
+          ...event,
+          target: describeAuditTarget(input),
+          dryRun: isDryRun(action, input),
+          at: new Date(clock.now()),
+        },
+      });
       const end = async (data: AuditResult) => {
         logger.info({ audit: id, ...event, ...data }, 'Audit');
         await auditEvent.update({ where: { id }, data: { ...data } }).catch((error: unknown) => {

@@ -12,8 +12,13 @@ export function redactInput(input: unknown): string {
   return text.length <= maxInputLength ? text : JSON.stringify(`${text.slice(0, maxInputLength)}…`);
 }
 
+/** Hides URL credentials in a string and limits its length. */
+export function redactText(text: string): string {
+  return truncate(hideCredentials(text));
+}
+
 function redact(value: unknown): unknown {
-  if (typeof value === 'string') return truncate(hideCredentials(value));
+  if (typeof value === 'string') return redactText(value);
   if (typeof value === 'bigint') return String(value);
   if (Array.isArray(value)) return value.map(redact);
   if (typeof value !== 'object' || value === null || value instanceof Date) return value;

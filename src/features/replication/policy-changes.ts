@@ -41,6 +41,22 @@ export async function setPolicy(
   };
 }
 
+/** Stores the effective policy with the given originals added to `templates.exclude`. */
+export async function excludeTemplates(
+  engine: ReplicationRuntime,
+  clusterId: string,
+  added: readonly number[],
+): Promise<void> {
+  const policy = (await readPolicies(engine, [clusterId])).get(clusterId)?.policy;
+  if (!policy || added.every((vmid) => policy.templates.exclude.vmids.includes(vmid))) return;
+  const { include, exclude } = policy.templates;
+  const vmids = [...new Set([...exclude.vmids, ...added])];
+  await setPolicy(engine, {
+    clusterId,
+    policy: { ...policy, templates: { include, exclude: { ...exclude, vmids } } },
+  });
+}
+
 /** Makes the cluster's worker plan again, so that placement statuses reflect the new policy. */
 function requestPlanRefresh(engine: ReplicationRuntime, cluster: EngineCluster): void {
   cluster.hasNewPolicy = true;

@@ -1,106 +1,14 @@
-import type { Template } from '../../../prisma/generated/sqlite/client.ts';
 import {
   checkOriginalRemoval,
   checkRemoval,
   checkRepurposed,
   describeHidden,
-  findConfirmationError,
   inspectVmid,
-  toNewStep,
-  toRemoveStepSpec,
-  type RemovalTarget,
   type RetiredOriginal,
 } from '../../guests/index.ts';
-import { fromRowKind } from '../../inventory/template-rows.ts';
-import {
-  createToken,
-  getCluster,
-  JobError,
-  submitRun,
-  type Engine,
-  type EngineCluster,
-} from '../../jobs/index.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
-import type { DeferredRemoval, KeepReason, RemovalRequest, RemovalResult, ReplicaRemoval } from './types.ts';
-
-type RequestedRemoval = RemovalTarget & ReplicaRemoval;
-
-/**
- * Queues the removal of replicas and reports which removals are currently blocked. Blocked removals are
- * queued too, and are checked again when their step executes.
- *
- * @throws {JobError} `TEMPLATE_NOT_FOUND`, `NOT_A_REPLICA`, `CLUSTER_NOT_FOUND`, `CONFIRMATION_NEEDED`, or
- * `CLUSTER_UNREACHABLE` (dry runs only).
- */
-export async function removeReplicas(engine: Engine, request: RemovalRequest): Promise<RemovalResult> {
-  const { clusterId, vmids, trigger, idempotencyKey, confirm, dryRun = false } = request;
-  const cluster = getCluster(engine, clusterId);
-  const uniqueVmids = [...new Set(vmids)];
-  const rows = await engine.store.prisma.template.findMany({
-    where: { clusterId, vmid: { in: uniqueVmids } },
-  });
-  const targets = uniqueVmids.map((vmid) => {
-    const row = rows.find((candidate) => candidate.vmid === vmid && candidate.state !== 'MISSING');
-    return toRequestedRemoval(row, { clusterId, vmid });
-  });
-  const preview = describeRemovals(await checkRemovals(cluster, targets, dryRun));
-  if (dryRun) return preview;
-  const unconfirmed = findConfirmationError({ count: uniqueVmids.length, name: clusterId, confirm });
-  if (unconfirmed !== undefined) throw new JobError('CONFIRMATION_NEEDED', unconfirmed);
-  const run = await submitRun(engine, {
-    kind: 'REMOVAL',
-    clusterId,
-    trigger,
-    idempotencyKey,
-    request: { vmids: uniqueVmids },
-    steps: targets.map((replica) => toNewStep(toRemoveStepSpec(replica, createToken(engine.random)))),
-  });
-  return { ...preview, run };
-}
-
-/**
- * Checks whether the removals are blocked. If the cluster is unreachable, a dry run fails, but a real run
- * continues because its steps repeat the check.
- */
-async function checkRemovals(
-  { id, client }: EngineCluster,
-  targets: readonly RequestedRemoval[],
-  dryRun: boolean,
-): Promise<PartitionedRemovals<RequestedRemoval>> {
-  try {
-    return await partitionRemovals({ client }, targets);
-  } catch (error) {
-    if (!isProxmoxError(error)) throw error;
-    if (!dryRun) return { remove: [...targets], keep: [] };
-    const message = `Cannot query cluster "${id}": ${error.message}`;
-    throw new JobError('CLUSTER_UNREACHABLE', message, { cause: error });
-  }
-}
-
-function toRequestedRemoval(
-  row: Template | undefined,
-  { clusterId, vmid }: { clusterId: string; vmid: number },
-): RequestedRemoval {
-  if (row === undefined || row.node === null) {
-    throw new JobError(
-      'TEMPLATE_NOT_FOUND',
-      `Template ${vmid} was not found in cluster ${clusterId}. Check the VMID or scan the cluster.`,
-    );
-  }
-  if (!row.isReplica || row.sourceVmid === null) {
-    throw new JobError('NOT_A_REPLICA', `Template ${vmid} is an original; only replicas can be removed.`);
-  }
-  if (row.isClassTemplate) {
-    const owner = row.classId === null ? 'a class' : `class ${row.classId}`;
-    throw new JobError(
-      'NOT_A_REPLICA',
-      `Template ${vmid} is a base template of ${owner}, whose VMs depend on it. To remove both the class and the template, run: hub class delete`,
-    );
-  }
-  const { node, name, kind, sourceVmid } = row;
-  return { vmid, node, name, sourceVmid, guestKind: fromRowKind(kind), cause: 'REQUESTED' };
-}
+import type { DeferredRemoval, KeepReason, ReplicaRemoval } from './types.ts';
 
 export interface RemovalCandidate {
   vmid: number;

@@ -193,7 +193,8 @@ async function computePlan(
   return deferRemovals(plan, decision.reasons);
 }
 
-async function readPlanInput(
+/** Combines a scan and a policy with the planning inputs from the database. */
+export async function readPlanInput(
   { engine, cluster, request }: ScanOptions,
   { ignoreRejections = false, ...basis }: PlanSources,
 ): Promise<PlanInput> {

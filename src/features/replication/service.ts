@@ -19,7 +19,7 @@ import { isPausedOrQuiet, readPolicies, readPolicy } from './effective-policy.ts
 import { previewPlan } from './plan-preview.ts';
 import { resetPolicy, setPaused, setPolicy } from './policy-changes.ts';
 import { getDefaultClusterLimit } from './policy/policy.ts';
-import { removeReplicas } from './removals.ts';
+import { removeReplicas } from './removal-requests.ts';
 import { requestReplication } from './requests.ts';
 import { readRunWaits, type RunWait } from './run-waits.ts';
 import type { ReplicationRuntime } from './runtime.ts';

@@ -112,10 +112,21 @@ export interface ScanReport {
   errorMessage?: string;
 }
 
-export interface RemovalRequest {
+/** Selects the replicas to remove. Exactly one field must be set. */
+export interface ReplicaSelection {
+  /** VMIDs of replicas. Originals and guests not created by Template Hub are rejected. */
+  vmids?: readonly number[];
+  /** VMIDs of the originals whose replicas are selected. */
+  sourceVmids?: readonly number[];
+  /** Selects the replicas that the policy excludes. */
+  excluded?: boolean;
+  all?: boolean;
+}
+
+export interface RemovalRequest extends ReplicaSelection {
   clusterId: string;
-  /** VMIDs of the replicas to remove. Originals and guests not created by Template Hub are rejected. */
-  vmids: readonly number[];
+  /** Whether to exclude the replicas' originals in the policy, so that no run recreates the replicas. */
+  excludeSources?: boolean;
   trigger: RunTrigger;
   /** The cluster ID, required as confirmation to remove more than `maxUnconfirmedRemovals` replicas. */
   confirm?: string;

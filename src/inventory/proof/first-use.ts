@@ -87,7 +87,13 @@ function savePins(
     const entry = { at: new Date(client.clock.now()), input: JSON.stringify({ clusterId, vmids }) };
     if (vmids.length > 0)
       await auditEvent.create({
-        data: { ...entry, actor: 'scan', action: 'trustOnFirstUse', outcome: 'DONE' },
+        data: {
+          ...entry,
+          actor: 'scan',
+          action: 'trustOnFirstUse',
+          target: `cluster ${clusterId}`,
+          outcome: 'DONE',
+        },
       });
     return true;
   });

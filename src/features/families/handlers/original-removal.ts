@@ -112,7 +112,9 @@ async function writeAuditEntry(
   const { count } = await database.auditEvent.updateMany({ where: key, data });
   // A removal that never started is not audited.
   if (count === 0 && outcome === 'STARTED')
-    await database.auditEvent.create({ data: { ...key, ...data, at } });
+    await database.auditEvent.create({
+      data: { ...key, ...data, at, target: `cluster ${clusterId}, VMID ${step.vmid}` },
+    });
 }
 
 /** Lists a cluster's original templates that are pending removal, with the reason if removal is blocked. */

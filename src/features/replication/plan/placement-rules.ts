@@ -169,6 +169,25 @@ function findExclusion(
   };
 }
 
+/**
+ * Lists the VMIDs of replicas that the policy excludes by template, node or shared storage. Omits replicas
+ * whose original is not verified to exist, because they may be its last copies.
+ */
+export function listExcludedReplicas({ input, model }: PlanContext): number[] {
+  const isExcluded = (source: PlanTemplate, node: string) =>
+    findNodeExclusion(input.policy, node) ??
+    findTemplateExclusion(input.policy, toSelectable(source), true) ??
+    findSharedStorageExclusion({ source, node }, { input, model });
+  return model.sources
+    .filter(({ seen, integrity }) => seen && integrity === 'VERIFIED')
+    .flatMap((source) =>
+      model.nodes
+        .filter(({ name }) => isExcluded(source, name))
+        .flatMap(({ name }) => model.replicas.get(formatPlacementKey(source.vmid, name)) ?? []),
+    )
+    .map(({ vmid }) => vmid);
+}
+
 /** Uses the last known tags and pool of a template that the scan could not read. */
 function toSelectable({ vmid, name, seen, row }: PlanTemplate): SelectableTemplate {
   if (seen) return { vmid, name, tags: seen.tags, pool: seen.pool };

@@ -1,7 +1,7 @@
 import * as stored from '../../../../prisma/generated/sqlite/enums.ts';
 import type { Caller } from '../../../access/caller.ts';
 import { getTokenState, parseTokenClusters } from '../../../access/token.ts';
-import { all } from '../../../store/sql/sql.ts';
+import { all, sql } from '../../../store/sql/sql.ts';
 import { readCallerUncached, readTimeUncached } from '../../context.ts';
 import { nodeOptions } from '../../sql/fields.ts';
 import { writeOperators } from '../../sql/filters.ts';
@@ -165,6 +165,12 @@ const AuditEventRef = builder.prismaNode('AuditEvent', {
       nullable: true,
       description: 'The mutation input as JSON, without secrets.',
     }),
+    target: t.exposeString('target', {
+      nullable: true,
+      description:
+        'The resources that the action names, such as `cluster lab, VMID 9000`. Null if none were recorded.',
+    }),
+    dryRun: t.exposeBoolean('dryRun', { description: 'Whether the action only previewed a change.' }),
     outcome: t.expose('outcome', { type: AuditOutcome, description: 'Outcome of the action.' }),
     code: t.exposeString('code', {
       nullable: true,
@@ -186,14 +192,25 @@ interface AuditArguments extends PageArguments {
   readonly action?: string | null;
   readonly outcome?: stored.AuditOutcome | null;
   readonly since?: Date | null;
+  readonly includeDryRuns?: boolean | null;
 }
 
 const auditList: PagedList<AuditArguments, Omit<AuditArguments, keyof PageArguments>> = {
   model: 'AuditEvent',
   orders: () => [{ column: 'id', direction: 'desc' }],
-  read: ({ actor, action, outcome, since }) => ({ actor, action, outcome, since }),
-  where: ({ since, ...equal }, row) =>
-    all([...equalColumns(equal, row), ...writeOperators({ gte: since }, row, 'at')]),
+  read: ({ actor, action, outcome, since, includeDryRuns }) => ({
+    actor,
+    action,
+    outcome,
+    since,
+    includeDryRuns,
+  }),
+  where: ({ since, includeDryRuns, ...equal }, row) =>
+    all([
+      ...equalColumns(equal, row),
+      ...writeOperators({ gte: since }, row, 'at'),
+      ...(includeDryRuns ? [] : [sql`(NOT ${row.column('dryRun')} OR ${row.column('outcome')} = 'DENIED')`]),
+    ]),
 };
 
 builder.queryField('auditEvents', (t) =>
@@ -206,6 +223,11 @@ builder.queryField('auditEvents', (t) =>
         actor: t.arg.string({ description: 'Return only entries for the caller with this name.' }),
         action: t.arg.string({ description: 'Filter by action, such as `replicate`.' }),
         outcome: t.arg({ type: AuditOutcome, description: 'Filter by outcome.' }),
+        includeDryRuns: t.arg.boolean({
+          defaultValue: false,
+          description:
+            'Whether to include actions that only previewed a change. Denied previews are always included.',
+        }),
         since: t.arg({
           type: 'DateTime',
           description: 'Return only entries that were recorded at or after this time.',

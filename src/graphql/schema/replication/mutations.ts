@@ -2,7 +2,7 @@ import type { ReplicationRun } from '../../../../prisma/generated/sqlite/client.
 import type { PlanPreview, RemovalResult } from '../../../features/replication/index.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { builder } from '../builder.ts';
-import { confirmDescription, idempotencyKeyDescription, inputArgument } from '../inputs.ts';
+import { confirmDescription, dropNulls, idempotencyKeyDescription, inputArgument } from '../inputs.ts';
 import { definePayload, MutationError, requireService, runMutation } from '../payloads.ts';
 import { ReplicationRunRef } from '../runs/types.ts';
 import { DeferredRemovalRef, ReplicaRemovalRef, ReplicationPlan } from './plan.ts';
@@ -125,10 +125,24 @@ function validatePlacements({
 }
 
 const RemoveReplicasInput = builder.inputType('RemoveReplicasInput', {
-  description: 'Input for `removeReplicas`.',
+  description: 'Input for `removeReplicas`. Set exactly one of `vmids`, `sourceVmids`, `excluded` and `all`.',
   fields: (t) => ({
     clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
-    vmids: t.intList({ required: true, description: 'VMIDs of the replicas to remove.' }),
+    vmids: t.intList({ description: 'VMIDs of the replicas to remove.' }),
+    sourceVmids: t.intList({
+      description: 'Removes every replica of the original templates with these VMIDs.',
+    }),
+    excluded: t.boolean({
+      description:
+        'Removes the replicas that the replication policy excludes by template, by node or because the original is on shared storage.',
+    }),
+    all: t.boolean({
+      description: 'Removes every replica in the cluster, except the base templates of classes.',
+    }),
+    excludeSources: t.boolean({
+      description:
+        'Whether to exclude the originals of the selected replicas from replication to all nodes. This saves a replication policy, which overrides the policy in the clusters file. Without it, the next run recreates the replicas that the policy requires.',
+    }),
     confirm: t.string({ description: confirmDescription('the cluster') }),
     dryRun: t.boolean({
       defaultValue: false,
@@ -171,12 +185,8 @@ builder.mutationField('removeReplicas', (t) =>
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>
         requireService(context, 'replicator').removeReplicas({
-          clusterId: input.clusterId,
-          vmids: input.vmids,
+          ...dropNulls(input),
           trigger: context.trigger,
-          confirm: input.confirm ?? undefined,
-          dryRun: input.dryRun ?? false,
-          idempotencyKey: input.idempotencyKey ?? undefined,
         }),
       ),
   }),

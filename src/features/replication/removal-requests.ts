@@ -1,0 +1,184 @@
+import type { Template } from '../../../prisma/generated/sqlite/client.ts';
+import {
+  findConfirmationError,
+  toNewStep,
+  toRemoveStepSpec,
+  type RemovalTarget,
+} from '../../guests/index.ts';
+import { fromRowKind } from '../../inventory/template-rows.ts';
+import {
+  createToken,
+  getCluster,
+  JobError,
+  submitRun,
+  type Engine,
+  type EngineCluster,
+} from '../../jobs/index.ts';
+import { isProxmoxError } from '../../proxmox/errors.ts';
+import { readPolicy } from './effective-policy.ts';
+import { buildClusterModel } from './plan/cluster-model.ts';
+import { listExcludedReplicas } from './plan/placement-rules.ts';
+import { excludeTemplates } from './policy-changes.ts';
+import { describeRemovals, partitionRemovals, type PartitionedRemovals } from './removals.ts';
+import type { ReplicationRuntime } from './runtime.ts';
+import { readPlanInput, scanOnce } from './scan.ts';
+import type { RemovalRequest, RemovalResult, ReplicaRemoval, ReplicaSelection } from './types.ts';
+
+type RequestedRemoval = RemovalTarget & ReplicaRemoval;
+
+/**
+ * Queues the removal of replicas and reports which removals are currently blocked. Blocked removals are
+ * queued too, and are checked again when their step executes.
+ *
+ * @throws {JobError} `INVALID_RUN_REQUEST`, `TEMPLATE_NOT_FOUND`, `NOT_A_REPLICA`, `CLUSTER_NOT_FOUND`,
+ * `CONFIRMATION_NEEDED` or `CLUSTER_UNREACHABLE`.
+ */
+export async function removeReplicas(
+  engine: Engine & ReplicationRuntime,
+  request: RemovalRequest,
+): Promise<RemovalResult> {
+  const { clusterId, trigger, idempotencyKey, confirm, excludeSources, dryRun = false } = request;
+  const cluster = getCluster(engine, clusterId);
+  const selection = parseSelection(request);
+  const { remove: targets, keep: unverified } = await selectReplicas(engine, cluster, selection);
+  const { remove, keep } = await checkRemovals(cluster, targets, dryRun);
+  const preview = describeRemovals({ remove, keep: [...keep, ...unverified] });
+  if (dryRun) return preview;
+  const unconfirmed = findConfirmationError({ count: targets.length, name: clusterId, confirm });
+  if (unconfirmed !== undefined) throw new JobError('CONFIRMATION_NEEDED', unconfirmed);
+  const run = await submitRun(engine, {
+    kind: 'REMOVAL',
+    clusterId,
+    trigger,
+    idempotencyKey,
+    request: { ...selection, ...(excludeSources && { excludeSources }) },
+    steps: targets.map((replica) => toNewStep(toRemoveStepSpec(replica, createToken(engine.random)))),
+  });
+  if (excludeSources)
+    await excludeTemplates(
+      engine,
+      clusterId,
+      selection.sourceVmids ?? targets.map(({ sourceVmid }) => sourceVmid),
+    );
+  return { ...preview, run };
+}
+
+function parseSelection({ vmids, sourceVmids, excluded, all }: ReplicaSelection): ReplicaSelection {
+  const selection = {
+    ...(vmids && { vmids: [...new Set(vmids)] }),
+    ...(sourceVmids && { sourceVmids }),
+    ...(excluded && { excluded }),
+    ...(all && { all }),
+  };
+  if (Object.keys(selection).length === 1) return selection;
+  throw new JobError(
+    'INVALID_RUN_REQUEST',
+    'Select the replicas with exactly one of "vmids", "sourceVmids", "excluded" and "all".',
+  );
+}
+
+async function selectReplicas(
+  engine: ReplicationRuntime,
+  cluster: EngineCluster,
+  { vmids, ...selection }: ReplicaSelection,
+): Promise<PartitionedRemovals<RequestedRemoval>> {
+  const clusterId = cluster.id;
+  if (vmids) {
+    const rows = await engine.store.prisma.template.findMany({
+      where: { clusterId, vmid: { in: [...vmids] }, state: { not: 'MISSING' } },
+    });
+    const byVmid = new Map(rows.map((row) => [row.vmid, row]));
+    return {
+      remove: vmids.map((vmid) => toRequestedRemoval(byVmid.get(vmid), { clusterId, vmid })),
+      keep: [],
+    };
+  }
+  const selected: PartitionedRemovals<RequestedRemoval> = { remove: [], keep: [] };
+  for (const row of await findMatchingReplicas(engine, cluster, selection)) {
+    const removal = toRequestedRemoval(row, { clusterId, vmid: row.vmid });
+    // A user's own template inherits the lineage marker of the replica that it was cloned from.
+    if (row.integrity === 'UNVERIFIED') {
+      const message = `Cannot verify that Template Hub created template ${row.vmid}. Check the template and remove it in Proxmox.`;
+      selected.keep.push({ ...removal, reason: { code: 'NOT_MANAGED', message } });
+    } else selected.remove.push(removal);
+  }
+  return selected;
+}
+
+/** Scans the cluster and returns the matching replicas, sorted by VMID. Class templates never match. */
+async function findMatchingReplicas(
+  engine: ReplicationRuntime,
+  cluster: EngineCluster,
+  { sourceVmids, excluded }: ReplicaSelection,
+): Promise<Template[]> {
+  const clusterId = cluster.id;
+  cluster.cache.guests.expire();
+  const { observation } = await scanOnce({ engine, cluster });
+  if (!observation.reachable || observation.guestsHidden) {
+    const cause = (observation.failure ?? observation.guestsHidden)?.message ?? 'the cluster is unreachable';
+    throw new JobError('CLUSTER_UNREACHABLE', `Cannot list the replicas of cluster "${clusterId}": ${cause}`);
+  }
+  const rows = await engine.store.prisma.template.findMany({
+    where: { clusterId, isClassTemplate: false, node: { not: null }, state: { not: 'MISSING' } },
+    orderBy: { vmid: 'asc' },
+  });
+  const replicas = rows.filter(({ isReplica, sourceVmid }) => isReplica && sourceVmid !== null);
+  if (sourceVmids) {
+    const known = new Set(rows.map(({ isReplica, sourceVmid, vmid }) => (isReplica ? sourceVmid : vmid)));
+    const unknown = sourceVmids.find((vmid) => !known.has(vmid));
+    if (unknown === undefined)
+      return replicas.filter((row) => sourceVmids.some((vmid) => vmid === row.sourceVmid));
+    const message = `Cluster ${clusterId} has no original template with VMID ${unknown}. See: hub template list --role original`;
+    throw new JobError('TEMPLATE_NOT_FOUND', message, { field: ['sourceVmids'] });
+  }
+  if (!excluded) return replicas;
+  const input = await readPlanInput(
+    { engine, cluster },
+    { observation, policy: await readPolicy(engine, clusterId) },
+  );
+  const matching = new Set(listExcludedReplicas({ input, model: buildClusterModel(input) }));
+  return replicas.filter(({ vmid }) => matching.has(vmid));
+}
+
+/**
+ * Checks whether the removals are blocked. If the cluster is unreachable, a dry run fails, but a real run
+ * continues because its steps repeat the check.
+ */
+async function checkRemovals(
+  { id, client }: EngineCluster,
+  targets: readonly RequestedRemoval[],
+  dryRun: boolean,
+): Promise<PartitionedRemovals<RequestedRemoval>> {
+  try {
+    return await partitionRemovals({ client }, targets);
+  } catch (error) {
+    if (!isProxmoxError(error)) throw error;
+    if (!dryRun) return { remove: [...targets], keep: [] };
+    const message = `Cannot query cluster "${id}": ${error.message}`;
+    throw new JobError('CLUSTER_UNREACHABLE', message, { cause: error });
+  }
+}
+
+function toRequestedRemoval(
+  row: Template | undefined,
+  { clusterId, vmid }: { clusterId: string; vmid: number },
+): RequestedRemoval {
+  if (row === undefined || row.node === null) {
+    throw new JobError(
+      'TEMPLATE_NOT_FOUND',
+      `Template ${vmid} was not found in cluster ${clusterId}. Check the VMID or scan the cluster.`,
+    );
+  }
+  if (!row.isReplica || row.sourceVmid === null) {
+    throw new JobError('NOT_A_REPLICA', `Template ${vmid} is an original; only replicas can be removed.`);
+  }
+  if (row.isClassTemplate) {
+    const owner = row.classId === null ? 'a class' : `class ${row.classId}`;
+    throw new JobError(
+      'NOT_A_REPLICA',
+      `Template ${vmid} is a base template of ${owner}, whose VMs depend on it. To remove both the class and the template, run: hub class delete`,
+    );
+  }
+  const { node, name, kind, sourceVmid } = row;
+  return { vmid, node, name, sourceVmid, guestKind: fromRowKind(kind), cause: 'REQUESTED' };
+}
