@@ -2,6 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { estimateRunEnd, type StepRow } from '../../../src/jobs/index.ts';
 import type { Simulator } from '../../../src/simulator/simulator.ts';
 import { createLaboratory } from './support/laboratory.ts';
+import { buildStep } from './support/rows.ts';
 import { buildWorld } from './support/small-world.ts';
 
 type ControlStep = Parameters<Simulator['control']>[0];
@@ -124,4 +125,19 @@ test('the first time estimate accounts for the sources that the run will create'
     () => estimates.length > 0,
   );
   expect(estimates[0]).toBe(3000);
+});
+
+test('a replica is not removed while a step of another run clones it', async () => {
+  const lab = await open(2);
+  await lab.run();
+  const { replicationStep } = lab.store.prisma;
+  await replicationStep.create({
+    data: buildStep({ id: 50, kind: 'CLASS_BASE', phase: 'CLONING', cloneSourceVmid: 100 }),
+  });
+  await lab.control({ do: 'set-guest', vmid: 9000, config: { meta: 'ctime=1730000000' } });
+  await lab.run();
+  expect(await replicationStep.findFirst({ where: { kind: 'REMOVE' } })).toMatchObject({
+    vmid: 100,
+    errorCode: 'BEING_COPIED',
+  });
 });

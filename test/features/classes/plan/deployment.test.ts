@@ -298,12 +298,12 @@ describe('the space for full clones of an 8 GiB template', () => {
     planDeployment({ ...facts, spec: { ...facts.spec, ...spec } }, { students: 4, teacher: true });
 
   it('is counted per node and excludes linked clones', () => {
-    expect(deploy(withFree([26, 18])).warnings).toEqual([]);
+    expect(deploy(withFree([34, 18])).warnings).toEqual([]);
   });
 
   it.each([
-    ['a base template', withFree([26, 17]), {}],
-    ['the teacher VM', withFree([25, 18]), {}],
+    ['a base template', withFree([34, 17]), {}],
+    ['the teacher VM', withFree([33, 18]), {}],
     ['the temporary clone', withFree([17, 90]), { nodes: ['pve2'] }],
     ['a clone on shared storage', withFree([25, 25], true), {}],
   ])('is insufficient if %s would use the reserve', (_, facts, spec) => {

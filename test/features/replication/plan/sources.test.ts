@@ -1,0 +1,43 @@
+import { expect, test } from 'vitest';
+import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
+import type { ClusterObservation } from '../../../../src/inventory/observation.ts';
+import { cluster, gibibyte, input, template } from './support/observed.ts';
+
+/** Lists the nodes from which pve3 can get its replica. */
+function listSourceNodes(observation: ClusterObservation) {
+  const { steps } = planReplication(input(observation));
+  const step = steps.find(({ targetNode }) => targetNode === 'pve3');
+  return step?.sources?.flatMap(({ holders }) => holders.map(({ node }) => node));
+}
+
+test.each([
+  ['local', ['pve1', 'pve2']],
+  ['san', ['pve1']],
+])('a replica without the ISO on %s is a source only if the new copy loses the ISO too', (storage, nodes) => {
+  const original = template({
+    vmid: 100,
+    node: 'pve1',
+    config: { scsi0: 'local:100/base-100-disk-0.raw,size=10G', ide2: `${storage}:iso/a.iso,media=cdrom` },
+  });
+  const replica = template({
+    vmid: 201,
+    node: 'pve2',
+    config: { scsi0: 'local:201/base-201-disk-0.raw,size=10G', ide2: 'none,media=cdrom' },
+    marker: { generation: original.details?.generation },
+  });
+  expect(listSourceNodes(cluster(original, replica))).toEqual(nodes);
+});
+
+test.each([
+  [125, ['pve1', 'pve2']],
+  [115, ['pve1']],
+])(
+  'a node with %i GiB free is a source only if a temporary clone fits beside its replica and the reserve',
+  (free, nodes) => {
+    const observation = cluster(template({ vmid: 100, node: 'pve1' }));
+    const storages = observation.storages.map((storage) =>
+      storage.node === 'pve2' ? { ...storage, available: free * gibibyte } : storage,
+    );
+    expect(listSourceNodes({ ...observation, storages })).toEqual(nodes);
+  },
+);
