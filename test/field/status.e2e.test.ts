@@ -17,7 +17,8 @@ describe('status reporting', { timeout: 120_000 }, () => {
   });
 
   it('counts blocked transfers until their link is removed', async () => {
-    const lab = await openScenario('link-formats', { links: [{ ...labToEdge, storage: 'local-lvm' }] });
+    const lab = await openScenario('link-options', { links: [labToEdge] });
+    await lab.delete(9002);
     expect((await lab.hub('link', 'plan')).stdout).toMatch(/^lab → edge: 2 blocked$/m);
     const { stdout } = await lab.run();
     expect(stdout).toMatch(/^lab: 2 blocked$/m);

@@ -1,6 +1,7 @@
 import { createStorageMap, type StorageMap } from '../../../guests/index.ts';
 import type { ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import { assessIntegrity, type IntegrityResult } from '../../../inventory/integrity.ts';
+import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
 import { resolveLineage, type Lineage } from '../../../inventory/lineage/lineage.ts';
 import type { ObservedNode, ObservedTemplate, TemplateDetails } from '../../../inventory/observation.ts';
 import { compareStrings } from '../../../lib/compare.ts';
@@ -157,3 +158,14 @@ export interface PlanTemplate extends IntegrityResult {
 }
 
 export type ObservedPlanTemplate = PlanTemplate & { seen: NonNullable<PlanTemplate['seen']> };
+
+/**
+ * Returns whether a replica has its source's disk content. It does not if its generation is known to differ from the
+ * source's, or if the source was turned into a regular guest at any time after the copy was made.
+ */
+export function isSameBuild({ lineage, row }: PlanTemplate, source: PlanTemplate): boolean {
+  if (isReopenedSince(source.row, row)) return false;
+  const generation = source.seen?.details.generation;
+  const { sourceGeneration } = lineage;
+  return generation === undefined || sourceGeneration === undefined || generation === sourceGeneration;
+}

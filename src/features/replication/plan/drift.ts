@@ -8,7 +8,7 @@ import {
 import type { IntegrityResult } from '../../../inventory/integrity.ts';
 import type { ObservedTemplate } from '../../../inventory/observation.ts';
 import { formatOwnTags } from '../policy/replica-tags.ts';
-import type { PlanContext, PlanTemplate } from './cluster-model.ts';
+import { isSameBuild, type PlanContext, type PlanTemplate } from './cluster-model.ts';
 
 /** Returns whether a run must update or replace a copy. */
 export function needsRepair({ integrity }: Pick<IntegrityResult, 'integrity'>): boolean {
@@ -71,11 +71,13 @@ type ReplicaPair = Record<'replica' | 'original', ObservedTemplate>;
 /** Warns about replicas whose pool or tags differ. These replicas are still served. */
 export function listMetadataWarnings({ input: { policy }, model }: PlanContext): string[] {
   const originals = new Map(
-    model.sources.filter(({ lineage }) => lineage.role === 'original').map(({ vmid, seen }) => [vmid, seen]),
+    model.sources.filter(({ lineage }) => lineage.role === 'original').map((source) => [source.vmid, source]),
   );
-  const pairs = [...model.replicas.values()].flat().flatMap(({ seen: replica, lineage, integrity }) => {
+  const pairs = [...model.replicas.values()].flat().flatMap((replica) => {
+    const { seen, lineage, integrity } = replica;
     const original = lineage.sourceReused ? undefined : originals.get(lineage.sourceVmid ?? 0);
-    return replica && original && integrity === 'VERIFIED' ? [{ replica, original }] : [];
+    if (!seen || !original?.seen || integrity !== 'VERIFIED') return [];
+    return isSameBuild(replica, original) ? [{ replica: seen, original: original.seen }] : [];
   });
   return [...listPoolWarnings(pairs, policy.pool), ...(policy.tags ? [] : listTagWarnings(pairs))];
 }

@@ -1,10 +1,10 @@
 import { findNodeBlocker, type PlannedUpdate, type Reason, type Warning } from '../../../guests/index.ts';
-import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
 import type { ObservedStorage } from '../../../inventory/observation.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
 import { type SelectableTemplate, findNodeExclusion, findTemplateExclusion } from '../policy/selection.ts';
 import {
   formatPlacementKey,
+  isSameBuild,
   type ClusterModel,
   type PlanContext,
   type PlanTemplate,
@@ -129,17 +129,6 @@ function findPlacementReasons(
 /** Returns whether a replica needs neither a replacement nor an update. */
 export function isCurrentReplica(replica: PlanTemplate, source: PlanTemplate): boolean {
   return isSameBuild(replica, source) && !needsRepair(replica);
-}
-
-/**
- * Returns whether a replica has its source's disk content. It does not if its generation is known to differ from the
- * source's, or if the source was turned into a regular guest at any time after the copy was made.
- */
-function isSameBuild({ lineage, row }: PlanTemplate, source: PlanTemplate): boolean {
-  if (isReopenedSince(source.row, row)) return false;
-  const generation = source.seen?.details.generation;
-  const { sourceGeneration } = lineage;
-  return generation === undefined || sourceGeneration === undefined || generation === sourceGeneration;
 }
 
 /** Returns the reason a source should not be replicated to a node, if any. */
