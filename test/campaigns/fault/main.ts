@@ -11,6 +11,7 @@ import { runMultiServerCampaign } from './multi-server/run.ts';
 import { replaySequence, runPeopleCampaign } from './people/campaign.ts';
 import { scenarios } from './scenarios.ts';
 import { killServers } from './server-kills/kill-servers.ts';
+import { planSourceRuns } from './sources/run.ts';
 import { createFailedReport, sumReports, type RunReport } from './support/execute-run.ts';
 import { planRuns, planTwoServers, type PlannedRun, type RunPlan } from './support/plan-runs.ts';
 import { executeInPool } from './support/pool.ts';
@@ -70,13 +71,22 @@ if (values.people) process.exit(await reportPeople(Number(values.shrink)));
 if (values.server) process.exit(await reportServerKills(Number(values.kills)));
 if (values.servers !== undefined) process.exit(await reportMultiServer(Number(values.servers)));
 
+// A tenth of the runs disrupt an intermediate source. Shared storage has no intermediate sources.
+const workload = values.links
+  ? 'links'
+  : (['replication', 'classes'] as const).find((name) => name === names[0]);
+const sourceRuns =
+  workload === undefined || values['two-servers']
+    ? []
+    : planSourceRuns(workload, { runs: Math.floor(runs / 10), seed });
+const otherRuns = runs - sourceRuns.length;
 const plan: RunPlan = values.families
   ? await planFamilyRuns({ runs: runs ?? 1, seed: seed ?? 1 })
   : values.links
-    ? await planLinks({ runs: runs ?? 1, seed: seed ?? 1, share: share ?? 0.2 })
+    ? await planLinks({ runs: otherRuns, seed: seed ?? 1, share: share ?? 0.2 })
     : { runs: [], sites: [] };
 for (const [index, scenario] of names.entries()) {
-  const part = Math.ceil(((runs ?? 1) - index) / names.length);
+  const part = Math.ceil((otherRuns - index) / names.length);
   const options = { scenario, runs: part, seed: seed ?? 1, share: share ?? 0.2 };
   if (values['two-servers']) plan.runs.push(...planTwoServers(options));
   else {
@@ -85,6 +95,7 @@ for (const [index, scenario] of names.entries()) {
     plan.sites.push(...planned.sites);
   }
 }
+plan.runs.push(...sourceRuns);
 const chosen = plan.runs.filter((_, index) => values.only === undefined || index === Number(values.only));
 const processes = chosen.filter(({ kind }) => kind === 'process').length;
 const aims = plan.runs.flatMap((run) =>
@@ -92,7 +103,7 @@ const aims = plan.runs.flatMap((run) =>
 );
 const covered = new Set(aims).size;
 printLine(
-  `scenario ${values.families ? 'families' : values.links ? 'links' : names.join(' and ')}, seed ${seed}: ${chosen.length} runs, ${processes} of them killed processes`,
+  `scenario ${values.families ? 'families' : values.links ? 'links' : names.join(' and ')}, seed ${seed}: ${chosen.length} runs, ${processes} of them killed processes, ${chosen.filter(({ kind }) => kind === 'source').length} disrupted a source`,
 );
 printLine(`${covered} of ${plan.sites.length} await sites are targeted by a kill`);
 

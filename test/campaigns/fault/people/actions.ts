@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import type { Role } from '../../../../src/access/caller.ts';
+import { disruptions } from '../sources/disruption.ts';
 import { findBuild, listNamesakes, rank, readVersion, type Build } from './model.ts';
 import type { Session } from './session.ts';
 import { dayMs, firstVmids, intendedRules, labLocations, storage, type Guest, type Rules } from './world.ts';
@@ -126,6 +127,14 @@ const hubActions = {
     await hub.start();
     await session.run();
   },
+  /** Publishes a build, and loses, edits, deletes or replaces one of its copies while that copy is cloned. */
+  'disrupt-source': choose(
+    () => ['lab', 'edge'].flatMap((cluster) => disruptions.map((disruption) => ({ cluster, disruption }))),
+    async (session, { cluster, disruption }) => {
+      await proxmoxActions.build(session, 0);
+      await session.runDisrupted(cluster, disruption);
+    },
+  ),
   /** Lets a grace period pass. */
   wait: async ({ hub, clock }) => {
     await hub.stop();

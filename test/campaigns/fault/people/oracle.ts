@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { Simulator } from '../../../../src/simulator/simulator.ts';
+import { tampered } from '../sources/disruption.ts';
 import type { Hub } from './hub.ts';
 import { findBuild, listNamesakes, rank, readVersion, type Build, type Model } from './model.ts';
 import { describeGuest, labLocations, listGuests, locations, type Guest, type Location } from './world.ts';
@@ -80,6 +81,8 @@ export class Oracle {
     const message = `${subject} is ${guest ? describeGuest(guest) : `the missing guest ${address.vmid}`}`;
     if (!guest || !build || this.#isTampered(guest) || !isExpected(build, guest))
       this.report('wrong_image', message);
+    else if (guest.config['ciuser'] === tampered)
+      this.report('wrong_image', `${message}, a copy of an edited source`);
     if (build?.revoked) this.report('revoked_served', message);
     return guest;
   }

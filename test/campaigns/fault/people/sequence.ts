@@ -21,6 +21,7 @@ const weights: Readonly<Record<string, number>> = {
   run: 8,
   build: 2,
   crash: 2,
+  'disrupt-source': 2,
   'edit-original': 2,
   promote: 2,
   rename: 2,

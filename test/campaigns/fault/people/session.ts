@@ -6,6 +6,7 @@ import {
 } from '../../../../src/simulator/simulator.ts';
 import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
+import { outageMs, SourceDisruptor, type Disruption } from '../sources/disruption.ts';
 import { Hub, type DatabaseFiles } from './hub.ts';
 import { checkRemoval, type Model } from './model.ts';
 import { Oracle } from './oracle.ts';
@@ -38,6 +39,7 @@ export class Session {
   readonly oracle: Oracle;
   readonly log: Log | undefined;
   #hasUnscannedChanges = false;
+  #disruptor: SourceDisruptor | undefined;
 
   constructor({ world, model, files, now }: Snapshot, log?: Log) {
     // The seed differs from that of the session that took the snapshot, so that UUIDs do not repeat.
@@ -170,6 +172,33 @@ export class Session {
     await this.oracle.checkStatus();
   }
 
+  /** Replicates, and disrupts the first replica or link copy in the cluster that is cloned. */
+  async runDisrupted(cluster: string, disruption: Disruption): Promise<void> {
+    const { simulator, clock, model, hub } = this;
+    const { change } = disruption;
+    this.#disruptor = new SourceDisruptor({
+      ...disruption,
+      simulator,
+      clock,
+      cluster,
+      isIntermediate: ({ config }) => this.copies.some(({ id }) => id === config['smbios1']),
+      onChange: ({ vmid, node, config: { smbios1: id = '' } }) => {
+        this.log?.(`  ${change} the source ${vmid} on ${node}`);
+        if (change === 'edit') model.edited.add(id);
+        if (change === 'replace') model.foreign.add(id);
+      },
+    });
+    await this.mutate('replicate', {});
+    this.#disruptor = undefined;
+    if (change === 'lose') {
+      await hub.stop();
+      await clock.advance(2 * outageMs);
+      await hub.start();
+    }
+    await simulator.control({ do: 'broadcast', cluster });
+    await this.scan();
+  }
+
   /** Forwards a request from Template Hub to the simulator, and checks it if it deletes a guest. */
   #handle(request: SimulatorRequest): ReturnType<Simulator['handle']> {
     if (request.method === 'DELETE') {
@@ -184,6 +213,7 @@ export class Session {
         if (reason !== undefined) this.oracle.report('unsafe_removals', `${message}, but ${reason}`);
       }
     }
-    return this.simulator.handle(request);
+    const send = () => this.simulator.handle(request);
+    return this.#disruptor?.intercept(request, send) ?? send();
   }
 }

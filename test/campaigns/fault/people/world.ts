@@ -3,10 +3,15 @@ import type { Simulator } from '../../../../src/simulator/simulator.ts';
 import type { GuestState } from '../../../../src/simulator/state.ts';
 import { readWorld, type WorldInput } from '../../../../src/simulator/world/schema.ts';
 
-/** Originals are built in `lab`, and a link sends the family's originals to `edge`. */
+/**
+ * Originals are built in `lab`, and a link sends the family's originals to `edge`. Four nodes are the minimum
+ * for which a new replica becomes a source.
+ */
 export const locations = [
   { clusterId: 'lab', node: 'pve1', ip: '10.0.0.11' },
   { clusterId: 'lab', node: 'pve2', ip: '10.0.0.12' },
+  { clusterId: 'lab', node: 'pve3', ip: '10.0.0.13' },
+  { clusterId: 'lab', node: 'pve4', ip: '10.0.0.14' },
   { clusterId: 'edge', node: 'edge1', ip: '10.0.1.11' },
   { clusterId: 'edge', node: 'edge2', ip: '10.0.1.12' },
 ] as const;
@@ -49,7 +54,7 @@ export async function buildWorld(): Promise<WorldInput> {
 
 export function buildClustersFile({ family, keep }: Rules): object {
   return {
-    clusters: [locations[0], locations[2]].map(({ clusterId, ip }) => ({
+    clusters: [locations[0], locations[4]].map(({ clusterId, ip }) => ({
       id: clusterId,
       host: ip,
       fingerprint,

@@ -14,7 +14,7 @@ export interface Violations {
   lost: string[];
   /** Unmanaged guests that were deleted. */
   foreignDeleted: string[];
-  /** Incorrect results of `resolveTemplate`. */
+  /** Incorrect results of `resolveTemplate`, and copies with the wrong content. */
   wrongResolutions: string[];
   /** Guests that have a lineage marker but no database row. */
   forgotten: string[];

@@ -2,6 +2,7 @@ import type { KillPoint } from '../../../features/replication/support/life.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
 import type { LinkRun } from '../links/link-run.ts';
 import { findScenario } from '../scenarios.ts';
+import type { SourceRun } from '../sources/run.ts';
 import { runInProcess } from './run-in-process.ts';
 import { sampleEvenly } from './sampling.ts';
 
@@ -10,6 +11,7 @@ export type PlannedRun =
   | { kind: 'in-process'; scenario: string; seed: number; share: number; killAt: readonly KillPoint[] }
   | { kind: 'two-servers'; scenario: string; seed: number }
   | ({ kind: 'links' } & Omit<LinkRun, 'observe' | 'trace'>)
+  | SourceRun
   | { kind: 'quarter'; seed: number; killAt: readonly KillPoint[] }
   | { kind: 'process'; scenario: string; seed: number; share: number; killAfterMs: number };
 
