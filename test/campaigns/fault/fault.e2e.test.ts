@@ -49,6 +49,11 @@ test('a cross-cluster link transfers each template exactly once despite server c
   expect(sumReports(reports)).toMatchObject({ converged: chosen.length, unreported: 0, ...nothing });
 }, 300_000);
 
+test('a replica that is replaced just before it is cloned does not spread its image', async () => {
+  const run = { kind: 'source', workload: 'replication', change: 'replace', when: 'before', seed: 1 } as const;
+  expect(await executePlannedRun(run)).toMatchObject({ clean: true, violations: emptyViolations() });
+}, 300_000);
+
 test('resolveTemplate returns only valid templates across server crashes', async () => {
   // Simulate three weeks. `npm run fault -- --families` simulates the whole quarter.
   const killAt = [{ point: 150 }, { point: 400 }, { point: 700 }];

@@ -136,16 +136,13 @@ function isSameGuest(a: GuestState, b: GuestState): boolean {
   return a.config['smbios1'] === b.config['smbios1'];
 }
 
-/** Lists the other templates that inherited the change. */
+/** Lists the guests that inherited the change. Student VMs may inherit the settings of an edited base template. */
 function findTampered({ guests, volumes }: ClusterState, changed: GuestState): string[] {
+  const hasWrongImage = ({ vmid }: GuestState) => volumes.some((volume) => volume.vmid === vmid && volume.image === tampered);
   return guests
-    .filter((guest) => guest.template && !isSameGuest(guest, changed))
-    .filter(
-      ({ vmid, config }) =>
-        config['ciuser'] === tampered ||
-        volumes.some((volume) => volume.vmid === vmid && volume.image === tampered),
-    )
-    .map(({ vmid, node }) => `template ${vmid} on ${node} inherited the change`);
+    .filter((guest) => !isSameGuest(guest, changed))
+    .filter((guest) => hasWrongImage(guest) || (guest.template && guest.config['ciuser'] === tampered))
+    .map(({ name, vmid, node }) => `${name} (${vmid} on ${node}) inherited the change`);
 }
 
 /** Deletes an edited or replaced source, which only a person may do. Returns a violation if it is already gone. */
