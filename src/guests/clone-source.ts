@@ -96,7 +96,12 @@ async function findGeneration(
   step: StepRow,
   { address, config }: Guest,
 ): Promise<string> {
-  if (address.vmid === step.sourceVmid) return fingerprintGeneration(address.kind, config);
+  if (address.vmid === step.sourceVmid) {
+    const generation = fingerprintGeneration(address.kind, config);
+    if (!clonesKnownBase(step) || generation === step.sourceGeneration) return generation;
+    const message = `Cannot clone base template ${address.vmid}: the template or its disks changed after the run was planned. Check the template, then repeat the request.`;
+    throw new StepFailure('give-up', { code: 'SOURCE_CHANGED', message });
+  }
   const marker = parseMarker(config.description, address.vmid);
   const isCurrent = marker?.source === step.sourceVmid && marker.generation === step.sourceGeneration;
   if (
@@ -150,16 +155,21 @@ export function clonesCopy({ cloneSourceVmid, sourceVmid }: StepRow): boolean {
   return cloneSourceVmid !== null && cloneSourceVmid !== sourceVmid;
 }
 
+/** Returns whether a step must clone one specific build of a base template. No later run corrects a student VM. */
+function clonesKnownBase({ kind, sourceGeneration }: StepRow): boolean {
+  return kind === 'CLASS_STUDENT' && sourceGeneration !== null;
+}
+
 /**
- * Checks a finished clone of another copy. The clone itself is compared too, because an edit of the source may
- * have been undone. Later changes to the source cannot affect the clone.
+ * Checks a finished clone of another copy or a base template. The clone is compared too, because an edit of the
+ * source may have been undone. Later changes to the source cannot affect the clone.
  *
  * @throws {StepFailure} `SOURCE_CHANGED`
  */
 export async function verifyClone(context: StepContext, step: StepRow, clone: Guest): Promise<void> {
-  if (!clonesCopy(step) || readCloneState(step).prepared) return;
+  if (!(clonesCopy(step) || clonesKnownBase(step)) || readCloneState(step).prepared) return;
   if (hasExpectedContent(step, clone) && (await readSourceIfSame(context, step))) return;
-  const message = `Guest ${step.cloneSourceVmid} was changed or deleted while it was cloned, so clone ${clone.address.vmid} is discarded.`;
+  const message = `Guest ${step.cloneSourceVmid ?? step.sourceVmid} was changed or deleted while it was cloned, so clone ${clone.address.vmid} is discarded.`;
   throw new StepFailure('roll-back', { code: 'SOURCE_CHANGED', message });
 }
 

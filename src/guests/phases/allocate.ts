@@ -93,6 +93,7 @@ async function resolveSource(context: StepContext, step: StepRow): Promise<Parti
     return {
       sourceVmid: sourceStep.vmid,
       sourceNode: sourceStep.targetNode,
+      sourceGeneration: readCloneState(sourceStep).result?.generation ?? null,
       cloneSourceVmid: null,
       cloneSourceNode: null,
     };

@@ -49,8 +49,8 @@ test('a cross-cluster link transfers each template exactly once despite server c
   expect(sumReports(reports)).toMatchObject({ converged: chosen.length, unreported: 0, ...nothing });
 }, 300_000);
 
-test('a replica that is replaced just before it is cloned does not spread its image', async () => {
-  const run = { kind: 'source', workload: 'replication', change: 'replace', when: 'before', seed: 1 } as const;
+test('a base template that is replaced just before it is cloned does not spread its image', async () => {
+  const run = { kind: 'source', workload: 'classes', change: 'replace', when: 'before', seed: 1 } as const;
   expect(await executePlannedRun(run)).toMatchObject({ clean: true, violations: emptyViolations() });
 }, 300_000);
 

@@ -138,7 +138,8 @@ function isSameGuest(a: GuestState, b: GuestState): boolean {
 
 /** Lists the guests that inherited the change. Student VMs may inherit the settings of an edited base template. */
 function findTampered({ guests, volumes }: ClusterState, changed: GuestState): string[] {
-  const hasWrongImage = ({ vmid }: GuestState) => volumes.some((volume) => volume.vmid === vmid && volume.image === tampered);
+  const hasWrongImage = ({ vmid }: GuestState) =>
+    volumes.some((volume) => volume.vmid === vmid && volume.image === tampered);
   return guests
     .filter((guest) => !isSameGuest(guest, changed))
     .filter((guest) => hasWrongImage(guest) || (guest.template && guest.config['ciuser'] === tampered))
