@@ -14,6 +14,8 @@ export interface Caller {
   readonly clusters: readonly string[] | null;
   /** ID of the stored API token, or null for other credentials. */
   readonly tokenId: number | null;
+  /** The `sub` claim of a user who signed in with OIDC. */
+  readonly subject?: string;
 }
 
 /** The identity of a client that authenticates with `API_TOKEN`. */
@@ -28,6 +30,20 @@ export const systemCaller: Caller = { name: 'command line', role: 'ADMIN', clust
 /** Returns the caller's name for recording who performed an action, or undefined if authentication is off. */
 export function getActorName(caller: Caller): string | undefined {
   return caller === localAdmin ? undefined : caller.name;
+}
+
+/**
+ * Returns an identity that survives token rotation and changes of the display name. Returns undefined for the
+ * built-in administrators, which do not represent one person.
+ */
+export function getCallerId({ tokenId, subject }: Caller): string | undefined {
+  if (tokenId !== null) return `token:${tokenId}`;
+  return subject === undefined ? undefined : `oidc:${subject}`;
+}
+
+/** Checks whether the caller is an administrator, or an operator who owns the resource. */
+export function canManage(caller: Caller, { ownerId }: { ownerId: string | null }): boolean {
+  return hasRole(caller, ownerId === getCallerId(caller) ? 'OPERATOR' : 'ADMIN');
 }
 
 /** Checks whether the caller has the required role or a higher one. */

@@ -7,6 +7,7 @@ import type {
   Template,
   TemplateChange,
 } from '../../prisma/generated/sqlite/client.ts';
+import type { ClassStatus } from '../features/classes/index.ts';
 import { readRunWaits, type EffectivePolicy, type RunWait } from '../features/replication/index.ts';
 import { isReplicaOf, isSourceOf } from '../inventory/lineage/sql.ts';
 import type { Clock } from '../lib/clock.ts';
@@ -46,6 +47,8 @@ export interface Loaders {
   readonly policy: DataLoader<string, EffectivePolicy | null>;
   /** Loads the reason why a run is waiting, by run ID. Returns null if the run is not waiting. */
   readonly runWait: DataLoader<number, RunWait | null>;
+  /** Loads the live status of a class's VMs from Proxmox, by class ID. */
+  readonly classStatus: DataLoader<number, ClassStatus | undefined>;
 }
 
 interface LoaderOptions {
@@ -73,6 +76,10 @@ export function createLoaders({ store, services, clock }: LoaderOptions): Loader
         services.replicator?.readPolicies([...new Set(ids)]) ?? new Map<string, EffectivePolicy>(),
       null,
     ),
+    classStatus: createLoader<number, ClassStatus | undefined>(async (ids) => {
+      const load = async (id: number) => [id, await services.classes?.readStatus(id)] as const;
+      return new Map(await Promise.all([...new Set(ids)].map(load)));
+    }, undefined),
     runWait: createLoader<number, RunWait | null>(
       async (ids) => services.replicator?.findRunWaits(ids) ?? readRunWaits({ store, clock }, ids),
       null,

@@ -1,4 +1,4 @@
-import { hasRole, isHubAdmin, type Caller } from '../access/caller.ts';
+import { canManage, hasRole, isHubAdmin, type Caller } from '../access/caller.ts';
 import type { TokenService } from '../access/token-service.ts';
 import { findClass, type ClassService } from '../features/classes/index.ts';
 import type { Doctor } from '../features/doctor/index.ts';
@@ -60,7 +60,7 @@ export function guardServices(services: Services, access: { caller: Caller; stor
     },
     get classes() {
       const { classes } = services;
-      return classes && guardClasses(classes, guard);
+      return classes && guardClasses(classes, access.caller, guard);
     },
     get links() {
       const { links } = services;
@@ -95,7 +95,7 @@ function guardReplicator(inner: ReplicationService, guard: AccessGuard): Replica
     plan: async (request) => inner.plan({ ...request, clusterId: guard.resolveCluster(request.clusterId) }),
     adoptTemplate: async (request) =>
       inner.adoptTemplate({ ...request, clusterId: guard.requireCluster(request.clusterId) }),
-    cancel: async (runId) => inner.cancel(await guard.requireRun(runId)),
+    cancel: async (runId) => inner.cancel(await guard.requireCancellableRun(runId)),
     retry: async (runId, trigger) => inner.retry(await guard.requireRetryableRun(runId), trigger),
     pause: async (clusterId, by) => inner.pause(guard.requireCluster(clusterId), by),
     resume: async (clusterId) => inner.resume(guard.requireCluster(clusterId)),
@@ -131,7 +131,7 @@ function guardLinks(inner: LinkService, { clusters }: Caller, guard: AccessGuard
   };
 }
 
-function guardClasses(inner: ClassService, guard: AccessGuard): ClassService {
+function guardClasses(inner: ClassService, caller: Caller, guard: AccessGuard): ClassService {
   const requireClass = async <Input extends { readonly classId: number }>(input: Input) => ({
     ...input,
     classId: await guard.requireClass(input.classId),
@@ -141,13 +141,25 @@ function guardClasses(inner: ClassService, guard: AccessGuard): ClassService {
       inner.createClass({ ...input, clusterId: guard.requireCluster(input.clusterId) }),
     previewClass: async (input) =>
       inner.previewClass({ ...input, clusterId: guard.requireCluster(input.clusterId) }),
+    // This needs no guard: it is used only for classes already read within the caller's access scope.
+    readStatus: (classId) => inner.readStatus(classId),
+    updateClass: async (input) => {
+      if (input.ownerId !== undefined && !hasRole(caller, 'ADMIN'))
+        throw new RequestError('FORBIDDEN', 'Only an administrator can change the owner of a class.');
+      return inner.updateClass(await requireClass(input));
+    },
+    updateStudent: async (input) => inner.updateStudent(await requireClass(input)),
+    removeStudents: async (input) => inner.removeStudents(await requireClass(input)),
+    setPower: async (input) => inner.setPower(await requireClass(input)),
     deployClass: async (input) => inner.deployClass(await requireClass(input)),
     addStudents: async (input) => inner.addStudents(await requireClass(input)),
     resetStudent: async (input) => inner.resetStudent(await requireClass(input)),
     deleteClass: async (input) => inner.deleteClass(await requireClass(input)),
     registerClassTemplate: async (input) =>
       inner.registerClassTemplate({
-        ...(await requireClass(input)),
+        ...input,
+        // Existing integrations register templates for imported classes, which have no owner.
+        classId: await guard.requireClass(input.classId, { allowUnowned: true }),
         clusterId: guard.requireCluster(input.clusterId),
       }),
     attachMachine: async (input) => inner.attachMachine(await requireClass(input)),
@@ -168,13 +180,13 @@ export interface AccessGuard {
   readonly resolveCluster: (clusterId: string | undefined) => string | undefined;
   /** Checks that the caller can access the run. @throws {JobError} `RUN_NOT_FOUND` */
   readonly requireRun: (runId: number) => Promise<number>;
+  /** Checks that the caller can access the run and may manage its class, if it has one. */
+  readonly requireCancellableRun: (runId: number) => Promise<number>;
   /** Checks that the caller may retry the run. Retrying a removal requires the ADMIN role. */
   readonly requireRetryableRun: (runId: number) => Promise<number>;
-  /** Checks that the caller can access the class. @throws {ClassError} `CLASS_NOT_FOUND` */
-  readonly requireClass: (classId: number) => Promise<number>;
+  /** Checks that the caller may manage the class. Throws `CLASS_NOT_FOUND` or `FORBIDDEN`. */
+  readonly requireClass: (classId: number, options?: { allowUnowned: boolean }) => Promise<number>;
 }
-
-const destructiveRunKinds = new Set(['REMOVAL', 'CLASS_DELETE']);
 
 /** Creates the access checks for a caller. `store` must already be limited to data the caller may read. */
 function createAccessGuard({ caller, store }: { caller: Caller; store: Store }): AccessGuard {
@@ -182,6 +194,20 @@ function createAccessGuard({ caller, store }: { caller: Caller; store: Store }):
   const requireCluster = (clusterId: string) => {
     if (clusters === null || clusters.includes(clusterId)) return clusterId;
     throw clusterNotFound(describeUnknownCluster(clusterId, clusters));
+  };
+  const requireClass: AccessGuard['requireClass'] = async (classId, options) => {
+    const row = await findClass(store.prisma, classId);
+    if (canManage(caller, row) || (options?.allowUnowned && row.ownerId === null)) return row.id;
+    const ownership = row.owner === null ? 'has no owner' : `belongs to ${row.owner}`;
+    throw new RequestError(
+      'FORBIDDEN',
+      `Class "${row.name}" ${ownership}. Operators can change only their own classes; an administrator can assign the class to you.`,
+    );
+  };
+  const findManagedRun = async (runId: number) => {
+    const run = await getRun({ store }, runId);
+    if (run.classId !== null) await requireClass(run.classId);
+    return run;
   };
   return {
     requireCluster,
@@ -193,12 +219,13 @@ function createAccessGuard({ caller, store }: { caller: Caller; store: Store }):
       throw clusterNotFound(`Specify one of these clusters: ${clusters.join(', ')}.`);
     },
     requireRun: async (runId) => (await getRun({ store }, runId)).id,
+    requireCancellableRun: async (runId) => (await findManagedRun(runId)).id,
     requireRetryableRun: async (runId) => {
-      const { id, kind } = await getRun({ store }, runId);
-      if (!destructiveRunKinds.has(kind) || hasRole(caller, 'ADMIN')) return id;
+      const { id, kind } = await findManagedRun(runId);
+      if (kind !== 'REMOVAL' || hasRole(caller, 'ADMIN')) return id;
       throw new RequestError('FORBIDDEN', 'Only an administrator can retry a run that removes guests.');
     },
-    requireClass: async (classId) => (await findClass(store.prisma, classId)).id,
+    requireClass,
   };
 }
 

@@ -1,5 +1,5 @@
 import PQueue from 'p-queue';
-import type { Clock } from './clock.ts';
+import { sleepUnlessAborted, type Clock } from './clock.ts';
 
 /** Limits the number of concurrent tasks. Waiting tasks run in FIFO order. */
 export interface Limiter {
@@ -82,5 +82,21 @@ export async function abortable<Result>(work: Promise<Result>, signal?: AbortSig
     return await Promise.race([work, aborted.promise]);
   } finally {
     signal.removeEventListener('abort', stop);
+  }
+}
+
+/** Runs `work` with a signal that aborts after `ms` milliseconds on the given clock. */
+export async function withDeadline<Result>(
+  clock: Clock,
+  ms: number,
+  work: (signal: AbortSignal) => Promise<Result>,
+): Promise<Result> {
+  const deadline = new AbortController();
+  const timer = sleepUnlessAborted(clock, ms, deadline.signal).then(() => deadline.abort());
+  try {
+    return await work(deadline.signal);
+  } finally {
+    deadline.abort();
+    await timer;
   }
 }

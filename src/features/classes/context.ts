@@ -44,17 +44,23 @@ export async function findClass(database: Pick<Database, 'class'>, classId: numb
   throw new ClassError('CLASS_NOT_FOUND', `Class ${classId} does not exist.`, { field: ['classId'] });
 }
 
-/** Loads a class for deployment. Throws `CLASS_NOT_FOUND`, `CLASS_DELETED` or `CLASS_NOT_DEPLOYED`. */
-export async function findDeployableClass(
-  database: Pick<Database, 'class'>,
-  classId: number,
-): Promise<DeployableClass> {
+/** Loads a class that has not been deleted. Throws `CLASS_NOT_FOUND` or `CLASS_DELETED`. */
+export async function findLiveClass(database: Pick<Database, 'class'>, classId: number): Promise<ClassRow> {
   const classRow = await findClass(database, classId);
   if (classRow.state === 'DELETED' || classRow.state === 'DELETING') {
     throw new ClassError('CLASS_DELETED', `Class "${classRow.name}" was deleted. Create a new class.`, {
       field: ['classId'],
     });
   }
+  return classRow;
+}
+
+/** Loads a class for deployment. Throws `CLASS_NOT_FOUND`, `CLASS_DELETED` or `CLASS_NOT_DEPLOYED`. */
+export async function findDeployableClass(
+  database: Pick<Database, 'class'>,
+  classId: number,
+): Promise<DeployableClass> {
+  const classRow = await findLiveClass(database, classId);
   const { clusterId, sourceVmid, vmidFirst, vmidLast } = classRow;
   if (clusterId !== null && sourceVmid !== null && vmidFirst !== null && vmidLast !== null) {
     return { ...classRow, clusterId, sourceVmid, vmidFirst, vmidLast };

@@ -43,3 +43,14 @@ export class ClassError extends HubError {
     this.field = field;
   }
 }
+
+/** The error thrown for a roster with invalid lines. */
+export class RosterError extends ClassError {
+  /** One message per invalid line, starting with its line number. */
+  readonly issues: readonly string[];
+
+  constructor(issues: readonly string[], cause?: unknown) {
+    super('INVALID_INPUT', issues.join('\n'), { field: ['roster'], cause });
+    this.issues = issues;
+  }
+}

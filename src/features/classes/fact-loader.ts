@@ -58,6 +58,9 @@ export async function loadClassFacts(context: ClassContext, classRow: Deployable
     teacherPresent: hasTeacher(machines),
     bases: (await readBaseFacts(prisma, classRow)).filter((base) => !isPendingRemoval(base)),
     students: listStudents(machines),
+    roster: machines.flatMap(({ number, assignedTo, proxmoxUser }) =>
+      number === null ? [] : { number, assignedTo, proxmoxUser },
+    ),
     pendingRemovals,
   };
 }

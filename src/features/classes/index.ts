@@ -7,10 +7,14 @@
  */
 
 export { findClass } from './context.ts';
-export { ClassError } from './errors.ts';
+export { ClassError, RosterError } from './errors.ts';
+export { readClassFailures, type ClassFailure } from './failures.ts';
 export { finishClassRun, planPendingRemovals } from './handlers/class-run.ts';
 export { classBaseStepHandler, classMachineStepHandler } from './handlers/class-steps.ts';
 export { deleteGuestRecords, isAttached } from './handlers/guest-records.ts';
+export type { ClassStatus } from './live-status.ts';
+export { parseClassSettings } from './model.ts';
+export type { PowerResult } from './operations/power.ts';
 export type { ClassResult } from './operations/submission.ts';
 export type {
   ClassPlan,
@@ -19,6 +23,7 @@ export type {
   PlannedGuestRemoval,
   RetainedGuest,
 } from './plan/types.ts';
+export { formatRoster } from './roster.ts';
 export { createClassService, type ClassService } from './service.ts';
 export { findIncompleteGuests } from './state.ts';
 export { reconcileUntrackedGuests } from './untracked-guests.ts';

@@ -4,7 +4,7 @@ import { vmidSchema } from '../../lib/vmid.ts';
 import { ClassError } from './errors.ts';
 import { validateNamePattern } from './plan/names.ts';
 
-const maxStudents = 1000;
+export const maxStudents = 1000;
 
 const nonEmpty = z
   .string()
@@ -24,6 +24,25 @@ const snapshotName = z
     /^[A-Za-z][A-Za-z0-9_-]{1,39}$/,
     'must start with a letter and consist of 2 to 40 letters, digits, hyphens or underscores',
   );
+export const studentNameSchema = nonEmpty
+  .regex(/^\P{Cc}*$/u, 'must not contain line breaks or control characters')
+  .regex(/^[^\uFFFD]*$/, 'contains an unreadable character; save the file as UTF-8')
+  .refine(
+    (name) => !/[,;].*@/.test(name),
+    'includes a Proxmox user; use the same column separator on every line',
+  );
+/** A Proxmox user ID. List separators are excluded, because the ACL endpoint accepts several users. */
+export const proxmoxUserSchema = z
+  .string()
+  .max(64)
+  .regex(/^[^\s\p{Cc}:/,;!]+@[A-Za-z][\w.-]+$/u);
+/** CSV text with one student per line; see `parseRoster`. */
+const roster = z.string().max(500_000).optional();
+const ownerId = z
+  .string()
+  .regex(/^(token:[1-9]\d{0,8}|oidc:.+)$/, 'must be token:<ID> or oidc:<subject>')
+  .optional();
+const studentNumbers = z.array(z.int().positive()).max(maxStudents);
 const students = z.int().min(0).max(maxStudents);
 const classId = z.int().positive();
 const trigger = z.enum(['MUTATION', 'COMMAND']);
@@ -44,16 +63,25 @@ export const createClassSchema = z.strictObject({
   description: z.string().max(10_000).optional(),
   clusterId: nonEmpty,
   /** VMID of the original template. */
-  sourceVmid: vmidSchema,
+  sourceVmid: vmidSchema.optional(),
+  /** The template as `family@channel`, as an alternative to `sourceVmid`. */
+  source: z
+    .string()
+    .regex(/^[^@]+@[^@]+$/, 'must have the form family@channel')
+    .optional(),
+  roster,
+  ownerId,
+  /** Display name of the owner. */
+  owner: z.string().optional(),
   /** Nodes that may host student guests. Defaults to all nodes. */
   nodes: z.array(node).max(64).default([]),
   pool: nonEmpty.optional(),
   tags: z.array(tag).max(20).default([]),
-  namePattern: pattern.default('<class>-<n>'),
+  namePattern: pattern.optional(),
   /** The VMID range to reserve for the class. Defaults to a free range starting at 10000 or higher. */
   vmids: range.optional(),
-  /** Expected number of students. Determines the size of the default VMID range. */
-  students: students.default(30),
+  /** Number of students. Defaults to the length of the roster, or 30 without a roster. */
+  students: students.optional(),
   teacherMachine: z.boolean().default(true),
   storage: nonEmpty.optional(),
   snapshot: snapshotName.optional(),
@@ -70,11 +98,17 @@ export const deployClassSchema = z.strictObject({
   allowFullClones: z.boolean().optional(),
 });
 
-export const addStudentsSchema = z.strictObject({
-  ...runFields,
-  /** Number of students to add. */
-  count: z.int().min(1).max(maxStudents),
-});
+export const addStudentsSchema = z
+  .strictObject({
+    ...runFields,
+    /** Number of unnamed students to add. */
+    count: z.int().min(1).max(maxStudents).optional(),
+    roster,
+  })
+  .refine((input) => (input.count === undefined) !== (input.roster === undefined), {
+    path: ['count'],
+    message: 'specify either a number of students or a roster',
+  });
 
 /** The class name, required as confirmation if many guests would be removed. */
 const confirm = z.string().optional();
@@ -83,12 +117,49 @@ export const resetStudentSchema = z.strictObject({
   ...runFields,
   confirm,
   /** The student numbers of the guests to recreate. */
-  numbers: z.array(z.int().positive()).min(1).max(maxStudents),
+  numbers: studentNumbers.min(1),
   /** Whether to clone from an up-to-date base template, which is created if necessary. */
   refreshBase: z.boolean().default(false),
 });
 
 export const deleteClassSchema = z.strictObject({ ...runFields, confirm });
+
+export const removeStudentsSchema = z.strictObject({ ...runFields, confirm, numbers: studentNumbers.min(1) });
+
+/** An optional string for which the empty string clears the stored value. */
+const clearable = (maxLength: number) =>
+  z
+    .string()
+    .trim()
+    .max(maxLength)
+    .transform((text) => text || null)
+    .optional();
+
+export const updateClassSchema = z.strictObject({
+  classId,
+  name: nonEmpty.optional(),
+  teacher: clearable(200),
+  description: clearable(10_000),
+  nodes: z.array(node).max(64).optional(),
+  start: z.boolean().optional(),
+  allowFullClones: z.boolean().optional(),
+  ownerId,
+});
+
+export const updateStudentSchema = z.strictObject({
+  classId,
+  number: z.int().positive(),
+  name: studentNameSchema.optional(),
+  proxmoxUser: clearable(200),
+});
+
+/** Without `numbers` and `teacher`, the action applies to all guests that were created for the class. */
+export const setPowerSchema = z.strictObject({
+  classId,
+  action: z.enum(['START', 'SHUTDOWN', 'STOP']),
+  numbers: studentNumbers.optional(),
+  teacher: z.boolean().optional(),
+});
 
 export const registerClassTemplateSchema = z.strictObject({
   classId,
@@ -113,6 +184,10 @@ export const attachMachineSchema = z.strictObject({
 });
 
 export type CreateClassInput = z.input<typeof createClassSchema>;
+export type UpdateClassInput = z.input<typeof updateClassSchema>;
+export type UpdateStudentInput = z.input<typeof updateStudentSchema>;
+export type RemoveStudentsInput = z.input<typeof removeStudentsSchema>;
+export type SetPowerInput = z.input<typeof setPowerSchema>;
 export type DeployClassInput = z.input<typeof deployClassSchema>;
 export type AddStudentsInput = z.input<typeof addStudentsSchema>;
 export type ResetStudentInput = z.input<typeof resetStudentSchema>;

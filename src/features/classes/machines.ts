@@ -4,7 +4,8 @@ import { listClusterResources, type GuestResource } from '../../proxmox/endpoint
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
-import type { MachineRow } from './model.ts';
+import { ClassError } from './errors.ts';
+import { parseClassSettings, type ClassRow, type MachineRow } from './model.ts';
 import type { StudentFacts } from './plan/facts.ts';
 
 /**
@@ -20,9 +21,7 @@ export async function syncMachines(
 ): Promise<{ machines: MachineRow[]; taken: Set<number> }> {
   const { guests } = await listClusterResources(client, { type: 'vm' });
   const byVmid = new Map(guests.map((guest) => [guest.vmid, guest]));
-  const readRows = () =>
-    prisma.classMachine.findMany({ where: { classId }, orderBy: [{ number: 'asc' }, { id: 'asc' }] });
-  const rows = await readRows();
+  const rows = await readMachines(prisma, classId);
   const owners = Map.groupBy(rows, ({ vmid }) => vmid);
   for (const row of rows) {
     const { id, vmid, state } = row;
@@ -33,7 +32,7 @@ export async function syncMachines(
     // The condition avoids overwriting a concurrent update by a run.
     if (change) await prisma.classMachine.updateMany({ where: { id, vmid, state }, data: change });
   }
-  return { machines: await readRows(), taken: new Set(byVmid.keys()) };
+  return { machines: await readMachines(prisma, classId), taken: new Set(byVmid.keys()) };
 }
 
 interface IdentityCheck extends Pick<Store, 'prisma'> {
@@ -74,24 +73,25 @@ type Machine = Pick<MachineRow, 'classId' | 'name' | 'managed'> & { vmid: number
 
 /**
  * Returns whether a row describes the guest that currently has its VMID. Managed guests are matched by the
- * step token in their lineage marker, attached guests by name. An unreadable guest counts as a match, so that
- * it is not created twice.
+ * step token in their lineage marker, attached guests by name. By default, an unreadable guest counts as a match,
+ * so that it is not created twice.
  */
 export async function isSameGuest(
   database: Pick<Database, 'replicationStep'>,
   client: ProxmoxClient,
   { classId, vmid, name, managed }: Machine,
+  ifUnreadable = true,
 ): Promise<boolean> {
   try {
     const inspection = await inspectVmid(client, vmid);
-    if (inspection.state !== 'present') return true;
+    if (inspection.state !== 'present') return ifUnreadable;
     const { marker, config } = inspection;
     if (!managed) return config.name === name;
     if (marker?.classId !== classId) return false;
     const step = await database.replicationStep.findUnique({ where: { token: marker.token } });
     return (step?.name ?? config.name) === name;
   } catch (error) {
-    if (isProxmoxError(error)) return true;
+    if (isProxmoxError(error)) return ifUnreadable;
     throw error;
   }
 }
@@ -114,4 +114,25 @@ export function hasTeacher(machines: readonly MachineRow[]): boolean {
  */
 function machineExists({ vmid, state }: MachineRow): boolean {
   return vmid !== null && state !== 'MISSING' && state !== 'PLANNED';
+}
+
+/** Reads the rows of a class's guests, with the students in numerical order. */
+export function readMachines(
+  database: Pick<Database, 'classMachine'>,
+  classId: number,
+): Promise<MachineRow[]> {
+  return database.classMachine.findMany({ where: { classId }, orderBy: [{ number: 'asc' }, { id: 'asc' }] });
+}
+
+/** Returns a student's row. Throws `STUDENT_NOT_FOUND` for the input field `field` if there is none. */
+export function findStudent(machines: readonly MachineRow[], number: number, field = 'numbers'): MachineRow {
+  const student = machines.find((row) => row.role === 'STUDENT' && row.number === number);
+  if (student) return student;
+  throw new ClassError('STUDENT_NOT_FOUND', `The class has no student ${number}.`, { field: [field] });
+}
+
+/** Returns the highest student number that a class has used, or 0 if it never had a student. */
+export function findLastNumber(classRow: ClassRow, machines: readonly MachineRow[]): number {
+  const { removedStudents = [] } = parseClassSettings(classRow);
+  return Math.max(0, ...removedStudents, ...machines.map(({ number }) => number ?? 0));
 }

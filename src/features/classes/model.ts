@@ -10,8 +10,10 @@ export type { ClassState } from '../../../prisma/generated/sqlite/enums.ts';
 
 /** The contents of the JSON column `settings`. */
 const classSettingsSchema = z.object({
-  /** Desired number of students. */
+  /** Highest student number to deploy. */
   students: z.int().min(0).default(0),
+  /** Numbers of removed students. They are neither deployed nor reused. */
+  removedStudents: z.array(z.int()).optional(),
   /** Whether to create a guest for the teacher. */
   teacherMachine: z.boolean().default(true),
   /** Storage for the teacher's guest and the base templates. Defaults to the original's storage. */

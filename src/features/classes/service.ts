@@ -8,13 +8,20 @@ import type {
   DeleteClassInput,
   DeployClassInput,
   RegisterClassTemplateInput,
+  RemoveStudentsInput,
   ResetStudentInput,
+  SetPowerInput,
+  UpdateClassInput,
+  UpdateStudentInput,
 } from './input.ts';
+import { createStatusReader, type ClassStatus } from './live-status.ts';
 import type { ClassRow, MachineRow, TemplateRow } from './model.ts';
 import { attachMachine } from './operations/attachment.ts';
 import { createClass, previewClass } from './operations/creation.ts';
-import { deleteClass } from './operations/deletion.ts';
+import { deleteClass, removeStudents } from './operations/deletion.ts';
 import { addStudents, deployClass, resetStudent } from './operations/deployment.ts';
+import { updateClass, updateStudent } from './operations/editing.ts';
+import { setPower, type PowerResult } from './operations/power.ts';
 import { registerClassTemplate } from './operations/registration.ts';
 import type { ClassResult } from './operations/submission.ts';
 import type { ClassPlan } from './plan/types.ts';
@@ -30,7 +37,7 @@ export interface ClassService {
   previewClass(input: CreateClassInput): Promise<ClassPlan>;
   /** Creates any missing base templates, teacher guest and student guests. Also used to repair a class. */
   deployClass(input: DeployClassInput): Promise<ClassResult>;
-  /** Deploys the class with `count` additional students. */
+  /** Deploys the class with additional students. */
   addStudents(input: AddStudentsInput): Promise<ClassResult>;
   /** Replaces the guests of the given students with fresh clones. */
   resetStudent(input: ResetStudentInput): Promise<ClassResult>;
@@ -43,13 +50,24 @@ export interface ClassService {
   registerClassTemplate(input: RegisterClassTemplateInput): Promise<TemplateRow | null>;
   /** Attaches an existing guest to a class. Deleting the class keeps the guest. */
   attachMachine(input: AttachMachineInput): Promise<MachineRow>;
+  /** Changes the settings or the owner of a class. Existing guests are not modified. */
+  updateClass(input: UpdateClassInput): Promise<ClassRow>;
+  /** Changes a student's name, or transfers access to the guest to another Proxmox user. */
+  updateStudent(input: UpdateStudentInput): Promise<MachineRow>;
+  /** Removes students and the guests that were created for them. */
+  removeStudents(input: RemoveStudentsInput): Promise<ClassResult>;
+  /** Starts, shuts down or stops guests, and reports the outcome for each guest. */
+  setPower(input: SetPowerInput): Promise<PowerResult[]>;
+  /** Reads the live status of a class's guests. The result is empty if Proxmox is unavailable. */
+  readStatus(classId: number): Promise<ClassStatus>;
 }
 
 /**
  * Creates the class service. Without a replicator (offline mode), every method except `registerClassTemplate`
- * fails with `OFFLINE`.
+ * and `readStatus` fails with `OFFLINE`.
  */
 export function createClassService(context: ClassServiceOptions): ClassService {
+  const status = createStatusReader(context);
   return {
     createClass: (input) => mapProxmoxErrors(() => createClass(requireOnline(context), input)),
     previewClass: (input) => mapProxmoxErrors(() => previewClass(requireOnline(context), input)),
@@ -58,6 +76,14 @@ export function createClassService(context: ClassServiceOptions): ClassService {
     resetStudent: (input) => mapProxmoxErrors(() => resetStudent(requireOnline(context), input)),
     deleteClass: (input) => mapProxmoxErrors(() => deleteClass(requireOnline(context), input)),
     registerClassTemplate: (input) => mapProxmoxErrors(() => registerClassTemplate(context, input)),
+    updateClass: (input) => mapProxmoxErrors(() => updateClass(requireOnline(context), input)),
+    updateStudent: (input) => mapProxmoxErrors(() => updateStudent(requireOnline(context), input)),
+    removeStudents: (input) => mapProxmoxErrors(() => removeStudents(requireOnline(context), input)),
+    setPower: (input) =>
+      mapProxmoxErrors(() => setPower(requireOnline(context), input)).finally(() =>
+        status.invalidate(input.classId),
+      ),
+    readStatus: (classId) => status.read(classId),
     attachMachine: (input) => mapProxmoxErrors(() => attachMachine(requireOnline(context), input)),
   };
 }

@@ -1,6 +1,7 @@
 /** Problems that scans, runs and reconcilers have recorded. */
 import { z } from 'zod';
 import type { Cluster, LeftoverGuest, Node } from '../../../prisma/generated/sqlite/client.ts';
+import { readClassFailures } from '../classes/index.ts';
 import { parsePlanFindings } from '../replication/index.ts';
 import { createProblem, formatGuest, type Problem, type ProblemSource } from './problem.ts';
 
@@ -144,17 +145,21 @@ export const readClassProblems: ProblemSource = async ({ prisma }, clusterIds) =
   const classes = await prisma.class.findMany({
     where: { clusterId: { in: clusterIds }, state: 'DEGRADED' },
   });
-  return classes.map(({ id, name, clusterId }) =>
-    createProblem(
-      { clusterId },
-      {
-        kind: 'DEGRADED',
-        code: 'CLASS_DEGRADED',
-        subject: 'classes',
-        message: `Class ${name} (${id}) has guests that are missing or could not be removed`,
-        remedy: `hub class show ${id}`,
-      },
-    ),
+  return Promise.all(
+    classes.map(async ({ id, name, clusterId }) => {
+      const [failure] = await readClassFailures(prisma, id);
+      const cause = failure ? `: ${failure.message}` : '';
+      return createProblem(
+        { clusterId },
+        {
+          kind: 'DEGRADED',
+          code: 'CLASS_DEGRADED',
+          subject: 'classes',
+          message: `Class ${name} (${id}) has guests that are missing or could not be removed${cause}`,
+          remedy: `hub class show ${id}`,
+        },
+      );
+    }),
   );
 };
 

@@ -4,6 +4,7 @@ import './access/mutations.ts';
 import './access/types.ts';
 import './classes/mutations.ts';
 import './classes/plan.ts';
+import './classes/students.ts';
 import './classes/types.ts';
 import './clusters/mutations.ts';
 import './clusters/types.ts';

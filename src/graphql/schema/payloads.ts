@@ -1,6 +1,6 @@
 import type { ObjectFieldsShape } from '@pothos/core';
 import { AccessError } from '../../access/errors.ts';
-import { ClassError } from '../../features/classes/index.ts';
+import { ClassError, RosterError } from '../../features/classes/index.ts';
 import { FamilyError } from '../../features/families/index.ts';
 import { JobError } from '../../jobs/index.ts';
 import { HubError } from '../../lib/hub-error.ts';
@@ -164,7 +164,9 @@ export async function runMutation<Result>(work: () => Promise<Result>): Promise<
   } catch (error) {
     if (!(error instanceof HubError) || !isUserErrorCode(error.code)) throw error;
     const field = findField(error, error.code);
-    return { result: null, userErrors: [{ code: error.code, field, message: error.message }] };
+    const { code } = error;
+    const messages = error instanceof RosterError ? error.issues : [error.message];
+    return { result: null, userErrors: messages.map((message) => ({ code, field, message })) };
   }
 }
 

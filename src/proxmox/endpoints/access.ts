@@ -6,6 +6,8 @@ import { flag, maybe, nothing, sortedListOf, sortKeys, text } from '../lenient-s
 /** Granted privileges by ACL path. Each boolean says whether the privilege propagates to child paths. */
 export type Permissions = Readonly<Record<string, Readonly<Record<string, boolean>>>>;
 
+const usersResponse = z.array(z.object({ userid: text }));
+
 const permissionsResponse = z
   .record(z.string(), z.record(z.string(), flag).transform(sortKeys))
   .nullable()
@@ -22,6 +24,15 @@ export function getPermissions(
   return client.call(
     get('/access/permissions', permissionsResponse, { parameters: { path, userid: user }, ...options }),
   );
+}
+
+/** Returns the IDs of all users, or undefined if the caller is not allowed to see all users. */
+export async function listAllUsers(client: ProxmoxClient): Promise<Set<string> | undefined> {
+  const path = '/access/groups';
+  const granted = (await getPermissions(client, { path }))[path] ?? {};
+  if (!('Sys.Audit' in granted || 'User.Modify' in granted)) return undefined;
+  const users = await client.call(get('/access/users', usersResponse));
+  return new Set(users.map(({ userid }) => userid));
 }
 
 export interface Pool {

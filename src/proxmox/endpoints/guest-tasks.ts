@@ -116,6 +116,15 @@ export function startGuest(
   return startTask(client, guestPath(guest, 'status', 'start'), {}, options);
 }
 
+/** Requests a graceful shutdown; returns the UPID. The task fails if the guest does not power off in time. */
+export function shutDownGuest(
+  client: ProxmoxClient,
+  guest: GuestAddress,
+  options?: CallOptions,
+): Promise<string> {
+  return startTask(client, guestPath(guest, 'status', 'shutdown'), {}, options);
+}
+
 /** Stops a guest without a graceful shutdown; returns the UPID. */
 export function stopGuest(
   client: ProxmoxClient,

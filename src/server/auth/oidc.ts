@@ -102,6 +102,8 @@ function describeJwtError(error: errors.JOSEError): string {
 export const oidcIdentitySchema = z.strictObject({
   /** The user's display name and OIDC subject, as shown in the audit log. */
   name: z.string(),
+  /** The `sub` claim. Unlike the display name, it never changes. */
+  subject: z.string(),
   /** The user's groups, limited to those that are mapped to a role. */
   groups: z.array(z.string()),
   /** IDs of the clusters that the user may access. `*` means all clusters. */
@@ -122,6 +124,7 @@ export function identityFromClaims(claims: OidcClaims, config: OidcConfig): Oidc
   const roleValues = new Set(Object.values(config.roles).flat());
   return {
     name: formatSubject(claims),
+    subject: String(claims['sub']),
     groups: readClaimValues(claims, config.roleClaim).filter((value) => roleValues.has(value)),
     clusters: config.clustersClaim === undefined ? [] : readClaimValues(claims, config.clustersClaim),
   };
@@ -129,7 +132,7 @@ export function identityFromClaims(claims: OidcClaims, config: OidcConfig): Oidc
 
 /** Determines a user's role and permitted clusters. If several roles match, the highest is used. */
 export function authorizeIdentity(
-  { name, groups, clusters }: OidcIdentity,
+  { name, subject, groups, clusters }: OidcIdentity,
   { roles: valuesOf, roleClaim, clustersClaim }: OidcConfig,
 ): IdentityAuthorization {
   const role = roles.findLast((item: Role) => valuesOf[item].some((value) => groups.includes(value)));
@@ -138,12 +141,12 @@ export function authorizeIdentity(
       reason: `Access denied: no value of your "${roleClaim}" claim maps to a role. Contact an administrator.`,
     };
   if (clustersClaim === undefined || clusters.includes('*'))
-    return { caller: { name, role, clusters: null, tokenId: null } };
+    return { caller: { name, subject, role, clusters: null, tokenId: null } };
   if (clusters.length === 0)
     return {
       reason: `Access denied: your "${clustersClaim}" claim lists no clusters. Contact an administrator.`,
     };
-  return { caller: { name, role, clusters, tokenId: null } };
+  return { caller: { name, subject, role, clusters, tokenId: null } };
 }
 
 function formatSubject({ sub, preferred_username: username, email }: OidcClaims): string {

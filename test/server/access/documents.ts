@@ -87,6 +87,7 @@ export const mutations: Readonly<Record<string, RequestBuilder<Record<string, un
   removeFamily: () => ({ name: 'x' }),
   removeReplicas: ({ clusterId }) => ({ clusterId, vmids: [4712] }),
   replicate: ({ clusterId }) => ({ clusterId }),
+  removeStudents: ({ classId }) => ({ classId, numbers: [1] }),
   resetLinkRules: ({ clusterId }) => ({ fromClusterId: clusterId, toClusterId: clusterId }),
   resetReplicationPolicy: ({ clusterId }) => ({ clusterId }),
   resetStudent: ({ classId }) => ({ classId, numbers: [1] }),
@@ -99,9 +100,12 @@ export const mutations: Readonly<Record<string, RequestBuilder<Record<string, un
   rotateToken: () => ({ id: '1' }),
   saveFamily: () => ({ rules: '{}' }),
   scanCluster: ({ clusterId }) => ({ clusterId }),
+  setClassPower: ({ classId }) => ({ classId, action: 'START' }),
   setLinkRules: ({ clusterId }) => ({ fromClusterId: clusterId, toClusterId: clusterId, rules: {} }),
   setReplicationPolicy: ({ clusterId }) => ({ clusterId, policy: {} }),
   testWebhook: () => ({ id: '1' }),
+  updateClass: ({ classId }) => ({ classId }),
+  updateStudent: ({ classId }) => ({ classId, number: 1 }),
   updateWebhook: () => ({ id: '1', active: false }),
 };
 

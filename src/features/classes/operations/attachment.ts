@@ -5,6 +5,7 @@ import { findClass, getRetryingClient, type ClassContext } from '../context.ts';
 import { ClassError } from '../errors.ts';
 import { attachMachineSchema, parseClassInput, type AttachMachineInput } from '../input.ts';
 import { deleteLeftoverRecord, type GuestKey } from '../leftover-guests.ts';
+import { findLastNumber, readMachines } from '../machines.ts';
 import type { MachineRow } from '../model.ts';
 
 /** Attaches an existing guest to a class. Template Hub never removes attached guests. */
@@ -65,6 +66,5 @@ async function assertNotBeingRemoved(database: Database, { clusterId, vmid }: Gu
 }
 
 async function nextNumber(database: Database, classId: number): Promise<number> {
-  const { _max } = await database.classMachine.aggregate({ where: { classId }, _max: { number: true } });
-  return (_max.number ?? 0) + 1;
+  return findLastNumber(await findClass(database, classId), await readMachines(database, classId)) + 1;
 }

@@ -2,6 +2,7 @@ import type { z } from 'zod';
 import { didYouMean } from '../../../lib/suggestions.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
 import type { Database } from '../../../store/database.ts';
+import { lookUpTemplate } from '../../families/index.ts';
 import { getRetryingClient, type ClassContext } from '../context.ts';
 import { ClassError } from '../errors.ts';
 import { createClassSchema, parseClassInput, type CreateClassInput } from '../input.ts';
@@ -9,24 +10,58 @@ import { mergeClassSettings, type ClassRow } from '../model.ts';
 import type { ClassPlan } from '../plan/types.ts';
 import { chooseRange, overlaps, computeRangeSize, type VmidRange } from '../plan/vmid-range.ts';
 import { findUsableOriginal } from '../source.ts';
-import { planMachines } from './deployment.ts';
+import { assertCoversRoster, planMachines, readRoster, saveRoster } from './deployment.ts';
 
-type ParsedInput = z.output<typeof createClassSchema>;
+type ParsedInput = Awaited<ReturnType<typeof resolveInput>>;
+
+const defaultStudents = 30;
 
 /** Creates a class and reserves a VMID range for it. Makes no changes in Proxmox. */
 export async function createClass(context: ClassContext, input: CreateClassInput): Promise<ClassRow> {
-  const draft = await prepareClassRow(context, input);
-  return context.store.transaction(async (database) =>
-    database.class.create({ data: await draft(database) }),
-  );
+  const parsed = await resolveInput(context, input);
+  const draft = await prepareClassRow(context, parsed);
+  return context.store.transaction(async (database) => {
+    const classRow = await database.class.create({ data: await draft(database) });
+    await saveRoster(database, classRow, parsed.roster);
+    return classRow;
+  });
 }
 
-/**
- * Validates the input and returns a function that builds the class row. The VMID range is chosen when that
- * function is called.
- */
-async function prepareClassRow(context: ClassContext, input: CreateClassInput) {
+/** Validates the input, resolves its source and roster, and applies the defaults that depend on the roster. */
+async function resolveInput(context: ClassContext, input: CreateClassInput) {
   const parsed = parseClassInput(createClassSchema, input);
+  const roster = await readRoster(getRetryingClient(context, parsed.clusterId), parsed.roster);
+  const students = parsed.students ?? (roster.length || defaultStudents);
+  assertCoversRoster(students, roster);
+  const namePattern = parsed.namePattern ?? (roster.length > 0 ? '<class>-<student>' : '<class>-<n>');
+  return { ...parsed, roster, students, namePattern, sourceVmid: await resolveSource(context, parsed) };
+}
+
+/** Returns the VMID of the source template, which is given directly or as `family@channel`. */
+async function resolveSource(
+  { store, clock }: ClassContext,
+  { clusterId, source, sourceVmid }: z.output<typeof createClassSchema>,
+): Promise<number> {
+  const field = ['source'];
+  if (source === undefined && sourceVmid !== undefined) return sourceVmid;
+  if (source === undefined || sourceVmid !== undefined)
+    throw new ClassError('INVALID_INPUT', 'Specify either "sourceVmid" or "source" (family@channel).', {
+      field,
+    });
+  const [family = '', channel = ''] = source.split('@');
+  const { instance, reasonCode } = await lookUpTemplate(store, { family, channel, clusterId }, () =>
+    clock.now(),
+  );
+  if (instance) return instance.vmid;
+  // The lookup's own message is not used, because it can describe clusters that the caller may not access.
+  const message = `${source} has no usable template in cluster "${clusterId}". Check the family's channels with "hub family show ${family}".`;
+  throw new ClassError(reasonCode === 'REVOKED' ? 'SOURCE_NOT_USABLE' : 'SOURCE_NOT_FOUND', message, {
+    field,
+  });
+}
+
+/** Returns a function that builds the class row. The VMID range is chosen when that function is called. */
+async function prepareClassRow(context: ClassContext, parsed: ParsedInput) {
   const { clusterId, sourceVmid } = parsed;
   const client = getRetryingClient(context, clusterId);
   const source = await findUsableOriginal(context.store.prisma, { clusterId, vmid: sourceVmid });
@@ -41,9 +76,9 @@ async function prepareClassRow(context: ClassContext, input: CreateClassInput) {
 }
 
 /** Rejects unknown node names. Skipped if the cluster has never been scanned. */
-async function assertNodesExist(
+export async function assertNodesExist(
   database: Pick<Database, 'node'>,
-  { clusterId, nodes }: ParsedInput,
+  { clusterId, nodes }: Pick<ParsedInput, 'clusterId' | 'nodes'>,
 ): Promise<void> {
   const rows = await database.node.findMany({ where: { clusterId }, select: { name: true } });
   const nodeNames = rows.map(({ name }) => name);
@@ -67,6 +102,8 @@ function toRow(input: ParsedInput, { first, last }: VmidRange) {
     sourceVmid,
     pool,
     namePattern,
+    ownerId: input.ownerId ?? null,
+    owner: input.owner ?? null,
     nodes: input.nodes.join(','),
     tags: input.tags.join(','),
     vmidFirst: first,
@@ -119,15 +156,14 @@ const previewDefaults = {
   joinExpiresAt: null,
   joinNeverExpires: false,
   sourceTemplateId: null,
-  ownerId: null,
-  owner: null,
 } as const;
 
 /** Returns the deployment plan for a class without creating the class. */
 export async function previewClass(context: ClassContext, input: CreateClassInput): Promise<ClassPlan> {
-  const draft = await prepareClassRow(context, input);
+  const parsed = await resolveInput(context, input);
+  const draft = await prepareClassRow(context, parsed);
   const { teacher = null, description = null, pool = null, ...row } = await draft(context.store.prisma);
   const now = new Date(context.clock.now());
   const classRow = { ...previewDefaults, ...row, teacher, description, pool, createdAt: now, updatedAt: now };
-  return { ...(await planMachines(context, classRow, {})), rollBack: [] };
+  return { ...(await planMachines(context, classRow, {}, parsed.roster)), rollBack: [] };
 }

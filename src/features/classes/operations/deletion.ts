@@ -1,15 +1,28 @@
+import { toRowKind } from '../../../inventory/template-rows.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import type { Database } from '../../../store/database.ts';
 import { findManagedBaseVmids, readBases, releaseBases } from '../bases.ts';
-import { findClass, getRetryingClient, refreshInventory, type ClassContext } from '../context.ts';
+import {
+  findClass,
+  findDeployableClass,
+  getRetryingClient,
+  refreshInventory,
+  type ClassContext,
+} from '../context.ts';
 import { inspectClassGuest, type ClassGuestInspection } from '../guest-inspection.ts';
-import { parseClassInput, deleteClassSchema, type DeleteClassInput } from '../input.ts';
-import { inspectPendingRemovals } from '../leftover-guests.ts';
-import { syncMachines } from '../machines.ts';
-import type { ClassRow, MachineRow } from '../model.ts';
+import {
+  parseClassInput,
+  deleteClassSchema,
+  removeStudentsSchema,
+  type DeleteClassInput,
+  type RemoveStudentsInput,
+} from '../input.ts';
+import { inspectPendingRemovals, markForRemoval, toPendingRemoval } from '../leftover-guests.ts';
+import { findStudent, readMachines, syncMachines } from '../machines.ts';
+import { mergeClassSettings, parseClassSettings, type ClassRow, type MachineRow } from '../model.ts';
 import { planDeletion, type ClassGuest } from '../plan/deletion.ts';
 import type { GuestPlan } from '../plan/types.ts';
-import { computeDeletionState } from '../state.ts';
+import { computeDeletionState, computeDeploymentState } from '../state.ts';
 import { submitClassRequest, type ClassResult } from './submission.ts';
 
 /** Deletes a class, removing only the guests that Template Hub created for it. */
@@ -24,6 +37,58 @@ export async function deleteClass(context: ClassContext, input: DeleteClassInput
     request: {},
     createPlan: () => loadDeletionPlan(context, classRow),
     onNoChanges: (database) => markDeleted(database, classRow),
+  });
+}
+
+/** Removes students from a class, and deletes the guests that Template Hub created for them. */
+export async function removeStudents(
+  context: ClassContext,
+  input: RemoveStudentsInput,
+): Promise<ClassResult> {
+  const { classId, confirm, numbers: requested, ...options } = parseClassInput(removeStudentsSchema, input);
+  const numbers = [...new Set(requested)];
+  const classRow = await findDeployableClass(context.store.prisma, classId);
+  return submitClassRequest(context, {
+    ...options,
+    classRow,
+    kind: 'CLASS_STUDENTS',
+    confirmed: { confirm },
+    request: { removed: numbers },
+    createPlan: async () => {
+      const client = getRetryingClient(context, classRow.clusterId);
+      await refreshInventory(context, classRow.clusterId);
+      const { machines } = await syncMachines(context.store, client, classId);
+      const students = numbers.map((number) => findStudent(machines, number));
+      const inspected = await Promise.all(students.map((student) => inspectMachine(client, student)));
+      const guestKind = (await isContainer(context, classRow)) ? 'lxc' : 'qemu';
+      return planDeletion({ guestKind, guests: inspected.flat() });
+    },
+    onAccepted: (database, plan) =>
+      recordRemovedStudents(database, plan, { classId, numbers, now: new Date(context.clock.now()) }),
+    onNoChanges: async (database) => {
+      const state = await computeDeploymentState(database, classId);
+      await database.class.updateMany({ where: { id: classId, state: { not: 'DRAFT' } }, data: { state } });
+    },
+  });
+}
+
+/** Deletes the students' rows, and tracks their guests as pending removals in case the run fails. */
+async function recordRemovedStudents(
+  database: Database,
+  { remove, attempt, guestKind }: GuestPlan,
+  { classId, numbers, now }: { classId: number; numbers: number[]; now: Date },
+): Promise<void> {
+  const vmids = new Set([...remove, ...attempt].map(({ vmid }) => vmid));
+  for (const machine of await readMachines(database, classId)) {
+    const removal = toPendingRemoval(machine, toRowKind(guestKind));
+    if (removal && vmids.has(removal.vmid)) await markForRemoval(database, removal, now);
+  }
+  await database.classMachine.deleteMany({ where: { classId, role: 'STUDENT', number: { in: numbers } } });
+  const classRow = await findClass(database, classId);
+  const removedStudents = [...(parseClassSettings(classRow).removedStudents ?? []), ...numbers];
+  await database.class.update({
+    where: { id: classId },
+    data: { settings: mergeClassSettings(classRow, { removedStudents }) },
   });
 }
 

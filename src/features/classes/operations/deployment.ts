@@ -1,4 +1,5 @@
-import { listPools } from '../../../proxmox/endpoints/access.ts';
+import type { ProxmoxClient } from '../../../proxmox/client.ts';
+import { listAllUsers, listPools } from '../../../proxmox/endpoints/access.ts';
 import type { Database } from '../../../store/database.ts';
 import {
   findDeployableClass,
@@ -18,14 +19,22 @@ import {
   type DeployClassInput,
   type ResetStudentInput,
 } from '../input.ts';
-import { mergeClassSettings, parseClassSettings, type ClassSettings } from '../model.ts';
+import { findLastNumber, readMachines } from '../machines.ts';
+import {
+  mergeClassSettings,
+  parseClassSettings,
+  type ClassRow,
+  type ClassSettings,
+  type MachineRow,
+} from '../model.ts';
 import { addPendingRemovals } from '../plan/deletion.ts';
 import { planDeployment } from '../plan/deployment.ts';
-import type { ClassFacts } from '../plan/facts.ts';
+import type { ClassFacts, RosterStudent } from '../plan/facts.ts';
 import { findOlderBases, planReset } from '../plan/reset.ts';
 import type { GuestPlan } from '../plan/types.ts';
+import { parseRoster } from '../roster.ts';
 import { computeDeploymentState } from '../state.ts';
-import { submitClassRequest, type ClassResult } from './submission.ts';
+import { findRepeatedResult, submitClassRequest, type ClassResult } from './submission.ts';
 
 /** Queues a run that creates the guests of a class that do not exist yet. */
 export async function deployClass(context: ClassContext, input: DeployClassInput): Promise<ClassResult> {
@@ -33,9 +42,11 @@ export async function deployClass(context: ClassContext, input: DeployClassInput
   const classRow = await findDeployableClass(context.store.prisma, classId);
   const settings = parseClassSettings(classRow);
   const overrides = {
-    students: students ?? settings.students,
+    students: students === undefined ? settings.students : students + (settings.removedStudents?.length ?? 0),
     allowFullClones: allowFullClones ?? settings.allowFullClones,
   };
+  const planned = await context.store.prisma.classMachine.findMany({ where: { classId, state: 'PLANNED' } });
+  if (students !== undefined) assertCoversRoster(overrides.students, planned);
   return submitClassRequest(context, {
     ...options,
     classRow,
@@ -47,41 +58,83 @@ export async function deployClass(context: ClassContext, input: DeployClassInput
   });
 }
 
-/** Creates guests for `count` additional students. */
+/** Creates guests for additional students, given as a number or as a roster. */
 export async function addStudents(context: ClassContext, input: AddStudentsInput): Promise<ClassResult> {
-  const { classId, count, ...options } = parseClassInput(addStudentsSchema, input);
+  const { classId, count, roster, ...options } = parseClassInput(addStudentsSchema, input);
   const classRow = await findDeployableClass(context.store.prisma, classId);
-  const overrides = { students: (await countStudents(context, classRow)) + count };
+  const submission = { ...options, classRow, kind: 'CLASS_STUDENTS' } as const;
+  // The roster of a repeated request is already stored, and would be rejected as a list of duplicates.
+  const repeated = await findRepeatedResult(context, submission);
+  if (repeated) return repeated;
+  const existing = await readMachines(context.store.prisma, classId);
+  const lastNumber = findLastNumber(classRow, existing);
+  const added = await readRoster(getRetryingClient(context, classRow.clusterId), roster, {
+    existing,
+    lastNumber,
+  });
+  const overrides = { students: lastNumber + (count ?? added.length) };
   return submitClassRequest(context, {
-    ...options,
-    classRow,
-    kind: 'CLASS_STUDENTS',
-    request: { count },
+    ...submission,
+    request: { count: count ?? added.length },
     settings: overrides,
-    createPlan: () => planMachines(context, classRow, overrides),
+    createPlan: () => planMachines(context, classRow, overrides, added),
+    onAccepted: (database) => saveRoster(database, classRow, added),
   });
 }
 
-/** Returns the highest student number, whether or not that student's guest exists. */
-async function countStudents({ store }: ClassContext, { id }: DeployableClass): Promise<number> {
-  const { _max } = await store.prisma.classMachine.aggregate({
-    where: { classId: id, role: 'STUDENT' },
-    _max: { number: true },
-  });
-  return _max.number ?? 0;
+/**
+ * Validates a roster against the class's students and the cluster's users, and numbers its entries.
+ *
+ * @throws {RosterError}
+ */
+export async function readRoster(
+  client: ProxmoxClient,
+  text: string | undefined,
+  { existing = [], lastNumber = 0 }: { existing?: readonly MachineRow[]; lastNumber?: number } = {},
+): Promise<RosterStudent[]> {
+  if (text === undefined) return [];
+  const users = text.includes('@') ? await listAllUsers(client) : undefined;
+  return parseRoster(text, { existing, users }).map((entry, index) => ({
+    ...entry,
+    number: lastNumber + index + 1,
+  }));
 }
 
-/** Plans the creation of a class's missing guests. Settings passed as overrides apply only to this plan. */
+/** Stores new students, whose guests a deployment creates. */
+export async function saveRoster(
+  database: Database,
+  { id: classId, clusterId }: ClassRow,
+  roster: readonly RosterStudent[],
+): Promise<void> {
+  await database.classMachine.createMany({
+    data: roster.map((student) => ({ ...student, classId, clusterId, role: 'STUDENT' })),
+  });
+}
+
+/** Rejects a number of students that would leave a student on the roster without a guest. */
+export function assertCoversRoster(
+  lastNumber: number,
+  roster: readonly Pick<MachineRow, 'number' | 'assignedTo'>[],
+): void {
+  const omitted = roster.find(({ number, assignedTo }) => assignedTo !== null && (number ?? 0) > lastNumber);
+  if (!omitted) return;
+  const message = `The number of students is too low for the roster: ${omitted.assignedTo} would get no VM. Omit the number, or remove students from the roster.`;
+  throw new ClassError('INVALID_INPUT', message, { field: ['students'] });
+}
+
+/** Plans the creation of a class's missing guests. `overrides` and `added` apply only to this plan. */
 export async function planMachines(
   context: ClassContext,
   classRow: DeployableClass,
   overrides: Partial<ClassSettings>,
+  added: readonly RosterStudent[] = [],
 ): Promise<GuestPlan> {
   const changed = { ...classRow, settings: mergeClassSettings(classRow, overrides) };
   await checkPool(context, classRow);
-  const facts = await loadClassFacts(context, changed);
-  const { students, teacherMachine } = parseClassSettings(changed);
-  const plan = planDeployment(facts, { students, teacher: teacherMachine });
+  const stored = await loadClassFacts(context, changed);
+  const facts = { ...stored, roster: [...(stored.roster ?? []), ...added] };
+  const { students, removedStudents: removed, teacherMachine } = parseClassSettings(changed);
+  const plan = planDeployment(facts, { students, removed, teacher: teacherMachine });
   return addPendingRemovals(plan, facts.pendingRemovals);
 }
 

@@ -35,6 +35,8 @@ export interface ClassRequest {
   settings?: Partial<ClassSettings>;
   /** Computes the plan without applying it. May throw a `ClassError`. */
   createPlan(): Promise<GuestPlan>;
+  /** Updates the roster in the transaction that accepts the request. */
+  onAccepted?(database: Database, plan: GuestPlan): Promise<unknown>;
   /** Updates the database when the plan is empty and no run is queued. */
   onNoChanges?(database: Database): Promise<void>;
 }
@@ -57,9 +59,8 @@ const emptyPlan: ClassPlan = {
  */
 export async function submitClassRequest(context: ClassContext, request: ClassRequest): Promise<ClassResult> {
   const { classRow, kind, dryRun } = request;
-  const repeated = await findRunByIdempotencyKey(context, request);
-  if (repeated !== undefined)
-    return { class: await reloadClass(context, classRow), plan: emptyPlan, run: repeated };
+  const repeated = await findRepeatedResult(context, request);
+  if (repeated) return repeated;
   const lastRunId = dryRun ? 0 : await findLastRun(context.store.prisma, classRow);
   const rollBack = await findIncompleteGuests(context.store.prisma, classRow.id);
   const plan = { ...(await request.createPlan()), rollBack };
@@ -71,10 +72,14 @@ export async function submitClassRequest(context: ClassContext, request: ClassRe
   });
   if (plan.create.length + plan.remove.length + plan.attempt.length + rollBack.length === 0) {
     await context.store.transaction(async (database) => {
-      // Do not delete a class whose deployment started during planning.
-      if (kind === 'CLASS_DELETE' && (await findLastRun(database, classRow)) !== lastRunId)
+      // Do not delete a class or change its roster if a deployment started during planning.
+      if (
+        (kind === 'CLASS_DELETE' || request.onAccepted) &&
+        (await findLastRun(database, classRow)) !== lastRunId
+      )
         throw createBusyError(classRow);
       await updateSettings(database, classRow, request.settings);
+      await request.onAccepted?.(database, plan);
       await request.onNoChanges?.(database);
     });
     return { class: await reloadClass(context, classRow), plan };
@@ -123,7 +128,10 @@ async function submitPlan(
       request: { ...request, idempotencyKey, token: createToken(context.random) },
       steps: toClassStepSpecs(classRow, plan, () => createToken(context.random)),
       rollBack: plan.rollBack.map(({ stepId }) => stepId),
-      onCreated: (database) => recordPlan(database, submission, plan),
+      onCreated: async (database) => {
+        await submission.onAccepted?.(database, plan);
+        await recordPlan(database, submission, plan);
+      },
     });
   } catch (error) {
     if (error instanceof JobError && error.code === 'IDEMPOTENCY_CONFLICT')
@@ -137,7 +145,7 @@ async function submitPlan(
  *
  * @throws {ClassError} `CLASS_BUSY` if a run is still active.
  */
-async function findLastRun(database: Database, classRow: ClassRow): Promise<number> {
+export async function findLastRun(database: Database, classRow: ClassRow): Promise<number> {
   const runs = await database.replicationRun.findMany({
     where: { classId: classRow.id },
     select: { id: true, status: true },
@@ -158,16 +166,20 @@ async function updateSettings(
   await database.class.update({ where: { id }, data: { settings: mergeClassSettings(classRow, settings) } });
 }
 
-async function findRunByIdempotencyKey(
+/** Returns the result of an earlier request with the same idempotency key, if any. */
+export async function findRepeatedResult(
   { store }: ClassContext,
-  { classRow, kind, idempotencyKey }: ClassRequest,
-): Promise<RunRow | undefined> {
+  { classRow, kind, idempotencyKey }: Pick<ClassRequest, 'classRow' | 'kind' | 'idempotencyKey'>,
+): Promise<ClassResult | undefined> {
   if (idempotencyKey === undefined) return undefined;
   const runs = await store.prisma.replicationRun.findMany({
     where: { classId: classRow.id, kind },
     orderBy: { id: 'asc' },
   });
-  return runs.find(({ request }) => request.includes(`"idempotencyKey":${JSON.stringify(idempotencyKey)}`));
+  const run = runs.find(({ request }) =>
+    request.includes(`"idempotencyKey":${JSON.stringify(idempotencyKey)}`),
+  );
+  return run && { class: await findClass(store.prisma, classRow.id), plan: emptyPlan, run };
 }
 
 /** Creates database rows for the planned guests. Rows of deleted, manually attached guests are reused. */
@@ -181,7 +193,13 @@ async function recordPlan(
   for (const { role, number = null, name, node } of plan.create) {
     if (role === 'BASE') continue;
     const slots = machines.filter((machine) => machine.role === role && machine.number === number);
-    if (slots.some(({ managed, vmid }) => managed || vmid === null)) continue;
+    const own = slots.find(({ managed, vmid }) => managed || vmid === null);
+    if (own) {
+      // The name is new for a roster entry, or if the class or the student was renamed.
+      if (own.name !== name)
+        await database.classMachine.update({ where: { id: own.id }, data: { name, node } });
+      continue;
+    }
     const vacant = slots.find(({ state }) => state === 'MISSING');
     const data = { clusterId, name, node, vmid: null, state: 'PLANNED' } as const;
     if (vacant) await database.classMachine.update({ where: { id: vacant.id }, data });

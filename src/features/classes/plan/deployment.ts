@@ -1,7 +1,7 @@
 import { ClassError } from '../errors.ts';
 import { isCurrentBase, planBases, planCopy, type BaseChoice } from './bases.ts';
 import type { ClassFacts, NodeFacts } from './facts.ts';
-import { formatStudentName, formatTeacherName } from './names.ts';
+import { formatTeacherName, formatUniqueName } from './names.ts';
 import { findUsableNodes, placeStudents } from './placement.ts';
 import { addAlternatives } from './sources.ts';
 import { checkSpace, computeStorageCapabilities, type StorageCapabilities } from './storage.ts';
@@ -9,8 +9,10 @@ import type { GuestPlan, PlannedGuest } from './types.ts';
 import { countFree } from './vmid-range.ts';
 
 export interface DeploymentRequest {
-  /** Desired total number of students. */
+  /** Highest student number to deploy. */
   students: number;
+  /** Numbers of removed students, which are skipped. */
+  removed?: readonly number[];
   /** Whether the class needs a guest for the teacher. */
   teacher: boolean;
 }
@@ -26,7 +28,7 @@ export function planDeployment(facts: ClassFacts, request: DeploymentRequest): G
   const capabilities = computeStorageCapabilities(facts.spec, facts.source, facts.nodes);
   const full = decideFullClones(facts, capabilities);
   const usable = findUsableNodes(facts, capabilities);
-  const numbers = listMissing(facts, request.students);
+  const numbers = listMissing(facts, request.students).filter((number) => !request.removed?.includes(number));
   const placed = placeStudents({
     nodes: usable.map(toNodeCapacity(facts)),
     count: numbers.length,
@@ -34,8 +36,8 @@ export function planDeployment(facts: ClassFacts, request: DeploymentRequest): G
   });
   const bases = planBases(facts, { nodes: [...new Set(placed.nodes)], capabilities, refresh: false });
   const teacher = request.teacher && !facts.teacherPresent ? [planTeacher(facts, capabilities, usable)] : [];
-  const students = numbers.map((number, index) =>
-    planStudent(facts, { number, node: placed.nodes[index] ?? '', full, choices: bases.choices }),
+  const students = nameGuests(facts, numbers).map((student, index) =>
+    planStudent(facts, { ...student, node: placed.nodes[index] ?? '', full, choices: bases.choices }),
   );
   const create = addAlternatives(facts, capabilities, [...bases.create, ...teacher, ...students]);
   assertCloneable(facts, create.length);
@@ -87,16 +89,22 @@ export function assertEnoughVmids({ spec, taken }: ClassFacts, needed: number): 
 
 /** Plans one student guest as a clone of the base template chosen for the student's node. */
 export function planStudent(
-  { spec, source }: ClassFacts,
-  student: { number: number; node: string; full: boolean; choices: ReadonlyMap<string, BaseChoice> },
+  { source }: ClassFacts,
+  student: {
+    number: number;
+    name: string;
+    node: string;
+    full: boolean;
+    choices: ReadonlyMap<string, BaseChoice>;
+  },
 ): PlannedGuest {
-  const { number, node, full } = student;
+  const { number, name, node, full } = student;
   const base = student.choices.get(node);
   return {
     key: `student-${number}`,
     role: 'STUDENT',
     number,
-    name: formatStudentName(spec.namePattern, { class: spec.name, teacher: spec.teacher, number }),
+    name,
     node,
     full,
     transfer: base?.node === node ? 'SAME_NODE' : 'TARGET',
@@ -136,6 +144,21 @@ function chooseTeacherNode({ source }: ClassFacts, usable: readonly NodeFacts[])
   if (localTemplate !== undefined) return localTemplate.node;
   const [best] = usable.toSorted((left, right) => (right.freeMemory ?? 0) - (left.freeMemory ?? 0));
   return best?.name ?? source.node;
+}
+
+/** Chooses unique names for new student guests. */
+function nameGuests({ spec, students, roster = [] }: ClassFacts, numbers: readonly number[]) {
+  const taken = new Set(students.filter(({ managed }) => managed).map(({ name }) => name));
+  return numbers.map((number) => {
+    const student = roster.find((entry) => entry.number === number)?.assignedTo;
+    const name = formatUniqueName(
+      spec.namePattern,
+      { class: spec.name, teacher: spec.teacher, student, number },
+      taken,
+    );
+    taken.add(name);
+    return { number, name };
+  });
 }
 
 function listMissing({ students }: ClassFacts, count: number): number[] {

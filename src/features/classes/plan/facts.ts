@@ -104,6 +104,14 @@ export interface StudentFacts {
   managed: boolean;
 }
 
+/** A student on the roster, whose guest may not exist yet. */
+export interface RosterStudent {
+  number: number;
+  /** The student's name. */
+  assignedTo: string | null;
+  proxmoxUser: string | null;
+}
+
 /** All the data needed to plan a class operation without further I/O. */
 export interface ClassFacts {
   spec: ClassSpec;
@@ -117,5 +125,6 @@ export interface ClassFacts {
   teacherPresent: boolean;
   bases: readonly BaseFacts[];
   students: readonly StudentFacts[];
+  roster?: readonly RosterStudent[];
   pendingRemovals: readonly ClassGuest[];
 }

@@ -2,7 +2,7 @@
 export const maxNameLength = 63;
 
 const placeholder = /<([a-z]+)>/g;
-const placeholderNames = ['class', 'teacher', 'n', 'nn', 'nnn'] as const;
+const placeholderNames = ['class', 'teacher', 'student', 'n', 'nn', 'nnn'] as const;
 
 type Placeholder = (typeof placeholderNames)[number];
 
@@ -10,21 +10,23 @@ type Placeholder = (typeof placeholderNames)[number];
 export interface NameParts {
   class: string;
   teacher?: string | null;
+  student?: string | null;
   /** Student number, starting at 1. */
   number: number;
 }
 
 /**
  * Validates a name pattern and returns an error message, or undefined if it is valid. The placeholders are
- * `<class>`, `<teacher>`, `<n>`, and the zero-padded `<nn>` and `<nnn>`. A number placeholder is required to
- * keep names unique.
+ * `<class>`, `<teacher>`, `<student>`, `<n>`, and the zero-padded `<nn>` and `<nnn>`. The student's name or
+ * number is required to keep names unique.
  */
 export function validateNamePattern(pattern: string): string | undefined {
   const used = [...pattern.matchAll(placeholder)].map(([, key = '']) => key);
   const unknown = used.find((key) => !isPlaceholder(key));
   if (unknown !== undefined)
     return `<${unknown}> is not a valid placeholder; use ${placeholderNames.map((key) => `<${key}>`).join(', ')}`;
-  if (!used.some(isNumber)) return 'must contain <n>, <nn> or <nnn> so that names are unique';
+  if (!used.some(isNumber) && !used.includes('student'))
+    return 'must contain <n>, <nn>, <nnn> or <student> so that names are unique';
   const rest = pattern.replaceAll(placeholder, '');
   if (/[^A-Za-z0-9. _-]/.test(rest))
     return 'must contain only placeholders, letters, digits, "-", "_", "." and spaces';
@@ -35,7 +37,7 @@ export function validateNamePattern(pattern: string): string | undefined {
 
 /**
  * Formats the name of a student guest. Proxmox accepts only host names, so invalid characters become `-`.
- * Long names are shortened by truncating the class and teacher names, never the number, so they stay unique.
+ * Long names are shortened by truncating the class, teacher and student names, never the number.
  */
 export function formatStudentName(pattern: string, parts: NameParts): string {
   for (let maxLength = maxNameLength; maxLength > 0; maxLength -= 1) {
@@ -43,6 +45,12 @@ export function formatStudentName(pattern: string, parts: NameParts): string {
     if (name.length <= maxNameLength) return name;
   }
   return toHostName(expandPattern(pattern, { ...parts, class: '', teacher: '' }, 0));
+}
+
+/** Formats the name of a student guest, appending the student number if the name is taken. */
+export function formatUniqueName(pattern: string, parts: NameParts, taken: ReadonlySet<string>): string {
+  const name = formatStudentName(pattern, parts);
+  return taken.has(name) ? formatUniqueName(`${pattern}-<n>`, parts, taken) : name;
 }
 
 export function formatTeacherName(className: string): string {
@@ -59,12 +67,13 @@ function withSuffix(className: string, suffix: string): string {
 
 function expandPattern(
   pattern: string,
-  { class: className, teacher, number }: NameParts,
+  { class: className, teacher, student, number }: NameParts,
   maxLength: number,
 ): string {
   const values: Record<Placeholder, string> = {
     class: toLabel(className, maxLength) || 'class',
     teacher: toLabel(teacher ?? '', maxLength) || 'teacher',
+    student: toLabel(student ?? '', maxLength) || String(number),
     n: String(number),
     nn: String(number).padStart(2, '0'),
     nnn: String(number).padStart(3, '0'),

@@ -43,8 +43,8 @@ export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
   const usable = new Set(findUsableNodes(facts, capabilities).map(({ name }) => name));
   const targetNodes = old.map(({ node }) => (usable.has(node) ? node : chooseFallbackNode(facts, usable)));
   const bases = planBases(facts, { nodes: [...new Set(targetNodes)], capabilities, refresh: refreshBase });
-  const students = old.map(({ number }, index) =>
-    planStudent(facts, { number, node: targetNodes[index] ?? '', full, choices: bases.choices }),
+  const students = old.map(({ number, name }, index) =>
+    planStudent(facts, { number, name, node: targetNodes[index] ?? '', full, choices: bases.choices }),
   );
   assertCloneable(facts, students.length);
   const create = addAlternatives(facts, capabilities, [...bases.create, ...students]);

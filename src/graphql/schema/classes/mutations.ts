@@ -1,82 +1,23 @@
-import type { InputFieldBuilder } from '@pothos/core';
 import type { Class, ClassMachine, Template } from '../../../../prisma/generated/sqlite/client.ts';
-import type { ClassPlan, ClassResult } from '../../../features/classes/index.ts';
-import type { GraphqlContext } from '../../context.ts';
-import { parseIdArguments } from '../../ids.ts';
+import { getCallerId } from '../../../access/caller.ts';
+import type { ClassPlan } from '../../../features/classes/index.ts';
 import { builder } from '../builder.ts';
 import { MachineRole } from '../enums.ts';
-import { confirmDescription, dropNulls, idempotencyKeyDescription, inputArgument } from '../inputs.ts';
-import { definePayload, MutationError, requireService, runMutation } from '../payloads.ts';
-import { ReplicationRunRef } from '../runs/types.ts';
+import { confirmDescription, dropNulls, inputArgument } from '../inputs.ts';
+import { definePayload, requireService, runMutation } from '../payloads.ts';
 import { TemplateRef } from '../templates/types.ts';
 import { ClassPlanRef } from './plan.ts';
+import {
+  classKeyFields,
+  classRunFields,
+  defineClassPayload,
+  readClassInput,
+  readRunInput,
+} from './shared.ts';
 import { ClassMachineRef, ClassRef } from './types.ts';
 
-type InputFields = InputFieldBuilder<typeof builder.$inferSchemaTypes, 'InputObject'>;
-
-function classKeyFields(t: InputFields) {
-  return {
-    id: t.id({ description: 'Global ID or database ID of the class.' }),
-    classId: t.int({ description: 'Database ID of the class, as an alternative to `id`.' }),
-  };
-}
-
-function classRunFields(t: InputFields) {
-  return {
-    dryRun: t.boolean({
-      defaultValue: false,
-      description: 'Whether to return the planned changes without applying them.',
-    }),
-    idempotencyKey: t.string({ description: idempotencyKeyDescription }),
-  };
-}
-
-interface ClassKey {
-  readonly id?: string | null;
-  readonly classId?: number | null;
-}
-
-/**
- * Converts a GraphQL input for the class service: resolves the class ID and drops nulls.
- * @throws {MutationError} `INVALID_INPUT` if no class is specified.
- */
-function readClassInput<Input extends ClassKey>({ id, classId, ...input }: Input) {
-  const number = parseIdArguments('Class', { id, databaseId: classId });
-  if (number === undefined)
-    throw new MutationError('INVALID_INPUT', 'Specify the class by "id" or "classId".');
-  return { ...dropNulls(input), classId: number };
-}
-
-function readRunInput<Input extends ClassKey>(input: Input, { trigger }: GraphqlContext) {
-  return { ...readClassInput(input), trigger };
-}
-
-/** Defines the payload of a mutation that returns a class, a plan and a run. */
-function defineClassPayload(name: string) {
-  return definePayload<ClassResult>(name, {
-    fields: (t) => ({
-      class: t.field({
-        type: ClassRef,
-        nullable: true,
-        description: 'The current state of the class. Null on error.',
-        resolve: ({ result }) => result?.class,
-      }),
-      plan: t.field({
-        type: ClassPlanRef,
-        nullable: true,
-        description: 'The planned changes. Null on error.',
-        resolve: ({ result }) => result?.plan,
-      }),
-      run: t.field({
-        type: ReplicationRunRef,
-        nullable: true,
-        description:
-          'The run that applies the planned changes to the class. Null in a dry run or if no changes are needed.',
-        resolve: ({ result }) => result?.run,
-      }),
-    }),
-  });
-}
+const rosterDescription =
+  'CSV text with one student per line: a name and optionally a Proxmox user (`name@realm`), who is given access to the VM. Each invalid line is reported as a user error, and nothing is created.';
 
 const VmidRangeInput = builder.inputType('VmidRangeInput', {
   description: 'An inclusive range of VMIDs.',
@@ -93,20 +34,29 @@ const CreateClassInput = builder.inputType('CreateClassInput', {
     teacher: t.string({ description: 'Name of the teacher.' }),
     description: t.string({ description: 'Description of the class.' }),
     clusterId: t.string({ required: true, description: 'Cluster ID, as defined in the clusters file.' }),
-    sourceVmid: t.int({ required: true, description: 'VMID of the original template to clone.' }),
+    sourceVmid: t.int({
+      description: 'VMID of the original template to clone. Specify either this field or `source`.',
+    }),
+    source: t.string({
+      description:
+        'The template to clone, as `family@channel`. The channel is resolved once, when the class is created.',
+    }),
+    roster: t.string({ description: rosterDescription }),
     nodes: t.stringList({ description: 'Nodes that may host student VMs. Defaults to all nodes.' }),
     pool: t.string({ description: 'Existing Proxmox resource pool for the class VMs.' }),
     tags: t.stringList({ description: 'Proxmox tags for the class VMs.' }),
     namePattern: t.string({
       description:
-        'Name pattern for student VMs. Use `<class>` for the class name, `<teacher>` for the teacher name, and `<n>`, `<nn>` or `<nnn>` for the student number.',
+        'Name pattern for student VMs. Use `<class>` for the class name, `<teacher>` for the teacher name, `<student>` for the student name, and `<n>`, `<nn>` or `<nnn>` for the student number.',
     }),
     vmids: t.field({
       type: VmidRangeInput,
       description:
         'VMID range to reserve for the class. Defaults to the first free range at or above VMID 10000. The size of the default range is a multiple of 100.',
     }),
-    students: t.int({ description: 'Number of students. Default 30.' }),
+    students: t.int({
+      description: 'Number of students. Defaults to the length of the roster, or 30 without a roster.',
+    }),
     teacherMachine: t.boolean({ description: 'Whether to create a teacher VM. Default true.' }),
     storage: t.string({
       description:
@@ -160,8 +110,50 @@ builder.mutationField('createClass', (t) =>
         const classes = requireService(context, 'classes');
         const { dryRun, ...spec } = dropNulls(input);
         if (dryRun) return { plan: await classes.previewClass(spec) };
-        return { class: await classes.createClass(spec) };
+        const ownerId = getCallerId(context.caller);
+        const owner = ownerId === undefined ? {} : { ownerId, owner: context.caller.name };
+        return { class: await classes.createClass({ ...spec, ...owner }) };
       }),
+  }),
+);
+
+const UpdateClassInput = builder.inputType('UpdateClassInput', {
+  description: 'Input for `updateClass`. Omitted fields keep their values.',
+  fields: (t) => ({
+    ...classKeyFields(t),
+    name: t.string({ description: 'Name of the class.' }),
+    teacher: t.string({ description: 'Name of the teacher. An empty string clears the name.' }),
+    description: t.string({ description: 'Description of the class. An empty string clears it.' }),
+    nodes: t.stringList({
+      description: 'Nodes that may host new student VMs. An empty list allows all nodes.',
+    }),
+    start: t.boolean({ description: 'Whether to start student VMs after creation.' }),
+    allowFullClones: t.boolean({
+      description: 'Whether to allow full clones if the storage does not support linked clones.',
+    }),
+    ownerId: t.string({
+      description: 'The new owner, as `token:<database ID>` or `oidc:<subject>`. Requires the ADMIN role.',
+    }),
+  }),
+});
+
+const UpdateClassPayload = definePayload<Class>('UpdateClassPayload', {
+  fields: (t) => ({
+    class: t.expose('result', {
+      type: ClassRef,
+      nullable: true,
+      description: 'The updated class. Null on error.',
+    }),
+  }),
+});
+
+builder.mutationField('updateClass', (t) =>
+  t.field({
+    type: UpdateClassPayload,
+    args: inputArgument(UpdateClassInput, 'The class and the new values.'),
+    description: 'Changes the settings or the owner of a class. Existing VMs are not modified.',
+    resolve: (_parent, { input }, context) =>
+      runMutation(async () => requireService(context, 'classes').updateClass(readClassInput(input))),
   }),
 );
 
@@ -183,7 +175,10 @@ const AddStudentsInput = builder.inputType('AddStudentsInput', {
   description: 'Input for `addStudents`.',
   fields: (t) => ({
     ...classKeyFields(t),
-    count: t.int({ required: true, description: 'Number of students to add, at least 1.' }),
+    count: t.int({
+      description: 'Number of unnamed students to add. Specify either this field or `roster`.',
+    }),
+    roster: t.string({ description: rosterDescription }),
     ...classRunFields(t),
   }),
 });
@@ -202,7 +197,7 @@ builder.mutationFields((t) => ({
   }),
   addStudents: t.field({
     type: AddStudentsPayload,
-    args: inputArgument(AddStudentsInput, 'The class and the number of students to add.'),
+    args: inputArgument(AddStudentsInput, 'The class and the students to add.'),
     description: 'Creates VMs for additional students.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => requireService(context, 'classes').addStudents(readRunInput(input, context))),
@@ -249,7 +244,6 @@ builder.mutationFields((t) => ({
       runMutation(async () => requireService(context, 'classes').resetStudent(readRunInput(input, context))),
   }),
   deleteClass: t.field({
-    authScopes: { admin: true },
     type: DeleteClassPayload,
     args: inputArgument(DeleteClassInput, 'The class to delete.'),
     description:

@@ -1,6 +1,14 @@
 import type { Class, Prisma } from '../../../../prisma/generated/sqlite/client.ts';
-import { findIncompleteGuests } from '../../../features/classes/index.ts';
+import { canManage } from '../../../access/caller.ts';
+import {
+  findIncompleteGuests,
+  formatRoster,
+  parseClassSettings,
+  readClassFailures,
+  type ClassFailure,
+} from '../../../features/classes/index.ts';
 import { sql } from '../../../store/sql/sql.ts';
+import { readCallerUncached, type GraphqlContext } from '../../context.ts';
 import { describeField, describeRoot, exposesColumn, type RowsRead } from '../../sql/descriptors.ts';
 import { belongsTo, computed, defineLookupById, related, nodeOptions } from '../../sql/fields.ts';
 import { resolveList, resolveOne } from '../../sql/resolvers.ts';
@@ -16,6 +24,32 @@ const teacherMachine = { where: { role: 'TEACHER' }, orderBy: { id: 'asc' }, tak
 const byNumber: Prisma.ClassMachineOrderByWithRelationInput[] = [{ number: 'asc' }, { id: 'asc' }];
 
 const maxRecentRuns = 20;
+
+const PowerState = builder.enumType('PowerState', {
+  description: 'Power state of a VM.',
+  values: {
+    RUNNING: { description: 'The VM is running.' },
+    STOPPED: { description: 'The VM is stopped.' },
+    UNKNOWN: { description: 'The VM does not exist, or its node cannot be reached.' },
+  } as const,
+});
+
+const ClassFailureRef = builder.objectRef<ClassFailure>('ClassFailure').implement({
+  description: 'A cause of failure in the latest run of a class.',
+  fields: (t) => ({
+    runId: t.exposeInt('runId', { description: 'Database ID of the run.' }),
+    code: t.exposeString('code', { description: 'Machine-readable error code.' }),
+    message: t.exposeString('message', { description: 'Error message for the first affected guest.' }),
+    guests: t.exposeStringList('guests', { description: 'Names of the affected guests.' }),
+    remedy: t.exposeString('remedy', { description: 'A sentence that describes how to recover.' }),
+  }),
+});
+
+/** Reads the live status of a VM. The VMs of a class share one lookup. */
+async function readStatus({ id, classId }: { id: number; classId: number }, context: GraphqlContext) {
+  context.response.uncacheable = true;
+  return (await context.loaders.classStatus.load(classId))?.get(id);
+}
 
 export const ClassMachineRef = builder.prismaNode('ClassMachine', {
   ...nodeOptions('ClassMachine'),
@@ -41,6 +75,30 @@ export const ClassMachineRef = builder.prismaNode('ClassMachine', {
       nullable: true,
       description: 'Person the VM is assigned to.',
     }),
+    proxmoxUser: t.exposeString('proxmoxUser', {
+      nullable: true,
+      description: 'Proxmox user who is given access to the VM.',
+    }),
+    power: t.field({
+      type: PowerState,
+      select: { id: true, classId: true },
+      description: 'Current power state. Selecting this field queries Proxmox.',
+      resolve: async (machine, _args, context) => (await readStatus(machine, context))?.power ?? 'UNKNOWN',
+    }),
+    ipAddress: t.string({
+      nullable: true,
+      select: { id: true, classId: true },
+      description:
+        'IP address reported by the guest agent or container, preferably IPv4. Selecting this field queries Proxmox.',
+      resolve: async (machine, _args, context) => (await readStatus(machine, context))?.ipAddress,
+    }),
+    consoleUrl: t.string({
+      nullable: true,
+      select: { id: true, classId: true },
+      description:
+        'URL of the Proxmox console, which requires a Proxmox login. Selecting this field queries Proxmox.',
+      resolve: async (machine, _args, context) => (await readStatus(machine, context))?.consoleUrl,
+    }),
     baseVmid: t.exposeInt('baseVmid', {
       nullable: true,
       description: 'VMID of the base template that this VM is a linked clone of.',
@@ -63,6 +121,53 @@ export const ClassRef = builder.prismaNode('Class', {
     sourceVmid: t.exposeInt('sourceVmid', {
       nullable: true,
       description: 'VMID of the original template that the class is created from.',
+    }),
+    sourceName: t.exposeString('sourceName', {
+      nullable: true,
+      description: 'Name of the original template when the class was created.',
+    }),
+    owner: t.exposeString('owner', {
+      nullable: true,
+      description: 'Name of the user or token that owns the class.',
+    }),
+    canManage: t.boolean({
+      select: { ownerId: true },
+      description: 'Whether the caller may change the class, as its owner or as an administrator.',
+      resolve: (row, _args, context) => canManage(readCallerUncached(context), row),
+    }),
+    start: t.boolean({
+      description: 'Whether student VMs are started after creation.',
+      ...computed<Pick<Class, 'settings'>, boolean>(
+        { settings: true },
+        (row) => parseClassSettings(row).start,
+      ),
+    }),
+    allowFullClones: t.boolean({
+      description: 'Whether full clones are allowed if the storage does not support linked clones.',
+      ...computed<Pick<Class, 'settings'>, boolean>(
+        { settings: true },
+        (row) => parseClassSettings(row).allowFullClones,
+      ),
+    }),
+    failures: t.field({
+      type: [ClassFailureRef],
+      extensions: alsoReads('ReplicationRun/still', 'ReplicationStep/still'),
+      select: { id: true },
+      description: 'Causes of failure in the latest run, grouped by error code.',
+      resolve: ({ id }, _args, { prisma }) => readClassFailures(prisma, id),
+    }),
+    csv: t.string({
+      extensions: alsoReads('ClassMachine'),
+      select: { id: true },
+      description: 'The students and their VMs as CSV. Selecting this field queries Proxmox.',
+      resolve: async ({ id }, _args, { prisma, loaders, response }) => {
+        response.uncacheable = true;
+        const students = await prisma.classMachine.findMany({
+          where: { classId: id, role: 'STUDENT' },
+          orderBy: byNumber,
+        });
+        return formatRoster(students, await loaders.classStatus.load(id));
+      },
     }),
     pool: t.exposeString('pool', { nullable: true, description: 'Proxmox resource pool of the class VMs.' }),
     nodes: t.stringList({

@@ -1,0 +1,57 @@
+import type { Database } from '../../store/database.ts';
+
+/** A cause of failure in the latest run of a class. */
+export interface ClassFailure {
+  runId: number;
+  code: string;
+  /** The message of the first step that failed with this code. */
+  message: string;
+  /** Names of the affected guests. Empty if the run failed as a whole. */
+  guests: string[];
+  remedy: string;
+}
+
+const fixes: Readonly<Record<string, string>> = {
+  FORBIDDEN: 'Grant the missing privilege to the Proxmox account (hub doctor shows the command)',
+  NO_SPACE: 'Free some space on the storage',
+  NO_QUORUM: 'Bring the nodes of the cluster back online',
+  NODE_UNREACHABLE: 'Bring the node back online',
+  PROTECTED: 'Turn off the protection of the guest in Proxmox',
+};
+
+/** The action that completes the work, by error code or run kind. */
+const nextActions: Readonly<Record<string, string>> = {
+  NOT_STARTED: 'start the VMs',
+  CLASS_RESET: 'reset the VMs again',
+  CLASS_DELETE: 'delete the class again',
+};
+
+/** Returns the causes of failure in the latest run of a class, grouped by code, in step order. */
+export async function readClassFailures(
+  database: Pick<Database, 'replicationRun' | 'replicationStep'>,
+  classId: number,
+): Promise<ClassFailure[]> {
+  const run = await database.replicationRun.findFirst({ where: { classId }, orderBy: { id: 'desc' } });
+  if (!run) return [];
+  const steps = await database.replicationStep.findMany({
+    where: { runId: run.id, OR: [{ phase: 'FAILED' }, { phase: 'DONE', errorCode: 'NOT_STARTED' }] },
+    select: { name: true, errorCode: true, errorMessage: true },
+    orderBy: { id: 'asc' },
+  });
+  const describe = (code: string, message: string | null | undefined, guests: string[]) => ({
+    runId: run.id,
+    code,
+    message: message ?? code,
+    guests,
+    remedy: `${fixes[code] ?? 'Fix the cause'}, then ${nextActions[code] ?? nextActions[run.kind] ?? 'deploy the class again'}.`,
+  });
+  if (steps.length === 0)
+    return run.errorCode === null ? [] : [describe(run.errorCode, run.errorMessage, [])];
+  return [...Map.groupBy(steps, ({ errorCode }) => errorCode ?? 'TASK_FAILED')].map(([code, group]) =>
+    describe(
+      code,
+      group[0]?.errorMessage,
+      group.map(({ name }) => name),
+    ),
+  );
+}

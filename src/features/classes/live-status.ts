@@ -1,0 +1,144 @@
+/** Reads the power state and IP address of class guests from Proxmox. These values are never stored. */
+import { isIP, isIPv4 } from 'node:net';
+import { withDeadline, createLimiter } from '../../lib/concurrency.ts';
+import { formatEndpoint, type Endpoint } from '../../lib/endpoint.ts';
+import type { ProxmoxClient } from '../../proxmox/client.ts';
+import { listClusterResources } from '../../proxmox/endpoints/cluster-resources.ts';
+import { listGuestInterfaces, type GuestInterface } from '../../proxmox/endpoints/guest-network.ts';
+import { listGuests } from '../../proxmox/endpoints/guests.ts';
+import { isProxmoxError } from '../../proxmox/errors.ts';
+import type { GuestAddress } from '../../proxmox/guests/address.ts';
+import type { ClassServiceOptions } from './context.ts';
+import { isSameGuest } from './machines.ts';
+import type { MachineRow } from './model.ts';
+
+interface MachineStatus {
+  power: 'RUNNING' | 'STOPPED';
+  ipAddress?: string;
+  consoleUrl: string;
+}
+
+/** The status of a class's guests by row ID. Guests that are missing or unreachable have no entry. */
+export type ClassStatus = ReadonlyMap<number, MachineStatus>;
+
+export interface LocatedMachine {
+  address: GuestAddress;
+  isRunning: boolean;
+}
+
+export interface StatusReader {
+  read(classId: number): Promise<ClassStatus>;
+  invalidate(classId: number): void;
+}
+
+const cacheMs = 2000;
+/** Time allowed for the nodes, and again for the guest agents, to respond. */
+const responseLimitMs = 4000;
+/** Guest agent requests occupy one of the few API workers of a node, so only a few run at a time. */
+const agentConcurrency = 3;
+
+/** Creates a reader that shares lookups between callers, so that polling clients cannot overload Proxmox. */
+export function createStatusReader(context: ClassServiceOptions): StatusReader {
+  const cache = new Map<number, { status: Promise<ClassStatus>; expiresAt: number }>();
+  return {
+    invalidate: (classId) => void cache.delete(classId),
+    read: (classId) => {
+      for (const [id, { expiresAt }] of cache) if (expiresAt <= context.clock.now()) cache.delete(id);
+      const cached = cache.get(classId);
+      if (cached) return cached.status;
+      const entry = { status: readStatus(context, classId), expiresAt: Infinity };
+      cache.set(classId, entry);
+      return entry.status.finally(() => {
+        entry.expiresAt = context.clock.now() + cacheMs;
+      });
+    },
+  };
+}
+
+async function readStatus(context: ClassServiceOptions, classId: number): Promise<ClassStatus> {
+  const status = new Map<number, MachineStatus>();
+  const row = await context.store.prisma.class.findUnique({
+    where: { id: classId },
+    select: { cluster: true, machines: { where: { vmid: { not: null } } } },
+  });
+  if (!row?.cluster || row.machines.length === 0) return status;
+  const { cluster, machines } = row;
+  const client = context.replicator && context.clients.get(cluster.id);
+  if (!client) return status;
+  const located = await locateMachines(context, client, machines);
+  const limiter = createLimiter(agentConcurrency);
+  await withDeadline(context.clock, responseLimitMs, (signal) =>
+    Promise.all(
+      [...located].map(async ([id, { address, isRunning }]) => {
+        const read = () => listGuestInterfaces(client, address, { signal });
+        const interfaces = isRunning ? await ifAvailable(limiter.run(read, signal), signal) : undefined;
+        status.set(id, {
+          power: isRunning ? 'RUNNING' : 'STOPPED',
+          ipAddress: chooseAddress(interfaces ?? []),
+          consoleUrl: formatConsoleUrl(cluster, address),
+        });
+      }),
+    ),
+  );
+  return status;
+}
+
+/**
+ * Finds the current node and power state of each guest, by row ID. Omits guests that are missing or
+ * unreachable, and VMIDs that now belong to another guest.
+ */
+export function locateMachines(
+  { store, clock }: ClassServiceOptions,
+  client: ProxmoxClient,
+  machines: readonly MachineRow[],
+): Promise<Map<number, LocatedMachine>> {
+  return withDeadline(clock, responseLimitMs, async (signal) => {
+    const located = new Map<number, LocatedMachine>();
+    const resources = await ifAvailable(listClusterResources(client, { type: 'vm', signal }), signal);
+    const hosts = new Map(
+      resources?.guests
+        .filter(({ vmid }) => machines.some((machine) => machine.vmid === vmid))
+        .map(({ kind, node }) => [`${node}/${kind}`, { kind, node }]),
+    );
+    // The power state in the cluster's resource list lags by up to 10 seconds, so each node is queried.
+    const readHost = async (host: Omit<GuestAddress, 'vmid'>) => {
+      for (const { vmid, name, status } of await listGuests(client, host, { signal })) {
+        const machine = machines.find((row) => row.vmid === vmid);
+        if (
+          machine &&
+          (machine.name === name || (await isSameGuest(store.prisma, client, { ...machine, vmid }, false)))
+        )
+          located.set(machine.id, { address: { ...host, vmid }, isRunning: status === 'running' });
+      }
+    };
+    await Promise.all([...hosts.values()].map((host) => ifAvailable(readHost(host), signal)));
+    return located;
+  });
+}
+
+/** Returns the response, or undefined if Proxmox reports an error or the deadline passes. */
+export async function ifAvailable<Result>(
+  request: Promise<Result>,
+  deadline: AbortSignal,
+): Promise<Result | undefined> {
+  try {
+    return await request;
+  } catch (error) {
+    if (deadline.aborted || isProxmoxError(error)) return undefined;
+    throw error;
+  }
+}
+
+/** Chooses the address to show: IPv4 if possible, and never loopback, link-local or an internal bridge. */
+export function chooseAddress(interfaces: readonly GuestInterface[]): string | undefined {
+  const addresses = interfaces
+    .filter(({ name }) => !/^(docker|br-|virbr|veth|cni|podman)/.test(name))
+    .flatMap((item) => item.addresses)
+    .filter((address) => isIP(address) !== 0 && !/^(127\.|169\.254\.|::1$|fe80:)/i.test(address));
+  return addresses.find((address) => isIPv4(address)) ?? addresses[0];
+}
+
+function formatConsoleUrl(endpoint: Endpoint, { kind, node, vmid }: GuestAddress): string {
+  const viewer = kind === 'qemu' ? 'console=kvm&novnc=1' : 'console=lxc&xtermjs=1';
+  return `https://${formatEndpoint(endpoint)}/?${viewer}&vmid=${vmid}&node=${encodeURIComponent(node)}`;
+}

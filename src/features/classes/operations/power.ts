@@ -1,0 +1,95 @@
+import type { z } from 'zod';
+import { isSuccess } from '../../../guests/index.ts';
+import { createLimiter, withDeadline } from '../../../lib/concurrency.ts';
+import type { ProxmoxClient } from '../../../proxmox/client.ts';
+import { shutDownGuest, startGuest, stopGuest } from '../../../proxmox/endpoints/guest-tasks.ts';
+import { isProxmoxError } from '../../../proxmox/errors.ts';
+import { waitForTask } from '../../../proxmox/tasks/polling.ts';
+import { findLiveClass, getRetryingClient, type ClassContext } from '../context.ts';
+import { parseClassInput, setPowerSchema, type SetPowerInput } from '../input.ts';
+import { ifAvailable, locateMachines, type LocatedMachine } from '../live-status.ts';
+import { findStudent, readMachines } from '../machines.ts';
+import type { MachineRow } from '../model.ts';
+import { findLastRun } from './submission.ts';
+
+export interface PowerResult {
+  machine: MachineRow;
+  /** PENDING means that the task is still running or that its result is unknown. */
+  outcome: 'DONE' | 'UNCHANGED' | 'PENDING' | 'FAILED';
+  message?: string;
+  upid?: string;
+}
+
+type PowerRequest = z.output<typeof setPowerSchema>;
+
+const endpoints = { START: startGuest, SHUTDOWN: shutDownGuest, STOP: stopGuest };
+const requestConcurrency = 4;
+const taskWaitMs = 15_000;
+
+/** Changes the power state of class guests. The operation is safe to repeat, so it needs no durable run. */
+export async function setPower(context: ClassContext, input: SetPowerInput): Promise<PowerResult[]> {
+  const request = parseClassInput(setPowerSchema, input);
+  const { prisma } = context.store;
+  const classRow = await findLiveClass(prisma, request.classId);
+  await findLastRun(prisma, classRow);
+  const client = getRetryingClient(context, classRow.clusterId);
+  const machines = selectMachines(await readMachines(prisma, classRow.id), request);
+  const located = await locateMachines(context, client, machines);
+  const limiter = createLimiter(requestConcurrency);
+  const results = await Promise.all(
+    machines.map((machine) =>
+      limiter.run(() => startTask(client, request, machine, located.get(machine.id))),
+    ),
+  );
+  return withDeadline(context.clock, taskWaitMs, (signal) =>
+    Promise.all(results.map((result) => awaitResult(client, result, signal))),
+  );
+}
+
+function selectMachines(machines: readonly MachineRow[], { numbers, teacher }: PowerRequest): MachineRow[] {
+  if (numbers === undefined && !teacher)
+    return machines.filter(({ managed, role }) => managed && (role === 'STUDENT' || teacher === undefined));
+  return [
+    ...machines.filter(({ role }) => teacher === true && role === 'TEACHER'),
+    ...[...new Set(numbers)].map((number) => findStudent(machines, number)),
+  ];
+}
+
+async function startTask(
+  client: ProxmoxClient,
+  { action }: PowerRequest,
+  machine: MachineRow,
+  guest: LocatedMachine | undefined,
+): Promise<PowerResult> {
+  const fail = (message: string): PowerResult => ({ machine, outcome: 'FAILED', message });
+  if (machine.vmid === null) return fail('The VM has not been created. Deploy the class first.');
+  // Any guest can be attached, so this would let an operator stop every guest in the cluster.
+  if (!machine.managed) return fail('Template Hub did not create this VM. Start or stop it in Proxmox.');
+  if (!guest) return fail('The VM no longer exists, or its node is unreachable. Check the VM in Proxmox.');
+  if (guest.isRunning === (action === 'START')) return { machine, outcome: 'UNCHANGED' };
+  try {
+    return { machine, outcome: 'PENDING', upid: await endpoints[action](client, guest.address) };
+  } catch (error) {
+    if (!isProxmoxError(error)) throw error;
+    if (error.code === 'ALREADY_RUNNING') return { machine, outcome: 'UNCHANGED' };
+    if (error.code === 'OUTCOME_UNKNOWN') return { machine, outcome: 'PENDING' };
+    if (error.code !== 'FORBIDDEN') return fail(error.message);
+    return fail(
+      'The Proxmox account lacks VM.PowerMgmt. Grant the privilege (hub doctor shows the command).',
+    );
+  }
+}
+
+async function awaitResult(
+  client: ProxmoxClient,
+  result: PowerResult,
+  signal: AbortSignal,
+): Promise<PowerResult> {
+  const { machine, upid } = result;
+  if (upid === undefined) return result;
+  const task = await ifAvailable(waitForTask(client, { upid, signal }), signal);
+  if (task === undefined || task.outcome === 'unknown') return result;
+  return isSuccess(task)
+    ? { machine, outcome: 'DONE' }
+    : { machine, outcome: 'FAILED', message: task.exitStatus };
+}

@@ -1,0 +1,76 @@
+import type { InputFieldBuilder } from '@pothos/core';
+import type { ClassResult } from '../../../features/classes/index.ts';
+import type { GraphqlContext } from '../../context.ts';
+import { parseIdArguments } from '../../ids.ts';
+import type { builder } from '../builder.ts';
+import { dropNulls, idempotencyKeyDescription } from '../inputs.ts';
+import { definePayload, MutationError } from '../payloads.ts';
+import { ReplicationRunRef } from '../runs/types.ts';
+import { ClassPlanRef } from './plan.ts';
+import { ClassRef } from './types.ts';
+
+type InputFields = InputFieldBuilder<typeof builder.$inferSchemaTypes, 'InputObject'>;
+
+export function classKeyFields(t: InputFields) {
+  return {
+    id: t.id({ description: 'Global ID or database ID of the class.' }),
+    classId: t.int({ description: 'Database ID of the class, as an alternative to `id`.' }),
+  };
+}
+
+export function classRunFields(t: InputFields) {
+  return {
+    dryRun: t.boolean({
+      defaultValue: false,
+      description: 'Whether to return the planned changes without applying them.',
+    }),
+    idempotencyKey: t.string({ description: idempotencyKeyDescription }),
+  };
+}
+
+interface ClassKey {
+  readonly id?: string | null;
+  readonly classId?: number | null;
+}
+
+/**
+ * Converts a GraphQL input for the class service: resolves the class ID and drops nulls.
+ * @throws {MutationError} `INVALID_INPUT` if no class is specified.
+ */
+export function readClassInput<Input extends ClassKey>({ id, classId, ...input }: Input) {
+  const number = parseIdArguments('Class', { id, databaseId: classId });
+  if (number === undefined)
+    throw new MutationError('INVALID_INPUT', 'Specify the class by "id" or "classId".');
+  return { ...dropNulls(input), classId: number };
+}
+
+export function readRunInput<Input extends ClassKey>(input: Input, { trigger }: GraphqlContext) {
+  return { ...readClassInput(input), trigger };
+}
+
+/** Defines the payload of a mutation that returns a class, a plan and a run. */
+export function defineClassPayload(name: string) {
+  return definePayload<ClassResult>(name, {
+    fields: (t) => ({
+      class: t.field({
+        type: ClassRef,
+        nullable: true,
+        description: 'The current state of the class. Null on error.',
+        resolve: ({ result }) => result?.class,
+      }),
+      plan: t.field({
+        type: ClassPlanRef,
+        nullable: true,
+        description: 'The planned changes. Null on error.',
+        resolve: ({ result }) => result?.plan,
+      }),
+      run: t.field({
+        type: ReplicationRunRef,
+        nullable: true,
+        description:
+          'The run that applies the planned changes to the class. Null in a dry run or if no changes are needed.',
+        resolve: ({ result }) => result?.run,
+      }),
+    }),
+  });
+}

@@ -1,0 +1,124 @@
+import type { ClassMachine } from '../../../../prisma/generated/sqlite/client.ts';
+import type { PowerResult } from '../../../features/classes/index.ts';
+import { builder } from '../builder.ts';
+import { confirmDescription, inputArgument } from '../inputs.ts';
+import { definePayload, requireService, runMutation } from '../payloads.ts';
+import {
+  classKeyFields,
+  classRunFields,
+  defineClassPayload,
+  readClassInput,
+  readRunInput,
+} from './shared.ts';
+import { ClassMachineRef } from './types.ts';
+
+const UpdateStudentInput = builder.inputType('UpdateStudentInput', {
+  description: 'Input for `updateStudent`. Omitted fields keep their values.',
+  fields: (t) => ({
+    ...classKeyFields(t),
+    number: t.int({ required: true, description: 'Student number.' }),
+    name: t.string({ description: 'Name of the student. An existing VM keeps its name in Proxmox.' }),
+    proxmoxUser: t.string({
+      description:
+        'Proxmox user (`name@realm`) who is given access to the VM in place of the previous user. An empty string removes the user.',
+    }),
+  }),
+});
+
+const UpdateStudentPayload = definePayload<ClassMachine>('UpdateStudentPayload', {
+  fields: (t) => ({
+    machine: t.expose('result', {
+      type: ClassMachineRef,
+      nullable: true,
+      description: "The student's VM. Null on error.",
+    }),
+  }),
+});
+
+const RemoveStudentsInput = builder.inputType('RemoveStudentsInput', {
+  description: 'Input for `removeStudents`.',
+  fields: (t) => ({
+    ...classKeyFields(t),
+    numbers: t.intList({ required: true, description: 'Numbers of the students to remove.' }),
+    confirm: t.string({ description: confirmDescription('the class') }),
+    ...classRunFields(t),
+  }),
+});
+
+const RemoveStudentsPayload = defineClassPayload('RemoveStudentsPayload');
+
+const PowerAction = builder.enumType('PowerAction', {
+  description: 'A change to the power state of a VM.',
+  values: {
+    START: { description: 'Starts the VM.' },
+    SHUTDOWN: { description: 'Requests a graceful shutdown from the operating system.' },
+    STOP: { description: 'Powers off the VM immediately. Unsaved data is lost.' },
+  } as const,
+});
+
+const PowerOutcome = builder.enumType('PowerOutcome', {
+  description: 'Outcome of a power action for one VM.',
+  values: {
+    DONE: { description: 'The Proxmox task succeeded.' },
+    UNCHANGED: { description: 'The VM was already in the requested state.' },
+    PENDING: { description: 'The Proxmox task is still running, or its result is unknown.' },
+    FAILED: { description: 'The action failed or was not possible.' },
+  } as const,
+});
+
+const PowerResultRef = builder.objectRef<PowerResult>('PowerResult').implement({
+  description: 'Result of a power action for one VM.',
+  fields: (t) => ({
+    machine: t.expose('machine', { type: ClassMachineRef, description: 'The VM.' }),
+    outcome: t.expose('outcome', { type: PowerOutcome, description: 'Outcome of the action.' }),
+    message: t.exposeString('message', { nullable: true, description: 'Cause of the failure, if any.' }),
+  }),
+});
+
+const SetClassPowerInput = builder.inputType('SetClassPowerInput', {
+  description:
+    'Input for `setClassPower`. Without `numbers` and `teacher`, the action applies to all VMs that were created for the class.',
+  fields: (t) => ({
+    ...classKeyFields(t),
+    action: t.field({ type: PowerAction, required: true, description: 'The action to perform.' }),
+    numbers: t.intList({ description: 'Selects the VMs of the students with these numbers.' }),
+    teacher: t.boolean({ description: 'True selects the teacher VM, and false excludes it.' }),
+  }),
+});
+
+const SetClassPowerPayload = definePayload<PowerResult[]>('SetClassPowerPayload', {
+  fields: (t) => ({
+    results: t.field({
+      type: [PowerResultRef],
+      description: 'One result per selected VM. A failure does not affect the other VMs.',
+      resolve: ({ result }) => result ?? [],
+    }),
+  }),
+});
+
+builder.mutationFields((t) => ({
+  updateStudent: t.field({
+    type: UpdateStudentPayload,
+    args: inputArgument(UpdateStudentInput, 'The student and the new values.'),
+    description: "Changes a student's name or Proxmox user.",
+    resolve: (_parent, { input }, context) =>
+      runMutation(async () => requireService(context, 'classes').updateStudent(readClassInput(input))),
+  }),
+  removeStudents: t.field({
+    type: RemoveStudentsPayload,
+    args: inputArgument(RemoveStudentsInput, 'The students to remove.'),
+    description:
+      'Removes students from a class and deletes their VMs with all data. Attached VMs are kept. Student numbers are not reused.',
+    resolve: (_parent, { input }, context) =>
+      runMutation(async () =>
+        requireService(context, 'classes').removeStudents(readRunInput(input, context)),
+      ),
+  }),
+  setClassPower: t.field({
+    type: SetClassPowerPayload,
+    args: inputArgument(SetClassPowerInput, 'The VMs and the action.'),
+    description: 'Starts, shuts down or stops VMs of a class. Waits up to 15 seconds for the Proxmox tasks.',
+    resolve: (_parent, { input }, context) =>
+      runMutation(async () => requireService(context, 'classes').setPower(readClassInput(input))),
+  }),
+}));
