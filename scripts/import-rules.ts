@@ -20,7 +20,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/families': ['features/replication', ...engine],
   'features/removals': ['features/families', 'features/replication', ...engine],
   'features/links': ['features/replication', ...engine],
-  'features/status': ['features/classes', 'features/replication', ...engine],
+  'features/status': ['features/replication', ...engine],
   'features/doctor': ['features/status', 'features/replication', 'config', ...engine],
   'features/legacy-import': ['inventory', 'config', 'store', 'lib'],
   'features/replication': engine,

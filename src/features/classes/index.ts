@@ -8,7 +8,6 @@
 
 export { findClass } from './context.ts';
 export { ClassError, RosterError } from './errors.ts';
-export { readClassFailures, type ClassFailure } from './failures.ts';
 export { finishClassRun, planPendingRemovals } from './handlers/class-run.ts';
 export { classBaseStepHandler, classMachineStepHandler } from './handlers/class-steps.ts';
 export { deleteGuestRecords, isAttached } from './handlers/guest-records.ts';

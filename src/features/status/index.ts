@@ -3,5 +3,6 @@
  * use this summary. It is derived from the database, so it reflects the last scan and run and never calls Proxmox.
  */
 
+export { readClassFailures, type ClassFailure } from './class-failures.ts';
 export type { Problem } from './problem.ts';
 export { listProblems, problemModels } from './summary.ts';

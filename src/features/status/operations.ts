@@ -1,8 +1,8 @@
 /** Problems that scans, runs and reconcilers have recorded. */
 import { z } from 'zod';
 import type { Cluster, LeftoverGuest, Node } from '../../../prisma/generated/sqlite/client.ts';
-import { readClassFailures } from '../classes/index.ts';
 import { parsePlanFindings } from '../replication/index.ts';
+import { readClassFailures } from './class-failures.ts';
 import { createProblem, formatGuest, type Problem, type ProblemSource } from './problem.ts';
 
 /** Reports unavailable clusters and nodes, and the findings of each cluster's last run, including its links. */

@@ -1,12 +1,7 @@
 import type { Class, Prisma } from '../../../../prisma/generated/sqlite/client.ts';
 import { canManage } from '../../../access/caller.ts';
-import {
-  findIncompleteGuests,
-  formatRoster,
-  parseClassSettings,
-  readClassFailures,
-  type ClassFailure,
-} from '../../../features/classes/index.ts';
+import { findIncompleteGuests, formatRoster, parseClassSettings } from '../../../features/classes/index.ts';
+import { readClassFailures, type ClassFailure } from '../../../features/status/index.ts';
 import { sql } from '../../../store/sql/sql.ts';
 import { readCallerUncached, type GraphqlContext } from '../../context.ts';
 import { describeField, describeRoot, exposesColumn, type RowsRead } from '../../sql/descriptors.ts';
@@ -126,49 +121,6 @@ export const ClassRef = builder.prismaNode('Class', {
       nullable: true,
       description: 'Name of the original template when the class was created.',
     }),
-    owner: t.exposeString('owner', {
-      nullable: true,
-      description: 'Name of the user or token that owns the class.',
-    }),
-    canManage: t.boolean({
-      select: { ownerId: true },
-      description: 'Whether the caller may change the class, as its owner or as an administrator.',
-      resolve: (row, _args, context) => canManage(readCallerUncached(context), row),
-    }),
-    start: t.boolean({
-      description: 'Whether student VMs are started after creation.',
-      ...computed<Pick<Class, 'settings'>, boolean>(
-        { settings: true },
-        (row) => parseClassSettings(row).start,
-      ),
-    }),
-    allowFullClones: t.boolean({
-      description: 'Whether full clones are allowed if the storage does not support linked clones.',
-      ...computed<Pick<Class, 'settings'>, boolean>(
-        { settings: true },
-        (row) => parseClassSettings(row).allowFullClones,
-      ),
-    }),
-    failures: t.field({
-      type: [ClassFailureRef],
-      extensions: alsoReads('ReplicationRun/still', 'ReplicationStep/still'),
-      select: { id: true },
-      description: 'Causes of failure in the latest run, grouped by error code.',
-      resolve: ({ id }, _args, { prisma }) => readClassFailures(prisma, id),
-    }),
-    csv: t.string({
-      extensions: alsoReads('ClassMachine'),
-      select: { id: true },
-      description: 'The students and their VMs as CSV. Selecting this field queries Proxmox.',
-      resolve: async ({ id }, _args, { prisma, loaders, response }) => {
-        response.uncacheable = true;
-        const students = await prisma.classMachine.findMany({
-          where: { classId: id, role: 'STUDENT' },
-          orderBy: byNumber,
-        });
-        return formatRoster(students, await loaders.classStatus.load(id));
-      },
-    }),
     pool: t.exposeString('pool', { nullable: true, description: 'Proxmox resource pool of the class VMs.' }),
     nodes: t.stringList({
       description: 'Nodes that may host student VMs. An empty list allows all nodes.',
@@ -234,6 +186,49 @@ export const ClassRef = builder.prismaNode('Class', {
     }),
   }),
 });
+
+builder.prismaObjectFields('Class', (t) => ({
+  owner: t.exposeString('owner', {
+    nullable: true,
+    description: 'Name of the user or token that owns the class.',
+  }),
+  canManage: t.boolean({
+    select: { ownerId: true },
+    description: 'Whether the caller may change the class, as its owner or as an administrator.',
+    resolve: (row, _args, context) => canManage(readCallerUncached(context), row),
+  }),
+  start: t.boolean({
+    description: 'Whether student VMs are started after creation.',
+    ...computed<Pick<Class, 'settings'>, boolean>({ settings: true }, (row) => parseClassSettings(row).start),
+  }),
+  allowFullClones: t.boolean({
+    description: 'Whether full clones are allowed if the storage does not support linked clones.',
+    ...computed<Pick<Class, 'settings'>, boolean>(
+      { settings: true },
+      (row) => parseClassSettings(row).allowFullClones,
+    ),
+  }),
+  failures: t.field({
+    type: [ClassFailureRef],
+    extensions: alsoReads('ReplicationRun/still', 'ReplicationStep/still'),
+    select: { id: true },
+    description: 'Causes of failure in the latest run, grouped by error code.',
+    resolve: ({ id }, _args, { prisma }) => readClassFailures(prisma, id),
+  }),
+  csv: t.string({
+    extensions: alsoReads('ClassMachine'),
+    select: { id: true },
+    description: 'The students and their VMs as CSV. Selecting this field queries Proxmox.',
+    resolve: async ({ id }, _args, { prisma, loaders, response }) => {
+      response.uncacheable = true;
+      const students = await prisma.classMachine.findMany({
+        where: { classId: id, role: 'STUDENT' },
+        orderBy: byNumber,
+      });
+      return formatRoster(students, await loaders.classStatus.load(id));
+    },
+  }),
+}));
 
 const classById = defineLookupById('Class', 'class');
 

@@ -14,6 +14,8 @@ export interface ClassFailure {
 const fixes: Readonly<Record<string, string>> = {
   FORBIDDEN: 'Grant the missing privilege to the Proxmox account (hub doctor shows the command)',
   NO_SPACE: 'Free some space on the storage',
+  STORAGE_FULL: 'Free some space on the storage',
+  ACCESS_NOT_GRANTED: 'Create the user in Proxmox',
   NO_QUORUM: 'Bring the nodes of the cluster back online',
   NODE_UNREACHABLE: 'Bring the node back online',
   PROTECTED: 'Turn off the protection of the guest in Proxmox',
@@ -22,6 +24,7 @@ const fixes: Readonly<Record<string, string>> = {
 /** The action that completes the work, by error code or run kind. */
 const nextActions: Readonly<Record<string, string>> = {
   NOT_STARTED: 'start the VMs',
+  ACCESS_NOT_GRANTED: "set the student's Proxmox user again",
   CLASS_RESET: 'reset the VMs again',
   CLASS_DELETE: 'delete the class again',
 };
@@ -34,7 +37,10 @@ export async function readClassFailures(
   const run = await database.replicationRun.findFirst({ where: { classId }, orderBy: { id: 'desc' } });
   if (!run) return [];
   const steps = await database.replicationStep.findMany({
-    where: { runId: run.id, OR: [{ phase: 'FAILED' }, { phase: 'DONE', errorCode: 'NOT_STARTED' }] },
+    where: {
+      runId: run.id,
+      OR: [{ phase: 'FAILED' }, { phase: 'DONE', errorCode: { in: ['NOT_STARTED', 'ACCESS_NOT_GRANTED'] } }],
+    },
     select: { name: true, errorCode: true, errorMessage: true },
     orderBy: { id: 'asc' },
   });
