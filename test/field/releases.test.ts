@@ -101,7 +101,7 @@ test('a removed channel no longer resolves and loses its tag', async () => {
 
 test('a channel name that differs from another only in case is rejected', async () => {
   const field = await openTwoVersions();
-  expect(await field.family('promote', '1.0.0', 'QA')).toMatchObject({ code: 0 });
+  expect(await field.family('promote', '1.0.0', 'QA', '--yes')).toMatchObject({ code: 0 });
   expect(await field.family('promote', '1.0.0', 'qa')).toMatchObject({ code: 1 });
   expect(await field.family('promote', '1.0.0', 'Latest')).toMatchObject({ code: 1 });
 });

@@ -13,6 +13,7 @@ interface AuditOptions extends ApiOptions {
   readonly limit: number;
   /** Maximum age of the events to show, in milliseconds. */
   readonly since?: number;
+  readonly includeDryRuns?: boolean;
   readonly actor?: string;
   readonly action?: string;
   readonly outcome?: AuditOutcome;
@@ -28,6 +29,7 @@ export function registerAudit(program: Command, context: CliContext): void {
       'maximum age of the events to show, such as 12h or 30d',
       parseDurationArgument,
     )
+    .option('--include-dry-runs', 'also show actions that only previewed a change')
     .option('--actor <name>', 'filter by token or user name')
     .option('--action <name>', 'filter by action, such as replicate')
     .option('--outcome <outcome>', 'filter by outcome: done, failed, denied or started', parseOutcome);
@@ -43,8 +45,22 @@ function parseOutcome(text: string): AuditOutcome {
 type AuditEventView = ResultOf<typeof auditDocument>['auditEvents']['nodes'][number];
 
 const auditDocument = graphql(`
-  query ($first: Int, $actor: String, $action: String, $outcome: AuditOutcome, $since: DateTime) {
-    auditEvents(first: $first, actor: $actor, action: $action, outcome: $outcome, since: $since) {
+  query (
+    $first: Int
+    $actor: String
+    $action: String
+    $outcome: AuditOutcome
+    $since: DateTime
+    $includeDryRuns: Boolean
+  ) {
+    auditEvents(
+      first: $first
+      actor: $actor
+      action: $action
+      outcome: $outcome
+      since: $since
+      includeDryRuns: $includeDryRuns
+    ) {
       nodes {
         databaseId
         at
@@ -53,6 +69,8 @@ const auditDocument = graphql(`
         role
         clientAddress
         action
+        target
+        dryRun
         input
         outcome
         code
@@ -64,10 +82,10 @@ const auditDocument = graphql(`
 `);
 
 async function printAudit(options: AuditOptions, context: CliContext): Promise<void> {
-  const { limit, since, actor, action, outcome } = options;
+  const { limit, since, actor, action, outcome, includeDryRuns } = options;
   const events = await withApi(options, context, async (api) => {
     const from = since === undefined ? undefined : new Date(context.clock.now() - since).toISOString();
-    const variables = { first: Math.min(limit, 100), actor, action, outcome, since: from };
+    const variables = { first: Math.min(limit, 100), actor, action, outcome, includeDryRuns, since: from };
     return (await api.request(auditDocument, variables)).auditEvents.nodes;
   });
   if (options.json) return writeJson(context.stdout, events);
@@ -82,15 +100,17 @@ function describeEvents(events: readonly AuditEventView[]): Block[] {
     entry.clientAddress,
     entry.count === 1 ? entry.action : `${entry.action} (${entry.count} times)`,
     formatOutcome(entry),
+    entry.target,
     entry.runId,
   ]);
   return [
-    createTable(['time', 'actor', 'address', 'action', 'outcome', 'run'], rows),
+    createTable(['time', 'actor', 'address', 'action', 'outcome', 'target', 'run'], rows, ['run', 'address']),
     pluralize(events.length, 'event'),
   ];
 }
 
-function formatOutcome({ outcome, code }: AuditEventView): Text {
+function formatOutcome({ outcome, code, dryRun }: AuditEventView): Text {
+  if (dryRun && outcome === 'DONE') return 'dry run';
   const label = formatEnum(code ?? outcome);
   return outcome === 'DONE'
     ? styled('green', label)

@@ -22,7 +22,8 @@ import { createTable } from '../output/table.ts';
 import { styled } from '../output/text.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
 import { addStoreOptions, loadSettings, selectConfiguredClusters, type SettingOptions } from '../settings.ts';
-import { fetchLinkPlans, type LinkPlanView } from './links.ts';
+import type { LinkPlanView } from './link-plan.ts';
+import { fetchLinkPlans } from './links.ts';
 import { fetchProblems, selectProblems } from './status.ts';
 
 interface DoctorOptions extends SettingOptions {
@@ -80,7 +81,7 @@ function printDiagnosis({ clusterId, checks }: Diagnosis, context: CliContext): 
 
 /**
  * Reads the recorded problems from the database and returns them as check results for each
- * cluster. A missing database is not a failure, because the first scan creates it.
+ * cluster. A missing SQLite database is not a failure, because the first scan creates it.
  */
 async function checkDatabaseState(
   options: SettingOptions,
@@ -92,9 +93,11 @@ async function checkDatabaseState(
     return (clusterId) => checkProblems(selectProblems(problems, clusterId));
   } catch (error) {
     if (!(error instanceof DatabaseError)) throw error;
-    const level = error.code === 'DATABASE_MISSING' ? 'ok' : 'fail';
-    const [message = ''] = error.message.split('\n');
-    return () => [{ level, subject: 'database', message }];
+    const [reason = ''] = error.message.split('\n');
+    const isSqlite = loadSettings(context, options).databaseUrl.startsWith('file:');
+    const isPending = error.code === 'DATABASE_MISSING' && isSqlite;
+    const message = isPending ? 'The database will be created on first start.' : reason;
+    return () => [{ level: isPending ? 'ok' : 'fail', subject: 'database', message }];
   }
 }
 

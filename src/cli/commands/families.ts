@@ -1,8 +1,5 @@
-import { readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { z } from 'zod';
-import { describeError } from '../../lib/hub-error.ts';
 import { throwOnUserErrors } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql, type ResultOf } from '../api/graphql.ts';
@@ -11,6 +8,7 @@ import { CommandFailed } from '../errors.ts';
 import { formatEnum } from '../output/format.ts';
 import { createTable, toDateCell } from '../output/table.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
+import { readRulesFile } from '../rules.ts';
 import { registerReleaseCommands } from './releases.ts';
 
 interface SaveOptions extends ApiOptions {
@@ -30,7 +28,7 @@ export function registerFamily(program: Command, context: CliContext): void {
   const save = group
     .command('save')
     .description('create or update a family')
-    .argument('<file>', 'JSON family definition, as in the clusters file')
+    .argument('<file>', 'YAML or JSON family definition, as in the clusters file')
     .option('--dry-run', 'show the matching templates without saving the family');
   addApiOptions(save).action((file: string, options: SaveOptions) => saveFamily(file, options, context));
   const remove = group
@@ -69,7 +67,8 @@ const removalNote =
   'Originals of retired versions will be removed after a grace period. See: hub replicate plan';
 
 async function saveFamily(file: string, options: SaveOptions, context: CliContext): Promise<void> {
-  const input = { rules: readRules(resolve(context.folder, file)), dryRun: options.dryRun ?? false };
+  const rules = await readRulesFile(file, 'INVALID_INPUT', context);
+  const input = { rules: JSON.stringify(rules), dryRun: options.dryRun ?? false };
   const document = graphql(`
     mutation ($input: SaveFamilyInput!) {
       payload: saveFamily(input: $input) {
@@ -103,17 +102,9 @@ async function saveFamily(file: string, options: SaveOptions, context: CliContex
     found.length === 0
       ? 'No original templates match this family.'
       : createTable(['version', 'name', 'vmid', 'cluster'], rows),
-    ...(removesOriginalsSchema.safeParse(JSON.parse(input.rules)).success ? [removalNote] : []),
+    ...(removesOriginalsSchema.safeParse(rules).success ? [removalNote] : []),
     ...(options.dryRun ? ['Nothing was saved (--dry-run).'] : []),
   ]);
-}
-
-function readRules(file: string): string {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch (error) {
-    throw new CommandFailed('FILE_UNREADABLE', describeError(error), { cause: error });
-  }
 }
 
 async function removeFamily(name: string, options: ApiOptions, context: CliContext): Promise<void> {

@@ -4,17 +4,18 @@ import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql, type ResultOf } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed } from '../errors.ts';
-import { formatBytes, getPlacementLabel, formatPlacementState } from '../output/format.ts';
 import { createTable } from '../output/table.ts';
 import { createNote, styled } from '../output/text.ts';
 import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
+import { describeLinkPlan, formatLinkName, linkPlanFields, type LinkPlanView } from './link-plan.ts';
+import { registerLinkRules } from './link-rules.ts';
 
 interface PlanOptions extends LinkPlanOptions {
   readonly all?: boolean;
 }
 
 export function registerLink(program: Command, context: CliContext): void {
-  const group = program.command('link').description('inspect cross-cluster replication links');
+  const group = program.command('link').description('manage cross-cluster replication links');
   addApiOptions(
     group
       .command('list')
@@ -34,6 +35,7 @@ export function registerLink(program: Command, context: CliContext): void {
       .command('check')
       .description("check each link's endpoints, privileges and storages without copying templates"),
   ).action((options: PlanOptions) => checkLinks(options, context));
+  registerLinkRules(group, context);
 }
 
 function addLinkFilterOptions(command: Command): Command {
@@ -99,37 +101,6 @@ const linkFields = graphql(`
   }
 `);
 
-/** The fields of a link's transfer plan, as printed by `hub link plan --json`. */
-export const linkPlanFields = graphql(`
-  fragment LinkPlanFields on LinkPlan {
-    fromClusterId
-    toClusterId
-    errorCode
-    errorMessage
-    endpoints {
-      address
-      node
-      error
-    }
-    lines {
-      sourceVmid
-      sourceName
-      state
-      vmid
-      node
-      bytes
-      reasonCode
-      reason
-      warnings {
-        code
-        message
-      }
-    }
-  }
-`);
-
-export type LinkPlanView = ResultOf<typeof linkPlanFields>;
-
 /** Formats links as a table, with warnings about leftover guests that need manual cleanup. */
 function describeLinks(links: readonly ResultOf<typeof linkFields>[]): Block[] {
   if (links.length === 0) return ['No links are configured. See docs/guides/cross-cluster-replication.md.'];
@@ -147,46 +118,6 @@ function describeLinks(links: readonly ResultOf<typeof linkFields>[]): Block[] {
   ];
 }
 
-/** Formats planned and blocked transfers. If `all` is set, also lists synced and excluded templates. */
-function describeLinkPlan(plan: LinkPlanView, all: boolean): Block[] {
-  const { lines, errorMessage } = plan;
-  const isWork = ({ bytes, state }: LinkPlanView['lines'][number]) =>
-    bytes !== null || state === 'IN_PROGRESS';
-  const visible = lines.filter((line) => all || isWork(line));
-  const bytes = lines.reduce((sum, line) => sum + (line.bytes ?? 0n), 0n);
-  const work = lines.filter(isWork).length;
-  const quiet = new Set(['EXCLUDED', 'PRESENT']);
-  const stuck = lines.filter((line) => line.reason !== null && (all || !quiet.has(line.state)));
-  const blocked = stuck.filter((line) => !quiet.has(line.state) && !isWork(line)).length;
-  const counts = [
-    ...(work > 0 ? [`${work} to transfer, ${formatBytes(bytes)}`] : []),
-    ...(blocked > 0 ? [`${blocked} blocked`] : []),
-  ];
-  const sum = errorMessage ?? (counts.join('; ') || 'nothing to transfer');
-  const warnings = new Set(lines.flatMap((line) => line.warnings.map(({ message }) => message)));
-  return [
-    [styled('bold', formatLinkName(plan)), `: ${sum}`],
-    createTable(
-      ['vmid', 'name', 'state', 'target vmid', 'node', 'size'],
-      visible.map(({ sourceVmid, sourceName, state, vmid, node, bytes: size }) => [
-        sourceVmid,
-        sourceName,
-        formatPlacementState(state),
-        vmid,
-        node,
-        size === null ? null : formatBytes(size),
-      ]),
-    ),
-    ...(errorMessage === null || all ? stuck : []).map(({ state, sourceName, sourceVmid, reason }) =>
-      createNote(
-        styled('yellow', '!'),
-        `${getPlacementLabel(state)}: ${sourceName} (${sourceVmid}): ${reason ?? ''}`,
-      ),
-    ),
-    ...[...warnings].map((message) => createNote(styled('yellow', '!'), `warning: ${message}`)),
-  ];
-}
-
 /** Formats the check result for each endpoint of a link. */
 function describeEndpoints(plan: LinkPlanView): Block[] {
   const { endpoints, errorMessage } = plan;
@@ -198,10 +129,6 @@ function describeEndpoints(plan: LinkPlanView): Block[] {
         : createNote(styled('red', '✗'), `${address}: ${error}`),
     ),
   ];
-}
-
-function formatLinkName({ fromClusterId, toClusterId }: LinkPlanView): string {
-  return `${fromClusterId} → ${toClusterId}`;
 }
 
 /** Options that filter links by source and target cluster ID. */

@@ -1,12 +1,14 @@
 import type { Command } from 'commander';
 import { throwOnUserErrors, type ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
-import { graphql, type ResultOf } from '../api/graphql.ts';
+import { graphql, type InputOf, type ResultOf } from '../api/graphql.ts';
+import { confirmByName } from '../confirmation.ts';
 import type { CliContext } from '../context.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
 
 interface MoveOptions extends ApiOptions {
   readonly reason?: string;
+  readonly yes?: boolean;
   readonly force?: boolean;
   readonly dryRun?: boolean;
 }
@@ -24,10 +26,18 @@ function registerChannelCommands(group: Command, context: CliContext): void {
     .argument('<family>', 'family name')
     .argument('<version>', 'version to promote')
     .argument('<channel>', 'channel name, such as stable')
-    .option('--force', 'promote even if the version is not ready');
+    .option('--force', 'promote even if the version is not ready')
+    .option('--yes', 'create a new channel without confirmation');
   addMoveOptions(promote).action((family: string, version: string, channel: string, options: MoveOptions) => {
     const input = { family, version, channel, force: options.force ?? false, ...toMoveInput(options) };
-    return moveChannel((api) => api.request(promoteDocument, { input }), options, context);
+    return moveChannel(
+      async (api) => {
+        await confirmNewChannel(api, input, options, context);
+        return api.request(promoteDocument, { input });
+      },
+      options,
+      context,
+    );
   });
   const rollback = group
     .command('rollback')
@@ -113,6 +123,26 @@ const rollbackDocument = graphql(`
     }
   }
 `);
+
+/**
+ * Requires confirmation to create a channel, because a mistyped channel would exempt its version from
+ * retention. The conventional name `stable` cannot be a typing error.
+ */
+async function confirmNewChannel(
+  api: ApiClient,
+  input: InputOf<typeof promoteDocument>,
+  options: MoveOptions,
+  context: CliContext,
+): Promise<void> {
+  const { family, channel } = input;
+  if (options.yes || options.dryRun || channel === 'stable') return;
+  const { payload } = await api.request(promoteDocument, { input: { ...input, dryRun: true } });
+  if (payload.moved?.fromVersion !== null) return;
+  await confirmByName(
+    { options, action: `create the new channel ${family}@${channel}`, names: [channel] },
+    context,
+  );
+}
 
 function toMoveInput({ reason, dryRun = false }: MoveOptions) {
   return { reason, dryRun };

@@ -1,4 +1,5 @@
 import { InvalidArgumentError, type Command } from 'commander';
+import { compareStrings } from '../../lib/compare.ts';
 import type { ApiClient } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql, type ResultOf, type VariablesOf } from '../api/graphql.ts';
@@ -10,6 +11,7 @@ import { createTable, toDateCell, type Cell } from '../output/table.ts';
 import { writeBlocks, writeJson, writeLine, type Block } from '../output/writer.ts';
 import { registerAdopt } from './adoption.ts';
 import { assertClusterAndNodeExist } from './clusters/view.ts';
+import { registerHistory } from './template-history.ts';
 
 interface ListOptions extends ApiOptions {
   readonly cluster?: string;
@@ -45,6 +47,7 @@ export function registerTemplate(program: Command, context: CliContext): void {
     .argument('<vmid>', "the original's VMID", parseVmidArgument)
     .option('--cluster <id>', 'filter by cluster');
   addApiOptions(nodes).action((vmid: number, options: ListOptions) => printNodes(vmid, options, context));
+  registerHistory(group, context);
   registerResolve(group, context);
   registerAdopt(group, context);
 }
@@ -273,10 +276,15 @@ function describeTemplates(templates: readonly TemplateView[]): Block[] {
   return [
     createTable(
       ['vmid', 'name', 'cluster', 'node', 'role', 'state', 'size', 'seen'],
-      templates.map(templateRow),
+      templates.toSorted(byClusterAndVmid).map(templateRow),
+      ['seen'],
     ),
     summarizeTemplates(templates),
   ];
+}
+
+function byClusterAndVmid(a: TemplateView, b: TemplateView): number {
+  return compareStrings(a.clusterId ?? '', b.clusterId ?? '') || a.vmid - b.vmid;
 }
 
 function templateRow(template: TemplateView): Cell[] {

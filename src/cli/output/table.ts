@@ -13,11 +13,17 @@ export type Cell = Text | number | bigint | boolean | Date | null | undefined;
 export interface Table {
   readonly headings: readonly string[];
   readonly rows: readonly (readonly Cell[])[];
+  /** Headings of the columns to omit, in this order, while the table is too wide. */
+  readonly minor: readonly string[];
 }
 
 /** Creates a table. Columns with no values are not rendered. */
-export function createTable(headings: readonly string[], rows: readonly (readonly Cell[])[]): Table {
-  return { headings, rows };
+export function createTable(
+  headings: readonly string[],
+  rows: readonly (readonly Cell[])[],
+  minor: readonly string[] = [],
+): Table {
+  return { headings, rows, minor };
 }
 
 /** Converts an ISO 8601 timestamp to a cell. */
@@ -97,13 +103,24 @@ const noBorders = {
 };
 
 /**
- * Renders a table, wrapping cells to fit. Falls back to one line per value if the table is still too wide.
+ * Renders a table, omitting minor columns and then wrapping cells to fit. Falls back to one line per value
+ * if the table is still too wide.
  */
 export function renderTable(table: Table, options: RenderOptions): string[] {
   const columns = readColumns(table, options);
   if (columns.length === 0 || table.rows.length === 0) return [];
-  const widths = fitColumns(columns.map(measure), options.width ?? Number.POSITIVE_INFINITY);
-  return widths ? renderColumns(columns, widths, options) : renderRecords(columns, options);
+  const width = options.width ?? Number.POSITIVE_INFINITY;
+  const shown = omitMinorColumns(columns, table.minor, width);
+  const widths = fitColumns(shown.map(measure), width);
+  return widths ? renderColumns(shown, widths, options) : renderRecords(columns, options);
+}
+
+function omitMinorColumns(columns: Column[], [next, ...later]: readonly string[], width: number): Column[] {
+  if (next === undefined) return columns;
+  const needed = columns.reduce((sum, column) => sum + columnGap + measure(column).natural, -columnGap);
+  if (needed <= width) return columns;
+  const remaining = columns.filter(({ heading }) => heading !== next.toUpperCase());
+  return omitMinorColumns(remaining, later, width);
 }
 
 function readColumns({ headings, rows }: Table, { now }: RenderOptions): Column[] {

@@ -16,6 +16,15 @@ function sortCharacters(text: string): string {
 }
 
 describe('renderTable', () => {
+  it.each([
+    [20, 'RUN  TRIGGER  COPIED'],
+    [19, 'RUN  COPIED'],
+    [10, 'RUN'],
+  ])('omits only as many minor columns as a width of %i requires', (width, heading) => {
+    const table = createTable(['run', 'trigger', 'copied'], [[1, 'boot', '2 GiB']], ['trigger', 'copied']);
+    expect(renderTable(table, { output: new PassThrough(), width, now })[0]).toBe(heading);
+  });
+
   it('right-aligns numbers, shows relative times and omits empty columns', () => {
     const rows = [
       [100, 'debian', null, new Date(now - 300_000), true],

@@ -12,6 +12,7 @@ import { graphql, type ResultOf } from '../../api/graphql.ts';
 import { formatEnum, formatRelative } from '../../output/format.ts';
 import { styled } from '../../output/text.ts';
 import type { Block } from '../../output/writer.ts';
+import { dropNulls, selectFields, toEnumValue } from '../../rules.ts';
 
 // gql.tada needs a literal type, so the cast hides these fields from it. `toPolicyView` validates them with
 // zod instead.
@@ -25,18 +26,6 @@ const optionSelection = selectFields(replicationPolicySchema.omit({ storage: tru
 export const policyFields = graphql(
   `fragment PolicyFields on ReplicationPolicy { source storedAt storage { node storage } limits { scalesWithNodes perCluster } ${optionSelection} }` as const,
 );
-
-/** Builds a GraphQL selection of every field in a zod schema. Returns an empty string for a scalar. */
-function selectFields(schema: unknown): string {
-  if (schema instanceof z.ZodDefault || schema instanceof z.ZodOptional || schema instanceof z.ZodArray)
-    return selectFields(schema.unwrap());
-  if (!(schema instanceof z.ZodObject)) return '';
-  const fields = Object.entries(schema.shape).map(([name, field]) => {
-    const nested = selectFields(field);
-    return nested ? `${name} { ${nested} }` : name;
-  });
-  return fields.join(' ');
-}
 
 /** A cluster's effective policy, in the format used by the clusters file and by `--json` output. */
 export interface PolicyView {
@@ -93,12 +82,6 @@ export function toPolicyInput(policy: ReplicationPolicy) {
   };
 }
 
-/** Converts a lowercase policy value, such as `keep`, to its GraphQL enum value. */
-function toEnumValue<Rule extends string>(rule: Rule): Uppercase<Rule> {
-  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- toUpperCase() is declared to return string.
-  return rule.toUpperCase() as Uppercase<Rule>;
-}
-
 /** Converts a GraphQL enum value to its clusters file spelling. Non-enum values are returned as is. */
 function fromEnumValue(name: string, value: unknown): unknown {
   const shape: z.ZodRawShape = replicationPolicySchema.shape;
@@ -106,14 +89,6 @@ function fromEnumValue(name: string, value: unknown): unknown {
   const type = field instanceof z.ZodDefault || field instanceof z.ZodOptional ? field.unwrap() : field;
   if (!(type instanceof z.ZodEnum)) return value;
   return type.options.find((option) => String(option).toUpperCase() === value) ?? value;
-}
-
-/** Removes null properties recursively. The clusters file omits values that the API returns as null. */
-function dropNulls(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(dropNulls);
-  if (typeof value !== 'object' || value === null) return value;
-  const entries = Object.entries(value).filter(([, part]) => part !== null);
-  return Object.fromEntries(entries.map(([key, part]) => [key, dropNulls(part)]));
 }
 
 const sourceLabels: Readonly<Record<string, string>> = {

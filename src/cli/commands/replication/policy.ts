@@ -1,19 +1,12 @@
-import { resolve } from 'node:path';
-import { text } from 'node:stream/consumers';
 import type { Command } from 'commander';
-import { parse } from 'yaml';
-import { readTextFile } from '../../../config/text-file.ts';
-import {
-  InvalidPolicyError,
-  validatePolicy,
-  type ReplicationPolicy,
-} from '../../../features/replication/index.ts';
+import { replicationPolicySchema } from '../../../features/replication/index.ts';
 import { throwOnUserErrors, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql, type ResultOf } from '../../api/graphql.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
+import { editRules } from '../../rules.ts';
 import { selectCluster } from '../clusters/view.ts';
 import { fetchProblems } from '../status.ts';
 import { describePlan, describePolicyWarnings, planFields } from './plan.ts';
@@ -31,6 +24,12 @@ interface PolicyOptions extends ApiOptions {
   readonly file?: string;
   readonly dryRun?: boolean;
 }
+
+const policyFormat = {
+  schema: replicationPolicySchema,
+  subject: 'policy',
+  guide: 'docs/guides/replication-policies.md',
+};
 
 const setExamples = `
 Values are YAML. An empty value restores the default. --file takes a complete
@@ -145,22 +144,17 @@ async function setPolicy(
 ): Promise<void> {
   if (clusterId.includes('='))
     throw new UsageError(`Specify the cluster first: hub replicate policy set <cluster> ${clusterId}`);
-  if ((changes.length === 0) === (options.file === undefined))
-    throw new UsageError('Specify either key=value changes or a complete policy with --file.');
   await withApi(options, { ...context, needsClusters: true }, async (api) => {
     const before = await findPolicy(api, clusterId);
-    const updated =
-      options.file === undefined
-        ? applyPolicyChanges(before.policy, changes)
-        : validatePolicyOrFail(parseYaml(await readPolicyFile(options.file, context)) ?? {});
+    const updated = await editRules(
+      policyFormat,
+      { current: before.policy, changes, file: options.file },
+      context,
+    );
     const input = { clusterId, policy: toPolicyInput(updated), dryRun: options.dryRun ?? false };
     const { payload } = await api.request(setDocument, { input });
     await printPolicyResult(clusterId, payload, { options, context });
   });
-}
-
-function readPolicyFile(file: string, { folder }: CliContext): Promise<string> | string {
-  return file === '-' ? text(process.stdin) : readTextFile(resolve(folder, file));
 }
 
 async function resetPolicy(clusterId: string, options: PolicyOptions, context: CliContext): Promise<void> {
@@ -191,55 +185,4 @@ async function printPolicyResult(
       plan.errorCode,
       `Cannot plan replication for ${clusterId}: ${plan.errorMessage ?? ''}`,
     );
-}
-
-/**
- * Applies changes such as `limits.perCluster=2`. Values are YAML; an empty value restores the default.
- *
- * @throws {UsageError} If a change is not in `key=value` form.
- * @throws {CommandFailed} `INVALID_POLICY`, listing every validation issue.
- */
-function applyPolicyChanges(policy: ReplicationPolicy, changes: readonly string[]): ReplicationPolicy {
-  return validatePolicyOrFail(changes.reduce<unknown>(applyChange, policy));
-}
-
-function applyChange(policy: unknown, change: string): unknown {
-  const [, path, value] = /^([\w.*-]+)=(.*)$/s.exec(change) ?? [];
-  if (path === undefined || value === undefined)
-    throw new UsageError(`Invalid change "${change}". Use key=value, such as outdated=keep.`);
-  return setAtPath(policy, path.split('.'), value === '' ? undefined : parseYaml(value));
-}
-
-function setAtPath(value: unknown, [key = '', ...deeper]: readonly string[], updated: unknown): unknown {
-  const object: Record<string, unknown> =
-    typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : {};
-  object[key] = deeper.length > 0 ? setAtPath(object[key], deeper, updated) : updated;
-  if (object[key] === undefined) delete object[key];
-  return object;
-}
-
-function parseYaml(text: string): unknown {
-  try {
-    return parse(text);
-  } catch (error) {
-    const [reason] = error instanceof Error ? error.message.split('\n') : [String(error)];
-    throw new CommandFailed('INVALID_POLICY', `The policy is not valid YAML or JSON: ${reason ?? ''}`, {
-      cause: error,
-    });
-  }
-}
-
-function validatePolicyOrFail(raw: unknown): ReplicationPolicy {
-  try {
-    return validatePolicy(raw);
-  } catch (error) {
-    if (!(error instanceof InvalidPolicyError)) throw error;
-    const issues = error.issues.map(({ path, message }) => `  ${path.join('.') || 'policy'}: ${message}`);
-    const message = [
-      'Invalid policy:',
-      ...issues,
-      'See docs/guides/replication-policies.md for the available settings.',
-    ];
-    throw new CommandFailed('INVALID_POLICY', message.join('\n'), { cause: error });
-  }
 }

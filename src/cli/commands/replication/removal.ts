@@ -5,10 +5,10 @@ import { graphql, type InputOf, type ResultOf } from '../../api/graphql.ts';
 import { collectVmids } from '../../arguments.ts';
 import { confirmByName } from '../../confirmation.ts';
 import type { CliContext } from '../../context.ts';
-import { CommandFailed } from '../../errors.ts';
+import { CommandFailed, UsageError } from '../../errors.ts';
 import { pluralize } from '../../output/format.ts';
-import { createNote, type Note } from '../../output/text.ts';
-import { writeBlocks, writeJson } from '../../output/writer.ts';
+import { createNote, styled, type Note } from '../../output/text.ts';
+import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
 import { selectCluster } from '../clusters/view.ts';
 import { runFields } from './run-view.ts';
 import {
@@ -69,18 +69,37 @@ export const removalCauses: Readonly<Record<string, string>> = {
 
 interface RemoveOptions extends ApiOptions, WatchOptions {
   readonly cluster?: string;
+  readonly source?: number[];
+  readonly excluded?: boolean;
+  readonly all?: boolean;
+  readonly excludeSources?: boolean;
   readonly dryRun?: boolean;
   readonly yes?: boolean;
 }
+
+const examples = `
+Examples:
+  hub replicate remove 20001 20002
+  hub replicate remove --source 9000 --exclude-sources
+  hub replicate remove --all --dry-run
+`;
 
 export function registerRemove(group: Command, context: CliContext): void {
   const command = group
     .command('remove')
     .description('remove managed replicas (never originals)')
-    .argument('<vmid...>', 'VMIDs of the replicas to remove', collectVmids)
+    .argument('[vmid...]', 'VMIDs of the replicas to remove', collectVmids)
+    .option('--source <vmid...>', 'remove every replica of these originals', collectVmids)
+    .option('--excluded', 'remove the replicas that the policy excludes')
+    .option('--all', 'remove every replica in the cluster')
+    .option(
+      '--exclude-sources',
+      'also exclude the originals in the policy, so that they are no longer copied to any node',
+    )
     .option('--cluster <id>', 'cluster ID (required if there are multiple clusters)')
     .option('--dry-run', 'show which replicas would be removed or kept, without removing any')
-    .option('--yes', 'skip confirmation (required without a terminal)');
+    .option('--yes', 'skip confirmation (required without a terminal)')
+    .addHelpText('after', examples);
   addApiOptions(addWatchOptions(command)).action((vmids: number[], options: RemoveOptions) =>
     removeReplicas(vmids, options, context),
   );
@@ -110,27 +129,52 @@ const removeDocument = graphql(
 );
 
 async function removeReplicas(vmids: number[], options: RemoveOptions, context: CliContext): Promise<void> {
+  const { source: sourceVmids, excluded, all, excludeSources } = options;
+  const selection = { vmids: vmids.length > 0 ? vmids : undefined, sourceVmids, excluded, all };
+  if (Object.values(selection).filter(Boolean).length !== 1)
+    throw new UsageError('Specify exactly one of: replica VMIDs, --source, --excluded or --all.');
   await withApi(options, { ...context, runsJobs: !options.dryRun, needsClusters: true }, async (api) => {
     const { clusterId } = await selectCluster(api, options.cluster);
-    const preview = await requestRemoval(api, { clusterId, vmids, dryRun: true });
-    const { remove, keep } = preview;
-    if (!options.json) writeBlocks(context, describeRemovals(preview));
+    const { remove, keep } = await requestRemoval(api, { clusterId, ...selection, dryRun: true });
+    if (!options.json) writeBlocks(context, describePreview({ remove, keep }, options));
     if (options.dryRun) {
       if (options.json) writeJson(context.stdout, { remove, keep });
       return;
     }
-    if (remove.length === 0)
-      throw new CommandFailed(
-        'NOTHING_TO_REMOVE',
-        'None of these replicas can be removed. Nothing was changed.',
-      );
+    if (remove.length === 0) {
+      if (keep.length > 0 || excludeSources || selection.vmids)
+        throw new CommandFailed(
+          'NOTHING_TO_REMOVE',
+          'None of these replicas can be removed. Nothing was changed.',
+        );
+      if (options.json) writeJson(context.stdout, []);
+      return;
+    }
     const action = `remove ${pluralize(remove.length, 'replica')} from cluster ${clusterId}`;
     await confirmByName({ options, action, names: [clusterId] }, context);
-    const { run } = await requestRemoval(api, { clusterId, vmids, confirm: clusterId });
+    // Replicas that appeared after the preview were not confirmed. Blocked removals are reported by the run.
+    const previewed = [...remove, ...keep.filter(({ reasonCode }) => reasonCode !== 'NOT_MANAGED')];
+    const confirmed = selection.vmids ?? previewed.map(({ vmid }) => vmid);
+    const { run } = await requestRemoval(api, {
+      clusterId,
+      vmids: confirmed,
+      excludeSources,
+      confirm: clusterId,
+    });
     const runs = run ? await followRuns(api, [run], { options, context }) : [];
     printRuns(runs, { options, context });
     assertRunsSucceeded(runs);
   });
+}
+
+function describePreview(preview: Removals, { excluded, excludeSources }: RemoveOptions): Block[] {
+  const notes = describeRemovals(preview);
+  if (notes.length === 0) return ['No matching replicas found.'];
+  if (preview.remove.length === 0 || (excluded && !excludeSources)) return notes;
+  const consequence = excludeSources
+    ? 'Their originals will be excluded in a saved policy, which overrides the policy in the clusters file.'
+    : 'The next run recreates the replicas that the policy requires. To prevent that, add --exclude-sources.';
+  return [...notes, createNote(styled('yellow', '!'), consequence)];
 }
 
 async function requestRemoval(

@@ -119,6 +119,7 @@ export function describeRuns(runs: readonly RunView[]): Block[] {
     createTable(
       ['run', 'cluster', 'kind', 'trigger', 'status', 'steps', 'failed', 'copied', 'created'],
       runs.map(runRow),
+      ['trigger', 'copied', 'created'],
     ),
     ...runs.flatMap(({ databaseId, waitingFor }) =>
       waitingFor
@@ -149,7 +150,10 @@ export function describeRunDetails(run: RunDetails): Block[] {
   return [
     ...describeRuns([run]),
     '',
-    createTable(['step', 'name', 'source', 'to', 'vmid', 'phase', '%', 'size'], run.steps.map(stepRow)),
+    createTable(['step', 'name', 'source', 'to', 'vmid', 'phase', '%', 'size'], run.steps.map(stepRow), [
+      'step',
+      'size',
+    ]),
     `${pluralize(run.steps.length, 'step')}, ${formatBytes(bytes)} copied`,
     ...describeFailures(run.steps),
   ];

@@ -1,0 +1,124 @@
+/** Reads, edits and converts rules in the format of the clusters file: policies, link rules and families. */
+import { resolve } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { parse } from 'yaml';
+import { z } from 'zod';
+import { readTextFile } from '../config/text-file.ts';
+import { describeError } from '../lib/hub-error.ts';
+import type { CliContext } from './context.ts';
+import { CommandFailed, UsageError } from './errors.ts';
+
+export interface RuleFormat<Rules> {
+  readonly schema: z.ZodType<Rules>;
+  /** The name of the rules in messages, such as `policy`. */
+  readonly subject: string;
+  /** Path of the guide that lists the settings. */
+  readonly guide: string;
+}
+
+/**
+ * Applies changes such as `limits.perCluster=2`, or replaces the rules with those in a file. Values are YAML,
+ * an empty value restores the default, and a list setting also accepts a single value.
+ *
+ * @throws {UsageError} If a change is not in `key=value` form, or unless exactly one kind of edit is given.
+ * @throws {CommandFailed} `INVALID_POLICY`, listing every validation issue.
+ */
+export async function editRules<Rules>(
+  { schema, subject, guide }: RuleFormat<Rules>,
+  { current, changes, file }: { current: Rules; changes: readonly string[]; file?: string },
+  context: CliContext,
+): Promise<Rules> {
+  if ((changes.length === 0) === (file === undefined))
+    throw new UsageError(`Specify either key=value changes or the complete ${subject} with --file.`);
+  const result = schema.safeParse(
+    file === undefined
+      ? changes.reduce<unknown>((rules, change) => applyChange(schema, rules, change), current)
+      : await readRulesFile(file, 'INVALID_POLICY', context),
+  );
+  if (result.success) return result.data;
+  const issues = result.error.issues.map(({ path, message }) => `  ${path.join('.') || subject}: ${message}`);
+  const lines = [`Invalid ${subject}:`, ...issues, `See ${guide} for the available settings.`];
+  throw new CommandFailed('INVALID_POLICY', lines.join('\n'), { cause: result.error });
+}
+
+/**
+ * Reads a YAML or JSON file, or standard input if `file` is `-`.
+ *
+ * @throws {CommandFailed} `FILE_UNREADABLE`, or `syntaxCode` if the contents cannot be parsed.
+ */
+export async function readRulesFile(
+  file: string,
+  syntaxCode: string,
+  { folder, stdin = process.stdin }: CliContext,
+): Promise<unknown> {
+  let contents: string;
+  try {
+    contents = file === '-' ? await text(stdin) : readTextFile(resolve(folder, file));
+  } catch (error) {
+    throw new CommandFailed('FILE_UNREADABLE', describeError(error), { cause: error });
+  }
+  return parseYaml(contents, file === '-' ? 'The input' : file, syntaxCode) ?? {};
+}
+
+function applyChange(schema: z.ZodType, rules: unknown, change: string): unknown {
+  const [, key, source] = /^([\w.*-]+)=(.*)$/s.exec(change) ?? [];
+  if (key === undefined || source === undefined)
+    throw new UsageError(`Invalid change "${change}". Use key=value, such as outdated=keep.`);
+  const path = key.split('.');
+  if (source === '') return setAtPath(rules, path, undefined);
+  // YAML would read a pattern or cron expression that starts with "*" as an alias.
+  const value = source.startsWith('*') ? source : parseYaml(source, `The value of ${key}`, 'INVALID_POLICY');
+  const changed = setAtPath(rules, path, value);
+  const needsList = schema
+    .safeParse(changed)
+    .error?.issues.some(
+      (issue) => issue.code === 'invalid_type' && issue.expected === 'array' && issue.path.join('.') === key,
+    );
+  // Wrapping "a,b" would create one name that never matches.
+  const hasComma = typeof value === 'string' && value.includes(',');
+  if (needsList && hasComma) throw new UsageError(`Put a list in brackets: '${key}=[${source}]'`);
+  return needsList ? setAtPath(rules, path, [value]) : changed;
+}
+
+function setAtPath(value: unknown, [key = '', ...deeper]: readonly string[], updated: unknown): unknown {
+  const object: Record<string, unknown> =
+    typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : {};
+  object[key] = deeper.length > 0 ? setAtPath(object[key], deeper, updated) : updated;
+  if (object[key] === undefined) delete object[key];
+  return object;
+}
+
+function parseYaml(source: string, subject: string, code: string): unknown {
+  try {
+    return parse(source);
+  } catch (error) {
+    const [reason = ''] = describeError(error).split('\n');
+    throw new CommandFailed(code, `${subject} is not valid YAML or JSON: ${reason}`, { cause: error });
+  }
+}
+
+/** Builds a GraphQL selection of every field in a zod schema. Returns an empty string for a scalar. */
+export function selectFields(schema: unknown): string {
+  if (schema instanceof z.ZodDefault || schema instanceof z.ZodOptional || schema instanceof z.ZodArray)
+    return selectFields(schema.unwrap());
+  if (!(schema instanceof z.ZodObject)) return '';
+  const fields = Object.entries(schema.shape).map(([name, field]) => {
+    const nested = selectFields(field);
+    return nested ? `${name} { ${nested} }` : name;
+  });
+  return fields.join(' ');
+}
+
+/** Converts a lowercase policy value, such as `keep`, to its GraphQL enum value. */
+export function toEnumValue<Rule extends string>(rule: Rule): Uppercase<Rule> {
+  // oxlint-disable-next-line typescript/no-unsafe-type-assertion -- toUpperCase() is declared to return string.
+  return rule.toUpperCase() as Uppercase<Rule>;
+}
+
+/** Removes null properties recursively. The clusters file omits values that the API returns as null. */
+export function dropNulls(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(dropNulls);
+  if (typeof value !== 'object' || value === null) return value;
+  const entries = Object.entries(value).filter(([, part]) => part !== null);
+  return Object.fromEntries(entries.map(([key, part]) => [key, dropNulls(part)]));
+}

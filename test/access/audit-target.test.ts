@@ -1,0 +1,15 @@
+import { expect, test } from 'vitest';
+import { describeAuditTarget } from '../../src/access/audit-target.ts';
+
+test.each([
+  [undefined, null],
+  [{ secret: 'hunter2', url: 'https://example.org/hunter2', vmids: { first: 1, last: 2 } }, null],
+  [{ vmids: [1, 2, 3, 4, 5, 6, 7], clusterId: 'lab' }, 'cluster lab, VMID 1, 2, 3, 4, 5 and 2 more'],
+  [{ runId: btoa('ReplicationRun:7') }, 'run 7'],
+  [{ id: btoa('Class:3'), numbers: [2] }, 'class 3, student 2'],
+  [{ rules: '{"name":"debian"}' }, 'family debian'],
+  [{ rules: '{' }, null],
+  [{ name: 'https://user:hunter2@example.org' }, 'https://***@example.org'],
+])('the audit target of %j is %j', (input, target) => {
+  expect(describeAuditTarget(input)).toBe(target);
+});

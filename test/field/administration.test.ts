@@ -1,0 +1,73 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { stringify } from 'yaml';
+import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
+
+test('link rules can be previewed, changed and reset', async () => {
+  const field = await openScenario('link', { links: [{ ...labToEdge, concurrency: 3 }] });
+  const rules = (verb: string, ...args: string[]) =>
+    field.hubJson('link', 'rules', verb, 'lab', 'edge', ...args);
+  expect(await rules('set', 'templates.exclude.vmids=9000', '--dry-run')).toMatchObject({
+    plan: { lines: [{ state: 'EXCLUDED' }] },
+  });
+  const original = await rules('show');
+  expect(original).toMatchObject({ storedAt: null });
+  expect(await rules('set', 'storage=ceph', 'outdated=keep')).toMatchObject({
+    rules: { concurrency: 3, storage: { '*': 'ceph' }, outdated: 'keep' },
+  });
+  expect(await rules('reset')).toEqual(original);
+});
+
+test('a list setting accepts a single value but not an unbracketed list', async () => {
+  const field = await openScenario('three');
+  const set = ['replicate', 'policy', 'set', 'lab'];
+  expect(await field.hubJson(...set, 'templates.exclude.names=*-old')).toMatchObject({
+    policy: { templates: { exclude: { names: ['*-old'] } } },
+  });
+  expect(await field.hub(...set, 'nodes.exclude=pve1,pve2')).toMatchObject({ code: 2 });
+});
+
+test('the audit log names targets and hides dry runs by default', async () => {
+  const field = await openScenario('three');
+  await field.hub('replicate', 'plan');
+  await field.hub('replicate', 'pause');
+  expect(await field.hubJson('audit')).toMatchObject([{ action: 'pauseReplication', target: 'cluster lab' }]);
+  expect(await field.hubJson('audit', '--include-dry-runs')).toMatchObject([
+    { dryRun: false },
+    { dryRun: true },
+  ]);
+});
+
+test('a promotion needs confirmation only if it creates a channel', async () => {
+  const field = await openScenario('three', { families: [familyOf('debian')] });
+  await field.run();
+  const promote = ['family', 'promote', 'debian', '1.0.0', 'stabel'];
+  expect(await field.hub(...promote)).toMatchObject({ code: 2 });
+  expect(await field.resolve('debian@stabel', 'pve3')).toBeNull();
+  expect(await field.hub(...promote, '--yes')).toMatchObject({ code: 0 });
+  expect(await field.hub(...promote)).toMatchObject({ code: 0 });
+});
+
+test('a family can be saved from YAML', async () => {
+  const field = await openScenario('three');
+  writeFileSync(join(field.folder, 'debian.yaml'), stringify(familyOf('debian')));
+  await field.hub('family', 'save', 'debian.yaml');
+  expect(await field.hubJson('family', 'list')).toMatchObject([{ name: 'debian' }]);
+});
+
+test('templates are listed by VMID and their changes by time', async () => {
+  const field = await openScenario('three');
+  await field.hub('scan');
+  await field.add(500, 'alpine-3');
+  await field.hub('scan');
+  expect((await field.hub('template', 'list')).stdout).toMatch(/ 500 .*\n9000 /);
+  expect((await field.hub('template', 'history')).stdout).toMatch(/ 500 .*discovered.*\n.* 9000 /);
+  expect(await field.hubJson('template', 'history', '9000')).toMatchObject([{ kind: 'DISCOVERED' }]);
+});
+
+test('the doctor explains that a missing SQLite database is created later', async () => {
+  const field = await openScenario('three');
+  field.loseDatabase();
+  expect((await field.hub('doctor')).stdout).toContain('created on first start');
+});
