@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { measureStep, type StepRow } from '../../../jobs/index.ts';
+import { HubError } from '../../../lib/hub-error.ts';
 import { bypassProxyForLoopback } from '../../../lib/proxy.ts';
 import { startSimulator } from '../../../simulator/simulator.ts';
 import type { Store } from '../../../store/store.ts';
@@ -8,6 +9,7 @@ import { CommandFailed } from '../../errors.ts';
 import { pluralize } from '../../output/format.ts';
 import { createProgressView, formatStepTarget, type ProgressView } from '../../output/progress.ts';
 import { writeBlocks, writeJson, writeLine } from '../../output/writer.ts';
+import { createExamples } from './examples.ts';
 import { createScaledClock } from './scaled-clock.ts';
 import { openDemoDirectory, startDemoServer, type DemoDirectory, type DemoServer } from './server.ts';
 import {
@@ -96,15 +98,30 @@ async function runInteractive(demo: Demo): Promise<void> {
       view.end();
     }
     if (signal.aborted) return;
-    demo.directory.saveWorld(demo.running.simulator.snapshot());
     const outcome = { ...(await readOutcome(started)), clones: countClones(demo.running) };
-    writeBlocks(demo.context, [
-      ...describeOutcome(outcome),
-      'Press Ctrl-C to stop. The demo keeps its state for the next start.',
-    ]);
+    writeBlocks(demo.context, describeOutcome(outcome));
+    await deployExamples(started, demo.context);
+    if (signal.aborted) return;
+    demo.directory.saveWorld(demo.running.simulator.snapshot());
+    writeLine(stdout, 'Press Ctrl-C to stop. The demo keeps its state for the next start.');
     await waitForAbort(signal);
   } finally {
     await started.stop();
+  }
+}
+
+async function deployExamples(server: DemoServer, { stdout, clock, signal }: CliContext): Promise<void> {
+  const view = createProgressView(stdout, clock);
+  try {
+    if (!(await createExamples(server.hub))) return;
+    writeLine(stdout, 'Deploying an example class from debian@stable.');
+    await settle(server, view, signal);
+  } catch (error) {
+    // The user may already have changed the templates, for example by revoking a version.
+    if (!(error instanceof HubError)) throw error;
+    writeLine(stdout, `The example class was not created: ${error.message}`);
+  } finally {
+    view.end();
   }
 }
 

@@ -17,6 +17,7 @@ import { findWorld, readWorld, type World } from '../../../simulator/world/schem
 import { createLogger } from '../../../telemetry/logger.ts';
 import { loadTracing } from '../../../telemetry/tracing-loader.ts';
 import type { CliContext } from '../../context.ts';
+import { addExampleVersions, exampleFamilies } from './examples.ts';
 import { simulatedClusterConfigs, simulatedLinkConfigs, type SimulatedAddress } from './simulated-config.ts';
 
 export interface DemoServer {
@@ -55,12 +56,6 @@ export async function startDemoServer(options: DemoServerOptions): Promise<DemoS
   };
 }
 
-const families = ['debian', 'ubuntu'].map((name) => ({
-  name,
-  originals: { names: [`${name}-*`] },
-  version: { pattern: `${name}-(?<version>.+)`, order: 'NUMBER' },
-}));
-
 const linkRules = { templates: { include: { names: ['alpine-*'] } }, storage: 'ceph' };
 
 function buildConfig({ directory, world, addresses, port }: DemoServerOptions): Config {
@@ -70,7 +65,7 @@ function buildConfig({ directory, world, addresses, port }: DemoServerOptions): 
     databaseUrl: `file:${directory.databaseFile}`,
     clusters: simulatedClusterConfigs(world, addresses),
     links: simulatedLinkConfigs(world, addresses, linkRules),
-    families,
+    families: exampleFamilies,
     offline: false,
     replicateAtStart: true,
     auditKeep: 0,
@@ -118,7 +113,8 @@ export function openDemoDirectory(options: {
     folder,
     databaseFile,
     logFile: join(folder, 'demo.log'),
-    readWorld: () => readWorld(existsSync(worldFile) ? worldFile : findWorld('demo')),
+    readWorld: async () =>
+      existsSync(worldFile) ? readWorld(worldFile) : addExampleVersions(await readWorld(findWorld('demo'))),
     saveWorld: (world) => {
       writeFileSync(`${worldFile}.new`, JSON.stringify(world), { mode: privateFileMode });
       renameSync(`${worldFile}.new`, worldFile);

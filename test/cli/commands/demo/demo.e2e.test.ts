@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { createTempFolder, runHub, startHub } from '../../support.ts';
+import { createTempFolder, runHub, runHubInProcess, startHub } from '../../support.ts';
 
 let temp: ReturnType<typeof createTempFolder>;
 
@@ -25,10 +25,10 @@ describe('hub demo --exit-when-settled', { timeout: 120_000 }, () => {
       expect(summary).toEqual({
         clusters: 2,
         nodes: 6,
-        originals: 6,
-        replicas: 9,
+        originals: 8,
+        replicas: 13,
         missing: 0,
-        clones: 10,
+        clones: 14,
         restarted: { clones: 0 },
       });
       expect(Object.keys(summary ?? {})).toEqual(
@@ -42,9 +42,9 @@ describe('hub demo --exit-when-settled', { timeout: 120_000 }, () => {
     const { code, stdout } = await demo('--exit-when-settled');
     expect(code).toBe(0);
     expect(stdout).toMatch(/^cloning +\d+% {2}\S+ → \w+/m);
-    expect(stdout.match(/^done +100% /gm)).toHaveLength(10);
+    expect(stdout.match(/^done +100% /gm)).toHaveLength(14);
     expect(stdout).toMatch(
-      /^All possible copies are complete \(10 clones created\):\n {2}6 originals and 9 replicas on 6 nodes in 2 clusters\n {2}alpine-3\.20 transferred from alpha to beta\n {2}3 placements blocked: .*beta3.*offline$/m,
+      /^All possible copies are complete \(14 clones created\):\n {2}8 originals and 13 replicas on 6 nodes in 2 clusters\n {2}alpine-3\.20 transferred from alpha to beta\n {2}3 placements blocked: .*beta3.*offline$/m,
     );
     expect(stdout).toMatch(/Clones created after the restart: 0\.\n$/);
   });
@@ -54,15 +54,25 @@ describe('hub demo', { timeout: 120_000 }, () => {
   it('prints its URL, runs until stopped and reuses its state on the next start', async () => {
     const first = startHub(['demo', '--port', '0'], { folder: temp.folder });
     const [, url] = await first.waitFor(/GraphiQL +(http:\S+)\/graphql/);
-    expect(await first.waitFor(/All .* \((\d+) clones created\)/)).toMatchObject({ 1: '10' });
+    expect(await first.waitFor(/All .* \((\d+) clones created\)/)).toMatchObject({ 1: '14' });
+    await first.waitFor(/Ctrl-C/);
+    const query = async (...args: string[]) =>
+      (await runHubInProcess([...args, '--server', url ?? ''], temp)).stdout;
+    expect(await query('family', 'show', 'debian')).toMatch(/^13 .*latest.*\n12 .*stable.*\n11 /m);
+    expect(await query('class', 'show', '1')).toMatch(/Amara Okafor.*running/);
     const stats: unknown = await (await fetch(`${url}/api/templates/stats`)).json();
-    expect(stats).toMatchObject({ total_templates: 15, original_templates: 6, replica_templates: 9 });
+    expect(stats).toMatchObject({ total_templates: 23, original_templates: 8, replica_templates: 13 });
     first.kill('SIGINT');
     expect((await first.ended).code).toBe(0);
     const second = startHub(['demo', '--port', '0'], { folder: temp.folder });
     expect(await second.waitFor(/All .* \((\d+) clones created\)/)).toMatchObject({ 1: '0' });
+    await second.waitFor(/Ctrl-C/);
     second.kill('SIGTERM');
-    expect(await second.ended).toMatchObject({ code: 0, stderr: '' });
+    expect(await second.ended).toMatchObject({
+      code: 0,
+      stderr: '',
+      stdout: expect.not.stringContaining('example class'),
+    });
     expect(existsSync(join(temp.folder, 'data', 'demo', 'template-hub.db'))).toBe(true);
   });
 
@@ -72,6 +82,6 @@ describe('hub demo', { timeout: 120_000 }, () => {
     first.kill('SIGINT');
     expect((await first.ended).code).toBe(0);
     const { stdout } = await demo('--data-dir', join('data', 'demo'), '--exit-when-settled', '--json');
-    expect(JSON.parse(stdout)).toMatchObject({ replicas: 9, missing: 0, restarted: { clones: 0 } });
+    expect(JSON.parse(stdout)).toMatchObject({ replicas: 13, missing: 0, restarted: { clones: 0 } });
   });
 });
