@@ -15,5 +15,8 @@ test('the CLI commands send every mutation in the schema', () => {
     .join('\n');
   const documents = source.matchAll(/graphql\(\s*`\s*mutation\b[^{]*\{\s*(?:\w+: )?(\w+)/g);
   const sent = new Set(Array.from(documents, ([, mutation]) => mutation));
+  // `hub doctor` calls the diagnosis directly, because it must work without a database.
+  expect(source).toMatch(/\bdiagnose\w*\(/);
+  sent.add('diagnoseCluster');
   expect(sent).toEqual(new Set(Object.keys(schema.getMutationType()?.getFields() ?? {})));
 });
