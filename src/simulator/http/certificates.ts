@@ -1,14 +1,16 @@
-import { X509Certificate } from 'node:crypto';
-import { generate } from 'selfsigned';
+import { KeyObject, X509Certificate } from 'node:crypto';
+import * as x509 from '@peculiar/x509';
 import type { Cluster } from '../engine/cluster.ts';
 
-/** A cluster's certificate authority (CA), in PEM format. */
+/** A cluster's certificate authority (CA). */
 export interface Authority {
+  /** The CA certificate in PEM format. */
   readonly certificate: string;
-  readonly key: string;
+  readonly name: string;
+  readonly keys: CryptoKeyPair;
 }
 
-/** A node certificate signed by the cluster CA. */
+/** A node certificate signed by the cluster CA, in PEM format. */
 export interface NodeCertificate {
   readonly certificate: string;
   readonly key: string;
@@ -17,28 +19,17 @@ export interface NodeCertificate {
 }
 
 const day = 86_400_000;
+const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
+const { keyCertSign, cRLSign, digitalSignature } = x509.KeyUsageFlags;
 
 /** Generates a self-signed CA for a cluster. */
 export async function createAuthority(cluster: Cluster): Promise<Authority> {
-  const now = Date.now();
-  const generated = await generate(
-    [
-      { name: 'commonName', value: 'Proxmox Virtual Environment' },
-      { shortName: 'OU', value: cluster.randomUuid() },
-      { name: 'organizationName', value: 'PVE Cluster Manager CA' },
-    ],
-    {
-      keyType: 'ec',
-      algorithm: 'sha256',
-      notBeforeDate: new Date(now - day),
-      notAfterDate: new Date(now + 3650 * day),
-      extensions: [
-        { name: 'basicConstraints', cA: true, critical: true },
-        { name: 'keyUsage', keyCertSign: true, cRLSign: true, digitalSignature: true, critical: true },
-      ],
-    },
-  );
-  return { certificate: generated.cert, key: generated.private };
+  const name = `CN=Proxmox Virtual Environment, OU=${cluster.randomUuid()}, O=PVE Cluster Manager CA`;
+  const extensions = [
+    new x509.BasicConstraintsExtension(true, undefined, true),
+    new x509.KeyUsagesExtension(keyCertSign | cRLSign | digitalSignature, true),
+  ];
+  return { name, ...(await issueCertificate({ name, days: 3650, extensions })) };
 }
 
 /** Generates a certificate that is valid for the node's names and addresses. */
@@ -46,28 +37,45 @@ export async function createNodeCertificate(
   authority: Authority,
   node: { readonly name: string; readonly addresses: readonly string[] },
 ): Promise<NodeCertificate> {
-  const now = Date.now();
   const names = ['localhost', node.name, `${node.name}.localdomain`];
   const addresses = [...new Set(['127.0.0.1', '::1', ...node.addresses])];
-  const generated = await generate([{ name: 'commonName', value: `${node.name}.localdomain` }], {
-    keyType: 'ec',
-    algorithm: 'sha256',
-    notBeforeDate: new Date(now - day),
-    notAfterDate: new Date(now + 730 * day),
-    ca: { key: authority.key, cert: authority.certificate },
+  const extensions = [
+    new x509.BasicConstraintsExtension(false),
+    new x509.KeyUsagesExtension(digitalSignature),
+    new x509.ExtendedKeyUsageExtension([x509.ExtendedKeyUsage.serverAuth]),
+    new x509.SubjectAlternativeNameExtension([
+      ...names.map((value) => ({ type: 'dns' as const, value })),
+      ...addresses.map((value) => ({ type: 'ip' as const, value })),
+    ]),
+  ];
+  const name = `CN=${node.name}.localdomain`;
+  const { certificate, keys } = await issueCertificate({ name, days: 730, extensions }, authority);
+  const key = KeyObject.from(keys.privateKey).export({ type: 'pkcs8', format: 'pem' }).toString();
+  return { certificate, key, fingerprint: new X509Certificate(certificate).fingerprint256 };
+}
+
+/** Generates a key pair and its certificate, which is self-signed if there is no authority. */
+async function issueCertificate(
+  { name, days, extensions }: { name: string; days: number; extensions: readonly x509.Extension[] },
+  authority?: Authority,
+): Promise<{ certificate: string; keys: CryptoKeyPair }> {
+  const now = Date.now();
+  const keys = await crypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
+  const issuer = authority ?? { name, keys };
+  const certificate = await x509.X509CertificateGenerator.create({
+    subject: name,
+    issuer: issuer.name,
+    publicKey: keys.publicKey,
+    signingKey: issuer.keys.privateKey,
+    signingAlgorithm: algorithm,
+    notBefore: new Date(now - day),
+    notAfter: new Date(now + days * day),
     extensions: [
-      { name: 'basicConstraints', cA: false },
-      { name: 'keyUsage', digitalSignature: true, keyEncipherment: true },
-      { name: 'extKeyUsage', serverAuth: true },
-      {
-        name: 'subjectAltName',
-        altNames: [
-          ...names.map((value) => ({ type: 2 as const, value })),
-          ...addresses.map((ip) => ({ type: 7 as const, ip })),
-        ],
-      },
+      ...extensions,
+      // Strict clients, such as Python 3.13 and newer, require both key identifiers.
+      await x509.SubjectKeyIdentifierExtension.create(keys.publicKey),
+      await x509.AuthorityKeyIdentifierExtension.create(issuer.keys.publicKey),
     ],
   });
-  const fingerprint = new X509Certificate(generated.cert).fingerprint256;
-  return { certificate: generated.cert, key: generated.private, fingerprint };
+  return { certificate: certificate.toString('pem'), keys };
 }
