@@ -1,4 +1,4 @@
-# Prometheus alert rules. A test checks the metric names and labels against /metrics.
+# Prometheus alert rules. Test them with: promtool test rules alerts.test.yaml
 groups:
   - name: template-hub
     rules:
@@ -31,18 +31,23 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: Cluster {{ $labels.cluster }} has not been scanned for {{ $value | humanizeDuration }}.
+      # The first error creates a series, which increase() does not count. The second line of each rule covers that.
       - alert: TemplateHubAuthFailed
-        expr: increase(template_hub_proxmox_request_duration_seconds_count{code="UNAUTHENTICATED"}[15m]) > 0
+        expr: |
+          increase(template_hub_proxmox_request_duration_seconds_count{code="UNAUTHENTICATED"}[15m]) > 0
+          or (template_hub_proxmox_request_duration_seconds_count{code="UNAUTHENTICATED"} unless template_hub_proxmox_request_duration_seconds_count offset 15m)
         labels: { severity: warning }
         annotations:
           summary: Cluster {{ $labels.cluster }} rejected the credentials. Run hub doctor --cluster {{ $labels.cluster }}
       - alert: TemplateHubCertificateChanged
-        expr: increase(template_hub_proxmox_request_duration_seconds_count{code="TLS_UNTRUSTED"}[15m]) > 0
+        expr: |
+          increase(template_hub_proxmox_request_duration_seconds_count{code="TLS_UNTRUSTED"}[15m]) > 0
+          or (template_hub_proxmox_request_duration_seconds_count{code="TLS_UNTRUSTED"} unless template_hub_proxmox_request_duration_seconds_count offset 15m)
         labels: { severity: critical }
         annotations:
           summary: Cluster {{ $labels.cluster }} presented an untrusted certificate.
       - alert: TemplateHubRunFailed
-        expr: increase(template_hub_runs{state="FAILED"}[1h]) > 0
+        expr: max by (cluster) (template_hub_recent_failed_runs) > 0
         labels: { severity: warning }
         annotations:
           summary: A run failed on cluster {{ $labels.cluster }}. Run hub replicate status --cluster {{ $labels.cluster }}

@@ -83,5 +83,8 @@ function getProcessRegistry(): Registry {
   if (processRegistry !== undefined) return processRegistry;
   processRegistry = new Registry();
   collectDefaultMetrics({ register: processRegistry });
+  // Prometheus reserves the `_total` suffix for counters. These gauges only sum other gauges.
+  for (const name of ['handles', 'requests', 'resources'])
+    processRegistry.removeSingleMetric(`nodejs_active_${name}_total`);
   return processRegistry;
 }

@@ -151,6 +151,12 @@ const storeGauges: readonly StoreGauge[] = [
     read: ({ runs }) => runs,
   },
   {
+    name: 'recent_failed_runs',
+    help: 'Number of runs that failed completely or partially in the last hour.',
+    labels: ['cluster', 'outcome'],
+    read: ({ recentFailures }) => recentFailures,
+  },
+  {
     name: 'steps',
     help: 'Number of run steps in each phase.',
     labels: ['cluster', 'phase'],

@@ -18,6 +18,7 @@ export interface StoreStatistics {
   readonly placements: readonly MetricSample[];
   readonly problems: readonly MetricSample[];
   readonly runs: readonly MetricSample[];
+  readonly recentFailures: readonly MetricSample[];
   readonly steps: readonly MetricSample[];
   /** Bytes copied per cluster. */
   readonly copied: readonly MetricSample[];
@@ -59,6 +60,7 @@ export async function readStoreStatistics(
   ]);
   return {
     clusters,
+    recentFailures: await countRecentFailures(prisma, clusters, now),
     lags: clusters.map(({ id }) => ({
       labels: { cluster: id },
       value: replicaLagSeconds(outdated, id, now),
@@ -85,6 +87,31 @@ export async function readStoreStatistics(
       { labels: { state: 'failed' }, value: failed },
     ],
   };
+}
+
+const failureOutcomes = ['FAILED', 'PARTIAL'] as const;
+const failureWindowMs = 3_600_000;
+
+/**
+ * Counts the failed runs of the last hour, including zero counts. A counter would miss a run that fails at
+ * startup, before the first scrape.
+ */
+async function countRecentFailures(
+  prisma: Store['prisma'],
+  clusters: readonly ClusterScanState[],
+  now: number,
+): Promise<MetricSample[]> {
+  const groups = await prisma.replicationRun.groupBy({
+    by: ['clusterId', 'outcome'],
+    where: { finishedAt: { gt: new Date(now - failureWindowMs) } },
+    _count: { _all: true },
+  });
+  return clusters.flatMap(({ id }) =>
+    failureOutcomes.map((outcome) => ({
+      labels: { cluster: id, outcome },
+      value: groups.find((group) => group.clusterId === id && group.outcome === outcome)?._count._all ?? 0,
+    })),
+  );
 }
 
 export interface OutdatedReplica {

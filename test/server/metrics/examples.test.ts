@@ -45,7 +45,14 @@ beforeAll(async () => {
   });
   await createPlacements(hub.store);
   const { id: runId } = await prisma.replicationRun.create({
-    data: { clusterId: 'cluster1', trigger: 'BOOT', status: 'FINISHED', outcome: 'FAILED', bytesDone: 7n },
+    data: {
+      clusterId: 'cluster1',
+      trigger: 'BOOT',
+      status: 'FINISHED',
+      outcome: 'FAILED',
+      bytesDone: 7n,
+      finishedAt: new Date(now - 7_200_000),
+    },
   });
   await prisma.replicationStep.create({
     data: {
@@ -80,7 +87,13 @@ async function createPlacements({ prisma }: StartedHub['store']): Promise<void> 
     data: { at, kind: 'OUTDATED', templateId, clusterId: 'cluster3', vmid: 901, name: 'debian' },
   });
   const { id: runId } = await prisma.replicationRun.create({
-    data: { clusterId: 'cluster3', trigger: 'BOOT', status: 'FINISHED', outcome: 'PARTIAL' },
+    data: {
+      clusterId: 'cluster3',
+      trigger: 'BOOT',
+      status: 'FINISHED',
+      outcome: 'PARTIAL',
+      finishedAt: new Date(),
+    },
   });
   const step = { method: 'LOCAL', name: 'debian', token: 'f', phase: 'FAILED' as const };
   await prisma.replicationStep.create({
@@ -131,6 +144,8 @@ it.each([
   ['template_hub_steps{cluster="cluster1",phase="PLANNED"}', 1],
   ['template_hub_copied_bytes{cluster="cluster1"}', 7],
   ['template_hub_webhook_deliveries{state="pending"}', 0],
+  ['template_hub_recent_failed_runs{cluster="cluster1",outcome="FAILED"}', 0],
+  ['template_hub_recent_failed_runs{cluster="cluster3",outcome="PARTIAL"}', 1],
   ['template_hub_leases', 0],
   ['template_hub_placements{cluster="cluster3",state="PRESENT"}', 1],
   ['template_hub_placements{cluster="cluster3",state="OUTDATED"}', 1],
