@@ -18,38 +18,47 @@
       headers:
         Authorization: "PVEAPIToken={{ lookup('env', 'PVE_TOKEN') }}"
   tasks:
-    - name: Resolve the template on the node
-      ansible.builtin.uri:
-        url: '{{ hub_url }}/api/families/{{ template }}/channels/{{ channel }}?node={{ node }}'
-        ca_path: '{{ hub_ca | default(omit) }}'
-        headers: '{{ hub_headers }}'
-      register: found
+    - name: Call the APIs
+      # Verbose output would include the tokens in the request headers.
+      no_log: true
+      block:
+        - name: Resolve the template on the node
+          ansible.builtin.uri:
+            url: '{{ hub_url }}/api/families/{{ template }}/channels/{{ channel }}?node={{ node }}'
+            ca_path: '{{ hub_ca | default(omit) }}'
+            headers: '{{ hub_headers }}'
+          register: found
 
-    - name: Get a free VMID
-      ansible.builtin.uri:
-        url: '{{ pve_url }}/api2/json/cluster/nextid'
-      register: free
+        - name: Get a free VMID
+          ansible.builtin.uri:
+            url: '{{ pve_url }}/api2/json/cluster/nextid'
+          register: free
 
-    - name: Clone the template
-      ansible.builtin.uri:
-        url: '{{ pve_url }}/api2/json/nodes/{{ found.json.node }}/qemu/{{ found.json.vmid }}/clone'
-        method: POST
-        body_format: form-urlencoded
-        body:
-          newid: '{{ free.json.data }}'
-          name: '{{ clone }}'
-          target: '{{ node }}'
-      register: task
-      changed_when: true
+        - name: Clone the template
+          ansible.builtin.uri:
+            url: '{{ pve_url }}/api2/json/nodes/{{ found.json.node }}/qemu/{{ found.json.vmid }}/clone'
+            method: POST
+            body_format: form-urlencoded
+            body:
+              newid: '{{ free.json.data }}'
+              name: '{{ clone }}'
+              target: '{{ node }}'
+          register: task
+          changed_when: true
 
-    - name: Wait for the clone task
-      ansible.builtin.uri:
-        url: '{{ pve_url }}/api2/json/nodes/{{ found.json.node }}/tasks/{{ task.json.data }}/status'
-      register: done
-      until: done.json.data.status == 'stopped'
-      failed_when: done.json.data.exitstatus | default('OK') != 'OK'
-      retries: 600
-      delay: 1
+        - name: Wait for the clone task
+          ansible.builtin.uri:
+            url: '{{ pve_url }}/api2/json/nodes/{{ found.json.node }}/tasks/{{ task.json.data }}/status'
+          register: done
+          until: done.json.data.status == 'stopped'
+          failed_when: done.json.data.exitstatus | default('OK') != 'OK'
+          retries: 600
+          delay: 1
+      rescue:
+        - name: Report the error without the request headers
+          no_log: false
+          ansible.builtin.fail:
+            msg: "{{ ansible_failed_result.msg | default('') }} {{ ansible_failed_result.json | default('') }}"
 
     - name: Print the VMID
       ansible.builtin.debug:

@@ -1,6 +1,6 @@
 /** Runs the scripts in examples/clone-by-name against a server and a simulated cluster. */
 import { execFile } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
@@ -8,6 +8,8 @@ import { z } from 'zod';
 import { startSimulator, type StartedSimulator } from '../../src/simulator/simulator.ts';
 import { findWorld, readWorld } from '../../src/simulator/world/schema.ts';
 import { createTempFolder, startHub, type RunningHub } from '../cli/support.ts';
+import { apiToken } from '../server/access/callers.ts';
+import { findProgram } from '../support/find-program.ts';
 
 const run = promisify(execFile);
 const examples = join(import.meta.dirname, '..', '..', 'examples', 'clone-by-name');
@@ -28,7 +30,7 @@ beforeAll(async () => {
   const clusters = [{ id: 'small', host, port, token, fingerprint }];
   writeFileSync(join(temp.folder, 'clusters.json'), JSON.stringify({ clusters, families }), { mode: 0o600 });
   writeFileSync(join(temp.folder, 'ca.pem'), ca);
-  hub = startHub(['serve', '--port', '0', '--json'], temp);
+  hub = startHub(['serve', '--port', '0', '--json'], { ...temp, environment: { API_TOKEN: apiToken } });
   const [line] = await hub.waitFor(/^\{"url":.*$/);
   // Put a `hub` command on the PATH, as an installation would.
   const program = join(import.meta.dirname, '..', '..', 'src', 'cli', 'main.ts');
@@ -39,12 +41,15 @@ beforeAll(async () => {
     HOME: temp.folder,
     LC_ALL: 'C.UTF-8',
     HUB_URL: z.object({ url: z.string() }).parse(JSON.parse(line)).url,
+    API_TOKEN: apiToken,
+    HUB_TOKEN: apiToken,
     PVE_URL: address.url,
     PVE_TOKEN: token,
     PVE_CA: join(temp.folder, 'ca.pem'),
   };
   const url = `${environment['HUB_URL']}/api/families/debian/channels/latest?node=pve`;
-  await vi.waitFor(async () => expect((await fetch(url)).status).toBe(200), { timeout: 15_000 });
+  const headers = { authorization: `Bearer ${apiToken}` };
+  await vi.waitFor(async () => expect((await fetch(url, { headers })).status).toBe(200), { timeout: 15_000 });
 });
 afterAll(async () => {
   hub.kill();
@@ -82,19 +87,75 @@ test('clone.sh fails without cloning if the channel does not exist', async () =>
   expect(await readGuests()).toEqual(before);
 });
 
-test('wait-until-ready.sh succeeds for a ready version and times out otherwise', async () => {
+test('wait-until-ready.sh starts a run, succeeds for a ready version and times out otherwise', async () => {
   const wait = join(examples, 'wait-until-ready.sh');
   const { stdout } = await run(wait, ['debian', '12'], { env: environment });
   expect(stdout).toBe('debian 12 is ready\n');
+  const runs = await fetch(`${environment['HUB_URL']}/graphql?query={replicationRuns{nodes{trigger}}}`, {
+    headers: { authorization: `Bearer ${apiToken}` },
+  });
+  expect(await runs.text()).toContain('"trigger":"MUTATION"');
   const result = run(wait, ['debian', '13'], { env: { ...environment, MINUTES: '0' } });
   await expect(result).rejects.toMatchObject({ code: 1, stdout: '' });
 });
 
-test("the Ansible playbook clones the channel's template", async () => {
+function runPlaybook(channel: string) {
   const { HUB_URL, PVE_URL, PVE_CA } = environment;
   const names = { hub_url: HUB_URL, pve_url: PVE_URL, pve_ca: PVE_CA, template: 'debian', node: 'pve' };
-  const args = ['-e', JSON.stringify({ ...names, clone: 'web-3' }), join(examples, 'clone.yaml')];
-  const { stdout } = await run('ansible-playbook', args, { env: environment });
+  const args = [
+    '-vvv',
+    '-e',
+    JSON.stringify({ ...names, channel, clone: 'web-3' }),
+    join(examples, 'clone.yaml'),
+  ];
+  return run('ansible-playbook', args, { env: environment });
+}
+
+test("the Ansible playbook clones the channel's template without printing tokens", async () => {
+  const { stdout, stderr } = await runPlaybook('latest');
+  for (const secret of [token, apiToken]) expect(stdout + stderr).not.toContain(secret);
   const [, vmid] = /VMID (\d+) is a clone of 9000, version 12/.exec(stdout) ?? [];
   expect((await readGuests()).get(Number(vmid))).toBe('web-3');
+});
+
+test('the Ansible playbook reports a failed lookup without printing the token', async () => {
+  const result = runPlaybook('stable');
+  await expect(result).rejects.toMatchObject({
+    stdout: expect.stringMatching(/Status code was 404.*stable/),
+  });
+  await expect(result).rejects.toMatchObject({ stdout: expect.not.stringContaining(apiToken) });
+});
+
+test("the simulator's certificate passes the strict validation that recent Python versions use", async () => {
+  const { PVE_URL = '', PVE_CA = '' } = environment;
+  const flags = ['-x509_strict', '-CAfile', PVE_CA, '-connect', new URL(PVE_URL).host];
+  const result = run('openssl', ['s_client', ...flags]);
+  result.child.stdin?.end();
+  expect((await result).stdout).toContain('Verification: OK');
+});
+
+test('OpenTofu resolves the template in clone.tf only with a token, and does not print the token', async () => {
+  const program = findProgram(['tofu'], {});
+  if (!program) throw new Error('OpenTofu is not installed. See docs/development/testing.md.');
+  const lookup = readFileSync(join(examples, 'clone.tf'), 'utf8').replaceAll(
+    /^.*bpg\/proxmox.*$|^resource [^]*/gm,
+    '',
+  );
+  // conda-forge installs the provider next to the program, under the name of Terraform's registry.
+  const plugins = join(realpathSync(program), '..', '..', 'plugins');
+  const isLocal = existsSync(plugins);
+  writeFileSync(
+    join(temp.folder, 'main.tf'),
+    isLocal ? lookup.replace('hashicorp/', 'registry.terraform.io/$&') : lookup,
+  );
+  const env = { ...environment, TF_VAR_hub_url: environment['HUB_URL'], TF_VAR_node: 'pve' };
+  const tofu = (...args: string[]) => run(program, [...args, '-no-color'], { cwd: temp.folder, env });
+  await tofu('init', ...(isLocal ? [`-plugin-dir=${plugins}`] : []));
+  const plan = ['plan', '-var=family=debian', '-var=channel=latest'];
+  const { stdout } = await tofu(...plan, `-var=hub_token=${apiToken}`);
+  expect(stdout).toContain('template_vmid = 9000');
+  expect(stdout).not.toContain(apiToken);
+  await expect(tofu(...plan)).rejects.toMatchObject({
+    stderr: expect.stringContaining('Authentication required'),
+  });
 });

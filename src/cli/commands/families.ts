@@ -190,7 +190,9 @@ function describeFamilyDetails({ channels, versions, warnings }: FamilyView): Bl
   if (versions.length === 0) return ['This family has no versions yet.', ...warnings];
   const rows = versions.map(({ name, state, readySince, revokedReason, originals }) => [
     name,
-    revokedReason === null ? formatEnum(state) : `${formatEnum(state)}: ${revokedReason}`,
+    // A version is also REPLICATING while it waits for the next run.
+    (state === 'REPLICATING' ? 'pending' : formatEnum(state)) +
+      (revokedReason === null ? '' : `: ${revokedReason}`),
     toDateCell(readySince),
     channels.flatMap((channel) => (channel.version === name ? channel.name : [])).join(', '),
     originals.map(({ vmid, clusterId }) => `${vmid} in ${clusterId}`).join(', '),

@@ -3,7 +3,7 @@ import type { FamilyForm, Version } from '../pages/families/documents.ts';
 export const versionStateLabels: Readonly<
   Record<Version['state'], readonly [label: string, variant: string]>
 > = {
-  REPLICATING: ['Replicating', 'busy'],
+  REPLICATING: ['Pending', 'busy'],
   READY: ['Ready', 'good'],
   RETIRED: ['Retired', ''],
   REVOKED: ['Revoked', 'bad'],
