@@ -24,6 +24,7 @@ const settings: Record<keyof Settings, string> = {
   PORT: 'Listen port.',
   TLS_CERT_FILE: 'PEM certificate for HTTPS.',
   TLS_KEY_FILE: 'PEM private key for HTTPS.',
+  PUBLIC_URL: 'URL at which users reach the server, such as `https://example.org/hub`.',
   TRUST_PROXY: 'Proxy addresses and networks whose `X-Forwarded-*` headers are trusted.',
   DATABASE_URL: '`file:<path>` for SQLite, or a `postgresql://` URL.',
   DATABASE_READ_URL: 'URL of a PostgreSQL standby that serves queries.',

@@ -2,6 +2,7 @@ import { Registry } from 'prom-client';
 import { createTokenService } from '../access/token-service.ts';
 import type { Config } from '../config/config.ts';
 import { describeConfigChanges, describeRestartRequired, describeSettings } from '../config/description.ts';
+import { isBehindProxy } from '../config/environment.ts';
 import { createFamilyService } from '../features/families/index.ts';
 import type { Replicator } from '../features/replication/index.ts';
 import type { Services } from '../graphql/services.ts';
@@ -17,7 +18,7 @@ import { openStore, type Store } from '../store/store.ts';
 import type { Logger } from '../telemetry/logger.ts';
 import { noTracing, type Tracing } from '../telemetry/tracing.ts';
 import { encryptWebhookSecretsAtStartup } from '../webhooks/secrets.ts';
-import { createWebhookSender } from '../webhooks/sender.ts';
+import { createWebhookSender, type WebhookSenderOptions } from '../webhooks/sender.ts';
 import { createWebhookService } from '../webhooks/service.ts';
 import { createWebhookTransport } from '../webhooks/transport.ts';
 import { createClusterServices, type ClusterServices } from './cluster-services.ts';
@@ -64,8 +65,8 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
   const registry = new Registry();
   const observe = createProxmoxMetrics(registry);
   const healthLog = new HealthLog(logger, clock);
-  const send = createWebhookTransport(createAddressRule(config.webhookAllow));
-  const sender = createWebhookSender({ ...dependencies, send });
+  let { certificate, publicUrl } = config;
+  const { sender, webhooks } = createWebhooks(dependencies, config, () => publicUrl);
   const pruner = createHistoryPruner({
     ...dependencies,
     historyMs: config.historyRetention,
@@ -99,10 +100,9 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
       () => clusters.current().reconcileFamilies(),
       () => clusters.current().refreshFamilies(),
     ),
-    webhooks: createWebhookService({ ...dependencies, send }),
+    webhooks,
     tokens: createTokenService(dependencies),
   };
-  let { certificate } = config;
   const settings = readSettings(config);
   const server = createHubServer({ settings, store, services, logger, clock, registry, tracing });
   return {
@@ -114,8 +114,9 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
     server,
     start: async () => {
       const { url } = await server.listen();
+      publicUrl ??= `${url}/`;
       if (await isAuthUnconfigured(config, store))
-        logger.warn(config.trustProxy.length > 0 ? proxyWarning : openWarning);
+        logger.warn(isBehindProxy(config) ? proxyWarning : openWarning);
       sender.start();
       pruner.start();
       await clusters.start();
@@ -135,6 +136,16 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
       await store.close();
     },
   };
+}
+
+function createWebhooks(
+  dependencies: Omit<WebhookSenderOptions, 'send'>,
+  config: Config,
+  getUrl: () => string | undefined,
+) {
+  const send = createWebhookTransport(createAddressRule(config.webhookAllow));
+  const options = { ...dependencies, send, getDashboardUrl: config.dashboard ? getUrl : undefined };
+  return { sender: createWebhookSender(options), webhooks: createWebhookService(options) };
 }
 
 /** Opens the configured database and encrypts any plaintext webhook secrets. */
@@ -245,6 +256,7 @@ function readSettings(config: Config): ServerSettings {
     signOn,
     certificate,
     trustProxy,
+    publicUrl: config.publicUrl,
     streams,
     connections,
     perMinute,
@@ -254,4 +266,4 @@ function readSettings(config: Config): ServerSettings {
 }
 
 const proxyWarning =
-  'TRUST_PROXY is set but no token exists, so all API requests are denied. Run "hub token create <name> --role admin" or set API_TOKEN.';
+  'TRUST_PROXY or PUBLIC_URL is set but no token exists, so all API requests are denied. Run "hub token create <name> --role admin" or set API_TOKEN.';

@@ -118,6 +118,8 @@ export interface Config {
   readonly connections: number;
   /** Per-client rate limits; 0 means unlimited. Defaults to `defaultLimits.perMinute`. */
   readonly perMinute?: { readonly requests: number; readonly mutations: number };
+  /** The URL at which users reach the server, ending with a slash. */
+  readonly publicUrl?: string;
   /** Proxy addresses and networks whose forwarding headers are trusted. */
   readonly trustProxy: readonly string[];
   /** Private addresses, networks and host names that are allowed as webhook targets. */

@@ -25,6 +25,7 @@ export function describeSettings(config: Config): DescribedSetting[] {
 const settingReaders: { readonly [Name in keyof Settings]: (config: Config) => SettingValue } = {
   HOST: ({ host }) => host,
   PORT: ({ port }) => port,
+  PUBLIC_URL: ({ publicUrl }) => publicUrl,
   API_TOKEN: ({ apiToken }) => ({ secret: apiToken }),
   SECRET_KEY: ({ secretKeys }) => ({ secret: secretKeys?.[0] }),
   SECRET_KEY_PREVIOUS: ({ secretKeys }) => ({ secret: secretKeys?.[1] }),

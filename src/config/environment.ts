@@ -21,6 +21,7 @@ const minDistinctCharacters = 8;
 const environmentSchema = z.object({
   HOST: listenHostField(),
   PORT: portField(8080, true),
+  PUBLIC_URL: publicUrlField(),
   API_TOKEN: strongTokenField(),
   SECRET_KEY: strongTokenField(),
   SECRET_KEY_PREVIOUS: strongTokenField(),
@@ -116,6 +117,26 @@ export function chooseClustersFile(environment: Environment): { file: string; re
 
 export function isLoopback(host: string): boolean {
   return host.toLowerCase() === 'localhost' || isLoopbackAddress(host);
+}
+
+/** Returns whether the settings indicate that a proxy forwards requests from other machines. */
+export function isBehindProxy(settings: { trustProxy?: readonly string[]; publicUrl?: string }): boolean {
+  const { trustProxy = [], publicUrl } = settings;
+  if (trustProxy.length > 0) return true;
+  return publicUrl !== undefined && !isLoopback(new URL(publicUrl).hostname.replaceAll(/[[\]]/g, ''));
+}
+
+/** Parses the public URL and adds a trailing slash. The path needs no escaping in HTML or cookies. */
+function publicUrlField(): z.ZodType<string | undefined> {
+  return optionalString().transform((text, context) => {
+    if (text === undefined) return undefined;
+    const href = URL.parse(text.replace(/\/?$/, '/'))?.href ?? '';
+    if (/^https?:\/\/[^/@]+\/(?:[\w.~-]+\/)*$/.test(href)) return href;
+    const message =
+      'must be a URL such as https://example.org/hub, without credentials, a query or special characters in the path';
+    context.addIssue({ code: 'custom', message });
+    return z.NEVER;
+  });
 }
 
 /** Parses the address to listen on, removing the brackets from an IPv6 address. */

@@ -94,6 +94,7 @@ function buildConfig(settings: Settings, clusters: ClusterConfig[], warnings: st
   return {
     host: settings.HOST,
     port: settings.PORT,
+    publicUrl: settings.PUBLIC_URL,
     apiToken: settings.API_TOKEN,
     signOn: buildOidcConfig(settings),
     databaseUrl: settings.DATABASE_URL,
@@ -186,6 +187,7 @@ const namedClusterSchema = clusterEntrySchema.pick({ id: true, name: true, host:
  */
 export function loadStoreConfig(options: { environment: Environment; folder: string }): {
   readonly databaseUrl: string;
+  readonly publicUrl: string | undefined;
   readonly webhookAllow: readonly string[];
   readonly secretKeys: readonly Secret[];
   readonly clusters: readonly NamedCluster[];
@@ -194,6 +196,7 @@ export function loadStoreConfig(options: { environment: Environment; folder: str
   const environment = withSecrets({ ...options, issues, openFiles: [] });
   const variables = {
     DATABASE_URL: environment['DATABASE_URL'],
+    PUBLIC_URL: environment['PUBLIC_URL'],
     WEBHOOK_ALLOWED_HOSTS: environment['WEBHOOK_ALLOWED_HOSTS'],
     SECRET_KEY: environment['SECRET_KEY'],
     SECRET_KEY_PREVIOUS: environment['SECRET_KEY_PREVIOUS'],
@@ -201,8 +204,8 @@ export function loadStoreConfig(options: { environment: Environment; folder: str
   const settings = readSettings(variables, issues);
   const clusters = readNamedClusters(options, issues);
   if (!settings || issues.length > 0) throw new ConfigError(issues);
-  const { DATABASE_URL: databaseUrl, WEBHOOK_ALLOWED_HOSTS: webhookAllow } = settings;
-  return { databaseUrl, webhookAllow, secretKeys: listSecretKeys(settings), clusters };
+  const { DATABASE_URL: databaseUrl, WEBHOOK_ALLOWED_HOSTS: webhookAllow, PUBLIC_URL: publicUrl } = settings;
+  return { databaseUrl, publicUrl, webhookAllow, secretKeys: listSecretKeys(settings), clusters };
 }
 
 /** Loads the database URL without validating other settings. @throws {ConfigError} */

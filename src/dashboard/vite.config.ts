@@ -4,7 +4,7 @@ import { defineConfig } from 'vite';
 /** Builds the dashboard into `dist/dashboard`, which the server serves as static files. */
 export default defineConfig({
   root: import.meta.dirname,
-  base: '/',
+  base: './',
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   worker: { format: 'es' },
   build: {

@@ -25,7 +25,7 @@ const schemas = {
 type SchemaName = keyof typeof schemas;
 
 /** Generates the OpenAPI document from the zod schemas of the REST parameters and responses. */
-export function describeRestApi(): OpenApiDocument {
+export function describeRestApi(basePath = '/'): OpenApiDocument {
   return {
     openapi: '3.1.1',
     info: {
@@ -35,7 +35,7 @@ export function describeRestApi(): OpenApiDocument {
         'Read-only REST endpoints for scripts. The full API is available at /graphql. Blank and unknown parameters are ignored. If a parameter is repeated, the first value is used.',
       license: { name: 'MIT', identifier: 'MIT' },
     },
-    servers: [{ url: '/' }],
+    servers: [{ url: basePath.replace(/\/$/, '') || '/' }],
     security: [{}, { bearer: [] }, { basic: [] }],
     paths: describePaths(),
     components: { schemas: describeSchemas(), securitySchemes, headers },

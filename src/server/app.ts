@@ -27,6 +27,7 @@ import { createRateLimiter, createStreamLimiter } from './limits.ts';
 import { createServerMetrics } from './metrics/server-metrics.ts';
 import { createStoreMetrics } from './metrics/store-metrics.ts';
 import type { HubServerOptions } from './options.ts';
+import { toPublicPath, toRoutePath } from './public-url.ts';
 import { authRoutes } from './routes/auth.ts';
 import { dashboardRoute, findDashboard } from './routes/dashboard.ts';
 import { graphiqlRoute } from './routes/graphiql.ts';
@@ -128,12 +129,14 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
   if (graphiql) void app.register(graphiqlRoute, { storeFor });
   const dashboard = (settings.dashboard ?? true) ? findDashboard() : undefined;
   if (dashboard !== undefined) void app.register(dashboardRoute, { folder: dashboard });
-  else app.get('/', (_request, reply) => reply.redirect('/graphql'));
+  else app.get('/', (request, reply) => reply.redirect(toPublicPath(request, '/graphql')));
   return { app, cache };
 }
 
 function createFastify(settings: HubServerOptions['settings']): FastifyInstance {
+  const publicUrl = settings.publicUrl === undefined ? undefined : new URL(settings.publicUrl);
   const app = fastify({
+    rewriteUrl: publicUrl && (({ url = '/' }) => toRoutePath({ publicUrl }, url)),
     bodyLimit,
     requestTimeout: 30_000,
     keepAliveTimeout: 10_000,
@@ -150,6 +153,7 @@ function createFastify(settings: HubServerOptions['settings']): FastifyInstance 
     frameworkErrors: handleFrameworkError,
     clientErrorHandler: handleClientError,
   });
+  app.decorateRequest('publicUrl', { getter: () => publicUrl });
   app.server.maxConnections = settings.connections ?? defaultLimits.connections;
   return app;
 }

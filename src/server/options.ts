@@ -13,6 +13,8 @@ export interface ServerSettings {
   readonly host: string;
   /** TCP port to listen on. Use 0 to pick a free port. */
   readonly port: number;
+  /** The URL at which users reach the server, ending with a slash. */
+  readonly publicUrl?: string;
   /** A static token that grants the administrator role. */
   readonly apiToken?: string;
   /** OIDC settings. If omitted, single sign-on is disabled. */

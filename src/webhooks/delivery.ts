@@ -22,6 +22,8 @@ export interface DeliveryContext {
   readonly random: Random;
   readonly retry: WebhookRetryPolicy;
   readonly send: WebhookTransport;
+  /** Returns the URL that notifications link to, ending with a slash. */
+  readonly getDashboardUrl?: () => string | undefined;
   readonly logger: Log<'debug' | 'warn'>;
   /** The timeout for each webhook delivery attempt, in milliseconds. */
   readonly timeLimitMs: number;
@@ -55,7 +57,7 @@ async function deliver(
 ): Promise<void> {
   const { store, clock, send, timeLimitMs, logger } = context;
   const { id, webhookId, attempts, webhook } = delivery;
-  const message = await readMessage(store, delivery);
+  const message = await readMessage(context, delivery);
   if (message === undefined) {
     const lastError =
       'The webhook was not sent because the template change or event to deliver no longer exists in the database.';
@@ -80,16 +82,17 @@ async function deliver(
 
 /** Builds the message for a delivery. Returns undefined if its change or event has been deleted. */
 async function readMessage(
-  { prisma }: Store,
+  { store: { prisma }, getDashboardUrl }: DeliveryContext,
   delivery: ClaimedDelivery,
 ): Promise<WebhookMessage | undefined> {
-  const { changeId, eventId } = delivery;
+  const { id, webhookId, changeId, eventId, webhook } = delivery;
+  const target = { id, webhookId, format: webhook.format, dashboardUrl: getDashboardUrl?.() };
   if (eventId > 0) {
     const event = await prisma.hubEvent.findUnique({ where: { id: eventId } });
-    return event ? createEventMessage(delivery, event) : undefined;
+    return event ? createEventMessage(target, event) : undefined;
   }
   const change = await prisma.templateChange.findUnique({ where: { id: changeId } });
-  return change ? createChangeMessage(delivery, change) : undefined;
+  return change ? createChangeMessage(target, change) : undefined;
 }
 
 function logDelivery(logger: Log<'debug' | 'warn'>, decision: DeliveryDecision, fields: object): void {
@@ -135,6 +138,7 @@ export async function attemptDelivery(attempt: DeliveryAttempt): Promise<Deliver
     const secret = vault.decrypt(webhook.secret);
     const signer = new Webhook(decodeStandardSecret(secret) ?? Buffer.from(secret), { format: 'raw' });
     const headers = {
+      ...message.headers,
       'webhook-id': message.id,
       'webhook-timestamp': String(Math.floor(now / 1000)),
       'webhook-signature': signer.sign(message.id, new Date(now), message.body),
@@ -166,7 +170,7 @@ export type DeliveryDecision = 'DELIVERED' | 'RETRY' | 'FAILED' | 'GONE';
 
 /**
  * Records the result of a delivery attempt. A failure is ignored if this server has lost its claim on the
- * delivery, or if the webhook's URL or secret has changed.
+ * delivery, or if the webhook's URL, format or secret has changed.
  */
 async function recordOutcome(
   context: DeliveryContext,

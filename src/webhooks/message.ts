@@ -1,12 +1,28 @@
-import type { HubEvent, TemplateChange } from '../../prisma/generated/sqlite/client.ts';
+import type { HubEvent, TemplateChange, WebhookFormat } from '../../prisma/generated/sqlite/client.ts';
+import {
+  describeChange,
+  describeEvent,
+  formatNotification,
+  testNotification,
+  type Notification,
+} from './notification.ts';
 
 export interface WebhookMessage {
   /** The `webhook-id` header, identical across retries. */
   readonly id: string;
   /** The `X-Template-Hub-Event` header: the change or event kind, or TEST. */
   readonly event: string;
-  /** The JSON payload, identical across retries. */
+  /** The request body, identical across retries. */
   readonly body: string;
+  /** Additional headers that the webhook's format requires. */
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+/** Determines how a message is presented. The default is JSON. */
+interface Presentation {
+  readonly format?: WebhookFormat;
+  /** The base of the links in notifications. */
+  readonly dashboardUrl?: string;
 }
 
 /**
@@ -15,16 +31,26 @@ export interface WebhookMessage {
  */
 export function createChangeMessage(delivery: DeliveryRef, change: TemplateChange): WebhookMessage {
   const { id: databaseId, at, kind, clusterId, vmid, name, node, fromNode, runId, detail } = change;
-  return createMessage(delivery, kind, {
+  return createMessage(delivery, kind, describeChange(change), {
     change: { databaseId, at: at.toISOString(), kind, clusterId, vmid, name, node, fromNode, runId, detail },
   });
 }
 
 /** Builds the webhook message for an event, such as a finished run or an unreachable cluster. */
-export function createEventMessage(
-  delivery: DeliveryRef,
-  { id: databaseId, at, kind, clusterId, runId, outcome, code, message, family, version, channel }: HubEvent,
-): WebhookMessage {
+export function createEventMessage(delivery: DeliveryRef, event: HubEvent): WebhookMessage {
+  const {
+    id: databaseId,
+    at,
+    kind,
+    clusterId,
+    runId,
+    outcome,
+    code,
+    message,
+    family,
+    version,
+    channel,
+  } = event;
   const data = {
     databaseId,
     at: at.toISOString(),
@@ -36,15 +62,24 @@ export function createEventMessage(
     message,
     ...(family === null ? {} : { family, version, channel }),
   };
-  return createMessage(delivery, kind, { change: null, data });
+  return createMessage(delivery, kind, describeEvent(event), { change: null, data });
 }
 
-/** Builds an empty message for testing a receiver. */
-export function createTestMessage(webhookId: number, now: number): WebhookMessage {
-  return createMessage({ id: `test-${webhookId}-${now}`, webhookId }, 'TEST', { change: null });
+/** Builds a message for testing a receiver. */
+export function createTestMessage(
+  webhookId: number,
+  now: number,
+  presentation?: Presentation,
+): WebhookMessage {
+  return createMessage(
+    { id: `test-${webhookId}-${now}`, webhookId, ...presentation },
+    'TEST',
+    testNotification,
+    { change: null },
+  );
 }
 
-interface DeliveryRef {
+interface DeliveryRef extends Presentation {
   readonly id: number | string;
   readonly webhookId: number;
 }
@@ -52,9 +87,12 @@ interface DeliveryRef {
 function createMessage(
   delivery: DeliveryRef,
   event: string,
+  notification: Notification,
   payload: { change: object | null; data?: object },
 ): WebhookMessage {
   const id = String(delivery.id);
+  const { format = 'JSON', dashboardUrl } = delivery;
+  if (format !== 'JSON') return { id, event, ...formatNotification(format, notification, dashboardUrl) };
   return {
     id,
     event,

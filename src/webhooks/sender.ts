@@ -22,6 +22,8 @@ export interface WebhookSenderOptions {
   readonly random: Random;
   readonly logger: Log<'debug' | 'warn'>;
   readonly send: WebhookTransport;
+  /** Returns the URL that notifications link to, ending with a slash. */
+  readonly getDashboardUrl?: () => string | undefined;
   /** Retry policy for failed deliveries. Default: 12 attempts, 5 s to 1 h apart (about 3 h in all). */
   readonly retry?: WebhookRetryPolicy;
   readonly intervals?: WebhookIntervals;
@@ -48,9 +50,9 @@ const pruneIntervalMs = 60 * 60 * 1000;
 
 /** Creates a webhook sender. Call `start` to begin delivering. */
 export function createWebhookSender(options: WebhookSenderOptions): WebhookSender {
-  const { store, clock, random, logger, send, retry = defaultRetry, intervals = {} } = options;
+  const { clock, retry = defaultRetry, intervals = {} } = options;
   const { pollMs = 2000, timeLimitMs = 10_000, claimMs = 30_000 } = intervals;
-  const context: DeliveryContext = { store, clock, random, logger, send, retry, timeLimitMs, claimMs };
+  const context: DeliveryContext = { ...options, retry, timeLimitMs, claimMs };
   const wakeSignal = createWakeSignal(clock);
   let run: { readonly end: AbortController; readonly done: Promise<void> } | undefined;
   return {

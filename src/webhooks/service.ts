@@ -28,6 +28,8 @@ export interface WebhookServiceOptions {
   readonly store: Store;
   readonly clock: Clock;
   readonly send: WebhookTransport;
+  /** Returns the URL that notifications link to, ending with a slash. */
+  readonly getDashboardUrl?: () => string | undefined;
 }
 
 /** Manages webhooks. Methods throw `WebhookError` for invalid requests. */
@@ -146,13 +148,13 @@ const testTimeoutMs = 5000;
 
 /** Sends one test message without retries, even if the webhook is inactive. */
 async function testWebhook(
-  { store, clock, send }: WebhookServiceOptions,
+  { store, clock, send, getDashboardUrl }: WebhookServiceOptions,
   id: number,
   signal = new AbortController().signal,
 ): Promise<DeliveryOutcome> {
   const webhook = await requireWebhook(store.prisma, id);
   const now = clock.now();
-  const message = createTestMessage(id, now);
+  const message = createTestMessage(id, now, { format: webhook.format, dashboardUrl: getDashboardUrl?.() });
   return attemptDelivery({
     webhook,
     vault: store.vault,

@@ -93,3 +93,22 @@ it('TRUST_PROXY accepts only IP addresses and networks', () => {
   ]);
   expect(findIssues({ TRUST_PROXY: 'proxy.example' })).toEqual([expect.stringContaining('TRUST_PROXY')]);
 });
+
+it.each([
+  ['https://Example.org:443', 'https://example.org/'],
+  ['http://[::1]:8443/tools/hub', 'http://[::1]:8443/tools/hub/'],
+  ['https://example.org/hub/', 'https://example.org/hub/'],
+])('PUBLIC_URL=%s is normalized to %s', (url, expected) => {
+  expect(load({ PUBLIC_URL: url }).publicUrl).toBe(expected);
+});
+
+it.each([
+  '/hub',
+  'ftp://a.org',
+  'https://u:p@a.org',
+  'https://a.org/?x',
+  'https://a.org//b.org',
+  'https://a.org/a;b',
+])('PUBLIC_URL=%s is rejected', (url) => {
+  expect(findIssues({ PUBLIC_URL: url })).toEqual([expect.stringContaining('PUBLIC_URL')]);
+});

@@ -126,7 +126,7 @@ function createProvider({
         client_secret: client.secret,
         // A native client may redirect to any loopback port.
         application_type: 'native',
-        redirect_uris: ['http://127.0.0.1/auth/callback'],
+        redirect_uris: ['http://127.0.0.1/auth/callback', 'http://127.0.0.1/hub/auth/callback'],
         grant_types: ['authorization_code', 'client_credentials'],
       },
     ],

@@ -64,7 +64,7 @@ async function openApi(options: ApiOptions, context: CliContext & ApiRequirement
 /** Creates an API client that uses only the database and needs no cluster credentials. */
 async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promise<ApiClient> {
   const environment = overrideEnvironment(context.environment, options);
-  const { databaseUrl, webhookAllow, secretKeys } = loadStoreConfig({
+  const { databaseUrl, webhookAllow, secretKeys, publicUrl } = loadStoreConfig({
     environment,
     folder: context.folder,
   });
@@ -83,7 +83,7 @@ async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promi
   const { clock } = context;
   const send = createWebhookTransport(createAddressRule(webhookAllow));
   const services = {
-    webhooks: createWebhookService({ store, clock, send }),
+    webhooks: createWebhookService({ store, clock, send, getDashboardUrl: () => publicUrl }),
     tokens: createTokenService({ store, clock }),
   };
   return createLocalApi({ store, services, clock, close: () => store.close() });

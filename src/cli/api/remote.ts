@@ -48,7 +48,7 @@ function resolveEndpoint(url: string): string {
   if (!URL.canParse(absoluteUrl)) throw new CommandFailed('SERVER_URL', `--server ${url} is not a valid URL`);
   const endpoint = new URL(absoluteUrl);
   if (endpoint.password || endpoint.username) throw new CommandFailed('SERVER_URL', passwordInUrlMessage);
-  if (endpoint.pathname === '/') endpoint.pathname = '/graphql';
+  endpoint.pathname = endpoint.pathname.replace(/(?:\/graphql)?\/?$/, '/graphql');
   return endpoint.href;
 }
 

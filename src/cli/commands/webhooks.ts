@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { resolve } from 'node:path';
 import { InvalidArgumentError, type Command } from 'commander';
-import { ChangeKind, HubEventKind } from '../../../prisma/generated/sqlite/enums.ts';
+import { ChangeKind, HubEventKind, WebhookFormat } from '../../../prisma/generated/sqlite/enums.ts';
 import { requireSecrets } from '../../config/secret-sources.ts';
 import { readTextFile } from '../../config/text-file.ts';
 import { throwOnUserErrors, type ApiClient } from '../api/client.ts';
@@ -22,7 +22,7 @@ neither is set, a secret is generated and shown only once.
 Examples:
   hub webhook create https://portal.example.org/hub
   hub webhook create https://portal.example.org --kind replicated missing
-  hub webhook create https://chat.example.org --event run_failed
+  hub webhook create https://ntfy.sh/my-topic --format ntfy --event run_failed
 `;
 
 export function registerWebhook(program: Command, context: CliContext): void {
@@ -70,6 +70,11 @@ function registerTestAndDelete(group: Command, context: CliContext): void {
 function addWebhookOptions(command: Command): Command {
   return command
     .option(
+      '--format <format>',
+      'json for programs (default), or slack, discord or ntfy for a sentence and a link',
+      (text) => parseEnumValue(WebhookFormat, text),
+    )
+    .option(
       '--kind <kind...>',
       'kinds of template change that trigger the webhook, such as "replicated"',
       collectEnumValues(ChangeKind),
@@ -84,12 +89,17 @@ function addWebhookOptions(command: Command): Command {
 }
 
 function collectEnumValues(kinds: object) {
-  return (text: string, before: readonly string[] | undefined): string[] => {
-    const kind = text.toUpperCase().replaceAll('-', '_');
-    if (Object.hasOwn(kinds, kind)) return [...(before ?? []), kind];
-    const choices = Object.keys(kinds).map((word) => word.toLowerCase());
-    throw new InvalidArgumentError(`Expected one of ${choices.join(', ')}.`);
-  };
+  return (text: string, before: readonly string[] | undefined): string[] => [
+    ...(before ?? []),
+    parseEnumValue(kinds, text),
+  ];
+}
+
+function parseEnumValue(kinds: object, text: string): string {
+  const kind = text.toUpperCase().replaceAll('-', '_');
+  if (Object.hasOwn(kinds, kind)) return kind;
+  const choices = Object.keys(kinds).map((word) => word.toLowerCase());
+  throw new InvalidArgumentError(`Expected one of ${choices.join(', ')}.`);
 }
 
 async function printWebhooks(options: ApiOptions, context: CliContext): Promise<void> {
@@ -114,6 +124,7 @@ export const webhookFields = graphql(`
   fragment WebhookFields on Webhook {
     databaseId
     url
+    format
     kinds
     events
     clusterId
@@ -174,10 +185,11 @@ function describeWebhooks(webhooks: readonly WebhookView[]): Block[] {
   if (webhooks.length === 0) return [];
   return [
     createTable(
-      ['webhook', 'url', 'events', 'cluster', 'state', 'created'],
+      ['webhook', 'url', 'format', 'events', 'cluster', 'state', 'created'],
       webhooks.map((webhook) => [
         webhook.databaseId,
         webhook.url,
+        formatEnum(webhook.format),
         [...webhook.kinds, ...webhook.events].map(formatEnum).join(', ') || 'all',
         webhook.clusterId ?? 'all',
         webhook.active ? styled('green', 'enabled') : styled('yellow', 'disabled'),
@@ -223,6 +235,7 @@ function deliverySubjectCells({
 export interface WebhookOptions extends ApiOptions {
   readonly kind?: InputOf<typeof createDocument>['kinds'];
   readonly event?: InputOf<typeof createDocument>['events'];
+  readonly format?: WebhookFormat;
   readonly cluster?: string;
   readonly secretFile?: string;
   readonly url?: string;
@@ -273,7 +286,14 @@ const updateDocument = graphql(
 async function createWebhook(url: string, options: WebhookOptions, context: CliContext): Promise<void> {
   const providedSecret = readSecret(options, context);
   const secret = providedSecret ?? `whsec_${randomBytes(24).toString('base64')}`;
-  const input = { url, secret, kinds: options.kind, events: options.event, clusterId: options.cluster };
+  const input = {
+    url,
+    secret,
+    format: options.format,
+    kinds: options.kind,
+    events: options.event,
+    clusterId: options.cluster,
+  };
   const { payload } = await withApi(options, context, (api) => api.request(createDocument, { input }));
   throwOnUserErrors(payload.userErrors);
   const created = payload.webhook;
@@ -281,7 +301,9 @@ async function createWebhook(url: string, options: WebhookOptions, context: CliC
     return writeJson(context.stdout, { ...created, ...(providedSecret === undefined && { secret }) });
   writeBlocks(context, [
     ...describeWebhooks(created ? [created] : []).slice(0, 1),
-    ...(providedSecret === undefined ? [`Secret (shown only once): ${secret}`] : []),
+    ...(providedSecret === undefined && created?.format === 'JSON'
+      ? [`Secret (shown only once): ${secret}`]
+      : []),
     `Test it with: hub webhook test ${created?.databaseId ?? ''}`,
   ]);
 }
@@ -291,6 +313,7 @@ async function updateWebhook(webhookId: number, options: WebhookOptions, context
     throw new UsageError('Specify either --enable or --disable, not both.');
   const changes = {
     url: options.url,
+    format: options.format,
     secret: readSecret(options, context),
     kinds: options.allKinds ? [] : options.kind,
     events: options.allKinds ? [] : options.event,
@@ -299,7 +322,7 @@ async function updateWebhook(webhookId: number, options: WebhookOptions, context
   };
   if (Object.values(changes).every((value) => value === undefined))
     throw new UsageError(
-      'Specify at least one change: --url, --kind, --event, --cluster, --secret-file, --enable or --disable.',
+      'Specify at least one change: --url, --format, --kind, --event, --cluster, --secret-file, --enable or --disable.',
     );
   const input = { id: String(webhookId), ...changes };
   const { payload } = await withApi(options, context, (api) => api.request(updateDocument, { input }));

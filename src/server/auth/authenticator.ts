@@ -3,6 +3,7 @@ import { bootstrapAdmin, localAdmin, type Caller } from '../../access/caller.ts'
 import type { TokenCache, TokensById } from '../../access/token-cache.ts';
 import { hashSecret, isSameHash, parseToken, validateToken } from '../../access/token.ts';
 import type { Clock } from '../../lib/clock.ts';
+import { toPublicPath } from '../public-url.ts';
 import { replyError, type Reply } from '../response/reply.ts';
 import { IssuerError } from './issuer.ts';
 import { authorizeIdentity, isJwt, type Oidc, type OidcIdentity } from './oidc.ts';
@@ -12,7 +13,10 @@ import type { Session, SessionService } from './sessions.ts';
 /** The authenticated caller, or the denial response. `name` identifies the denied user, if known. */
 export type AuthResult = { readonly caller: Caller } | { readonly denied: Reply; readonly name?: string };
 
-export type AuthRequest = Pick<FastifyRequest, 'headers' | 'method' | 'url' | 'host' | 'protocol'>;
+export type AuthRequest = Pick<
+  FastifyRequest,
+  'headers' | 'method' | 'url' | 'host' | 'protocol' | 'publicUrl'
+>;
 
 /** Authenticates a request. Runs synchronously unless the database or OIDC issuer must be queried. */
 export type Authenticator = (request: AuthRequest) => AuthResult | Promise<AuthResult>;
@@ -25,7 +29,7 @@ export interface AuthenticatorOptions {
    * the first token is created.
    */
   readonly isLocal: boolean;
-  /** Whether `TRUST_PROXY` is set. Unauthenticated access is never allowed behind a proxy. */
+  /** Whether a proxy is configured. Unauthenticated access is never allowed behind a proxy. */
   readonly isBehindProxy: boolean;
   readonly tokenCache: TokenCache;
   readonly clock: Clock;
@@ -114,7 +118,8 @@ export function createAuthenticator(options: AuthenticatorOptions): Authenticato
 }
 
 const tokenRequiredMessage = 'Authentication required. Send the header "Authorization: Bearer <token>".';
-const crossOriginMessage = 'Session cookies are not accepted on cross-origin requests. Use an API token.';
+const crossOriginMessage =
+  'Session cookies are not accepted on cross-origin requests. Use an API token, or set PUBLIC_URL to the address of the dashboard.';
 
 const invalidTokenMessages = {
   UNKNOWN: 'Invalid token. Send a valid API token in the header "Authorization: Bearer <token>".',
@@ -162,14 +167,11 @@ export function parseAuthorizationHeader(authorization: string | undefined): str
  * login, or get a Basic challenge if OIDC is not configured. Other requests get a Bearer challenge, so that
  * browsers do not show a password prompt.
  */
-function replyUnauthenticated(
-  message: string,
-  request: Pick<FastifyRequest, 'headers' | 'method' | 'url'>,
-  canSignIn: boolean,
-): Reply {
+function replyUnauthenticated(message: string, request: AuthRequest, canSignIn: boolean): Reply {
   const wantsPage = (request.headers.accept ?? '').includes('text/html');
+  const loginPath = toPublicPath(request, '/auth/login');
   if (canSignIn && wantsPage && request.method === 'GET') {
-    const location = `/auth/login?to=${encodeURIComponent(request.url)}`;
+    const location = `${loginPath}?to=${encodeURIComponent(toPublicPath(request, request.url))}`;
     return {
       status: 302,
       headers: { location, 'cache-control': 'no-store', vary: 'Accept, Cookie' },
@@ -178,6 +180,6 @@ function replyUnauthenticated(
   }
   const challenge = `${wantsPage ? 'Basic' : 'Bearer'} realm="Template Hub"`;
   // The dashboard uses this parameter to detect single sign-on.
-  const loginParameter = canSignIn ? ', authorization_uri="/auth/login"' : '';
+  const loginParameter = canSignIn ? `, authorization_uri="${loginPath}"` : '';
   return replyError(401, message, { 'www-authenticate': `${challenge}${loginParameter}` });
 }

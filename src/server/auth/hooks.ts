@@ -2,7 +2,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { createAuditLog, type AuditLog } from '../../access/audit-log.ts';
 import { anonymousCaller, accessScopeKey, type Caller } from '../../access/caller.ts';
 import { createTokenCache } from '../../access/token-cache.ts';
-import { isLoopback } from '../../config/environment.ts';
+import { isBehindProxy, isLoopback } from '../../config/environment.ts';
 import type { Store } from '../../store/store.ts';
 import type { Logger } from '../../telemetry/logger.ts';
 import { rateLimitKey, tooManyRequests, type RateLimiter } from '../limits.ts';
@@ -37,7 +37,7 @@ export function installAuthentication(
   const authenticate = createAuthenticator({
     apiToken,
     isLocal: isLoopback(settings.host),
-    isBehindProxy: Boolean(settings.trustProxy?.length),
+    isBehindProxy: isBehindProxy(settings),
     tokenCache,
     clock,
     sessions,

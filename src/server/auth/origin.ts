@@ -10,7 +10,7 @@ const forwardingHeader = /^via$|forwarded|(?:real|client|connecting)-ip$/;
  * not enough: a reverse proxy, a cross-site browser request or a DNS rebinding attack also connects from
  * loopback.
  *
- * @param isBehindProxy - Whether `TRUST_PROXY` is set. If so, every request is denied, because proxies do not
+ * @param isBehindProxy - Whether a proxy is configured. If so, every request is denied, because proxies do not
  * always add headers.
  * @returns The reason to deny the request, or undefined if the request is allowed.
  */
@@ -59,13 +59,14 @@ const safeMethods: ReadonlySet<string> = new Set(['GET', 'HEAD', 'OPTIONS']);
 /**
  * Returns whether a cookie-authenticated request passes the CSRF check. Only safe methods may omit `Origin`,
  * as browsers do when following a link. This host's HTTPS origin is accepted even over HTTP, because a proxy
- * may terminate TLS.
+ * may terminate TLS. If `PUBLIC_URL` is set, only its origin is accepted.
  */
 export function isSameOriginRequest(
-  request: Pick<FastifyRequest, 'headers' | 'method' | 'host' | 'protocol'>,
+  request: Pick<FastifyRequest, 'headers' | 'method' | 'host' | 'protocol' | 'publicUrl'>,
 ): boolean {
   const { origin } = request.headers;
   if (origin === undefined) return safeMethods.has(request.method);
+  if (request.publicUrl) return origin === request.publicUrl.origin;
   if (origin === `https://${request.host}`) return true;
   return request.protocol === 'http' && origin === `http://${request.host}`;
 }

@@ -6,6 +6,7 @@ import { z } from 'zod';
 import type { Clock } from '../../lib/clock.ts';
 import { tryDecrypt, type Vault } from '../../lib/vault.ts';
 import type { Store } from '../../store/store.ts';
+import { toPublicPath } from '../public-url.ts';
 import { oidcIdentitySchema } from './oidc.ts';
 
 /** The credential used to log in. It is validated again on every request. */
@@ -21,7 +22,7 @@ const sessionSchema = z.strictObject({ id: z.string(), until: z.number(), proof:
 /** A browser session. `until` is its expiry time in epoch milliseconds. */
 export type Session = z.output<typeof sessionSchema>;
 
-export type CookieRequest = Pick<FastifyRequest, 'headers' | 'protocol'>;
+export type CookieRequest = Pick<FastifyRequest, 'headers' | 'protocol' | 'publicUrl'>;
 
 /** Arguments for `reply.setCookie`. */
 export interface ResponseCookie {
@@ -104,14 +105,24 @@ export function createCookie(
   request: CookieRequest,
   { kind, value, lifetimeMs }: { kind: CookieKind; value: string; lifetimeMs: number },
 ): ResponseCookie {
-  const secure = request.protocol === 'https';
-  const options = { path: '/', httpOnly: true, sameSite: 'lax', secure, maxAge: lifetimeMs / 1000 } as const;
+  const { path, secure } = getCookieScope(request);
+  const options = { path, httpOnly: true, sameSite: 'lax', secure, maxAge: lifetimeMs / 1000 } as const;
   return { name: cookieName(request, kind), value, options };
 }
 
-/** Returns the cookie name. Over HTTPS, a `__Host-` prefix prevents other hosts from setting the cookie. */
-function cookieName({ protocol }: CookieRequest, kind: CookieKind): string {
-  return `${protocol === 'https' ? '__Host-' : ''}template-hub-${kind}`;
+function getCookieScope(request: CookieRequest): { path: string; secure: boolean } {
+  const protocol = request.publicUrl?.protocol ?? `${request.protocol}:`;
+  return { path: toPublicPath(request, '/'), secure: protocol === 'https:' };
+}
+
+/**
+ * Returns the cookie name. Over HTTPS, a `__Host-` prefix prevents other hosts from setting the cookie.
+ * Browsers accept that prefix only for the root path.
+ */
+function cookieName(request: CookieRequest, kind: CookieKind): string {
+  const { path, secure } = getCookieScope(request);
+  const prefix = path === '/' ? '__Host-' : '__Secure-';
+  return `${secure ? prefix : ''}template-hub-${kind}`;
 }
 
 /** Encrypts cookie values so that clients can neither read nor modify them. */

@@ -19,6 +19,7 @@ import {
   type SessionService,
 } from '../auth/sessions.ts';
 import { rateLimitKey, tooManyRequests, type RateLimiter } from '../limits.ts';
+import { toPublicPath } from '../public-url.ts';
 import { noStore, replyError, replyJson, type Reply } from '../response/reply.ts';
 import { sendReply } from '../response/writer.ts';
 import { rejectOtherMethods } from './methods.ts';
@@ -102,7 +103,7 @@ async function logoutRoute(app: FastifyInstance, { sessions, oidc }: AuthRouteOp
     if (session) await sessions.revoke(session);
     const { name, value, options } = createCookie(request, { kind: 'session', value: '', lifetimeMs: 0 });
     void reply.setCookie(name, value, options);
-    const next = await getLogoutRedirect(session, oidc);
+    const next = (await findIssuerLogoutUrl(session, oidc)) ?? toPublicPath(request, '/');
     const wantsJson = request.headers.accept === 'application/json';
     return sendReply(reply, wantsJson ? replyJson(200, { next }, noStore) : replyRedirect(303, next));
   });
@@ -113,16 +114,21 @@ async function logoutRoute(app: FastifyInstance, { sessions, oidc }: AuthRouteOp
 const crossOriginLogoutMessage = 'Cross-origin logout requests are not allowed.';
 
 /**
- * Returns the URL to open after logout: the OIDC issuer's logout page, or `/` if there is none. Logging out
+ * Returns the URL of the OIDC issuer's logout page, or undefined if there is none. Logging out
  * at the issuer ensures that the next login prompts for credentials.
  */
-async function getLogoutRedirect(session: Session | undefined, oidc: Oidc | undefined): Promise<string> {
-  if (session?.proof.by !== 'issuer' || !oidc) return '/';
+async function findIssuerLogoutUrl(
+  session: Session | undefined,
+  oidc: Oidc | undefined,
+): Promise<string | undefined> {
+  if (session?.proof.by !== 'issuer' || !oidc) return undefined;
   try {
     const { client } = await oidc.issuer.discover();
-    return client.serverMetadata().end_session_endpoint === undefined ? '/' : buildEndSessionUrl(client).href;
+    return client.serverMetadata().end_session_endpoint === undefined
+      ? undefined
+      : buildEndSessionUrl(client).href;
   } catch (error) {
-    if (error instanceof IssuerError) return '/';
+    if (error instanceof IssuerError) return undefined;
     throw error;
   }
 }

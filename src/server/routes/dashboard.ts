@@ -1,9 +1,12 @@
 import { existsSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import helmet from '@fastify/helmet';
 import serveFiles from '@fastify/static';
 import type { FastifyInstance } from 'fastify';
 import { assetsPath, dashboardPages } from '../paths.ts';
+import { toPublicPath } from '../public-url.ts';
+import { computeEtag, type Reply } from '../response/reply.ts';
 import { addReadOnlyRoute } from './methods.ts';
 
 /** The Content Security Policy that restricts the dashboard to same-origin assets and requests. */
@@ -14,7 +17,7 @@ const contentSecurityPolicy = {
   imgSrc: ["'self'"],
   connectSrc: ["'self'"],
   workerSrc: ["'self'"],
-  baseUri: ["'none'"],
+  baseUri: ["'self'"],
   formAction: ["'none'"],
   frameAncestors: ["'none'"],
   requireTrustedTypesFor: ["'script'"],
@@ -47,8 +50,14 @@ export async function dashboardRoute(app: FastifyInstance, { folder }: { folder:
     maxAge: '1y',
   });
   for (const path of ['/', ...dashboardPages.flatMap((name) => [`/${name}`, `/${name}/*`])]) {
-    addReadOnlyRoute(app, path, (_request, reply) =>
-      reply.header('cache-control', 'no-cache').sendFile('index.html', folder, { cacheControl: false }),
-    );
+    addReadOnlyRoute(app, path, (request) => renderIndex(folder, toPublicPath(request, '/')));
   }
+}
+
+/** Returns `index.html` with the `<base>` element from which the dashboard derives all of its URLs. */
+async function renderIndex(folder: string, basePath: string): Promise<Reply> {
+  const html = await readFile(join(folder, 'index.html'), 'utf8');
+  const body = html.replace(/<base href="[^"]*"/, `<base href="${basePath}"`);
+  const headers = { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-cache' };
+  return { status: 200, headers: { ...headers, etag: computeEtag(body) }, body };
 }

@@ -11,6 +11,7 @@ import {
   findGraphiqlExample,
   type GraphiqlExample,
 } from '../graphql/graphiql-examples.ts';
+import { toPublicPath } from '../public-url.ts';
 import { computeEtag, type Reply } from '../response/reply.ts';
 import { addReadOnlyRoute } from './methods.ts';
 
@@ -25,11 +26,12 @@ export async function graphiqlRoute(
     strictTransportSecurity: false,
   });
   const pages = new LRUCache<string, Promise<Page>>({ max: maxCachedPages });
-  addReadOnlyRoute(app, '/graphiql', async ({ caller, headers }): Promise<Reply> => {
+  addReadOnlyRoute(app, '/graphiql', async (request): Promise<Reply> => {
+    const { caller, headers } = request;
     const example = await findGraphiqlExample(storeFor(caller));
     const key = JSON.stringify(example);
     let page = pages.get(key);
-    if (!page) pages.set(key, (page = renderPage(example)));
+    if (!page) pages.set(key, (page = renderPage(example, toPublicPath(request, '/graphql'))));
     const { plain, compressed, etag, policy } = await page;
     const isCompressed = /\bgzip\b/.test(headers['accept-encoding'] ?? '');
     return {
@@ -60,12 +62,12 @@ interface Page {
   readonly policy: string;
 }
 
-async function renderPage(example: GraphiqlExample): Promise<Page> {
+async function renderPage(example: GraphiqlExample, endpoint: string): Promise<Page> {
   // The module is 9 MB, so it is loaded on demand.
   const { renderGraphiQL } = await import('@graphql-yoga/render-graphiql');
   const html = renderGraphiQL({
     title: 'Template Hub',
-    endpoint: '/graphql',
+    endpoint,
     subscriptionsProtocol: 'GRAPHQL_SSE',
     defaultTabs: createGraphiqlTabs(example).map((query) => ({ query })),
     shouldPersistHeaders: false,

@@ -6,6 +6,7 @@ import { responseCacheKey, type ResponseCache, type CacheableReply } from '../ca
 import type { YogaContext } from '../graphql/executor-plugin.ts';
 import type { HubYoga } from '../graphql/yoga.ts';
 import type { StreamLimiter } from '../limits.ts';
+import { toPublicPath } from '../public-url.ts';
 import { replyError, type Reply } from '../response/reply.ts';
 import { createDisconnectSignal, sendReply, streamBody, type StreamedReply } from '../response/writer.ts';
 import { rejectOtherMethods } from './methods.ts';
@@ -32,7 +33,8 @@ interface EventStream extends StreamedReply {
 /** Registers /graphql, which delegates to Yoga and caches eligible responses. */
 export async function graphqlRoute(app: FastifyInstance, options: GraphqlRouteOptions): Promise<void> {
   const handler = async (request: FastifyRequest, reply: FastifyReply) => {
-    if (options.graphiql && isBrowserNavigation(request)) return sendReply(reply, graphiqlRedirect);
+    if (options.graphiql && isBrowserNavigation(request))
+      return sendReply(reply, redirectToGraphiql(request));
     const signal = createDisconnectSignal(reply);
     const response = await options.cache.compute<EventStream>(responseCacheKey(request), () =>
       fetchFromYoga(request, signal, options),
@@ -56,7 +58,9 @@ export async function graphqlRoute(app: FastifyInstance, options: GraphqlRouteOp
   rejectOtherMethods(app, { url: '/graphql', methods, allowed: 'GET, HEAD, POST, OPTIONS' });
 }
 
-const graphiqlRedirect: Reply = { status: 302, headers: { location: '/graphiql', vary: 'Accept' }, body: '' };
+function redirectToGraphiql(request: FastifyRequest): Reply {
+  return { status: 302, headers: { location: toPublicPath(request, '/graphiql'), vary: 'Accept' }, body: '' };
+}
 
 /** Disposes of an unsent stream. Reads one chunk first, because Yoga cannot clean up an unread stream. */
 async function discardStream({ body, end }: EventStream): Promise<void> {

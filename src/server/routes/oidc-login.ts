@@ -20,6 +20,7 @@ import { authorizeIdentity, identityFromClaims, type Oidc, type OidcClaims } fro
 import { createCookie, readCookie, type CookieCipher, type SessionService } from '../auth/sessions.ts';
 import { rateLimitKey, tooManyRequests, type RateLimiter } from '../limits.ts';
 import { splitUrl } from '../paths.ts';
+import { toPublicPath, toPublicUrl, toRoutePath } from '../public-url.ts';
 import { noStore, replyError, type Reply } from '../response/reply.ts';
 import { addReadOnlyRoute } from './methods.ts';
 
@@ -54,14 +55,14 @@ export async function loginRoute(app: FastifyInstance, options: LoginOptions): P
       state: randomState(),
       nonce: randomNonce(),
       verifier: randomPKCECodeVerifier(),
-      to: sanitizeReturnPath(splitUrl(request.url).query.get('to') ?? undefined),
+      to: sanitizeReturnPath(toRoutePath(request, splitUrl(request.url).query.get('to') ?? '/')),
       until: clock.now() + loginTimeoutMs,
     };
     try {
       const { client } = await oidc.issuer.discover();
       const url = buildAuthorizationUrl(client, {
         scope,
-        redirect_uri: `${request.protocol}://${request.host}/auth/callback`,
+        redirect_uri: toPublicUrl(request, '/auth/callback'),
         state: pending.state,
         nonce: pending.nonce,
         code_challenge: await calculatePKCECodeChallenge(pending.verifier),
@@ -130,7 +131,7 @@ export async function callbackRoute(app: FastifyInstance, options: CallbackOptio
       async () => void reply.setCookie(cookie.name, cookie.value, cookie.options),
       () => ({ outcome: 'DONE' }),
     );
-    return replyRedirect(302, pending.to);
+    return replyRedirect(302, toPublicPath(request, pending.to));
   });
 }
 
@@ -138,7 +139,7 @@ const tooManyClustersMessage =
   'Cannot sign in because the list of clusters that you can access is too large for a session cookie. Use an API token.';
 const invalidLoginReply = replyError(
   400,
-  'The login has expired or was started in another browser. Open /auth/login to try again.',
+  'The login has expired or was started in another browser. Sign in again.',
   noStore,
 );
 
@@ -156,8 +157,8 @@ function readPendingLogin(
   return pending && pending.state === state && clock.now() < pending.until ? pending : undefined;
 }
 
-function requestUrl({ protocol, host, url }: FastifyRequest): URL {
-  return new URL(`${protocol}://${host}${url}`);
+function requestUrl(request: FastifyRequest): URL {
+  return new URL(toPublicUrl(request, request.url));
 }
 
 /** Exchanges the authorization code for the user's claims, or returns an error response. */

@@ -6,6 +6,7 @@ import { describeRestApi } from '../../rest/openapi.ts';
 import { createRestRoutes, type RestRoute } from '../../rest/routes.ts';
 import { responseCacheKey, type ResponseCache, type CacheableReply } from '../cache/response-cache.ts';
 import { splitUrl } from '../paths.ts';
+import { toPublicPath } from '../public-url.ts';
 import {
   computeEtag,
   jsonContentType,
@@ -73,11 +74,15 @@ async function* endWithNewline(chunks: AsyncIterable<string>): AsyncGenerator<st
 /** Registers /openapi.json. The document is generated on the first request and reused. */
 export async function openapiRoute(app: FastifyInstance): Promise<void> {
   let reply: Reply | undefined;
-  addReadOnlyRoute(app, '/openapi.json', () => (reply ??= createOpenapiReply()));
+  addReadOnlyRoute(
+    app,
+    '/openapi.json',
+    (request) => (reply ??= createOpenapiReply(toPublicPath(request, '/'))),
+  );
 }
 
-function createOpenapiReply(): Reply {
-  const document = describeRestApi();
+function createOpenapiReply(basePath: string): Reply {
+  const document = describeRestApi(basePath);
   const etag = computeEtag(JSON.stringify(document));
   return replyJson(200, document, { 'cache-control': 'private, no-cache', etag });
 }

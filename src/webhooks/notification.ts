@@ -1,0 +1,143 @@
+import type { HubEvent, TemplateChange } from '../../prisma/generated/sqlite/client.ts';
+import type { ChangeKind, HubEventKind, WebhookFormat } from '../../prisma/generated/sqlite/enums.ts';
+
+/** A description of a change or event for people to read. */
+export interface Notification {
+  /** Plain text. It contains names from Proxmox, so it must be escaped for the receiver. */
+  readonly text: string;
+  /** The dashboard page with the details, relative to the dashboard's URL. */
+  readonly page: string;
+  readonly isUrgent?: boolean;
+}
+
+export const testNotification: Notification = {
+  text: 'This is a test notification from Template Hub.',
+  page: '',
+};
+
+const changePhrases: Readonly<Record<ChangeKind, string>> = {
+  DISCOVERED: 'was discovered',
+  MOVED: 'was moved',
+  RENAMED: 'was renamed',
+  MISSING: 'no longer exists',
+  REAPPEARED: 'has reappeared',
+  REPLICATED: 'was created as a replica',
+  REBUILT: 'was rebuilt',
+  OUTDATED: 'is outdated because its original has changed',
+  ORPHANED: 'is orphaned because its original no longer exists',
+  REGISTERED: 'was registered',
+  REMOVED: 'was removed',
+  UNTRACKED_FOUND: 'was found but is not tracked',
+};
+
+export function describeChange(change: TemplateChange): Notification {
+  const { kind, clusterId, vmid, name, node, fromNode, detail } = change;
+  const address = [`VMID ${vmid}`, node && `on ${node}`, clusterId && `in cluster ${clusterId}`];
+  const subject = `Template ${name} (${address.filter(Boolean).join(' ')})`;
+  const source = kind === 'MOVED' && fromNode !== null ? ` from ${fromNode}` : '';
+  const hasPage = clusterId !== null && !['MISSING', 'REMOVED', 'UNTRACKED_FOUND'].includes(kind);
+  return {
+    text: toSentence(`${subject} ${changePhrases[kind]}${source}`, detail),
+    page: hasPage ? `templates/${encodeURIComponent(clusterId)}/${vmid}` : 'changes',
+  };
+}
+
+const eventDescriptions: Readonly<Record<HubEventKind, (event: HubEvent) => Notification>> = {
+  CLUSTER_UNREACHABLE: (event) => describeCluster(event, 'is unreachable'),
+  CLUSTER_CERTIFICATE_CHANGED: (event) => describeCluster(event, 'presented an untrusted certificate'),
+  CLUSTER_AUTH_FAILED: (event) => describeCluster(event, 'rejected the credentials'),
+  CLUSTER_RECOVERED: (event) => describeCluster(event, 'is reachable again'),
+  RUN_FINISHED: (event) => describeRun(event, event.outcome === 'CANCELLED' ? 'was cancelled' : 'succeeded'),
+  RUN_FAILED: (event) => describeRun(event, event.outcome === 'PARTIAL' ? 'partially failed' : 'failed'),
+  VERSION_DISCOVERED: describeFamily,
+  VERSION_READY: describeFamily,
+  VERSION_REVOKED: describeFamily,
+  CHANNEL_MOVED: describeFamily,
+};
+
+export function describeEvent(event: HubEvent): Notification {
+  return eventDescriptions[event.kind](event);
+}
+
+function describeCluster({ kind, clusterId, message }: HubEvent, phrase: string): Notification {
+  return {
+    text: toSentence(`Cluster ${clusterId} ${phrase}`, message),
+    page: `clusters/${encodeURIComponent(clusterId ?? '')}`,
+    isUrgent: kind !== 'CLUSTER_RECOVERED',
+  };
+}
+
+function describeRun({ kind, runId, clusterId, message }: HubEvent, phrase: string): Notification {
+  return {
+    text: toSentence(`Run ${runId} in cluster ${clusterId} ${phrase}`, message),
+    page: `runs/${runId}`,
+    isUrgent: kind === 'RUN_FAILED',
+  };
+}
+
+function describeFamily({ kind, family, message }: HubEvent): Notification {
+  return {
+    text: toSentence(message ?? `Family ${family} has changed`, null),
+    page: `families/${encodeURIComponent(family ?? '')}`,
+    isUrgent: kind === 'VERSION_REVOKED',
+  };
+}
+
+/** Leaves room for escapes and the link within Discord's 2000 characters and ntfy's 4096 bytes. */
+const maxTextLength = 700;
+
+function toSentence(summary: string, detail: string | null): string {
+  const text = (detail ? `${summary}: ${detail}` : summary).replaceAll(/[\s\p{Cc}]+/gu, ' ').trim();
+  if (text.length > maxTextLength) return `${text.slice(0, maxTextLength).toWellFormed()}…`;
+  return /[.!?]$/.test(text) ? text : `${text}.`;
+}
+
+/**
+ * Builds the request for a chat or push service. The text cannot mention users or disguise a link.
+ *
+ * @param dashboardUrl - Absolute URL that ends with a slash. Without a URL, the link is omitted.
+ * @see https://docs.slack.dev/messaging/formatting-message-text
+ * @see https://discord.com/developers/docs/resources/webhook#execute-webhook
+ * @see https://docs.ntfy.sh/publish/
+ */
+export function formatNotification(
+  format: Exclude<WebhookFormat, 'JSON'>,
+  notification: Notification,
+  dashboardUrl: string | undefined,
+): NotificationRequest {
+  return formatters[format](notification, dashboardUrl && `${dashboardUrl}${notification.page}`);
+}
+
+interface NotificationRequest {
+  readonly body: string;
+  readonly headers?: Readonly<Record<string, string>>;
+}
+
+type Formatter = (notification: Notification, link: string | undefined) => NotificationRequest;
+
+const formatters: Readonly<Record<Exclude<WebhookFormat, 'JSON'>, Formatter>> = {
+  SLACK: ({ text }, link) => ({
+    body: JSON.stringify({ text: escapeSlack(text) + (link ? ` <${link}|Open in Template Hub>` : '') }),
+  }),
+  DISCORD: ({ text }, link) => ({
+    body: JSON.stringify({
+      content: text.replaceAll(/[\\*_~`|<[\]]/g, '\\$&') + (link ? `\n<${link}>` : ''),
+      allowed_mentions: { parse: [] },
+    }),
+  }),
+  NTFY: ({ text, isUrgent }, link) => ({
+    body: link ? `${text}\n${link}` : text,
+    headers: {
+      'content-type': 'text/plain; charset=utf-8',
+      title: 'Template Hub',
+      ...(link && { click: link }),
+      ...(isUrgent && { 'x-priority': 'high', tags: 'warning' }),
+    },
+  }),
+};
+
+function escapeSlack(text: string): string {
+  const escaped = text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+  // Slack-compatible services also interpret `@channel` and `[label](url)`. A zero-width space disables both.
+  return escaped.replaceAll(/(?<![a-z\d])@|\](?=\()/gi, '$&\u200B');
+}

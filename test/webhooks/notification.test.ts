@@ -1,0 +1,74 @@
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { displayWebhookUrl } from '../../src/webhooks/input.ts';
+import { formatNotification } from '../../src/webhooks/notification.ts';
+import { openOutbox, secret, type Outbox } from './support/outbox.ts';
+import { startReceiver, type Receiver } from './support/receiver.ts';
+
+const dashboardUrl = 'https://example.org/hub/';
+let outbox: Outbox;
+let receiver: Receiver;
+beforeEach(async () => {
+  [outbox, receiver] = await Promise.all([openOutbox(), startReceiver()]);
+});
+afterEach(() => Promise.all([outbox.close(), receiver.close()]));
+
+async function deliver() {
+  outbox.startSender({ getDashboardUrl: () => dashboardUrl });
+  await outbox.until(() => receiver.requests.length > 0);
+  return receiver.requests[0];
+}
+
+const sentence = 'Run 42 in cluster lab partially failed: The storage is full.';
+const link = `${dashboardUrl}runs/42`;
+const json = { 'content-type': 'application/json' };
+
+test.each([
+  ['SLACK', JSON.stringify({ text: `${sentence} <${link}|Open in Template Hub>` }), json],
+  ['DISCORD', JSON.stringify({ content: `${sentence}\n<${link}>`, allowed_mentions: { parse: [] } }), json],
+  [
+    'NTFY',
+    `${sentence}\n${link}`,
+    { 'content-type': 'text/plain; charset=utf-8', click: link, 'x-priority': 'high' },
+  ],
+] as const)(
+  'the %s format reports a failed run with a sentence and a link',
+  async (format, body, headers) => {
+    await outbox.service.create({ url: receiver.url, secret, format });
+    const run = { clusterId: 'lab', runId: 42, outcome: 'PARTIAL', message: 'The storage\nis full' } as const;
+    await outbox.store.prisma.hubEvent.create({
+      data: { at: new Date(outbox.clock.now()), kind: 'RUN_FAILED', ...run },
+    });
+    expect(await deliver()).toMatchObject({ body, headers });
+  },
+);
+
+test('a long description of a template change is truncated and keeps its link', async () => {
+  await outbox.service.create({ url: receiver.url, secret, format: 'NTFY' });
+  await outbox.addChanges({ kind: 'MOVED', fromNode: 'pve2', detail: 'x'.repeat(5000) });
+  expect((await deliver())?.body.split(/x{100,700}…\n/)).toEqual([
+    'Template debian (VMID 100 on pve1 in cluster lab) was moved from pve2: ',
+    `${dashboardUrl}templates/lab/100`,
+  ]);
+});
+
+test('text from Proxmox cannot mention users or disguise a link', () => {
+  const notification = { text: '<!here> @all [a](b) debian@stable', page: '' };
+  expect(JSON.parse(formatNotification('SLACK', notification, undefined).body)).toEqual({
+    text: '&lt;!here&gt; @\u200Ball [a]\u200B(b) debian@stable',
+  });
+  expect(JSON.parse(formatNotification('DISCORD', notification, undefined).body)).toEqual({
+    content: String.raw`\<!here> @all \[a\](b) debian@stable`,
+    allowed_mentions: { parse: [] },
+  });
+});
+
+test('an update that submits the masked URL keeps the real URL', async () => {
+  const webhook = await outbox.service.create({ url: receiver.url, secret, format: 'SLACK' });
+  const url = displayWebhookUrl(webhook);
+  expect(url).not.toContain('/hook');
+  await outbox.service.update(webhook.id, { url, format: 'NTFY' });
+  await outbox.service.test(webhook.id);
+  expect(receiver.requests).toMatchObject([
+    { path: '/hook', body: 'This is a test notification from Template Hub.' },
+  ]);
+});
