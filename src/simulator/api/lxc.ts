@@ -21,6 +21,7 @@ import {
   readCloneRequest,
   requireCallGuest,
 } from './call.ts';
+import { listContainerInterfaces } from './guest-interfaces.ts';
 import { describeCurrent, describeLiveGuest, getGuestConfig, listGuests } from './guest-views.ts';
 import { forkMigration, readStorageMap } from './migration.ts';
 import { powerHandlers } from './power.ts';
@@ -42,6 +43,7 @@ export function createLxcHandlers(options: Endpoint['parameters']): Handlers {
     [`GET ${base}/migrate`]: precheck,
     [`POST ${base}/migrate`]: migrate,
     [`DELETE ${base}`]: destroy,
+    'GET /nodes/{node}/lxc/{vmid}/interfaces': listContainerInterfaces,
     ...powerHandlers('lxc'),
     ...snapshotHandlers('lxc'),
   };

@@ -18,6 +18,7 @@ import {
   readCloneRequest,
   requireCallGuest,
 } from './call.ts';
+import { listAgentInterfaces } from './guest-interfaces.ts';
 import {
   describeCurrent,
   describeLiveGuest,
@@ -55,6 +56,7 @@ export function createQemuHandlers(options: Endpoint['parameters']): Handlers {
     [`PUT ${base}/resize`]: resize,
     [`GET ${base}/migrate`]: precheckMigration,
     [`POST ${base}/migrate`]: migrateVm,
+    'GET /nodes/{node}/qemu/{vmid}/agent/network-get-interfaces': listAgentInterfaces,
     ...powerHandlers('qemu'),
     ...snapshotHandlers('qemu'),
   };

@@ -33,6 +33,7 @@ export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown
     resizeDisk(bundled),
     ...listLxcPower(),
     ...listSnapshots(),
+    ...listGuestInterfaces(),
     ...listHa(),
     ...listNetworks(),
     define('GET /nodes/{node}/certificates/info', all, { node }, proxied),
@@ -195,6 +196,22 @@ function listLxcPower(): object[] {
     define(`${base}/start`, permission, { ...parameters, skiplock: flag, debug: flag }, proxied),
     define(`${base}/stop`, permission, { ...parameters, skiplock: flag }, proxied),
     define(`${base}/shutdown`, permission, { ...parameters, timeout: unsigned, forceStop: flag }, proxied),
+  ];
+}
+
+function listGuestInterfaces(): object[] {
+  const endpoint = (path: string, privilege: string, availability: string[]) =>
+    define(
+      `GET /nodes/{node}/${path}`,
+      needs('/vms/{vmid}', privilege),
+      { node, vmid: vmid('path') },
+      { ...proxied, availability },
+    );
+  const agent = 'qemu/{vmid}/agent/network-get-interfaces';
+  return [
+    endpoint(agent, 'VM.Monitor', ['7.4', '8.4']),
+    endpoint(agent, 'VM.GuestAgent.Audit', ['9.1', '9.2']),
+    endpoint('lxc/{vmid}/interfaces', 'VM.Audit', ['8.4', '9.1', '9.2']),
   ];
 }
 

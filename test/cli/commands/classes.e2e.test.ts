@@ -1,4 +1,6 @@
 /** Class and run control commands, tested against a running server with simulated clusters. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { createTempFolder, runHubInProcess, startHub, type RunningHub } from '../support.ts';
@@ -69,7 +71,7 @@ describe('hub class', { timeout: 60_000 }, () => {
     const { code, stdout } = await hub('class', 'deploy', '1');
     expect(code).toBe(0);
     expect(stdout).toMatch(/^done +100% {2}Rust-base-room1/m);
-    expect(stdout).toMatch(/^student +1 +Rust-1 +\d+ +room\d +present/m);
+    expect(stdout).toMatch(/^student +1 +Rust-1 +\d+ +room\d +stopped/m);
   });
 
   it('adds a student and resets a single student VM', async () => {
@@ -118,6 +120,55 @@ describe('hub class', { timeout: 60_000 }, () => {
     expect(code).toBe(1);
     expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'CLASS_NOT_FOUND' } });
     expect((await hub('class', 'show', '99')).stderr).toBe('Class 99 not found. See: hub class list\n');
+  });
+});
+
+describe('hub class with a roster', { timeout: 60_000 }, () => {
+  const create =
+    'class create Go --cluster classroom --source 9000 --node room1 --no-teacher-machine --roster students.csv'.split(
+      ' ',
+    );
+  const writeRoster = (text: string) => writeFileSync(join(temp.folder, 'students.csv'), text);
+
+  it('reports each invalid line', async () => {
+    writeRoster('anna, ben, cleo\nDora\nEmil,emil\n');
+    expect(await hub(...create)).toMatchObject({
+      code: 1,
+      stderr: expect.stringMatching(/^Line 1: .*\nLine 3: .*\n$/),
+    });
+  });
+
+  it('previews a class without creating it', async () => {
+    writeRoster('Anna\nBen\n');
+    expect((await hub(...create, '--dry-run', '--vmids', '20000-20020')).stdout).toContain('student Go-Ben');
+    expect(await runJson('class', 'list')).toHaveLength(1);
+  });
+
+  it('deploys, starts and exports a class by name', async () => {
+    await runJson(...create);
+    await runJson('class', 'deploy', 'Go');
+    expect(await runJson('class', 'start', 'Go')).toMatchObject([{ outcome: 'DONE' }, { outcome: 'DONE' }]);
+    await runJson('class', 'stop', 'Go', '2');
+    expect((await hub('class', 'export', 'Go')).stdout).toMatch(
+      /^Number,.*\n1,Anna,,Go-Anna,\d+,room1,running,.*console=kvm.*\n2,Ben,.*,stopped,/,
+    );
+  });
+
+  it('edits the class and its roster', async () => {
+    await runJson('class', 'edit-student', 'Go', '1', '--name', 'Anne');
+    await runJson('class', 'remove-students', 'Go', '2', '--yes');
+    expect(await runJson('class', 'edit', 'Go', '--name', 'Golang')).toMatchObject({
+      name: 'Golang',
+      state: 'READY',
+      machines: [{ assignedTo: 'Anne', power: 'RUNNING' }],
+    });
+  });
+
+  it('rejects an ambiguous class name', async () => {
+    await runJson(...create.with(2, 'Golang'));
+    expect((await hub('class', 'delete', 'Golang', '--yes')).code).toBe(2);
+    expect(await runJson('class', 'delete', '2', '--yes')).toMatchObject({ class: { state: 'DELETED' } });
+    expect(await runJson('class', 'show', 'Golang')).toMatchObject({ databaseId: 3 });
   });
 });
 

@@ -12,6 +12,8 @@ export interface TestCaller {
   /** Undefined if authentication must fail. */
   readonly role?: Role;
   readonly clusters?: readonly string[];
+  /** The owner ID of the classes that this caller creates. */
+  readonly ownerId?: string;
 }
 
 export const apiToken = 'the-administrator-of-the-environment';
@@ -29,8 +31,8 @@ export async function createCallers(store: Store, issuer: TestIssuer): Promise<T
     clusters?: readonly string[],
   ): Promise<TestCaller> => {
     const clusterIds = clusters && [...clusters];
-    const { text: token } = await tokens.create({ name, role, clusterIds, expiresAt: later });
-    return { name, token, role, clusters };
+    const { text: token, row } = await tokens.create({ name, role, clusterIds, expiresAt: later });
+    return { name, token, role, clusters, ownerId: `token:${row.id}` };
   };
   const revoked = await tokens.create({ name: 'revoked', role: 'ADMIN', expiresAt: later });
   await tokens.revoke(revoked.row.id);
@@ -52,7 +54,8 @@ export async function createCallers(store: Store, issuer: TestIssuer): Promise<T
     { name: 'an admin by JWT', token: await issuer.sign(all), role: 'ADMIN' },
     {
       name: 'an operator of cluster2 by JWT',
-      token: await issuer.sign({ ...all, groups: 'hub operators', clusters: 'cluster2' }),
+      token: await issuer.sign({ ...all, sub: 'teacher-1', groups: 'hub operators', clusters: 'cluster2' }),
+      ownerId: 'oidc:teacher-1',
       role: 'OPERATOR',
       clusters: ['cluster2'],
     },

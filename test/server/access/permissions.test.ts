@@ -143,6 +143,8 @@ test.each(listRows('Mutation'))('the mutation $action enforces its documented pe
   const document = `mutation ($input: ${type}!) { payload: ${field}(input: $input) { userErrors { code } } }`;
   for (const caller of callers) {
     const expected = expectedAccess(caller, row);
+    if (caller.ownerId && caller.role !== 'ADMIN')
+      await hub.store.prisma.class.updateMany({ data: { ownerId: caller.ownerId } });
     for (const fixture of [fixtures.cluster1, fixtures.cluster2]) {
       const { data, code } = await sendOperation(caller, document, { input: mutations[field]?.(fixture) });
       if (expected === 'unknown') expect(code, caller.name).toBe('UNAUTHENTICATED');
@@ -155,6 +157,53 @@ test.each(listRows('Mutation'))('the mutation $action enforces its documented pe
       }
     }
   }
+});
+
+describe('an operator', () => {
+  const runMutations = ['cancelReplicationRun', 'retryReplicationRun'];
+  const classMutations = Object.keys(mutations).filter(
+    (field) => /Class|Student/.test(field) && field !== 'createClass',
+  );
+
+  /** Sends a mutation as each operator, and returns the distinct error codes. */
+  async function mutate(field: string, owner: (caller: TestCaller) => string | null, extra = {}) {
+    const { classId, clusterId } = fixtures.cluster2;
+    const { id: runId } = await hub.store.prisma.replicationRun.create({
+      data: { clusterId, classId, trigger: 'MUTATION', status: 'FINISHED', kind: 'CLASS_DELETE' },
+    });
+    const type = `${field.charAt(0).toUpperCase()}${field.slice(1)}Input`;
+    const document = `mutation ($input: ${type}!) { payload: ${field}(input: $input) { userErrors { code } } }`;
+    const input = { ...mutations[field]?.({ ...fixtures.cluster2, runId }), ...extra };
+    const codes = new Set<string | undefined>();
+    for (const caller of callers.filter(({ role }) => role === 'OPERATOR')) {
+      await hub.store.prisma.class.updateMany({ data: { ownerId: owner(caller) } });
+      const { code, data } = await sendOperation(caller, document, { input });
+      codes.add(code ?? payload.parse(JSON.parse(data)).payload.userErrors[0]?.code);
+    }
+    return [...codes];
+  }
+
+  test.each([...classMutations, ...runMutations])(
+    'is denied %s for the class of another owner',
+    async (field) => {
+      expect(await mutate(field, () => 'oidc:colleague')).toEqual(['FORBIDDEN']);
+    },
+  );
+
+  test.each(runMutations)('is allowed %s for their own class', async (field) => {
+    expect(await mutate(field, ({ ownerId }) => ownerId ?? null)).toEqual([stubErrorCode]);
+  });
+
+  test('can register a template for a class without an owner, but cannot delete that class', async () => {
+    expect(await mutate('registerClassTemplate', () => null)).toEqual([stubErrorCode]);
+    expect(await mutate('deleteClass', () => null)).toEqual(['FORBIDDEN']);
+  });
+
+  test('cannot change the owner of a class', async () => {
+    expect(await mutate('updateClass', ({ ownerId }) => ownerId ?? null, { ownerId: 'token:1' })).toEqual([
+      'FORBIDDEN',
+    ]);
+  });
 });
 
 test.each(listRows('Subscription'))(

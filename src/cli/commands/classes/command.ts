@@ -1,17 +1,28 @@
-import type { Command } from 'commander';
+import { InvalidArgumentError, type Command } from 'commander';
+import { toPrintable } from '../../../telemetry/printable.ts';
 import { throwOnUserErrors } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql } from '../../api/graphql.ts';
 import { parsePositiveInt, parseVmidArgument } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
-import { CommandFailed } from '../../errors.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
+import { addClassCommand, readRosterFile, rosterOption, withClass } from './arguments.ts';
+import { registerClassAttachments, registerClassEditing } from './editing.ts';
 import { registerClassOperations } from './operations.ts';
-import { classFields, describeClasses, findClass, listClasses, describeClassDetails } from './view.ts';
+import { registerClassPower } from './power.ts';
+import { classPlanFields, describeClasses, describeClassPlan, listClasses, printClass } from './view.ts';
 
 interface CreateOptions extends ApiOptions {
   readonly cluster: string;
-  readonly source: number;
+  readonly source: { source: string } | { sourceVmid: number };
+  readonly roster?: string;
+  readonly description?: string;
+  readonly storage?: string;
+  readonly snapshot?: string;
+  readonly tag?: string[];
+  readonly vmids?: { first: number; last: number };
+  readonly fullClones?: boolean;
+  readonly dryRun?: boolean;
   readonly teacher?: string;
   readonly students?: number;
   readonly node?: string[];
@@ -23,8 +34,8 @@ interface CreateOptions extends ApiOptions {
 
 const createExample = `
 Example:
-  hub class create "Rust 101" --cluster lab --source 9000 --students 20
-  hub class deploy 1
+  hub class create "Rust 101" --cluster lab --source 9000 --roster students.csv
+  hub class deploy "Rust 101"
 `;
 
 export function registerClass(program: Command, context: CliContext): void {
@@ -32,21 +43,21 @@ export function registerClass(program: Command, context: CliContext): void {
   addApiOptions(group.command('list').description('list classes')).action((options: ApiOptions) =>
     printClasses(options, context),
   );
-  const show = group
-    .command('show')
-    .description('show a class and its VMs')
-    .argument('<class>', 'class ID', parsePositiveInt);
-  addApiOptions(show).action((id: number, options: ApiOptions) => printClass(id, options, context));
+  addClassCommand(group, 'show', 'show a class and its VMs').action(
+    (reference: string, options: ApiOptions) =>
+      withClass(reference, options, context, (api, classId) => printClass(api, classId, options, context)),
+  );
+  addClassCommand(group, 'export', 'print the students and their VMs as CSV').action(
+    (reference: string, options: ApiOptions) => exportClass(reference, options, context),
+  );
   const create = group
     .command('create')
     .description('create a class without deploying its VMs')
     .argument('<name>', 'class name')
     .requiredOption('--cluster <id>', 'cluster to deploy to')
-    .requiredOption(
-      '--source <vmid>',
-      'VMID of the original template to create the class from',
-      parseVmidArgument,
-    )
+    .requiredOption('--source <template>', 'VMID of an original template, or family@channel', parseSource)
+    .option(...rosterOption)
+    .option('--description <text>', 'description of the class')
     .option('--teacher <name>', 'teacher name')
     .option('--students <number>', 'number of students', parsePositiveInt)
     .option('--node <name...>', 'nodes for student VMs (default: all)')
@@ -54,9 +65,18 @@ export function registerClass(program: Command, context: CliContext): void {
     .option('--pattern <pattern>', 'name pattern for student VMs, such as <class>-<nn>')
     .option('--start', 'start student VMs after creating them')
     .option('--no-teacher-machine', 'do not create a teacher VM')
+    .option('--storage <id>', 'storage for the teacher VM and base templates')
+    .option('--snapshot <name>', 'snapshot to take of each new student VM')
+    .option('--tag <tag...>', 'Proxmox tags for the VMs')
+    .option('--vmids <first-last>', 'VMID range to reserve', parseRange)
+    .option('--full-clones', 'allow full clones if linked clones are not possible')
+    .option('--dry-run', 'show the deployment plan without creating the class')
     .addHelpText('after', createExample);
   addApiOptions(create).action((name: string, options: CreateOptions) => createClass(name, options, context));
   registerClassOperations(group, context);
+  registerClassPower(group, context);
+  registerClassEditing(group, context);
+  registerClassAttachments(group, context);
 }
 
 async function printClasses(options: ApiOptions, context: CliContext): Promise<void> {
@@ -65,11 +85,33 @@ async function printClasses(options: ApiOptions, context: CliContext): Promise<v
   writeBlocks(context, describeClasses(classes));
 }
 
-async function printClass(id: number, options: ApiOptions, context: CliContext): Promise<void> {
-  const found = await withApi(options, context, (api) => findClass(api, id));
-  if (!found) throw new CommandFailed('CLASS_NOT_FOUND', `Class ${id} not found. See: hub class list`);
-  if (options.json) return writeJson(context.stdout, found);
-  writeBlocks(context, describeClassDetails(found));
+const exportDocument = graphql(`
+  query ($classId: Int) {
+    class(databaseId: $classId) {
+      csv
+    }
+  }
+`);
+
+async function exportClass(reference: string, options: ApiOptions, context: CliContext): Promise<void> {
+  const result = await withClass(reference, options, context, (api, classId) =>
+    api.request(exportDocument, { classId }),
+  );
+  if (options.json) return writeJson(context.stdout, result.class);
+  for (const line of result.class?.csv.trimEnd().split('\n') ?? [])
+    context.stdout.write(`${toPrintable(line)}\n`);
+}
+
+function parseSource(text: string): CreateOptions['source'] {
+  if (text.includes('@')) return { source: text };
+  if (/^\d+$/.test(text)) return { sourceVmid: parseVmidArgument(text) };
+  throw new InvalidArgumentError('Expected a VMID or family@channel.');
+}
+
+function parseRange(text: string): CreateOptions['vmids'] {
+  const [, first, last] = /^(\d+)-(\d+)$/.exec(text) ?? [];
+  if (first && last) return { first: parseVmidArgument(first), last: parseVmidArgument(last) };
+  throw new InvalidArgumentError('Expected a range of VMIDs such as 10000-10099.');
 }
 
 const createDocument = graphql(
@@ -77,7 +119,10 @@ const createDocument = graphql(
     mutation ($input: CreateClassInput!) {
       createClass(input: $input) {
         class {
-          ...ClassFields
+          databaseId
+        }
+        plan {
+          ...ClassPlanFields
         }
         userErrors {
           code
@@ -86,18 +131,21 @@ const createDocument = graphql(
       }
     }
   `,
-  [classFields],
+  [classPlanFields],
 );
 
 async function createClass(name: string, options: CreateOptions, context: CliContext): Promise<void> {
   const { cluster, source, teacher, students, node, pool, pattern, teacherMachine, start } = options;
   const settings = { teacher, students, nodes: node, pool, namePattern: pattern, teacherMachine, start };
-  const input = { name, clusterId: cluster, sourceVmid: source, ...settings };
-  const result = await withApi(options, { ...context, needsClusters: true }, (api) =>
-    api.request(createDocument, { input }),
-  );
-  throwOnUserErrors(result.createClass.userErrors);
-  const created = result.createClass.class;
-  if (options.json) return writeJson(context.stdout, created);
-  if (created) writeBlocks(context, describeClassDetails(created));
+  const { description, storage, snapshot, tag: tags, vmids, fullClones: allowFullClones, dryRun } = options;
+  const cloning = { storage, snapshot, tags, vmids, allowFullClones };
+  const roster = await readRosterFile(options.roster, context);
+  const input = { name, description, clusterId: cluster, roster, dryRun, ...source, ...settings, ...cloning };
+  await withApi(options, { ...context, needsClusters: true }, async (api) => {
+    const { class: created, plan, userErrors } = (await api.request(createDocument, { input })).createClass;
+    throwOnUserErrors(userErrors);
+    if (created) await printClass(api, created.databaseId, options, context);
+    else if (options.json) writeJson(context.stdout, { plan });
+    else if (plan) writeBlocks(context, describeClassPlan(plan));
+  });
 }

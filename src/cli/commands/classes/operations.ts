@@ -1,14 +1,14 @@
 import type { Command } from 'commander';
 import { throwOnUserErrors, type ApiClient } from '../../api/client.ts';
-import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
+import type { ApiOptions } from '../../api/connection.ts';
 import { graphql, type ResultOf } from '../../api/graphql.ts';
 import { parsePositiveInt } from '../../arguments.ts';
 import { confirmByName } from '../../confirmation.ts';
 import type { CliContext } from '../../context.ts';
-import { CommandFailed } from '../../errors.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
 import { runFields } from '../replication/run-view.ts';
 import { addWatchOptions, followRuns, assertRunsSucceeded } from '../replication/run-watcher.ts';
+import { addClassCommand, collectNumbers, readRosterFile, rosterOption, withClass } from './arguments.ts';
 import { classFields, classPlanFields, describeClassPlan, findClass, describeClassDetails } from './view.ts';
 
 interface OperationOptions extends ApiOptions {
@@ -16,6 +16,7 @@ interface OperationOptions extends ApiOptions {
   readonly students?: number;
   readonly fullClones?: boolean;
   readonly refreshBase?: boolean;
+  readonly roster?: string;
   readonly yes?: boolean;
   readonly timeout?: number;
 }
@@ -112,67 +113,95 @@ const deleteDocument = graphql(
   [classFields, classPlanFields, runFields],
 );
 
+const removeDocument = graphql(
+  `
+    mutation ($input: RemoveStudentsInput!) {
+      payload: removeStudents(input: $input) {
+        class {
+          ...ClassFields
+        }
+        plan {
+          ...ClassPlanFields
+        }
+        run {
+          ...RunFields
+        }
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `,
+  [classFields, classPlanFields, runFields],
+);
+
 type OperationPayload = ResultOf<typeof deployDocument>['payload'];
 
 interface ClassOperation {
-  readonly classId: number;
+  /** Name or ID of the class. */
+  readonly reference: string;
   readonly send: (
     api: ApiClient,
-    flags: { confirm?: string; dryRun: boolean },
+    flags: { classId: number; confirm?: string; dryRun: boolean },
   ) => Promise<{ payload: OperationPayload }>;
   /** Student numbers identifying the VMs to delete. An empty list deletes every VM in the class. */
   readonly removes?: readonly number[];
 }
 
-/** Registers `hub class deploy`, `add-students`, `reset` and `delete`. */
+/** Registers `hub class deploy`, `add-students`, `remove-students`, `reset` and `delete`. */
 export function registerClassOperations(group: Command, context: CliContext): void {
   addOperation(group, 'deploy', "create a class's missing VMs; safe to repeat")
     .option('--students <number>', 'change the number of students', parsePositiveInt)
     .option('--full-clones', 'allow full clones if linked clones are not possible')
-    .action((classId: number, options: OperationOptions) => {
-      const input = { classId, students: options.students, allowFullClones: options.fullClones };
+    .action((reference: string, options: OperationOptions) => {
+      const input = { students: options.students, allowFullClones: options.fullClones };
       const send: ClassOperation['send'] = (api, flags) =>
         api.request(deployDocument, { input: { ...input, ...flags } });
-      return runOperation({ classId, send }, options, context);
+      return runOperation({ reference, send }, options, context);
     });
   addOperation(group, 'add-students', 'add student VMs to a class')
-    .argument('<count>', 'number of students to add', parsePositiveInt)
-    .action((classId: number, count: number, options: OperationOptions) => {
+    .argument('[count]', 'number of unnamed students to add', parsePositiveInt)
+    .option(...rosterOption)
+    .action(async (reference: string, count: number | undefined, options: OperationOptions) => {
+      const roster = await readRosterFile(options.roster, context);
       const send: ClassOperation['send'] = (api, flags) =>
-        api.request(addDocument, { input: { classId, count, ...flags } });
-      return runOperation({ classId, send }, options, context);
+        api.request(addDocument, { input: { count, roster, ...flags } });
+      return runOperation({ reference, send }, options, context);
+    });
+  addOperation(group, 'remove-students', 'remove students and delete their VMs')
+    .argument('<number...>', 'student numbers', collectNumbers)
+    .option(...yesOption)
+    .action((reference: string, numbers: number[], options: OperationOptions) => {
+      const send: ClassOperation['send'] = (api, flags) =>
+        api.request(removeDocument, { input: { numbers, ...flags } });
+      return runOperation({ reference, send, removes: numbers }, options, context);
     });
   addOperation(group, 'reset', 'replace student VMs with fresh clones')
-    .argument('<number...>', 'student numbers', collectCounts)
+    .argument('<number...>', 'student numbers', collectNumbers)
     .option('--refresh-base', "rebuild the class's base template from the current original template")
     .option(...yesOption)
-    .action((classId: number, numbers: number[], options: OperationOptions) => {
-      const input = { classId, numbers, refreshBase: options.refreshBase ?? false };
+    .action((reference: string, numbers: number[], options: OperationOptions) => {
+      const input = { numbers, refreshBase: options.refreshBase ?? false };
       const send: ClassOperation['send'] = (api, flags) =>
         api.request(resetDocument, { input: { ...input, ...flags } });
-      return runOperation({ classId, send, removes: numbers }, options, context);
+      return runOperation({ reference, send, removes: numbers }, options, context);
     });
   addOperation(group, 'delete', 'delete a class and the guests created for it')
     .option(...yesOption)
-    .action((classId: number, options: OperationOptions) => {
-      const send: ClassOperation['send'] = (api, flags) =>
-        api.request(deleteDocument, { input: { classId, ...flags } });
-      return runOperation({ classId, send, removes: [] }, options, context);
+    .action((reference: string, options: OperationOptions) => {
+      const send: ClassOperation['send'] = (api, flags) => api.request(deleteDocument, { input: flags });
+      return runOperation({ reference, send, removes: [] }, options, context);
     });
 }
 
 const yesOption = ['--yes', 'skip confirmation (required without a terminal)'] as const;
 
 function addOperation(group: Command, name: string, description: string): Command {
-  const command = group
-    .command(name)
-    .description(description)
-    .argument('<class>', 'class ID', parsePositiveInt);
-  return addApiOptions(addWatchOptions(command).option('--dry-run', 'show the plan without making changes'));
-}
-
-function collectCounts(text: string, before: readonly number[] | undefined): number[] {
-  return [...(before ?? []), parsePositiveInt(text)];
+  return addWatchOptions(addClassCommand(group, name, description)).option(
+    '--dry-run',
+    'show the plan without making changes',
+  );
 }
 
 async function runOperation(
@@ -180,9 +209,9 @@ async function runOperation(
   options: OperationOptions,
   context: CliContext,
 ): Promise<void> {
-  await withApi(options, { ...context, runsJobs: true }, async (api) => {
-    const confirm = await confirmOperation(api, operation, { options, context });
-    const flags = { dryRun: options.dryRun ?? false, ...(confirm !== undefined && { confirm }) };
+  await withClass(operation.reference, options, { ...context, runsJobs: true }, async (api, classId) => {
+    const confirm = await confirmOperation(api, classId, operation, { options, context });
+    const flags = { classId, dryRun: options.dryRun ?? false, ...(confirm !== undefined && { confirm }) };
     const { payload } = await operation.send(api, flags);
     throwOnUserErrors(payload.userErrors);
     await printOutcome(api, payload, { options, context });
@@ -197,21 +226,17 @@ interface Invocation {
 /** Asks the user to confirm a destructive operation. Returns the class name for the `confirm` input. */
 async function confirmOperation(
   api: ApiClient,
+  classId: number,
   operation: ClassOperation,
   { options, context }: Invocation,
 ): Promise<string | undefined> {
-  const { removes, classId } = operation;
+  const { removes } = operation;
   if (removes === undefined || options.dryRun) return undefined;
-  const found = await findClass(api, classId);
-  if (found === null)
-    throw new CommandFailed('CLASS_NOT_FOUND', `Class ${classId} not found. See: hub class list`);
-  const { name, machines } = found;
+  const { name, machines } = await findClass(api, classId);
   const students = removes.map((number) => machines.find((machine) => machine.number === number)?.name);
   const [only, ...others] = students.flatMap((student) => student ?? []);
-  const action =
-    removes.length === 0
-      ? `remove all guests created for class ${name}`
-      : `replace ${students.length} of the student VMs in class ${name}`;
+  const guests = removes.length === 0 ? 'all guests created for' : `${students.length} of the student VMs in`;
+  const action = `delete the data of ${guests} class ${name}`;
   const names = only !== undefined && others.length === 0 ? [name, only] : [name];
   await confirmByName({ options, action, names }, context);
   return name;

@@ -1,9 +1,12 @@
 import type { ApiClient } from '../../api/client.ts';
+import type { ApiOptions } from '../../api/connection.ts';
 import { graphql, type ResultOf } from '../../api/graphql.ts';
+import type { CliContext } from '../../context.ts';
+import { CommandFailed } from '../../errors.ts';
 import { formatBytes, formatState, pluralize } from '../../output/format.ts';
 import { createTable, toDateCell, type Cell } from '../../output/table.ts';
 import { styled, type Line } from '../../output/text.ts';
-import type { Block } from '../../output/writer.ts';
+import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
 
 /** GraphQL fragment that selects a class's partially created guests and its guests awaiting deletion. */
 const leftoverFields = graphql(`
@@ -68,7 +71,9 @@ export const classFields = graphql(
       name
       teacher
       state
+      owner
       sourceVmid
+      sourceName
       pool
       vmidFirst
       vmidLast
@@ -90,6 +95,7 @@ export const classFields = graphql(
         node
         state
         assignedTo
+        proxmoxUser
         baseVmid
       }
       ...LeftoverFields
@@ -152,28 +158,67 @@ export async function listClasses(api: ApiClient): Promise<ClassView[]> {
   return (await api.request(document, {})).classes;
 }
 
-export async function findClass(api: ApiClient, databaseId: number): Promise<ClassView | null> {
-  const document = graphql(
-    `
-      query ($databaseId: Int) {
-        class(databaseId: $databaseId) {
-          ...ClassFields
+const detailsDocument = graphql(
+  `
+    query ($databaseId: Int) {
+      class(databaseId: $databaseId) {
+        ...ClassFields
+        status: machines {
+          databaseId
+          power
+          ipAddress
+          consoleUrl
+        }
+        failures {
+          runId
+          code
+          message
+          guests
+          remedy
         }
       }
-    `,
-    [classFields],
-  );
-  return (await api.request(document, { databaseId })).class;
+    }
+  `,
+  [classFields],
+);
+
+/** Loads a class with its failures and the live status of its VMs. */
+export async function findClass(api: ApiClient, databaseId: number) {
+  const { class: found } = await api.request(detailsDocument, { databaseId });
+  if (!found)
+    throw new CommandFailed('CLASS_NOT_FOUND', `Class ${databaseId} not found. See: hub class list`);
+  const { status, machines, ...fields } = found;
+  const byId = new Map(status.map((item) => [item.databaseId, item]));
+  return {
+    ...fields,
+    machines: machines.map((machine) => ({ ...machine, ...byId.get(machine.databaseId) })),
+  };
+}
+
+export async function printClass(
+  api: ApiClient,
+  classId: number,
+  { json }: ApiOptions,
+  context: CliContext,
+): Promise<void> {
+  const found = await findClass(api, classId);
+  if (json) writeJson(context.stdout, found);
+  else writeBlocks(context, describeClassDetails(found));
+}
+
+function countExisting({ machines }: ClassView): number {
+  return machines.filter(({ vmid, state }) => vmid !== null && state !== 'MISSING').length;
 }
 
 /** Formats classes as a table with totals. */
 export function describeClasses(classes: readonly ClassView[]): Block[] {
   if (classes.length === 0) return ['No classes found. Create one with: hub class create'];
-  const machines = classes.reduce((sum, classView) => sum + classView.machines.length, 0);
+  const machines = classes.reduce((sum, classView) => sum + countExisting(classView), 0);
   return [
     createTable(
-      ['class', 'name', 'teacher', 'cluster', 'source', 'state', 'vms', 'created'],
+      ['class', 'name', 'teacher', 'owner', 'cluster', 'source', 'state', 'vms', 'created'],
       classes.map(classRow),
+      ['created', 'cluster', 'teacher'],
     ),
     `${pluralize(classes.length, 'class', 'classes')}, ${pluralize(machines, 'VM')}`,
   ];
@@ -184,16 +229,17 @@ function classRow(classView: ClassView): Cell[] {
     classView.databaseId,
     classView.name,
     classView.teacher,
+    classView.owner,
     classView.cluster?.clusterId,
-    classView.sourceVmid,
+    classView.sourceName ?? classView.sourceVmid,
     formatState(classView.state),
-    classView.machines.length,
+    countExisting(classView),
     toDateCell(classView.createdAt),
   ];
 }
 
 /** Formats a class with its base templates and VMs. */
-export function describeClassDetails(classView: ClassView): Block[] {
+export function describeClassDetails(classView: Awaited<ReturnType<typeof findClass>>): Block[] {
   const bases = classView.baseTemplates.map((base): Cell[] => [
     'base',
     null,
@@ -207,16 +253,32 @@ export function describeClassDetails(classView: ClassView): Block[] {
     machine.name,
     machine.vmid,
     machine.node,
-    formatState(machine.state),
+    formatState(machine.power === 'RUNNING' || machine.power === 'STOPPED' ? machine.power : machine.state),
     machine.assignedTo,
+    machine.proxmoxUser,
+    machine.ipAddress,
   ]);
+  const missing = machines.length - countExisting(classView);
   const rows = [...bases, ...machines, ...leftoverRows(classView)];
   return [
     ...describeClasses([classView]).slice(0, 1),
     ...(rows.length > 0
-      ? ['', createTable(['role', 'n', 'name', 'vmid', 'node', 'state', 'assigned to'], rows)]
+      ? [
+          '',
+          createTable(
+            ['role', 'n', 'name', 'vmid', 'node', 'state', 'assigned to', 'user', 'ip address'],
+            rows,
+            ['user', 'name', 'node'],
+          ),
+        ]
       : []),
-    `${pluralize(classView.machines.length, 'VM')}, ${pluralize(bases.length, 'base')}`,
+    `${pluralize(countExisting(classView), 'VM')}, ${pluralize(bases.length, 'base')}${missing > 0 ? `, ${pluralize(missing, 'VM')} to deploy` : ''}`,
+    ...classView.failures.flatMap(({ runId, guests, message, remedy }) => [
+      warningLine(
+        `Run ${runId}${guests.length > 0 ? `, ${pluralize(guests.length, 'guest')}` : ''}: ${message}`,
+      ),
+      `  ${remedy}`,
+    ]),
     ...leftoverWarnings(classView),
   ];
 }

@@ -117,10 +117,6 @@ export const ClassRef = builder.prismaNode('Class', {
       nullable: true,
       description: 'VMID of the original template that the class is created from.',
     }),
-    sourceName: t.exposeString('sourceName', {
-      nullable: true,
-      description: 'Name of the original template when the class was created.',
-    }),
     pool: t.exposeString('pool', { nullable: true, description: 'Proxmox resource pool of the class VMs.' }),
     nodes: t.stringList({
       description: 'Nodes that may host student VMs. An empty list allows all nodes.',
@@ -188,6 +184,10 @@ export const ClassRef = builder.prismaNode('Class', {
 });
 
 builder.prismaObjectFields('Class', (t) => ({
+  sourceName: t.exposeString('sourceName', {
+    nullable: true,
+    description: 'Name of the original template when the class was created.',
+  }),
   owner: t.exposeString('owner', {
     nullable: true,
     description: 'Name of the user or token that owns the class.',

@@ -1,0 +1,83 @@
+import { resolve } from 'node:path';
+import { text as readStream } from 'node:stream/consumers';
+import type { Command } from 'commander';
+import { readTextFile } from '../../../config/text-file.ts';
+import { didYouMean } from '../../../lib/suggestions.ts';
+import type { ApiClient } from '../../api/client.ts';
+import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
+import { graphql } from '../../api/graphql.ts';
+import { parsePositiveInt } from '../../arguments.ts';
+import type { CliContext } from '../../context.ts';
+import { CommandFailed, UsageError } from '../../errors.ts';
+
+export const rosterOption = [
+  '--roster <file>',
+  'CSV file with a name and optionally a Proxmox user per line; - for stdin',
+] as const;
+
+/** Adds a subcommand whose first argument is a class. */
+export function addClassCommand(group: Command, name: string, description: string): Command {
+  return addApiOptions(group.command(name).description(description).argument('<class>', 'class name or ID'));
+}
+
+export function collectNumbers(text: string, before: readonly number[] | undefined): number[] {
+  return [...(before ?? []), parsePositiveInt(text)];
+}
+
+export async function readRosterFile(
+  file: string | undefined,
+  { folder, stdin }: CliContext,
+): Promise<string | undefined> {
+  if (file === undefined) return undefined;
+  try {
+    return file === '-' && stdin ? await readStream(stdin) : readTextFile(resolve(folder, file));
+  } catch (error) {
+    throw new UsageError(
+      `Cannot read the roster ${file}: ${error instanceof Error ? error.message : String(error)}`,
+    );
+  }
+}
+
+const classNames = graphql(`
+  query {
+    classes {
+      databaseId
+      name
+      state
+    }
+  }
+`);
+
+/** Connects to the API and runs `work` with the ID of the class that `reference` identifies by ID or name. */
+export function withClass<Result>(
+  reference: string,
+  options: ApiOptions,
+  context: Parameters<typeof withApi>[1],
+  work: (api: ApiClient, classId: number) => Promise<Result>,
+): Promise<Result> {
+  return withApi(options, { ...context, needsClusters: true }, async (api) =>
+    work(api, await findClassId(api, reference)),
+  );
+}
+
+/** An ID takes precedence over a name, and an existing class over a deleted class with the same name. */
+async function findClassId(api: ApiClient, reference: string): Promise<number> {
+  const { classes } = await api.request(classNames, {});
+  if (classes.some(({ databaseId }) => String(databaseId) === reference)) return Number(reference);
+  const named = classes.filter(({ name }) => name === reference);
+  const live = named.filter(({ state }) => state !== 'DELETED');
+  if (live.length > 1) {
+    const ids = live.map(({ databaseId }) => databaseId).join(', ');
+    throw new UsageError(`Several classes are named ${reference}. Specify one of these IDs: ${ids}.`);
+  }
+  const found = live[0] ?? named.at(-1);
+  if (found) return found.databaseId;
+  const hint = didYouMean(
+    reference,
+    classes.map(({ name }) => name),
+  );
+  throw new CommandFailed(
+    'CLASS_NOT_FOUND',
+    `Class ${reference} not found${hint || '. See: hub class list'}`,
+  );
+}

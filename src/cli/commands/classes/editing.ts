@@ -1,0 +1,153 @@
+import type { Command } from 'commander';
+import { throwOnUserErrors } from '../../api/client.ts';
+import type { ApiOptions } from '../../api/connection.ts';
+import { graphql } from '../../api/graphql.ts';
+import { parsePositiveInt, parseVmidArgument } from '../../arguments.ts';
+import type { CliContext } from '../../context.ts';
+import { writeBlocks, writeJson } from '../../output/writer.ts';
+import { addClassCommand, withClass } from './arguments.ts';
+import { printClass } from './view.ts';
+
+interface EditOptions extends ApiOptions {
+  readonly name?: string;
+  readonly teacher?: string;
+  readonly description?: string;
+  readonly node?: string[];
+  readonly allNodes?: boolean;
+  readonly start?: boolean;
+  readonly fullClones?: boolean;
+  readonly owner?: string;
+}
+
+interface StudentOptions extends ApiOptions {
+  readonly name?: string;
+  readonly user?: string;
+  readonly teacher?: boolean;
+}
+
+interface TemplateOptions extends ApiOptions {
+  readonly cluster: string;
+  readonly node: string;
+  readonly source: number;
+  readonly writeMarker?: boolean;
+  readonly dryRun?: boolean;
+}
+
+const classDocument = graphql(`
+  mutation ($input: UpdateClassInput!) {
+    payload: updateClass(input: $input) {
+      userErrors {
+        code
+        message
+      }
+    }
+  }
+`);
+
+const studentDocument = graphql(`
+  mutation ($input: UpdateStudentInput!) {
+    payload: updateStudent(input: $input) {
+      userErrors {
+        code
+        message
+      }
+    }
+  }
+`);
+
+const attachDocument = graphql(`
+  mutation ($input: AttachClassMachineInput!) {
+    payload: attachClassMachine(input: $input) {
+      userErrors {
+        code
+        message
+      }
+    }
+  }
+`);
+
+const templateDocument = graphql(`
+  mutation ($input: RegisterClassTemplateInput!) {
+    payload: registerClassTemplate(input: $input) {
+      template {
+        vmid
+        name
+        node
+      }
+      userErrors {
+        code
+        message
+      }
+    }
+  }
+`);
+
+/** Registers `hub class edit` and `edit-student`. */
+export function registerClassEditing(group: Command, context: CliContext): void {
+  addClassCommand(group, 'edit', 'change the settings or the owner of a class')
+    .option('--name <name>', 'class name')
+    .option('--teacher <name>', 'teacher name')
+    .option('--description <text>', 'description of the class')
+    .option('--node <name...>', 'nodes for new student VMs')
+    .option('--all-nodes', 'allow new student VMs on all nodes')
+    .option('--start', 'start student VMs after creating them')
+    .option('--no-start', 'leave new student VMs stopped')
+    .option('--full-clones', 'allow full clones if linked clones are not possible')
+    .option('--no-full-clones', 'require linked clones')
+    .option('--owner <id>', 'new owner, as token:<ID> or oidc:<subject>')
+    .action((reference: string, options: EditOptions) =>
+      withClass(reference, options, context, async (api, classId) => {
+        const { name, teacher, description, start, fullClones: allowFullClones, owner: ownerId } = options;
+        const nodes = options.allNodes ? [] : options.node;
+        const input = { classId, name, teacher, description, nodes, start, allowFullClones, ownerId };
+        throwOnUserErrors((await api.request(classDocument, { input })).payload.userErrors);
+        await printClass(api, classId, options, context);
+      }),
+    );
+  addClassCommand(group, 'edit-student', "change a student's name or Proxmox user")
+    .argument('<number>', 'student number', parsePositiveInt)
+    .option('--name <name>', 'student name')
+    .option('--user <name@realm>', 'Proxmox user with access to the VM; "" for none')
+    .action((reference: string, number: number, options: StudentOptions) =>
+      withClass(reference, options, context, async (api, classId) => {
+        const input = { classId, number, name: options.name, proxmoxUser: options.user };
+        throwOnUserErrors((await api.request(studentDocument, { input })).payload.userErrors);
+        await printClass(api, classId, options, context);
+      }),
+    );
+}
+
+/** Registers `hub class attach` and `register-template`. */
+export function registerClassAttachments(group: Command, context: CliContext): void {
+  addClassCommand(group, 'attach', 'add an existing VM to a class')
+    .argument('<vmid>', 'VMID of the VM', parseVmidArgument)
+    .option('--name <name>', 'person the VM is assigned to')
+    .option('--teacher', 'attach the VM as the teacher VM')
+    .action((reference: string, vmid: number, options: StudentOptions) =>
+      withClass(reference, options, context, async (api, classId) => {
+        const role = options.teacher ? 'TEACHER' : 'STUDENT';
+        const input = { classId, vmid, role, assignedTo: options.name } as const;
+        throwOnUserErrors((await api.request(attachDocument, { input })).payload.userErrors);
+        await printClass(api, classId, options, context);
+      }),
+    );
+  addClassCommand(group, 'register-template', 'use an existing template as a base template')
+    .argument('<vmid>', 'VMID of the template', parseVmidArgument)
+    .requiredOption('--cluster <id>', 'cluster of the template')
+    .requiredOption('--node <name>', 'node of the template')
+    .requiredOption('--source <vmid>', 'original that the template was cloned from', parseVmidArgument)
+    .option('--write-marker', "write the lineage marker to the template's notes")
+    .option('--dry-run', 'validate without making changes')
+    .action((reference: string, vmid: number, options: TemplateOptions) =>
+      withClass(reference, options, context, async (api, classId) => {
+        const { cluster: clusterId, node, source: sourceVmid, writeMarker, dryRun } = options;
+        const input = { classId, vmid, clusterId, node, sourceVmid, writeMarker, dryRun };
+        const { payload } = await api.request(templateDocument, { input });
+        throwOnUserErrors(payload.userErrors);
+        if (options.json) return writeJson(context.stdout, payload.template);
+        writeBlocks(context, [
+          `Template ${vmid} ${dryRun ? 'can be' : 'is'} registered for class ${reference}.`,
+        ]);
+      }),
+    );
+}
