@@ -5,13 +5,15 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliCompressSync, gzipSync } from 'node:zlib';
+import manifest from '../package.json' with { type: 'json' };
 import { isStale, listFiles } from './is-stale.ts';
 
 const root = join(import.meta.dirname, '..');
 const source = join(root, 'src', 'dashboard');
+const docs = join(root, 'docs');
 const built = join(root, 'dist', 'dashboard');
 
-if (process.argv.includes('--force') || isStale(join(built, 'index.html.br'), [source])) {
+if (process.argv.includes('--force') || isStale(join(built, 'index.html.br'), [source, docs])) {
   const { build } = await import('vite');
   await build({ configFile: join(source, 'vite.config.ts'), logLevel: 'warn' });
   for (const file of listFiles(built)) {
@@ -19,4 +21,7 @@ if (process.argv.includes('--force') || isStale(join(built, 'index.html.br'), [s
     writeFileSync(`${file}.gz`, gzipSync(content, { level: 9 }));
     writeFileSync(`${file}.br`, brotliCompressSync(content));
   }
+  const { renderDocs } = await import('./render-docs.ts');
+  // Browsers cache assets permanently, so the path must change with each release.
+  renderDocs(docs, join(built, 'assets', `docs-${manifest.version}`));
 }

@@ -3,8 +3,10 @@ import { LocationProvider, Route, Router, useLocation } from 'preact-iso/router'
 import { usePageTitle } from './components/hooks.ts';
 import { NotFound } from './components/query-result.tsx';
 import { Layout } from './layout/layout.tsx';
+import { pages as sections } from './layout/pages.ts';
 import { SignIn } from './layout/sign-in.tsx';
 import { isSignedOut } from './live/connection.ts';
+import { withBasePath } from './live/urls.ts';
 import { ChangesPage } from './pages/changes/changes.tsx';
 import { ClassPage } from './pages/classes/class.tsx';
 import { ClassesPage } from './pages/classes/classes.tsx';
@@ -20,8 +22,11 @@ import { TemplatePage } from './pages/templates/template.tsx';
 import { TemplatesPage } from './pages/templates/templates.tsx';
 import { notFoundTexts as texts } from './texts/common.ts';
 
+const basePattern = withBasePath('/').replaceAll(/\W/g, '\\$&');
 /** Matches the URLs that the client-side router handles. Other URLs cause a full page load. */
-const scope = /^(?:\?|\/(?:templates|runs|clusters|families|classes|changes|settings)?(?:[/?]|$))/;
+const scope = new RegExp(
+  `^${basePattern}(?:${sections.map(({ path }) => path.slice(1)).join('|')})(?:[/?]|$)`,
+);
 
 const pages: ReadonlyMap<string, ComponentType> = new Map([
   ['/', OverviewPage],
@@ -57,7 +62,7 @@ function Routes() {
   return (
     <Router>
       {[...pages].map(([pattern, page]) => (
-        <Route key={`${pattern} ${path}`} path={pattern} component={page} />
+        <Route key={`${pattern} ${path}`} path={withBasePath(pattern)} component={page} />
       ))}
       <Route default component={NotFoundPage} />
     </Router>

@@ -5,6 +5,7 @@ import { render } from 'preact';
 import { App } from './app.tsx';
 import { applyColorScheme } from './layout/color-scheme.ts';
 import { startLiveUpdates } from './live/feed.ts';
+import { installLinkResolver } from './live/urls.ts';
 import './styles/base.css';
 import './styles/parts.css';
 import './styles/page.css';
@@ -14,6 +15,7 @@ import './styles/overview.css';
 import './styles/runs.css';
 import './styles/forms.css';
 
+installLinkResolver();
 applyColorScheme();
 const feed = startLiveUpdates();
 const container = document.querySelector('#app');

@@ -18,6 +18,7 @@ const paths = [
   '/clusters',
   '/clusters/beta',
   '/clusters/beta?view=policy',
+  '/links',
   '/families',
   '/families/debian',
   '/classes',
@@ -40,55 +41,64 @@ const family = {
 
 describe('dashboard accessibility', { timeout: 120_000 }, () => {
   let dashboard: Dashboard;
+  let page: Page;
   beforeAll(async () => {
     dashboard = await openDashboard({ speed: 200, config: { families: [family] } });
     await dashboard.hub().replicator?.settled();
     await dashboard
       .hub()
       .services.classes?.createClass({ name: 'Linux 101', clusterId: 'alpha', sourceVmid: 9000 });
+    page = await dashboard.open('/changes', { reducedMotion: 'reduce' });
+    // Inject axe through DevTools, because the Content Security Policy blocks script tags.
+    await page.evaluate(axe);
   });
   afterAll(() => dashboard.close());
 
-  test.each([390, 768, 1400])(
-    'pages have no axe violations at %d px in light and dark mode',
-    async (width) => {
-      const page = await dashboard.open('/', { viewport: { width, height: 900 } });
-      for (const path of paths) {
-        await page.goto(`${dashboard.url}${path}`);
-        await page.locator('main :is(h1, .empty)').first().waitFor();
-        await expect.poll(() => page.locator('.loading').count()).toBe(0);
-        expect.soft(await checkColorSchemes(page), path).toEqual([]);
-      }
-      await page.context().close();
-    },
-  );
+  /** Navigates without reloading, so that the dashboard and axe are compiled only once. */
+  async function visit(path: string): Promise<void> {
+    await page.evaluate((url) => {
+      history.pushState(null, '', url);
+      dispatchEvent(new PopStateEvent('popstate'));
+    }, path);
+    await page.locator('main h1').waitFor();
+    await page.waitForFunction(() => !document.querySelector('.loading'));
+  }
+
+  test.each(paths)('%s has no axe violations or overflow at any width', async (path) => {
+    await visit(path);
+    for (const width of [1400, 390]) {
+      await page.setViewportSize({ width, height: 900 });
+      expect.soft(await checkColorSchemes(page), `${width} px`).toEqual([]);
+    }
+    for (const width of [320, 768, 1024]) {
+      await page.setViewportSize({ width, height: 900 });
+      await expect
+        .poll(() => page.evaluate(() => document.documentElement.scrollWidth))
+        .toBeLessThanOrEqual(width);
+    }
+  });
+
+  test('the navigation drawer has no axe violations', async () => {
+    await visit('/changes');
+    await page.setViewportSize({ width: 390, height: 900 });
+    await page.getByRole('button', { name: 'Open navigation' }).click();
+    expect(await checkColorSchemes(page)).toEqual([]);
+    await page.keyboard.press('Escape');
+  });
 
   test('dialogs have no axe violations', async () => {
-    const page = await dashboard.open('/templates');
+    await page.setViewportSize({ width: 1400, height: 900 });
+    await visit('/templates');
     await page.getByRole('button', { name: 'debian-12 on alpha2: Synced' }).click();
     await page.getByRole('dialog').waitFor();
     expect.soft(await checkColorSchemes(page), 'placement dialog').toEqual([]);
     await page.getByRole('button', { name: 'Remove this replica' }).click();
     await page.getByText('1 template would be removed').waitFor();
     expect.soft(await checkColorSchemes(page), 'removal preview').toEqual([]);
-    await page.context().close();
-  });
-
-  test('pages do not overflow a 320 px viewport', async () => {
-    const page = await dashboard.open('/', { viewport: { width: 320, height: 700 } });
-    for (const path of paths) {
-      await page.goto(`${dashboard.url}${path}`);
-      await expect.poll(() => page.locator('.loading').count()).toBe(0);
-      const width = await page.evaluate(() => document.documentElement.scrollWidth);
-      expect.soft(width, path).toBeLessThanOrEqual(320);
-    }
-    await page.context().close();
   });
 });
 
 async function checkColorSchemes(page: Page): Promise<string[]> {
-  // Inject axe through DevTools, because the Content Security Policy blocks script tags.
-  await page.evaluate(axe);
   await page.emulateMedia({ colorScheme: 'light' });
   const light = await runAxe(page, {});
   await page.emulateMedia({ colorScheme: 'dark' });

@@ -120,7 +120,7 @@ describe('the dashboard of an empty or offline server', { timeout: 60_000 }, () 
     await page.getByRole('heading', { name: 'No clusters configured' }).waitFor();
     for (const path of ['/templates', '/runs', '/classes?new=yes', '/changes', '/settings']) {
       await page.goto(`${dashboard.url}${path}`);
-      await page.locator('main :is(.empty, .facts)').first().waitFor();
+      await page.locator('main :is(.empty-state, .facts)').first().waitFor();
     }
     expect(dashboard.violations).toEqual([]);
     await dashboard.close();
@@ -130,7 +130,7 @@ describe('the dashboard of an empty or offline server', { timeout: 60_000 }, () 
     const dashboard = await openDashboard({ config: { offline: true } });
     const page = await dashboard.open('/classes');
     await page.getByText('Read-only').waitFor();
-    await page.locator('main .empty').waitFor();
+    await page.locator('main .empty-state').waitFor();
     expect(await page.locator('main').getByRole('button').count()).toBe(0);
     expect(dashboard.violations).toEqual([]);
     await dashboard.close();

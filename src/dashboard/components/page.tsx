@@ -2,6 +2,7 @@
 import { Inbox, type LucideIcon } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
+import { session } from '../live/session.ts';
 import { pageTexts as texts } from '../texts/common.ts';
 import { usePageTitle } from './hooks.ts';
 
@@ -107,12 +108,19 @@ export function EmptyState({ title, icon: Icon = Inbox, children, action, docs }
       {children && <div>{children}</div>}
       <div class="actions">
         {action}
-        {docs && (
-          <a href={`/docs/${docs}`} target="_blank">
-            {texts.docs}
-          </a>
-        )}
+        {docs && <DocsLink path={docs}>{texts.docs}</DocsLink>}
       </div>
     </div>
+  );
+}
+
+/** Links to the bundled documentation. `path` is the path of a Markdown file within `docs/`. */
+export function DocsLink({ path, children }: { path: string; children: ComponentChildren }) {
+  const version = session.state.value.data?.server.version;
+  if (!version) return null;
+  return (
+    <a href={`/assets/docs-${version}/${path.replace('.md', '.html')}`} target="_blank">
+      {children}
+    </a>
   );
 }

@@ -1,3 +1,4 @@
+import { SearchX } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import type { QueryState } from '../live/queries.ts';
 import { queryTexts as texts } from '../texts/common.ts';
@@ -33,7 +34,8 @@ export function QueryResult<Data>({ result, children }: QueryResultProps<Data>) 
 
 export function NotFound({ text, children }: { text: string; children?: ComponentChildren }) {
   return (
-    <div class="empty">
+    <div class="empty empty-state">
+      <SearchX />
       <h1>{text}</h1>
       {children}
     </div>

@@ -1,55 +1,56 @@
+import { CircleUser, Search, ShieldAlert } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useLocation } from 'preact-iso/router';
 import { useEffect, useRef } from 'preact/hooks';
 import { formatDateTime, formatRate } from '../components/format.ts';
 import { Toasts } from '../components/toasts.tsx';
-import icon from '../icon.svg';
 import { activeRuns } from '../live/active-runs.ts';
 import { connectionStatus, dataUpdatedAt } from '../live/connection.ts';
 import type { RunRow } from '../live/fragments.ts';
-import { printMainQuery } from '../live/queries.ts';
-import { hasGraphiql, isReadOnly, session, signOut } from '../live/session.ts';
+import { isReadOnly, session, signOut } from '../live/session.ts';
 import { layoutTexts as texts } from '../texts/layout.ts';
 import { scheme, type ColorScheme } from './color-scheme.ts';
-import { pages } from './pages.ts';
 import { KeyboardShortcuts, overlay } from './shortcuts.tsx';
+import { Drawer, Sidebar } from './sidebar.tsx';
+import './layout.css';
 
-/** Renders the navigation, status indicators and footer around every page. */
+/** Renders the navigation and status indicators around every page. */
 export function Layout({ children }: { children: ComponentChildren }) {
   const { path } = useLocation();
-  const isCurrent = (page: string) => (page === '/' ? path === '/' : path.startsWith(page));
   const content = useRef<HTMLElement>(null);
   const previousPath = useRef(path);
   useEffect(() => {
     // Move focus to the new page for keyboard and screen reader users.
     if (previousPath.current !== path) content.current?.focus({ preventScroll: true });
     previousPath.current = path;
-    document.querySelector('nav [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [path]);
+  // The <base> element would resolve the fragment against the home page.
+  const skipToContent = (event: MouseEvent) => {
+    event.preventDefault();
+    content.current?.focus();
+  };
   // Subscribe to the session so that the layout re-renders when it loads.
   void session.state.value;
   return (
     <>
-      <a class="skip" href="#content">
+      <a class="skip" href="#content" onClick={skipToContent}>
         {texts.skip}
       </a>
+      <Sidebar />
       <header class="top">
-        <a class="brand" href="/">
-          <img src={icon} alt="" width="22" height="22" />
-          <span>Template Hub</span>
-        </a>
-        <nav aria-label={texts.pages}>
-          {pages.slice(0, -1).map(({ path: page, name }) => (
-            <a key={page} href={page} aria-current={isCurrent(page) ? 'page' : undefined}>
-              {name}
-            </a>
-          ))}
-        </nav>
+        <Drawer />
+        <button
+          type="button"
+          class="search-button"
+          title={texts.findHint}
+          onClick={() => (overlay.value = 'search')}
+        >
+          <Search />
+          <span>{texts.find}</span>
+          <kbd>Ctrl K</kbd>
+        </button>
         <div class="status">
           <ActiveRunsLink />
-          <button type="button" title={texts.findHint} onClick={() => (overlay.value = 'search')}>
-            {texts.find}
-          </button>
           {isReadOnly.value && (
             <span class="tag" title={texts.readOnlyHint}>
               {texts.readOnly}
@@ -59,15 +60,10 @@ export function Layout({ children }: { children: ComponentChildren }) {
           <UserMenu />
         </div>
       </header>
+      <AuthenticationBanner />
       <main id="content" ref={content} tabIndex={-1}>
         {children}
       </main>
-      <footer class="foot">
-        {hasGraphiql.value && <GraphiqlLink />}
-        <button type="button" class="plain" onClick={() => (overlay.value = 'keys')}>
-          {texts.keys}
-        </button>
-      </footer>
       <Toasts />
       <KeyboardShortcuts />
     </>
@@ -81,7 +77,7 @@ function ActiveRunsLink() {
   const rate = sum(({ bytesPerSecond }) => bytesPerSecond ?? 0);
   const left = sum(({ stepsTotal, stepsDone, stepsFailed }) => stepsTotal - stepsDone - stepsFailed);
   return (
-    <a class="running" href="/runs">
+    <a class="running tag busy" href="/runs">
       {texts.running(runs.length, left)}
       {rate > 0 && <span>, {formatRate(rate)}</span>}
     </a>
@@ -103,11 +99,12 @@ function ConnectionIndicator() {
 const schemes: readonly ColorScheme[] = ['system', 'light', 'dark'];
 
 function UserMenu() {
-  const { data } = session.state.value;
+  const viewer = session.state.value.data?.viewer;
   return (
     <>
       <button type="button" class="plain" popovertarget="you" title={texts.userMenu}>
-        {data?.viewer.name ?? '…'}
+        <CircleUser />
+        <span>{viewer?.isAnonymous ? texts.anonymous : viewer?.name}</span>
       </button>
       <div id="you" popover="auto" class="menu">
         <fieldset>
@@ -124,27 +121,22 @@ function UserMenu() {
             </label>
           ))}
         </fieldset>
-        <a href="/settings">{texts.settings}</a>
-        {hasGraphiql.value && <a href="/graphql">{texts.api}</a>}
-        <button type="button" class="plain" onClick={() => void signOut()}>
-          {texts.signOut}
-        </button>
+        {!viewer?.isAnonymous && (
+          <button type="button" class="plain" onClick={() => void signOut()}>
+            {texts.signOut}
+          </button>
+        )}
       </div>
     </>
   );
 }
 
-/**
- * Renders a link that opens the page's main query in GraphiQL. The URL is built only when the user focuses or
- * presses the link.
- */
-function GraphiqlLink() {
-  const updateHref = ({ currentTarget }: { readonly currentTarget: HTMLAnchorElement }) => {
-    currentTarget.href = `/graphiql?${new URLSearchParams({ query: printMainQuery() })}`;
-  };
+function AuthenticationBanner() {
+  if (!session.state.value.data?.viewer.isAnonymous) return null;
   return (
-    <a href="/graphiql" title={texts.graphiqlHint} onPointerDown={updateHref} onFocus={updateHref}>
-      {texts.graphiql}
-    </a>
+    <aside class="auth-banner" aria-label={texts.authentication}>
+      <ShieldAlert /> {texts.authenticationOff}{' '}
+      {!isReadOnly.value && <a href="/settings?view=tokens">{texts.enableAuthentication}</a>}
+    </aside>
   );
 }

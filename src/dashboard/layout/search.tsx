@@ -3,6 +3,7 @@ import { useRef, useState } from 'preact/hooks';
 import { Sheet } from '../components/sheet.tsx';
 import { graphql, type ResultOf } from '../live/graphql.ts';
 import { useQuery } from '../live/queries.ts';
+import { withBasePath } from '../live/urls.ts';
 import { searchTexts as texts } from '../texts/layout.ts';
 import { runKindLabels } from '../texts/states.ts';
 import { pages } from './pages.ts';
@@ -24,14 +25,6 @@ const searchDocument = graphql(`
         clusterId
       }
     }
-    clusters {
-      clusterId
-      name
-    }
-    classes {
-      databaseId
-      name
-    }
     replicationRun(databaseId: $number) {
       databaseId
       kind
@@ -40,16 +33,42 @@ const searchDocument = graphql(`
   }
 `);
 
+/** Selects the items that are loaded once and searched in the browser. */
+const indexDocument = graphql(`
+  query SearchIndex {
+    clusters {
+      clusterId
+      name
+    }
+    families {
+      name
+    }
+    classes {
+      databaseId
+      name
+      students {
+        name
+        assignedTo
+        vmid
+      }
+    }
+  }
+`);
+
 interface SearchResult {
   readonly path: string;
   readonly name: string;
   readonly detail?: string;
+  /** An ID that finds the item if it is entered in full. */
+  readonly id?: string | number | null;
 }
 
 /** Renders the global search dialog, which finds items by partial name, VMID or database ID. */
 export function SearchDialog({ onClose }: { onClose: () => void }) {
   const { route } = useLocation();
-  const [text, setText] = useState('');
+  const [input, setInput] = useState('');
+  const text = input.trim();
+  const index = useQuery(indexDocument, {}, { kinds: [] }).data;
   const number = /^\d{1,9}$/.test(text) ? Number(text) : 0;
   const { data } = useQuery(searchDocument, { text, number }, { kinds: [] });
   /** The previous search results, which stay visible while the next query loads. */
@@ -60,16 +79,15 @@ export function SearchDialog({ onClose }: { onClose: () => void }) {
   const candidates: SearchResult[] = [
     ...pages,
     ...(lastData.current && text ? toSearchResults(lastData.current) : []),
+    ...(index && text ? listIndexedItems(index) : []),
   ];
-  const results = candidates.filter(
-    (result) => matchesText(result) || (number > 0 && result.path.endsWith(`/${number}`)),
-  );
+  const results = candidates.filter((result) => matchesText(result) || result.id?.toString() === text);
   const goToFirst = (event: SubmitEvent) => {
     event.preventDefault();
     const [first] = results;
     if (!first) return;
     onClose();
-    route(first.path);
+    route(withBasePath(first.path));
   };
   return (
     <Sheet title={texts.title} onClose={onClose}>
@@ -79,13 +97,13 @@ export function SearchDialog({ onClose }: { onClose: () => void }) {
           <input
             type="search"
             autocomplete="off"
-            value={text}
-            onInput={({ currentTarget }) => setText(currentTarget.value.trim())}
+            value={input}
+            onInput={({ currentTarget }) => setInput(currentTarget.value)}
           />
         </label>
         <ul class="lines results">
           {results.slice(0, 20).map(({ path, name, detail }) => (
-            <li key={path}>
+            <li key={`${path} ${name} ${detail}`}>
               <a href={path} onClick={onClose}>
                 {name} <small>{detail}</small>
               </a>
@@ -98,29 +116,45 @@ export function SearchDialog({ onClose }: { onClose: () => void }) {
   );
 }
 
-function toSearchResults({
-  templates,
-  clusters,
-  classes,
-  replicationRun,
-}: ResultOf<typeof searchDocument>): SearchResult[] {
+function toSearchResults({ templates, replicationRun }: ResultOf<typeof searchDocument>): SearchResult[] {
   return [
     ...templates.nodes.map(({ name, vmid, clusterId }) => ({
       path: `/templates/${encodeURIComponent(clusterId ?? '')}/${vmid}`,
       name,
+      id: vmid,
       detail: texts.template(vmid, clusterId),
     })),
-    ...clusters.map(({ clusterId, name }) => ({
-      path: `/clusters/${encodeURIComponent(clusterId)}`,
-      name,
-      detail: texts.cluster,
-    })),
-    ...classes.map(({ databaseId, name }) => ({ path: `/classes/${databaseId}`, name, detail: texts.class })),
     ...(replicationRun ? [replicationRun] : []).map(({ databaseId, kind, clusterId }) => ({
       path: `/runs/${databaseId}`,
       name: runKindLabels[kind],
+      id: databaseId,
       detail: texts.run(databaseId, clusterId),
     })),
+  ];
+}
+
+function listIndexedItems({ clusters, families, classes }: ResultOf<typeof indexDocument>): SearchResult[] {
+  return [
+    ...clusters.map(({ clusterId, name }) => ({
+      path: `/clusters/${encodeURIComponent(clusterId)}`,
+      name,
+      id: clusterId,
+      detail: texts.cluster,
+    })),
+    ...families.map(({ name }) => ({
+      path: `/families/${encodeURIComponent(name)}`,
+      name,
+      detail: texts.family,
+    })),
+    ...classes.map(({ databaseId: id, name }) => ({ path: `/classes/${id}`, name, id, detail: texts.class })),
+    ...classes.flatMap(({ databaseId, name: className, students }) =>
+      students.map(({ name, assignedTo, vmid }) => ({
+        path: `/classes/${databaseId}`,
+        name: [assignedTo, name].filter(Boolean).join(' · '),
+        id: vmid,
+        detail: texts.studentVm(vmid, className),
+      })),
+    ),
   ];
 }
 

@@ -3,12 +3,14 @@ import { useLocation } from 'preact-iso/router';
 import { useEffect } from 'preact/hooks';
 import { Fact } from '../components/fact.tsx';
 import { Sheet } from '../components/sheet.tsx';
+import { withBasePath } from '../live/urls.ts';
 import { shortcutTexts as texts } from '../texts/layout.ts';
 import { pages } from './pages.ts';
 import { SearchDialog } from './search.tsx';
 
 /** Matches the focusable link or checkbox of each list row. */
-const rowSelector = 'main :is(tbody th a, .card h3 a, .card li > a, .timeline span > a, .students input)';
+const rowSelector =
+  'main :is(tbody th a, .card h3 a, .card li > a, .timeline span > a, tbody tr:not(:has(th a)) .select input)';
 
 /** Moves focus to the next or previous row. */
 function moveRowFocus(step: 1 | -1): void {
@@ -60,7 +62,9 @@ const shortcuts: Readonly<Record<string, (route: Navigate) => unknown>> = {
   j: () => moveRowFocus(1),
   k: () => moveRowFocus(-1),
   x: toggleFocusedRow,
-  ...Object.fromEntries(pages.map(({ letter, path }) => [`g ${letter}`, (route: Navigate) => route(path)])),
+  ...Object.fromEntries(
+    pages.map(({ letter, path }) => [`g ${letter}`, (route: Navigate) => route(withBasePath(path))]),
+  ),
 };
 
 /** Adds the key listener and returns a function that removes it. */

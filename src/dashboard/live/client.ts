@@ -1,46 +1,36 @@
-import { print } from '@0no-co/graphql.web';
+import { Client, createRequest, fetchExchange, type AnyVariables, type CombinedError } from '@urql/core';
 import type { TadaDocumentNode } from 'gql.tada';
 
-/** URL length limit for GET requests, in characters. Longer queries are sent with POST. */
-const maxUrlLength = 6000;
+/** Short queries use GET, so the browser caches their responses and revalidates them with If-None-Match. */
+const client = new Client({
+  // The browser resolves this URL against the document's base path.
+  url: 'graphql',
+  exchanges: [fetchExchange],
+  fetchOptions: { headers: { accept: 'application/json' } },
+});
 
-interface GraphqlResponse<Data> {
-  readonly data?: Data | null;
-  readonly errors?: readonly ResponseError[];
-}
+let requestCount = 0;
 
 /**
- * Sends a query or mutation. Short queries use GET so that the browser can cache the response and revalidate
- * it with If-None-Match.
+ * Sends a query or mutation.
  *
  * @throws {RequestError} If the request fails or the response contains errors.
  */
-export async function send<Data, Variables>(
+export async function send<Data, Variables extends AnyVariables>(
   document: TadaDocumentNode<Data, Variables>,
   variables: Variables,
 ): Promise<Data> {
-  const query = print(document);
-  const parameters = new URLSearchParams({ query, variables: JSON.stringify(variables) });
-  const url = `/graphql?${parameters}`;
-  const isShort = query.startsWith('query') && url.length < maxUrlLength;
-  const { response, result } = await (isShort ? fetchGraphql<Data>(url) : post<Data>({ query, variables }));
-  if (result.errors || !result.data) throw toRequestError(response, result.errors);
-  return result.data;
-}
-
-function post<Data>(body: object) {
-  const headers = { 'content-type': 'application/json' };
-  return fetchGraphql<Data>('/graphql', { method: 'POST', headers, body: JSON.stringify(body) });
-}
-
-async function fetchGraphql<Data>(url: string, options?: RequestInit) {
-  try {
-    const response = await fetch(url, options);
-    const result: GraphqlResponse<Data> = await response.json();
-    return { response, result };
-  } catch (error) {
-    throw new RequestError('SERVER_UNAVAILABLE', String(error));
-  }
+  // A unique key prevents urql from reusing a request in flight, whose response may predate a change.
+  const request = { ...createRequest<Data, Variables>(document, variables), key: ++requestCount };
+  const isMutation = document.definitions.some(
+    (node) => 'operation' in node && String(node.operation) === 'mutation',
+  );
+  const { data, error } = await (
+    isMutation ? client.executeMutation(request) : client.executeQuery(request)
+  ).toPromise();
+  if (error) throw toRequestError(error);
+  if (!data) throw new RequestError('UNKNOWN', 'The server returned no data.');
+  return data;
 }
 
 /** A failed GraphQL request. */
@@ -48,25 +38,27 @@ export class RequestError extends Error {
   /** The response's `extensions.code`, or a client code such as `SERVER_UNAVAILABLE` or `SIGNED_OUT`. */
   readonly code: string;
 
-  constructor(code: string, message: string) {
-    super(message);
+  constructor(code: string, message: string, options?: ErrorOptions) {
+    super(message, options);
     this.name = 'RequestError';
     this.code = code;
   }
 }
 
-export interface ResponseError {
-  readonly message: string;
-  readonly extensions?: { readonly code?: string };
-}
-
-function toRequestError(
-  { status, statusText }: Response,
-  errors: readonly ResponseError[] = [],
-): RequestError {
-  const [first] = errors;
-  const code = status === 401 ? 'SIGNED_OUT' : (first?.extensions?.code ?? 'UNKNOWN');
-  return new RequestError(code, first?.message ?? `${status} ${statusText}`);
+function toRequestError(cause: CombinedError): RequestError {
+  const {
+    response,
+    graphQLErrors: [first],
+  } = cause;
+  if (!(response instanceof Response))
+    return new RequestError('SERVER_UNAVAILABLE', cause.message, { cause });
+  const { status, statusText } = response;
+  const message = first?.message ?? `${status} ${statusText}`;
+  if (status === 401) return new RequestError('SIGNED_OUT', message, { cause });
+  // Without a GraphQL error or a 4xx status, the response was truncated or came from a proxy.
+  const fallback = first || (status >= 400 && status < 500) ? 'UNKNOWN' : 'SERVER_UNAVAILABLE';
+  const code = first?.extensions['code'];
+  return new RequestError(typeof code === 'string' ? code : fallback, message, { cause });
 }
 
 export interface ConnectionPage<Row> {

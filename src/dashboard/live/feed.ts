@@ -4,6 +4,7 @@ import { disconnectedSince, lastResponseAt, isSignedOut } from './connection.ts'
 import { refetchAll, scheduleRefetchAll, notifyQueries } from './queries.ts';
 import type { TabMessage } from './stream-worker.ts';
 import type { StreamEvent } from './stream.ts';
+import { withBasePath } from './urls.ts';
 
 /** Interval for refetching all queries while the stream is disconnected. */
 const pollIntervalMs = 5000;
@@ -45,7 +46,7 @@ function openFeed(query: string, emit: (event: StreamEvent) => void): Feed {
     if (event instanceof MessageEvent) emit(event.data);
   });
   const post = (message: TabMessage) => port.postMessage(message);
-  const reopen = () => post({ query });
+  const reopen = () => post({ url: withBasePath('/graphql'), query });
   reopen();
   addEventListener('pagehide', () => post('bye'));
   // A page restored from the back/forward cache is no longer registered with the worker.
@@ -79,7 +80,7 @@ function installTrustedTypesPolicy(): void {
   globalThis.trustedTypes?.createPolicy('default', {
     createScriptURL: (url) => {
       const { origin, pathname } = new URL(url, location.href);
-      if (origin !== location.origin || !pathname.startsWith('/assets/'))
+      if (origin !== location.origin || !pathname.startsWith(withBasePath('/assets/')))
         throw new TypeError('Blocked a script URL outside /assets/ on this origin');
       return url;
     },

@@ -3,12 +3,14 @@ import { send } from './client.ts';
 import { isSignedOut } from './connection.ts';
 import { graphql } from './graphql.ts';
 import { createLiveQuery, refetchAll } from './queries.ts';
+import { withBasePath } from './urls.ts';
 
 const sessionDocument = graphql(`
   query Session {
     viewer {
       name
       role
+      isAnonymous
       clusterIds
     }
     server {
@@ -41,7 +43,7 @@ export const hasGraphiql = computed(() => sessionData.value?.server.graphiql ===
 
 /** Exchanges a token for a browser session. Returns an error message, or undefined on success. */
 export async function signIn(token: string): Promise<string | undefined> {
-  const response = await fetch('/auth/session', {
+  const response = await fetch(withBasePath('/auth/session'), {
     method: 'POST',
     headers: { authorization: `Bearer ${token}` },
   });
@@ -59,21 +61,24 @@ export async function signIn(token: string): Promise<string | undefined> {
  * their own token, or enables authentication by creating the first token.
  */
 export async function ensureSession(token: string): Promise<void> {
-  const { ok } = await fetch('/auth/session');
+  const { ok } = await fetch(withBasePath('/auth/session'));
   if (!ok) await signIn(token);
 }
 
 /** Ends the session and redirects to the single sign-on logout URL or the home page. */
 export async function signOut(): Promise<void> {
   const headers = { accept: 'application/json' };
-  const response = await fetch('/auth/logout', { method: 'POST', headers });
+  const response = await fetch(withBasePath('/auth/logout'), { method: 'POST', headers });
   const { next }: { next?: string } = await response.json();
-  location.assign(next ?? '/');
+  location.assign(next ?? withBasePath('/'));
 }
 
 /** Returns a single sign-on URL that redirects back to this page, or undefined if SSO is not configured. */
 export async function findLoginUrl(): Promise<string | undefined> {
-  const { headers } = await fetch('/auth/session');
+  const { headers } = await fetch(withBasePath('/auth/session'));
   const [, path] = /authorization_uri="([^"]+)"/.exec(headers.get('www-authenticate') ?? '') ?? [];
-  return path && `${path}?to=${encodeURIComponent(location.pathname + location.search)}`;
+  return (
+    path &&
+    `${new URL(path, location.origin).href}?to=${encodeURIComponent(location.pathname + location.search)}`
+  );
 }

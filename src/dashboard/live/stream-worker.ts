@@ -2,10 +2,10 @@
  * Shares one activity stream between all tabs, because browsers allow only six connections per server. New
  * tabs receive the latest connection state. Without `SharedWorker`, each tab runs its own worker.
  */
-import { subscribeToActivity, type StreamEvent } from './stream.ts';
+import { subscribeToActivity, type StreamEvent, type StreamRequest } from './stream.ts';
 
 /** A message from a tab: the subscription query when the tab connects, or `bye` when it closes. */
-export type TabMessage = { readonly query: string } | 'bye';
+export type TabMessage = StreamRequest | 'bye';
 
 interface Port {
   postMessage(event: StreamEvent): void;
@@ -29,7 +29,7 @@ function handleMessage(message: TabMessage, port: Port): void {
   if (state && !ports.has(port)) port.postMessage(state);
   ports.add(port);
   if (reopen) reopen();
-  else reopen = subscribeToActivity(message.query, broadcast);
+  else reopen = subscribeToActivity(message, broadcast);
 }
 
 function broadcast(event: StreamEvent): void {

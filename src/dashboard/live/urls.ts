@@ -1,12 +1,29 @@
+import { options, type VNode } from 'preact';
+
 /**
  * Prefixes a root-relative path with the sub-path that the dashboard is served under. Use it for `route` and
  * `fetch`. The `href` of a link is prefixed automatically.
  */
 export function withBasePath(path: string): string {
-  return document.querySelector('base') ? new URL(document.baseURI).pathname + path.slice(1) : path;
+  return new URL(document.baseURI).pathname + path.slice(1);
 }
 
 /** Returns the absolute URL of a root-relative path, for example to show in a command. */
 export function toAbsoluteUrl(path: string): string {
   return location.origin + withBasePath(path);
+}
+
+/** Makes every rendered link of the form `/path` or `?query` work under the base path. Call once at startup. */
+export function installLinkResolver(): void {
+  const basePath = withBasePath('/');
+  const next = options.vnode;
+  options.vnode = (vnode: VNode) => {
+    const { type, props } = vnode;
+    if (type === 'a' && 'href' in props && typeof props.href === 'string') {
+      const { href } = props;
+      if (/^\/(?!\/)/.test(href)) props.href = basePath + href.slice(1);
+      else if (href.startsWith('?')) props.href = location.pathname + href;
+    }
+    next?.(vnode);
+  };
 }

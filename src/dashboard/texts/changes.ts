@@ -25,14 +25,25 @@ export const changeTexts = {
 };
 
 export const changesTexts = {
-  title: 'Changes',
+  title: 'Activity',
+  description: 'The history of every template and replica.',
+  viewClusters: 'View clusters',
+  showAll: 'Show all activity',
+  columns: {
+    template: 'Template',
+    cluster: 'Cluster',
+    change: 'Change',
+    node: 'Node',
+    details: 'Details',
+    time: 'Time',
+  },
+  run: (run: number) => `Run ${run}`,
   kind: 'Type',
   vmid: 'VMID',
   sinceVisit: 'Since my last visit',
   clear: 'Clear filters',
-  none: 'No template changes have been recorded yet.',
-  noResults: 'No changes match the filters.',
-  export: 'Export matching changes',
+  none: 'No template changes have been recorded yet',
+  noResults: 'No changes match the filters',
   save: (format: string) => `Export ${format}`,
   truncated: (count: number) =>
     `Only the latest ${pluralize(count, 'change')} were exported. Narrow the filters to export older changes.`,

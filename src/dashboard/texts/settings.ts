@@ -16,10 +16,15 @@ export const roleLabels: Readonly<Record<ApiToken['role'], string>> = {
 };
 
 export const settingsTexts = {
-  title: 'Settings',
+  title: 'Administration',
+  description: 'Server status, notifications and access.',
   views: { server: 'Server', webhooks: 'Webhooks', tokens: 'Tokens', audit: 'Audit log' },
   viewsLabel: 'View',
-  you: 'You',
+  you: 'Your access',
+  anonymous: 'Anonymous',
+  servers: 'Servers using this database',
+  host: 'Host',
+  pid: 'Process ID',
   name: 'Name',
   role: 'Role',
   clusters: 'Clusters',
@@ -44,9 +49,30 @@ export const settingsTexts = {
 
 export const webhooksTexts = {
   title: 'Webhooks',
-  none: 'No webhooks yet. A webhook sends a signed HTTP request when an event occurs.',
+  none: 'No webhooks yet',
+  noneHint:
+    'Send failed runs, unreachable clusters and new versions to Slack, Discord, ntfy or your own service.',
+  createFirst: 'Add a webhook',
+  edit: 'Edit',
+  editWebhook: 'Edit webhook',
+  save: 'Save webhook',
+  saved: 'Webhook saved.',
+  keepSecret: 'Leave empty to keep the current secret.',
+  formats: {
+    JSON: 'Signed JSON',
+    SLACK: 'Slack-compatible',
+    DISCORD: 'Discord',
+    NTFY: 'ntfy',
+  } satisfies Record<Webhook['format'], string>,
   create: 'New webhook',
-  columns: { url: 'URL', events: 'Events', state: 'State', created: 'Created', actions: 'Actions' },
+  columns: {
+    url: 'URL',
+    format: 'Format',
+    events: 'Events',
+    state: 'State',
+    created: 'Created',
+    actions: 'Actions',
+  },
   everything: 'All events',
   onlyCluster: (events: string, cluster: string | null) =>
     cluster === null ? events : `${events} (${cluster} only)`,
@@ -59,9 +85,12 @@ export const webhooksTexts = {
   enable: 'Enable',
   deliveries: 'Deliveries',
   delete: 'Delete',
+  deleteWebhook: 'Delete webhook',
+  deleted: 'Webhook deleted.',
   deleteHint: (url: string) => `${url} will no longer receive events. Pending deliveries will be discarded.`,
   fields: {
     url: ['URL', 'An HTTP or HTTPS URL. Private hosts must be listed in WEBHOOK_ALLOWED_HOSTS.'],
+    format: ['Format'],
     secret: [
       'Secret',
       'This secret is used to sign webhook requests. Copy it now; it will not be shown again.',
@@ -104,7 +133,10 @@ export const deliveriesTexts = {
 };
 
 export const tokensTexts = {
-  none: 'No tokens yet. Creating the first token turns on authentication.',
+  title: 'Tokens',
+  createFirst: 'Create the first token',
+  none: 'No tokens yet',
+  noneHint: 'Creating the first token turns on authentication.',
   create: 'New token',
   columns: {
     name: 'Name',
@@ -122,11 +154,14 @@ export const tokensTexts = {
     REVOKED: ['Revoked', 'bad'],
   } satisfies Record<ApiToken['state'], readonly [string, string]>,
   rotate: 'Rotate',
+  rotateToken: 'Rotate token',
   rotateHint: (name: string) =>
     `${name} will get a new secret. The current secret stops working immediately.`,
   revoke: 'Revoke',
+  revokeToken: 'Revoke token',
   revokeHint: (name: string) =>
     `${name} will stop working and its subscriptions will be closed. This cannot be undone.`,
+  done: { rotate: 'Token rotated.', revoke: 'Token revoked.' },
   first:
     'Creating the first token turns on authentication and signs you in. Choose the Administrator role to keep full access.',
   secretTitle: 'Your new token',
@@ -140,19 +175,26 @@ export const tokensTexts = {
 };
 
 export const auditTexts = {
-  none: 'No matching audit events.',
+  none: 'No matching audit events',
+  clear: 'Clear filters',
+  showPreviews: 'Show previews',
   actor: 'Actor',
   outcome: 'Outcome',
-  columns: { action: 'Action', actor: 'Actor', outcome: 'Outcome', when: 'Time', input: 'Input' },
+  columns: {
+    action: 'Action',
+    target: 'Target',
+    actor: 'Actor',
+    outcome: 'Outcome',
+    when: 'Time',
+    input: 'Input',
+  },
   outcomes: {
     DONE: ['Done', 'good'],
     FAILED: ['Failed', 'warn'],
     DENIED: ['Denied', 'bad'],
     STARTED: ['Started', 'busy'],
   } satisfies Record<AuditEvent['outcome'], readonly [string, string]>,
-  from: (actor: string, clientAddress: string | null) =>
-    clientAddress === null ? actor : `${actor}, ${clientAddress}`,
-  dryRunOnly: 'dry run',
+  dryRunOnly: 'preview',
   times: (count: number) => pluralize(count, 'time'),
   show: 'Show',
 };

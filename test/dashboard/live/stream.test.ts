@@ -1,29 +1,35 @@
-import { expect, test } from 'vitest';
-import { readEvents } from '../../../src/dashboard/live/stream.ts';
+import { afterEach, expect, test, vi } from 'vitest';
+import { subscribeToActivity, type StreamEvent } from '../../../src/dashboard/live/stream.ts';
 
-function read(...parts: Uint8Array<ArrayBuffer>[]) {
-  const stream = new ReadableStream<Uint8Array<ArrayBuffer>>({
-    start: (control) => {
-      for (const part of parts) control.enqueue(part);
-      control.close();
-    },
-  });
-  return Array.fromAsync(readEvents(stream));
+afterEach(() => vi.unstubAllGlobals());
+
+/** Subscribes to a server that sends `response` and leaves later requests pending. */
+function subscribe(response: Response) {
+  const request = vi
+    .fn<typeof fetch>()
+    .mockResolvedValueOnce(response)
+    .mockReturnValue(new Promise(() => undefined));
+  vi.stubGlobal('fetch', request);
+  const events: StreamEvent[] = [];
+  const reconnect = subscribeToActivity({ url: '/graphql', query: 'subscription' }, (event) =>
+    events.push(event),
+  );
+  return { request, events, reconnect };
 }
 
-test('the SSE parser handles events that span chunks and ignores comments', async () => {
-  const bytes = new TextEncoder().encode(
-    ':\n\nevent: next\ndata: {"name":"é"}\n\n:\n\nevent: complete\ndata:\n\n',
+test.each([
+  ['is dropped', ''],
+  ['is completed by the server', 'event: complete\ndata:\n\n'],
+])('resumes from the last cursor if the stream %s', async (_name, ending) => {
+  const { request, events, reconnect } = subscribe(
+    new Response(`:\n\nevent: next\ndata: {"data":{"activity":{"cursor":"7"}}}\n\n${ending}`),
   );
-  const expected = [
-    { event: 'next', data: '{"name":"é"}' },
-    { event: 'complete', data: '' },
-  ];
-  expect(await read(bytes)).toEqual(expected);
-  expect(await read(...Array.from(bytes, (byte) => Uint8Array.of(byte)))).toEqual(expected);
+  await expect.poll(() => events.map(({ kind }) => kind)).toEqual(['connected', 'activity', 'disconnected']);
+  reconnect();
+  await expect.poll(() => request.mock.calls[1]?.[1]?.body).toContain('"after":"7"');
 });
 
-test('the SSE parser supports CRLF line endings and multi-line data', async () => {
-  const bytes = new TextEncoder().encode('event: next\r\ndata: a\r\ndata: b\r\n\r\n');
-  expect(await read(bytes)).toEqual([{ event: 'next', data: 'a\nb' }]);
+test('reports that the user is signed out after HTTP 401', async () => {
+  const { events } = subscribe(new Response('', { status: 401 }));
+  await expect.poll(() => events).toEqual([{ kind: 'disconnected', isSignedOut: true }]);
 });

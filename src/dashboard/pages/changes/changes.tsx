@@ -1,13 +1,16 @@
+import { Download, History } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { ActionButton } from '../../actions/action.tsx';
-import { ChangeLine } from '../../components/change-line.tsx';
+import { DataTable } from '../../components/data-table.tsx';
 import { formatDateTime, formatDay, formatTime } from '../../components/format.ts';
-import { usePageTitle, useSearchParams } from '../../components/hooks.ts';
+import { useSearchParams } from '../../components/hooks.ts';
+import { Card, EmptyState, PageHeader } from '../../components/page.tsx';
 import { Pager, usePagination } from '../../components/pager.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { FilterSelect, ClusterFilter } from '../../components/selectors.tsx';
 import type { ChangeRow } from '../../live/fragments.ts';
 import { useQuery } from '../../live/queries.ts';
+import { useClusterNames } from '../../live/use-clusters.ts';
 import { changesTexts as texts } from '../../texts/changes.ts';
 import { changeLabels } from '../../texts/states.ts';
 import { downloadFile, exporters, type ExportFormat } from './export.ts';
@@ -16,7 +19,6 @@ import { changesDocument, collectChanges, readChangeFilter, type ChangeFilter } 
 
 /** Shows the template change history, grouped by day. */
 export function ChangesPage() {
-  usePageTitle(texts.title);
   const [query, change] = useSearchParams();
   const [{ before }] = useState(recordVisit);
   const filter = readChangeFilter(query, before);
@@ -26,18 +28,30 @@ export function ChangesPage() {
   const isFiltered = Object.values(filter).some((value) => value !== null);
   return (
     <>
-      <div class="heading">
-        <h1>{texts.title}</h1>
-        <div class="actions" role="group" aria-label={texts.export}>
-          <ExportButton filter={filter} format="csv" />
-          <ExportButton filter={filter} format="json" />
-        </div>
-      </div>
+      <PageHeader
+        title={texts.title}
+        description={texts.description}
+        actions={
+          <>
+            <ExportButton filter={filter} format="csv" />
+            <ExportButton filter={filter} format="json" />
+          </>
+        }
+      />
       <ChangeFilters query={query} lastVisit={before} isFiltered={isFiltered} change={change} />
       <QueryResult result={result}>
         {({ templateChanges: page }) =>
           page.totalCount === 0 ? (
-            <p class="empty">{isFiltered ? texts.noResults : texts.none}</p>
+            <EmptyState
+              icon={History}
+              title={isFiltered ? texts.noResults : texts.none}
+              docs="concepts.md"
+              action={
+                <a class="button" href={isFiltered ? '/changes' : '/clusters'}>
+                  {isFiltered ? texts.showAll : texts.viewClusters}
+                </a>
+              }
+            />
           ) : (
             <>
               <Timeline changes={page.nodes} />
@@ -64,7 +78,12 @@ function ExportButton({ filter, format }: { filter: ChangeFilter; format: Export
     downloadFile(`template-changes.${format}`, exporters[format](rows));
     return isComplete ? [] : [{ message: texts.truncated(rows.length), field: null }];
   };
-  return <ActionButton action={save}>{texts.save(format.toUpperCase())}</ActionButton>;
+  return (
+    <ActionButton action={save}>
+      <Download />
+      {texts.save(format.toUpperCase())}
+    </ActionButton>
+  );
 }
 
 interface ChangeFiltersProps {
@@ -121,19 +140,48 @@ function ChangeFilters({ query, lastVisit, isFiltered, change }: ChangeFiltersPr
 }
 
 function Timeline({ changes }: { changes: readonly ChangeRow[] }) {
+  const clusters = useClusterNames();
+  const names = texts.columns;
   return groupByDay(changes).map(({ start, rows }) => (
-    <section key={start} aria-labelledby={`day-${start}`}>
-      <h2 id={`day-${start}`}>{formatDay(start)}</h2>
-      <ol class="lines timeline">
-        {rows.map((change) => (
-          <li key={change.id}>
-            <time dateTime={change.at}>{formatTime(Date.parse(change.at))}</time>
-            <span>
-              <ChangeLine change={change} />
-            </span>
-          </li>
-        ))}
-      </ol>
-    </section>
+    <Card key={start} title={formatDay(start)}>
+      <DataTable
+        label={formatDay(start)}
+        rows={rows}
+        getKey={({ id }) => id}
+        columns={[
+          { name: names.template, render: renderTemplate },
+          { name: names.change, render: ({ kind }) => <span class="tag">{changeLabels[kind]}</span> },
+          {
+            name: names.cluster,
+            isMinor: true,
+            render: ({ clusterId }) => clusterId && (clusters[clusterId] ?? clusterId),
+          },
+          { name: names.node, render: ({ fromNode, node }) => [fromNode, node].filter(Boolean).join(' → ') },
+          {
+            name: names.details,
+            isMinor: true,
+            render: ({ detail, runId }) => (
+              <>
+                {detail} {runId !== null && <a href={`/runs/${runId}`}>{texts.run(runId)}</a>}
+              </>
+            ),
+          },
+          { name: names.time, render: ({ at }) => <time dateTime={at}>{formatTime(Date.parse(at))}</time> },
+        ]}
+      />
+    </Card>
   ));
+}
+
+function renderTemplate({ name, vmid, clusterId, template }: ChangeRow) {
+  return (
+    <>
+      {clusterId !== null && template ? (
+        <a href={`/templates/${encodeURIComponent(clusterId)}/${vmid}`}>{name}</a>
+      ) : (
+        name
+      )}{' '}
+      <small>{vmid}</small>
+    </>
+  );
 }

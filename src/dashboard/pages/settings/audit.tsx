@@ -1,9 +1,14 @@
+import { ScrollText } from 'lucide-preact';
+import { useState } from 'preact/hooks';
+import { Checkbox } from '../../actions/fields.tsx';
+import { DataTable } from '../../components/data-table.tsx';
 import { useSearchParams } from '../../components/hooks.ts';
+import { EmptyState } from '../../components/page.tsx';
 import { Pager, usePagination } from '../../components/pager.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { FilterSelect } from '../../components/selectors.tsx';
+import { Sheet } from '../../components/sheet.tsx';
 import { Snippet } from '../../components/snippet.tsx';
-import { Table } from '../../components/table.tsx';
 import { Age } from '../../components/time.tsx';
 import { useQuery } from '../../live/queries.ts';
 import { auditTexts as texts, settingsTexts } from '../../texts/settings.ts';
@@ -16,9 +21,15 @@ export function Audit() {
   const [query, change] = useSearchParams();
   const actor = query['actor'] || null;
   const outcome = outcomes.find((name) => name === query['outcome']) ?? null;
-  const pagination = usePagination(JSON.stringify([actor, outcome]));
+  const includeDryRuns = query['previews'] === 'yes';
+  const pagination = usePagination(JSON.stringify([actor, outcome, includeDryRuns]));
+  const [opened, setOpened] = useState<AuditEvent>();
   const kinds = ['runs', 'clusters'] as const;
-  const result = useQuery(auditDocument, { after: pagination.after, actor, outcome }, { kinds });
+  const result = useQuery(
+    auditDocument,
+    { after: pagination.after, actor, outcome, includeDryRuns },
+    { kinds },
+  );
   return (
     <>
       <search class="filters">
@@ -36,58 +47,89 @@ export function Audit() {
           choices={outcomes.map((name) => [name, texts.outcomes[name][0]])}
           change={(name) => change({ outcome: name })}
         />
+        <Checkbox
+          label={texts.showPreviews}
+          value={includeDryRuns}
+          change={(isOn) => change({ previews: isOn ? 'yes' : undefined })}
+        />
       </search>
       <QueryResult result={result}>
         {({ auditEvents }) =>
           auditEvents.totalCount === 0 ? (
-            <p class="empty">{texts.none}</p>
+            <EmptyState
+              icon={ScrollText}
+              title={texts.none}
+              docs="operations/authentication.md"
+              action={
+                (actor ?? outcome) && (
+                  <a class="button" href="/settings?view=audit">
+                    {texts.clear}
+                  </a>
+                )
+              }
+            />
           ) : (
             <>
-              <AuditTable events={auditEvents.nodes} />
+              <AuditTable events={auditEvents.nodes} open={setOpened} />
               <Pager page={auditEvents} pagination={pagination} />
             </>
           )
         }
       </QueryResult>
+      {opened?.input && (
+        <Sheet title={opened.action} onClose={() => setOpened(undefined)}>
+          <Snippet text={opened.input} />
+        </Sheet>
+      )}
     </>
   );
 }
 
-function AuditTable({ events }: { events: readonly AuditEvent[] }) {
+function AuditTable({ events, open }: { events: readonly AuditEvent[]; open: (event: AuditEvent) => void }) {
   const names = texts.columns;
   return (
-    <Table
+    <DataTable
       label={settingsTexts.views.audit}
       rows={events}
       getKey={({ id }) => id}
       columns={[
-        [
-          names.action,
-          ({ action, runId }) => (runId === null ? action : <a href={`/runs/${runId}`}>{action}</a>),
-        ],
-        [names.actor, ({ actor, clientAddress }) => texts.from(actor, clientAddress)],
-        [
-          names.outcome,
-          ({ outcome, code, count, input }) => (
-            <span>
-              <span class={`tag ${texts.outcomes[outcome][1]}`}>{texts.outcomes[outcome][0]}</span>{' '}
-              {[code, input?.includes('"dryRun":true') && texts.dryRunOnly, count > 1 && texts.times(count)]
-                .filter(Boolean)
-                .join(', ')}
-            </span>
+        {
+          name: names.action,
+          render: ({ action, runId }) => (runId === null ? action : <a href={`/runs/${runId}`}>{action}</a>),
+        },
+        { name: names.target, render: ({ target }) => target },
+        {
+          name: names.actor,
+          render: ({ actor, clientAddress }) => (
+            <>
+              {actor} <small>{clientAddress}</small>
+            </>
           ),
-        ],
-        [names.when, ({ at }) => <Age at={at} />],
-        [
-          names.input,
-          ({ input }) =>
-            input !== null && (
-              <details>
-                <summary>{texts.show}</summary>
-                <Snippet text={input} />
-              </details>
+        },
+        {
+          name: names.outcome,
+          render: ({ outcome, code, count, dryRun }) => (
+            <>
+              <span class={`tag ${texts.outcomes[outcome][1]}`}>{texts.outcomes[outcome][0]}</span>{' '}
+              <small>
+                {[code, dryRun && texts.dryRunOnly, count > 1 && texts.times(count)]
+                  .filter(Boolean)
+                  .join(', ')}
+              </small>
+            </>
+          ),
+        },
+        { name: names.when, render: ({ at }) => <Age at={at} /> },
+        {
+          name: names.input,
+          isActions: true,
+          render: (event) =>
+            event.input !== null && (
+              <button type="button" onClick={() => open(event)}>
+                {texts.show}
+              </button>
             ),
-        ],
+        },
       ]}
     />
   );

@@ -6,6 +6,7 @@ export const webhooksDocument = graphql(`
     webhooks {
       id
       url
+      format
       active
       clusterId
       events
@@ -177,8 +178,8 @@ export const revokeTokenDocument = graphql(
 );
 
 export const auditDocument = graphql(`
-  query Audit($after: String, $actor: String, $outcome: AuditOutcome) {
-    auditEvents(first: 50, after: $after, actor: $actor, outcome: $outcome) {
+  query Audit($after: String, $actor: String, $outcome: AuditOutcome, $includeDryRuns: Boolean) {
+    auditEvents(first: 50, after: $after, actor: $actor, outcome: $outcome, includeDryRuns: $includeDryRuns) {
       totalCount
       pageInfo {
         hasNextPage
@@ -189,6 +190,8 @@ export const auditDocument = graphql(`
         at
         actor
         action
+        target
+        dryRun
         clientAddress
         outcome
         code
@@ -206,8 +209,15 @@ export type Delivery = WebhookNode['deliveries']['nodes'][number];
 export type ApiToken = FragmentOf<typeof tokenFields>;
 export type AuditEvent = ResultOf<typeof auditDocument>['auditEvents']['nodes'][number];
 
+/** Connects a tab to the create button in the page header. */
+export interface CreationProps {
+  readonly isCreating: boolean;
+  setCreating(isCreating: boolean): void;
+}
+
 export interface WebhookForm {
   readonly url: string;
+  readonly format: Webhook['format'];
   readonly secret: string;
   /** The cluster ID, or an empty string to include all clusters. */
   readonly clusterId: string;

@@ -1,44 +1,62 @@
+import { Plus } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import { isOption } from '../../actions/input-parsers.ts';
+import { DataTable } from '../../components/data-table.tsx';
 import { Fact } from '../../components/fact.tsx';
 import { formatDuration } from '../../components/format.ts';
-import { usePageTitle, useSearchParams } from '../../components/hooks.ts';
+import { useSearchParams } from '../../components/hooks.ts';
+import { Card, PageHeader } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
-import { ViewSwitcher } from '../../components/selectors.tsx';
-import { Table } from '../../components/table.tsx';
 import { Age } from '../../components/time.tsx';
-import { graphql } from '../../live/graphql.ts';
+import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
-import { session } from '../../live/session.ts';
-import { roleLabels, settingsTexts as texts } from '../../texts/settings.ts';
+import { canActAs, session } from '../../live/session.ts';
+import { roleLabels, settingsTexts as texts, tokensTexts, webhooksTexts } from '../../texts/settings.ts';
 import { Audit } from './audit.tsx';
 import { Tokens } from './tokens.tsx';
 import { Webhooks } from './webhooks.tsx';
+
+const createLabels: Readonly<Record<string, string>> = {
+  webhooks: webhooksTexts.create,
+  tokens: tokensTexts.create,
+};
 
 /**
  * Shows details of the user and the server. Administrators with access to all clusters also see webhooks,
  * tokens and the audit log.
  */
 export function SettingsPage() {
-  usePageTitle(texts.title);
+  const [isCreating, setCreating] = useState(false);
   const [query, change] = useSearchParams();
   const viewer = session.state.value.data?.viewer;
   const isAdmin = viewer?.role === 'ADMIN' && viewer.clusterIds === null;
-  const view = isAdmin ? (query['view'] ?? 'server') : 'server';
+  const requested = query['view'];
+  const view = isAdmin && isOption(texts.views, requested) ? requested : 'server';
+  const tabs = {
+    label: texts.viewsLabel,
+    views: texts.views,
+    view,
+    change: (name: string) => change({ view: name === 'server' ? undefined : name }),
+  };
+  const createLabel = canActAs('ADMIN') && createLabels[view];
   return (
     <>
-      <div class="heading">
-        <h1>{texts.title}</h1>
-        {isAdmin && (
-          <ViewSwitcher
-            label={texts.viewsLabel}
-            views={texts.views}
-            view={view}
-            change={(name) => change({ view: name === 'server' ? undefined : name })}
-          />
-        )}
-      </div>
-      {view === 'webhooks' && <Webhooks />}
-      {view === 'tokens' && <Tokens />}
+      <PageHeader
+        title={texts.title}
+        description={texts.description}
+        tabs={isAdmin ? tabs : undefined}
+        actions={
+          createLabel && (
+            <button type="button" class="primary" onClick={() => setCreating(true)}>
+              <Plus />
+              {createLabel}
+            </button>
+          )
+        }
+      />
+      {view === 'webhooks' && <Webhooks isCreating={isCreating} setCreating={setCreating} />}
+      {view === 'tokens' && <Tokens isCreating={isCreating} setCreating={setCreating} />}
       {view === 'audit' && <Audit />}
       {view === 'server' && viewer && <ServerInfo viewer={viewer} isAdmin={isAdmin} />}
     </>
@@ -47,6 +65,14 @@ export function SettingsPage() {
 
 const serverDocument = graphql(`
   query Server($isAdmin: Boolean!) {
+    servers {
+      host
+      pid
+      startedAt
+      clusters {
+        name
+      }
+    }
     server {
       version
       mode
@@ -67,6 +93,7 @@ const serverDocument = graphql(`
 interface ServerInfoProps {
   readonly viewer: {
     readonly name: string;
+    readonly isAnonymous: boolean;
     readonly role: keyof typeof roleLabels;
     readonly clusterIds: readonly string[] | null;
   };
@@ -76,48 +103,80 @@ interface ServerInfoProps {
 function ServerInfo({ viewer, isAdmin }: ServerInfoProps) {
   const result = useQuery(serverDocument, { isAdmin }, { kinds: ['clusters', 'runs'] });
   return (
-    <>
-      <h2>{texts.you}</h2>
-      <dl class="facts">
-        <Fact name={texts.name}>{viewer.name}</Fact>
-        <Fact name={texts.role}>{roleLabels[viewer.role]}</Fact>
-        <Fact name={texts.clusters}>{viewer.clusterIds?.join(', ') ?? texts.allClusters}</Fact>
-      </dl>
-      <QueryResult result={result}>
-        {({ server }) => (
-          <>
-            <h2>{texts.server}</h2>
-            <dl class="facts">
-              <Fact name={texts.version}>{server.version}</Fact>
-              <Fact name={texts.mode}>{texts.modes[server.mode]}</Fact>
-              <Fact name={texts.database}>{texts.databases[server.database]}</Fact>
-              <Fact name={texts.started}>
-                <Age at={server.startedAt} />
-              </Fact>
-              <Fact name={texts.scans}>{renderSchedule(server.scanInterval, server.nextScanAt)}</Fact>
-              <Fact name={texts.replications}>
-                {renderSchedule(server.replicationInterval, server.nextRunAt)}
-              </Fact>
-            </dl>
-            {server.settings && (
-              <>
-                <h2>{texts.effective}</h2>
-                <p>{texts.effectiveHint}</p>
-                <Table
-                  label={texts.effective}
-                  rows={server.settings}
-                  getKey={({ name }) => name}
-                  columns={[
-                    [texts.setting, ({ name }) => <code>{name}</code>],
-                    [texts.value, ({ value }) => value],
-                  ]}
-                />
-              </>
-            )}
-          </>
-        )}
-      </QueryResult>
-    </>
+    <QueryResult result={result}>
+      {({ server, servers }) => (
+        <>
+          <div class="grid">
+            <Card title={texts.server}>
+              <dl class="facts">
+                <Fact name={texts.version}>{server.version}</Fact>
+                <Fact name={texts.mode}>{texts.modes[server.mode]}</Fact>
+                <Fact name={texts.database}>{texts.databases[server.database]}</Fact>
+                <Fact name={texts.started}>
+                  <Age at={server.startedAt} />
+                </Fact>
+                <Fact name={texts.scans}>{renderSchedule(server.scanInterval, server.nextScanAt)}</Fact>
+                <Fact name={texts.replications}>
+                  {renderSchedule(server.replicationInterval, server.nextRunAt)}
+                </Fact>
+              </dl>
+            </Card>
+            <Card title={texts.you}>
+              <dl class="facts">
+                <Fact name={texts.name}>{viewer.isAnonymous ? texts.anonymous : viewer.name}</Fact>
+                <Fact name={texts.role}>{roleLabels[viewer.role]}</Fact>
+                <Fact name={texts.clusters}>{viewer.clusterIds?.join(', ') ?? texts.allClusters}</Fact>
+              </dl>
+            </Card>
+          </div>
+          {servers.length > 0 && <ServerList servers={servers} />}
+          {server.settings && (
+            <Card title={texts.effective} actions={<small>{texts.effectiveHint}</small>}>
+              <DataTable
+                label={texts.effective}
+                hasFilter
+                rows={server.settings}
+                getKey={({ name }) => name}
+                columns={[
+                  {
+                    name: texts.setting,
+                    value: ({ name }) => name,
+                    render: ({ name }) => <code>{name}</code>,
+                  },
+                  {
+                    name: texts.value,
+                    value: ({ value }) => value,
+                    render: ({ value }) => <span class="breakable">{value}</span>,
+                  },
+                ]}
+              />
+            </Card>
+          )}
+        </>
+      )}
+    </QueryResult>
+  );
+}
+
+function ServerList({ servers }: Pick<ResultOf<typeof serverDocument>, 'servers'>) {
+  return (
+    <Card title={texts.servers}>
+      <DataTable
+        label={texts.servers}
+        rows={servers}
+        getKey={({ host, pid, startedAt }) => `${host} ${pid} ${startedAt}`}
+        columns={[
+          { name: texts.host, value: ({ host }) => host },
+          { name: texts.clusters, value: ({ clusters }) => clusters.map(({ name }) => name).join(', ') },
+          {
+            name: texts.started,
+            value: ({ startedAt }) => startedAt,
+            render: ({ startedAt }) => <Age at={startedAt} />,
+          },
+          { name: texts.pid, isNumeric: true, value: ({ pid }) => pid },
+        ]}
+      />
+    </Card>
   );
 }
 

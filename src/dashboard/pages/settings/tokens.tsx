@@ -1,11 +1,13 @@
+import { KeyRound } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { bindForm, ChecksField, SelectField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
+import { DataTable } from '../../components/data-table.tsx';
+import { EmptyState } from '../../components/page.tsx';
 import { Pager, usePagination } from '../../components/pager.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Sheet } from '../../components/sheet.tsx';
 import { Snippet } from '../../components/snippet.tsx';
-import { Table } from '../../components/table.tsx';
 import { Age } from '../../components/time.tsx';
 import { send } from '../../live/client.ts';
 import { useQuery } from '../../live/queries.ts';
@@ -18,26 +20,31 @@ import {
   rotateTokenDocument,
   tokensDocument,
   type ApiToken,
+  type CreationProps,
   type TokenForm,
 } from './documents.ts';
 
-type OpenDialog = { readonly kind: 'new' } | { readonly kind: 'rotate' | 'revoke'; readonly token: ApiToken };
+interface OpenDialog {
+  readonly kind: 'rotate' | 'revoke';
+  readonly token: ApiToken;
+}
 
 /** Lists API tokens and lets administrators create, rotate and revoke them. */
-export function Tokens() {
+export function Tokens({ isCreating, setCreating }: CreationProps) {
   const pagination = usePagination('tokens');
   const result = useQuery(tokensDocument, { after: pagination.after }, { kinds: [] });
   const [opened, setOpened] = useState<OpenDialog>();
   const [secret, setSecret] = useState<string>();
   const close = () => {
     setOpened(undefined);
+    setCreating(false);
     void result.refetch();
   };
   const show = async (token: string) => {
     await ensureSession(token);
     setSecret(token);
   };
-  const change = async ({ kind, token: { id } }: Extract<OpenDialog, { token: ApiToken }>) => {
+  const change = async ({ kind, token: { id } }: OpenDialog) => {
     if (kind === 'revoke') return (await send(revokeTokenDocument, { input: { id } })).revokeToken.userErrors;
     const { token, userErrors } = (await send(rotateTokenDocument, { input: { id } })).rotateToken;
     if (token !== null) await show(token);
@@ -47,36 +54,39 @@ export function Tokens() {
     <QueryResult result={result}>
       {({ apiTokens }) => (
         <>
-          {canActAs('ADMIN') && (
-            <div class="actions above">
-              <button type="button" class="primary" onClick={() => setOpened({ kind: 'new' })}>
-                {texts.create}
-              </button>
-            </div>
-          )}
           {apiTokens.totalCount === 0 ? (
-            <p class="empty">{texts.none}</p>
+            <EmptyState
+              icon={KeyRound}
+              title={texts.none}
+              docs="operations/authentication.md"
+              action={
+                canActAs('ADMIN') && (
+                  <button type="button" onClick={() => setCreating(true)}>
+                    {texts.createFirst}
+                  </button>
+                )
+              }
+            >
+              {texts.noneHint}
+            </EmptyState>
           ) : (
             <>
               <TokenTable tokens={apiTokens.nodes} open={setOpened} />
               <Pager page={apiTokens} pagination={pagination} />
             </>
           )}
-          {opened?.kind === 'new' && (
-            <NewToken isFirst={apiTokens.totalCount === 0} onCreated={show} onClose={close} />
-          )}
-          {opened && opened.kind !== 'new' && (
+          {isCreating && <NewToken isFirst={apiTokens.totalCount === 0} onCreated={show} onClose={close} />}
+          {opened && (
             <FormSheet
-              title={texts[opened.kind]}
-              start={texts[opened.kind]}
-              isDestructive
+              title={texts[`${opened.kind}Token`]}
+              start={texts[`${opened.kind}Token`]}
+              warning={texts[`${opened.kind}Hint`](opened.token.name)}
+              success={texts.done[opened.kind]}
               action={() => change(opened)}
               onClose={close}
-            >
-              <p>{texts[`${opened.kind}Hint`](opened.token.name)}</p>
-            </FormSheet>
+            />
           )}
-          {secret !== undefined && !opened && (
+          {secret !== undefined && !opened && !isCreating && (
             <Sheet title={texts.secretTitle} onClose={() => setSecret(undefined)}>
               <p>{texts.secretHint}</p>
               <Snippet text={secret} label={texts.secretTitle} />
@@ -89,28 +99,40 @@ export function Tokens() {
 }
 
 function TokenTable({ tokens, open }: { tokens: readonly ApiToken[]; open: (dialog: OpenDialog) => void }) {
+  const clusters = useClusterNames();
   const names = texts.columns;
   return (
-    <Table
-      label={names.name}
+    <DataTable
+      label={texts.title}
       rows={tokens}
       getKey={({ id }) => id}
       columns={[
-        [names.name, ({ name }) => name],
-        [names.role, ({ role }) => roleLabels[role].split(':')[0]],
-        [names.clusters, ({ clusterIds }) => clusterIds?.join(', ') ?? texts.all],
-        [
-          names.state,
-          ({ state, expiresAt }) => (
+        { name: names.name, value: ({ name }) => name },
+        { name: names.role, value: ({ role }) => roleLabels[role].split(':')[0] },
+        {
+          name: names.clusters,
+          isMinor: true,
+          value: ({ clusterIds }) => clusterIds?.map((id) => clusters[id] ?? id).join(', ') ?? texts.all,
+        },
+        {
+          name: names.state,
+          value: ({ state, expiresAt }) => `${state} ${expiresAt}`,
+          render: ({ state, expiresAt }) => (
             <span class={`tag ${texts.states[state][1]}`}>
               {texts.states[state][0]} {state === 'ACTIVE' && <Age at={expiresAt} />}
             </span>
           ),
-        ],
-        [names.used, ({ lastUsedAt }) => <Age at={lastUsedAt} fallback={texts.never} />],
-        [
-          names.actions,
-          (token) =>
+        },
+        {
+          name: names.used,
+          isMinor: true,
+          value: ({ lastUsedAt }) => lastUsedAt,
+          render: ({ lastUsedAt }) => <Age at={lastUsedAt} fallback={texts.never} />,
+        },
+        {
+          name: names.actions,
+          isActions: true,
+          render: (token) =>
             canActAs('ADMIN') &&
             token.state !== 'REVOKED' && (
               <div class="actions">
@@ -122,7 +144,7 @@ function TokenTable({ tokens, open }: { tokens: readonly ApiToken[]; open: (dial
                 </button>
               </div>
             ),
-        ],
+        },
       ]}
     />
   );

@@ -1,12 +1,15 @@
+import { Bell } from 'lucide-preact';
 import { useState } from 'preact/hooks';
 import { ActionButton } from '../../actions/action.tsx';
 import { bindForm, ChecksField, SelectField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
+import { DataTable } from '../../components/data-table.tsx';
+import { EmptyState } from '../../components/page.tsx';
 import { Pager, usePagination } from '../../components/pager.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Sheet } from '../../components/sheet.tsx';
-import { Table } from '../../components/table.tsx';
 import { Age } from '../../components/time.tsx';
+import { showToast } from '../../components/toasts.tsx';
 import { send } from '../../live/client.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
@@ -19,21 +22,24 @@ import {
   testWebhookDocument,
   updateWebhookDocument,
   webhooksDocument,
+  type CreationProps,
   type Delivery,
   type Webhook,
   type WebhookForm,
 } from './documents.ts';
 
-type OpenDialog =
-  | { readonly kind: 'new' }
-  | { readonly kind: 'delete' | 'deliveries'; readonly webhook: Webhook };
+interface OpenDialog {
+  readonly kind: 'edit' | 'delete' | 'deliveries';
+  readonly webhook: Webhook;
+}
 
 /** Renders the settings view where administrators manage webhooks and inspect deliveries. */
-export function Webhooks() {
+export function Webhooks({ isCreating, setCreating }: CreationProps) {
   const result = useQuery(webhooksDocument, {}, { kinds: [] });
   const [opened, setOpened] = useState<OpenDialog>();
   const close = () => {
     setOpened(undefined);
+    setCreating(false);
     void result.refetch();
   };
   const remove = async (id: string) =>
@@ -42,19 +48,26 @@ export function Webhooks() {
     <QueryResult result={result}>
       {({ webhooks }) => (
         <>
-          {canActAs('ADMIN') && (
-            <div class="actions above">
-              <button type="button" class="primary" onClick={() => setOpened({ kind: 'new' })}>
-                {texts.create}
-              </button>
-            </div>
-          )}
           {webhooks.length === 0 ? (
-            <p class="empty">{texts.none}</p>
+            <EmptyState
+              icon={Bell}
+              title={texts.none}
+              docs="guides/webhooks.md"
+              action={
+                canActAs('ADMIN') && (
+                  <button type="button" onClick={() => setCreating(true)}>
+                    {texts.createFirst}
+                  </button>
+                )
+              }
+            >
+              {texts.noneHint}
+            </EmptyState>
           ) : (
             <WebhookTable webhooks={webhooks} open={setOpened} onDone={result.refetch} />
           )}
-          {opened?.kind === 'new' && <NewWebhook onClose={close} />}
+          {isCreating && <WebhookSheet onClose={close} />}
+          {opened?.kind === 'edit' && <WebhookSheet webhook={opened.webhook} onClose={close} />}
           {opened?.kind === 'deliveries' && (
             <Sheet title={`${texts.deliveries}: ${opened.webhook.url}`} onClose={close}>
               <Deliveries id={opened.webhook.id} />
@@ -62,14 +75,13 @@ export function Webhooks() {
           )}
           {opened?.kind === 'delete' && (
             <FormSheet
-              title={texts.delete}
-              start={texts.delete}
-              isDestructive
+              title={texts.deleteWebhook}
+              start={texts.deleteWebhook}
+              warning={texts.deleteHint(opened.webhook.url)}
+              success={texts.deleted}
               action={() => remove(opened.webhook.id)}
               onClose={close}
-            >
-              <p>{texts.deleteHint(opened.webhook.url)}</p>
-            </FormSheet>
+            />
           )}
         </>
       )}
@@ -86,48 +98,63 @@ interface WebhookTableProps {
 function WebhookTable({ webhooks, open, onDone }: WebhookTableProps) {
   const names = texts.columns;
   return (
-    <Table
+    <DataTable
       label={texts.title}
       rows={webhooks}
       getKey={({ id }) => id}
       columns={[
-        [names.url, ({ url }) => url],
-        [names.events, describeSubscriptions],
-        [
-          names.state,
-          ({ active }) => (
+        {
+          name: names.url,
+          value: ({ url }) => url,
+          render: ({ url }) => <span class="breakable">{url}</span>,
+        },
+        { name: names.format, value: ({ format }) => texts.formats[format] },
+        { name: names.events, isMinor: true, value: describeSubscriptions },
+        {
+          name: names.state,
+          value: ({ active }) => Number(active),
+          render: ({ active }) => (
             <span class={active ? 'tag good' : 'tag'}>{active ? texts.active : texts.inactive}</span>
           ),
-        ],
-        [names.created, ({ createdAt }) => <Age at={createdAt} />],
-        [
-          names.actions,
-          (webhook) => (
+        },
+        {
+          name: names.created,
+          isMinor: true,
+          value: ({ createdAt }) => createdAt,
+          render: ({ createdAt }) => <Age at={createdAt} />,
+        },
+        {
+          name: names.actions,
+          isActions: true,
+          render: (webhook) => (
             <div class="actions">
               <button type="button" onClick={() => open({ kind: 'deliveries', webhook })}>
                 {texts.deliveries}
               </button>
-              {canActAs('ADMIN') && <WebhookButtons webhook={webhook} onDone={onDone} />}
               {canActAs('ADMIN') && (
-                <button type="button" class="danger" onClick={() => open({ kind: 'delete', webhook })}>
-                  {texts.delete}
-                </button>
+                <>
+                  <WebhookButtons webhook={webhook} onDone={onDone} />
+                  <button type="button" onClick={() => open({ kind: 'edit', webhook })}>
+                    {texts.edit}
+                  </button>
+                  <button type="button" class="danger" onClick={() => open({ kind: 'delete', webhook })}>
+                    {texts.delete}
+                  </button>
+                </>
               )}
             </div>
           ),
-        ],
+        },
       ]}
     />
   );
 }
 
 function WebhookButtons({ webhook, onDone }: { webhook: Webhook; onDone: () => Promise<void> }) {
-  const [successMessage, setSuccessMessage] = useState<string>();
   const { id, active } = webhook;
   const test = async () => {
-    setSuccessMessage(undefined);
     const { test: result, userErrors } = (await send(testWebhookDocument, { input: { id } })).testWebhook;
-    if (result?.delivered) setSuccessMessage(texts.tested(result.status));
+    if (result?.delivered) showToast(texts.tested(result.status));
     const hasFailed = result && !result.delivered;
     return hasFailed ? [{ message: result.error ?? texts.notDelivered, field: null }] : userErrors;
   };
@@ -139,11 +166,6 @@ function WebhookButtons({ webhook, onDone }: { webhook: Webhook; onDone: () => P
   return (
     <>
       <ActionButton action={test}>{texts.test}</ActionButton>
-      {successMessage !== undefined && (
-        <span class="tag good" role="status">
-          {successMessage}
-        </span>
-      )}
       <ActionButton action={toggle}>{active ? texts.disable : texts.enable}</ActionButton>
     </>
   );
@@ -154,29 +176,50 @@ function describeSubscriptions({ events, kinds, clusterId }: Webhook): string {
   return texts.onlyCluster(labels.join(', ') || texts.everything, clusterId);
 }
 
-function NewWebhook({ onClose }: { onClose: () => void }) {
+/** Renders the form that edits `webhook`, or creates a webhook if none is given. */
+function WebhookSheet({ webhook, onClose }: { webhook?: Webhook; onClose: () => void }) {
   const clusters = useClusterNames();
-  const [form, setForm] = useState<WebhookForm>(() => ({
-    url: '',
-    secret: generateSecret(),
-    clusterId: '',
-    events: [],
-    kinds: [],
-  }));
+  const [form, setForm] = useState(() => toWebhookForm(webhook));
   const bind = bindForm(form, setForm, texts.fields);
-  const create = async () => {
+  const save = async () => {
     const input = { ...form, url: form.url.trim(), clusterId: form.clusterId || null };
-    return (await send(createWebhookDocument, { input })).createWebhook.userErrors;
+    if (!webhook) return (await send(createWebhookDocument, { input })).createWebhook.userErrors;
+    const changes = {
+      ...input,
+      id: webhook.id,
+      url: input.url === webhook.url ? undefined : input.url,
+      secret: input.secret || undefined,
+    };
+    return (await send(updateWebhookDocument, { input: changes })).updateWebhook.userErrors;
   };
   return (
-    <FormSheet title={texts.create} start={texts.create} action={create} onClose={onClose}>
+    <FormSheet
+      title={webhook ? texts.editWebhook : texts.create}
+      start={texts.save}
+      success={texts.saved}
+      action={save}
+      onClose={onClose}
+    >
       <TextField {...bind('url')} type="url" isRequired />
-      <TextField {...bind('secret')} isRequired />
+      <SelectField {...bind('format')} labels={texts.formats} />
+      {form.format === 'JSON' &&
+        (webhook ? (
+          <TextField {...bind('secret')} hint={texts.keepSecret} />
+        ) : (
+          <TextField {...bind('secret')} isRequired />
+        ))}
       <SelectField {...bind('clusterId')} labels={{ '': texts.allClusters, ...clusters }} />
       <ChecksField {...bind('events')} labels={texts.events} />
       <ChecksField {...bind('kinds')} labels={texts.kinds} />
     </FormSheet>
   );
+}
+
+function toWebhookForm(webhook: Webhook | undefined): WebhookForm {
+  if (!webhook)
+    return { url: '', format: 'JSON', secret: generateSecret(), clusterId: '', events: [], kinds: [] };
+  const { url, format, clusterId, events, kinds } = webhook;
+  return { url, format, secret: '', clusterId: clusterId ?? '', events, kinds };
 }
 
 /** Generates a secret in the Standard Webhooks format. */
@@ -195,26 +238,27 @@ function Deliveries({ id }: { id: string }) {
     <QueryResult result={result}>
       {({ node }) => {
         const page = node && 'deliveries' in node ? node.deliveries : undefined;
-        if (!page || page.totalCount === 0) return <p class="empty">{deliveriesTexts.none}</p>;
+        if (!page || page.totalCount === 0)
+          return <EmptyState title={deliveriesTexts.none} docs="guides/webhooks.md" />;
         return (
           <>
-            <Table
+            <DataTable
               label={texts.deliveries}
               rows={page.nodes}
               getKey={(delivery) => delivery.id}
               columns={[
-                [names.event, describeDelivery],
-                [
-                  names.state,
-                  ({ state }) => (
+                { name: names.event, render: describeDelivery },
+                {
+                  name: names.state,
+                  render: ({ state }) => (
                     <span class={`tag ${deliveriesTexts.states[state][1]}`}>
                       {deliveriesTexts.states[state][0]}
                     </span>
                   ),
-                ],
-                [names.attempts, ({ attempts }) => attempts],
-                [names.result, ({ lastStatus, lastError }) => lastError ?? lastStatus],
-                [names.queued, ({ createdAt }) => <Age at={createdAt} />],
+                },
+                { name: names.attempts, isNumeric: true, render: ({ attempts }) => attempts },
+                { name: names.result, render: ({ lastStatus, lastError }) => lastError ?? lastStatus },
+                { name: names.queued, render: ({ createdAt }) => <Age at={createdAt} /> },
               ]}
             />
             <Pager page={page} pagination={pagination} />

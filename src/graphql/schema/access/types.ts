@@ -1,5 +1,5 @@
 import * as stored from '../../../../prisma/generated/sqlite/enums.ts';
-import type { Caller } from '../../../access/caller.ts';
+import { localAdmin, type Caller } from '../../../access/caller.ts';
 import { getTokenState, parseTokenClusters } from '../../../access/token.ts';
 import { all, sql } from '../../../store/sql/sql.ts';
 import { readCallerUncached, readTimeUncached } from '../../context.ts';
@@ -109,6 +109,10 @@ const ViewerRef = builder.objectRef<Caller>('Viewer').implement({
   fields: (t) => ({
     name: t.exposeString('name', { description: 'Name of the token or signed-in user.' }),
     role: t.expose('role', { type: AccessRole, description: "The caller's role." }),
+    isAnonymous: t.boolean({
+      description: 'Whether the caller has access without credentials because authentication is off.',
+      resolve: (caller) => caller === localAdmin,
+    }),
     clusterIds: t.exposeStringList('clusters', {
       nullable: true,
       description: 'Clusters that the caller is restricted to. Null if unrestricted.',

@@ -1,0 +1,88 @@
+import { BookOpen, Braces, Keyboard, Menu, X } from 'lucide-preact';
+import { useLocation } from 'preact-iso/router';
+import { useRef } from 'preact/hooks';
+import { DocsLink } from '../components/page.tsx';
+import icon from '../icon.svg';
+import { printMainQuery } from '../live/queries.ts';
+import { hasGraphiql } from '../live/session.ts';
+import { withBasePath } from '../live/urls.ts';
+import { layoutTexts as texts } from '../texts/layout.ts';
+import { pages } from './pages.ts';
+import { overlay } from './shortcuts.tsx';
+
+const groups = [...Map.groupBy(pages, ({ group }) => group)];
+
+/** Renders the main navigation. */
+export function Sidebar() {
+  const { path } = useLocation();
+  const [section] = path.slice(withBasePath('/').length).split('/');
+  return (
+    <nav class="sidebar" aria-label={texts.pages}>
+      <a class="brand" href="/">
+        <img src={icon} alt="" width="24" height="24" />
+        Template Hub
+      </a>
+      {groups.map(([group, members]) => (
+        <div key={group}>
+          {group && <small>{group}</small>}
+          {members.map(({ path: page, name, Icon }) => (
+            <a key={page} href={page} aria-current={page === `/${section}` ? 'page' : undefined}>
+              <Icon />
+              {name}
+            </a>
+          ))}
+        </div>
+      ))}
+      <div class="sidebar-help">
+        <DocsLink path="README.md">
+          <BookOpen />
+          {texts.docs}
+        </DocsLink>
+        {hasGraphiql.value && <GraphiqlLink />}
+        <button type="button" onClick={() => (overlay.value = 'keys')}>
+          <Keyboard />
+          {texts.keys}
+        </button>
+      </div>
+    </nav>
+  );
+}
+
+/** Renders the button that opens the navigation on narrow screens. Any click closes the drawer again. */
+export function Drawer() {
+  const dialog = useRef<HTMLDialogElement>(null);
+  return (
+    <>
+      <button
+        type="button"
+        class="plain drawer-button"
+        aria-label={texts.openMenu}
+        onClick={() => dialog.current?.showModal()}
+      >
+        <Menu />
+      </button>
+      <dialog ref={dialog} class="drawer" aria-label={texts.pages} onClick={() => dialog.current?.close()}>
+        <button type="button" class="plain" aria-label={texts.closeMenu}>
+          <X />
+        </button>
+        <Sidebar />
+      </dialog>
+    </>
+  );
+}
+
+/**
+ * Renders a link that opens the page's main query in GraphiQL. The URL is built only when the user focuses or
+ * presses the link.
+ */
+function GraphiqlLink() {
+  const updateHref = ({ currentTarget }: { readonly currentTarget: HTMLAnchorElement }) => {
+    currentTarget.href = withBasePath(`/graphiql?${new URLSearchParams({ query: printMainQuery() })}`);
+  };
+  return (
+    <a href="/graphiql" title={texts.graphiqlHint} onPointerDown={updateHref} onFocus={updateHref}>
+      <Braces />
+      {texts.graphiql}
+    </a>
+  );
+}

@@ -1,0 +1,98 @@
+/** Tests the navigation, the shared components and the administration pages. */
+import { readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
+
+test('the dashboard has at most 250 kB of gzipped JavaScript', () => {
+  const assets = join(import.meta.dirname, '..', '..', 'dist', 'dashboard', 'assets');
+  const scripts = readdirSync(assets).filter((name) => name.endsWith('.js'));
+  expect(scripts).not.toEqual([]);
+  expect(
+    scripts.reduce((bytes, name) => bytes + statSync(join(assets, `${name}.gz`)).size, 0),
+  ).toBeLessThanOrEqual(250_000);
+});
+
+describe('the dashboard layout', { timeout: 60_000 }, () => {
+  let dashboard: Dashboard;
+  let page: Page;
+  beforeAll(async () => {
+    dashboard = await openDashboard({ speed: 200, config: { webhookAllow: ['127.0.0.1'] } });
+    await dashboard.hub().replicator?.settled();
+    page = await dashboard.open('/settings');
+  });
+  afterAll(() => dashboard.close());
+
+  const go = (path: string) => page.goto(`${dashboard.url}${path}`);
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
+
+  test('filters and sorts a table', async () => {
+    const names = page.getByRole('table', { name: 'Effective configuration' }).getByRole('rowheader');
+    await page.getByRole('searchbox').fill('n_interval');
+    await press('Setting');
+    expect(await names.allInnerTexts()).toEqual(['REPLICATION_INTERVAL', 'SCAN_INTERVAL']);
+    await press('Setting');
+    expect(await names.allInnerTexts()).toEqual(['SCAN_INTERVAL', 'REPLICATION_INTERVAL']);
+  });
+
+  test('skips to the content without leaving the page', async () => {
+    await page.getByRole('link', { name: 'Skip to content' }).press('Enter');
+    expect(await page.locator('main:focus h1').innerText()).toBe('Administration');
+  });
+
+  test('links to the bundled documentation', async () => {
+    const href = await page.getByRole('link', { name: 'Documentation' }).getAttribute('href');
+    const response = await fetch(`${dashboard.url}${href}`);
+    expect(await response.text()).toContain('href="guides/classes.html"');
+  });
+
+  test('closes the drawer after navigating on a phone', async () => {
+    await page.setViewportSize({ width: 390, height: 800 });
+    await press('Open navigation');
+    await page.getByRole('link', { name: 'Activity' }).click();
+    await page.getByRole('heading', { name: 'Activity' }).waitFor();
+    expect(await page.getByRole('dialog').count()).toBe(0);
+    await page.setViewportSize({ width: 1400, height: 800 });
+  });
+
+  test('finds a class by the name of a student', async () => {
+    const query = `mutation { createClass(input: { name: "Linux", clusterId: "alpha", sourceVmid: 9000, roster: "Ada Lovelace" }) { userErrors { code } } }`;
+    await page.request.post(`${dashboard.url}/graphql`, { data: { query } });
+    await page.getByRole('button', { name: 'Search' }).click();
+    await page.getByRole('dialog').getByRole('searchbox').pressSequentially('ada l');
+    await page.getByRole('link', { name: 'Ada Lovelace' }).click();
+    expect(page.url()).toBe(`${dashboard.url}/classes/1`);
+  });
+
+  test('changes the format of a webhook', async () => {
+    await go('/settings?view=webhooks');
+    await press('New webhook');
+    await page.getByLabel('URL').fill('http://127.0.0.1:9/');
+    await press('Save webhook');
+    await press('Edit');
+    await page.getByLabel('Format').selectOption('Discord');
+    await press('Save webhook');
+    await page.getByRole('cell', { name: 'Discord' }).waitFor();
+    expect(await page.locator('.toast').innerText()).toContain('Webhook saved');
+  });
+
+  test('shows the target of an action in the audit log', async () => {
+    await press('Audit log');
+    const row = page.getByRole('row', { name: 'createClass' });
+    expect(await row.locator('[data-name=Target]').innerText()).toContain('alpha');
+  });
+
+  test('removes the authentication banner when the first token is created', async () => {
+    await page.getByRole('link', { name: 'Turn on authentication' }).click();
+    await press('Create the first token');
+    await page.getByLabel('Name').fill('admin');
+    await page.keyboard.press('Enter');
+    expect(await page.getByRole('dialog', { name: 'Your new token' }).innerText()).toContain('thub_');
+    await page.locator('.auth-banner').waitFor({ state: 'detached' });
+  });
+
+  test('causes no external requests, CSP violations or page errors', () => {
+    expect(dashboard.violations).toEqual([]);
+  });
+});
