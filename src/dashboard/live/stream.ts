@@ -26,7 +26,7 @@ export function subscribeToActivity(
   emit: (event: StreamEvent) => void,
 ): () => void {
   // The client's own retries would repeat the first cursor, and would stop when a server shuts down cleanly.
-  const client = createClient({ url, retryAttempts: 0 });
+  const client = createClient({ url, retryAttempts: 0, fetchFn: fetchStream });
   let after: string | null = null;
   let delay = reconnectDelaysMs.first;
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -65,4 +65,14 @@ export function subscribeToActivity(
     delay = reconnectDelaysMs.first;
     if (timer !== undefined) connect();
   };
+}
+
+/**
+ * Fetches a stream and reports its end as an error. Otherwise, graphql-sse waits forever if the response ends
+ * directly after an event, without a `complete` message.
+ */
+async function fetchStream(url: string, options: RequestInit): Promise<Response> {
+  const response = await fetch(url, options);
+  const failAtEnd = new TransformStream({ flush: (stream) => stream.error(new Error('The stream ended')) });
+  return new Response(response.body?.pipeThrough(failAtEnd), response);
 }
