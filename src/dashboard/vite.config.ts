@@ -11,6 +11,8 @@ export default defineConfig({
     outDir: join(import.meta.dirname, '..', '..', 'dist', 'dashboard'),
     emptyOutDir: true,
     target: 'es2024',
+    // These browsers support light-dark(). The fallback for older ones ignores the theme that the user selects.
+    cssTarget: ['chrome123', 'firefox120', 'safari17.5'],
     // The bundle is a single script, so there is nothing to preload.
     modulePreload: false,
     // Never inline assets, because the Content Security Policy blocks data: URLs.

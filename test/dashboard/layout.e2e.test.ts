@@ -41,6 +41,15 @@ describe('the dashboard layout', { timeout: 60_000 }, () => {
     expect(await page.locator('main:focus h1').innerText()).toBe('Administration');
   });
 
+  test('applies the selected theme instead of the system theme', async () => {
+    const readBackground = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
+    const light = await readBackground();
+    await page.getByTitle('User menu').click();
+    await page.getByLabel('Dark').check();
+    await page.keyboard.press('Escape');
+    expect(await readBackground()).not.toBe(light);
+  });
+
   test('links to the bundled documentation', async () => {
     const href = await page.getByRole('link', { name: 'Documentation' }).getAttribute('href');
     const response = await fetch(`${dashboard.url}${href}`);

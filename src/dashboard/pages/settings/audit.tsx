@@ -102,7 +102,7 @@ function AuditTable({ events, open }: { events: readonly AuditEvent[]; open: (ev
           name: names.actor,
           render: ({ actor, clientAddress }) => (
             <>
-              {actor} <small>{clientAddress}</small>
+              {actor} <small class="minor">{clientAddress}</small>
             </>
           ),
         },
