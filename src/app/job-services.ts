@@ -1,11 +1,13 @@
 import {
   classBaseStepHandler,
-  classMachineStepHandler,
+  classStudentStepHandler,
+  classTeacherStepHandler,
   deleteGuestRecords,
   finishClassRun,
   isAttached,
   planPendingRemovals,
   reconcileUntrackedGuests,
+  saveStudentIdentity,
 } from '../features/classes/index.ts';
 import {
   auditOriginalFailure,
@@ -116,12 +118,15 @@ function createJobHandlers(runtime: ReplicationRuntime, links: LinkContext): Job
       TRANSFER: createTransferStepHandler(links),
       UPDATE: createUpdateStepHandler(createRemoteCopyAccess(links)),
       CLASS_BASE: classBaseStepHandler,
-      CLASS_TEACHER: classMachineStepHandler,
-      CLASS_STUDENT: classMachineStepHandler,
+      CLASS_TEACHER: classTeacherStepHandler,
+      CLASS_STUDENT: classStudentStepHandler,
       REMOVE: createRemoveStepHandler({
         isClaimed: isAttached,
         authorizeOriginal: authorizeOriginalRemoval,
-        passGate: authorizeRemoval,
+        passGate: async (context, step, guest) => {
+          await authorizeRemoval(context, step, guest);
+          await saveStudentIdentity(context, step, guest);
+        },
         onFailed: auditOriginalFailure,
         onRemoved: [auditOriginalRemoved, deleteGuestRecords, deletePendingRemoval],
       }),

@@ -23,14 +23,21 @@ export {
   checkRepurposed,
   classifyOwnership,
   findOwnGuest,
+  fingerprintGuest,
   type Ownership,
 } from './ownership.ts';
-export { allocatePhase, pickVmid, readClaimedVmids, readReservedVmids } from './phases/allocate.ts';
+export {
+  allocatePhase,
+  assertPredecessorsDone,
+  pickVmid,
+  readClaimedVmids,
+  readReservedVmids,
+} from './phases/allocate.ts';
 export { clonePhase } from './phases/clone.ts';
 export { configurePhase } from './phases/configure.ts';
 export { convertPhase } from './phases/convert.ts';
 export { migratePhase } from './phases/migrate.ts';
-export { createRegisterPhase, recordCreatedTemplate } from './phases/register.ts';
+export { completeStep, createRegisterPhase, recordCreatedTemplate } from './phases/register.ts';
 export { rollbackPhase } from './phases/rollback.ts';
 export { startPhase } from './phases/start.ts';
 export {

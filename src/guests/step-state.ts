@@ -57,6 +57,10 @@ export const cloneOptionsSchema = z.object({
   start: z.boolean().default(false),
   /** VMID range to allocate from. By default, allocation starts at Proxmox's `nextid`. */
   vmids: vmidRangeSchema.optional(),
+  /** A VMID that is reserved for this guest. `vmids` applies only if another guest or a volume uses it. */
+  vmid: vmidSchema.optional(),
+  /** Number of the student for whom the guest is created. */
+  student: z.int().optional(),
   /** Keys (see `getStorageKey`) of the storages used by the copy. Used to limit concurrency per storage. */
   storages: z.array(z.string()).default([]),
   /** The tokens that identify this step's prerequisites: steps in the same run that must be DONE first. */
@@ -100,6 +104,10 @@ export const removeOptionsSchema = z.object({
   made: z.string().optional(),
   /** Whether the guest was only partially created. If so, its inherited protection flag is cleared. */
   halfMade: z.boolean().default(false),
+  /** Set if a later step creates this student guest again, from the given base template and in the given pool. */
+  reset: z.object({ baseVmid: z.int().optional(), pool: z.string().optional() }).optional(),
+  /** Identifies the guest in place of its lineage marker, which a student can edit (see `fingerprintGuest`). */
+  fingerprint: z.string().optional(),
   /** Why a template is removed. Not set for class guests and incomplete copies. */
   cause: removalCauseSchema.optional(),
   /** The expected identity of the original to remove. `generation` comes from `fingerprintGeneration`. */
@@ -141,6 +149,8 @@ const cloneStateSchema = z.object({
   made: z.string().optional(),
   /** Identity of the clone that will become a template (see `fingerprintIdentity`). */
   identity: z.string().optional(),
+  /** Identity of a class guest, which survives snapshot rollbacks (see `fingerprintMachine`). */
+  machine: z.string().optional(),
   /** VMIDs of the sources from which this step failed to copy. */
   failedSources: z.array(z.int()).optional(),
   /** Fingerprints of the finished template. Set only if other steps may clone that template. */

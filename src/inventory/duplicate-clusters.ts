@@ -64,12 +64,13 @@ export class DuplicateClusterGuard {
    * cluster. Calls are allowed if the cluster's identity is unknown.
    */
   guard(client: ProxmoxClient): ProxmoxClient {
-    const { clusterId, isRoot, clock, random } = client;
+    const { clusterId, isRoot, account, clock, random } = client;
     const { entries } = this.#options;
     if (entries.length < 2 || !entries.some(({ id }) => id === clusterId)) return client;
     return {
       clusterId,
       isRoot,
+      account,
       clock,
       random,
       call: async (call) => {

@@ -147,10 +147,11 @@ export function guardStore(store: Store, lease: Pick<Lease, 'guard'>): Store {
  * before sending, because the process may have stalled since the request was queued.
  */
 export function guardClient(client: ProxmoxClient, lease: Pick<Lease, 'assertHeld'>): ProxmoxClient {
-  const { clusterId, isRoot, clock, random } = client;
+  const { clusterId, isRoot, account, clock, random } = client;
   return {
     clusterId,
     isRoot,
+    account,
     clock,
     random,
     call: (call) => {

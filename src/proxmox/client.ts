@@ -1,3 +1,4 @@
+import { formatTokenId, parseToken } from '../lib/account.ts';
 import type { Clock, Random } from '../lib/clock.ts';
 import { createLimiter, type Limiter } from '../lib/concurrency.ts';
 import { HubError } from '../lib/hub-error.ts';
@@ -45,6 +46,8 @@ export interface ProxmoxClient {
   readonly clusterId: string;
   /** Whether the client logs in as `root@pam` with a password, which some Proxmox operations require. */
   readonly isRoot: boolean;
+  /** The user or token ID, without any secret. */
+  readonly account?: string;
   readonly clock: Clock;
   readonly random: Random;
   call<Result>(call: Call<Result>): Promise<Result>;
@@ -70,6 +73,7 @@ class Client implements ProxmoxClient {
   readonly isRoot: boolean;
   readonly clock: Clock;
   readonly random: Random;
+  readonly account: string | undefined;
   readonly close: () => void;
   readonly #attempts: number;
   readonly #requester: Requester;
@@ -82,6 +86,8 @@ class Client implements ProxmoxClient {
     const { clusterId } = connection;
     this.clusterId = clusterId;
     this.isRoot = connection.token === undefined && connection.user === 'root@pam';
+    const token = parseToken(connection.token ?? '');
+    this.account = token ? formatTokenId(token) : connection.user;
     this.clock = clock;
     this.random = random;
     this.#attempts = attempts;

@@ -3,6 +3,7 @@ import { isTemplate } from './engine/guests.ts';
 import { describeGuestName } from './engine/statistics.ts';
 import { describeVolume } from './engine/volumes.ts';
 import type { Fault } from './faults.ts';
+import type { WorldAcl } from './world/schema.ts';
 
 /** The simulator's internal state, without the delays and permission filtering of the API. */
 export interface SimulatorState {
@@ -16,6 +17,7 @@ export interface ClusterState {
   readonly guests: readonly GuestState[];
   readonly volumes: readonly VolumeState[];
   readonly tasks: readonly TaskState[];
+  readonly acl: readonly WorldAcl[];
   readonly counts: Counts;
   readonly faults: readonly { readonly id: string; readonly fault: Fault }[];
 }
@@ -82,6 +84,7 @@ export function describeCluster(cluster: Cluster): ClusterState {
       status: task.endedAt === undefined ? 'running' : 'stopped',
       exitStatus: task.endedAt === undefined ? undefined : (task.exitStatus ?? 'unexpected status'),
     })),
+    acl: cluster.access.acl,
     counts: { ...cluster.counts },
     faults: cluster.faults.list(),
   };

@@ -36,55 +36,22 @@ function show() {
   return field.hubJson('class', 'show', '1');
 }
 
-describe('resetting a running VM without VM.PowerMgmt', { timeout: 120_000 }, () => {
-  it('warns in the plan, creates the new VM and marks the old one for removal', async () => {
+describe('a running VM without VM.PowerMgmt', { timeout: 120_000 }, () => {
+  it('is not reset, and the error has the commands that grant the privileges', async () => {
     const old = await openClass('pm');
     await run(old);
-    const dry = await field.hub('class', 'reset', '1', '1', '--dry-run');
-    expect(dry.stdout).toMatch(
-      new RegExp(`^  keep +${old} Rust-1 on pve\\d: FORBIDDEN: .*VM\\.PowerMgmt`, 'm'),
-    );
-    const reset = await field.hub('class', 'reset', '1', '1', '--yes');
-    expect(reset.code).toBe(1);
-    expect(find('Rust-1')).toMatchObject([{ vmid: old, running: true }, { running: false }]);
-    expect(await show()).toMatchObject({
-      state: 'DEGRADED',
-      machines: [{ role: 'TEACHER' }, { number: 1, state: 'PRESENT', vmid: find('Rust-1')[1]?.vmid }],
-      pendingRemovals: [{ vmid: old, number: 1, reasonCode: 'FORBIDDEN' }],
-    });
-    expect((await field.hub('class', 'show', '1')).stdout).toMatch(
-      new RegExp(`^! ${old} is pending removal: FORBIDDEN: .*VM\\.PowerMgmt`, 'm'),
-    );
-  });
-
-  it('removes the old VM on the next deployment once the privilege is granted', async () => {
-    const old = await openClass('pm');
-    await run(old);
-    await field.hub('class', 'reset', '1', '1', '--yes');
-    await field.hub('class', 'deploy', '1');
-    expect(find('Rust-1')).toHaveLength(2);
-    await grant('VM.PowerMgmt');
-    expect((await field.hub('class', 'deploy', '1')).code).toBe(0);
-    expect(find('Rust-1')).not.toContainEqual(expect.objectContaining({ vmid: old }));
-    expect(await show()).toMatchObject({ state: 'READY', pendingRemovals: [] });
-  });
-
-  it('removes the old VM in the next replication run once the privilege is granted', async () => {
-    const old = await openClass('pm');
-    await run(old);
-    await field.hub('class', 'reset', '1', '1', '--yes');
-    await field.hub('replicate', 'run');
-    expect(find('Rust-1')).toHaveLength(2);
-    await grant('VM.PowerMgmt');
-    expect((await field.hub('replicate', 'run')).code).toBe(0);
-    expect(find('Rust-1')).not.toContainEqual(expect.objectContaining({ vmid: old }));
-    expect(await show()).toMatchObject({ state: 'READY', pendingRemovals: [] });
+    const { code, stderr } = await field.hub('class', 'reset', '1', '1', '--yes');
+    expect(code).toBe(1);
+    expect(stderr).toMatch(/^pveum role add .*VM\.PowerMgmt.*\npveum acl modify \/vms -user 'hub@pve'/m);
+    expect(find('Rust-1')).toMatchObject([{ vmid: old, running: true }]);
+    await grant('VM.PowerMgmt VM.Config.Network');
+    expect((await field.hub('class', 'reset', '1', '1', '--yes')).code).toBe(0);
+    expect(find('Rust-1')).toMatchObject([{ vmid: old, running: false }]);
   });
 
   it('leaves the class in the DEGRADED state after deletion until all guests of the class are removed', async () => {
     const old = await openClass('pm');
     await run(old);
-    await field.hub('class', 'reset', '1', '1', '--yes');
     const deletion = await field.hub('class', 'delete', '1', '--yes');
     expect(deletion.code).toBe(1);
     expect(await show()).toMatchObject({
@@ -95,6 +62,9 @@ describe('resetting a running VM without VM.PowerMgmt', { timeout: 120_000 }, ()
       ]),
     });
     expect(find('Rust-1')).toMatchObject([{ vmid: old, running: true }]);
+    expect((await field.hub('class', 'show', '1')).stdout).toMatch(
+      new RegExp(`^! ${old} is pending removal: FORBIDDEN`, 'm'),
+    );
     await grant('VM.PowerMgmt');
     expect((await field.hub('replicate', 'run')).code).toBe(0);
     expect(field.state().guests.filter(({ vmid }) => vmid >= 10_000)).toEqual([]);
@@ -110,18 +80,18 @@ describe('an HA-managed VM', { timeout: 120_000 }, () => {
     expect(dry.stdout).toMatch(
       new RegExp(`^  keep +${old} .*HA_MANAGED: .*ha-manager remove vm:${old}`, 'm'),
     );
-    const reset = await field.hub('class', 'reset', '1', '1', '--yes');
-    expect(reset.code).toBe(1);
+    const deletion = await field.hub('class', 'delete', '1', '--yes');
+    expect(deletion.code).toBe(1);
     expect([tasks('qmstop'), tasks('hastop')]).toEqual([0, 0]);
-    expect(find('Rust-1')).toMatchObject([{ vmid: old, running: true }, {}]);
+    expect(find('Rust-1')).toMatchObject([{ vmid: old, running: true }]);
     expect(await show()).toMatchObject({
       state: 'DEGRADED',
-      pendingRemovals: [{ reasonCode: 'HA_MANAGED' }],
+      pendingRemovals: [{ role: 'BASE' }, { reasonCode: 'HA_MANAGED' }],
     });
     await field.control({ do: 'set-guest', vmid: old, ha: null });
-    expect((await field.hub('class', 'deploy', '1')).code).toBe(0);
+    expect((await field.hub('class', 'delete', '1', '--yes')).code).toBe(0);
     expect(find('Rust-1')).not.toContainEqual(expect.objectContaining({ vmid: old }));
-    expect(await show()).toMatchObject({ state: 'READY', pendingRemovals: [] });
+    expect(await show()).toMatchObject({ state: 'DELETED', pendingRemovals: [] });
   });
 
   it('remains pending removal if its HA status is discovered only when Proxmox returns an error', async () => {
@@ -129,10 +99,12 @@ describe('an HA-managed VM', { timeout: 120_000 }, () => {
     const reason = `unable to remove VM ${old} - used in HA resources and purge parameter not set.`;
     const fault = { kind: 'refuse', method: 'DELETE', status: 500, reason } as const;
     await field.control({ do: 'fault-on', fault });
-    expect((await field.hub('class', 'reset', '1', '1', '--yes')).code).toBe(1);
+    expect((await field.hub('class', 'delete', '1', '--yes')).code).toBe(1);
     expect(await show()).toMatchObject({
       state: 'DEGRADED',
-      pendingRemovals: [{ vmid: old, reasonCode: 'HA_MANAGED' }],
+      pendingRemovals: expect.arrayContaining([
+        expect.objectContaining({ vmid: old, reasonCode: 'HA_MANAGED' }),
+      ]),
     });
     await field.control({ do: 'fault-off' });
     expect((await field.hub('class', 'delete', '1', '--yes')).code).toBe(0);
@@ -141,20 +113,12 @@ describe('an HA-managed VM', { timeout: 120_000 }, () => {
 });
 
 describe('protected class guests', { timeout: 120_000 }, () => {
-  it('a protected student VM survives a reset and class deletion, and every plan lists the VM as kept', async () => {
+  it('a protected student VM survives class deletion, and every plan lists the VM as kept', async () => {
     const old = await openClass('prot');
     await run(old, { protection: '1' });
     const kept = new RegExp(`^  keep +${old} Rust-1 on pve\\d: PROTECTED: .*--protection 0`, 'm');
-    for (const args of [
-      ['reset', '1', '1'],
-      ['delete', '1'],
-    ])
-      expect((await field.hub('class', ...args, '--dry-run')).stdout).toMatch(kept);
-    const reset = await field.hub('class', 'reset', '1', '1', '--yes');
-    expect(reset.code).toBe(1);
-    expect(reset.stdout).toMatch(kept);
-    expect((await field.hub('class', 'deploy', '1', '--dry-run')).stdout).toMatch(kept);
-    await field.hub('class', 'delete', '1', '--yes');
+    for (const flag of ['--dry-run', '--yes'])
+      expect((await field.hub('class', 'delete', '1', flag)).stdout).toMatch(kept);
     expect(find('Rust-1')).toMatchObject([{ vmid: old, running: true, config: { protection: '1' } }]);
     expect(tasks('qmstop')).toBe(0);
     expect(await show()).toMatchObject({ state: 'DEGRADED' });
@@ -188,15 +152,15 @@ describe('a VM locked by a backup', { timeout: 120_000 }, () => {
   it('is reported as locked and is removed by the first run after the backup finishes', async () => {
     const old = await openClass('prot');
     await run(old, { lock: 'backup' });
-    expect((await field.hub('class', 'reset', '1', '1', '--dry-run')).stdout).toMatch(/LOCKED: .*\(backup\)/);
-    expect((await field.hub('class', 'reset', '1', '1', '--yes')).code).toBe(1);
+    expect((await field.hub('class', 'delete', '1', '--dry-run')).stdout).toMatch(/LOCKED: .*\(backup\)/);
+    expect((await field.hub('class', 'delete', '1', '--yes')).code).toBe(1);
     expect(tasks('qmstop')).toBe(0);
     expect(await show()).toMatchObject({
       state: 'DEGRADED',
-      pendingRemovals: [{ vmid: old, reasonCode: 'LOCKED' }],
+      pendingRemovals: [{ role: 'BASE' }, { vmid: old, reasonCode: 'LOCKED' }],
     });
     await field.control({ do: 'set-guest', vmid: old, config: { lock: null } });
     expect((await field.hub('replicate', 'run')).code).toBe(0);
-    expect(await show()).toMatchObject({ state: 'READY', pendingRemovals: [] });
+    expect(await show()).toMatchObject({ state: 'DELETED', pendingRemovals: [] });
   });
 });

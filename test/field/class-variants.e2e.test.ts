@@ -85,29 +85,29 @@ describe.each(kinds)('class cleanup (guest type: $kind)', { timeout: 120_000 }, 
     await field.control({ do: 'set-guest', vmid: old, running: true, ha: 'started' });
     const dry = await field.hub('class', 'delete', '1', '--dry-run');
     expect(dry.stdout).toMatch(new RegExp(`HA_MANAGED: .*ha-manager remove ${kind.sid}:${old}`));
-    expect((await field.hub('class', 'reset', '1', '1', '--yes')).code).toBe(1);
+    expect((await field.hub('class', 'delete', '1', '--yes')).code).toBe(1);
     expect(stops()).toBe(0);
     expect(await show()).toMatchObject({
       state: 'DEGRADED',
-      pendingRemovals: [{ vmid: old, reasonCode: 'HA_MANAGED' }],
+      pendingRemovals: [{ role: 'BASE' }, { vmid: old, reasonCode: 'HA_MANAGED' }],
     });
     await field.control({ do: 'set-guest', vmid: old, ha: null });
-    expect((await field.hub('class', 'deploy', '1')).code).toBe(0);
-    expect(await show()).toMatchObject({ state: 'READY', pendingRemovals: [] });
+    expect((await field.hub('class', 'delete', '1', '--yes')).code).toBe(0);
+    expect(await show()).toMatchObject({ state: 'DELETED', pendingRemovals: [] });
   });
 
   it('postpones removing a guest locked by a backup until the first run after the lock is released', async () => {
     const old = await openClass('prot', kind);
     await change(old, { lock: 'backup' });
-    expect((await field.hub('class', 'reset', '1', '1', '--yes')).code).toBe(1);
+    expect((await field.hub('class', 'delete', '1', '--yes')).code).toBe(1);
     expect(stops()).toBe(0);
     expect(await show()).toMatchObject({
       state: 'DEGRADED',
-      pendingRemovals: [{ vmid: old, reasonCode: 'LOCKED' }],
+      pendingRemovals: [{ role: 'BASE' }, { vmid: old, reasonCode: 'LOCKED' }],
     });
     await field.control({ do: 'set-guest', vmid: old, config: { lock: null } });
     expect((await field.hub('replicate', 'run')).code).toBe(0);
-    expect(await show()).toMatchObject({ state: 'READY', pendingRemovals: [] });
+    expect(await show()).toMatchObject({ state: 'DELETED', pendingRemovals: [] });
   });
 
   it.each([
@@ -120,13 +120,13 @@ describe.each(kinds)('class cleanup (guest type: $kind)', { timeout: 120_000 }, 
       await change(old);
       await restrict(old, rest);
       const kept = new RegExp(`^  keep +${old} Rust-1 on pve\\d: FORBIDDEN: .*${privilege}`, 'm');
-      expect((await field.hub('class', 'reset', '1', '1', '--dry-run')).stdout).toMatch(kept);
-      expect((await field.hub('class', 'reset', '1', '1', '--yes')).code).toBe(1);
+      expect((await field.hub('class', 'delete', '1', '--dry-run')).stdout).toMatch(kept);
+      expect((await field.hub('class', 'delete', '1', '--yes')).code).toBe(1);
       expect(stops()).toBe(0);
-      expect(find('Rust-1')).toMatchObject([{ vmid: old, running: true }, {}]);
+      expect(find('Rust-1')).toMatchObject([{ vmid: old, running: true }]);
       expect(await show()).toMatchObject({
         state: 'DEGRADED',
-        pendingRemovals: [{ vmid: old, reasonCode: 'FORBIDDEN' }],
+        pendingRemovals: [{ role: 'BASE' }, { vmid: old, reasonCode: 'FORBIDDEN' }],
       });
       expect((await field.hub('doctor')).stdout).toMatch(
         new RegExp(
@@ -137,7 +137,7 @@ describe.each(kinds)('class cleanup (guest type: $kind)', { timeout: 120_000 }, 
       await allow(old);
       expect((await field.hub('replicate', 'run')).code).toBe(0);
       expect(find('Rust-1')).not.toContainEqual(expect.objectContaining({ vmid: old }));
-      expect(await show()).toMatchObject({ state: 'READY', pendingRemovals: [] });
+      expect(await show()).toMatchObject({ state: 'DELETED', pendingRemovals: [] });
       expect((await field.hub('doctor')).stdout).not.toContain('leftovers');
     },
   );

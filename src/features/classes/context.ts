@@ -132,10 +132,11 @@ const transientErrorCodes: readonly ProxmoxErrorCode[] = [
  * single failure would abort the whole operation. Writes are not retried.
  */
 export function createRetryingClient(client: ProxmoxClient): ProxmoxClient {
-  const { clusterId, isRoot, clock, random } = client;
+  const { clusterId, isRoot, account, clock, random } = client;
   return {
     clusterId,
     isRoot,
+    account,
     clock,
     random,
     call: (call) => {

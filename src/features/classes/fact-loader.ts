@@ -17,7 +17,7 @@ import { findManagedBaseVmids, readBases } from './bases.ts';
 import { getRetryingClient, refreshInventory, type ClassContext, type DeployableClass } from './context.ts';
 import { ClassError } from './errors.ts';
 import { inspectPendingRemovals } from './leftover-guests.ts';
-import { hasTeacher, listStudents, syncMachines } from './machines.ts';
+import { hasTeacher, listReservedVmids, listStudents, syncMachines } from './machines.ts';
 import { parseClassSettings, splitList } from './model.ts';
 import type { BaseFacts, ClassFacts, ClassSpec, NodeFacts, SourceFacts } from './plan/facts.ts';
 import { assertSameSource, readSource, readFallbackSource } from './source.ts';
@@ -55,6 +55,7 @@ export async function loadClassFacts(context: ClassContext, classRow: Deployable
     nodes,
     lacksStartPrivilege,
     taken: new Set([...taken, ...claimed]),
+    reservedVmids: listReservedVmids(machines),
     teacherPresent: hasTeacher(machines),
     bases: (await readBaseFacts(prisma, classRow)).filter((base) => !isPendingRemoval(base)),
     students: listStudents(machines),

@@ -23,6 +23,8 @@ export interface ClassGuestInspection {
   status: ClassGuestStatus;
   /** The guest's node, or undefined if the guest could not be located. */
   node?: string;
+  /** Set if the guest was identified without relying on its notes (see `fingerprintGuest`). */
+  fingerprint?: string;
   /** A condition that prevents removal. Linked clones are reported in `children` instead. */
   blocker?: DeletionBlocker;
   /** VMIDs of the template's linked clones, including those outside the class. */

@@ -9,8 +9,13 @@
 export { findClass } from './context.ts';
 export { ClassError, RosterError } from './errors.ts';
 export { finishClassRun, planPendingRemovals } from './handlers/class-run.ts';
-export { classBaseStepHandler, classMachineStepHandler } from './handlers/class-steps.ts';
+export {
+  classBaseStepHandler,
+  classStudentStepHandler,
+  classTeacherStepHandler,
+} from './handlers/class-steps.ts';
 export { deleteGuestRecords, isAttached } from './handlers/guest-records.ts';
+export { saveStudentIdentity } from './handlers/student-phases.ts';
 export type { ClassStatus } from './live-status.ts';
 export { parseClassSettings } from './model.ts';
 export type { PowerResult } from './operations/power.ts';

@@ -27,7 +27,7 @@ export async function syncMachines(
     const { id, vmid, state } = row;
     const isShared = (owners.get(vmid)?.length ?? 0) > 1;
     const change = (await isVmidReused({ prisma, client, row, isShared, byVmid }))
-      ? { state: 'MISSING' as const, vmid: null }
+      ? { state: 'MISSING' as const, vmid: null, reservedVmid: null }
       : await findChange(client, row, byVmid);
     // The condition avoids overwriting a concurrent update by a run.
     if (change) await prisma.classMachine.updateMany({ where: { id, vmid, state }, data: change });
@@ -102,6 +102,16 @@ export function listStudents(machines: readonly MachineRow[]): StudentFacts[] {
     if (role !== 'STUDENT' || number === null || vmid === null || node === null) return [];
     return [{ number, vmid, node, name: name ?? String(vmid), baseVmid: baseVmid ?? undefined, managed }];
   });
+}
+
+/** Returns the VMIDs to use again for students without a guest, by student number. */
+export function listReservedVmids(machines: readonly MachineRow[]): Map<number, number> {
+  return new Map(
+    machines.flatMap((row) => {
+      const vmid = (row.managed ? row.vmid : null) ?? row.reservedVmid;
+      return machineExists(row) || row.number === null || vmid === null ? [] : [[row.number, vmid] as const];
+    }),
+  );
 }
 
 export function hasTeacher(machines: readonly MachineRow[]): boolean {

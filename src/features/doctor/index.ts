@@ -6,6 +6,7 @@
  */
 
 export { checkLinks } from './checks/links.ts';
+export { readGrantCommands } from './checks/privileges.ts';
 export { checkProblems } from './checks/problems.ts';
 export { withDiagnosticClient, withDuplicateClusterGuard } from './client.ts';
 export { diagnoseCluster } from './diagnosis.ts';

@@ -11,7 +11,7 @@ import { listClusterResources } from '../../proxmox/endpoints/cluster-resources.
 import { getNextId } from '../../proxmox/endpoints/cluster.ts';
 import type { Database } from '../../store/database.ts';
 import { isVmidFree } from '../inspection.ts';
-import { formatCloneState, readCloneState } from '../step-state.ts';
+import { formatCloneState, readCloneState, type CloneState } from '../step-state.ts';
 import { findConflictingVolumes, addVolumeAdvice, type UnreferencedVolume } from '../volumes.ts';
 
 /**
@@ -19,11 +19,7 @@ import { findConflictingVolumes, addVolumeAdvice, type UnreferencedVolume } from
  * the intent to clone. A restarted step keeps its VMID.
  */
 export async function allocatePhase(context: StepContext, step: StepRow): Promise<StepRow> {
-  const error = await findPredecessorError(context, step);
-  if (error !== undefined) {
-    const message = `A prerequisite step failed: ${error}`;
-    throw new StepFailure('leave', { code: 'SOURCE_STEP_FAILED', message });
-  }
+  await assertPredecessorsDone(context, step);
   const source = await resolveSource(context, step);
   const claimed = step.vmid === null ? await claimVmid(context, { ...step, ...source }) : {};
   return context.journal.writeStep(step, {
@@ -35,17 +31,26 @@ export async function allocatePhase(context: StepContext, step: StepRow): Promis
   });
 }
 
+/** @throws {StepFailure} `SOURCE_STEP_FAILED` if a prerequisite step did not succeed. */
+export async function assertPredecessorsDone(context: StepContext, step: StepRow): Promise<void> {
+  const error = await findPredecessorError(context, step);
+  if (error === undefined) return;
+  throw new StepFailure('leave', {
+    code: 'SOURCE_STEP_FAILED',
+    message: `A prerequisite step failed: ${error}`,
+  });
+}
+
 /**
  * Claims a VMID optimistically, and picks another if a concurrent step claimed it first. Skips VMIDs that
  * have leftover volumes.
  */
 async function claimVmid(context: StepContext, step: StepRow): Promise<{ vmid: number; parameters: string }> {
-  const { client, journal, store, signal } = context;
+  const { journal } = context;
   let state = readCloneState(step);
   for (;;) {
-    const claimed = await readReservedVmids(store.prisma, step.clusterId);
-    for (const vmid of state.avoid) claimed.add(vmid);
-    const vmid = await pickVmid(client, { range: state.recipe.vmids, claimed, signal });
+    const own = await findOwnVmid(context, step, state);
+    const vmid = own ?? (await pickUnreservedVmid(context, step, state));
     const conflicts = await findConflictingVolumes(context, step, vmid);
     if (conflicts.length > 0) {
       state = addVolumeAdvice(
@@ -55,13 +60,44 @@ async function claimVmid(context: StepContext, step: StepRow): Promise<{ vmid: n
       continue;
     }
     const isClaimed = await journal.transaction(async (database) => {
-      const current = await readClaimedVmids(database, step.clusterId);
-      if (current.has(vmid)) return false;
-      await database.replicationStep.update({ where: { id: step.id }, data: { vmid } });
+      if (own === undefined && (await readClaimedVmids(database, step.clusterId)).has(vmid)) return false;
+      await database.replicationStep.update({
+        where: { id: step.id },
+        data: { vmid, parameters: formatCloneState(state) },
+      });
       return true;
     });
     if (isClaimed) return { vmid, parameters: formatCloneState(state) };
   }
+}
+
+async function pickUnreservedVmid(
+  { client, store, signal }: StepContext,
+  { clusterId }: StepRow,
+  { recipe, avoid }: CloneState,
+): Promise<number> {
+  const claimed = new Set([...(await readReservedVmids(store.prisma, clusterId)), ...avoid]);
+  return pickVmid(client, { range: recipe.vmids, claimed, signal });
+}
+
+/**
+ * Returns the VMID that is reserved for the step's guest, unless an unrelated guest has taken it.
+ *
+ * @throws {StepFailure} `VMID_TAKEN` if an earlier step of the class has left an incomplete guest there.
+ */
+async function findOwnVmid(
+  { client, store, signal }: StepContext,
+  { clusterId, classId, name }: StepRow,
+  { recipe: { vmid }, avoid }: CloneState,
+): Promise<number | undefined> {
+  if (vmid === undefined || avoid.includes(vmid)) return undefined;
+  const holder = await store.prisma.replicationStep.findFirst({
+    where: { clusterId, vmid, kind: { not: 'REMOVE' }, phase: { not: 'DONE' } },
+  });
+  if (holder === null) return (await isVmidFree(client, vmid, signal)) ? vmid : undefined;
+  if (holder.classId !== classId) return undefined;
+  const message = `Cannot create ${name} until incomplete guest ${vmid} is removed. ${holder.errorMessage ?? ''}`;
+  throw new StepFailure('leave', { code: 'VMID_TAKEN', message });
 }
 
 /** Removes from the list any leftover volumes that another step has already warned about. */
@@ -152,8 +188,8 @@ export async function readClaimedVmids(database: Database, clusterId: string): P
 }
 
 /**
- * Returns the VMIDs that a new guest must not use: all claimed VMIDs and the source VMIDs of existing copies.
- * A source's VMID must stay free so that the source can be rebuilt or restored.
+ * Returns the VMIDs that a new guest must not use: all claimed VMIDs, those of students, and the source VMIDs of
+ * existing copies. A source's VMID must stay free so that the source can be rebuilt or restored.
  */
 export async function readReservedVmids(database: Database, clusterId: string): Promise<Set<number>> {
   const sources = await database.template.groupBy({
@@ -164,5 +200,26 @@ export async function readReservedVmids(database: Database, clusterId: string): 
     },
   });
   const claimed = await readClaimedVmids(database, clusterId);
-  return new Set([...claimed, ...sources.flatMap(({ sourceVmid }) => sourceVmid ?? [])]);
+  const students = await readStudentVmids(database, clusterId);
+  return new Set([...claimed, ...students, ...sources.flatMap(({ sourceVmid }) => sourceVmid ?? [])]);
+}
+
+/**
+ * Returns the VMIDs that a student of an existing class has, had or will receive. Bookmarks and backups refer
+ * to a VMID, so it must not pass to another student.
+ */
+async function readStudentVmids(database: Database, clusterId: string): Promise<number[]> {
+  const inExistingClass = { class: { state: { not: 'DELETED' } } } as const;
+  const rows = await database.classMachine.findMany({
+    where: { clusterId, role: 'STUDENT', ...inExistingClass },
+    select: { vmid: true, reservedVmid: true },
+  });
+  const steps = await database.replicationStep.findMany({
+    where: { clusterId, kind: 'CLASS_STUDENT', phase: 'DONE', run: inExistingClass },
+    select: { vmid: true },
+  });
+  return [
+    ...[...rows, ...steps].flatMap(({ vmid }) => vmid ?? []),
+    ...rows.flatMap(({ reservedVmid }) => reservedVmid ?? []),
+  ];
 }

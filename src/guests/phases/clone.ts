@@ -1,4 +1,4 @@
-import { fingerprintIdentity } from '../../inventory/lineage/generation.ts';
+import { fingerprintIdentity, fingerprintMachine } from '../../inventory/lineage/generation.ts';
 import {
   StepFailure,
   toFailure,
@@ -61,7 +61,8 @@ function withFingerprint(step: StepRow, guest: PresentGuest): string {
   const state = readCloneState(step);
   // The identity of a class VM changes whenever a snapshot is rolled back.
   const identity = state.recipe.convert ? fingerprintIdentity(guest.config.options) : undefined;
-  return formatCloneState({ ...state, made: fingerprintGuest(guest), identity });
+  const machine = state.recipe.convert ? undefined : fingerprintMachine(guest.config.options);
+  return formatCloneState({ ...state, made: fingerprintGuest(guest), identity, machine });
 }
 
 /** Sends the clone request. Repeating it is safe, because only one clone to a given VMID can succeed. */

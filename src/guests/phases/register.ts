@@ -5,7 +5,6 @@ import type { PhaseHandler, StepContext, StepRow } from '../../jobs/index.ts';
 import type { Database } from '../../store/database.ts';
 import { clonesCopy } from '../clone-source.ts';
 import { readCloneState, requireVmid } from '../step-state.ts';
-import { addAdvice } from '../volumes.ts';
 
 /** Records a step's result in the transaction that marks the step DONE. Must be idempotent. */
 export type ResultWriter = (database: Database, step: StepRow, now: Date) => Promise<void>;
@@ -15,25 +14,34 @@ export function createRegisterPhase(write: ResultWriter): PhaseHandler {
   return (context, step) => completeStep(context, step, { ...readCloneState(step), write });
 }
 
-/** Marks a step DONE. `advice` (about unreferenced volumes) and `startError` are reported as warnings. */
+interface Completion {
+  /** A warning about unreferenced volumes. */
+  advice?: string;
+  startError?: string;
+  warnings?: readonly { code: string; message: string }[];
+  write: ResultWriter;
+}
+
+/** Marks a step DONE, with the messages of all warnings and the code of the last warning. */
 export function completeStep(
   { clock, journal }: StepContext,
   step: StepRow,
-  { advice, startError, write }: { advice?: string; startError?: string; write: ResultWriter },
+  { advice, startError, warnings = [], write }: Completion,
 ): Promise<StepRow> {
   const now = new Date(clock.now());
+  const all = [
+    ...(advice === undefined ? [] : [{ code: 'UNREFERENCED_VOLUMES', message: advice }]),
+    ...(startError === undefined ? [] : [{ code: 'NOT_STARTED', message: startError }]),
+    ...warnings,
+  ];
   const done = {
     phase: 'DONE',
     upid: null,
     bytesDone: step.bytesTotal,
     finishedAt: now,
-    errorCode: advice === undefined ? null : 'UNREFERENCED_VOLUMES',
-    errorMessage: advice ?? null,
+    errorCode: all.at(-1)?.code ?? null,
+    errorMessage: all.length === 0 ? null : all.map(({ message }) => message).join(' '),
     errorDetail: null,
-    ...(startError !== undefined && {
-      errorCode: 'NOT_STARTED',
-      errorMessage: addAdvice(advice, startError),
-    }),
   } as const;
   return journal.writeStep(step, done, (database, written) => write(database, written, now));
 }

@@ -12,7 +12,7 @@ import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { parseUpid } from '../../proxmox/tasks/upid.ts';
 import type { Database } from '../../store/database.ts';
 import { describeHidden, inspectProvenVmid, inspectVmid, type PresentGuest } from '../inspection.ts';
-import { checkRepurposed } from '../ownership.ts';
+import { checkRepurposed, fingerprintGuest } from '../ownership.ts';
 import { type ResultWriter, completeStep } from '../phases/register.ts';
 import {
   formatRemoveState,
@@ -106,7 +106,8 @@ async function advanceRemoval(context: StepContext, step: StepRow, hooks: Remova
   if (inspection.state === 'absent') return finish(context, step, hooks);
   if (inspection.state === 'hidden') throw new StepFailure('leave', describeHidden(requireVmid(step)));
   const { stop, halfMade, original } = readRemoveOptions(step);
-  if (!original) await checkMarker(context, step, inspection);
+  if (!original && !(await matchesFingerprint(context, step, inspection)))
+    await checkMarker(context, step, inspection);
   if (await hooks.isClaimed(context.store.prisma, step))
     throw notManaged(step, 'a user has attached it to a class');
   if (result !== undefined && (!isSuccess(result) || parseUpid(result.upid).type.endsWith('destroy')))
@@ -207,6 +208,21 @@ async function checkMarker(context: StepContext, step: StepRow, guest: PresentGu
   const { client, signal } = context;
   const repurposed = await checkRepurposed({ client, signal, halfMade }, guest);
   if (repurposed) throw new StepFailure('leave', repurposed);
+}
+
+async function matchesFingerprint(
+  { store }: StepContext,
+  step: StepRow,
+  guest: PresentGuest,
+): Promise<boolean> {
+  if (guest.config.template || readRemoveOptions(step).fingerprint !== fingerprintGuest(guest)) return false;
+  // A container that a later reset has created has the same fingerprint.
+  const { clusterId, vmid, id } = step;
+  return (
+    (await store.prisma.replicationStep.count({
+      where: { clusterId, vmid, id: { gt: id }, phase: 'DONE' },
+    })) === 0
+  );
 }
 
 /** Returns whether the guest was created by a step that was queued later than the removal step. */

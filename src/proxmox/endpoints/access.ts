@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
 import { buildPath, get, type CallOptions } from '../http/call.ts';
-import { flag, maybe, nothing, sortedListOf, sortKeys, text } from '../lenient-schemas.ts';
+import { flag, maybe, names, nothing, sortedListOf, sortKeys, text } from '../lenient-schemas.ts';
 
 /** Granted privileges by ACL path. Each boolean says whether the privilege propagates to child paths. */
 export type Permissions = Readonly<Record<string, Readonly<Record<string, boolean>>>>;
@@ -33,6 +33,59 @@ export async function listAllUsers(client: ProxmoxClient): Promise<Set<string> |
   if (!('Sys.Audit' in granted || 'User.Modify' in granted)) return undefined;
   const users = await client.call(get('/access/users', usersResponse));
   return new Set(users.map(({ userid }) => userid));
+}
+
+/** Assigns a role on a path to a user, group or API token. */
+export const aclEntrySchema = z.object({
+  path: z.string(),
+  type: z.enum(['user', 'group', 'token']),
+  id: z.string(),
+  role: z.string(),
+  propagate: z.boolean(),
+});
+
+export type AclEntry = z.output<typeof aclEntrySchema>;
+
+const aclResponse = sortedListOf(
+  z
+    .object({ path: text, type: aclEntrySchema.shape.type, ugid: text, roleid: text, propagate: maybe(flag) })
+    .transform(({ ugid, roleid, propagate = true, ...rest }): AclEntry => ({
+      ...rest,
+      id: ugid,
+      role: roleid,
+      propagate,
+    })),
+  ({ path, id, role }) => `${path} ${id} ${role}`,
+);
+
+/** Lists the ACL entries that the caller may modify, or all entries with Sys.Audit on /access. */
+export function listAcl(client: ProxmoxClient, options?: CallOptions): Promise<AclEntry[]> {
+  return client.call(get('/access/acl', aclResponse, options));
+}
+
+/** Adds an ACL entry. Adding an existing entry has no effect. */
+export function addAclEntry(
+  client: ProxmoxClient,
+  { path, type, id, role, propagate }: AclEntry,
+  options?: CallOptions,
+): Promise<void> {
+  const parameters = { path, [`${type}s`]: id, roles: role, propagate };
+  return client.call({ method: 'PUT', path: '/access/acl', parameters, schema: nothing, ...options });
+}
+
+const rolesResponse = sortedListOf(
+  z
+    .object({ roleid: text, privs: names })
+    .transform(({ roleid, privs }) => ({ id: roleid, privileges: privs })),
+  ({ id }) => id,
+);
+
+/** Lists all roles with their privileges. */
+export function listRoles(
+  client: ProxmoxClient,
+  options?: CallOptions,
+): Promise<{ id: string; privileges: string[] }[]> {
+  return client.call(get('/access/roles', rolesResponse, options));
 }
 
 export interface Pool {

@@ -80,14 +80,19 @@ function checkPerm(
 function checkModify([template]: Check, request: PermissionRequest): ApiError | undefined {
   const filled = fillPath(String(template), request);
   const path = normalisePath(filled) ?? filled;
+  const required = listModifyPrivileges(path);
+  return hasAny(request, path, required) ? undefined : permissionError(`${path}, ${required.join('|')}`);
+}
+
+/** Lists the privileges that each allow a caller to see and modify the ACL entries of a path. */
+export function listModifyPrivileges(path: string): string[] {
   const byKind: readonly (readonly [RegExp, string])[] = [
     [/^\/storage\//, 'Datastore.Allocate'],
     [/^\/vms\//, 'VM.Allocate'],
     [/^\/pool\//, 'Pool.Allocate'],
   ];
   const special = byKind.find(([pattern]) => pattern.test(path))?.[1];
-  const required = ['Permissions.Modify', ...(special === undefined ? [] : [special])];
-  return hasAny(request, path, required) ? undefined : permissionError(`${path}, ${required.join('|')}`);
+  return ['Permissions.Modify', ...(special === undefined ? [] : [special])];
 }
 
 function checkUserParameter([requirement]: Check, request: PermissionRequest): ApiError | undefined {

@@ -1,5 +1,5 @@
 import { parseTokenId } from '../../lib/account.ts';
-import { normalisePath } from '../access/authorization.ts';
+import { listModifyPrivileges, normalisePath } from '../access/authorization.ts';
 import { listPrivileges } from '../access/registry.ts';
 import { serverError, parameterError } from '../errors.ts';
 import type { WorldAcl } from '../world/schema.ts';
@@ -82,7 +82,11 @@ function readPrivileges({ cluster, parameters }: ApiCall): string[] {
 function listAcl({ cluster, identity }: ApiCall): object[] {
   const canViewAll = cluster.permissions.has(identity, '/access', 'Sys.Audit');
   return cluster.access.acl
-    .filter((entry) => canViewAll || cluster.permissions.has(identity, entry.path, 'Permissions.Modify'))
+    .filter(
+      (entry) =>
+        canViewAll ||
+        listModifyPrivileges(entry.path).some((name) => cluster.permissions.has(identity, entry.path, name)),
+    )
     .map((entry) => ({
       path: entry.path,
       type: entry.type,
@@ -95,11 +99,27 @@ function listAcl({ cluster, identity }: ApiCall): object[] {
 function updateAcl(call: ApiCall): null {
   const { cluster, parameters } = call;
   const entries = readEntries(call);
+  for (const entry of entries) requireAssignable(call, entry);
   for (const entry of entries) {
     if (parameters.flag('delete')) cluster.access.removeAcl(entry);
     else cluster.access.setAcl(entry);
   }
   return null;
+}
+
+/** Without Permissions.Modify, a caller can assign only the privileges that the caller has. */
+function requireAssignable(
+  { cluster, identity, parameters }: ApiCall,
+  { path, role, propagate }: WorldAcl,
+): void {
+  const held = cluster.permissions.find(identity, path);
+  if (held.has('Permissions.Modify')) return;
+  const verb = parameters.flag('delete') ? 'remove' : 'add';
+  const isHeld = (name: string) => (propagate && verb === 'add' ? held.get(name) : held.has(name));
+  if (role !== 'NoAccess' && cluster.access.findRole(role)?.every(isHeld)) return;
+  throw parameterError({
+    role: `Cannot ${verb} role '${role}' - requires 'Permissions.Modify' or superset of privileges.`,
+  });
 }
 
 function readEntries({ cluster, parameters }: ApiCall): WorldAcl[] {

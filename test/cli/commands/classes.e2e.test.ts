@@ -81,7 +81,7 @@ describe('hub class', { timeout: 60_000 }, () => {
     const reset = await runJson('class', 'reset', '1', '2', '--yes');
     expect(reset).toMatchObject({ plan: { create: [{ number: 2 }], remove: [{ vmid: before[1]?.vmid }] } });
     const after = await readStudents();
-    expect(after[1]?.vmid).not.toBe(before[1]?.vmid);
+    expect(after[1]?.vmid).toBe(before[1]?.vmid);
     expect([after[0], after[2]]).toEqual([before[0], before[2]]);
   });
 
@@ -103,8 +103,8 @@ describe('hub class', { timeout: 60_000 }, () => {
     expect(wrong).toContain('Type "Rust" to confirm: ');
     expect(wrong).toContain('The name you typed does not match the name in the prompt. Nothing was changed.');
     const before = await readStudents();
-    expect(await onTerminal('class', 'reset', '1', '2', '--server', url)('Rust-2')).toContain('Rust-2');
-    expect((await readStudents())[1]?.vmid).not.toBe(before[1]?.vmid);
+    expect(await onTerminal('class', 'reset', '1', '2', '--server', url)('Rust-2')).toMatch(/done.*Rust-2/);
+    expect((await readStudents())[1]?.vmid).toBe(before[1]?.vmid);
   });
 
   it('deletes a class without deleting the original templates', async () => {

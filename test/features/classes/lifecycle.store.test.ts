@@ -149,17 +149,24 @@ describe('resetStudent', () => {
       baseVmid: first?.baseVmid,
       state: 'PRESENT',
     });
-    expect(classroom.guests().some(({ vmid }) => vmid === first?.vmid)).toBe(false);
+    expect(classroom.guests().find(({ vmid }) => vmid === first?.vmid)).toMatchObject({ running: false });
     expect(await readState(found)).toBe('READY');
   });
 
-  it('keeps the old VM if the new one cannot be created', async () => {
+  it('keeps the old VM if the new base template cannot be created', async () => {
     const found = await open('Linux', 1);
     const [old] = await listStudents(found);
     const fault = { kind: 'task-fails', type: 'qmclone', message: 'clone failed: out of luck' } as const;
     await classroom.simulator.control({ do: 'fault-on', fault });
+    const smbios1 = 'uuid=00000000-0000-4000-8000-ffffffffffff';
+    await classroom.simulator.control({ do: 'set-guest', vmid: original, config: { smbios1 } });
     const run = await classroom.finish(
-      classroom.classes.resetStudent({ classId: found.id, numbers: [1], trigger: 'MUTATION' }),
+      classroom.classes.resetStudent({
+        classId: found.id,
+        numbers: [1],
+        refreshBase: true,
+        trigger: 'MUTATION',
+      }),
     );
     expect(run.outcome).toBe('FAILED');
     expect(await listStudents(found)).toEqual([old]);

@@ -30,10 +30,6 @@ const refresh = () =>
   classroom.drive(classroom.classes.deployClass({ classId, dryRun: true, trigger: 'MUTATION' }));
 const destroy = (vmid: number) => classroom.simulator.control({ do: 'remove-guest', vmid });
 const guestExists = (vmid: number) => classroom.guests().some((guest) => guest.vmid === vmid);
-const readToken = (vmid: number) =>
-  /token=(\S+)/.exec(
-    classroom.guests().find((guest) => guest.vmid === vmid)?.config['description'] ?? '',
-  )?.[1];
 
 function students() {
   return classroom.store.prisma.classMachine.findMany({
@@ -64,19 +60,17 @@ async function restore(vmid: number, description: string): Promise<void> {
 }
 
 describe('the VMID of a destroyed student VM', () => {
-  it("can be reused by another student's VM, which survives a reset of the student who previously had the VMID", async () => {
+  it('stays reserved for that student', async () => {
     const lost = await findVmid(1);
     await destroy(lost);
     await reset(2);
     expect(await students()).toMatchObject([
-      { number: 1, vmid: null, state: 'MISSING' },
-      { number: 2, vmid: lost, state: 'PRESENT' },
+      { number: 1, vmid: lost, state: 'MISSING' },
+      { number: 2, vmid: lost + 1, state: 'PRESENT' },
       { number: 3, state: 'PRESENT' },
     ]);
     await classroom.finish(deploy());
-    const token = readToken(lost);
-    await reset(1);
-    expect(readToken(lost)).toBe(token);
+    expect(await findVmid(1)).toBe(lost);
     expect(new Set((await students()).map(({ vmid }) => vmid)).size).toBe(3);
     expect((await deleteClass()).state).toBe('DELETED');
     expect(classroom.guests().map(({ vmid }) => vmid)).toEqual([original, unmanagedVmid]);
@@ -119,18 +113,15 @@ describe('the VMID of a destroyed student VM', () => {
   });
 });
 
-describe('a VM restored from a backup after a reset', () => {
+describe('a VM restored from a backup after its removal', () => {
   const descriptionOf = (vmid: number) =>
     classroom.guests().find((guest) => guest.vmid === vmid)?.config['description'] ?? '';
 
-  it('is reported as untracked and is not removed by replication runs or class deletion', async () => {
+  it('is reported as untracked and is not removed by replication runs', async () => {
     const old = await findVmid(2);
     const description = descriptionOf(old);
-    await reset(2);
+    await deleteClass();
     await restore(old, description);
-    await runReplication();
-    expect(guestExists(old)).toBe(true);
-    expect((await deleteClass()).state).toBe('DELETED');
     await runReplication();
     expect(guestExists(old)).toBe(true);
     const { leftoverGuest, templateChange } = classroom.store.prisma;
@@ -148,29 +139,29 @@ describe('attaching a guest', () => {
   const protect = (vmid: number, protection: '0' | '1') =>
     classroom.simulator.control({ do: 'set-guest', vmid, config: { protection } });
 
-  async function resetProtected(): Promise<number> {
+  async function deleteProtected(): Promise<number> {
     const old = await findVmid(2);
     await protect(old, '1');
-    await reset(2);
-    expect(await classroom.store.prisma.leftoverGuest.findMany()).toMatchObject([
-      { vmid: old, state: 'PENDING_REMOVAL' },
-    ]);
+    await deleteClass();
+    expect(await classroom.store.prisma.leftoverGuest.findMany({ where: { role: 'STUDENT' } })).toMatchObject(
+      [{ vmid: old, state: 'PENDING_REMOVAL' }],
+    );
     return old;
   }
 
   it('cancels the pending removal of the guest', async () => {
-    const old = await resetProtected();
+    const old = await deleteProtected();
     await attach(old);
     await protect(old, '0');
     await runReplication();
     expect(guestExists(old)).toBe(true);
-    expect(await classroom.store.prisma.leftoverGuest.count()).toBe(0);
+    expect(await classroom.store.prisma.leftoverGuest.count({ where: { vmid: old } })).toBe(0);
     await deleteClass();
     expect(guestExists(old)).toBe(true);
   });
 
   it('is unnecessary for a protected VM, because class deletion already keeps the VM and its base template', async () => {
-    const old = await resetProtected();
+    const old = await deleteProtected();
     const { plan } = await classroom.drive(
       classroom.classes.deleteClass({ classId, dryRun: true, trigger: 'MUTATION' }),
     );
@@ -191,7 +182,7 @@ describe('attaching a guest', () => {
   });
 
   it('prevents the guest from being removed when an earlier failed removal is retried', async () => {
-    const old = await resetProtected();
+    const old = await deleteProtected();
     const failed = await classroom.store.prisma.replicationStep.findFirstOrThrow({
       where: { kind: 'REMOVE', phase: 'FAILED', vmid: old },
     });
@@ -200,7 +191,7 @@ describe('attaching a guest', () => {
     const again = await classroom.drive(classroom.replicator.retry(failed.runId, 'MUTATION'));
     await classroom.drive(classroom.replicator.finished(again.id));
     expect(guestExists(old)).toBe(true);
-    expect(await classroom.store.prisma.leftoverGuest.count()).toBe(0);
+    expect(await classroom.store.prisma.leftoverGuest.count({ where: { vmid: old } })).toBe(0);
   });
 
   it('is rejected while the guest is being removed', async () => {

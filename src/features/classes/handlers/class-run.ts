@@ -84,7 +84,7 @@ async function listClasses(database: Database, { classId, clusterId, kind }: Run
 
 /**
  * Finds the class guests that a run failed to remove, marks them as pending removal and records the reason.
- * If a reset could not create a replacement, the student keeps the old guest.
+ * If a reset could not delete a guest, the student keeps that guest.
  */
 export async function recordFailedRemovals(database: Database, run: RunRow, now: Date): Promise<void> {
   const steps = await database.replicationStep.findMany({
@@ -118,7 +118,7 @@ async function markForRemovalUnlessNeeded(
     where: { classId, clusterId, vmid, managed: true },
   });
   if (machine !== null) {
-    // A reset must keep the old guest until its replacement exists, so only a class deletion marks it.
+    // After a failed reset, the student continues to use the guest.
     const removal = run.kind === 'CLASS_DELETE' ? toPendingRemoval(machine, kind) : undefined;
     if (removal === undefined) return;
     await markForRemoval(database, { ...removal, reason }, now);

@@ -12,6 +12,12 @@ import {
 } from '../../../guests/index.ts';
 import type { StepHandler } from '../../../jobs/index.ts';
 import { recordClassBase, recordClassMachine } from './guest-records.ts';
+import {
+  allocateStudentPhase,
+  canStartStudent,
+  configureStudentPhase,
+  registerStudentPhase,
+} from './student-phases.ts';
 
 /** Handles CLASS_BASE steps, which create the template that student guests are cloned from. */
 export const classBaseStepHandler: StepHandler = {
@@ -27,18 +33,28 @@ export const classBaseStepHandler: StepHandler = {
   },
 };
 
-/**
- * Handles CLASS_TEACHER and CLASS_STUDENT steps, which create a guest and optionally snapshot and start it.
- */
-export const classMachineStepHandler: StepHandler = {
+/** Handles CLASS_TEACHER steps, which create the teacher's guest. */
+export const classTeacherStepHandler: StepHandler = {
   ...cloneStepTraits,
   phases: {
     PLANNED: allocatePhase,
     CLONING: withSourceFailover(clonePhase),
     PREPARING: withSourceFailover(configurePhase),
     MIGRATING: withSourceFailover(migratePhase),
-    STARTING: startPhase,
     REGISTERING: createRegisterPhase(recordClassMachine),
     ROLLING_BACK: rollbackPhase,
+  },
+};
+
+/** Handles CLASS_STUDENT steps, which create a guest, optionally snapshot and start it, and grant access. */
+export const classStudentStepHandler: StepHandler = {
+  ...cloneStepTraits,
+  canStart: canStartStudent,
+  phases: {
+    ...classTeacherStepHandler.phases,
+    PLANNED: allocateStudentPhase,
+    PREPARING: withSourceFailover(configureStudentPhase),
+    STARTING: startPhase,
+    REGISTERING: registerStudentPhase,
   },
 };

@@ -1,7 +1,22 @@
-import { recordCreatedTemplate } from '../../../guests/index.ts';
+import { readCloneState, readRemoveOptions, recordCreatedTemplate } from '../../../guests/index.ts';
 import type { StepRow } from '../../../jobs/index.ts';
 import type { Database } from '../../../store/database.ts';
 import { markForRemoval, deleteLeftoverRecord, toPendingRemoval, type GuestKey } from '../leftover-guests.ts';
+import type { MachineRow } from '../model.ts';
+
+/** Returns the row for which a step creates a guest. The rows of attached guests never match. */
+export function findMachineRow(database: Database, step: StepRow): Promise<MachineRow | null> {
+  const { student: number } = readCloneState(step).recipe;
+  return database.classMachine.findFirst({
+    where: {
+      classId: step.classId ?? 0,
+      role: step.kind === 'CLASS_TEACHER' ? 'TEACHER' : 'STUDENT',
+      ...(number === undefined ? { name: step.name } : { number }),
+      OR: [{ managed: true }, { vmid: null }],
+    },
+    orderBy: { id: 'asc' },
+  });
+}
 
 /**
  * Saves a new class guest in the database row reserved for it. If the new guest replaces an old one, also
@@ -22,13 +37,11 @@ export async function recordClassMachine(database: Database, step: StepRow, now:
     generation,
     state: 'PRESENT',
     managed: true,
+    reservedVmid: role === 'STUDENT' ? vmid : null,
+    savedIdentity: null,
   } as const;
   await clearVmidReferences(database, { clusterId, vmid });
-  // Ignore attached guests, so that a matching name cannot overwrite their rows.
-  const row = await database.classMachine.findFirst({
-    where: { classId, role, name, OR: [{ managed: true }, { vmid: null }] },
-    orderBy: { id: 'asc' },
-  });
+  const row = await findMachineRow(database, step);
   if (row === null) await database.classMachine.create({ data: { ...data, classId, role } });
   else {
     const replaced = toPendingRemoval(row, step.guestKind);
@@ -37,16 +50,16 @@ export async function recordClassMachine(database: Database, step: StepRow, now:
   }
 }
 
-/**
- * Deletes the records of a removed guest. If a reset replaced the guest, the student's row is kept because it
- * already has the replacement's VMID.
- */
+/** Deletes the records of a removed guest. A reset keeps the student's row for the new guest. */
 export async function deleteGuestRecords(database: Database, step: StepRow): Promise<void> {
   const { clusterId, classId, vmid } = step;
   if (vmid === null) return;
   await deleteLeftoverRecord(database, { clusterId, vmid });
   if (classId === null) return;
-  await database.classMachine.deleteMany({ where: { classId, clusterId, vmid, managed: true } });
+  const where = { classId, clusterId, vmid, managed: true };
+  const data = { vmid: null, reservedVmid: vmid, baseVmid: null, state: 'PLANNED' } as const;
+  if (readRemoveOptions(step).reset) await database.classMachine.updateMany({ where, data });
+  else await database.classMachine.deleteMany({ where });
 }
 
 /** Returns whether a REMOVE step targets a guest that a user attached to a class. Such guests are kept. */

@@ -37,9 +37,12 @@ export function toClassStepSpecs(classRow: ClassRow, plan: GuestPlan, createToke
   const keys = [...plan.create, ...removals].map(({ key }) => key);
   const tokens = new Map(keys.map((key) => [key, createToken()]));
   const tokenOf = (key: string) => tokens.get(key) ?? key;
+  const create = (guest: PlannedGuest) => toCreateSpec(classRow, guest, { plan, tokenOf });
+  // A step must follow its prerequisites.
   return [
-    ...plan.create.map((guest) => toCreateSpec(classRow, guest, { plan, tokenOf })),
+    ...plan.create.filter(({ after }) => after === undefined).map(create),
     ...removals.map((removal) => toRemovalSpec(classRow, removal, { plan, tokenOf })),
+    ...plan.create.filter(({ after }) => after !== undefined).map(create),
   ];
 }
 
@@ -66,7 +69,11 @@ function toCreateSpec(classRow: ClassRow, guest: PlannedGuest, context: SpecCont
     name,
     classId: classRow.id,
     bytes: BigInt(bytes),
-    recipe: toCloneOptions(classRow, guest, context),
+    recipe: {
+      ...toCloneOptions(classRow, guest, context),
+      student: guest.number,
+      after: guest.after?.map(tokenOf),
+    },
   };
 }
 
@@ -126,7 +133,8 @@ function toRemovalSpec(
   removal: PlannedGuestRemoval,
   { plan, tokenOf }: SpecContext,
 ): RemoveStepSpec {
-  const { key, vmid, node, name, halfMade, after } = removal;
+  const { key, vmid, node, name, halfMade, after, fingerprint } = removal;
+  const successor = plan.create.find((guest) => guest.after?.includes(key));
   return {
     kind: 'REMOVE',
     token: tokenOf(key),
@@ -136,7 +144,14 @@ function toRemovalSpec(
     name,
     sourceVmid: 0,
     classId: classRow.id,
-    recipe: { stop: true, classId: classRow.id, halfMade: halfMade || undefined, after: after.map(tokenOf) },
+    recipe: {
+      stop: true,
+      classId: classRow.id,
+      halfMade: halfMade || undefined,
+      after: after.map(tokenOf),
+      fingerprint,
+      reset: successor && { baseVmid: successor.source?.vmid, pool: classRow.pool ?? undefined },
+    },
   };
 }
 

@@ -9,7 +9,6 @@ import {
 } from '../context.ts';
 import { ClassError } from '../errors.ts';
 import { loadClassFacts } from '../fact-loader.ts';
-import { inspectClassGuest, type ClassGuestInspection } from '../guest-inspection.ts';
 import {
   addStudentsSchema,
   deployClassSchema,
@@ -29,9 +28,10 @@ import {
 } from '../model.ts';
 import { addPendingRemovals } from '../plan/deletion.ts';
 import { planDeployment } from '../plan/deployment.ts';
-import type { ClassFacts, RosterStudent } from '../plan/facts.ts';
-import { findOlderBases, planReset } from '../plan/reset.ts';
+import type { RosterStudent } from '../plan/facts.ts';
 import type { GuestPlan } from '../plan/types.ts';
+import { assertStudentPrivileges } from '../privileges.ts';
+import { loadResetPlan } from '../reset-loader.ts';
 import { parseRoster } from '../roster.ts';
 import { computeDeploymentState } from '../state.ts';
 import { findRepeatedResult, submitClassRequest, type ClassResult } from './submission.ts';
@@ -135,6 +135,7 @@ export async function planMachines(
   const facts = { ...stored, roster: [...(stored.roster ?? []), ...added] };
   const { students, removedStudents: removed, teacherMachine } = parseClassSettings(changed);
   const plan = planDeployment(facts, { students, removed, teacher: teacherMachine });
+  await assertStudentPrivileges(context, changed, { ...plan, roster: facts.roster });
   return addPendingRemovals(plan, facts.pendingRemovals);
 }
 
@@ -159,7 +160,7 @@ async function checkPool(context: ClassContext, { pool, clusterId }: DeployableC
   throw new ClassError('POOL_NOT_FOUND', message, { field: ['pool'] });
 }
 
-/** Replaces the guests of the given students with fresh clones. */
+/** Replaces the guests of the given students with fresh clones that keep the VMID, MAC and permissions. */
 export async function resetStudent(context: ClassContext, input: ResetStudentInput): Promise<ClassResult> {
   const { classId, numbers, refreshBase, confirm, ...options } = parseClassInput(resetStudentSchema, input);
   const classRow = await findDeployableClass(context.store.prisma, classId);
@@ -170,28 +171,6 @@ export async function resetStudent(context: ClassContext, input: ResetStudentInp
     kind: 'CLASS_RESET',
     confirmed: { confirm },
     request: { numbers: unique, refreshBase },
-    createPlan: async () => {
-      const facts = await loadClassFacts(context, classRow);
-      const inspections = await inspectReplacedGuests(context, classRow, { facts, numbers: unique });
-      return addPendingRemovals(
-        planReset(facts, { numbers: unique, refreshBase, inspections }),
-        facts.pendingRemovals,
-      );
-    },
+    createPlan: () => loadResetPlan(context, classRow, { numbers: unique, refreshBase }),
   });
-}
-
-/** Inspects the guests and outdated base templates that a reset may remove, before any change is made. */
-async function inspectReplacedGuests(
-  context: ClassContext,
-  { id: classId, clusterId }: DeployableClass,
-  { facts, numbers }: { facts: ClassFacts; numbers: readonly number[] },
-): Promise<Map<number, ClassGuestInspection>> {
-  const client = getRetryingClient(context, clusterId);
-  const students = facts.students.filter(({ number }) => numbers.includes(number));
-  const vmids = [...students, ...findOlderBases(facts)].map(({ vmid }) => vmid);
-  const inspections = await Promise.all(
-    vmids.map(async (vmid) => [vmid, await inspectClassGuest(client, { vmid, classId })] as const),
-  );
-  return new Map(inspections);
 }

@@ -205,9 +205,21 @@ async function recordPlan(
     if (vacant) await database.classMachine.update({ where: { id: vacant.id }, data });
     else await database.classMachine.create({ data: { ...data, classId, role, number } });
   }
+  await reserveVmids(database, classId, plan);
   await updateSettings(database, classRow, settings);
   const state: ClassState = kind === 'CLASS_DELETE' ? 'DELETING' : 'DEPLOYING';
   await database.class.update({ where: { id: classId }, data: { state } });
+}
+
+/** Stores the planned VMID of each student. A missing guest is no longer looked up by that VMID. */
+async function reserveVmids(database: Database, classId: number, { create }: ClassPlan): Promise<void> {
+  for (const { number, vmid, after } of create) {
+    if (vmid === undefined || after !== undefined) continue;
+    await database.classMachine.updateMany({
+      where: { classId, number, role: 'STUDENT', OR: [{ vmid: null }, { managed: true, state: 'MISSING' }] },
+      data: { vmid: null, reservedVmid: vmid },
+    });
+  }
 }
 
 function createBusyError({ name }: ClassRow, cause?: unknown): ClassError {

@@ -75,9 +75,19 @@ export function planRemovals(guests: readonly ClassGuest[]): Removals {
 
 /** Plans the removal of one guest. A base template is removed after any guests that may depend on it. */
 function planRemoval(guest: ClassGuest, machines: readonly ClassGuest[]): PlannedGuestRemoval {
-  const { role, number, vmid, node, name, halfMade = false, after = [] } = guest;
+  const { role, number, vmid, node, name, halfMade = false, after = [], fingerprint } = guest;
   const children = role === 'BASE' ? listChildKeys(guest, machines) : [];
-  return { key: `remove-${vmid}`, role, number, vmid, node, name, halfMade, after: [...after, ...children] };
+  return {
+    key: `remove-${vmid}`,
+    role,
+    number,
+    vmid,
+    node,
+    name,
+    halfMade,
+    fingerprint,
+    after: [...after, ...children],
+  };
 }
 
 interface RemovalDecision {

@@ -6,7 +6,7 @@ import { findUsableNodes, placeStudents } from './placement.ts';
 import { addAlternatives } from './sources.ts';
 import { checkSpace, computeStorageCapabilities, type StorageCapabilities } from './storage.ts';
 import type { GuestPlan, PlannedGuest } from './types.ts';
-import { countFree } from './vmid-range.ts';
+import { countFree, findFree } from './vmid-range.ts';
 
 export interface DeploymentRequest {
   /** Highest student number to deploy. */
@@ -39,14 +39,39 @@ export function planDeployment(facts: ClassFacts, request: DeploymentRequest): G
   const students = nameGuests(facts, numbers).map((student, index) =>
     planStudent(facts, { ...student, node: placed.nodes[index] ?? '', full, choices: bases.choices }),
   );
-  const create = addAlternatives(facts, capabilities, [...bases.create, ...teacher, ...students]);
+  const create = assignVmids(
+    facts,
+    addAlternatives(facts, capabilities, [...bases.create, ...teacher, ...students]),
+  );
   assertCloneable(facts, create.length);
-  assertEnoughVmids(facts, create.length);
   const warnings = [
     ...listWarnings(facts, { create, capabilities, overcommitted: placed.overcommitted }),
     ...checkSpace(facts, create),
   ];
   return { ...describeCopies(facts, capabilities), create, remove: [], attempt: [], keep: [], warnings };
+}
+
+/**
+ * Gives each student a VMID: the student's earlier VMID, or the next VMID above those of the other students.
+ * The lowest free VMIDs are left for the bases and the teacher, and for students once the range has run out.
+ */
+function assignVmids(facts: ClassFacts, guests: readonly PlannedGuest[]): PlannedGuest[] {
+  const { spec, students, reservedVmids = new Map<number, number>() } = facts;
+  assertEnoughVmids(facts, guests.filter(({ number = 0 }) => !reservedVmids.has(number)).length);
+  const assigned = [
+    ...students.filter(({ managed }) => managed).map(({ vmid }) => vmid),
+    ...reservedVmids.values(),
+  ];
+  const above = { ...spec.vmids, first: Math.max(spec.vmids.first, ...assigned) };
+  const taken = new Set(facts.taken);
+  return guests.map((guest) => {
+    const { number } = guest;
+    const preferred =
+      number === undefined ? undefined : (reservedVmids.get(number) ?? findFree(above, taken));
+    const vmid = preferred ?? findFree(spec.vmids, taken);
+    if (vmid !== undefined) taken.add(vmid);
+    return number === undefined ? guest : { ...guest, vmid };
+  });
 }
 
 /** Returns the properties shared by all clones in a plan. */
@@ -214,7 +239,7 @@ function listStartWarnings({ spec, nodes }: ClassFacts, create: readonly Planned
   });
 }
 
-function listPrivilegeWarnings(
+export function listPrivilegeWarnings(
   { spec, lacksStartPrivilege }: ClassFacts,
   create: readonly PlannedGuest[],
 ): string[] {

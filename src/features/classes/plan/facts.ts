@@ -118,10 +118,12 @@ export interface ClassFacts {
   source: SourceFacts;
   nodes: readonly NodeFacts[];
   policy: SpacePolicy;
-  /** VMIDs in use in the cluster or reserved by active steps. */
+  /** VMIDs in use in the cluster or reserved for active steps and students. */
   taken: ReadonlySet<number>;
   /** Whether the Proxmox account is known to lack the privilege to start the class's guests. */
   lacksStartPrivilege?: boolean;
+  /** The VMIDs that students without a guest have had or were assigned, by student number. */
+  reservedVmids?: ReadonlyMap<number, number>;
   teacherPresent: boolean;
   bases: readonly BaseFacts[];
   students: readonly StudentFacts[];

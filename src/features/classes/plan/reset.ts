@@ -5,6 +5,7 @@ import { planRemovals, type ClassGuest } from './deletion.ts';
 import {
   decideFullClones,
   describeCopies,
+  listPrivilegeWarnings,
   planStudent,
   assertCloneable,
   assertEnoughVmids,
@@ -21,19 +22,16 @@ export interface ResetRequest {
   numbers: readonly number[];
   /** Whether to clone from an up-to-date base template, which is created if necessary. */
   refreshBase: boolean;
-  /**
-   * Inspections of the old guests and outdated bases, by VMID. A guest without an entry is assumed to be
-   * removable.
-   */
+  /** Inspections of the old guests and outdated bases, by VMID. By default, a guest is removable. */
   inspections?: ReadonlyMap<number, ClassGuestInspection>;
 }
 
 /**
- * Plans a fresh guest for each student, on the same node if possible. The old guest is removed after its
- * replacement exists, unless the removal is blocked. Outdated bases that become unused are also removed.
+ * Plans a fresh guest with the same VMID for each student, on the same node if possible. The old guest is
+ * removed once the base for the new guest exists. Outdated bases that become unused are also removed.
  *
  * @throws {ClassError} `STUDENT_NOT_FOUND`, `NOT_MANAGED`, `COPY_NOT_POSSIBLE`, `NO_NODE`, `NO_SPACE`,
- * `LINKED_CLONES_NOT_POSSIBLE` or `VMID_RANGE_TOO_SMALL`
+ * `RESET_BLOCKED`, `LINKED_CLONES_NOT_POSSIBLE` or `VMID_RANGE_TOO_SMALL`
  */
 export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
   const { numbers, refreshBase, inspections = new Map() } = request;
@@ -43,17 +41,19 @@ export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
   const usable = new Set(findUsableNodes(facts, capabilities).map(({ name }) => name));
   const targetNodes = old.map(({ node }) => (usable.has(node) ? node : chooseFallbackNode(facts, usable)));
   const bases = planBases(facts, { nodes: [...new Set(targetNodes)], capabilities, refresh: refreshBase });
-  const students = old.map(({ number, name }, index) =>
-    planStudent(facts, { number, name, node: targetNodes[index] ?? '', full, choices: bases.choices }),
-  );
+  const students = old.map(({ number, name, vmid }, index) => ({
+    ...planStudent(facts, { number, name, node: targetNodes[index] ?? '', full, choices: bases.choices }),
+    vmid,
+    after: [`remove-${vmid}`],
+  }));
   assertCloneable(facts, students.length);
   const create = addAlternatives(facts, capabilities, [...bases.create, ...students]);
-  assertEnoughVmids(facts, create.length);
+  assertEnoughVmids(facts, bases.create.length);
   const replaced = old.map((student): ClassGuest => ({
     role: 'STUDENT',
     ...student,
     ...getInspection(inspections, student),
-    after: [`student-${student.number}`],
+    after: students.filter(({ vmid }) => vmid === student.vmid).flatMap(({ baseKey }) => baseKey ?? []),
   }));
   const unusedBases = findUnusedBases(facts, { old, students });
   const guests = [...replaced, ...unusedBases.map((base) => toGuest(base, getInspection(inspections, base)))];
@@ -61,7 +61,7 @@ export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
     ...describeCopies(facts, capabilities),
     create,
     ...planRemovals(guests),
-    warnings: checkSpace(facts, create),
+    warnings: [...listPrivilegeWarnings(facts, create), ...checkSpace(facts, create)],
   };
 }
 
@@ -82,13 +82,26 @@ function toGuest({ vmid, name }: BaseFacts, inspection: ClassGuestInspection & {
   return { role: 'BASE', vmid, name, managed: true, ...inspection };
 }
 
-function findStudent({ students }: ClassFacts, number: number): StudentFacts {
+export function createResetError({ number }: StudentFacts, reason: string): ClassError {
+  return new ClassError('RESET_BLOCKED', `Cannot reset the VM of student ${number}. ${reason}`, {
+    field: ['numbers'],
+  });
+}
+
+/** Returns the guest to reset. @throws {ClassError} `STUDENT_NOT_FOUND`, `RESET_BLOCKED` or `NOT_MANAGED` */
+export function findStudent({ students, nodes }: ClassFacts, number: number): StudentFacts {
   const student = students.find((other) => other.number === number);
   if (student === undefined) {
-    throw new ClassError('STUDENT_NOT_FOUND', `The class has no VM for student ${number}.`, {
-      field: ['numbers'],
-    });
+    throw new ClassError(
+      'STUDENT_NOT_FOUND',
+      `The class has no VM for student ${number}. Deploy the class to create missing VMs.`,
+      {
+        field: ['numbers'],
+      },
+    );
   }
+  if (nodes.some(({ name, online }) => name === student.node && !online))
+    throw createResetError(student, `Node ${student.node} is offline. Try again when it is online.`);
   if (student.managed) return student;
   const message = `Cannot reset guest ${student.vmid} of student ${number} because Template Hub did not create it.`;
   throw new ClassError('NOT_MANAGED', message, { field: ['numbers'] });

@@ -34,6 +34,10 @@ export interface PlannedGuest {
   number?: number;
   name: string;
   node: string;
+  /** The VMID of a student guest. Other guests receive a VMID when they are created. */
+  vmid?: number;
+  /** Identifiers of the planned removals that must finish first. Set only by a reset. */
+  after?: string[];
   /** Whether to create a full clone rather than a linked clone. */
   full: boolean;
   transfer: NodeTransfer;
@@ -58,6 +62,8 @@ export interface PlannedGuestRemoval {
   name: string;
   /** Whether the guest was only partially created. */
   halfMade: boolean;
+  /** Identifies a student guest even if its notes were edited. */
+  fingerprint?: string;
   /** Identifiers of the planned creations and removals that must finish before this guest is removed. */
   after: string[];
 }

@@ -39,6 +39,12 @@ export function overlaps(left: VmidRange, right: VmidRange): boolean {
   return left.first <= right.last && right.first <= left.last;
 }
 
+/** Returns the lowest unused VMID in a range, if any. */
+export function findFree({ first, last }: VmidRange, taken: ReadonlySet<number>): number | undefined {
+  for (let vmid = first; vmid <= last; vmid += 1) if (!taken.has(vmid)) return vmid;
+  return undefined;
+}
+
 /** Counts the unused VMIDs in a range. */
 export function countFree({ first, last }: VmidRange, taken: ReadonlySet<number>): number {
   const inside = [...taken].filter((vmid) => vmid >= first && vmid <= last);
@@ -46,8 +52,8 @@ export function countFree({ first, last }: VmidRange, taken: ReadonlySet<number>
 }
 
 /**
- * Returns the number of VMIDs to reserve for the students, bases and teacher. The count is doubled because a
- * reset creates each replacement before removing the old guest.
+ * Returns the number of VMIDs to reserve for the students, bases and teacher. The count is doubled to leave
+ * room for new bases and students, because the VMID of a removed student is not used again.
  */
 export function computeRangeSize(students: number, nodes: number): number {
   return 2 * (students + nodes + 1);

@@ -35,6 +35,15 @@ const creationPrivileges = [
   'VM.Config.Disk',
 ];
 const guestPrivileges = [...sourcePrivileges, ...creationPrivileges];
+/** The last three are part of PVEVMUser. An account can assign only a role whose privileges it has. */
+const classPrivileges = [
+  'VM.PowerMgmt',
+  'VM.Snapshot',
+  'VM.Config.Network',
+  'VM.Backup',
+  'VM.Config.Cloudinit',
+  'VM.Console',
+];
 const storagePrivileges = ['Datastore.Audit', 'Datastore.AllocateSpace'];
 
 /** Lists the privileges that the account needs on a cluster, most important first. */
@@ -47,9 +56,9 @@ export function listRequirements(input: RequirementInput): PrivilegeRequirement[
     { path: '/pool', privileges: ['Pool.Audit'], below: true, purpose: 'listing pools', optional: true },
     {
       path: input.pool === undefined ? '/vms' : `/pool/${input.pool}`,
-      privileges: ['VM.PowerMgmt', 'VM.Snapshot'],
+      privileges: classPrivileges,
       below: true,
-      purpose: 'starting and snapshotting student VMs',
+      purpose: 'starting, snapshotting, resetting and assigning student VMs',
       optional: true,
     },
   ];

@@ -1,10 +1,11 @@
 import type { ClusterConfig } from '../../../config/config.ts';
-import { formatTokenId, parseToken } from '../../../lib/account.ts';
+import { formatTokenId, getAccountUser, parseToken } from '../../../lib/account.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { getPermissions, type Permissions } from '../../../proxmox/endpoints/access.ts';
+import { getVersion } from '../../../proxmox/endpoints/nodes.ts';
 import { orUndefined } from '../client.ts';
 import type { DoctorCheck } from '../types.ts';
-import type { PrivilegeRequirement } from './privilege-requirements.ts';
+import { listRolePrivileges, type PrivilegeRequirement } from './privilege-requirements.ts';
 
 export interface PrivilegeCheckInput {
   readonly requirements: readonly PrivilegeRequirement[];
@@ -69,6 +70,19 @@ export async function readAccountPrivileges(
   if (token === undefined) return { effective };
   const users = await orUndefined(readPrivileges(client, queryPaths, user));
   return users ? { effective, users } : { effective };
+}
+
+/** Returns the `pveum` commands that grant the required privileges to the client's account. */
+export async function readGrantCommands(
+  client: ProxmoxClient,
+  requirement: PrivilegeRequirement,
+): Promise<string[]> {
+  const id = client.account ?? 'root@pam';
+  const user = getAccountUser(id);
+  const account = { user, token: id === user ? undefined : id };
+  const held = await readAccountPrivileges(client, account, [requirement.path]);
+  const rolePrivileges = listRolePrivileges((await getVersion(client)).version);
+  return buildGrantCommands(requirement, { requirements: [requirement], held, account, rolePrivileges });
 }
 
 async function readPrivileges(
@@ -167,7 +181,7 @@ function buildGrantCommands(requirement: PrivilegeRequirement, input: PrivilegeC
   const { held, account } = input;
   const { user, token } = account;
   if (token === undefined) return grantUser(requirement, { user, held: held.effective }, input);
-  if (held.users === undefined) return grantUserAndToken({ user, token }, input);
+  if (held.users === undefined) return grantUserAndToken(requirement, { user, token }, input);
   const userLacks = findMissingPrivileges(requirement, held.users).length > 0;
   const users = { user, held: held.users };
   return [
@@ -238,6 +252,7 @@ function hasExtraPrivilege(
  * cannot be read; the commands look up those privileges at run time to preserve them.
  */
 function grantUserAndToken(
+  { privileges }: PrivilegeRequirement,
   { user, token }: Required<ProxmoxAccount>,
   { rolePrivileges }: PrivilegeCheckInput,
 ): string[] {
@@ -246,8 +261,13 @@ function grantUserAndToken(
       `$(pveum user permissions '${user}' --path ${path} | grep -oE '${privilegePattern}' | tr '\\n' ' ')`,
   );
   return [
-    ...grantRole(`-user '${user}'`, '/', new Set([...rolePrivileges, ...lookups]), rolePrivileges),
-    ...grantRole(`-token '${token}'`, '/', new Set(rolePrivileges), rolePrivileges),
+    ...grantRole(
+      `-user '${user}'`,
+      '/',
+      new Set([...rolePrivileges, ...privileges, ...lookups]),
+      rolePrivileges,
+    ),
+    ...grantRole(`-token '${token}'`, '/', new Set([...rolePrivileges, ...privileges]), rolePrivileges),
   ];
 }
 

@@ -34,7 +34,11 @@ export async function auditClasses({ before, after, store, wasConfined }: Audit)
       ...(await findUnsettled(store, classes)),
       ...findUneven(rows, { cluster: last, confinedTo: wasConfined ? findOriginals(first) : [] }),
     ],
-    duplicates: [...names.filter((name) => named(name).length > 1), ...findDuplicateBases(managed)],
+    duplicates: [
+      ...names.filter((name) => named(name).length > 1),
+      ...findDuplicateBases(managed),
+      ...(await findReassignedVmids(store, found)),
+    ],
     orphans: [
       ...marked
         .filter(({ marker }) => marker.classId !== found?.id)
@@ -42,7 +46,11 @@ export async function auditClasses({ before, after, store, wasConfined }: Audit)
       ...findUnfinished(last, first),
       ...findOrphanedVolumes(last, first),
     ],
-    lost: [...findLostOriginals(first, last), ...findUnrecorded(managed, rows)],
+    lost: [
+      ...findLostOriginals(first, last),
+      ...findUnrecorded(managed, rows),
+      ...named(`${retainedClass}-1`).flatMap((guest) => findLostIdentity(guest, last)),
+    ],
     foreignDeleted: first.guests
       .filter(({ vmid }) => !last.guests.some((guest) => guest.vmid === vmid))
       .map(({ vmid }) => String(vmid)),
@@ -50,6 +58,30 @@ export async function auditClasses({ before, after, store, wasConfined }: Audit)
     forgotten: await findUntrackedGuests(last, store),
     unreported: [],
   };
+}
+
+/** Lists VMIDs that several students have had, and students whose VMID changed without a reported conflict. */
+async function findReassignedVmids(store: Store, found: ClassRow | undefined): Promise<string[]> {
+  const steps = await store.prisma.replicationStep.findMany({
+    where: { kind: 'CLASS_STUDENT', phase: 'DONE' },
+    orderBy: { finishedAt: 'asc' },
+  });
+  return steps.flatMap(({ vmid, name, classId, errorCode }, index) => {
+    const earlier = steps.slice(0, index);
+    if (earlier.some((step) => step.vmid === vmid && step.name !== name))
+      return [`VMID ${vmid} passed to ${name}`];
+    const previous = earlier.findLast((step) => step.name === name)?.vmid ?? vmid;
+    const hasMoved = classId === found?.id && previous !== vmid && errorCode !== 'VMID_CHANGED';
+    return hasMoved ? [`${name} moved from VMID ${previous} to ${vmid}`] : [];
+  });
+}
+
+function findLostIdentity({ vmid, config }: GuestState, { acl }: ClusterState): string[] {
+  const paths = acl.filter(({ id }) => id === manualGrant.id).map(({ path }) => path);
+  return [
+    ...(config['net0'] === manualDevice ? [] : [`MAC address of VM ${vmid}`]),
+    ...(paths.join() === `/vms/${vmid}` ? [] : [`permission on VM ${vmid}`]),
+  ];
 }
 
 function expectedNames(): string[] {
@@ -131,3 +163,6 @@ export const retainedClass = 'Linux';
 export const deletedClass = 'Linux-1';
 /** Number of students in the retained class. */
 export const students = 3;
+/** Manual changes to the first student's VM, which a reset must preserve. */
+export const manualDevice = 'virtio=BC:24:11:AA:AA:01,bridge=vmbr0';
+export const manualGrant = { type: 'user', id: 'anna@pve', role: 'PVEVMUser', propagate: true } as const;

@@ -205,6 +205,7 @@ const dispensable = [
   'VM.Config.Options',
   'VM.Config.Disk',
   'VM.PowerMgmt',
+  'VM.Config.Network',
   'Datastore.AllocateSpace',
 ];
 

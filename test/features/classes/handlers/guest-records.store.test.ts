@@ -43,6 +43,7 @@ async function addStep(more: Partial<StepRow>): Promise<StepRow> {
     targetNode: 'pve1',
     name: 'linux-1',
     token,
+    parameters: '{"recipe":{}}',
   } as const;
   return store.prisma.replicationStep.create({ data: { ...plain, ...more } });
 }

@@ -114,11 +114,16 @@ describe('toClassStepSpecs', () => {
     }
   });
 
-  it("makes a reset remove the old VM only after its replacement exists, and only if it has the class's lineage marker", () => {
+  it('makes a reset create the new VM after the old VM is removed', () => {
     const reset = toSpecs(planReset(applyPlan(facts, plan), { numbers: [1], refreshBase: false }));
     const [student] = findCreateSpec(reset, 'CLASS_STUDENT');
     const removal = reset.find(({ kind }) => kind === 'REMOVE');
-    expect(removal?.recipe).toEqual({ stop: true, classId: 7, after: [student?.token] });
+    expect(removal?.recipe).toMatchObject({
+      stop: true,
+      classId: 7,
+      reset: { baseVmid: student?.sourceVmid },
+    });
+    expect(student?.recipe.after).toEqual([removal?.token]);
   });
 
   it('keeps the tags of the original template if the class defines no tags', () => {

@@ -14,14 +14,21 @@ function rebuild(facts: ClassFacts): ClassFacts {
 }
 
 describe('planReset', () => {
-  it('clones a new VM on the same node from the same base template, then removes the old VM', () => {
+  it('removes the old VM, then clones a VM with the same VMID, node and base template', () => {
     const facts = deploy();
     const old = facts.students.find(({ number }) => number === 2);
     const plan = planReset(facts, { numbers: [2], refreshBase: false });
     expect(plan.create).toMatchObject([
-      { key: 'student-2', node: old?.node, full: false, source: { vmid: old?.baseVmid } },
+      {
+        key: 'student-2',
+        vmid: old?.vmid,
+        after: [`remove-${old?.vmid}`],
+        node: old?.node,
+        full: false,
+        source: { vmid: old?.baseVmid },
+      },
     ]);
-    expect(plan.remove).toMatchObject([{ vmid: old?.vmid, after: ['student-2'] }]);
+    expect(plan.remove).toMatchObject([{ vmid: old?.vmid, after: [] }]);
   });
 
   it('recreates student VMs from the rebuilt original and removes the old base template once no VM uses it', () => {
@@ -60,7 +67,7 @@ describe('planReset', () => {
 
   it('moves a student VM off an unusable node', () => {
     const facts = deploy();
-    const nodes = facts.nodes.map((node) => (node.name === 'pve2' ? { ...node, online: false } : node));
+    const nodes = facts.nodes.map((node) => (node.name === 'pve2' ? { ...node, storages: [] } : node));
     const lost = facts.students.find(({ node }) => node === 'pve2');
     const [machine] = planReset(
       { ...facts, nodes },
@@ -76,6 +83,14 @@ describe('planReset', () => {
       { numbers: [lost?.number ?? 0], refreshBase: false },
     ).create;
     expect(other?.node).toBe('pve3');
+  });
+
+  it('rejects a reset if the node of the VM is offline', () => {
+    const facts = deploy();
+    const nodes = facts.nodes.map((node) => ({ ...node, online: node.name !== facts.students[0]?.node }));
+    expect(() => planReset({ ...facts, nodes }, { numbers: [1], refreshBase: false })).toThrow(
+      expect.objectContaining({ code: 'RESET_BLOCKED' }),
+    );
   });
 
   it('rejects a reset if the student does not exist or the VM is not managed by Template Hub', () => {

@@ -1,0 +1,150 @@
+/** Phases that give a student's guest its VMID, MAC addresses and permissions. */
+import {
+  assertPredecessorsDone,
+  allocatePhase,
+  completeStep,
+  configurePhase,
+  findOwnGuest,
+  fingerprintGuest,
+  formatCloneState,
+  inspectVmid,
+  readCloneState,
+  readRemoveOptions,
+  requireVmid,
+  type PresentGuest,
+} from '../../../guests/index.ts';
+import { fingerprintMachine } from '../../../inventory/lineage/generation.ts';
+import { StepFailure, type StepContext, type StepRow } from '../../../jobs/index.ts';
+import { getAccountUser } from '../../../lib/account.ts';
+import { addAclEntry, listPools, type AclEntry } from '../../../proxmox/endpoints/access.ts';
+import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
+import { isProxmoxError } from '../../../proxmox/errors.ts';
+import { applyMacAddresses, parseSavedIdentity, readIdentities, studentRole } from '../identity.ts';
+import type { MachineRow } from '../model.ts';
+import { findMissingPrivileges, toGuestNeeds } from '../privileges.ts';
+import { findMachineRow, recordClassMachine } from './guest-records.ts';
+
+/**
+ * Stores the identity of a guest that a reset is about to delete. Does nothing for other removals.
+ *
+ * @throws {StepFailure} `SOURCE_GONE` or `FORBIDDEN` if the guest could not be created again.
+ */
+export async function saveStudentIdentity(
+  { client, journal, signal }: StepContext,
+  step: StepRow,
+  guest: PresentGuest,
+): Promise<void> {
+  const { reset, classId } = readRemoveOptions(step);
+  if (reset === undefined) return;
+  const { vmid } = guest.address;
+  if (
+    reset.baseVmid !== undefined &&
+    (await inspectVmid(client, reset.baseVmid, signal)).state !== 'present'
+  ) {
+    const message = `Guest ${vmid} was not reset because base template ${reset.baseVmid} no longer exists. Request the reset again.`;
+    throw new StepFailure('leave', { code: 'SOURCE_GONE', message });
+  }
+  for (const identity of await readIdentities(client, [guest], signal)) {
+    const needs = { ...toGuestNeeds(identity), pool: identity.pool ?? reset.pool };
+    const missing = await findMissingPrivileges(client, needs, signal);
+    if (missing.length > 0) {
+      const message = `Guest ${vmid} was not reset because the Proxmox account lacks ${missing.join(', ')}. Request the reset again to see the commands that grant these privileges.`;
+      throw new StepFailure('leave', { code: 'FORBIDDEN', message });
+    }
+    const data = { reservedVmid: vmid, savedIdentity: JSON.stringify(identity) };
+    await journal.transaction((database) =>
+      database.classMachine.updateMany({ where: { classId, vmid }, data }),
+    );
+  }
+}
+
+/** Delays a step while an earlier step for the same student is rolled back, because both use one VMID. */
+export function canStartStudent(step: StepRow, active: readonly StepRow[]): boolean {
+  const { student } = readCloneState(step).recipe;
+  return student === undefined || active.every((other) => readCloneState(other).recipe.student !== student);
+}
+
+/** Handles the PLANNED phase: claims the student's VMID and, after a reset, selects the old guest's pool. */
+export async function allocateStudentPhase(context: StepContext, step: StepRow): Promise<StepRow> {
+  const { client, store, signal } = context;
+  const state = readCloneState(step);
+  if (state.recipe.student === undefined || step.vmid !== null) return allocatePhase(context, step);
+  await assertPredecessorsDone(context, step);
+  const row = await findMachineRow(store.prisma, step);
+  if (row === null || row.state === 'PRESENT') {
+    const message = `${step.name} was not created because student ${state.recipe.student} already has a VM or has left the class.`;
+    throw new StepFailure('leave', { code: 'STATE_CHANGED', message });
+  }
+  const saved = parseSavedIdentity(row)?.pool;
+  const hasPool = saved !== undefined && (await listPools(client, { signal })).some(({ id }) => id === saved);
+  const recipe = { ...state.recipe, ...(hasPool && { pool: saved }), vmid: row.reservedVmid ?? undefined };
+  return allocatePhase(context, { ...step, parameters: formatCloneState({ ...state, recipe }) });
+}
+
+/** Handles the PREPARING phase. After a reset, first restores the old guest's MAC addresses. */
+export async function configureStudentPhase(context: StepContext, step: StepRow): Promise<StepRow> {
+  const { client, store, signal } = context;
+  const row = await findMachineRow(store.prisma, step);
+  const identity = row && parseSavedIdentity(row);
+  if (!identity) return configurePhase(context, step);
+  const guest = await findOwnGuest(context, step, ['qmconfig', 'qmclone', 'vzclone']);
+  if (guest === undefined) return step;
+  const { address, config } = guest;
+  const set = applyMacAddresses(config.options, identity);
+  if (Object.keys(set).length > 0)
+    await updateGuestConfig(client, address, { set, digest: config.digest, signal });
+  // A container's fingerprints depend on its MAC addresses.
+  const options = { ...config.options, ...set };
+  const parameters = formatCloneState({
+    ...readCloneState(step),
+    made: fingerprintGuest({ address, config: { ...config, options } }),
+    machine: fingerprintMachine(options),
+  });
+  return configurePhase(context, await context.journal.writeStep(step, { parameters }));
+}
+
+/** Handles the REGISTERING phase: grants access to the finished guest, then records the guest. */
+export async function registerStudentPhase(context: StepContext, step: StepRow): Promise<StepRow> {
+  const state = readCloneState(step);
+  const row = await findMachineRow(context.store.prisma, step);
+  const entries = row ? listAclEntries(row, requireVmid(step)) : [];
+  // After a crash, another guest may have the VMID. The student must not get access to that guest.
+  if (entries.length > 0 && !(await findOwnGuest(context, step, []))) return step;
+  const warnings = [];
+  // An entry for Template Hub's own account may restrict that account, so it is added last.
+  const ownUser = getAccountUser(context.client.account ?? '');
+  const rank = ({ id }: AclEntry) => Number(getAccountUser(id) === ownUser);
+  for (const entry of entries.toSorted((left, right) => rank(left) - rank(right))) {
+    const message = await grantAccess(context, entry);
+    if (message !== undefined) warnings.push({ code: 'ACCESS_NOT_GRANTED', message });
+  }
+  if (row?.savedIdentity && row.reservedVmid !== step.vmid) {
+    const message = `${step.name} now has VMID ${step.vmid}, because another guest or a leftover volume uses VMID ${row.reservedVmid}.`;
+    warnings.push({ code: 'VMID_CHANGED', message });
+  }
+  return completeStep(context, step, { ...state, warnings, write: recordClassMachine });
+}
+
+function listAclEntries(row: MachineRow, vmid: number): AclEntry[] {
+  const path = `/vms/${vmid}`;
+  const saved = (parseSavedIdentity(row)?.acl ?? []).map((entry) => ({ ...entry, path }));
+  const { proxmoxUser } = row;
+  // An administrator may have given the student another role.
+  if (proxmoxUser === null || saved.some(({ id }) => id === proxmoxUser)) return saved;
+  return [...saved, { path, type: 'user', id: proxmoxUser, role: studentRole, propagate: true }];
+}
+
+/** Adds an ACL entry. Returns a warning if its user, group, token or role does not exist. */
+async function grantAccess(context: StepContext, entry: AclEntry): Promise<string | undefined> {
+  const { path, type, id, role, propagate } = entry;
+  try {
+    await addAclEntry(context.client, entry, { signal: context.signal });
+    return undefined;
+  } catch (error) {
+    if (!isProxmoxError(error)) throw error;
+    // Privileges that come from a pool cannot be passed on with propagation, which has no effect on a guest.
+    if (propagate && error.code === 'PARAMETER') return grantAccess(context, { ...entry, propagate: false });
+    if (!/does not exist|no such (?:token|user)/.test(error.message)) throw error;
+    return `${id} has no access to ${path} because the ${type} or role ${role} does not exist in Proxmox. Create it, then run: pveum acl modify ${path} -${type} '${id}' -role ${role}`;
+  }
+}

@@ -1,0 +1,83 @@
+/**
+ * A reset deletes a student's guest and clones a new guest with the same VMID. Unlike a snapshot rollback, this
+ * works on every storage and relies on nothing that the student can edit. Proxmox deletes a guest's permissions
+ * with the guest, so they are stored in the student's row until the new guest has them.
+ */
+import { z } from 'zod';
+import { fingerprintGuest, readCloneState, type PresentGuest } from '../../guests/index.ts';
+import { fingerprintMachine } from '../../inventory/lineage/generation.ts';
+import { macAddress } from '../../inventory/settings.ts';
+import type { ProxmoxClient } from '../../proxmox/client.ts';
+import { aclEntrySchema, listAcl } from '../../proxmox/endpoints/access.ts';
+import { listClusterResources } from '../../proxmox/endpoints/cluster-resources.ts';
+import type { Database } from '../../store/database.ts';
+import type { MachineRow } from './model.ts';
+
+/** The role that a student's Proxmox user receives on the student's guest. */
+export const studentRole = 'PVEVMUser';
+
+const identitySchema = z.object({
+  /** MAC addresses by network device, such as `net0`. */
+  macAddresses: z.record(z.string(), z.string()),
+  acl: z.array(aclEntrySchema),
+  pool: z.string().optional(),
+});
+
+/** The properties, other than the VMID, that a reset preserves. */
+export type GuestIdentity = z.output<typeof identitySchema>;
+
+/** Returns the identity that an unfinished reset has saved, if any. */
+export function parseSavedIdentity({ savedIdentity }: MachineRow): GuestIdentity | undefined {
+  return savedIdentity === null ? undefined : identitySchema.parse(JSON.parse(savedIdentity));
+}
+
+const macProperty = new RegExp(`(?<==)${macAddress.source}(?=,|$)`, 'i');
+
+/** Reads the identities of guests. An account that may delete a guest can also see its ACL entries. */
+export async function readIdentities(
+  client: ProxmoxClient,
+  guests: readonly PresentGuest[],
+  signal?: AbortSignal,
+): Promise<GuestIdentity[]> {
+  const acl = await listAcl(client, { signal });
+  const resources = await listClusterResources(client, { type: 'vm', signal });
+  return guests.map(({ address: { vmid }, config }) => ({
+    macAddresses: Object.fromEntries(
+      Object.entries(config.options).flatMap(([key, value]) => {
+        const address = /^net\d+$/.test(key) ? macProperty.exec(value)?.[0] : undefined;
+        return address === undefined ? [] : [[key, address] as const];
+      }),
+    ),
+    acl: acl.filter(({ path }) => path === `/vms/${vmid}`),
+    pool: resources.guests.find((guest) => guest.vmid === vmid)?.pool,
+  }));
+}
+
+/** Returns the network devices that do not have their saved MAC address yet, with that address applied. */
+export function applyMacAddresses(
+  options: Readonly<Record<string, string>>,
+  { macAddresses }: GuestIdentity,
+): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(macAddresses).flatMap(([key, address]) => {
+      const device = options[key]?.replace(macProperty, address);
+      return device === undefined || device === options[key] ? [] : [[key, device] as const];
+    }),
+  );
+}
+
+/** Returns whether the class created this student guest, without relying on the guest's notes. */
+export async function matchesCreatedGuest(
+  database: Pick<Database, 'replicationStep'>,
+  classId: number,
+  guest: PresentGuest,
+): Promise<boolean> {
+  const step = await database.replicationStep.findFirst({
+    where: { classId, kind: 'CLASS_STUDENT', phase: 'DONE', vmid: guest.address.vmid },
+    orderBy: { finishedAt: 'desc' },
+  });
+  if (step === null) return false;
+  const { made, machine } = readCloneState(step);
+  if (machine === undefined) return made === fingerprintGuest(guest);
+  return machine === fingerprintMachine(guest.config.options);
+}

@@ -1,0 +1,103 @@
+/** Checks the Proxmox privileges that student guests need, before any guest is created or deleted. */
+import type { ProxmoxClient } from '../../proxmox/client.ts';
+import { getPermissions, listRoles } from '../../proxmox/endpoints/access.ts';
+import { readGrantCommands } from '../doctor/index.ts';
+import { getRetryingClient, type ClassContext, type DeployableClass } from './context.ts';
+import { ClassError } from './errors.ts';
+import { parseSavedIdentity, studentRole, type GuestIdentity } from './identity.ts';
+import { parseClassSettings } from './model.ts';
+import type { ClassFacts } from './plan/facts.ts';
+import type { GuestPlan } from './plan/types.ts';
+
+/** The privileges that the Proxmox account needs on a future guest. */
+export interface GuestNeeds {
+  /** Set only if ACL entries on the VMID count. They do not in a reset, which deletes them. */
+  vmid?: number;
+  pool?: string;
+  privileges: readonly string[];
+  /** Roles that the account must be able to assign. */
+  roles: readonly string[];
+}
+
+type PlannedStudents = Pick<GuestPlan, 'create'> & Pick<ClassFacts, 'roster'>;
+
+/** An unused VMID, which has only the privileges that every new guest inherits. */
+const probeVmid = 999_999_999;
+
+/** Returns what is needed to create a guest with this identity. */
+export function toGuestNeeds({ macAddresses, acl, pool }: GuestIdentity): GuestNeeds {
+  const network = Object.keys(macAddresses).length > 0 ? ['VM.Config.Network'] : [];
+  return { pool, privileges: ['VM.Allocate', 'VM.Audit', ...network], roles: acl.map(({ role }) => role) };
+}
+
+/**
+ * Lists the needed privileges that the account lacks. Proxmox lets an account assign a role if the account has
+ * Permissions.Modify or every privilege of that role. The latter is reported, because it grants less.
+ */
+export async function findMissingPrivileges(
+  client: ProxmoxClient,
+  { vmid = probeVmid, pool, privileges, roles }: GuestNeeds,
+  signal?: AbortSignal,
+): Promise<string[]> {
+  if (client.isRoot || privileges.length + roles.length === 0) return [];
+  const held: string[] = [];
+  for (const path of [`/vms/${vmid}`, ...(pool === undefined ? [] : [`/pool/${pool}`])])
+    held.push(...Object.keys((await getPermissions(client, { path, signal }))[path] ?? {}));
+  const canAssign = roles.length === 0 || held.includes('Permissions.Modify');
+  const assigned = (canAssign ? [] : await listRoles(client, { signal }))
+    .filter(({ id }) => roles.includes(id))
+    .flatMap((role) => (role.id === 'NoAccess' ? ['Permissions.Modify'] : role.privileges));
+  return [...new Set([...privileges, ...assigned])].filter((privilege) => !held.includes(privilege)).sort();
+}
+
+/**
+ * Checks the privileges for the snapshots, MAC addresses and permissions of the planned student guests.
+ *
+ * @param resetNeeds - The additional needs of the guests that the plan resets.
+ * @throws {ClassError} `PRIVILEGE_MISSING`, with the commands that grant the privileges.
+ */
+export async function assertStudentPrivileges(
+  context: ClassContext,
+  classRow: DeployableClass,
+  plan: PlannedStudents,
+  resetNeeds: readonly GuestNeeds[] = [],
+): Promise<void> {
+  const client = getRetryingClient(context, classRow.clusterId);
+  const needs = [...resetNeeds, ...(await listNeeds(context, classRow, plan))];
+  for (const [pool, group] of Map.groupBy(needs, (need) => need.pool ?? classRow.pool ?? undefined)) {
+    const privileges = await findMissingPrivileges(client, {
+      vmid: group[0]?.vmid,
+      pool,
+      privileges: group.flatMap((need) => need.privileges),
+      roles: group.flatMap((need) => need.roles),
+    });
+    if (privileges.length === 0) continue;
+    const path = pool === undefined ? '/vms' : `/pool/${pool}`;
+    const purpose =
+      resetNeeds.length > 0
+        ? 'reset the VMs and keep their MAC addresses and permissions'
+        : 'set up the student VMs and their permissions';
+    const commands = await readGrantCommands(client, { path, privileges, purpose, below: !pool });
+    const message = `Cannot ${purpose}: the Proxmox account lacks ${privileges.join(', ')} on ${path}. Ask a Proxmox administrator to run:`;
+    throw new ClassError('PRIVILEGE_MISSING', [message, ...commands].join('\n'));
+  }
+}
+
+async function listNeeds(
+  { store }: ClassContext,
+  classRow: DeployableClass,
+  { create, roster = [] }: PlannedStudents,
+): Promise<GuestNeeds[]> {
+  const students = create.filter(({ role }) => role === 'STUDENT');
+  if (students.length === 0) return [];
+  const rows = await store.prisma.classMachine.findMany({ where: { classId: classRow.id, role: 'STUDENT' } });
+  const isPlanned = (row: { number: number | null }) => students.some(({ number }) => number === row.number);
+  return [
+    {
+      vmid: students[0]?.vmid,
+      privileges: parseClassSettings(classRow).snapshot === undefined ? [] : ['VM.Snapshot'],
+      roles: roster.filter(isPlanned).some(({ proxmoxUser }) => proxmoxUser !== null) ? [studentRole] : [],
+    },
+    ...rows.filter(isPlanned).flatMap((row) => parseSavedIdentity(row) ?? []).map(toGuestNeeds),
+  ];
+}

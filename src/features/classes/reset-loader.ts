@@ -1,0 +1,74 @@
+import {
+  checkRemoval,
+  describeHidden,
+  fingerprintGuest,
+  inspectProvenVmid,
+  type PresentGuest,
+} from '../../guests/index.ts';
+import { getGuestStatus } from '../../proxmox/endpoints/guests.ts';
+import { getRetryingClient, type ClassContext, type DeployableClass } from './context.ts';
+import { ClassError } from './errors.ts';
+import { loadClassFacts } from './fact-loader.ts';
+import { inspectClassGuest } from './guest-inspection.ts';
+import { matchesCreatedGuest, readIdentities } from './identity.ts';
+import { addPendingRemovals } from './plan/deletion.ts';
+import type { StudentFacts } from './plan/facts.ts';
+import { createResetError, findOlderBases, findStudent, planReset, type ResetRequest } from './plan/reset.ts';
+import type { GuestPlan } from './plan/types.ts';
+import { assertStudentPrivileges, toGuestNeeds } from './privileges.ts';
+
+/**
+ * Plans a reset, and checks that every guest can be deleted and then created with the same identity.
+ *
+ * @throws {ClassError} `RESET_BLOCKED`, `PRIVILEGE_MISSING`, or an error of `planReset`.
+ */
+export async function loadResetPlan(
+  context: ClassContext,
+  classRow: DeployableClass,
+  request: Pick<ResetRequest, 'numbers' | 'refreshBase'>,
+): Promise<GuestPlan> {
+  const client = getRetryingClient(context, classRow.clusterId);
+  const facts = await loadClassFacts(context, classRow);
+  const students = request.numbers.map((number) => findStudent(facts, number));
+  const guests = await Promise.all(students.map((student) => readStudentGuest(context, classRow, student)));
+  const bases = await Promise.all(
+    findOlderBases(facts).map(
+      async ({ vmid }) => [vmid, await inspectClassGuest(client, { vmid, classId: classRow.id })] as const,
+    ),
+  );
+  const inspections = new Map(bases);
+  for (const guest of guests)
+    inspections.set(guest.address.vmid, { status: 'OURS', fingerprint: fingerprintGuest(guest) });
+  const plan = planReset(facts, { ...request, inspections });
+
+  const statuses = await Promise.all(guests.map(({ address }) => getGuestStatus(client, address)));
+  const needs = (await readIdentities(client, guests)).map(toGuestNeeds).map((need, index) => ({
+    ...need,
+    privileges: [...need.privileges, ...(statuses[index]?.status === 'running' ? ['VM.PowerMgmt'] : [])],
+  }));
+  await assertStudentPrivileges(context, classRow, { ...plan, roster: facts.roster }, needs);
+  const blockers = await Promise.all(guests.map((guest) => checkRemoval({ client, guest, stop: true })));
+  for (const [index, student] of students.entries()) {
+    const blocker = blockers[index];
+    if (blocker) throw createResetError(student, blocker.message);
+  }
+  return addPendingRemovals(plan, facts.pendingRemovals);
+}
+
+async function readStudentGuest(
+  context: ClassContext,
+  { id: classId, clusterId }: DeployableClass,
+  student: StudentFacts,
+): Promise<PresentGuest> {
+  const { store } = context;
+  const { vmid, number } = student;
+  const guest = await inspectProvenVmid({ store, client: getRetryingClient(context, clusterId) }, vmid);
+  if (guest.state === 'hidden') throw createResetError(student, describeHidden(vmid).message);
+  if (guest.state === 'absent')
+    throw createResetError(student, `Guest ${vmid} no longer exists. Deploy the class to create it again.`);
+  const isOwn =
+    guest.marker?.classId === classId || (await matchesCreatedGuest(store.prisma, classId, guest));
+  if (isOwn && !guest.config.template) return guest;
+  const message = `Cannot reset guest ${vmid} of student ${number} because it was replaced or converted to a template. If it is not needed, delete it in Proxmox and deploy the class.`;
+  throw new ClassError('NOT_MANAGED', message, { field: ['numbers'] });
+}

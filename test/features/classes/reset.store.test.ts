@@ -1,0 +1,171 @@
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { listRolePrivileges } from '../../../src/features/doctor/checks/privilege-requirements.ts';
+import { listClusterResources } from '../../../src/proxmox/endpoints/cluster-resources.ts';
+import { clusterId, user } from './support/class-world.ts';
+import { openClassroom } from './support/classroom.ts';
+
+const vm = {
+  type: 'qemu',
+  key: 'scsi0',
+  storage: 'thin',
+  config: { net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr0' },
+} as const;
+const container = {
+  type: 'lxc',
+  key: 'rootfs',
+  storage: 'thin',
+  config: { net0: 'name=eth0,bridge=vmbr0,hwaddr=BC:24:11:00:00:01' },
+} as const;
+const sources = [vm, container, { ...vm, storage: 'thick' }] as const;
+
+/** Deploys two students and grants anna@pve access to the first guest by hand. */
+async function openClass({ type, key, storage, config }: (typeof sources)[number] = vm) {
+  const room = await openClassroom({ nodes: 2 });
+  onTestFinished(() => room.close());
+  const { classes, simulator, store } = room;
+  const disks = [{ key, storage, size: '1G', data: '1M' }];
+  await simulator.control({
+    do: 'add-guest',
+    guest: { vmid: 9001, node: 'pve1', name: 'lab', template: true, type, config, disks },
+  });
+  await simulator.control({ do: 'broadcast' });
+  await room.drive(room.replicator.scan(clusterId));
+  const { id: classId } = await room.drive(
+    classes.createClass({ name: 'Linux', clusterId, sourceVmid: 9001, students: 2, teacherMachine: false }),
+  );
+  const request = { classId, trigger: 'MUTATION' } as const;
+  const deploy = () => room.finish(classes.deployClass({ ...request, allowFullClones: true }));
+  await deploy();
+  const find = (number: number) => room.guests().find(({ name }) => name === `Linux-${number}`);
+  const vmid = find(1)?.vmid ?? 0;
+  await simulator.control({ do: 'set-user', user: { id: 'anna@pve' } });
+  await simulator.control({
+    do: 'set-acl',
+    acl: { path: `/vms/${vmid}`, id: 'anna@pve', role: 'PVEVMUser' },
+  });
+  return {
+    ...room,
+    vmid,
+    find,
+    deploy,
+    reset: (...numbers: number[]) => room.finish(classes.resetStudent({ ...request, numbers })),
+    add: (count: number) => room.finish(classes.addStudents({ ...request, count })),
+    listWarnings: (runId: number) =>
+      store.prisma.replicationStep.findMany({ where: { runId, errorCode: { not: null } } }),
+    identify: (number: number) => ({
+      vmid: find(number)?.vmid,
+      net0: find(number)?.config['net0'],
+      acl: simulator.state().clusters[0]?.acl.filter(({ path }) => path === `/vms/${find(number)?.vmid}`),
+    }),
+    /** Limits the account to the standard role and the given privileges. */
+    restrict: async (...more: string[]) => {
+      await simulator.control({
+        do: 'set-role',
+        role: { id: 'Hub', privileges: [...listRolePrivileges('8'), ...more] },
+      });
+      await simulator.control({ do: 'set-acl', acl: { path: '/vms', id: user, role: 'Hub' } });
+    },
+  };
+}
+
+describe('a reset', () => {
+  it.each(sources)(
+    'keeps the VMID, MAC and permissions of a $type guest on $storage whose notes were edited',
+    async (source) => {
+      const { simulator, vmid, identify, find, reset } = await openClass(source);
+      const before = [1, 2].map(identify);
+      for (const description of ['first attempt', 'second attempt']) {
+        await simulator.control({ do: 'set-guest', vmid, running: true, config: { description } });
+        expect((await reset(1, 2)).outcome).toBe('SUCCEEDED');
+        expect([1, 2].map(identify)).toEqual(before);
+        expect(find(1)?.config['description']).not.toContain(description);
+      }
+    },
+  );
+
+  it('keeps a pool membership that was added by hand', async () => {
+    const { simulator, vmid, reset, drive, client } = await openClass();
+    await simulator.control({ do: 'set-pool', pool: { id: 'lab-pool', guests: [vmid] } });
+    await reset(1);
+    expect((await drive(listClusterResources(client))).guests).toContainEqual(
+      expect.objectContaining({ vmid, pool: 'lab-pool' }),
+    );
+  });
+
+  it.each([
+    { kind: 'task-fails', type: 'qmclone', message: 'clone failed: out of luck' },
+    { kind: 'refuse', method: 'PUT', path: '/access/acl', status: 403, reason: 'Permission check failed' },
+  ] as const)('is completed by the next deployment after a $kind fault', async (fault) => {
+    const { simulator, store, identify, reset, deploy } = await openClass();
+    const before = identify(1);
+    await simulator.control({ do: 'fault-on', fault });
+    await reset(1);
+    expect(await store.prisma.class.findMany()).toMatchObject([{ state: 'DEGRADED' }]);
+    await simulator.control({ do: 'fault-off' });
+    await deploy();
+    expect(identify(1)).toEqual(before);
+  });
+
+  it('moves the identity to a new VMID, with a warning, if another guest has taken the VMID', async () => {
+    const { simulator, identify, reset, listWarnings, vmid } = await openClass();
+    const { net0 } = identify(1);
+    await simulator.control({ do: 'fault-on', fault: { kind: 'vmid-taken', times: 1 } });
+    expect(await listWarnings((await reset(1)).id)).toMatchObject([{ errorCode: 'VMID_CHANGED' }]);
+    expect(identify(1)).toMatchObject({ vmid: vmid + 2, net0, acl: [{ id: 'anna@pve' }] });
+  });
+
+  it('is rejected until the privileges in the suggested command are granted', async () => {
+    const { restrict, reset, identify, simulator, vmid } = await openClass();
+    const before = identify(1);
+    await simulator.control({ do: 'set-guest', vmid, running: true });
+    await restrict();
+    const error: unknown = await reset(1).catch((cause: unknown) => cause);
+    expect(error).toMatchObject({ code: 'PRIVILEGE_MISSING' });
+    await restrict(...(/pveum role add \S+ -privs "([^"]+)"/.exec(String(error))?.[1] ?? '').split(' '));
+    expect((await reset(1)).outcome).toBe('SUCCEEDED');
+    expect(identify(1)).toEqual(before);
+  });
+
+  it.each([{ config: { protection: '1' } }, { config: { lock: 'backup' } }, { ha: 'started' }] as const)(
+    'changes nothing if a guest has %j',
+    async (change) => {
+      const { simulator, vmid, reset, guests } = await openClass();
+      await simulator.control({ do: 'set-guest', vmid, running: true, ...change });
+      const before = guests();
+      await expect(reset(1, 2)).rejects.toMatchObject({ code: 'RESET_BLOCKED' });
+      expect(guests()).toEqual(before);
+    },
+  );
+
+  it('does not delete another guest that has the same VMID and name', async () => {
+    const { simulator, vmid, reset } = await openClass();
+    await simulator.control({ do: 'remove-guest', vmid });
+    await simulator.control({ do: 'add-guest', guest: { vmid, node: 'pve1', name: 'Linux-1' } });
+    await expect(reset(1)).rejects.toMatchObject({ code: 'NOT_MANAGED' });
+  });
+});
+
+describe('a deployment', () => {
+  it('assigns ascending VMIDs and skips the VMID of a removed student', async () => {
+    const { simulator, store, vmid, add, find } = await openClass();
+    await simulator.control({ do: 'remove-guest', vmid: vmid + 1 });
+    await store.prisma.classMachine.deleteMany({ where: { number: 2 } });
+    await add(3);
+    expect([2, 3, 4].map((number) => find(number)?.vmid)).toEqual([vmid + 2, vmid + 3, vmid + 4]);
+  });
+
+  it("checks the privileges, then grants access to the roster's users and warns about unknown users", async () => {
+    const { simulator, store, vmid, deploy, identify, listWarnings, restrict } = await openClass();
+    for (const [index, proxmoxUser] of ['nobody@pve', 'anna@pve'].entries()) {
+      await simulator.control({ do: 'remove-guest', vmid: vmid + index });
+      await store.prisma.classMachine.updateMany({ where: { number: index + 1 }, data: { proxmoxUser } });
+    }
+    await restrict();
+    await expect(deploy()).rejects.toMatchObject({ code: 'PRIVILEGE_MISSING' });
+    await restrict('Permissions.Modify');
+    expect(await listWarnings((await deploy()).id)).toMatchObject([
+      { vmid, phase: 'DONE', errorCode: 'ACCESS_NOT_GRANTED' },
+    ]);
+    expect(identify(2)).toMatchObject({ vmid: vmid + 1, acl: [{ id: 'anna@pve', role: 'PVEVMUser' }] });
+  });
+});
