@@ -98,6 +98,9 @@ async function listNeeds(
       privileges: parseClassSettings(classRow).snapshot === undefined ? [] : ['VM.Snapshot'],
       roles: roster.filter(isPlanned).some(({ proxmoxUser }) => proxmoxUser !== null) ? [studentRole] : [],
     },
-    ...rows.filter(isPlanned).flatMap((row) => parseSavedIdentity(row) ?? []).map(toGuestNeeds),
+    ...rows
+      .filter(isPlanned)
+      .flatMap((row) => parseSavedIdentity(row) ?? [])
+      .map(toGuestNeeds),
   ];
 }

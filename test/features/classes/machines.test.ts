@@ -17,6 +17,8 @@ const student: MachineRow = {
   assignedTo: null,
   assignedAt: null,
   generation: 0,
+  reservedVmid: null,
+  savedIdentity: null,
   macAddress: null,
   legacy: null,
   createdAt: new Date(0),

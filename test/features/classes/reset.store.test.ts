@@ -126,16 +126,17 @@ describe('a reset', () => {
     expect(identify(1)).toEqual(before);
   });
 
-  it.each([{ config: { protection: '1' } }, { config: { lock: 'backup' } }, { ha: 'started' }] as const)(
-    'changes nothing if a guest has %j',
-    async (change) => {
-      const { simulator, vmid, reset, guests } = await openClass();
-      await simulator.control({ do: 'set-guest', vmid, running: true, ...change });
-      const before = guests();
-      await expect(reset(1, 2)).rejects.toMatchObject({ code: 'RESET_BLOCKED' });
-      expect(guests()).toEqual(before);
-    },
-  );
+  it.each<{ config?: Record<string, string>; ha?: 'started' }>([
+    { config: { protection: '1' } },
+    { config: { lock: 'backup' } },
+    { ha: 'started' },
+  ] as const)('changes nothing if a guest has %j', async (change) => {
+    const { simulator, vmid, reset, guests } = await openClass();
+    await simulator.control({ do: 'set-guest', vmid, running: true, ...change });
+    const before = guests();
+    await expect(reset(1, 2)).rejects.toMatchObject({ code: 'RESET_BLOCKED' });
+    expect(guests()).toEqual(before);
+  });
 
   it('does not delete another guest that has the same VMID and name', async () => {
     const { simulator, vmid, reset } = await openClass();
