@@ -22,7 +22,7 @@ describe('tables', { timeout: 120_000 }, () => {
   it('fit an 80-column terminal and use colors', async () => {
     const shown = await runOnTerminal(['template', 'list'], temp);
     const lines = linesOf(shown);
-    expect(lines[0]).toMatch(/^ +VMID +NAME +CLUSTER +NODE +ROLE /);
+    expect(lines[0]).toMatch(/^ +VMID +NAME +CLUSTER +NODE +ROLE$/);
     for (const line of lines) expect(stringWidth(line)).toBeLessThanOrEqual(80);
     expect(lines.some((line) => /^\d+ templates: \d+ originals, /.test(line))).toBe(true);
     expect(shown).toMatch(/\[1m *VMID/);

@@ -143,3 +143,15 @@ test('the `replicate` mutation returns the OFFLINE user error in offline mode', 
     await offline.close();
   }
 });
+
+test('the audit log lists a dry run by default only if it was denied', async () => {
+  const event = { at: new Date(), actor: 'previewer', action: 'replicate', dryRun: true };
+  await hub.store.prisma.auditEvent.createMany({
+    data: [
+      { ...event, outcome: 'DONE' },
+      { ...event, outcome: 'DENIED' },
+    ],
+  });
+  const { data } = await hub.query('{ auditEvents(actor: "previewer") { nodes { outcome } } }');
+  expect(data).toEqual({ auditEvents: { nodes: [{ outcome: 'DENIED' }] } });
+});

@@ -59,7 +59,7 @@ describe('hub demo', { timeout: 120_000 }, () => {
     const query = async (...args: string[]) =>
       (await runHubInProcess([...args, '--server', url ?? ''], temp)).stdout;
     expect(await query('family', 'show', 'debian')).toMatch(/^13 .*latest.*\n12 .*stable.*\n11 /m);
-    expect(await query('class', 'show', '1')).toMatch(/Amara Okafor.*running/);
+    expect(await query('class', 'show', '1')).toMatch(/ready[^]*Amara Okafor/);
     const stats: unknown = await (await fetch(`${url}/api/templates/stats`)).json();
     expect(stats).toMatchObject({ total_templates: 23, original_templates: 8, replica_templates: 13 });
     first.kill('SIGINT');
