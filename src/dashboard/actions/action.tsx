@@ -21,7 +21,8 @@ export function useAction() {
     setState({ isBusy: false, errors });
     return errors.length === 0;
   };
-  return { ...state, run };
+  const clear = () => setState((before) => (before.errors.length > 0 ? { ...before, errors: [] } : before));
+  return { ...state, run, clear };
 }
 
 /** Converts a `RequestError` to form errors. Other errors are rethrown. */

@@ -37,7 +37,8 @@ export function findFieldErrors(fieldErrors: readonly FieldError[], name: string
 
 type FieldLabels = Pick<FieldBinding<unknown>, 'name' | 'label' | 'hint'>;
 
-function FieldMessages({ id, name, hint }: Omit<FieldLabels, 'label'> & { id?: string }) {
+/** Renders the hint and the errors of a field. */
+export function FieldMessages({ id, name, hint }: Omit<FieldLabels, 'label'> & { id?: string }) {
   const fieldErrors = findFieldErrors(useContext(FieldErrorsContext), name);
   return (
     <small id={id}>

@@ -1,6 +1,6 @@
 import { TriangleAlert } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
-import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Sheet } from '../components/sheet.tsx';
 import { showToast } from '../components/toasts.tsx';
 import { RequestError } from '../live/client.ts';
@@ -19,7 +19,7 @@ export interface ActionResult<Plan> {
 export interface ActionRequest {
   /** Whether to return the plan without executing it. */
   readonly dryRun: boolean;
-  /** A key that is generated once per dialog, so that submitting twice runs the action only once. */
+  /** A key that is generated once per preview, so that submitting twice runs the action only once. */
   readonly idempotencyKey: string;
   /** Confirmation text entered by the user. */
   readonly confirm?: string;
@@ -38,6 +38,10 @@ interface ConfirmationProps {
 }
 
 interface ActionSheetProps<Plan> extends ConfirmationProps {
+  /** Fields to show above the preview. */
+  readonly children?: ComponentChildren;
+  /** The values of those fields. The preview is reloaded when a value changes. */
+  readonly inputs?: readonly unknown[];
   /** Returns the name the user must type to confirm, or undefined if no confirmation is required. */
   nameToConfirm?(plan: Plan): string | undefined;
   /** Returns whether the plan contains any changes. */
@@ -46,20 +50,13 @@ interface ActionSheetProps<Plan> extends ConfirmationProps {
   describe(plan: Plan): ComponentChildren;
 }
 
+const debounceMs = 500;
+
 /** Renders a dialog that shows the result of a dry run and closes when the user has started the action. */
 export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
-  const {
-    title,
-    start,
-    warning,
-    success = texts.started,
-    nameToConfirm,
-    hasWork,
-    submit,
-    describe,
-    onClose,
-  } = props;
-  const key = useRef(crypto.getRandomValues(new Uint32Array(4)).join('-'));
+  const { title, start, warning, success = texts.started, children, inputs = [] } = props;
+  const { nameToConfirm, hasWork, submit, describe, onClose } = props;
+  const key = useRef('');
   const [result, setResult] = useState<ActionResult<Plan>>();
   const [failure, setFailure] = useState<string>();
   const [phase, setPhase] = useState<'planning' | 'planned' | 'starting'>('planning');
@@ -68,8 +65,11 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
   const request = async (dryRun: boolean) => {
     setPhase(dryRun ? 'planning' : 'starting');
     setFailure(undefined);
+    const idempotencyKey = key.current;
     try {
-      const response = await submit({ dryRun, idempotencyKey: key.current, confirm: typed || undefined });
+      const response = await submit({ dryRun, idempotencyKey, confirm: typed || undefined });
+      // Discard the preview of inputs that have changed since.
+      if (dryRun && idempotencyKey !== key.current) return;
       if (dryRun || response.userErrors.length > 0) {
         setResult(response);
         setPhase('planned');
@@ -79,11 +79,17 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
       }
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
+      if (dryRun) setResult(undefined);
       setFailure(error.message);
       setPhase('planned');
     }
   };
-  useEffect(() => void request(true), []);
+  useLayoutEffect(() => {
+    const timer = setTimeout(() => void request(true), key.current ? debounceMs : 0);
+    key.current = crypto.getRandomValues(new Uint32Array(4)).join('-');
+    setPhase('planning');
+    return () => clearTimeout(timer);
+  }, inputs);
 
   const confirmName = result && nameToConfirm?.(result.plan);
   const isReady =
@@ -104,6 +110,7 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
   return (
     <Sheet title={title} onClose={onClose} actions={action}>
       <DataLossWarning text={warning} />
+      {children}
       <div aria-live="polite">
         {phase === 'planning' && <p class="loading">{texts.planning}</p>}
         {failure !== undefined && <p class="notice bad">{failure}</p>}

@@ -36,6 +36,8 @@ interface DataTableProps<Row> {
   getKey(row: Row): string | number;
   /** Initial sort order. By default, rows appear in the order given. */
   readonly sort?: { readonly column: string; readonly isDescending?: boolean };
+  /** Called when the user changes the sort order. If set, the caller sorts the rows, such as on the server. */
+  changeSort?(sort: DataTableProps<Row>['sort']): void;
   /** Whether to show a field that filters the rows by their column values. */
   readonly hasFilter?: boolean;
   /** Controls to show above the table, such as actions for the selected rows. */
@@ -115,7 +117,14 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
 }
 
 /** Connects a TanStack table to the component's state and props. */
-function useTable<Row>({ rows, columns, getKey, sort, selection }: DataTableProps<Row>): Table<Row> {
+function useTable<Row>({
+  rows,
+  columns,
+  getKey,
+  sort,
+  changeSort,
+  selection,
+}: DataTableProps<Row>): Table<Row> {
   const [table] = useState(() =>
     createTable<Row>({
       data: [],
@@ -143,6 +152,12 @@ function useTable<Row>({ rows, columns, getKey, sort, selection }: DataTableProp
     getRowId: (row) => String(getKey(row)),
     enableRowSelection: ({ original }) => selection?.canSelect?.(original) ?? true,
     onStateChange: setState,
+    manualSorting: changeSort !== undefined,
+    onSortingChange: (update) => {
+      const sorting = functionalUpdate(update, state.sorting);
+      setState({ ...state, sorting });
+      changeSort?.(sorting[0] && { column: sorting[0].id, isDescending: sorting[0].desc });
+    },
     onRowSelectionChange: (update) =>
       selection?.change(new Set(Object.keys(functionalUpdate(update, rowSelection)))),
   }));

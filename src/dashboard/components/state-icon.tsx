@@ -11,7 +11,7 @@ const outlines: Readonly<Record<DisplayState, string>> = {
   PRESENT: 'M3 8.5l3.3 3.3L13 4.7',
   SHARED: 'M3 5.5h9M9.5 3 12 5.5 9.5 8M13 10.5H4M6.5 8 4 10.5 6.5 13',
   WAITING: circle,
-  IN_PROGRESS: `${circle}M8 8V2.5M8 8l4 3.7`,
+  IN_PROGRESS: 'M8 2v8M4.5 6.5 8 10l3.5-3.5M3 13.5h10',
   MISSING: circle,
   OUTDATED: 'M13 8.5a5 5 0 1 1-1.4-4M13 1.8v3.4H9.6',
   FAILED: 'M4 4l8 8M12 4l-8 8',

@@ -1,4 +1,6 @@
 import type { FamilyForm, Version } from '../pages/families/documents.ts';
+import type { RulesForm } from '../pages/families/family-form.ts';
+import { pluralize } from './common.ts';
 
 export const versionStateLabels: Readonly<
   Record<Version['state'], readonly [label: string, variant: string]>
@@ -12,18 +14,46 @@ export const versionStateLabels: Readonly<
 
 export const familiesTexts = {
   title: 'Families',
-  none: 'No families yet. A family groups the versions of a template, so that clients can clone by name instead of by VMID. Define a family in the clusters file or with “hub family save”.',
-  columns: { name: 'Family', channels: 'Channels' },
+  description:
+    'A family groups the versions of a template, so that clients can clone by name instead of by VMID.',
+  none: 'No families yet',
+  create: 'New family',
+  columns: {
+    name: 'Family',
+    newest: 'Newest version',
+    channels: 'Channels',
+    retention: 'Retention',
+    versions: 'Versions',
+  },
   pointsTo: (channel: string, version: string | null) => `${channel}: ${version ?? 'none yet'}`,
 };
 
 export const familyTexts = {
   missing: 'Family not found',
-  channels: 'Channels',
-  channelColumns: { name: 'Channel', version: 'Version', moved: 'Updated', actions: 'Actions' },
+  edit: 'Edit family',
+  inFile: 'This family is defined in the clusters file. Edit that file to change its rules.',
+  delete: 'Delete family',
+  deletion: (name: string) => ({
+    title: `Delete ${name}`,
+    warning: `Lookups of ${name} and its channels will fail. The templates are kept in Proxmox.`,
+    success: `Family ${name} deleted.`,
+  }),
+  rules: 'Rules',
+  retention: ({ 'keep.versions': versions, 'keep.days': days }: RulesForm) => {
+    const limits = [
+      versions && `the newest ${pluralize(Number(versions), 'version')}`,
+      days && `versions from the last ${pluralize(Number(days), 'day')}`,
+    ];
+    return `Keep ${limits.filter(Boolean).join(' and ') || 'all versions'}`;
+  },
+  retiredOriginals: 'Retired originals',
+  originalRemoval: ({ removeOriginals, graceDays }: RulesForm) =>
+    removeOriginals ? `Deleted after ${pluralize(Number(graceDays), 'day')}` : 'Kept',
+  latestHint: 'This channel automatically points to the newest version that is ready.',
+  browse: 'Browse templates',
   noVersion: 'None yet',
   versions: 'Versions',
-  noVersions: 'No original templates match this family yet.',
+  noVersions: 'No original templates match this family yet',
   versionColumns: {
     name: 'Version',
     state: 'State',
@@ -48,7 +78,18 @@ export const familyTexts = {
   rollback: 'Roll back',
   revoke: 'Revoke',
   unrevoke: 'Undo revocation',
-  removeChannel: 'Remove',
+  removeChannel: 'Remove channel',
+  createAndPromote: 'Create channel and promote',
+  newChannel: (channel: string) => `The channel “${channel}” does not exist yet and will be created.`,
+  rollbackTo: (version: string) => `Roll back to ${version}`,
+  affected: (channels: readonly string[]) => `These channels point to this version: ${channels.join(', ')}.`,
+  done: {
+    promote: (version: string) => `Version ${version} promoted.`,
+    revoke: (version: string) => `Version ${version} revoked.`,
+    unrevoke: (version: string) => `Version ${version} is no longer revoked.`,
+    rollback: (channel: string) => `Channel ${channel} rolled back.`,
+    removeChannel: (channel: string) => `Channel ${channel} removed.`,
+  },
   titles: {
     unrevoke: (version: string) => `Undo the revocation of ${version}`,
     removeChannel: (channel: string) => `Remove ${channel}`,
@@ -62,7 +103,7 @@ export const familyTexts = {
   unrevokeHint: 'The version will be replicated and served again, and can become the latest version.',
   removeChannelHint: 'Lookups of this channel will fail, and retention rules can retire its version.',
   fields: {
-    channel: ['Channel', 'The channel is created if it does not exist.'],
+    channel: ['Channel'],
     reason: ['Reason'],
     force: [
       'Promote even if the version is not ready',
@@ -78,4 +119,53 @@ export const resolveTexts = {
   found: (vmid: number, version: string | null) => `VMID ${vmid}, version ${version}`,
   always: 'Look up the current VMID',
   now: 'Clone this version on the selected node',
+};
+
+export const ruleFieldTexts: Readonly<Record<keyof RulesForm, readonly [string, string?]>> = {
+  name: ['Family name'],
+  'originals.names': [
+    'Template names',
+    'Separate values with commas and use * as a wildcard, for example debian-*.',
+  ],
+  'originals.tags': ['Tags'],
+  'originals.pools': ['Pools'],
+  'originals.vmids': ['VMIDs'],
+  'originals.clusters': ['Cluster IDs', 'Defaults to all clusters.'],
+  'version.from': ['Version source'],
+  'version.pattern': ['Version pattern', 'A regular expression, for example debian-(?<version>.+)'],
+  'version.order': ['Version order'],
+  latestAfterMinutes: ['Minutes before a ready version becomes the latest'],
+  channels: ['Show channels as tags in Proxmox'],
+  'keep.versions': ['Versions to keep'],
+  'keep.days': ['Days to keep'],
+  removeOriginals: ['Delete the originals of retired versions'],
+  graceDays: ['Days before deletion'],
+};
+
+const orders: Readonly<Record<string, string>> = {
+  SEMVER: 'Semantic version',
+  NUMBER: 'Number',
+  DATE: 'Date, year first',
+  'DD-MM-YYYY': 'Date, DD-MM-YYYY',
+  'MM-DD-YYYY': 'Date, MM-DD-YYYY',
+};
+
+export const editorTexts = {
+  templates: 'Templates',
+  versions: 'Versions',
+  sources: { NAME: 'Template name', TAG: 'Tag', CREATED: 'Creation time' },
+  orders,
+  retention: 'Retention',
+  retentionHint:
+    'A version is retired if it is outside every limit and no channel points to it. Leave both limits empty to keep all versions.',
+  removalWarning: 'The original templates of retired versions will be permanently deleted with their disks.',
+  preview: 'Preview',
+  previewHint: 'Complete the rules to see the matching templates.',
+  matches: (count: number) => pluralize(count, 'matching template'),
+  version: (version: string | null) => (version === null ? 'No version found' : `Version ${version}`),
+  claimed: (family: string) => `Belongs to ${family}`,
+  taken: (name: string) => `A family named ${name} already exists. Choose another name or edit that family.`,
+  create: 'Create family',
+  save: 'Save family',
+  saved: (name: string) => `Family ${name} saved.`,
 };

@@ -27,7 +27,15 @@ export const templatesTexts = {
   replicate: 'Replicate',
   remove: 'Remove replicas',
   noResults: 'No templates match the filters.',
-  none: 'No templates yet. Templates appear when a cluster scan finds them.',
+  showAll: 'Show all templates',
+  selectAll: 'Select all',
+  details: { size: 'Size', os: 'OS', channel: 'Channel' },
+  clusterActions: (clusterId: string) => `Actions for ${clusterId}`,
+  removeExcluded: 'Remove excluded replicas',
+  removeAll: 'Remove all replicas',
+  viewClusters: 'View clusters',
+  none: 'No templates yet',
+  noneHint: 'Templates appear when a cluster scan finds them.',
   more: (shown: number, total: number) =>
     `Showing ${shown} of ${total} templates. Use the List view to see all of them.`,
   placement: (name: string, node: string, state: string) => `${name} on ${node}: ${state}`,
@@ -49,16 +57,55 @@ export const placementTexts = {
   template: 'Template details',
 };
 
-export const replicateTexts = { title: 'Replicate' };
+export const replicateTexts = {
+  title: 'Replicate',
+  start: 'Start replication',
+  success: 'Replication started.',
+};
 
-export const removeTexts = { title: 'Remove replicas', start: 'Remove' };
+export const removeTexts = {
+  title: 'Remove replicas',
+  startAndExclude: 'Remove and exclude',
+  warning: 'The replicas listed below will be deleted with their disks. The original templates are kept.',
+  success: 'Removal started.',
+  none: 'There are no replicas that can be removed.',
+  exclude: 'Exclude these templates from replication to all nodes',
+  recreateHint: 'Otherwise, the next run recreates the replicas that the policy requires.',
+  excludeHint: 'This saves a replication policy, which overrides the policy in the clusters file.',
+};
+
+export const adoptTexts = {
+  title: (name: string) => `Adopt ${name}`,
+  asCopy: 'Adopt as copy',
+  asOriginal: 'Adopt as original',
+  independent: 'Treat this template as an independent original',
+  success: (name: string) => `${name} adopted.`,
+  hints: {
+    UNVERIFIED:
+      'The origin of this template is not proven. Adopt it only if you trust its contents, because lookups will then return it.',
+    MODIFIED: 'The settings of this copy were edited by hand. Adopting the copy accepts these changes.',
+    ORPHANED: 'The original of this replica no longer exists. The replica will become the new original.',
+  },
+};
+
+export const lineageTexts = {
+  title: 'Lineage',
+  original: 'Original',
+  linkCopy: 'Link copy',
+  replicas: (count: number) => pluralize(count, 'replica'),
+  classes: (count: number) => pluralize(count, 'class', 'classes'),
+  lost: (vmid: number | null) => (vmid === null ? 'Unknown' : `VMID ${vmid} not found`),
+  none: 'No copies of this template remain.',
+  truncated: (count: number) => `Only the first ${count} templates are shown.`,
+};
 
 export const listTexts = {
   search: 'Name',
   columns: {
     name: 'Name',
     vmid: 'VMID',
-    location: 'Location',
+    cluster: 'Cluster',
+    node: 'Node',
     kind: 'Type',
     state: 'State',
     size: 'Size',
@@ -83,9 +130,13 @@ export const integrityLabels = {
 
 export const templateTexts = {
   integrity: 'Integrity',
-  integrityDetail: 'Reason',
   build: 'Build',
-  title: (vmid: number) => `Template ${vmid}`,
+  vmid: 'VMID',
+  family: 'Family',
+  release: (family: string, version: string) => `${family}, version ${version}`,
+  channels: 'Channels',
+  adopt: 'Adopt',
+  removeReplica: 'Remove replica',
   none: (vmid: number, cluster: string) => `Template ${vmid} not found in ${cluster}`,
   inProxmox: 'Open in Proxmox',
   replicate: 'Replicate',
@@ -106,7 +157,6 @@ export const templateTexts = {
   lastSeen: 'Last seen',
   never: 'Never',
   placements: 'Placements',
-  classes: 'Classes using this template',
   history: 'History',
   noHistory: 'No changes yet.',
   on: (node: string) => `on ${node}`,

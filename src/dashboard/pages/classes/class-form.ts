@@ -1,4 +1,4 @@
-import { parseList, parseVmidRange, parseInteger } from '../../actions/input-parsers.ts';
+import { parseList, parseVmidRange } from '../../actions/input-parsers.ts';
 import type { VariablesOf } from '../../live/graphql.ts';
 import type { createClassDocument } from './documents.ts';
 
@@ -10,8 +10,9 @@ export interface ClassForm {
   readonly name: string;
   readonly teacher: string;
   readonly description: string;
-  /** Global ID of the source template. */
+  /** Key of the selected source template or channel. */
   readonly source: string;
+  /** A roster or a number of students. */
   readonly students: string;
   readonly teacherMachine: boolean;
   readonly start: boolean;
@@ -31,7 +32,7 @@ export const emptyClass: ClassForm = {
   teacher: '',
   description: '',
   source: '',
-  students: '30',
+  students: '',
   teacherMachine: true,
   start: false,
   allowFullClones: false,
@@ -48,16 +49,19 @@ export const emptyClass: ClassForm = {
 /** Converts the form values and source template to the `createClass` input. */
 export function toClassInput(
   form: ClassForm,
-  { clusterId, vmid }: { clusterId: string; vmid: number },
+  { clusterId, vmid, channel }: { clusterId: string; vmid: number; channel?: string },
 ): ClassInput {
   const { teacherMachine, start, allowFullClones } = form;
+  const { count, roster } = parseStudents(form.students);
   return {
     name: form.name.trim(),
     teacher: form.teacher.trim() || null,
     description: form.description.trim() || null,
     clusterId,
-    sourceVmid: vmid,
-    students: form.students.trim() ? parseInteger(form.students) : null,
+    sourceVmid: channel ? null : vmid,
+    source: channel ?? null,
+    students: count,
+    roster,
     teacherMachine,
     start,
     allowFullClones,
@@ -69,4 +73,16 @@ export function toClassInput(
     snapshot: form.snapshot.trim() || null,
     vmids: parseVmidRange(form['vmids.first'], form['vmids.last']),
   };
+}
+
+/** Reads the Students field as a number or a roster. A roster is not trimmed, so that line numbers match. */
+export function parseStudents(text: string): { count: number | null; roster: string | null } {
+  if (/^\s*-?\d{1,9}\s*$/.test(text)) return { count: Number(text), roster: null };
+  return { count: null, roster: text.trim() ? text : null };
+}
+
+/** Decodes a CSV file as UTF-8, or else as Windows-1252, which Excel writes by default. */
+export function decodeCsv(bytes: ArrayBuffer | Uint8Array): string {
+  const text = new TextDecoder().decode(bytes);
+  return text.includes('\u{FFFD}') ? new TextDecoder('windows-1252').decode(bytes) : text;
 }

@@ -1,27 +1,31 @@
 import { useState } from 'preact/hooks';
+import { CheckField } from '../../actions/fields.tsx';
 import { ActionSheet, type ActionRequest } from '../../actions/sheets.tsx';
 import { formatBytes } from '../../components/format.ts';
 import { Lines } from '../../components/plan-lines.tsx';
 import { send } from '../../live/client.ts';
-import { classPlanTexts, classTexts as texts } from '../../texts/classes.ts';
+import { classDialogTexts, classPlanTexts, classTexts as texts } from '../../texts/classes.ts';
 import { planTexts } from '../../texts/plan.ts';
+import { parseStudents } from './class-form.ts';
 import {
   addDocument,
   deleteDocument,
   deployDocument,
+  removeDocument,
   resetDocument,
   type ClassPlan,
   type ClassView,
 } from './documents.ts';
+import { RosterField } from './roster-field.tsx';
 
-export type ClassAction =
-  | { readonly kind: 'deploy' }
-  | { readonly kind: 'add'; readonly count: number }
-  | { readonly kind: 'reset'; readonly numbers: readonly number[]; readonly refreshBase: boolean }
-  | { readonly kind: 'delete' };
+export interface ClassAction {
+  readonly kind: 'deploy' | 'add' | 'reset' | 'remove' | 'delete';
+  /** Numbers of the students to reset or remove. */
+  readonly numbers?: readonly number[];
+}
 
 interface ClassSheetProps {
-  readonly classView: Pick<ClassView, 'databaseId' | 'name'>;
+  readonly classView: ClassView;
   readonly action: ClassAction;
   onClose(): void;
 }
@@ -29,53 +33,59 @@ interface ClassSheetProps {
 /** Maximum number of guests that a user can remove without typing the class name to confirm. */
 const confirmationThreshold = 5;
 
-const titles = {
-  deploy: texts.deployTitle,
-  add: texts.add,
-  reset: texts.resetTitle,
-  delete: texts.delete,
-};
-
-/** Renders the dialog for deploying or deleting a class, or for adding or resetting student VMs. */
+/** Renders the dialog for deploying or deleting a class, or for adding, resetting or removing students. */
 export function ClassSheet({ classView, action, onClose }: ClassSheetProps) {
-  const [allowFullClones, setAllow] = useState<true>();
-  const isDeletion = action.kind === 'delete';
+  const { kind, numbers = [] } = action;
+  const [options, setOptions] = useState<Options>({
+    students: '',
+    refreshBase: false,
+    allowFullClones: false,
+  });
+  const students = classView.students.filter(({ number }) => number !== null && numbers.includes(number));
   const submit = async ({ dryRun, idempotencyKey, confirm }: ActionRequest) => {
-    const baseInput = {
+    if (kind === 'add' && !options.students.trim()) return { plan: null, userErrors: [] };
+    const input = {
       classId: classView.databaseId,
       dryRun,
+      confirm,
       idempotencyKey: dryRun ? null : idempotencyKey,
     };
-    const { plan, run, userErrors } = await request(action, { ...baseInput, confirm, allowFullClones });
+    const { plan, run, userErrors } = (await request(action, input, options)).result;
     return { plan, userErrors, runNumber: run?.databaseId };
   };
-  return (
-    <ActionSheet
-      key={String(allowFullClones)}
-      title={titles[action.kind]}
-      start={isDeletion ? texts.delete : undefined}
-      isDestructive={isDeletion || action.kind === 'reset'}
-      submit={submit}
-      hasWork={(plan) =>
-        plan !== null && (isDeletion || plan.create.length + plan.remove.length + plan.rollBack.length > 0)
-      }
-      nameToConfirm={(plan) =>
-        isDeletion || (plan && plan.remove.length > confirmationThreshold) ? classView.name : undefined
-      }
-      describe={(plan) =>
-        plan ? (
-          <ClassPlanLines plan={plan} />
-        ) : (
-          action.kind === 'deploy' && (
-            <button type="button" onClick={() => setAllow(true)}>
-              {texts.fullClones}
-            </button>
-          )
-        )
-      }
-      onClose={onClose}
+  const renderOption = (name: 'refreshBase' | 'allowFullClones') => (
+    <CheckField
+      name={name}
+      label={texts[name]}
+      value={options[name]}
+      change={(value) => setOptions({ ...options, [name]: value })}
     />
   );
+  return (
+    <ActionSheet<ClassPlan | null>
+      {...classDialogTexts[kind](students.map(texts.assignee))}
+      inputs={[options]}
+      submit={submit}
+      hasWork={(plan) => plan !== null}
+      nameToConfirm={(plan) =>
+        kind === 'delete' || (plan && plan.remove.length > confirmationThreshold) ? classView.name : undefined
+      }
+      describe={(plan) => plan && <ClassPlanLines plan={plan} />}
+      onClose={onClose}
+    >
+      {kind === 'add' && (
+        <RosterField value={options.students} change={(text) => setOptions({ ...options, students: text })} />
+      )}
+      {kind === 'reset' && renderOption('refreshBase')}
+      {kind === 'deploy' && !classView.allowFullClones && renderOption('allowFullClones')}
+    </ActionSheet>
+  );
+}
+
+interface Options {
+  readonly students: string;
+  readonly refreshBase: boolean;
+  readonly allowFullClones: boolean;
 }
 
 interface ClassRequest {
@@ -83,21 +93,21 @@ interface ClassRequest {
   readonly dryRun: boolean;
   readonly idempotencyKey: string | null;
   readonly confirm?: string;
-  readonly allowFullClones?: boolean;
 }
 
-async function request(action: ClassAction, { confirm, allowFullClones, ...baseInput }: ClassRequest) {
-  if (action.kind === 'deploy') {
-    return (await send(deployDocument, { input: { ...baseInput, allowFullClones } })).result;
-  }
-  if (action.kind === 'add') {
-    return (await send(addDocument, { input: { ...baseInput, count: action.count } })).result;
-  }
-  if (action.kind === 'delete')
-    return (await send(deleteDocument, { input: { ...baseInput, confirm } })).result;
-  const { numbers, refreshBase } = action;
-  const input = { ...baseInput, confirm, numbers: [...numbers], refreshBase };
-  return (await send(resetDocument, { input })).result;
+function request(
+  { kind, numbers = [] }: ClassAction,
+  { confirm, ...base }: ClassRequest,
+  { students, refreshBase, allowFullClones }: Options,
+) {
+  if (kind === 'deploy')
+    return send(deployDocument, { input: { ...base, allowFullClones: allowFullClones || undefined } });
+  if (kind === 'add') return send(addDocument, { input: { ...base, ...parseStudents(students) } });
+  if (kind === 'delete') return send(deleteDocument, { input: { ...base, confirm } });
+  const input = { ...base, confirm, numbers: [...numbers] };
+  return kind === 'remove'
+    ? send(removeDocument, { input })
+    : send(resetDocument, { input: { ...input, refreshBase } });
 }
 
 /** Lists the guests that a class operation would create, remove or keep. */

@@ -1,57 +1,34 @@
 import { useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
-import { Checkbox } from '../../actions/fields.tsx';
 import { parseInteger } from '../../actions/input-parsers.ts';
 import { Fact } from '../../components/fact.tsx';
-import { usePageTitle, useSearchParams } from '../../components/hooks.ts';
+import { useSearchParams } from '../../components/hooks.ts';
+import { Menu } from '../../components/menu.tsx';
+import { Card, PageHeader } from '../../components/page.tsx';
 import { Lines } from '../../components/plan-lines.tsx';
+import { RunProgress } from '../../components/progress.tsx';
 import { NotFound, QueryResult } from '../../components/query-result.tsx';
-import { StateIcon } from '../../components/state-icon.tsx';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
-import { classStateLabels, classTexts as texts, vmStateLabels } from '../../texts/classes.ts';
+import { classesTexts, classStateLabels, classTexts as texts } from '../../texts/classes.ts';
 import { planTexts } from '../../texts/plan.ts';
+import { runKindLabels } from '../../texts/states.ts';
 import { RunTable } from '../runs/runs.tsx';
-import { ClassSheet, type ClassAction } from './class-sheet.tsx';
+import { ClassSheet } from './class-sheet.tsx';
 import { classDocument, type ClassView } from './documents.ts';
+import { EditClassSheet, EditStudentSheet } from './edit-sheets.tsx';
+import { Students, type ClassDialog } from './students.tsx';
+import './classes.css';
 
 /** Shows a class with its guests, runs and actions. */
 export function ClassPage() {
   const number = parseInteger(useRoute().params['id'] ?? '');
   const result = useQuery(classDocument, { number }, { kinds: ['classes'] });
-  const [query, change] = useSearchParams();
-  const [selectedAction, setAction] = useState<ClassAction>();
-  const classView = result.data?.class;
-  usePageTitle(classView?.name ?? String(number));
-  const action =
-    selectedAction ?? (query['deploy'] && canActAs('OPERATOR') ? { kind: 'deploy' as const } : undefined);
-  const close = () => {
-    setAction(undefined);
-    change({ deploy: undefined });
-    void result.refetch();
-  };
   return (
     <QueryResult result={result}>
-      {() =>
+      {({ class: classView }) =>
         classView ? (
-          <>
-            <div class="heading">
-              <div class="tags">
-                <h1>{classView.name}</h1>
-                <ClassTag state={classView.state} />
-              </div>
-            </div>
-            {classView.state !== 'DELETED' && <ClassActions classView={classView} start={setAction} />}
-            <Facts classView={classView} />
-            <Students
-              students={classView.students}
-              start={canActAs('OPERATOR') && classView.state !== 'DELETED' ? setAction : undefined}
-            />
-            <OtherGuests classView={classView} />
-            <h2>{texts.runs}</h2>
-            {classView.runs.length === 0 ? <p>{texts.noRuns}</p> : <RunTable runs={classView.runs} />}
-            {action && <ClassSheet classView={classView} action={action} onClose={close} />}
-          </>
+          <ClassDetails classView={classView} refetch={result.refetch} />
         ) : (
           <NotFound text={texts.missing} />
         )
@@ -60,60 +37,106 @@ export function ClassPage() {
   );
 }
 
-interface ClassActionsProps {
-  readonly classView: ClassView;
-  start(action: ClassAction): void;
-}
-
-function ClassActions({ classView, start }: ClassActionsProps) {
-  const [count, setCount] = useState(1);
-  const isMissing = classView.state === 'DRAFT' || classView.state === 'DEGRADED';
+function ClassDetails({ classView, refetch }: { classView: ClassView; refetch: () => Promise<void> }) {
+  const { name, description, state, runs } = classView;
+  const [query, change] = useSearchParams();
+  const [opened, open] = useState<ClassDialog>();
+  const canManage = canActAs('OPERATOR') && classView.canManage && state !== 'DELETED';
+  const dialog = opened ?? (query['deploy'] && canManage ? { kind: 'deploy' as const } : undefined);
+  const close = () => {
+    open(undefined);
+    change({ deploy: undefined });
+    void refetch();
+  };
   return (
-    <div class="actions above">
-      {canActAs('OPERATOR') && (
-        <>
-          <button
-            type="button"
-            class={isMissing ? 'primary' : undefined}
-            onClick={() => start({ kind: 'deploy' })}
-          >
-            {texts.deploy}
-          </button>
-          {classView.state !== 'DRAFT' && (
-            <span class="joined">
-              <input
-                type="number"
-                min={1}
-                max={1000}
-                aria-label={texts.count}
-                value={count}
-                onInput={({ currentTarget }) => setCount(currentTarget.valueAsNumber || 1)}
-              />
-              <button type="button" onClick={() => start({ kind: 'add', count })}>
-                {texts.add}
-              </button>
-            </span>
-          )}
-        </>
+    <>
+      <PageHeader
+        title={name}
+        breadcrumbs={[{ name: classesTexts.title, href: '/classes' }]}
+        badges={<ClassTag state={state} />}
+        description={description}
+        actions={canManage && <ClassActions state={state} open={open} />}
+      />
+      {canActAs('OPERATOR') && !classView.canManage && <p class="notice">{texts.readOnly}</p>}
+      {state === 'DRAFT' && <p class="notice">{texts.draft}</p>}
+      <Failures failures={classView.failures} />
+      {runs
+        .filter(({ outcome }) => outcome === null)
+        .map((run) => (
+          <Card key={run.id} title={<a href={`/runs/${run.databaseId}`}>{runKindLabels[run.kind]}</a>}>
+            <RunProgress run={run} />
+          </Card>
+        ))}
+      {state !== 'DELETED' && <Students classView={classView} canManage={canManage} open={open} />}
+      <div class="grid">
+        <Facts classView={classView} />
+        <OtherGuests classView={classView} />
+      </div>
+      {runs.length > 0 && (
+        <Card title={texts.runs}>
+          <RunTable runs={runs} />
+        </Card>
       )}
-      {canActAs('ADMIN') && (
-        <button type="button" class="danger" onClick={() => start({ kind: 'delete' })}>
-          {texts.delete}
-        </button>
-      )}
-    </div>
+      {dialog && renderDialog(dialog, classView, close)}
+    </>
   );
 }
 
+function renderDialog(dialog: ClassDialog, classView: ClassView, close: () => void) {
+  if (dialog.kind === 'edit') return <EditClassSheet classView={classView} onClose={close} />;
+  if (dialog.kind === 'editStudent')
+    return <EditStudentSheet classId={classView.databaseId} student={dialog.student} onClose={close} />;
+  return <ClassSheet classView={classView} action={dialog} onClose={close} />;
+}
+
+function ClassActions({ state, open }: { state: ClassView['state']; open: (dialog: ClassDialog) => void }) {
+  const isIncomplete = state === 'DRAFT' || state === 'DEGRADED';
+  const deploy = () => open({ kind: 'deploy' });
+  return (
+    <>
+      <Menu
+        label={texts.more}
+        items={[
+          { label: texts.edit, select: () => open({ kind: 'edit' }) },
+          !isIncomplete && { label: texts.repair, select: deploy },
+          { label: texts.delete, isDestructive: true, select: () => open({ kind: 'delete' }) },
+        ]}
+      />
+      <button type="button" onClick={() => open({ kind: 'add' })}>
+        {texts.add}
+      </button>
+      {isIncomplete && (
+        <button type="button" class="primary" onClick={deploy}>
+          {texts.deploy}
+        </button>
+      )}
+    </>
+  );
+}
+
+function Failures({ failures }: Pick<ClassView, 'failures'>) {
+  return failures.map(({ code, message, remedy, guests, runId }) => (
+    <div key={code} class="notice bad class-failure" role="alert">
+      <strong>{texts.failed(guests.length)}</strong>
+      <p>{message}</p>
+      <p>{remedy}</p>
+      <a class="button" href={`/runs/${runId}`}>
+        {texts.viewRun(runId)}
+      </a>
+    </div>
+  ));
+}
+
 function Facts({ classView }: { classView: ClassView }) {
-  const { description, teacher, cluster, sourceVmid, vmidFirst, vmidLast, pool, tags, nodes } = classView;
+  const { teacher, owner, cluster, sourceName, sourceVmid, vmidFirst, vmidLast, pool, tags, nodes } =
+    classView;
   const names = texts.facts;
   const clusterId = encodeURIComponent(cluster?.clusterId ?? '');
   return (
-    <>
-      {description && <p>{description}</p>}
+    <Card title={texts.details}>
       <dl class="facts">
         {teacher && <Fact name={names.teacher}>{teacher}</Fact>}
+        {owner && <Fact name={names.owner}>{owner}</Fact>}
         {cluster && (
           <Fact name={names.cluster}>
             <a href={`/clusters/${clusterId}`}>{cluster.name}</a>
@@ -121,7 +144,7 @@ function Facts({ classView }: { classView: ClassView }) {
         )}
         {sourceVmid !== null && (
           <Fact name={names.source}>
-            <a href={`/templates/${clusterId}/${sourceVmid}`}>{sourceVmid}</a>
+            <a href={`/templates/${clusterId}/${sourceVmid}`}>{sourceName ?? sourceVmid}</a>
           </Fact>
         )}
         {vmidFirst !== null && <Fact name={names.vmids}>{`${vmidFirst}–${vmidLast}`}</Fact>}
@@ -129,125 +152,29 @@ function Facts({ classView }: { classView: ClassView }) {
         {tags.length > 0 && <Fact name={names.tags}>{tags.join(', ')}</Fact>}
         {nodes.length > 0 && <Fact name={names.nodes}>{nodes.join(', ')}</Fact>}
       </dl>
-    </>
+    </Card>
   );
 }
 
-/** Shows the teacher VM, base templates, and any guests that are partially created or awaiting removal. */
+/** Shows the base templates, and any guests that are partially created or awaiting removal. */
 function OtherGuests({ classView }: { classView: ClassView }) {
-  const { teacherMachine, baseTemplates, incompleteGuests, pendingRemovals } = classView;
-  return (
-    <div class="cards">
-      <section class="card">
-        <h2>{texts.teacherMachine}</h2>
-        <p>
-          {teacherMachine
-            ? texts.guest(teacherMachine.name, teacherMachine.vmid, teacherMachine.node)
-            : texts.noTeacherMachine}
-        </p>
-      </section>
-      <section class="card">
-        <h2>{texts.bases}</h2>
-        {baseTemplates.length === 0 && <p>{texts.noBases}</p>}
-        <Lines items={baseTemplates.map(({ name, vmid, node }) => texts.guest(name, vmid, node))} />
-      </section>
-      {incompleteGuests.length > 0 && (
-        <section class="card">
-          <h2>{texts.incompleteGuests}</h2>
-          <Lines
-            items={incompleteGuests.map(({ name, node, message }) =>
-              planTexts.placement(name, node, message),
-            )}
-          />
-        </section>
-      )}
-      {pendingRemovals.length > 0 && (
-        <section class="card">
-          <h2>{texts.pendingRemovals}</h2>
-          <Lines
-            items={pendingRemovals.map(({ name, node, reason }) => planTexts.placement(name, node, reason))}
-          />
-        </section>
-      )}
-    </div>
-  );
-}
-
-interface StudentsProps {
-  readonly students: ClassView['students'];
-  /** Starts an action on the class. Without this callback, the user cannot select VMs. */
-  start?(action: ClassAction): void;
-}
-
-/** Lists the student VMs and lets the user select VMs to reset. */
-function Students({ students, start }: StudentsProps) {
-  const [selected, setSelected] = useState<ReadonlySet<number>>(new Set());
-  const [refreshBase, setRefresh] = useState(false);
-  const all = new Set(students.flatMap(({ number }) => number ?? []));
-  const numbers = [...selected].filter((number) => all.has(number));
-  const toggle = (number: number) => setSelected(selected.symmetricDifference(new Set([number])));
-  return (
-    <section>
-      <h2>{texts.students}</h2>
-      {students.length === 0 && <p class="empty">{texts.noStudents}</p>}
-      <ul class="students">
-        {students.map((vm) => (
-          <Student
-            key={vm.id}
-            vm={vm}
-            isSelected={vm.number !== null && selected.has(vm.number)}
-            toggle={start && toggle}
-          />
-        ))}
-      </ul>
-      {start && students.length > 0 && (
-        <div class="actions above">
-          <Checkbox
-            label={texts.all}
-            value={numbers.length === all.size}
-            change={(isChecked) => setSelected(isChecked ? all : new Set())}
-          />
-          {numbers.length > 0 && (
-            <>
-              <Checkbox label={texts.refresh} value={refreshBase} change={setRefresh} />
-              <button
-                type="button"
-                class="danger"
-                onClick={() => start({ kind: 'reset', numbers, refreshBase })}
-              >
-                {texts.reset(numbers.length)}
-              </button>
-            </>
-          )}
-        </div>
-      )}
-    </section>
-  );
-}
-
-interface StudentProps {
-  readonly vm: ClassView['students'][number];
-  readonly isSelected: boolean;
-  toggle?(number: number): void;
-}
-
-function Student({ vm, isSelected, toggle }: StudentProps) {
-  const { number, name, vmid, node, state, assignedTo } = vm;
-  const [label, displayState] = vmStateLabels[state];
-  return (
-    <li>
-      <label>
-        {toggle && number !== null && (
-          <input type="checkbox" checked={isSelected} onChange={() => toggle(number)} />
-        )}
-        <strong>{assignedTo ?? texts.student(number)}</strong>
-        <span>
-          <StateIcon state={displayState} /> {label}
-        </span>
-        <small>{texts.guest(name, vmid, node)}</small>
-      </label>
-    </li>
-  );
+  const { baseTemplates, incompleteGuests, pendingRemovals } = classView;
+  const lists = {
+    [texts.bases]: baseTemplates.map(({ name, vmid, node }) => texts.guest(name, vmid, node)),
+    [texts.incompleteGuests]: incompleteGuests.map(({ name, node, message }) =>
+      planTexts.placement(name, node, message),
+    ),
+    [texts.pendingRemovals]: pendingRemovals.map(({ name, node, reason }) =>
+      planTexts.placement(name, node, reason),
+    ),
+  };
+  return Object.entries(lists)
+    .filter(([, items]) => items.length > 0)
+    .map(([title, items]) => (
+      <Card key={title} title={title}>
+        <Lines items={items} />
+      </Card>
+    ));
 }
 
 export function ClassTag({ state }: Pick<ClassView, 'state'>) {

@@ -1,11 +1,13 @@
-import { usePageTitle, useSearchParams } from '../../components/hooks.ts';
+import { GraduationCap, Plus } from 'lucide-preact';
+import { DataTable, type Column } from '../../components/data-table.tsx';
+import { useSearchParams } from '../../components/hooks.ts';
+import { EmptyState, PageHeader } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
-import { Table } from '../../components/table.tsx';
 import { Age } from '../../components/time.tsx';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
-import { classesTexts as texts } from '../../texts/classes.ts';
+import { classesTexts as texts, classStateLabels } from '../../texts/classes.ts';
 import { ClassTag } from './class.tsx';
 import { NewClass } from './new-class.tsx';
 
@@ -16,6 +18,8 @@ const classesDocument = graphql(`
       databaseId
       name
       teacher
+      owner
+      sourceName
       state
       createdAt
       cluster {
@@ -34,60 +38,71 @@ type ClassRow = ResultOf<typeof classesDocument>['classes'][number];
 
 /** Renders the class list, or the form for creating a class if the URL has a `new` parameter. */
 export function ClassesPage() {
-  usePageTitle(texts.title);
   const [query, change] = useSearchParams();
   const result = useQuery(classesDocument, {}, { kinds: ['classes'] });
-  if (query['new'] && canActAs('OPERATOR')) return <NewClass onClose={() => change({ new: undefined })} />;
+  if (query['new'] && canActAs('OPERATOR')) return <NewClass />;
+  const view = query['view'] === 'deleted' ? 'deleted' : 'active';
+  const create = canActAs('OPERATOR') && (
+    <button type="button" class="primary" onClick={() => change({ new: 'yes' })}>
+      <Plus /> {texts.create}
+    </button>
+  );
   return (
     <>
-      <div class="heading">
-        <h1>{texts.title}</h1>
-        {canActAs('OPERATOR') && (
-          <button type="button" class="primary" onClick={() => change({ new: 'yes' })}>
-            {texts.create}
-          </button>
-        )}
-      </div>
+      <PageHeader
+        title={texts.title}
+        description={texts.description}
+        actions={create}
+        tabs={{ label: texts.viewsLabel, views: texts.views, view, change: (name) => change({ view: name }) }}
+      />
       <QueryResult result={result}>
-        {({ classes }) => {
-          const deleted = classes.filter(({ state }) => state === 'DELETED');
-          const existing = classes.filter(({ state }) => state !== 'DELETED');
-          return (
-            <>
-              {existing.length === 0 ? <p class="empty">{texts.none}</p> : <ClassTable rows={existing} />}
-              {deleted.length > 0 && (
-                <details>
-                  <summary>{texts.deleted(deleted.length)}</summary>
-                  <ClassTable rows={deleted} />
-                </details>
-              )}
-            </>
-          );
-        }}
+        {({ classes }) => (
+          <DataTable
+            label={texts.title}
+            rows={classes.filter(({ state }) => (state === 'DELETED') === (view === 'deleted'))}
+            columns={columns}
+            getKey={({ id }) => id}
+            hasFilter
+            empty={
+              <EmptyState
+                icon={GraduationCap}
+                title={texts.none[view]}
+                action={create}
+                docs="guides/classes.md"
+              />
+            }
+          />
+        )}
       </QueryResult>
     </>
   );
 }
 
-function ClassTable({ rows }: { rows: readonly ClassRow[] }) {
-  const names = texts.columns;
-  return (
-    <Table
-      label={texts.title}
-      rows={rows}
-      getKey={({ id }) => id}
-      columns={[
-        [names.name, ({ databaseId, name }) => <a href={`/classes/${databaseId}`}>{name}</a>],
-        [names.state, ({ state }) => <ClassTag state={state} />],
-        [names.teacher, ({ teacher }) => teacher],
-        [names.cluster, ({ cluster }) => cluster?.name],
-        [
-          names.students,
-          ({ students }) =>
-            texts.existing(students.filter(({ state }) => state === 'PRESENT').length, students.length),
-        ],
-        [names.created, ({ createdAt }) => <Age at={createdAt} />],
-      ]}
-    />
-  );
-}
+const columns: readonly Column<ClassRow>[] = [
+  {
+    name: texts.columns.name,
+    value: ({ name }) => name,
+    render: ({ databaseId, name }) => <a href={`/classes/${databaseId}`}>{name}</a>,
+  },
+  {
+    name: texts.columns.state,
+    value: ({ state }) => classStateLabels[state][0],
+    render: ({ state }) => <ClassTag state={state} />,
+  },
+  { name: texts.columns.teacher, value: ({ teacher, owner }) => teacher ?? owner },
+  { name: texts.columns.template, value: ({ sourceName }) => sourceName, isMinor: true },
+  { name: texts.columns.cluster, value: ({ cluster }) => cluster?.name, isMinor: true },
+  {
+    name: texts.columns.students,
+    value: ({ students }) => students.length,
+    render: ({ students }) =>
+      texts.existing(students.filter(({ state }) => state === 'PRESENT').length, students.length),
+    isNumeric: true,
+  },
+  {
+    name: texts.columns.created,
+    value: ({ createdAt }) => createdAt,
+    render: ({ createdAt }) => <Age at={createdAt} />,
+    isMinor: true,
+  },
+];

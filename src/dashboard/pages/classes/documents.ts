@@ -2,6 +2,22 @@ import { userErrorFields } from '../../actions/action.tsx';
 import { runFields } from '../../live/fragments.ts';
 import { graphql, type FragmentOf, type ResultOf } from '../../live/graphql.ts';
 
+const machineFields = graphql(`
+  fragment Machine on ClassMachine {
+    id
+    role
+    number
+    name
+    vmid
+    node
+    state
+    assignedTo
+    proxmoxUser
+  }
+`);
+
+export type Machine = FragmentOf<typeof machineFields>;
+
 export const classDocument = graphql(
   `
     query Class($number: Int!) {
@@ -16,6 +32,18 @@ export const classDocument = graphql(
         tags
         nodes
         sourceVmid
+        sourceName
+        owner
+        canManage
+        start
+        allowFullClones
+        failures {
+          code
+          message
+          remedy
+          guests
+          runId
+        }
         vmidFirst
         vmidLast
         cluster {
@@ -29,20 +57,10 @@ export const classDocument = graphql(
           node
         }
         teacherMachine {
-          name
-          vmid
-          node
-          state
-          assignedTo
+          ...Machine
         }
         students {
-          id
-          number
-          name
-          vmid
-          node
-          state
-          assignedTo
+          ...Machine
         }
         incompleteGuests {
           vmid
@@ -62,7 +80,7 @@ export const classDocument = graphql(
       }
     }
   `,
-  [runFields],
+  [machineFields, runFields],
 );
 
 export type ClassView = NonNullable<ResultOf<typeof classDocument>['class']>;
@@ -193,3 +211,91 @@ export const createClassDocument = graphql(
   `,
   [classPlanFields, userErrorFields],
 );
+
+export const removeDocument = graphql(
+  `
+    mutation RemoveStudents($input: RemoveStudentsInput!) {
+      result: removeStudents(input: $input) {
+        plan {
+          ...ClassPlan
+        }
+        run {
+          databaseId
+        }
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  fragments,
+);
+
+export const updateClassDocument = graphql(
+  `
+    mutation UpdateClass($input: UpdateClassInput!) {
+      result: updateClass(input: $input) {
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  [userErrorFields],
+);
+
+export const updateStudentDocument = graphql(
+  `
+    mutation UpdateStudent($input: UpdateStudentInput!) {
+      result: updateStudent(input: $input) {
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  [userErrorFields],
+);
+
+export const powerDocument = graphql(
+  `
+    mutation SetPower($input: SetClassPowerInput!) {
+      result: setClassPower(input: $input) {
+        results {
+          outcome
+          message
+          machine {
+            ...Machine
+          }
+        }
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  [machineFields, userErrorFields],
+);
+
+export const statusDocument = graphql(`
+  query ClassStatus($number: Int!) {
+    class(databaseId: $number) {
+      machines {
+        id
+        power
+        ipAddress
+        consoleUrl
+      }
+    }
+  }
+`);
+
+export type MachineStatus = NonNullable<ResultOf<typeof statusDocument>['class']>['machines'][number];
+
+export const csvDocument = graphql(`
+  query ClassCsv($number: Int!) {
+    class(databaseId: $number) {
+      csv
+    }
+  }
+`);

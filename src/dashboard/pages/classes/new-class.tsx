@@ -10,61 +10,77 @@ import {
   TextField,
 } from '../../actions/fields.tsx';
 import { usePreview, type Preview } from '../../actions/use-preview.ts';
+import { PageHeader } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { send } from '../../live/client.ts';
 import type { TemplateRow } from '../../live/fragments.ts';
 import { useLiveQuery } from '../../live/queries.ts';
-import { classFieldTexts, newClassTexts as texts } from '../../texts/classes.ts';
-import { policyTexts } from '../../texts/policy.ts';
+import { withBasePath } from '../../live/urls.ts';
+import { useClusterNames } from '../../live/use-clusters.ts';
+import { classesTexts, classFieldTexts, newClassTexts as texts } from '../../texts/classes.ts';
+import { sheetTexts } from '../../texts/common.ts';
 import { originalsQuery } from '../templates/originals.ts';
+import { useReleases } from '../templates/releases.ts';
+import { NoTemplates } from '../templates/template-list.tsx';
 import { emptyClass, toClassInput, type ClassForm, type ClassInput } from './class-form.ts';
 import { ClassPlanLines } from './class-sheet.tsx';
 import { createClassDocument, type ClassPlan } from './documents.ts';
+import { RosterField } from './roster-field.tsx';
 
 /** Delay before the preview refreshes, so that typing does not query the cluster on every keystroke. */
 const debounceMs = 800;
 
 /** Renders the form for creating a class, with a live preview of the deployment. */
-export function NewClass({ onClose }: { onClose: () => void }) {
+export function NewClass() {
   const { state, refetch } = useLiveQuery(originalsQuery);
   return (
     <>
-      <div class="heading">
-        <h1>{texts.title}</h1>
-        <button type="button" onClick={onClose}>
-          {texts.back}
-        </button>
-      </div>
+      <PageHeader title={texts.title} breadcrumbs={[{ name: classesTexts.title, href: '/classes' }]} />
       <QueryResult result={{ ...state.value, refetch }}>
-        {({ rows }) =>
-          rows.length === 0 ? <p class="empty">{texts.noSources}</p> : <ClassFields sources={rows} />
-        }
+        {({ rows }) => (rows.length === 0 ? <NoTemplates /> : <ClassFields originals={rows} />)}
       </QueryResult>
     </>
   );
 }
 
-function ClassFields({ sources }: { sources: readonly TemplateRow[] }) {
+/** Returns the templates, followed by the channels, that a class can be created from. */
+function useSources(originals: readonly TemplateRow[]) {
+  const releases = useReleases();
+  const clusterNames = useClusterNames();
+  const toSource = ({ id, name, vmid, placements, ...row }: TemplateRow, channel?: string) => {
+    const clusterId = row.clusterId ?? '';
+    const label = texts.source(channel ?? name, channel ? name : vmid, clusterNames[clusterId] ?? clusterId);
+    return { id: channel ? `${channel} ${clusterId}` : id, label, clusterId, vmid, channel, placements };
+  };
+  const channels = originals.flatMap((row) => {
+    const release = releases.get(row.id);
+    return release?.channels.map((channel) => toSource(row, `${release.family}@${channel}`)) ?? [];
+  });
+  return [...originals.map((row) => toSource(row)), ...channels];
+}
+
+function ClassFields({ originals }: { originals: readonly TemplateRow[] }) {
+  const sources = useSources(originals);
   const { route } = useLocation();
   const [form, setForm] = useState<ClassForm>(emptyClass);
-  const { isBusy, errors, run } = useAction();
+  const { isBusy, errors, run, clear } = useAction();
   const bind = bindForm(form, setForm, classFieldTexts);
   const source = sources.find(({ id }) => id === form.source) ?? sources[0];
-  const names = sources.map(({ id, name, vmid, clusterId }) => [
-    id,
-    texts.source(name, vmid, clusterId ?? ''),
-  ]);
+  const names = sources.map(({ id, label }) => [id, label]);
   const nodes = source?.placements.map(({ node }) => [node, node]) ?? [];
 
-  const input = source && toClassInput(form, { clusterId: source.clusterId ?? '', vmid: source.vmid });
-  const preview = usePreview(input, { load: fetchPlan, delay: debounceMs });
+  const input = source && toClassInput(form, source);
+  const preview = usePreview(form.students.trim() ? input : undefined, {
+    load: fetchPlan,
+    delay: debounceMs,
+  });
   const fieldErrors = errors.length > 0 ? errors : preview.errors;
 
   const create = async () => {
     if (!input) return [];
     const { createClass } = await send(createClassDocument, { input });
     // Open the deploy dialog on the page of the new class.
-    if (createClass.class) route(`/classes/${createClass.class.databaseId}?deploy=yes`);
+    if (createClass.class) route(withBasePath(`/classes/${createClass.class.databaseId}?deploy=yes`));
     return createClass.userErrors;
   };
   const submit = (event: SubmitEvent) => {
@@ -72,20 +88,20 @@ function ClassFields({ sources }: { sources: readonly TemplateRow[] }) {
     void run(create);
   };
   return (
-    <form class="beside" onSubmit={submit}>
+    <form class="beside" onInput={clear} onSubmit={submit}>
       <FieldErrorsContext.Provider value={fieldErrors}>
-        <div>
+        <div class="card">
+          <TextField {...bind('name')} isRequired />
           <div class="columns">
-            <TextField {...bind('name')} isRequired />
             <SelectField
               {...bind('source')}
-              name="sourceVmid"
               value={source?.id ?? ''}
+              change={(id) => setForm({ ...form, source: id, nodes: [] })}
               labels={Object.fromEntries(names)}
             />
-            <TextField {...bind('students')} inputMode="numeric" />
             <TextField {...bind('teacher')} />
           </div>
+          <RosterField {...bind('students')} />
           <CheckField {...bind('teacherMachine')} />
           <CheckField {...bind('start')} />
           <details>
@@ -120,8 +136,8 @@ function ClassPreview({ plan, isLoading }: Preview<ClassPlan>) {
   return (
     <section aria-live="polite">
       <h2>{texts.preview}</h2>
-      {isLoading && <p class="loading">{policyTexts.loading}</p>}
-      {plan && <ClassPlanLines plan={plan} />}
+      {isLoading && <p class="loading">{sheetTexts.planning}</p>}
+      {plan ? <ClassPlanLines plan={plan} /> : <p>{texts.previewHint}</p>}
       <p>{texts.next}</p>
     </section>
   );

@@ -7,6 +7,11 @@ export const familiesDocument = graphql(`
   query Families {
     families {
       name
+      rules
+      versions {
+        name
+        state
+      }
       channels {
         name
         version
@@ -20,10 +25,11 @@ export const familyDocument = graphql(`
     family(name: $name) {
       name
       warnings
+      rules
+      managedByConfig
       channels {
         name
         version
-        movedAt
       }
       versions {
         name
@@ -97,6 +103,9 @@ export const rollbackDocument = graphql(
   `
     mutation Rollback($input: RollbackChannelInput!) {
       result: rollbackChannel(input: $input) {
+        moved {
+          toVersion
+        }
         userErrors {
           ...UserErrors
         }
@@ -136,6 +145,39 @@ export const removeChannelDocument = graphql(
   `
     mutation RemoveChannel($input: RemoveChannelInput!) {
       result: removeChannel(input: $input) {
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  [userErrorFields],
+);
+
+export const saveDocument = graphql(
+  `
+    mutation SaveFamily($input: SaveFamilyInput!) {
+      result: saveFamily(input: $input) {
+        members {
+          clusterId
+          vmid
+          name
+          version
+          claimedBy
+        }
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  [userErrorFields],
+);
+
+export const removeFamilyDocument = graphql(
+  `
+    mutation RemoveFamily($input: RemoveFamilyInput!) {
+      result: removeFamily(input: $input) {
         userErrors {
           ...UserErrors
         }

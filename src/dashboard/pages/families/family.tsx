@@ -1,67 +1,40 @@
-import { useRoute } from 'preact-iso/router';
+import { useLocation, useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
-import { bindForm, CheckField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
-import { usePageTitle } from '../../components/hooks.ts';
+import { DataTable, type Column } from '../../components/data-table.tsx';
+import { Fact } from '../../components/fact.tsx';
+import { useSearchParams } from '../../components/hooks.ts';
+import { Card, PageHeader } from '../../components/page.tsx';
 import { NotFound, QueryResult } from '../../components/query-result.tsx';
-import { Table } from '../../components/table.tsx';
 import { Age } from '../../components/time.tsx';
 import { send } from '../../live/client.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
-import { familyTexts as texts, versionStateLabels } from '../../texts/families.ts';
-import { isCovered, isRequired } from '../templates/filter.ts';
+import { withBasePath } from '../../live/urls.ts';
+import { editorTexts, familiesTexts, familyTexts as texts, ruleFieldTexts } from '../../texts/families.ts';
 import {
   familyDocument,
   familyRefreshOptions,
-  promoteDocument,
-  removeChannelDocument,
-  revokeDocument,
-  rollbackDocument,
-  unrevokeDocument,
+  removeFamilyDocument,
   type Channel,
   type Family,
-  type FamilyForm,
-  type Version,
 } from './documents.ts';
+import { canEditFamilies, FamilyEditor } from './family-editor.tsx';
+import { toRulesForm } from './family-form.ts';
+import { FamilySheet, type FamilyAction } from './family-sheet.tsx';
 import { TemplateResolver } from './resolver.tsx';
+import { describeCoverage, VersionTable, VersionTag } from './versions.tsx';
+import './families.css';
 
-/** Name of the channel that the server updates automatically. */
-const latest = 'latest';
-
-/** Shows the channels, versions and channel history of a family. */
+/** Shows the channels, versions, rules and channel history of a family. */
 export function FamilyPage() {
   const name = useRoute().params['name'] ?? '';
-  usePageTitle(name);
   const result = useQuery(familyDocument, { name }, familyRefreshOptions);
-  const [action, setAction] = useState<FamilyAction>();
-  const close = () => {
-    setAction(undefined);
-    void result.refetch();
-  };
   return (
     <QueryResult result={result}>
       {({ family }) =>
         family ? (
-          <>
-            <h1>{family.name}</h1>
-            {family.warnings.map((warning) => (
-              <p key={warning} class="notice warn">
-                {warning}
-              </p>
-            ))}
-            <h2>{texts.channels}</h2>
-            <ChannelTable channels={family.channels} start={setAction} />
-            <h2>{texts.versions}</h2>
-            {family.versions.length === 0 ? (
-              <p>{texts.noVersions}</p>
-            ) : (
-              <VersionTable family={family} start={setAction} />
-            )}
-            <TemplateResolver family={family} />
-            {family.moves.length > 0 && <Moves moves={family.moves} />}
-            {action && <FamilySheet family={family} action={action} onClose={close} />}
-          </>
+          <FamilyDetails family={family} refetch={result.refetch} />
         ) : (
           <NotFound text={texts.missing} />
         )
@@ -70,238 +43,177 @@ export function FamilyPage() {
   );
 }
 
-interface ChannelTableProps {
-  readonly channels: readonly Channel[];
-  start(action: FamilyAction): void;
-}
-
-function ChannelTable({ channels, start }: ChannelTableProps) {
-  const names = texts.channelColumns;
-  return (
-    <Table
-      label={texts.channels}
-      rows={channels}
-      getKey={({ name }) => name}
-      columns={[
-        [names.name, ({ name }) => name],
-        [names.version, ({ version }) => version ?? texts.noVersion],
-        [names.moved, ({ movedAt }) => <Age at={movedAt} />],
-        ...(canActAs('OPERATOR')
-          ? ([
-              [
-                names.actions,
-                ({ name }: Channel) =>
-                  name !== latest && (
-                    <div class="actions">
-                      {' '}
-                      <button type="button" onClick={() => start({ kind: 'rollback', subject: name })}>
-                        {texts.rollback}
-                      </button>
-                      <button
-                        type="button"
-                        class="danger"
-                        onClick={() => start({ kind: 'removeChannel', subject: name })}
-                      >
-                        {texts.removeChannel}
-                      </button>
-                    </div>
-                  ),
-              ],
-            ] as const)
-          : []),
-      ]}
-    />
+function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Promise<void> }) {
+  const { name, rules, channels, moves, warnings } = family;
+  const [query, change] = useSearchParams();
+  const [action, setAction] = useState<FamilyAction>();
+  const canEdit = canEditFamilies() && !family.managedByConfig;
+  const breadcrumbs = [{ name: familiesTexts.title, href: '/families' }];
+  const close = () => {
+    setAction(undefined);
+    void refetch();
+  };
+  if (canEdit && query['view'] === 'edit')
+    return (
+      <>
+        <PageHeader title={texts.edit} breadcrumbs={[...breadcrumbs, { name, href: `/families/${name}` }]} />
+        <FamilyEditor rules={rules} onSaved={() => void refetch().then(() => change({ view: undefined }))} />
+      </>
+    );
+  const actions = canEdit && (
+    <>
+      <DeleteFamily name={name} />
+      <button type="button" class="primary" onClick={() => change({ view: 'edit' })}>
+        {texts.edit}
+      </button>
+    </>
   );
-}
-
-function Moves({ moves }: Pick<Family, 'moves'>) {
-  const names = texts.moveColumns;
-  return (
-    <details>
-      <summary>{texts.moves}</summary>
-      <Table
-        label={texts.moves}
-        rows={moves}
-        getKey={({ at, channel, toVersion }) => `${at} ${channel} ${toVersion}`}
-        columns={[
-          [names.channel, ({ channel }) => channel],
-          [names.change, ({ fromVersion, toVersion }) => texts.moved(fromVersion, toVersion)],
-          [names.at, ({ at }) => <Age at={at} />],
-          [names.actor, ({ actor }) => actor ?? texts.automatic],
-          [names.reason, ({ reason }) => reason],
-        ]}
-      />
-    </details>
-  );
-}
-
-interface VersionTableProps {
-  readonly family: Family;
-  start(action: FamilyAction): void;
-}
-
-function VersionTable({ family: { versions, channels }, start }: VersionTableProps) {
-  const names = texts.versionColumns;
-  return (
-    <Table
-      label={texts.versions}
-      rows={versions}
-      getKey={({ name }) => name}
-      columns={[
-        [names.name, ({ name }) => name],
-        [names.state, (version) => <VersionState version={version} />],
-        [
-          names.channels,
-          ({ name }) => {
-            const group = channels.filter(({ version }) => version === name);
-            return group.length > 0 && <Channels channels={group} />;
-          },
-        ],
-        [names.coverage, describeCoverage],
-        [names.originals, ({ originals }) => <Originals originals={originals} />],
-        [names.firstSeen, ({ firstSeenAt }) => <Age at={firstSeenAt} />],
-        ...(canActAs('OPERATOR')
-          ? ([
-              [names.actions, (version: Version) => <VersionButtons version={version} start={start} />],
-            ] as const)
-          : []),
-      ]}
-    />
-  );
-}
-
-function VersionState({ version: { state, revokedReason, clones, blockers } }: { version: Version }) {
-  const [label, variant] = versionStateLabels[state];
   return (
     <>
-      <span class={`tag ${variant}`}>{label}</span> {revokedReason}
-      {blockers.length > 0 && (
-        <details>
-          <summary>{texts.blockers(blockers.length)}</summary>
-          {blockers.map(texts.blocker).map((text) => (
-            <p key={text}>{text}</p>
-          ))}
-        </details>
+      <PageHeader
+        title={name}
+        breadcrumbs={breadcrumbs}
+        description={family.managedByConfig && texts.inFile}
+        actions={actions}
+      />
+      {warnings.map((warning) => (
+        <p key={warning} class="notice warn">
+          {warning}
+        </p>
+      ))}
+      <div class="grid">
+        {channels.map((channel) => (
+          <ChannelCard key={channel.name} family={family} channel={channel} start={setAction} />
+        ))}
+      </div>
+      <Card title={texts.versions}>
+        <VersionTable family={family} start={setAction} />
+      </Card>
+      <div class="grid">
+        <Rules rules={rules} />
+        <TemplateResolver family={family} />
+      </div>
+      {moves.length > 0 && (
+        <Card title={texts.moves}>
+          <DataTable
+            label={texts.moves}
+            rows={moves}
+            columns={moveColumns}
+            getKey={({ at, channel, toVersion }) => `${at} ${channel} ${toVersion}`}
+          />
+        </Card>
       )}
-      {clones.length > 0 && (
-        <details>
-          <summary>{texts.clones(clones.length)}</summary>
-          {clones.map(({ vmid, name, node }) => texts.clone(vmid, name, node)).join(', ')}
-        </details>
+      {action && <FamilySheet family={family} action={action} onClose={close} />}
+    </>
+  );
+}
+
+function DeleteFamily({ name }: { name: string }) {
+  const { route } = useLocation();
+  const [isOpen, setOpen] = useState(false);
+  const remove = async () => {
+    const { userErrors } = (await send(removeFamilyDocument, { input: { name } })).result;
+    if (userErrors.length === 0) route(withBasePath('/families'));
+    return userErrors;
+  };
+  return (
+    <>
+      <button type="button" class="danger" onClick={() => setOpen(true)}>
+        {texts.delete}
+      </button>
+      {isOpen && (
+        <FormSheet
+          {...texts.deletion(name)}
+          start={texts.delete}
+          action={remove}
+          onClose={() => setOpen(false)}
+        />
       )}
     </>
   );
 }
 
-function Channels({ channels }: Pick<Family, 'channels'>) {
-  return (
-    <div class="tags">
-      {channels.map(({ name }) => (
-        <span key={name} class="tag good">
-          {name}
-        </span>
-      ))}
-    </div>
-  );
-}
-
-/** Formats how many of a version's required copies exist. Returns null if no copies are required. */
-function describeCoverage({ originals }: Version): string | null {
-  const required = originals.flatMap(({ placements }) => placements.filter(isRequired));
-  return required.length === 0 ? null : texts.covered(required.filter(isCovered).length, required.length);
-}
-
-function Originals({ originals }: Pick<Version, 'originals'>) {
-  return (
-    <div class="tags">
-      {originals.map(({ id, vmid, clusterId }) => (
-        <a key={id} href={`/templates/${encodeURIComponent(clusterId ?? '')}/${vmid}`}>
-          {texts.original(vmid, clusterId)}
-        </a>
-      ))}
-    </div>
-  );
-}
-
-interface VersionButtonsProps {
-  readonly version: Version;
+interface ChannelCardProps {
+  readonly family: Family;
+  readonly channel: Channel;
   start(action: FamilyAction): void;
 }
 
-function VersionButtons({ version: { name, state }, start }: VersionButtonsProps) {
-  if (state === 'REVOKED')
-    return canActAs('ADMIN') ? (
-      <button type="button" onClick={() => start({ kind: 'unrevoke', subject: name })}>
-        {texts.unrevoke}
-      </button>
-    ) : null;
+function ChannelCard({ family, channel, start }: ChannelCardProps) {
+  const { name: subject } = channel;
+  const version = family.versions.find(({ name }) => name === channel.version);
+  const recent = family.moves.filter((move) => move.channel === subject).slice(0, 3);
   return (
-    <div class="actions">
-      {state !== 'GONE' && (
-        <button type="button" onClick={() => start({ kind: 'promote', subject: name })}>
-          {texts.promote}
-        </button>
-      )}
-      <button type="button" class="danger" onClick={() => start({ kind: 'revoke', subject: name })}>
-        {texts.revoke}
-      </button>
-    </div>
-  );
-}
-
-/** An action on a family. `subject` is the name of the affected channel or version. */
-export interface FamilyAction {
-  readonly kind: 'promote' | 'rollback' | 'removeChannel' | 'revoke' | 'unrevoke';
-  readonly subject: string;
-}
-
-interface FamilySheetProps {
-  readonly family: Family;
-  readonly action: FamilyAction;
-  onClose(): void;
-}
-
-/** Shows the dialog for changing a channel or a revocation. */
-function FamilySheet({ family, action: { kind, subject }, onClose }: FamilySheetProps) {
-  const [form, setForm] = useState<FamilyForm>({ channel: 'stable', reason: '', force: false });
-  const bind = bindForm(form, setForm, texts.fields);
-  const isReady = family.versions.find(({ name }) => name === subject)?.state === 'READY';
-  const submit = async () => {
-    const baseInput = { family: family.name, reason: form.reason.trim() };
-    return (await request({ kind, subject }, form, baseInput)).result.userErrors;
-  };
-  return (
-    <FormSheet
-      title={texts.titles[kind](subject)}
-      start={texts[kind]}
-      isDestructive={kind === 'revoke' || kind === 'removeChannel'}
-      action={submit}
-      onClose={onClose}
+    <Card
+      title={`${family.name}@${subject}`}
+      class="channel"
+      actions={version && <VersionTag state={version.state} />}
     >
-      {kind !== 'promote' && <p>{texts[`${kind}Hint`]}</p>}
-      {kind === 'promote' && (
-        <TextField
-          {...bind('channel')}
-          isRequired
-          choices={family.channels.map(({ name }) => name).filter((name) => name !== 'latest')}
-        />
+      <strong class="channel-version">{channel.version ?? texts.noVersion}</strong>
+      <span>{version && describeCoverage(version)}</span>
+      <ul class="lines">
+        {recent.map(({ at, fromVersion, toVersion, actor }) => (
+          <li key={`${at} ${toVersion}`}>
+            {texts.moved(fromVersion, toVersion)} · {actor ?? texts.automatic} · <Age at={at} />
+          </li>
+        ))}
+      </ul>
+      {subject === 'latest' ? (
+        <small>{texts.latestHint}</small>
+      ) : (
+        canActAs('OPERATOR') && (
+          <div class="actions">
+            <button type="button" onClick={() => start({ kind: 'rollback', subject })}>
+              {texts.rollback}
+            </button>
+            <button type="button" class="danger" onClick={() => start({ kind: 'removeChannel', subject })}>
+              {texts.removeChannel}
+            </button>
+          </div>
+        )
       )}
-      {kind !== 'unrevoke' && <TextField {...bind('reason')} isRequired={kind === 'revoke'} />}
-      {kind === 'promote' && !isReady && <CheckField {...bind('force')} />}
-    </FormSheet>
+    </Card>
   );
 }
 
-function request(
-  { kind, subject }: FamilyAction,
-  { channel, force }: FamilyForm,
-  baseInput: { readonly family: string; readonly reason: string },
-) {
-  if (kind === 'revoke') return send(revokeDocument, { input: { ...baseInput, version: subject } });
-  if (kind === 'unrevoke')
-    return send(unrevokeDocument, { input: { family: baseInput.family, version: subject } });
-  if (kind === 'removeChannel')
-    return send(removeChannelDocument, { input: { ...baseInput, channel: subject } });
-  if (kind === 'rollback') return send(rollbackDocument, { input: { ...baseInput, channel: subject } });
-  return send(promoteDocument, { input: { ...baseInput, version: subject, channel: channel.trim(), force } });
+const patternFields = [
+  'originals.names',
+  'originals.tags',
+  'originals.pools',
+  'originals.vmids',
+  'originals.clusters',
+  'version.pattern',
+] as const;
+
+function Rules({ rules }: Pick<Family, 'rules'>) {
+  const form = toRulesForm(rules);
+  const order = form['version.order'];
+  return (
+    <Card title={texts.rules}>
+      <dl class="facts">
+        {patternFields
+          .filter((field) => form[field])
+          .map((field) => (
+            <Fact key={field} name={ruleFieldTexts[field][0]}>
+              <code>{form[field]}</code>
+            </Fact>
+          ))}
+        <Fact name={ruleFieldTexts['version.from'][0]}>{editorTexts.sources[form['version.from']]}</Fact>
+        <Fact name={ruleFieldTexts['version.order'][0]}>{editorTexts.orders[order] ?? order}</Fact>
+        <Fact name={editorTexts.retention}>{texts.retention(form)}</Fact>
+        <Fact name={texts.retiredOriginals}>{texts.originalRemoval(form)}</Fact>
+      </dl>
+    </Card>
+  );
 }
+
+const moveColumns: readonly Column<Family['moves'][number]>[] = [
+  { name: texts.moveColumns.channel, value: ({ channel }) => channel },
+  {
+    name: texts.moveColumns.change,
+    render: ({ fromVersion, toVersion }) => texts.moved(fromVersion, toVersion),
+  },
+  { name: texts.moveColumns.at, value: ({ at }) => at, render: ({ at }) => <Age at={at} /> },
+  { name: texts.moveColumns.actor, value: ({ actor }) => actor ?? texts.automatic },
+  { name: texts.moveColumns.reason, render: ({ reason }) => reason },
+];

@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Snippet } from '../../components/snippet.tsx';
 import { useQuery } from '../../live/queries.ts';
+import { toAbsoluteUrl } from '../../live/urls.ts';
 import { resolveTexts as texts } from '../../texts/families.ts';
 import { resolveDocument, familyRefreshOptions, type Family } from './documents.ts';
 
@@ -20,7 +21,7 @@ export function TemplateResolver({ family: { name: family, channels, versions } 
   const target = targets.get(selected) ?? targets.get(first ?? '');
   if (!target) return null;
   return (
-    <section class="card above">
+    <section class="card">
       <h2>{texts.title}</h2>
       <div class="filters">
         <Select
@@ -72,7 +73,7 @@ function Commands(variables: ResolveVariables) {
   const { family, channel, clusterId, node } = variables;
   const result = useQuery(resolveDocument, variables, familyRefreshOptions);
   const query = new URLSearchParams({ cluster_id: clusterId, node }).toString();
-  const url = `${location.origin}/api/families/${family}/channels/${channel}?${query}`;
+  const url = toAbsoluteUrl(`/api/families/${family}/channels/${channel}?${query}`);
   return (
     <QueryResult result={result}>
       {({ resolveTemplate: { vmid, version, reason, template, node: host } }) =>

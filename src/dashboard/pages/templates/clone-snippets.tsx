@@ -4,6 +4,7 @@ import { Snippet } from '../../components/snippet.tsx';
 import type { TemplateRow } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
+import { toAbsoluteUrl } from '../../live/urls.ts';
 import { cloneTexts as texts } from '../../texts/templates.ts';
 import { buildSnippets } from './clone-snippets.ts';
 
@@ -41,12 +42,14 @@ export function CloneSnippets({ template }: { template: TemplateRow }) {
           nearest ? (
             <>
               <p>{texts.nearest(nearest.vmid, nearest.node)}</p>
-              {buildSnippets({ ...variables, nearest, origin: location.origin }).map(({ tool, text }) => (
-                <details key={tool} open={tool === 'shell'}>
-                  <summary>{texts.tools[tool]}</summary>
-                  <Snippet text={text} label={texts.tools[tool]} />
-                </details>
-              ))}
+              {buildSnippets({ ...variables, nearest, origin: toAbsoluteUrl('/').slice(0, -1) }).map(
+                ({ tool, text }) => (
+                  <details key={tool} open={tool === 'shell'}>
+                    <summary>{texts.tools[tool]}</summary>
+                    <Snippet text={text} label={texts.tools[tool]} />
+                  </details>
+                ),
+              )}
             </>
           ) : (
             <p>{texts.none}</p>

@@ -1,19 +1,24 @@
 import { signal } from '@preact/signals';
 import { useCallback, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { ClusterTags } from '../../components/cluster-tags.tsx';
+import { formatBytes } from '../../components/format.ts';
 import { useHasBeenVisible, useIncrementalCount } from '../../components/hooks.ts';
 import { memo, useRenderCache } from '../../components/memo.tsx';
+import { Menu } from '../../components/menu.tsx';
 import { Sheet } from '../../components/sheet.tsx';
 import { StateIcon } from '../../components/state-icon.tsx';
 import type { Placement, TemplateRow } from '../../live/fragments.ts';
+import { canActAs } from '../../live/session.ts';
 import { useClusters } from '../../live/use-clusters.ts';
-import { placementLabels } from '../../texts/states.ts';
+import { osLabels, placementLabels } from '../../texts/states.ts';
 import { templatesTexts as texts } from '../../texts/templates.ts';
 import { isCovered, isRequired, getDisplayState } from './filter.ts';
 import { MatrixCell, PlacementList, PlacementSheet } from './placements.tsx';
+import { useReleases, type Release } from './releases.ts';
+import { RemoveSheet } from './replica-sheets.tsx';
 
 /** Node counts above which the matrix uses compact cells or collapses each row into a summary. */
-const nodeThresholds = { compact: 24, summary: 60, narrowSummary: 6 };
+const nodeThresholds = { compact: 10, summary: 60, narrowSummary: 6 };
 
 /** Number of matrix rows included in the initial render. */
 const initialRows = 5;
@@ -21,8 +26,8 @@ const initialRows = 5;
 interface MatrixProps {
   readonly rows: readonly TemplateRow[];
   readonly selected: ReadonlySet<string>;
-  /** Selects or deselects a row. Without this callback, the user cannot select rows. */
-  toggle?(row: TemplateRow): void;
+  /** Selects or deselects rows. Without this callback, the user cannot select rows. */
+  select?(rows: readonly TemplateRow[], isSelected: boolean): void;
 }
 
 /** Renders one grid per cluster, with a row for each original template and a column for each node. */
@@ -31,13 +36,16 @@ export function Matrix({ rows, ...rest }: MatrixProps) {
   const clusters = Map.groupBy(rows.slice(0, shown), ({ clusterId }) => clusterId ?? '');
   const first = new Set(rows.slice(0, initialRows).map(({ id }) => id));
   const clusterData = useClusters();
+  const releases = useReleases();
   return (
     <div class="matrices">
       {[...clusters].map(([clusterId, group]) => (
         <section key={clusterId} class="cluster-matrix">
           <div class="tags">
             <h2>
-              <a href={`/clusters/${encodeURIComponent(clusterId)}`}>{clusterId}</a>
+              <a href={`/clusters/${encodeURIComponent(clusterId)}`}>
+                {clusterData?.clusters.find((cluster) => cluster.clusterId === clusterId)?.name ?? clusterId}
+              </a>
             </h2>
             {clusterData?.clusters
               .filter((cluster) => cluster.clusterId === clusterId)
@@ -48,21 +56,40 @@ export function Matrix({ rows, ...rest }: MatrixProps) {
                   scanInterval={clusterData.server.scanInterval}
                 />
               ))}
+            {canActAs('ADMIN') && <RemovalMenu clusterId={clusterId} />}
           </div>
-          <ClusterMatrix clusterId={clusterId} rows={group} first={first} {...rest} />
+          <ClusterMatrix clusterId={clusterId} rows={group} first={first} releases={releases} {...rest} />
         </section>
       ))}
     </div>
   );
 }
 
+/** Offers the removal of all replicas in a cluster, or of those that its policy excludes. */
+function RemovalMenu({ clusterId }: { clusterId: string }) {
+  const [selection, open] = useState<{ excluded: true } | { all: true }>();
+  const items = [
+    { label: texts.removeExcluded, isDestructive: true, select: () => open({ excluded: true }) },
+    { label: texts.removeAll, isDestructive: true, select: () => open({ all: true }) },
+  ];
+  return (
+    <div class="actions">
+      <Menu label={texts.clusterActions(clusterId)} items={items} />
+      {selection && (
+        <RemoveSheet clusterId={clusterId} selection={selection} onClose={() => open(undefined)} />
+      )}
+    </div>
+  );
+}
+
 interface ClusterMatrixProps extends MatrixProps {
+  readonly releases: ReadonlyMap<string, Release>;
   readonly clusterId: string;
   /** IDs of the matrix rows included in the initial render. */
   readonly first: ReadonlySet<string>;
 }
 
-function ClusterMatrix({ clusterId, rows, first, selected, toggle }: ClusterMatrixProps) {
+function ClusterMatrix({ clusterId, rows, first, releases, selected, select }: ClusterMatrixProps) {
   const table = useRef<HTMLTableElement>(null);
   const [opened, setOpened] = useState<{ row: TemplateRow; node?: string }>();
   /** The cell that receives keyboard focus (roving tabindex). The arrow keys select another cell. */
@@ -104,19 +131,12 @@ function ClusterMatrix({ clusterId, rows, first, selected, toggle }: ClusterMatr
           onKeyDown={move}
           style={widths}
         >
-          <thead>
-            <tr>
-              <th scope="col">{texts.template}</th>
-              {(summarized ? [texts.onNodes(nodes.length)] : nodes).map((node) => (
-                <th key={node} scope="col">
-                  {node}
-                </th>
-              ))}
-              <th scope="col" title={texts.coveredHint}>
-                {texts.covered}
-              </th>
-            </tr>
-          </thead>
+          <MatrixHead
+            nodes={summarized ? [texts.onNodes(nodes.length)] : nodes}
+            rows={rows}
+            selected={selected}
+            select={select}
+          />
           <tbody>
             {rows.map((row, index) => (
               <MatrixRow
@@ -127,7 +147,8 @@ function ClusterMatrix({ clusterId, rows, first, selected, toggle }: ClusterMatr
                 activeColumn={active.row === index ? active.column : undefined}
                 isFirst={first.has(row.id)}
                 isSelected={selected.has(row.id)}
-                toggle={toggle}
+                channels={releases.get(row.id)?.channels.join(', ')}
+                select={select}
                 open={openPlacement}
               />
             ))}
@@ -144,6 +165,40 @@ function ClusterMatrix({ clusterId, rows, first, selected, toggle }: ClusterMatr
   );
 }
 
+function MatrixHead({ nodes, rows, selected, select }: MatrixProps & { nodes: readonly string[] }) {
+  const isAllSelected = rows.every(({ id }) => selected.has(id));
+  return (
+    <thead>
+      <tr>
+        <th scope="col">
+          {select && (
+            <input
+              type="checkbox"
+              aria-label={texts.selectAll}
+              checked={isAllSelected}
+              onChange={() => select(rows, !isAllSelected)}
+            />
+          )}
+          {texts.template}
+        </th>
+        {Object.entries(texts.details).map(([key, name]) => (
+          <th key={key} scope="col" class={`detail detail-${key}`}>
+            {name}
+          </th>
+        ))}
+        {nodes.map((node) => (
+          <th key={node} scope="col">
+            {node}
+          </th>
+        ))}
+        <th scope="col" title={texts.coveredHint}>
+          {texts.covered}
+        </th>
+      </tr>
+    </thead>
+  );
+}
+
 interface Columns {
   readonly nodes: readonly string[];
   readonly isCompact: boolean;
@@ -151,17 +206,15 @@ interface Columns {
 }
 
 /**
- * Computes the table width in characters, and the percentage widths of the name and coverage columns. Node
- * columns share the remaining space. Fixed widths let the browser lay out each row independently.
+ * Computes the width of the name column and the minimum width of all node columns. Fixed widths let the
+ * browser lay out each row independently.
  */
 function measureColumns(rows: readonly TemplateRow[], { nodes, isCompact, summarized }: Columns) {
   const longest = (texts: readonly string[]) => Math.max(0, ...texts.map(({ length }) => length));
-  const name = Math.min(longest(rows.map((row) => row.name)) + 12, 40);
+  const name = Math.min(longest(rows.map((row) => row.name)) + 14, 40);
   const node = isCompact ? 3.5 : Math.max(longest(nodes) + 1.5, 6);
-  const covered = 10;
-  const all = name + (summarized ? 40 : nodes.length * node) + covered;
-  const share = (width: number) => `${(100 * width) / all}%`;
-  return { inlineSize: `${all}ch`, '--name': share(name), '--covered': share(covered) };
+  const toLength = (characters: number) => `${characters / 2}rem`;
+  return { '--name': toLength(name), '--nodes': toLength(summarized ? 40 : nodes.length * node) };
 }
 
 interface MatrixRowProps {
@@ -175,7 +228,9 @@ interface MatrixRowProps {
   /** Whether the row is included in the initial render. */
   readonly isFirst: boolean;
   readonly isSelected: boolean;
-  toggle?(row: TemplateRow): void;
+  /** Comma-separated names of the channels that point to the template. */
+  readonly channels: string | undefined;
+  readonly select: MatrixProps['select'];
   /** Opens the details of a placement, or of the whole row if no placement is given. */
   open(row: TemplateRow, at: GridPosition, placement?: Placement): void;
 }
@@ -185,25 +240,33 @@ interface MatrixRowProps {
  * receives keyboard focus.
  */
 const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
-  const { row, index, summarized, activeColumn, isFirst, isSelected, toggle, open } = props;
-  const { name, vmid, clusterId, placements } = row;
+  const { row, index, summarized, activeColumn, isFirst, isSelected, channels, select, open } = props;
+  const { name, vmid, clusterId, osType, diskBytes, placements } = row;
+  const os = osType === null ? undefined : (osLabels[osType] ?? osType);
   const renderCached = useRenderCache();
   const rowRef = useRef<HTMLTableRowElement>(null);
   const hasCells = useHasBeenVisible(rowRef, isFirst) || activeColumn !== undefined;
   const [covered, required] = [placements.filter(isCovered).length, placements.filter(isRequired).length];
   return (
-    <tr ref={rowRef} aria-selected={toggle && isSelected}>
+    <tr ref={rowRef} aria-selected={select && isSelected}>
       <th scope="row">
-        {toggle && (
+        {select && (
           <input
             type="checkbox"
             checked={isSelected}
-            onChange={() => toggle(row)}
+            onChange={() => select([row], !isSelected)}
             aria-label={texts.select(name)}
           />
         )}
         <a href={`/templates/${encodeURIComponent(clusterId ?? '')}/${vmid}`}>{name}</a> <small>{vmid}</small>
       </th>
+      <td class="detail detail-size">{diskBytes !== null && formatBytes(diskBytes)}</td>
+      <td class="detail detail-os" title={os}>
+        {os}
+      </td>
+      <td class="detail" title={channels}>
+        {channels}
+      </td>
       {summarized ? (
         <td>
           <StateCounts

@@ -20,7 +20,7 @@ export function PlacementList({ row }: { row: TemplateRow }) {
   const placement = row.placements.find(({ node }) => node === opened);
   return (
     <>
-      <ul class="lines">
+      <ul class="lines placements">
         {row.placements.map((item) => (
           <li key={item.node}>
             <StateIcon state={getDisplayState(item)} />{' '}
@@ -99,7 +99,7 @@ export function PlacementSheet({ row, placement, onClose }: PlacementSheetProps)
     return <ReplicateSheet templates={[row]} node={node} onClose={onClose} />;
   }
   if (dialog === 'remove' && replica !== undefined) {
-    return <RemoveSheet clusterId={row.clusterId ?? ''} vmids={[replica]} onClose={onClose} />;
+    return <RemoveSheet clusterId={row.clusterId ?? ''} selection={{ vmids: [replica] }} onClose={onClose} />;
   }
   const canCopy = ['MISSING', 'FAILED', 'OUTDATED', 'EXCLUDED', 'BLOCKED'].includes(status);
   const actions = canActAs('OPERATOR') && (

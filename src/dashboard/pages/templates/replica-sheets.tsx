@@ -1,4 +1,6 @@
+import { useState } from 'preact/hooks';
 import { userErrorFields } from '../../actions/action.tsx';
+import { CheckField } from '../../actions/fields.tsx';
 import { ActionSheet, type ActionRequest, type ActionResult } from '../../actions/sheets.tsx';
 import { Lines, planFields, PlanLines } from '../../components/plan-lines.tsx';
 import { send } from '../../live/client.ts';
@@ -57,7 +59,7 @@ export function ReplicateSheet({ templates, node, onClose }: ReplicateSheetProps
   };
   return (
     <ActionSheet
-      title={texts.title}
+      {...texts}
       submit={submit}
       hasWork={(plans) => plans.some(({ lines }) => lines.some(({ method }) => method !== null))}
       describe={(plans) => plans.map((plan) => <PlanLines key={plan.clusterId} plan={plan} />)}
@@ -98,16 +100,18 @@ const confirmationThreshold = 5;
 
 interface RemoveSheetProps {
   readonly clusterId: string;
-  readonly vmids: readonly number[];
+  readonly selection: { vmids: number[] } | { sourceVmids: number[] } | { excluded: true } | { all: true };
   onClose(): void;
 }
 
 /** Renders a dialog that previews and starts removal of the given replicas. */
-export function RemoveSheet({ clusterId, vmids, onClose }: RemoveSheetProps) {
+export function RemoveSheet({ clusterId, selection, onClose }: RemoveSheetProps) {
+  const [excludeSources, setExclude] = useState(false);
   const submit = async ({ dryRun, idempotencyKey, confirm }: ActionRequest) => {
     const input = {
       clusterId,
-      vmids: [...vmids],
+      ...selection,
+      excludeSources,
       dryRun,
       confirm,
       idempotencyKey: dryRun ? null : idempotencyKey,
@@ -119,20 +123,33 @@ export function RemoveSheet({ clusterId, vmids, onClose }: RemoveSheetProps) {
   return (
     <ActionSheet
       title={removeTexts.title}
-      start={removeTexts.start}
-      isDestructive
+      start={excludeSources ? removeTexts.startAndExclude : removeTexts.title}
+      warning={removeTexts.warning}
+      success={removeTexts.success}
       submit={submit}
       hasWork={({ remove }) => remove.length > 0}
-      nameToConfirm={({ remove }) => (remove.length > confirmationThreshold ? clusterId : undefined)}
+      nameToConfirm={({ remove, keep }) =>
+        remove.length + keep.length > confirmationThreshold ? clusterId : undefined
+      }
       describe={({ remove, keep }) => (
         <>
-          {remove.length > 0 && <p>{planTexts.removes(remove.length)}</p>}
+          <p>{remove.length > 0 ? planTexts.removes(remove.length) : removeTexts.none}</p>
           <Lines items={remove.map(({ name, node, vmid }) => planTexts.replica(name, node, vmid))} />
           {keep.length > 0 && <p>{planTexts.keeps(keep.length)}</p>}
           <Lines items={keep.map(({ name, node, reason }) => planTexts.placement(name, node, reason))} />
         </>
       )}
       onClose={onClose}
-    />
+    >
+      {!('excluded' in selection) && (
+        <CheckField
+          name="excludeSources"
+          label={removeTexts.exclude}
+          hint={excludeSources ? removeTexts.excludeHint : removeTexts.recreateHint}
+          value={excludeSources}
+          change={setExclude}
+        />
+      )}
+    </ActionSheet>
   );
 }

@@ -1,16 +1,20 @@
+import { useRef, useState } from 'preact/hooks';
+import { DataTable, type Column } from '../../components/data-table.tsx';
 import { formatBytes } from '../../components/format.ts';
 import { useSearchParams } from '../../components/hooks.ts';
+import { EmptyState } from '../../components/page.tsx';
 import { Pager, usePagination } from '../../components/pager.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
-import { Table } from '../../components/table.tsx';
 import { Age } from '../../components/time.tsx';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
-import { integrityLabels, listTexts as texts, templatesTexts } from '../../texts/templates.ts';
+import { useClusterNames } from '../../live/use-clusters.ts';
+import { listTexts as texts, templatesTexts } from '../../texts/templates.ts';
+import { getTemplatePath, TemplateTag } from './template-tag.tsx';
 
 const listDocument = graphql(`
-  query TemplateList($after: String, $where: TemplateWhere) {
-    templates(first: 50, after: $after, where: $where, orderBy: [{ field: NAME, direction: ASC }]) {
+  query TemplateList($after: String, $where: TemplateWhere, $order: TemplateOrder!) {
+    templates(first: 50, after: $after, where: $where, orderBy: [$order]) {
       totalCount
       pageInfo {
         hasNextPage
@@ -35,61 +39,106 @@ const listDocument = graphql(`
   }
 `);
 
-/** Lists all templates, including replicas and class templates, with server-side search and pagination. */
+/** Lists all templates, including replicas and class templates, with server-side search, sorting and pagination. */
 export function TemplateList() {
   const [query, change] = useSearchParams();
   const text = query['text'] ?? '';
-  const pagination = usePagination(text);
+  const [sort, setSort] = useState<{ column: string; isDescending?: boolean }>();
+  const columns = listColumns(useClusterNames());
+  const field = columns.find(({ name }) => name === sort?.column)?.field ?? 'NAME';
+  const order = { field, direction: sort?.isDescending ? 'DESC' : 'ASC' } as const;
+  const pagination = usePagination(JSON.stringify([text, order]));
   const where = text ? { name: { contains: text } } : null;
-  const result = useQuery(listDocument, { after: pagination.after, where }, { kinds: ['templates'] });
-  const names = texts.columns;
-  return (
-    <>
-      <search class="filters">
-        <input
-          type="search"
-          id="search"
-          aria-label={texts.search}
-          placeholder={texts.search}
-          value={text}
-          onInput={({ currentTarget }) => change({ text: currentTarget.value })}
-        />
-      </search>
-      <QueryResult result={result}>
-        {({ templates }) =>
-          templates.totalCount === 0 ? (
-            <p class="empty">{text ? templatesTexts.noResults : templatesTexts.none}</p>
-          ) : (
-            <>
-              <Table
-                label={templatesTexts.title}
-                rows={templates.nodes}
-                getKey={({ id }) => id}
-                columns={[
-                  [
-                    names.name,
-                    ({ clusterId, vmid, name }) => (
-                      <a href={`/templates/${encodeURIComponent(clusterId ?? '')}/${vmid}`}>{name}</a>
-                    ),
-                  ],
-                  [names.vmid, ({ vmid }) => vmid],
-                  [names.location, ({ clusterId, node }) => [clusterId, node].filter(Boolean).join(' / ')],
-                  [names.kind, describeKind],
-                  [names.state, describeState],
-                  [names.size, ({ diskBytes }) => diskBytes !== null && formatBytes(diskBytes)],
-                  [
-                    names.verified,
-                    ({ lastVerifiedAt }) => <Age at={lastVerifiedAt} fallback={texts.never} />,
-                  ],
-                ]}
-              />
-              <Pager page={templates} pagination={pagination} />
-            </>
-          )
-        }
-      </QueryResult>
-    </>
+  const result = useQuery(listDocument, { after: pagination.after, where, order }, { kinds: ['templates'] });
+  // Keep the table mounted while the next result loads, so that it does not lose the keyboard focus.
+  const shown = useRef(result.data);
+  shown.current = result.data ?? shown.current;
+  const search = (
+    <input
+      type="search"
+      id="search"
+      aria-label={texts.search}
+      placeholder={texts.search}
+      value={text}
+      onInput={({ currentTarget }) => change({ text: currentTarget.value })}
+    />
   );
+  return (
+    <QueryResult result={{ ...result, data: shown.current }}>
+      {({ templates }) => (
+        <>
+          <DataTable
+            label={templatesTexts.title}
+            rows={templates.nodes}
+            columns={columns}
+            getKey={({ id }) => id}
+            changeSort={setSort}
+            toolbar={search}
+            empty={!text && result.data && <NoTemplates />}
+          />
+          <Pager page={templates} pagination={pagination} />
+        </>
+      )}
+    </QueryResult>
+  );
+}
+
+export function NoTemplates() {
+  const action = (
+    <a class="button" href="/clusters">
+      {templatesTexts.viewClusters}
+    </a>
+  );
+  return (
+    <EmptyState title={templatesTexts.none} action={action} docs="getting-started.md">
+      {templatesTexts.noneHint}
+    </EmptyState>
+  );
+}
+
+interface ListColumn extends Column<ListRow> {
+  /** The field that the server sorts by. */
+  readonly field?: ReturnType<typeof graphql.scalar<'TemplateOrderField'>>;
+}
+
+function listColumns(clusterNames: Readonly<Record<string, string>>): ListColumn[] {
+  const names = texts.columns;
+  return [
+    {
+      name: names.name,
+      field: 'NAME',
+      value: ({ name }) => name,
+      render: (row) => <a href={getTemplatePath(row)}>{row.name}</a>,
+    },
+    {
+      name: names.state,
+      field: 'STATE',
+      value: ({ state }) => state,
+      render: (row) => <TemplateTag template={row} />,
+    },
+    { name: names.vmid, field: 'VMID', value: ({ vmid }) => vmid, isNumeric: true },
+    {
+      name: names.cluster,
+      field: 'CLUSTER_ID',
+      value: ({ clusterId }) => clusterNames[clusterId ?? ''] ?? clusterId,
+    },
+    { name: names.node, field: 'NODE', value: ({ node }) => node },
+    { name: names.kind, render: describeKind, isMinor: true },
+    {
+      name: names.size,
+      field: 'DISK_BYTES',
+      value: ({ diskBytes }) => (diskBytes === null ? null : formatBytes(diskBytes)),
+      isNumeric: true,
+      isMinor: true,
+    },
+    {
+      name: names.verified,
+      field: 'LAST_VERIFIED_AT',
+      value: ({ lastVerifiedAt }) => lastVerifiedAt,
+      render: ({ lastVerifiedAt }) => <Age at={lastVerifiedAt} fallback={texts.never} />,
+      isMinor: true,
+    },
+  ];
 }
 
 type ListRow = ResultOf<typeof listDocument>['templates']['nodes'][number];
@@ -98,8 +147,4 @@ function describeKind(row: ListRow): string {
   if (row.isClassTemplate) return texts.classTemplate;
   if (row.sourceClusterId !== null) return texts.copiedFrom(row.sourceClusterId, row.sourceVmid);
   return row.isReplica ? texts.replicaOf(row.sourceVmid) : texts.original;
-}
-
-function describeState({ state, integrity }: ListRow): string {
-  return state === 'MISSING' || integrity === 'VERIFIED' ? texts.states[state] : integrityLabels[integrity];
 }

@@ -1,9 +1,10 @@
+import { ExternalLink } from 'lucide-preact';
 import { useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
 import { parseInteger } from '../../actions/input-parsers.ts';
 import { Fact } from '../../components/fact.tsx';
 import { formatBytes } from '../../components/format.ts';
-import { usePageTitle } from '../../components/hooks.ts';
+import { PageHeader } from '../../components/page.tsx';
 import { NotFound, QueryResult } from '../../components/query-result.tsx';
 import { Age } from '../../components/time.tsx';
 import { templateFields } from '../../live/fragments.ts';
@@ -11,10 +12,14 @@ import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { changeLabels, osLabels } from '../../texts/states.ts';
-import { integrityLabels, templateTexts as texts } from '../../texts/templates.ts';
+import { integrityLabels, templatesTexts, templateTexts as texts } from '../../texts/templates.ts';
+import { AdoptSheet, findAdoptionCause } from './adopt-sheet.tsx';
 import { CloneSnippets } from './clone-snippets.tsx';
+import { Lineage } from './lineage.tsx';
 import { PlacementList } from './placements.tsx';
-import { ReplicateSheet } from './replica-sheets.tsx';
+import { useReleases } from './releases.ts';
+import { RemoveSheet, ReplicateSheet } from './replica-sheets.tsx';
+import { TemplateTag } from './template-tag.tsx';
 
 const templateDocument = graphql(
   `
@@ -29,6 +34,10 @@ const templateDocument = graphql(
         linkedClones
         createdAt
         lastVerifiedAt
+        source {
+          id
+          buildId
+        }
         sourceVmid
         sourceClusterId
         cluster {
@@ -39,14 +48,6 @@ const templateDocument = graphql(
         class {
           databaseId
           name
-        }
-      }
-      classes {
-        databaseId
-        name
-        sourceVmid
-        cluster {
-          clusterId
         }
       }
       templateChanges(clusterId: $clusterId, vmid: $vmid, first: 20) {
@@ -72,12 +73,15 @@ export function TemplatePage() {
   const { clusterId = '', vmid = '' } = useRoute().params;
   const variables = { clusterId, vmid: parseInteger(vmid) };
   const result = useQuery(templateDocument, variables, { kinds: ['templates', 'changes', 'runs'] });
-  usePageTitle(result.data?.template?.name ?? texts.title(variables.vmid));
   return (
     <QueryResult result={result}>
       {(data) =>
         data.template ? (
-          <TemplateDetails template={data.template} data={data} />
+          <TemplateDetails
+            template={data.template}
+            changes={data.templateChanges.nodes}
+            refetch={result.refetch}
+          />
         ) : (
           <NotFound text={texts.none(variables.vmid, variables.clusterId)} />
         )
@@ -86,66 +90,92 @@ export function TemplatePage() {
   );
 }
 
-function TemplateDetails({ template, data }: { template: Template; data: TemplateData }) {
-  const [isReplicating, setReplicating] = useState(false);
-  const { name, vmid, clusterId, cluster, kind, isReplica } = template;
-  const classes = data.classes.filter(
-    (used) => used.sourceVmid === vmid && used.cluster?.clusterId === clusterId,
+interface TemplateDetailsProps {
+  readonly template: Template;
+  readonly changes: TemplateData['templateChanges']['nodes'];
+  refetch(): Promise<void>;
+}
+
+function TemplateDetails({ template, changes, refetch }: TemplateDetailsProps) {
+  const [dialog, open] = useState<'replicate' | 'remove' | 'adopt'>();
+  const { name, vmid, clusterId, cluster, kind, isReplica, isClassTemplate, integrityDetail } = template;
+  const close = () => {
+    open(undefined);
+    void refetch();
+  };
+  const actions = (
+    <>
+      {cluster && (
+        <a
+          class="button"
+          href={`https://${cluster.host}:${cluster.port}/#v1:0:=${kind.toLowerCase()}%2F${vmid}`}
+        >
+          <ExternalLink /> {texts.inProxmox}
+        </a>
+      )}
+      {canActAs('ADMIN') && findAdoptionCause(template) && (
+        <button type="button" onClick={() => open('adopt')}>
+          {texts.adopt}
+        </button>
+      )}
+      {canActAs('ADMIN') && !isClassTemplate && (
+        <button type="button" class="danger" onClick={() => open('remove')}>
+          {isReplica ? texts.removeReplica : templatesTexts.remove}
+        </button>
+      )}
+      {canActAs('OPERATOR') && !isReplica && (
+        <button type="button" class="primary" onClick={() => open('replicate')}>
+          {texts.replicate}
+        </button>
+      )}
+    </>
   );
   return (
     <>
-      <div class="heading">
-        <h1>
-          {name} <small>{vmid}</small>
-        </h1>
-        <div class="actions">
-          {cluster && (
-            <a href={`https://${cluster.host}:${cluster.port}/#v1:0:=${kind.toLowerCase()}%2F${vmid}`}>
-              {texts.inProxmox}
-            </a>
-          )}
-          {!isReplica && canActAs('OPERATOR') && (
-            <button type="button" class="primary" onClick={() => setReplicating(true)}>
-              {texts.replicate}
-            </button>
-          )}
-        </div>
-      </div>
-      <div class="cards">
+      <PageHeader
+        title={name}
+        breadcrumbs={[{ name: templatesTexts.title, href: '/templates' }]}
+        badges={<TemplateTag template={template} />}
+        actions={actions}
+      />
+      {integrityDetail && <p class="notice warn">{integrityDetail}</p>}
+      <Lineage template={template} />
+      <div class="grid">
         <Facts template={template} />
+        <CloneSnippets template={template} />
         {template.placements.length > 0 && (
           <section class="card">
             <h2>{texts.placements}</h2>
             <PlacementList row={template} />
           </section>
         )}
-        <CloneSnippets template={template} />
-        {classes.length > 0 && (
-          <section class="card">
-            <h2>{texts.classes}</h2>
-            <ul class="lines">
-              {classes.map((used) => (
-                <li key={used.databaseId}>
-                  <a href={`/classes/${used.databaseId}`}>{used.name}</a>
-                </li>
-              ))}
-            </ul>
-          </section>
-        )}
-        <History changes={data.templateChanges.nodes} />
+        <History changes={changes} />
       </div>
-      {isReplicating && <ReplicateSheet templates={[template]} onClose={() => setReplicating(false)} />}
+      {dialog === 'replicate' && <ReplicateSheet templates={[template]} onClose={close} />}
+      {dialog === 'adopt' && <AdoptSheet template={template} onClose={close} />}
+      {dialog === 'remove' && (
+        <RemoveSheet
+          clusterId={clusterId ?? ''}
+          selection={isReplica ? { vmids: [vmid] } : { sourceVmids: [vmid] }}
+          onClose={close}
+        />
+      )}
     </>
   );
 }
 
 function Facts({ template }: { template: Template }) {
   const { clusterId, node, kind, osType, cores, memoryBytes, diskBytes, storages, tags, pool } = template;
+  const { source } = template;
+  const release = useReleases().get(
+    template.isReplica && source?.buildId === template.buildId ? source.id : template.id,
+  );
   const origin = template.sourceClusterId ?? clusterId ?? '';
   const facts: readonly (readonly [string, string | null])[] = [
+    [texts.channels, release?.channels.join(', ') ?? null],
+    [texts.vmid, String(template.vmid)],
     [texts.kind, texts.kinds[kind]],
     [texts.integrity, integrityLabels[template.integrity]],
-    [texts.integrityDetail, template.integrityDetail],
     [texts.build, template.buildId],
     [texts.system, osType && (osLabels[osType] ?? osType)],
     [texts.cores, cores === null ? null : String(cores)],
@@ -160,7 +190,10 @@ function Facts({ template }: { template: Template }) {
       <h2>{texts.facts}</h2>
       <dl class="facts">
         <Fact name={texts.where}>
-          <a href={`/clusters/${encodeURIComponent(clusterId ?? '')}`}>{clusterId}</a> / {node}
+          <a href={`/clusters/${encodeURIComponent(clusterId ?? '')}`}>
+            {template.cluster?.name ?? clusterId}
+          </a>{' '}
+          / {node}
         </Fact>
         {template.sourceVmid !== null && (
           <Fact name={texts.copyOf}>
@@ -168,6 +201,11 @@ function Facts({ template }: { template: Template }) {
               {template.sourceVmid}
             </a>{' '}
             {template.sourceClusterId !== null && texts.inCluster(template.sourceClusterId)}
+          </Fact>
+        )}
+        {release && (
+          <Fact name={texts.family}>
+            <a href={`/families/${release.family}`}>{texts.release(release.family, release.version)}</a>
           </Fact>
         )}
         {facts.map(([name, value]) =>

@@ -1,17 +1,17 @@
 import { useCallback, useState } from 'preact/hooks';
-import { usePageTitle, useSearchParams } from '../../components/hooks.ts';
+import { useSearchParams } from '../../components/hooks.ts';
+import { EmptyState, PageHeader } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
-import { ViewSwitcher } from '../../components/selectors.tsx';
 import { StateIcon, type DisplayState } from '../../components/state-icon.tsx';
 import type { TemplateRow } from '../../live/fragments.ts';
 import { useLiveQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
+import { useClusterNames } from '../../live/use-clusters.ts';
 import { osLabels, placementLabels } from '../../texts/states.ts';
 import { templatesTexts as texts } from '../../texts/templates.ts';
 import {
   countChoices,
   filterNames,
-  findReplica,
   getDisplayState,
   matches,
   type Filter,
@@ -21,27 +21,28 @@ import { Matrix } from './matrix.tsx';
 import { originalsQuery, type Originals } from './originals.ts';
 import { describePlacement } from './placements.tsx';
 import { RemoveSheet, ReplicateSheet } from './replica-sheets.tsx';
-import { TemplateList } from './template-list.tsx';
+import { NoTemplates, TemplateList } from './template-list.tsx';
+import './templates.css';
 
 const views = ['matrix', 'list', 'nodes'] as const;
+const noFilter: Filter = Object.fromEntries(['text', ...filterNames].map((name) => [name, undefined]));
 
 /** Shows templates as a matrix, as a list or grouped by node. */
 export function TemplatesPage() {
-  usePageTitle(texts.title);
   const [query, change] = useSearchParams();
   const { state, refetch } = useLiveQuery(originalsQuery);
   const view = views.find((name) => name === query['view']) ?? 'matrix';
   return (
     <>
-      <div class="heading">
-        <h1>{texts.title}</h1>
-        <ViewSwitcher
-          label={texts.viewsLabel}
-          views={texts.views}
-          view={view}
-          change={(name) => change({ view: name === 'matrix' ? undefined : name })}
-        />
-      </div>
+      <PageHeader
+        title={texts.title}
+        tabs={{
+          label: texts.viewsLabel,
+          views: texts.views,
+          view,
+          change: (name) => change({ view: name === 'matrix' ? undefined : name }),
+        }}
+      />
       {view === 'list' ? (
         <TemplateList />
       ) : (
@@ -63,16 +64,14 @@ interface PlacementsProps {
 function Placements({ originals, view, filter, change }: PlacementsProps) {
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
   const [dialog, setDialog] = useState<'replicate' | 'remove'>();
-  const toggle = useCallback(({ id }: TemplateRow) => {
-    setSelected((before) => before.symmetricDifference(new Set([id])));
+  const select = useCallback((rows: readonly TemplateRow[], isSelected: boolean) => {
+    const ids = new Set(rows.map(({ id }) => id));
+    setSelected((before) => (isSelected ? before.union(ids) : before.difference(ids)));
   }, []);
-  if (originals.total === 0) return <p class="empty">{texts.none}</p>;
+  if (originals.total === 0) return <NoTemplates />;
   const shown = originals.rows.filter((row) => matches(row, filter));
   const chosen = shown.filter(({ id }) => selected.has(id));
   const clusters = [...new Set(chosen.map(({ clusterId }) => clusterId))];
-  const replicas = chosen.flatMap(({ placements }) =>
-    placements.flatMap((placement) => findReplica(placement) ?? []),
-  );
   const close = () => setDialog(undefined);
   return (
     <>
@@ -80,9 +79,18 @@ function Placements({ originals, view, filter, change }: PlacementsProps) {
       {originals.rows.length < originals.total && (
         <p class="notice">{texts.more(originals.rows.length, originals.total)}</p>
       )}
-      {shown.length === 0 && <p class="empty">{texts.noResults}</p>}
+      {shown.length === 0 && (
+        <EmptyState
+          title={texts.noResults}
+          action={
+            <button type="button" onClick={() => change(noFilter)}>
+              {texts.showAll}
+            </button>
+          }
+        />
+      )}
       {view === 'matrix' ? (
-        <Matrix rows={shown} selected={selected} toggle={canActAs('OPERATOR') ? toggle : undefined} />
+        <Matrix rows={shown} selected={selected} select={canActAs('OPERATOR') ? select : undefined} />
       ) : (
         <ByNode rows={shown} />
       )}
@@ -92,7 +100,7 @@ function Placements({ originals, view, filter, change }: PlacementsProps) {
           {texts.selected(chosen.length)}
           <div class="actions">
             {/* A removal is limited to one cluster because it is confirmed with the cluster ID. */}
-            {clusters.length === 1 && replicas.length > 0 && canActAs('ADMIN') && (
+            {clusters.length === 1 && canActAs('ADMIN') && (
               <button type="button" class="danger" onClick={() => setDialog('remove')}>
                 {texts.remove}
               </button>
@@ -104,7 +112,13 @@ function Placements({ originals, view, filter, change }: PlacementsProps) {
         </div>
       )}
       {dialog === 'replicate' && <ReplicateSheet templates={chosen} onClose={close} />}
-      {dialog === 'remove' && <RemoveSheet clusterId={clusters[0] ?? ''} vmids={replicas} onClose={close} />}
+      {dialog === 'remove' && (
+        <RemoveSheet
+          clusterId={clusters[0] ?? ''}
+          selection={{ sourceVmids: chosen.map(({ vmid }) => vmid) }}
+          onClose={close}
+        />
+      )}
     </>
   );
 }
@@ -118,7 +132,7 @@ interface FiltersProps {
 /** Renders the template filters, with a match count for each option. */
 function Filters({ rows, filter, change }: FiltersProps) {
   const isFiltered = Boolean(filter.text) || filterNames.some((name) => filter[name]);
-  const clear = { text: undefined, ...Object.fromEntries(filterNames.map((name) => [name, undefined])) };
+  const clusterNames = useClusterNames();
   return (
     <search class="filters">
       <label>
@@ -135,13 +149,14 @@ function Filters({ rows, filter, change }: FiltersProps) {
         <FacetSelect
           key={name}
           name={name}
+          labels={name === 'cluster' ? clusterNames : choiceLabels[name]}
           choices={countChoices(rows, filter, name)}
           filter={filter}
           change={change}
         />
       ))}
       {isFiltered && (
-        <button type="button" class="plain" onClick={() => change(clear)}>
+        <button type="button" class="plain" onClick={() => change(noFilter)}>
           {texts.clear}
         </button>
       )}
@@ -157,10 +172,11 @@ const choiceLabels: Partial<Record<FilterName, Readonly<Record<string, string>>>
 
 interface FacetSelectProps extends Omit<FiltersProps, 'rows'> {
   readonly name: FilterName;
+  readonly labels: Readonly<Record<string, string>> | undefined;
   readonly choices: readonly [string, number][];
 }
 
-function FacetSelect({ name, choices, filter, change }: FacetSelectProps) {
+function FacetSelect({ name, labels, choices, filter, change }: FacetSelectProps) {
   const chosen = filter[name] ?? '';
   // Hide a filter that has only one option.
   if (choices.length < 2 && !chosen) return null;
@@ -171,7 +187,7 @@ function FacetSelect({ name, choices, filter, change }: FacetSelectProps) {
         <option value="">{texts.all}</option>
         {choices.map(([value, count]) => (
           <option key={value} value={value}>
-            {choiceLabels[name]?.[value] ?? value} ({count})
+            {labels?.[value] ?? value} ({count})
           </option>
         ))}
       </select>
@@ -181,7 +197,11 @@ function FacetSelect({ name, choices, filter, change }: FacetSelectProps) {
 
 function ByNode({ rows }: { rows: readonly TemplateRow[] }) {
   const placements = rows.flatMap((row) => row.placements.map((placement) => ({ row, placement })));
-  const nodes = Map.groupBy(placements, ({ row, placement }) => `${row.clusterId} / ${placement.node}`);
+  const clusterNames = useClusterNames();
+  const nodes = Map.groupBy(
+    placements,
+    ({ row, placement }) => `${clusterNames[row.clusterId ?? ''] ?? row.clusterId} / ${placement.node}`,
+  );
   return (
     <div class="cards">
       {[...nodes].map(([name, group]) => (

@@ -83,6 +83,11 @@ export const templateFilter: FilterFields = {
     StringFilter,
     'Node that hosted the original when the copy was created.',
   ),
+  buildId: columnFilter(
+    'buildId',
+    StringFilter,
+    'Build ID, which an original shares with all of its copies.',
+  ),
   classId: columnFilter('classId', IntFilter, 'Database ID of the associated class.'),
   diskBytes: columnFilter('diskBytes', BigIntFilter, 'Total disk size, in bytes.'),
   onSharedStorage: columnFilter('onSharedStorage', BooleanFilter, 'Whether all disks are on shared storage.'),

@@ -1,0 +1,63 @@
+import { useState } from 'preact/hooks';
+import { bindForm, CheckField, TextField } from '../../actions/fields.tsx';
+import { parseList } from '../../actions/input-parsers.ts';
+import { FormSheet } from '../../actions/sheets.tsx';
+import { send } from '../../live/client.ts';
+import { classFieldTexts, editTexts as texts } from '../../texts/classes.ts';
+import { updateClassDocument, updateStudentDocument, type ClassView, type Machine } from './documents.ts';
+
+export function EditClassSheet({ classView, onClose }: { classView: ClassView; onClose: () => void }) {
+  const { databaseId: classId, name, teacher, description, nodes, start, allowFullClones } = classView;
+  const [form, setForm] = useState({
+    name,
+    teacher: teacher ?? '',
+    description: description ?? '',
+    nodes: nodes.join(', '),
+    start,
+    allowFullClones,
+  });
+  const bind = bindForm(form, setForm, classFieldTexts);
+  const save = async () => {
+    const input = { ...form, classId, nodes: parseList(form.nodes) };
+    return (await send(updateClassDocument, { input })).result.userErrors;
+  };
+  return (
+    <FormSheet {...texts.class} action={save} onClose={onClose}>
+      <TextField {...bind('name')} isRequired />
+      <TextField {...bind('teacher')} />
+      <TextField {...bind('description')} />
+      <TextField {...bind('nodes')} hint={texts.nodesHint} />
+      <CheckField {...bind('start')} />
+      <CheckField {...bind('allowFullClones')} />
+    </FormSheet>
+  );
+}
+
+interface EditStudentProps {
+  readonly classId: number;
+  readonly student: Machine & { readonly number: number };
+  onClose(): void;
+}
+
+export function EditStudentSheet({ classId, student, onClose }: EditStudentProps) {
+  const initial = { name: student.assignedTo ?? '', proxmoxUser: student.proxmoxUser ?? '' };
+  const [form, setForm] = useState(initial);
+  const bind = bindForm(form, setForm, texts.studentFields);
+  const ifChanged = (field: keyof typeof form) =>
+    form[field] === initial[field] ? null : form[field].trim();
+  const save = async () => {
+    const input = {
+      classId,
+      number: student.number,
+      name: ifChanged('name'),
+      proxmoxUser: ifChanged('proxmoxUser'),
+    };
+    return (await send(updateStudentDocument, { input })).result.userErrors;
+  };
+  return (
+    <FormSheet {...texts.student} action={save} onClose={onClose}>
+      <TextField {...bind('name')} />
+      <TextField {...bind('proxmoxUser')} />
+    </FormSheet>
+  );
+}

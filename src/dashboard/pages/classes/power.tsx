@@ -1,0 +1,81 @@
+import { useEffect, useState } from 'preact/hooks';
+import type { FieldError } from '../../actions/action.tsx';
+import { Checkbox } from '../../actions/fields.tsx';
+import { FormSheet } from '../../actions/sheets.tsx';
+import { Lines } from '../../components/plan-lines.tsx';
+import { showToast } from '../../components/toasts.tsx';
+import { send } from '../../live/client.ts';
+import { useQuery } from '../../live/queries.ts';
+import { classTexts, powerTexts as texts } from '../../texts/classes.ts';
+import { powerDocument, statusDocument, type ClassView, type Machine } from './documents.ts';
+
+/** Students also start and stop their VMs in Proxmox, which causes no activity event. */
+const pollIntervalMs = 10_000;
+
+/**
+ * Returns the live status of a class's VMs by machine ID, and a function that changes their power state. The
+ * status has its own query, so that a slow cluster does not delay the page.
+ */
+export function usePower({ databaseId: classId, runs }: ClassView) {
+  const { data, error, refetch } = useQuery(statusDocument, { number: classId }, { kinds: [] });
+  useEffect(() => {
+    void refetch();
+    const timer = setInterval(() => document.hidden || void refetch(), pollIntervalMs);
+    return () => clearInterval(timer);
+  }, [refetch, runs[0]?.finishedAt]);
+
+  const setPower = async (
+    action: keyof typeof texts.done,
+    machines: readonly Machine[],
+  ): Promise<FieldError[]> => {
+    const numbers = machines.filter(isStudent).map(({ number }) => number);
+    const teacher = machines.some(({ role }) => role === 'TEACHER');
+    const input = { classId, action, teacher, numbers: numbers.length > 0 ? numbers : null };
+    const { results, userErrors } = (await send(powerDocument, { input })).result;
+    void refetch();
+    const failed = results.filter(({ outcome }) => outcome === 'FAILED');
+    const errors = [
+      ...userErrors,
+      ...[...Map.groupBy(failed, ({ message }) => message)].map(([message, group]) => ({
+        field: null,
+        message: texts.failure(
+          group.map(({ machine }) => classTexts.assignee(machine)),
+          message,
+        ),
+      })),
+    ];
+    const pending = results.filter(({ outcome }) => outcome === 'PENDING').length;
+    if (errors.length === 0)
+      showToast(pending > 0 ? texts.pending(pending) : texts.done[action](results.length));
+    return errors;
+  };
+  return { statuses: new Map(data?.class?.machines.map((status) => [status.id, status])), error, setPower };
+}
+
+/** Returns whether a VM can be addressed by a student number. */
+export function isStudent(machine: Machine): machine is Machine & { number: number } {
+  return machine.role === 'STUDENT' && machine.number !== null;
+}
+
+interface ShutdownSheetProps extends Pick<ReturnType<typeof usePower>, 'setPower'> {
+  readonly machines: readonly Machine[];
+  onClose(): void;
+}
+
+export function ShutdownSheet({ machines, setPower, onClose }: ShutdownSheetProps) {
+  const [isForced, setForced] = useState(false);
+  const label = (isForced ? texts.stop : texts.shutdown)(machines.length);
+  return (
+    <FormSheet
+      title={label}
+      start={label}
+      warning={isForced ? texts.stopWarning : undefined}
+      action={() => setPower(isForced ? 'STOP' : 'SHUTDOWN', machines)}
+      onClose={onClose}
+    >
+      <p>{texts.shutdownHint}</p>
+      <Lines items={machines.map(classTexts.assignee)} />
+      <Checkbox label={texts.force} value={isForced} change={setForced} />
+    </FormSheet>
+  );
+}

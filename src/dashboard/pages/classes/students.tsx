@@ -1,0 +1,215 @@
+import { Download, Monitor, Play, Power, RotateCcw, Users } from 'lucide-preact';
+import { useState } from 'preact/hooks';
+import { useAction, UserErrors } from '../../actions/action.tsx';
+import { DataTable, type Column } from '../../components/data-table.tsx';
+import { Menu } from '../../components/menu.tsx';
+import { EmptyState } from '../../components/page.tsx';
+import { send } from '../../live/client.ts';
+import { classTexts, powerTexts, studentTexts as texts, vmStateLabels } from '../../texts/classes.ts';
+import { downloadFile } from '../changes/export.ts';
+import type { ClassAction } from './class-sheet.tsx';
+import { csvDocument, type ClassView, type Machine, type MachineStatus } from './documents.ts';
+import { isStudent, ShutdownSheet, usePower } from './power.tsx';
+
+interface Row extends Machine, Partial<Omit<MachineStatus, 'id'>> {
+  /** Whether the latest run failed for this VM. */
+  readonly hasFailed: boolean;
+}
+
+/** The dialogs of the class page. */
+export type ClassDialog =
+  | ClassAction
+  | { readonly kind: 'edit' }
+  | { readonly kind: 'editStudent'; readonly student: Machine & { readonly number: number } };
+
+interface StudentsProps {
+  readonly classView: ClassView;
+  readonly canManage: boolean;
+  open(dialog: ClassDialog): void;
+}
+
+/** Lists the VMs of a class, with actions for one VM, the selected VMs or all VMs. */
+export function Students({ classView, canManage, open }: StudentsProps) {
+  const { statuses, error, setPower } = usePower(classView);
+  const { isBusy, errors, run } = useAction();
+  const [keys, setKeys] = useState<ReadonlySet<string>>(new Set());
+  const [stopping, shutDown] = useState<readonly Machine[]>();
+  const failed = new Set(classView.failures.flatMap(({ guests }) => guests));
+  const rows: Row[] = [classView.teacherMachine ?? [], classView.students]
+    .flat()
+    .map((machine) => ({
+      ...machine,
+      ...statuses.get(machine.id),
+      hasFailed: failed.has(machine.name ?? ''),
+    }));
+  const controls: Controls = {
+    open,
+    shutDown,
+    start: (machines) => void run(() => setPower('START', machines)),
+  };
+  const actions: Column<Row> = {
+    name: texts.columns.actions,
+    isActions: true,
+    render: (row) => <RowActions row={row} controls={canManage ? controls : undefined} />,
+  };
+  const selection = {
+    keys,
+    change: setKeys,
+    getLabel: (row: Row) => texts.select(classTexts.assignee(row)),
+    canSelect: isAddressable,
+  };
+  return (
+    <div class="class-students">
+      {error && <p class="notice warn">{texts.noStatus(error.message)}</p>}
+      <UserErrors errors={errors} />
+      <DataTable
+        label={texts.title}
+        rows={rows}
+        columns={[...columns, actions]}
+        getKey={({ id }) => id}
+        hasFilter
+        selection={canManage ? selection : undefined}
+        toolbar={
+          <fieldset class="actions" disabled={isBusy}>
+            {canManage && <BulkActions rows={rows} keys={keys} controls={controls} />}
+            <button type="button" onClick={() => void run(() => exportCsv(classView))}>
+              <Download /> {texts.export}
+            </button>
+          </fieldset>
+        }
+        empty={
+          <EmptyState
+            icon={Users}
+            title={texts.none}
+            docs="guides/classes.md"
+            action={
+              canManage && (
+                <button type="button" onClick={() => open({ kind: 'add' })}>
+                  {classTexts.add}
+                </button>
+              )
+            }
+          />
+        }
+      />
+      {stopping && (
+        <ShutdownSheet machines={stopping} setPower={setPower} onClose={() => shutDown(undefined)} />
+      )}
+    </div>
+  );
+}
+
+const columns: readonly Column<Row>[] = [
+  { name: texts.columns.student, value: classTexts.assignee },
+  {
+    name: texts.columns.status,
+    value: (row) => describeStatus(row)[0],
+    render: (row) => {
+      const [label, variant] = describeStatus(row);
+      return <span class={`tag ${variant}`}>{label}</span>;
+    },
+  },
+  { name: texts.columns.vmid, value: ({ vmid }) => vmid, isNumeric: true },
+  { name: texts.columns.name, value: ({ name }) => name, isMinor: true },
+  { name: texts.columns.node, value: ({ node }) => node, isMinor: true },
+  { name: texts.columns.address, value: ({ ipAddress }) => ipAddress },
+  { name: texts.columns.user, value: ({ proxmoxUser }) => proxmoxUser, isMinor: true },
+];
+
+function describeStatus({ state, power, hasFailed }: Row) {
+  if (state === 'PRESENT') return vmStateLabels[power ?? state];
+  return vmStateLabels[hasFailed ? 'FAILED' : state];
+}
+
+function isAddressable(machine: Machine): boolean {
+  return machine.role === 'TEACHER' || isStudent(machine);
+}
+
+function canSetPower(machine: Machine): boolean {
+  return machine.state === 'PRESENT' && isAddressable(machine);
+}
+
+interface Controls extends Pick<StudentsProps, 'open'> {
+  start(machines: readonly Machine[]): void;
+  shutDown(machines: readonly Machine[]): void;
+}
+
+interface BulkActionsProps {
+  readonly rows: readonly Row[];
+  /** IDs of the selected rows. Without a selection, the power buttons apply to all VMs. */
+  readonly keys: ReadonlySet<string>;
+  readonly controls: Controls;
+}
+
+function BulkActions({ rows, keys, controls: { start, shutDown, open } }: BulkActionsProps) {
+  const selected: Machine[] = rows.filter(({ id }) => keys.has(id));
+  const isAll = selected.length === 0;
+  const targets = (isAll ? rows : selected).filter(canSetPower);
+  const numbers = selected.filter(isStudent).map(({ number }) => number);
+  return (
+    <>
+      <button type="button" disabled={targets.length === 0} onClick={() => start(targets)}>
+        <Play /> {isAll ? powerTexts.startAll : powerTexts.start(targets.length)}
+      </button>
+      <button type="button" disabled={targets.length === 0} onClick={() => shutDown(targets)}>
+        <Power /> {isAll ? powerTexts.shutdownAll : powerTexts.shutdown(targets.length)}
+      </button>
+      <button
+        type="button"
+        class="danger"
+        disabled={numbers.length === 0}
+        onClick={() => open({ kind: 'reset', numbers })}
+      >
+        <RotateCcw /> {numbers.length === 0 ? texts.resetSelected : classTexts.reset(numbers.length)}
+      </button>
+    </>
+  );
+}
+
+function RowActions({ row, controls }: { row: Row; controls: Controls | undefined }) {
+  const name = classTexts.assignee(row);
+  return (
+    <div class="actions">
+      {row.consoleUrl && (
+        <a
+          class="button"
+          href={row.consoleUrl}
+          target="_blank"
+          rel="noreferrer"
+          aria-label={texts.consoleOf(name)}
+        >
+          <Monitor /> <span class="minor">{texts.console}</span>
+        </a>
+      )}
+      {controls && <Menu label={texts.actionsFor(name)} items={listMenuItems(row, controls)} />}
+    </div>
+  );
+}
+
+function listMenuItems(row: Row, { start, shutDown, open }: Controls) {
+  const power = [
+    canSetPower(row) && row.power !== 'RUNNING' && { label: powerTexts.start(1), select: () => start([row]) },
+    canSetPower(row) &&
+      row.power !== 'STOPPED' && { label: powerTexts.shutdown(1), select: () => shutDown([row]) },
+  ];
+  if (!isStudent(row)) return power;
+  const numbers = [row.number];
+  return [
+    ...power,
+    { label: texts.edit, select: () => open({ kind: 'editStudent', student: row }) },
+    row.state !== 'PLANNED' && {
+      label: classTexts.reset(1),
+      isDestructive: true,
+      select: () => open({ kind: 'reset', numbers }),
+    },
+    { label: classTexts.remove, isDestructive: true, select: () => open({ kind: 'remove', numbers }) },
+  ];
+}
+
+async function exportCsv({ databaseId, name }: ClassView) {
+  const { class: found } = await send(csvDocument, { number: databaseId });
+  if (!found) return [{ field: null, message: classTexts.missing }];
+  // Excel reads a CSV file as UTF-8 only if it starts with a byte order mark.
+  downloadFile(`${name}.csv`, `\u{FEFF}${found.csv}`);
+  return [];
+}

@@ -1,0 +1,77 @@
+import { graphql, type FragmentOf } from '../../live/graphql.ts';
+
+export const lineageFields = graphql(`
+  fragment Lineage on Template {
+    id
+    vmid
+    name
+    clusterId
+    node
+    state
+    integrity
+    isReplica
+    isClassTemplate
+    sourceVmid
+    sourceClusterId
+    class {
+      databaseId
+      name
+    }
+  }
+`);
+
+export type LineageRow = FragmentOf<typeof lineageFields>;
+
+/** An original or a link copy, and everything that was created from it. */
+export interface Branch {
+  readonly clusterId: string | null;
+  readonly vmid: number | null;
+  /** Undefined if only copies of the template remain. */
+  template?: LineageRow;
+  readonly replicas: LineageRow[];
+  /** Class names by database ID. */
+  readonly classes: Map<number, string>;
+  readonly linkCopies: Branch[];
+}
+
+/** Arranges related templates as trees. A link copy is a root if its source is not among the rows. */
+export function buildLineage(rows: readonly LineageRow[]): Branch[] {
+  const branches: Branch[] = [];
+  const find = (clusterId: string | null, vmid: number | null) =>
+    branches.find((branch) => branch.clusterId === clusterId && branch.vmid === vmid);
+  const create = (clusterId: string | null, vmid: number | null) => {
+    const branch: Branch = { clusterId, vmid, replicas: [], classes: new Map(), linkCopies: [] };
+    branches.push(branch);
+    return branch;
+  };
+  for (const row of rows.filter(isSource)) create(row.clusterId, row.vmid).template = row;
+  for (const row of rows.filter((candidate) => !isSource(candidate))) {
+    const { clusterId } = row;
+    // The source of a class replica is the base template, which is itself a copy.
+    const base = rows.find(
+      (other) => other.clusterId === clusterId && other.vmid === row.sourceVmid && !isSource(other),
+    );
+    const { sourceVmid } = base ?? row;
+    const branch = find(clusterId, sourceVmid) ?? create(clusterId, sourceVmid);
+    if (row.class) branch.classes.set(row.class.databaseId, row.class.name);
+    else branch.replicas.push(row);
+  }
+  const roots: Branch[] = [];
+  for (const branch of branches) {
+    const { template } = branch;
+    const parent = template?.sourceClusterId
+      ? find(template.sourceClusterId, template.sourceVmid)
+      : undefined;
+    // Reused VMIDs can make two link copies refer to each other.
+    (parent && !contains(branch, parent) ? parent.linkCopies : roots).push(branch);
+  }
+  return roots;
+}
+
+function isSource({ isReplica, isClassTemplate, sourceClusterId }: LineageRow): boolean {
+  return sourceClusterId !== null || !(isReplica || isClassTemplate);
+}
+
+function contains(root: Branch, branch: Branch): boolean {
+  return root === branch || root.linkCopies.some((child) => contains(child, branch));
+}

@@ -1,0 +1,121 @@
+import { ArrowRightLeft, Box, Copy, GraduationCap } from 'lucide-preact';
+import { Card } from '../../components/page.tsx';
+import { QueryResult } from '../../components/query-result.tsx';
+import { collectPages, send } from '../../live/client.ts';
+import { graphql } from '../../live/graphql.ts';
+import { useLiveQuery } from '../../live/queries.ts';
+import { useClusterNames } from '../../live/use-clusters.ts';
+import { lineageTexts as texts } from '../../texts/templates.ts';
+import { buildLineage, lineageFields, type Branch, type LineageRow } from './lineage-tree.ts';
+import { getTemplatePath, TemplateTag } from './template-tag.tsx';
+
+const lineageDocument = graphql(
+  `
+    query TemplateLineage($related: [TemplateWhere!], $after: String) {
+      templates(first: 100, after: $after, where: { state: { ne: MISSING }, OR: $related }) {
+        pageInfo {
+          hasNextPage
+          endCursor
+        }
+        nodes {
+          ...Lineage
+        }
+      }
+    }
+  `,
+  [lineageFields],
+);
+
+const maxRows = 1000;
+
+/** Shows the original of a template with its link copies, replicas and classes. */
+export function Lineage({ template }: { template: LineageRow & { buildId: string | null } }) {
+  const { id, clusterId, vmid, buildId, sourceVmid, sourceClusterId } = template;
+  // Outdated and imported replicas do not have the build ID of their original.
+  const source = { eq: sourceClusterId === null ? (sourceVmid ?? vmid) : vmid };
+  const related = [
+    {
+      clusterId: { eq: clusterId ?? '' },
+      OR: [{ vmid: source }, { sourceVmid: source, isReplica: { eq: true } }],
+    },
+    ...(buildId === null ? [] : [{ buildId: { eq: buildId } }]),
+  ];
+  const fetchPage = async (after: string | null) =>
+    (await send(lineageDocument, { related, after })).templates;
+  const { state, refetch } = useLiveQuery(
+    { kinds: ['changes'], fetch: () => collectPages(fetchPage, maxRows) },
+    [JSON.stringify(related), template.integrity],
+  );
+  const clusterNames = useClusterNames();
+  return (
+    <Card title={texts.title} class="lineage">
+      <QueryResult result={{ ...state.value, refetch }}>
+        {({ rows, isComplete }) => (
+          <>
+            {rows.length === 0 && <p>{texts.none}</p>}
+            {!isComplete && <p class="notice">{texts.truncated(rows.length)}</p>}
+            <ul>{buildLineage(rows).map((branch) => renderBranch(branch, id, clusterNames))}</ul>
+          </>
+        )}
+      </QueryResult>
+    </Card>
+  );
+}
+
+function renderBranch(branch: Branch, currentId: string, clusterNames: Readonly<Record<string, string>>) {
+  const { clusterId, vmid, template, classes, linkCopies } = branch;
+  const replicas = branch.replicas.toSorted((a, b) =>
+    (a.node ?? '').localeCompare(b.node ?? '', 'en', { numeric: true }),
+  );
+  const renderLink = (row: LineageRow, label: string | null) => (
+    <a
+      key={row.id}
+      class="button"
+      href={getTemplatePath(row)}
+      aria-current={row.id === currentId ? 'page' : undefined}
+    >
+      {label} <small>{row.vmid}</small>
+      {(row.state !== 'PRESENT' || row.integrity !== 'VERIFIED') && <TemplateTag template={row} />}
+    </a>
+  );
+  return (
+    <li key={`${clusterId}/${vmid}`}>
+      <div class="tags">
+        {template?.sourceClusterId ? (
+          <strong>
+            <ArrowRightLeft /> {texts.linkCopy}
+          </strong>
+        ) : (
+          <strong>
+            <Box /> {texts.original}
+          </strong>
+        )}
+        {template ? renderLink(template, template.name) : <span class="tag warn">{texts.lost(vmid)}</span>}
+        <small>
+          {[clusterNames[clusterId ?? ''] ?? clusterId, template?.node].filter(Boolean).join(' / ')}
+        </small>
+      </div>
+      <ul>
+        <li class="tags">
+          <strong>
+            <Copy /> {texts.replicas(replicas.length)}
+          </strong>
+          {replicas.map((row) => renderLink(row, row.node))}
+        </li>
+        {classes.size > 0 && (
+          <li class="tags">
+            <strong>
+              <GraduationCap /> {texts.classes(classes.size)}
+            </strong>
+            {[...classes].map(([id, name]) => (
+              <a key={id} class="button" href={`/classes/${id}`}>
+                {name}
+              </a>
+            ))}
+          </li>
+        )}
+        {linkCopies.map((child) => renderBranch(child, currentId, clusterNames))}
+      </ul>
+    </li>
+  );
+}

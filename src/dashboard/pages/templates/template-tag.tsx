@@ -1,0 +1,17 @@
+import { integrityLabels, listTexts } from '../../texts/templates.ts';
+import type { LineageRow } from './lineage-tree.ts';
+
+export function getTemplatePath({ clusterId, vmid }: Pick<LineageRow, 'clusterId' | 'vmid'>): string {
+  return `/templates/${encodeURIComponent(clusterId ?? '')}/${vmid}`;
+}
+
+/** Renders a badge with a template's state, or with its integrity if a check has failed. */
+export function TemplateTag({
+  template: { state, integrity },
+}: {
+  template: Pick<LineageRow, 'state' | 'integrity'>;
+}) {
+  if (state !== 'MISSING' && integrity !== 'VERIFIED')
+    return <span class="tag warn">{integrityLabels[integrity]}</span>;
+  return <span class={state === 'PRESENT' ? 'tag good' : 'tag warn'}>{listTexts.states[state]}</span>;
+}
