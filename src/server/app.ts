@@ -136,7 +136,7 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
 function createFastify(settings: HubServerOptions['settings']): FastifyInstance {
   const publicUrl = settings.publicUrl === undefined ? undefined : new URL(settings.publicUrl);
   const app = fastify({
-    rewriteUrl: publicUrl && (({ url = '/' }) => toRoutePath({ publicUrl }, url)),
+    rewriteUrl: publicUrl && (({ url = '/' }: { url?: string }) => toRoutePath({ publicUrl }, url)),
     bodyLimit,
     requestTimeout: 30_000,
     keepAliveTimeout: 10_000,

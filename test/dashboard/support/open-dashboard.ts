@@ -69,6 +69,7 @@ export async function openDashboard(options: DashboardOptions = {}): Promise<Das
   };
   let { hub, url } = await start(config.port);
   const browser = await openBrowser();
+  const origin = config.publicUrl?.slice(0, -1) ?? url;
   const violations: string[] = [];
   return {
     url,
@@ -76,7 +77,7 @@ export async function openDashboard(options: DashboardOptions = {}): Promise<Das
     hub: () => hub,
     speedUp: (speed) => clock.setSpeed(speed),
     violations,
-    open: (path, context) => openPage(browser, { url: `${url}${path}`, origin: url, violations, context }),
+    open: (path, context) => openPage(browser, { url: `${origin}${path}`, origin, violations, context }),
     restart: async (pause) => {
       await hub.stop();
       await pause?.();

@@ -168,7 +168,7 @@ describe('hub webhook', { timeout: 90_000 }, () => {
       await hub('webhook', 'update', '1', '--disable', '--all-clusters');
       const listed = await hub('webhook', 'list');
       expect(listed.stdout).toMatch(
-        /^ +1 +http:\S+ +replicated, cluster recovered, run failed +all +disabled +/m,
+        /^ +1 +http:\S+ +json +replicated, cluster recovered, run failed +all +disabled +/m,
       );
       expect(listed.stdout).not.toMatch(/secret/);
       expect((await hub('webhook', 'show', '1')).stdout).toMatch(/^No deliveries yet\.$/m);
@@ -176,6 +176,12 @@ describe('hub webhook', { timeout: 90_000 }, () => {
     } finally {
       receiver.close();
     }
+  });
+
+  it('creates a notification without showing its URL path or a signing secret', async () => {
+    const { stdout } = await hub('webhook', 'create', 'https://chat.invalid/T0/key', '--format', 'slack');
+    expect(stdout).toMatch(/chat\.invalid\/\*{3} +slack/);
+    expect(stdout).not.toContain('whsec_');
   });
 
   it('rejects an invalid change kind, URL or webhook ID', async () => {
