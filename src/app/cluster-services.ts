@@ -133,8 +133,9 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
       isStarted = true;
       reconcile();
       await replicator?.start({ shares: true });
-      if (replicator)
+      if (!replicator) return;
         configSync = runConfigSync(dependencies, config, { signal: stopping.signal, onChange: reconcile });
+      await logOverriddenPolicies(options, replicator);
     },
     stop: async () => {
       stopping.abort();
@@ -181,4 +182,16 @@ function connectClusters({ config, store, clock, ...dependencies }: ClusterServi
     clock,
   });
   return { clients: new Map([...clients].map(([id, client]) => [id, duplicates.guard(client)])), duplicates };
+}
+
+/** Warns about stored policies that override the clusters file. A database outage must not fail the start. */
+async function logOverriddenPolicies({ config: { clusters }, logger }: ClusterServicesOptions, replicator: Replicator): Promise<void> {
+  try {
+    const policies = await replicator.readPolicies(clusters.map(({ id }) => id));
+    for (const cluster of clusters)
+      for (const warning of listOverrideWarnings(cluster, policies.get(cluster.id)?.policy))
+        logger.warn({ clusterId: cluster.id }, warning);
+  } catch (error) {
+    logger.warn({ err: error }, 'Failed to compare the stored replication policies with the clusters file');
+  }
 }

@@ -1,19 +1,20 @@
 import { constants } from 'node:os';
 import { basename } from 'node:path';
+import type { Readable, Writable } from 'node:stream';
 import type { Environment } from '../config/environment.ts';
 import { systemClock, type Clock, type Random } from '../lib/clock.ts';
 import type { CommandHintOptions } from '../telemetry/command-hints.ts';
 import { InterruptedError } from './errors.ts';
 
 /** An output stream that may be a terminal. */
-export interface TextOutput extends NodeJS.WritableStream, CommandHintOptions {
+export interface TextOutput extends Writable, CommandHintOptions {
   readonly isTTY?: boolean;
   readonly columns?: number;
   readonly rows?: number;
 }
 
 /** An input stream that may be a terminal. */
-export interface TextInput extends NodeJS.ReadableStream {
+export interface TextInput extends Readable {
   readonly isTTY?: boolean;
 }
 

@@ -15,6 +15,7 @@ import { registerDemo } from './commands/demo/command.ts';
 import { registerSimulator } from './commands/demo/simulator.ts';
 import { registerDoctor } from './commands/doctor.ts';
 import { registerFamily } from './commands/families.ts';
+import { registerInit } from './commands/init/command.ts';
 import { registerImport } from './commands/legacy-import.ts';
 import { registerLink } from './commands/links.ts';
 import { registerMigrate } from './commands/migrate.ts';
@@ -110,6 +111,7 @@ function printError({ code, message }: HubError, asJson: boolean, { stderr }: Cl
 
 /** Commands, in the order shown by `--help`. */
 const commands = [
+  registerInit,
   registerServe,
   registerDemo,
   registerSimulator,

@@ -1,10 +1,32 @@
-import { basename, extname } from 'node:path';
+import { existsSync } from 'node:fs';
+import { basename, extname, resolve } from 'node:path';
 import { LineCounter, parseDocument, YAMLError, type Document, type ErrorCode } from 'yaml';
 import { z } from 'zod';
 import { describeError } from '../lib/hub-error.ts';
 import { clusterEntryKeys } from './cluster-entry.ts';
+import type { Environment } from './environment.ts';
 import type { ConfigIssue } from './errors.ts';
 import { readTextFile } from './text-file.ts';
+
+/**
+ * Returns the absolute path of the clusters file: CLUSTERS_FILE, else an existing `clusters.json`, else
+ * `clusters.yaml`. Only an explicit path is `required` to exist. `ignored` is set if both default files exist.
+ */
+export function chooseClustersFile(
+  environment: Environment,
+  folder: string,
+): { file: string; required: boolean; ignored?: string } {
+  const explicit = environment['CLUSTERS_FILE']?.trim();
+  if (explicit) return { file: resolve(folder, explicit), required: true };
+  const yaml = resolve(folder, 'clusters.yaml');
+  const [file = yaml, ignored] = [resolve(folder, 'clusters.json'), yaml].filter((path) => existsSync(path));
+  return { file, required: false, ignored };
+}
+
+/** Returns whether a clusters file is parsed as YAML rather than JSON. */
+export function isYamlFile(file: string): boolean {
+  return /^\.ya?ml$/i.test(extname(file));
+}
 
 /** Unvalidated cluster entries, or undefined if the file is missing or unreadable. */
 export type RawEntries = readonly unknown[] | undefined;
@@ -43,8 +65,7 @@ export function readSection(
 function readFileContent(options: { file: string; required: boolean }, issues: ConfigIssue[]): unknown {
   const text = readText(options, issues);
   if (text === undefined) return undefined;
-  const isYaml = /^\.ya?ml$/i.test(extname(options.file));
-  const parsed = isYaml ? parseYamlText(text) : parseJsonText(text);
+  const parsed = isYamlFile(options.file) ? parseYamlText(text) : parseJsonText(text);
   if ('error' in parsed) {
     issues.push({ where: options.file, message: parsed.error });
     return undefined;
@@ -59,7 +80,9 @@ function readText(options: { file: string; required: boolean }, issues: ConfigIs
   } catch (error) {
     const isMissing = error instanceof Error && 'code' in error && error.code === 'ENOENT';
     if (isMissing && !options.required) return undefined;
-    const message = isMissing ? 'does not exist; create it or correct CLUSTERS_FILE' : describeError(error);
+    const message = isMissing
+      ? 'does not exist; create it with "hub init" or correct CLUSTERS_FILE'
+      : describeError(error);
     issues.push({ where: options.file, message });
     return undefined;
   }

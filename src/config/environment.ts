@@ -13,7 +13,6 @@ import { Secret } from './secret.ts';
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 const defaultDatabaseUrl = 'file:./data/template-hub.db';
-const defaultClustersFile = 'clusters.json';
 
 const minTokenLength = 32;
 const minDistinctCharacters = 8;
@@ -107,12 +106,6 @@ export function findUnknownSettings(environment: Environment, others: readonly s
 function isLikelyTypo(name: string, validNames: readonly string[]): boolean {
   const similar = findSimilar(name, validNames, 2);
   return similar !== undefined && similar.includes('_');
-}
-
-/** Returns the path of the clusters file. The file must exist only if the path was set explicitly. */
-export function chooseClustersFile(environment: Environment): { file: string; required: boolean } {
-  const file = environment['CLUSTERS_FILE']?.trim();
-  return file ? { file, required: true } : { file: defaultClustersFile, required: false };
 }
 
 export function isLoopback(host: string): boolean {

@@ -4,7 +4,7 @@ import type { NodeEndpoint } from '../lib/endpoint.ts';
 import { describeWorldReadable, isWorldReadable } from '../lib/file-permissions.ts';
 import { describeError } from '../lib/hub-error.ts';
 import { clusterEntrySchema, listNodeEndpoints } from './cluster-entry.ts';
-import { readClustersFile } from './clusters-file.ts';
+import { chooseClustersFile, readClustersFile } from './clusters-file.ts';
 import {
   findDuplicateClusters,
   readCluster,
@@ -14,7 +14,6 @@ import {
 } from './clusters.ts';
 import type { ClusterConfig, Config, PersistedOperations } from './config.ts';
 import {
-  chooseClustersFile,
   findUnknownSettings,
   listSecretKeys,
   readSettings,
@@ -65,7 +64,7 @@ export function loadConfig(options: LoadOptions): Config {
   const context: LoadContext = { ...options, environment, folder, issues, openFiles, warnings };
   const settings = readSettings(environment, issues);
   const clusters = readClusters({ ...context, offline: settings?.OFFLINE ?? false });
-  const file = resolve(folder, chooseClustersFile(environment).file);
+  const { file } = chooseClustersFile(environment, folder);
   const families = readFamilies({ file, schema: options.family, clusters, issues });
   const hasEarlierIssues = issues.length > 0;
   const links = readLinks({
@@ -124,9 +123,12 @@ function buildConfig(settings: Settings, clusters: ClusterConfig[], warnings: st
 /** Reads the clusters. As in the legacy application, the clusters file takes precedence over `PVE_HOST`. */
 function readClusters(context: LoadContext): ClusterConfig[] {
   const single = readSingleCluster(context.environment);
-  const chosen = chooseClustersFile(context.environment);
-  const file = resolve(context.folder, chosen.file);
-  const entries = readClustersFile({ file, required: chosen.required }, context.issues);
+  const { file, required, ignored } = chooseClustersFile(context.environment, context.folder);
+  if (ignored)
+    context.warnings.push(
+      `${basename(ignored)} is ignored because ${basename(file)} exists; merge the files or set CLUSTERS_FILE`,
+    );
+  const entries = readClustersFile({ file, required }, context.issues);
   if (entries && single)
     context.warnings.push(`PVE_HOST is ignored because ${basename(file)} defines the clusters`);
   if (!entries && single) {
@@ -221,10 +223,9 @@ function readNamedClusters(
   options: { environment: Environment; folder: string },
   issues: ConfigIssue[],
 ): readonly NamedCluster[] {
-  const chosen = chooseClustersFile(options.environment);
-  const file = resolve(options.folder, chosen.file);
+  const { file, required } = chooseClustersFile(options.environment, options.folder);
   const single = readSingleCluster(options.environment);
-  const entries = readClustersFile({ file, required: chosen.required }, issues);
+  const entries = readClustersFile({ file, required }, issues);
   if (!entries) return single ? readNamedCluster(single, variableForEntryKey, issues) : [];
   return entries.flatMap((entry, index) =>
     readNamedCluster(entry, (key) => `${basename(file)}: [${index}].${key}`, issues),

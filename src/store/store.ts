@@ -63,6 +63,8 @@ export interface OpenStoreOptions {
   readonly folder?: string;
   /** Whether to fail if the SQLite file is missing, instead of creating an empty database. */
   readonly mustExist?: boolean;
+  /** Whether to apply pending migrations. If false, queries may fail on another version's schema. Default: true. */
+  readonly migrate?: boolean;
   /**
    * Encryption keys, with the current key first. Without keys, a SQLite store creates a key file next to the
    * database when needed, and a PostgreSQL store cannot save secrets.
@@ -153,9 +155,9 @@ async function probeWrite(prisma: PrismaClient): Promise<boolean> {
 /** Imports and opens only the selected backend, because each Prisma client uses megabytes of memory. */
 async function openBackend(
   location: DatabaseLocation,
-  { signal, standby, warn }: Pick<OpenStoreOptions, 'signal' | 'standby' | 'warn'>,
+  { signal, standby, warn, migrate = true }: OpenStoreOptions,
 ): Promise<StoreBackend> {
-  const migrations = readBundledMigrations(location.provider);
+  const migrations = migrate ? readBundledMigrations(location.provider) : undefined;
   if (location.provider === 'sqlite') {
     const { openSqlite } = await import('./sqlite/backend.ts');
     return openSqlite(location.file, migrations, warn).catch((error: unknown) => {

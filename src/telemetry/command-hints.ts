@@ -1,5 +1,6 @@
 /** Top-level command names, used to recognize hints such as `hub scan` in messages. */
 export const cliCommandNames = [
+  'init',
   'serve',
   'demo',
   'simulator',

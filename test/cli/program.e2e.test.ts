@@ -73,7 +73,7 @@ describe('config', () => {
     const { stderr } = await hub('serve', '--port', 'http', '--log-level', 'loud', '--clusters', 'none.json');
     expect(stderr).toMatch(/^ {2}--port: must be a port/m);
     expect(stderr).toMatch(/^ {2}--log-level: /m);
-    expect(stderr).toMatch(/none\.json: does not exist; create it or correct --clusters$/m);
+    expect(stderr).toMatch(/none\.json: does not exist; create it with ".* init" or correct --clusters$/m);
   });
 
   it(

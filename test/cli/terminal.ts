@@ -1,5 +1,7 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import { expect, onTestFinished } from 'vitest';
 import { bareEnvironment } from './bare-environment.ts';
 
 const program = join(import.meta.dirname, '..', '..', 'src', 'cli', 'main.ts');
@@ -12,22 +14,52 @@ interface TerminalOptions {
   readonly environment?: Readonly<Record<string, string>>;
 }
 
-/** Runs the CLI in a pseudo-terminal and returns its output. */
-export function runOnTerminal(args: readonly string[], options: TerminalOptions): Promise<string> {
-  const { folder, typed, columns = 80, environment = {} } = options;
+function spawnOnTerminal(args: readonly string[], options: TerminalOptions) {
+  const { folder, columns = 80, environment = {} } = options;
   const env = { ...bareEnvironment(folder), TERM: 'xterm-256color', ...environment };
   const command = [process.execPath, program, ...args].map((word) => `'${word}'`).join(' ');
-  const child = spawn('script', ['-qec', `stty rows 24 cols ${columns}; ${command}`, '/dev/null'], {
+  return spawn('script', ['-qec', `stty rows 24 cols ${columns}; ${command}`, '/dev/null'], {
     cwd: folder,
     env,
   });
+}
+
+/** Runs the CLI in a pseudo-terminal and returns its output. */
+export function runOnTerminal(args: readonly string[], options: TerminalOptions): Promise<string> {
+  const child = spawnOnTerminal(args, options);
   let shown = '';
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
     shown += text;
-    if (shown.includes(' to confirm: ') && !child.stdin.writableEnded) child.stdin.end(`${typed ?? ''}\n`);
+    if (shown.includes(' to confirm: ') && !child.stdin.writableEnded)
+      child.stdin.end(`${options.typed ?? ''}\n`);
   });
   return new Promise((resolve, reject) => {
     child.once('error', reject);
     child.once('close', () => resolve(shown));
   });
+}
+
+/** Starts the CLI in a pseudo-terminal for a dialog with several prompts. */
+export function startOnTerminal(args: readonly string[], options: TerminalOptions) {
+  const child = spawnOnTerminal(args, options);
+  onTestFinished(() => void child.kill());
+  let shown = '';
+  let offset = 0;
+  child.stdout.setEncoding('utf8').on('data', (text: string) => (shown += text));
+  const readRecent = () => stripVTControlCharacters(shown.slice(offset));
+  /** Waits for a text, and returns the output since the last input. */
+  const waitFor = async (text: string) => {
+    await expect.poll(readRecent, { timeout: 60_000 }).toContain(text);
+    return readRecent();
+  };
+  return {
+    waitFor,
+    async respond(prompt: string, keys: string) {
+      await waitFor(prompt);
+      offset = shown.length;
+      child.stdin.write(keys);
+    },
+    output: () => stripVTControlCharacters(shown),
+    exitCode: new Promise<number | null>((resolve) => child.once('close', resolve)),
+  };
 }

@@ -19,9 +19,13 @@ interface CodeBlock {
   readonly code: string;
 }
 
+function readPage(file: string): string {
+  return readFileSync(join(import.meta.dirname, '..', '..', file), 'utf8');
+}
+
 /** Returns the code blocks of a Markdown file, or of one of its level-2 sections. */
 function readBlocks(file: string, heading?: string): CodeBlock[] {
-  const text = readFileSync(join(import.meta.dirname, '..', '..', file), 'utf8');
+  const text = readPage(file);
   const section = heading ? text.split(/^## /m).find((part) => part.startsWith(heading)) : text;
   const matches = [...(section ?? '').matchAll(/^```(\w+)\n(.*?)^```/gms)];
   expect(matches).not.toHaveLength(0);
@@ -44,6 +48,8 @@ function openTerminal() {
   const options = { folder: directory.folder, environment };
   const processes: RunningHub[] = [];
   let url = '';
+  let address = '';
+  let fingerprint = '';
   onTestFinished(async () => {
     for (const child of processes) child.kill('SIGKILL');
     await Promise.all(processes.map((child) => child.ended));
@@ -53,7 +59,8 @@ function openTerminal() {
   async function startServer(args: string[]): Promise<void> {
     const child = startHub([...args, '--port', '0'], options);
     processes.push(child);
-    if (args[0] === 'simulator') await child.waitFor(/fingerprint/);
+    if (args[0] === 'simulator')
+      [, address = '', fingerprint = ''] = await child.waitFor(/^alpha +(\S+) +fingerprint (\S+)/);
     else [url] = await child.waitFor(serverUrl);
     if (args[0] === 'demo') await child.waitFor(/Ctrl-C/);
   }
@@ -75,6 +82,17 @@ function openTerminal() {
     if (/^hub (demo|serve|simulator)\b/.test(command)) {
       await startServer(args);
       return '';
+    }
+    if (command === 'hub init') {
+      // These options are the tutorial's responses. `test/cli/commands/init.e2e.test.ts` tests the prompts.
+      args.push(
+        '--id=alpha',
+        `--address=${address}`,
+        `--fingerprint=${fingerprint}`,
+        '--shared-storage=replicate',
+        '--yes',
+      );
+      environment['PVE_TOKEN'] = /hub@pve![^`]+/.exec(readPage('docs/getting-started.md'))?.[0] ?? '';
     }
     const { code, stdout, stderr } = await runHubInProcess(args, options);
     expect(code, `${command}\n${stdout}${stderr}`).toBe(0);
@@ -112,13 +130,13 @@ test.each([
   },
 );
 
-test('following the README connects a new cluster and replicates its templates', { timeout }, async () => {
+test('the manual setup connects a new cluster and replicates its templates', { timeout }, async () => {
   const terminal = openTerminal();
   await terminal.run('hub simulator --world demo --speed 50 --write-clusters simulated.json');
   const [{ host, port, token }] = z
     .tuple([z.object({ host: z.string(), port: z.number(), token: z.string() })], z.unknown())
     .parse(JSON.parse(readFileSync(join(terminal.folder, 'simulated.json'), 'utf8')));
-  const blocks = readBlocks('README.md', 'Connect a cluster');
+  const blocks = readBlocks('docs/installation.md', 'Manual setup');
   const example = blocks.find(({ language }) => language === 'json')?.code ?? '';
   const clusters = example
     .replace('pve1.example.org', `${host}:${port}`)

@@ -136,7 +136,7 @@ describe('without configured clusters', () => {
 
   it.each([
     [['serve', '--port', '0'], /or serve stored data with: hub serve --offline/],
-    [['replicate', 'plan'], /No clusters are configured\. Create clusters\.json or set PVE_HOST/],
+    [['replicate', 'plan'], /No clusters are configured\. Run "hub init"/],
     [['replicate', 'run'], /No clusters are configured/],
     [['scan'], /No clusters are configured/],
     [['doctor'], /No clusters are configured/],

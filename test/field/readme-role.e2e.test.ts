@@ -5,7 +5,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { listRolePrivileges } from '../../src/features/doctor/checks/privilege-requirements.ts';
 import type { WorldCluster } from '../../src/simulator/world/schema.ts';
-import { runShell, type SendAsRoot } from '../support/pveum.ts';
+import { logIn, runShell } from '../support/pveum.ts';
 import { openField, type Field } from './support/open-field.ts';
 
 const readme = readFileSync(join(import.meta.dirname, '..', '..', 'README.md'), 'utf8');
@@ -17,29 +17,6 @@ afterEach(() => field?.close());
 async function open(...inputs: Parameters<typeof openField>): Promise<Field> {
   field = await openField(...inputs);
   return field;
-}
-
-/** Logs in as root and returns a function that sends `pveum` requests. */
-async function logIn({ simulator }: Field): Promise<SendAsRoot> {
-  const send = async (method: string, path: string, body: string | undefined, headers = {}) => {
-    const text = { method, path: `/api2/json${path}`, headers, body };
-    const response = await simulator.handle(text);
-    const { data } = z.looseObject({ data: z.unknown() }).parse(JSON.parse(response.body || '{}'));
-    return { status: response.status, reason: response.reason, data };
-  };
-  const login = new URLSearchParams({ username: 'root@pam', password: 'secret' });
-  const { data } = await send('POST', '/access/ticket', String(login));
-  const ticket = z.object({ ticket: z.string(), CSRFPreventionToken: z.string() }).parse(data);
-  const headers = {
-    cookie: `PVEAuthCookie=${ticket.ticket}`,
-    csrfpreventiontoken: ticket.CSRFPreventionToken,
-  };
-  return (method, path, parameters) => {
-    const form = String(new URLSearchParams(parameters));
-    return method === 'GET'
-      ? send(method, `${path}?${form}`, undefined, headers)
-      : send(method, path, form, headers);
-  };
 }
 
 /** Removes all roles and ACL entries. */

@@ -2,6 +2,8 @@
  * Emulates enough of a shell and `pveum` to run the commands from the documentation and `hub doctor` against
  * the API. Unsupported commands throw, so that none is silently ignored.
  */
+import { z } from 'zod';
+import type { Simulator } from '../../src/simulator/simulator.ts';
 
 /** Sends a request as root@pam. */
 export type SendAsRoot = (
@@ -163,4 +165,27 @@ function splitArguments(text: string): string[] {
     if (!word.startsWith('#')) args.push(word.replaceAll(/'([^']*)'|"([^"]*)"/g, '$1$2'));
   }
   return args;
+}
+
+/** Logs in as root and returns a function that sends `pveum` requests. */
+export async function logIn({ simulator }: { simulator: Simulator }): Promise<SendAsRoot> {
+  const send = async (method: string, path: string, body: string | undefined, headers = {}) => {
+    const text = { method, path: `/api2/json${path}`, headers, body };
+    const response = await simulator.handle(text);
+    const { data } = z.looseObject({ data: z.unknown() }).parse(JSON.parse(response.body || '{}'));
+    return { status: response.status, reason: response.reason, data };
+  };
+  const login = new URLSearchParams({ username: 'root@pam', password: 'secret' });
+  const { data } = await send('POST', '/access/ticket', String(login));
+  const ticket = z.object({ ticket: z.string(), CSRFPreventionToken: z.string() }).parse(data);
+  const headers = {
+    cookie: `PVEAuthCookie=${ticket.ticket}`,
+    csrfpreventiontoken: ticket.CSRFPreventionToken,
+  };
+  return (method, path, parameters) => {
+    const form = String(new URLSearchParams(parameters));
+    return method === 'GET'
+      ? send(method, `${path}?${form}`, undefined, headers)
+      : send(method, path, form, headers);
+  };
 }

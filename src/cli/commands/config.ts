@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import type { Config } from '../../config/config.ts';
+import { listOverrideWarnings } from '../../features/replication/index.ts';
 import { formatEndpoint } from '../../lib/endpoint.ts';
 import { redactUrl } from '../../lib/url-redaction.ts';
 import type { CliContext } from '../context.ts';
@@ -7,6 +8,7 @@ import { noClustersError } from '../errors.ts';
 import { pluralize } from '../output/format.ts';
 import { writeJson, writeLine } from '../output/writer.ts';
 import { addStoreOptions, loadSettings, type SettingOptions } from '../settings.ts';
+import { readStoredPolicies } from './doctor.ts';
 
 export function registerConfig(program: Command, context: CliContext): void {
   const group = program.command('config').description('validate or print the configuration');
@@ -20,8 +22,15 @@ export function registerConfig(program: Command, context: CliContext): void {
     .action((options: SettingOptions) => printConfig(options, context));
 }
 
-function checkConfig(options: SettingOptions, context: CliContext): void {
-  const { clusters, warnings } = loadSettings(context, options);
+async function checkConfig(options: SettingOptions, context: CliContext): Promise<void> {
+  const config = loadSettings(context, options);
+  const { clusters } = config;
+  const hasPolicies = clusters.some(({ replication }) => replication !== undefined);
+  const stored = hasPolicies ? await readStoredPolicies(config, context.folder) : undefined;
+  const warnings = [
+    ...config.warnings,
+    ...clusters.flatMap((cluster) => listOverrideWarnings(cluster, stored?.get(cluster.id))),
+  ];
   if (options.json) return writeJson(context.stdout, { clusters: clusters.length, warnings });
   for (const warning of warnings) writeLine(context.stdout, `warning: ${warning}`);
   if (clusters.length === 0) writeLine(context.stdout, `warning: ${noClustersError().message}`);

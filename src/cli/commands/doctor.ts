@@ -68,7 +68,8 @@ async function runDoctor(options: DoctorOptions, context: CliContext): Promise<v
   if (failed > 0) throw new CommandFailed('CHECKS_FAILED', `${failed} of the checks failed`);
 }
 
-function printDiagnosis({ clusterId, checks }: Diagnosis, context: CliContext): void {
+/** Prints a cluster's checks and the commands that fix them. */
+export function printDiagnosis({ clusterId, checks }: Diagnosis, context: CliContext): void {
   const commands = [...new Set(checks.flatMap((check) => check.commands ?? []))];
   const rows = checks.map(({ level, subject, message }) => [marks[level], subject, message]);
   writeBlocks(context, [
@@ -126,23 +127,17 @@ async function tryFetchLinkPlans(options: SettingOptions, context: CliContext): 
 
 /**
  * Returns the replication policies saved in the database, keyed by cluster ID. Saved policies override the
- * clusters file. Returns an empty map if the database is unavailable; `checkDatabaseState` reports that
- * error.
+ * clusters file. Returns an empty map if the database is unavailable. Never migrates the database.
  */
-async function readStoredPolicies(
+export async function readStoredPolicies(
   { databaseUrl: url }: Pick<Config, 'databaseUrl'>,
   folder: string,
 ): Promise<ReadonlyMap<string, ReplicationPolicy>> {
   // Imported lazily so that other commands do not load the database driver.
   const { openStore } = await import('../../store/store.ts');
-  let store: Store;
+  let store: Store | undefined;
   try {
-    store = await openStore({ url, folder, mustExist: true });
-  } catch (error) {
-    if (error instanceof DatabaseError) return new Map();
-    throw error;
-  }
-  try {
+    store = await openStore({ url, folder, mustExist: true, migrate: false });
     const rows = await store.prisma.replicationPolicy.findMany();
     return new Map(
       rows.flatMap(({ clusterId, policy }) => {
@@ -150,8 +145,11 @@ async function readStoredPolicies(
         return parsed.success ? [[clusterId, parsed.data]] : [];
       }),
     );
+  } catch {
+    // A configuration can be checked before its database is ready. The doctor reports database errors separately.
+    return new Map();
   } finally {
-    await store.close();
+    await store?.close();
   }
 }
 

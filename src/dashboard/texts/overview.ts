@@ -84,30 +84,11 @@ export const problemTexts = {
 
 export const firstStepsTexts = {
   title: 'No clusters configured',
-  description: 'Connect your first cluster in three steps.',
-  role: 'On any node of the cluster, create a least-privilege role, a user and an API token:',
-  roleHint: 'On Proxmox VE 7, omit SDN.Use.',
-  file: 'Add the cluster and the new token to clusters.json in the server’s working directory:',
-  start:
-    'Pin the cluster’s certificate (compare the fingerprint with “pvenode cert info” on the node), validate the file and restart the server:',
+  description: 'Connect your first cluster in two steps.',
+  init: 'Run the guided setup in the server’s working directory:',
+  start: 'Stop this server and start it again:',
   checkout: 'In a source checkout, use “npm run -s hub --” instead of “hub”.',
 };
 
 /** The setup commands shown when no cluster is configured. A test checks them against the README. */
-export const firstSteps = {
-  role: `pveum role add TemplateHub -privs "VM.Audit VM.Clone VM.Allocate VM.Migrate VM.Config.Options VM.Config.CDROM VM.Config.Disk Datastore.Audit Datastore.AllocateSpace SDN.Use Sys.Audit Pool.Audit"
-pveum user add template-hub@pve
-pveum acl modify / -user template-hub@pve -role TemplateHub
-pveum user token add template-hub@pve hub --privsep 0`,
-  file: `[
-  {
-    "id": "lab",
-    "name": "Lab",
-    "host": "pve1.example.org",
-    "token": "template-hub@pve!hub=00000000-0000-0000-0000-000000000000"
-  }
-]`,
-  start: `hub cluster pin lab
-hub config check
-hub serve`,
-};
+export const firstSteps = { init: 'hub init', start: 'hub serve' };

@@ -7,7 +7,11 @@ import { getClusterStatus, type ClusterStatus } from '../../proxmox/endpoints/cl
 import { getVersion } from '../../proxmox/endpoints/nodes.ts';
 import { listStorageDefinitions, type StorageDefinition } from '../../proxmox/endpoints/storages.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
-import { replicationPolicySchema, type ReplicationPolicy } from '../replication/index.ts';
+import {
+  listOverrideWarnings,
+  replicationPolicySchema,
+  type ReplicationPolicy,
+} from '../replication/index.ts';
 import { checkClocks, readNodeTimes } from './checks/clocks.ts';
 import {
   listRequirements,
@@ -48,12 +52,12 @@ export async function diagnoseCluster(
   client: ProxmoxClient,
   policy: ReplicationPolicy = replicationPolicySchema.parse(cluster.replication ?? {}),
 ): Promise<DoctorCheck[]> {
-  const tlsChecks = checkTlsMode(cluster);
+  const configChecks = [...checkTlsMode(cluster), ...checkPolicy(cluster, policy)];
   const versionResult = await tryRequest(getVersion(client));
   if ('failure' in versionResult)
     return [
       { level: 'fail', subject: 'connection', message: describeError(versionResult.failure) },
-      ...tlsChecks,
+      ...configChecks,
     ];
   const { version } = versionResult.value;
   const connection: DoctorCheck = {
@@ -68,7 +72,7 @@ export async function diagnoseCluster(
   ]);
   const context = { cluster, client, version, policy, status, definitions, observation };
   const expiryChecks = checkCertificate(cluster, { end: client.certificateEnd(), now: client.clock.now() });
-  return [connection, ...tlsChecks, ...expiryChecks, ...(await runChecks(context))];
+  return [connection, ...configChecks, ...expiryChecks, ...(await runChecks(context))];
 }
 
 async function runChecks(context: DiagnosisContext): Promise<DoctorCheck[]> {
@@ -158,6 +162,13 @@ function checkTrustRule(rule: TrustRule | undefined, { templates }: ClusterObser
   const message =
     'no template matches the trust rule; check its pools and VMID ranges, and that the account has Pool.Audit on the pools';
   return [{ level: 'warn', subject, message }];
+}
+
+function checkPolicy(cluster: ClusterConfig, policy: ReplicationPolicy): DoctorCheck[] {
+  const messages = listOverrideWarnings(cluster, policy);
+  if (replicationPolicySchema.parse(cluster.replication ?? {}).paused)
+    messages.push('replication is paused; to start it, remove "paused: true" from the clusters file');
+  return messages.map((message) => ({ level: 'warn', subject: 'policy', message }));
 }
 
 function checkTlsMode({ id, tls }: ClusterConfig): DoctorCheck[] {

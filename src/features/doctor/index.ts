@@ -6,7 +6,8 @@
  */
 
 export { checkLinks } from './checks/links.ts';
-export { readGrantCommands } from './checks/privileges.ts';
+export { buildAccountCommands, readGrantCommands } from './checks/privileges.ts';
+export { planInitialRun, scanForDoctor } from './checks/replicas.ts';
 export { checkProblems } from './checks/problems.ts';
 export { withDiagnosticClient, withDuplicateClusterGuard } from './client.ts';
 export { diagnoseCluster } from './diagnosis.ts';

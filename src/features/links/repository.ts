@@ -8,8 +8,8 @@ import { linkRulesSchema, parseLinkRules, type Link, type LinkRules } from './li
 type ReadContext = Pick<LinkContext, 'links' | 'store' | 'logger'>;
 
 /**
- * Returns the links with their effective rules. Rules set through the API completely replace those from the
- * clusters file.
+ * Returns the links with their effective rules. Rules set through the API replace those from the clusters
+ * file, except that a pause in either place applies.
  */
 export async function readLinks({ links, store, logger }: ReadContext): Promise<Link[]> {
   const states = await store.prisma.linkState.findMany({ where: { rules: { not: null } } });
@@ -44,9 +44,9 @@ export async function recordConfiguredLinks(
     await linkState.updateMany({ where: { fromId, toId }, data: { fileRules: null } });
 }
 
-/** Replaces the rules of a link, keeping its connection settings. */
-function applyRules({ from, to, token, fingerprint, endpoints }: Link, rules: LinkRules): Link {
-  return { from, to, token, fingerprint, endpoints, ...rules };
+/** Replaces the rules of a configured link, keeping its connection settings and its pause. */
+function applyRules({ from, to, token, fingerprint, endpoints, paused }: Link, rules: LinkRules): Link {
+  return { from, to, token, fingerprint, endpoints, ...rules, paused: paused || rules.paused };
 }
 
 function parseStored(
@@ -122,7 +122,7 @@ export async function setRules(context: LinkContext, key: LinkKey, input: unknow
 
 /** Returns the link with the rules applied, without storing them. Throws the same errors as `setRules`. */
 export async function previewRules(context: LinkContext, key: LinkKey, input: unknown): Promise<Link> {
-  return applyRules(await findLink(context, key), parseLinkRules(input));
+  return applyRules(findLink(context.links, key), parseLinkRules(input));
 }
 
 /**
@@ -131,17 +131,17 @@ export async function previewRules(context: LinkContext, key: LinkKey, input: un
  * @throws {JobError} `CLUSTER_NOT_FOUND`
  */
 export async function resetRules(context: LinkContext, key: LinkKey): Promise<Link> {
-  await findLink(context, key);
+  const configured = findLink(context.links, key);
   const { count } = await context.store.prisma.linkState.updateMany({
     where: { fromId: key.from, toId: key.to, rules: { not: null } },
     data: { rules: null, storedAt: null },
   });
   if (count > 0) context.logger.info({ ...key }, 'Reset the link rules to the values in the clusters file');
-  return findLink(context, key);
+  return configured;
 }
 
-async function findLink(context: LinkContext, key: LinkKey): Promise<Link> {
-  const [link] = filterLinks(await readLinks(context), key);
+function findLink(links: readonly Link[], key: LinkKey): Link {
+  const [link] = filterLinks(links, key);
   if (link) return link;
   throw new TypeError(`filterLinks returned no link from ${key.from} to ${key.to}`);
 }

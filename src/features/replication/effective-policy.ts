@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Database } from '../../store/database.ts';
 import { replicationPolicySchema, type EffectivePolicy, type ReplicationPolicy } from './policy/policy.ts';
 import { inQuietHours } from './policy/timing.ts';
@@ -15,9 +16,9 @@ export async function readPolicy(engine: ReplicationRuntime, clusterId: string):
 }
 
 /**
- * Returns the effective policy of each configured cluster, by cluster ID. A stored policy completely replaces
- * the policy in the clusters file. If neither exists, the defaults apply. An invalid stored policy is logged
- * and ignored.
+ * Returns the effective policy of each configured cluster, by cluster ID. A stored policy replaces the policy
+ * in the clusters file, except that a pause in either one applies. If neither exists, the defaults apply. An
+ * invalid stored policy is logged and ignored.
  */
 export async function readPolicies(
   engine: ReplicationRuntime,
@@ -38,6 +39,34 @@ export async function applyPause(
   policy: ReplicationPolicy,
 ): Promise<ReplicationPolicy> {
   return (await isPaused(engine.store.prisma, clusterId)) ? { ...policy, paused: true } : policy;
+}
+
+/** Returns a stored policy with `paused` set if the clusters file pauses the cluster. */
+export function applyFilePause(
+  engine: ReplicationRuntime,
+  clusterId: string,
+  policy: ReplicationPolicy,
+): ReplicationPolicy {
+  const { paused } = replicationPolicySchema.parse(engine.policies.get(clusterId) ?? {});
+  return paused ? { ...policy, paused } : policy;
+}
+
+/** Returns a warning if a stored policy overrides the policy in a cluster's entry in the clusters file. */
+export function listOverrideWarnings(
+  { id, replication }: { readonly id: string; readonly replication?: unknown },
+  effective: ReplicationPolicy | undefined,
+): string[] {
+  if (replication === undefined || effective === undefined) return [];
+  const file = replicationPolicySchema.parse(replication);
+  const applied = { ...effective, paused: effective.paused || file.paused };
+  const keys = replicationPolicySchema
+    .keyof()
+    .options.filter((key) => !isDeepStrictEqual(file[key], applied[key]));
+  if (keys.length === 0) return [];
+  const pause = file.paused ? ' The pause in the file still applies.' : '';
+  return [
+    `The stored replication policy of cluster ${id} overrides the clusters file (${keys.join(', ')}).${pause} To use the file, run: hub replicate policy reset ${id}`,
+  ];
 }
 
 export async function isPausedOrQuiet(engine: ReplicationRuntime, clusterId: string): Promise<boolean> {
@@ -63,7 +92,12 @@ function choosePolicy(
 ): EffectivePolicy {
   const policy = stored === null ? undefined : parseStored(engine, stored);
   if (stored !== null && policy !== undefined) {
-    return { clusterId, policy, source: 'STORED', storedAt: stored.updatedAt };
+    return {
+      clusterId,
+      policy: applyFilePause(engine, clusterId, policy),
+      source: 'STORED',
+      storedAt: stored.updatedAt,
+    };
   }
   const configured = engine.policies.get(clusterId);
   const source = configured === undefined ? 'DEFAULT' : 'CLUSTERS_FILE';

@@ -4,7 +4,7 @@
  * the Replicator, through which the API and other features request, inspect and cancel runs.
  */
 
-export { readPolicy } from './effective-policy.ts';
+export { listOverrideWarnings, readPolicy } from './effective-policy.ts';
 export { parsePlanFindings, type PlanFinding } from './findings.ts';
 export { replicaStepHandler } from './handlers/replica-step.ts';
 export { createReplicationRunHandler } from './handlers/replication-run.ts';
@@ -31,6 +31,7 @@ export { planReplication } from './plan/planner.ts';
 export type {
   DeferralReason,
   PendingOriginalRemoval,
+  Plan,
   PlanInput,
   PlannedPlacement,
   PlannedPlacementStatus,

@@ -5,7 +5,7 @@ import {
   type EngineCluster,
   type JobRuntime,
 } from '../../jobs/index.ts';
-import { applyPause, readPolicies } from './effective-policy.ts';
+import { applyFilePause, applyPause, readPolicies } from './effective-policy.ts';
 import { previewPlan } from './plan-preview.ts';
 import type { EffectivePolicy, ReplicationPolicy } from './policy/policy.ts';
 import { findUnknownPolicyNames, validatePolicy } from './policy/validation.ts';
@@ -13,8 +13,8 @@ import type { ReplicationRuntime } from './runtime.ts';
 import type { PolicyChange, PolicyChangeResult } from './types.ts';
 
 /**
- * Stores a policy that completely replaces the one in the clusters file. A dry run stores nothing and returns
- * the resulting plan.
+ * Stores a policy that replaces the one in the clusters file, but cannot lift a pause in that file. A dry run
+ * stores nothing and returns the resulting plan.
  *
  * @throws {InvalidPolicyError}
  * @throws {JobError} `CLUSTER_NOT_FOUND`, `IDEMPOTENCY_CONFLICT`
@@ -26,18 +26,29 @@ export async function setPolicy(
   const { clusterId, idempotencyKey, dryRun = false } = change;
   const cluster = getCluster(engine, clusterId);
   const policy = validatePolicy(change.policy);
+  const effective = applyFilePause(engine, clusterId, policy);
+  const pauseWarnings =
+    effective.paused === policy.paused
+      ? []
+      : [`Replication of ${clusterId} stays paused until you remove "paused: true" from the clusters file`];
   if (dryRun) {
     const [plan] = await previewPlan(engine, { clusterId }, await applyPause(engine, clusterId, policy));
-    return { clusterId, policy, source: 'STORED', plan, warnings: plan?.warnings };
+    return {
+      clusterId,
+      policy: effective,
+      source: 'STORED',
+      plan,
+      warnings: [...pauseWarnings, ...(plan?.warnings ?? [])],
+    };
   }
   const storedAt = await storePolicy(engine, { clusterId, policy, idempotencyKey });
   requestPlanRefresh(engine, cluster);
   return {
     clusterId,
-    policy,
+    policy: effective,
     source: 'STORED',
     storedAt,
-    warnings: await checkPolicyNames(engine, clusterId, policy),
+    warnings: [...pauseWarnings, ...(await checkPolicyNames(engine, clusterId, policy))],
   };
 }
 

@@ -53,6 +53,7 @@ export async function serveRequest(
   contacted: string,
 ): Promise<SimulatorResponse> {
   const { cluster } = server;
+  if (request.method === 'GET' && request.path === '/') return serveLoginPage(cluster);
   const started = cluster.clock.now();
   refreshStatistics(cluster);
   const address = parseAddress(request.path);
@@ -66,6 +67,20 @@ export async function serveRequest(
   if (response.status === 401)
     await cluster.clock.sleep(Math.max(0, started + unauthorizedTime - cluster.clock.now()));
   return response;
+}
+
+/** Serves only the part of the login page that reveals the version. */
+function serveLoginPage({ behaviour }: Cluster): SimulatorResponse {
+  const body = `<script src="/pve2/js/pvemanagerlib.js?ver=${behaviour.version}"></script>`;
+  return {
+    status: 200,
+    reason: 'OK',
+    headers: [
+      ['Content-Type', 'text/html'],
+      ['Content-Length', String(body.length)],
+    ],
+    body,
+  };
 }
 
 function wrapError(cluster: Cluster, error: unknown, format: Format): SimulatorResponse {

@@ -14,7 +14,7 @@ import { openStandby } from './standby-adapter.ts';
 import type { StandbyMonitorOptions } from './standby-monitor.ts';
 
 export interface PostgresqlOptions {
-  readonly migrations: readonly Migration[];
+  readonly migrations: readonly Migration[] | undefined;
   /** Cancels the initial connection attempt. */
   readonly signal?: AbortSignal;
   readonly standby?: StandbyOptions;
@@ -24,7 +24,9 @@ export interface PostgresqlOptions {
 
 /** Migrates and opens a PostgreSQL database. */
 export async function openPostgresql(url: string, options: PostgresqlOptions): Promise<StoreBackend> {
-  const appliedMigrations = await migratePostgresql(url, options.migrations, options.signal);
+  const appliedMigrations = options.migrations
+    ? await migratePostgresql(url, options.migrations, options.signal)
+    : [];
   const listener = openNotifyListener(url, options.warn);
   const revision = createPostgresqlRevision(listener);
   const prisma = createClient(new PrismaPg(createPoolConfig(url)), revision);

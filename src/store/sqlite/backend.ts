@@ -13,15 +13,16 @@ import { createSqliteRevision } from './revision.ts';
 /** Opens a SQLite database that only its owner can access, creating the file and its folder if needed. */
 export async function openSqlite(
   file: string,
-  migrations: readonly Migration[],
+  migrations: readonly Migration[] | undefined,
   warn?: (message: string) => void,
 ): Promise<StoreBackend> {
   mkdirSync(dirname(file), { recursive: true, mode: privateDirectoryMode });
   // SQLite creates the WAL file with the same permissions as the database file.
   closeSync(openSync(file, 'a', privateFileMode));
-  const appliedMigrations = migrateSqlite(file, migrations);
+  const appliedMigrations = migrations ? migrateSqlite(file, migrations) : [];
   // Earlier versions created world-readable files. The migration has already rejected other programs' databases.
-  for (const suffix of ['', '-wal', '-shm']) restrictToOwner(realpathSync(file) + suffix, warn);
+  if (migrations)
+    for (const suffix of ['', '-wal', '-shm']) restrictToOwner(realpathSync(file) + suffix, warn);
   const writes = { hasFailed: false };
   const onUnwritable = () => {
     writes.hasFailed = true;

@@ -1,11 +1,8 @@
-import { existsSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { resolve } from 'node:path';
 import type { Command } from 'commander';
-import { isMap, isSeq, parseDocument, type YAMLMap } from 'yaml';
+import { chooseClustersFile } from '../../../config/clusters-file.ts';
 import type { ClusterConfig } from '../../../config/config.ts';
-import { chooseClustersFile } from '../../../config/environment.ts';
-import { readTextFile } from '../../../config/text-file.ts';
-import { copyOwnership } from '../../../lib/file-permissions.ts';
+import { writeFingerprint } from '../../../config/file-editor.ts';
+import type { ClusterEndpoints } from '../../../lib/endpoint.ts';
 import { parseFingerprint } from '../../../lib/fingerprint.ts';
 import { fetchServerCertificate } from '../../../proxmox/http/tls.ts';
 import type { CliContext } from '../../context.ts';
@@ -43,8 +40,7 @@ async function pin(id: string, options: PinOptions, context: CliContext): Promis
   if (!cluster) return;
   const received = await fetchFingerprints(cluster, context.signal);
   assertExpectedFingerprints(received, { cluster, options });
-  const chosen = chooseClustersFile(overrideEnvironment(context.environment, options));
-  const file = resolve(context.folder, chosen.file);
+  const { file } = chooseClustersFile(overrideEnvironment(context.environment, options), context.folder);
   const isWritten = writeFingerprint(file, id, received);
   const { stdout } = context;
   if (options.json) {
@@ -58,8 +54,8 @@ async function pin(id: string, options: PinOptions, context: CliContext): Promis
 }
 
 /** Fetches the distinct certificate fingerprints of a cluster's configured hosts. */
-async function fetchFingerprints(
-  { host, port, alternatives = [] }: ClusterConfig,
+export async function fetchFingerprints(
+  { host, port, alternatives = [] }: ClusterEndpoints,
   signal: AbortSignal,
 ): Promise<string[]> {
   const endpoints = [{ host, port }, ...alternatives];
@@ -85,39 +81,8 @@ function assertExpectedFingerprints(
   throw new CommandFailed('FINGERPRINT_MISMATCH', message);
 }
 
-function areAllExpected(received: readonly string[], expected: readonly string[]): boolean {
+/** Returns whether every received fingerprint is among the expected ones, which may use any notation. */
+export function areAllExpected(received: readonly string[], expected: readonly string[]): boolean {
   const normalized = expected.map(parseFingerprint);
   return received.every((fingerprint) => normalized.includes(fingerprint));
-}
-
-/**
- * Saves a cluster's fingerprints in a JSON or YAML clusters file, preserving comments and symbolic links.
- *
- * @returns False if the file or the cluster entry does not exist.
- */
-export function writeFingerprint(file: string, clusterId: string, fingerprints: readonly string[]): boolean {
-  if (!existsSync(file)) return false;
-  const text = readTextFile(file);
-  const document = parseDocument(text);
-  const list = isSeq(document.contents) ? document.contents : document.get('clusters');
-  const entries = isSeq(list) ? list.items.filter((item): item is YAMLMap => isMap(item)) : [];
-  const entry = entries.find((candidate) => String(candidate.get('id')) === clusterId);
-  if (!entry) return false;
-  entry.set('fingerprint', fingerprints.length === 1 ? fingerprints[0] : fingerprints);
-  const isJson = /^\s*[[{]/.test(text);
-  const written = isJson ? `${JSON.stringify(document.toJS(), undefined, 2)}\n` : document.toString();
-  replaceFile(realpathSync(file), written);
-  return true;
-}
-
-/**
- * Replaces a file atomically. Any leftover temporary file is deleted first, because it could be a symbolic
- * link.
- */
-function replaceFile(file: string, text: string): void {
-  const temporaryFile = `${file}.new`;
-  rmSync(temporaryFile, { force: true });
-  writeFileSync(temporaryFile, text, { mode: statSync(file).mode, flag: 'wx' });
-  copyOwnership(temporaryFile, file);
-  renameSync(temporaryFile, file);
 }

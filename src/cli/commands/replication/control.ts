@@ -1,9 +1,10 @@
 import type { Command } from 'commander';
-import { throwOnUserErrors } from '../../api/client.ts';
+import { throwOnUserErrors, type ApiClient } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql } from '../../api/graphql.ts';
 import { parsePositiveInt } from '../../arguments.ts';
 import type { CliContext } from '../../context.ts';
+import { CommandFailed } from '../../errors.ts';
 import { writeBlocks, writeJson } from '../../output/writer.ts';
 import { clusterFields, selectCluster } from '../clusters/view.ts';
 import { encodeRunId, runFields } from './run-view.ts';
@@ -136,9 +137,29 @@ export function registerPause(group: Command, verb: keyof typeof pauseCommands, 
       const { clusterId } = await selectCluster(api, requestedId);
       const { payload } = await api.request(document, { input: { clusterId } });
       throwOnUserErrors(payload.userErrors);
+      if (verb === 'resume') await assertNoPolicyPause(api, clusterId);
       return payload.cluster;
     });
     if (options.json) writeJson(context.stdout, cluster);
     else if (cluster) writeBlocks(context, describeResult(cluster.clusterId));
   });
+}
+
+const policyPauseDocument = graphql(`
+  query ($clusterId: String!) {
+    cluster(clusterId: $clusterId) {
+      policy: replicationPolicy {
+        paused
+      }
+    }
+  }
+`);
+
+async function assertNoPolicyPause(api: ApiClient, clusterId: string): Promise<void> {
+  const { cluster } = await api.request(policyPauseDocument, { clusterId });
+  if (!cluster?.policy?.paused) return;
+  throw new CommandFailed(
+    'PAUSED',
+    `Replication of ${clusterId} is still paused by its policy.\nRemove "paused: true" from the clusters file and from any stored policy.\nSee: hub replicate policy ${clusterId}`,
+  );
 }

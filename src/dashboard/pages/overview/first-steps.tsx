@@ -9,13 +9,8 @@ export function FirstSteps() {
       <p>{texts.description}</p>
       <ol class="steps">
         <li>
-          <p>{texts.role}</p>
-          <Snippet text={firstSteps.role} label={texts.role} />
-          <small>{texts.roleHint}</small>
-        </li>
-        <li>
-          <p>{texts.file}</p>
-          <Snippet text={firstSteps.file} label={texts.file} />
+          <p>{texts.init}</p>
+          <Snippet text={firstSteps.init} label={texts.init} />
         </li>
         <li>
           <p>{texts.start}</p>

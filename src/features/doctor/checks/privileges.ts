@@ -1,5 +1,5 @@
 import type { ClusterConfig } from '../../../config/config.ts';
-import { formatTokenId, getAccountUser, parseToken } from '../../../lib/account.ts';
+import { formatTokenId, getAccountUser, parseToken, type TokenId } from '../../../lib/account.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { getPermissions, type Permissions } from '../../../proxmox/endpoints/access.ts';
 import { getVersion } from '../../../proxmox/endpoints/nodes.ts';
@@ -19,6 +19,16 @@ export interface PrivilegeCheckInput {
 export function readAccount({ user = 'root@pam', token }: ClusterConfig): ProxmoxAccount {
   const parsed = token && parseToken(token.reveal());
   return parsed ? { user: parsed.user, token: formatTokenId(parsed) } : { user };
+}
+
+/** Builds the commands that create a user, its role and an API token on the given Proxmox VE version. */
+export function buildAccountCommands({ user, id }: TokenId, version: string): string[] {
+  const privileges = listRolePrivileges(version);
+  return [
+    `pveum user add ${user}`,
+    ...grantRole(`-user ${user}`, '/', new Set(privileges), privileges),
+    `pveum user token add ${user} ${id} --privsep 0`,
+  ];
 }
 
 /** Checks each requirement and suggests commands that grant the missing privileges. */

@@ -9,6 +9,7 @@ import {
   formatReplicaName,
   planReplication,
   sanitizeGuestName,
+  type Plan,
   type PlannedPlacement,
   type ReplicationPolicy,
 } from '../../replication/index.ts';
@@ -28,20 +29,29 @@ export function scanForDoctor(client: ProxmoxClient): Promise<ClusterObservation
   return observeCluster({ client, clusterId, known: [], cache: createTemplateCache(), clock });
 }
 
-/** Plans an initial replication run and reports its blockers and warnings. */
-export async function diagnosePlan(
+/** Plans the replication run that a server with an empty database would start. */
+export async function planInitialRun(
   client: ProxmoxClient,
   { observation, policy }: { observation: ClusterObservation; policy: ReplicationPolicy },
-): Promise<DoctorCheck[]> {
-  const { nodes, storages, templates, guestsHidden } = observation;
-  if (guestsHidden) return [{ level: 'fail', subject: 'templates', message: guestsHidden.message }];
+): Promise<Plan> {
+  const { nodes, storages, templates } = observation;
   const facts = await readClusterFacts({
     client,
     guests: templates.flatMap(({ details }) => details ?? []),
     nodes: nodes.filter(({ state }) => state === 'ONLINE').map(({ name }) => name),
     storages,
   });
-  const plan = planReplication({ observation, policy, facts, rows: [], running: [] });
+  return planReplication({ observation, policy, facts, rows: [], running: [] });
+}
+
+/** Plans an initial replication run and reports its blockers and warnings. */
+export async function diagnosePlan(
+  client: ProxmoxClient,
+  input: { observation: ClusterObservation; policy: ReplicationPolicy },
+): Promise<DoctorCheck[]> {
+  const { guestsHidden } = input.observation;
+  if (guestsHidden) return [{ level: 'fail', subject: 'templates', message: guestsHidden.message }];
+  const plan = await planInitialRun(client, input);
   const policyChecks = plan.warnings.map((message): DoctorCheck => ({
     level: 'warn',
     subject: 'policy',

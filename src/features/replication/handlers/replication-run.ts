@@ -1,3 +1,4 @@
+import { filesize } from 'filesize';
 import {
   toNewStep,
   toRemoveStepSpec,
@@ -93,14 +94,14 @@ async function planRun(context: ReplicationRunContext, run: RunRow): Promise<Pla
     contributions,
     isComplete: coversCluster(request),
   });
-  logPlan(context, run, { scan, steps: specs.length });
+  logPlan(context, run, { scan, specs });
   return undefined;
 }
 
 function logPlan(
   { engine, cluster }: ReplicationRunContext,
   run: RunRow,
-  { scan, steps }: { scan: ClusterPlan; steps: number },
+  { scan, specs }: { scan: ClusterPlan; specs: readonly PlannedStepSpec[] },
 ): void {
   const reasons: Record<string, number> = {};
   for (const { reason } of scan.plan.placements) {
@@ -108,9 +109,17 @@ function logPlan(
   }
   for (const warning of scan.plan.warnings)
     engine.logger.warn({ runId: run.id, clusterId: cluster.id }, warning);
+  const sizes = specs.flatMap((spec) =>
+    spec.kind === 'REPLICA' || spec.kind === 'TRANSFER' ? Number(spec.bytes ?? 0) : [],
+  );
+  const copies = sizes.length;
+  const bytes = sizes.reduce((sum, size) => sum + size, 0);
+  const total = `${copies} ${copies === 1 ? 'copy' : 'copies'}, ${filesize(bytes, { standard: 'iec', round: 1 })}`;
+  const summary =
+    copies === 0 ? 'nothing to copy' : `${total}. To pause, run: hub replicate pause ${cluster.id}`;
   engine.logger.info(
-    { runId: run.id, clusterId: cluster.id, steps, reasons },
-    'Template replication planned',
+    { runId: run.id, clusterId: cluster.id, steps: specs.length, copies, bytes, reasons },
+    `Template replication planned: ${summary}`,
   );
 }
 

@@ -28,12 +28,8 @@ export function planReplication(input: PlanInput): Plan {
     .flatMap((source) => model.nodes.map((node) => evaluatePlacement({ source, node }, { input, model })))
     .sort(bySizeDescending);
   const results = evaluations.map((evaluation) => planPlacement(evaluation, { input, model, ledger }));
-  const steps = blocker
-    ? []
-    : addSources(
-        results.flatMap(({ draft }) => draft ?? []),
-        { input, model, ledger },
-      );
+  const drafts = blocker ? [] : results.flatMap(({ draft }) => draft ?? []);
+  const steps = addSources(drafts, { input, model, ledger });
   const removals = blocker ? { now: [], later: [] } : planReplicaRemovals({ input, model }, steps);
   const originals = blocker ? { ready: [], deferred: [] } : planOriginalRemovals({ input, model });
   return {
@@ -41,6 +37,7 @@ export function planReplication(input: PlanInput): Plan {
     blocker,
     placements: results.map(({ placement }) => placement).sort(bySourceAndNode),
     steps,
+    storageUse: sumStorageUse(drafts),
     updates: blocker ? [] : evaluations.flatMap(({ update }) => update ?? []),
     warnings: findUnknownPolicyNames(policy, {
       nodes: observation.nodes.map(({ name }) => name),
@@ -141,6 +138,13 @@ function addSources(drafts: readonly StepDraft[], context: PlanningContext): Pla
     ...draft.step,
     sources: planSources(draft, bySource.get(draft.step.sourceVmid) ?? [], context),
   }));
+}
+
+function sumStorageUse(drafts: readonly StepDraft[]): Plan['storageUse'] {
+  const uses = drafts.flatMap(({ route }) => route.permanent);
+  return [...Map.groupBy(uses, ({ key }) => key)]
+    .map(([storage, group]) => ({ storage, bytes: group.reduce((sum, { bytes }) => sum + bytes, 0) }))
+    .sort((a, b) => compareStrings(a.storage, b.storage));
 }
 
 /** Sorts the largest copies first, so that a long copy does not delay the end of the run. */

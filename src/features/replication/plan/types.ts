@@ -175,6 +175,8 @@ export interface Plan {
   placements: PlannedPlacement[];
   /** The copies to make, ordered from largest to smallest. */
   steps: PlannedStep[];
+  /** The provisioned size of the copies on each target storage, sorted by storage key (see `getStorageKey`). */
+  storageUse: { storage: string; bytes: number }[];
   /** The drifted replicas to update in place. */
   updates: PlannedUpdate[];
   removals: PlannedRemoval[];

@@ -13,6 +13,7 @@ function planWith(status: PlannedPlacementStatus): Plan {
     clusterId: 'lab',
     placements: [placement],
     steps: [],
+    storageUse: [],
     updates: [],
     removals: [],
     deferredRemovals: [],

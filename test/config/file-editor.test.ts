@@ -1,19 +1,20 @@
 import { chownSync, lstatSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { writeFingerprint } from '../../../../src/cli/commands/clusters/pin.ts';
-import { createTempFolder } from '../../support.ts';
+import { parse } from 'yaml';
+import { appendCluster, writeFingerprint } from '../../src/config/file-editor.ts';
+import { createTempFolder } from '../cli/support.ts';
 
 const temp = createTempFolder();
-const file = join(temp.folder, 'clusters');
+const file = join(temp.folder, 'clusters.yaml');
 
 afterAll(() => temp.remove());
 
-function pinIn(text: string, id = 'lab'): string {
-  writeFileSync(file, text, { mode: 0o600 });
-  expect(writeFingerprint(file, id, ['AB:CD'])).toBe(true);
-  expect(statSync(file).mode & 0o777).toBe(0o600);
-  return readFileSync(file, 'utf8');
+function pinIn(text: string, path = file): string {
+  writeFileSync(path, text, { mode: 0o600 });
+  expect(writeFingerprint(path, 'lab', ['AB:CD'])).toBe(true);
+  expect(statSync(path).mode & 0o777).toBe(0o600);
+  return readFileSync(path, 'utf8');
 }
 
 it('writeFingerprint adds the fingerprint to a YAML file and preserves comments', () => {
@@ -29,7 +30,7 @@ it('writeFingerprint replaces the fingerprint in a JSON file and keeps the JSON 
     { id: 'lab', host: 'pve1', fingerprint: 'old' },
     { id: 'other', host: 'pve2' },
   ];
-  expect(JSON.parse(pinIn(JSON.stringify(entries)))).toEqual([
+  expect(JSON.parse(pinIn(JSON.stringify(entries), join(temp.folder, 'clusters.json')))).toEqual([
     { ...entries[0], fingerprint: 'AB:CD' },
     entries[1],
   ]);
@@ -64,4 +65,17 @@ it('writeFingerprint preserves file ownership, even when run as root', () => {
   chownSync(file, owner.uid, owner.gid);
   expect(writeFingerprint(file, 'lab', ['AB:CD'])).toBe(true);
   expect(statSync(file)).toMatchObject(owner);
+});
+
+it.each([
+  '# ours\nclusters:\n  - id: a\nlinks: [x]\n',
+  '{clusters: [{id: a}], links: [x]} # ours\n',
+  'all: &all [{id: a}] # ours\nclusters: *all\nlinks: [x]\n',
+])('appendCluster preserves the content and comments of %j', (text) => {
+  writeFileSync(file, text);
+  const entry = { id: '007', host: '[::1]:8006', replication: { templates: { include: { names: ['*'] } } } };
+  appendCluster(file, entry);
+  const written = readFileSync(file, 'utf8');
+  expect(written).toContain('# ours');
+  expect(parse(written)).toMatchObject({ clusters: [{ id: 'a' }, entry], links: ['x'] });
 });

@@ -1,0 +1,164 @@
+/** The second part of the setup: what to replicate, and the resulting plan. */
+import { z } from 'zod';
+import { buildClusterModel, type Plan, type ReplicationPolicy } from '../../../features/replication/index.ts';
+import { getStorageKey } from '../../../guests/index.ts';
+import type { ClusterObservation, ObservedTemplate } from '../../../inventory/observation.ts';
+import { vmidRangeSchema } from '../../../lib/vmid.ts';
+import { formatBytes, pluralize } from '../../output/format.ts';
+import { createTable } from '../../output/table.ts';
+import { styled } from '../../output/text.ts';
+import type { Block } from '../../output/writer.ts';
+import { promptChoice, promptList, promptText, type SetupContext } from './prompts.ts';
+
+type VmidRange = z.output<typeof vmidRangeSchema>;
+
+/** The policy keys of an entry in the clusters file. */
+export interface PolicyEntry {
+  readonly trust?: { readonly pools: string[] };
+  readonly replication: Required<Pick<ReplicationPolicy, 'mode' | 'vmidRange' | 'sharedStorage'>> & {
+    readonly templates?: { readonly include: { readonly names: string[] } };
+  };
+}
+
+const rangeSchema = z
+  .string()
+  .transform((text) => {
+    const [, first, last] = /^\s*(\d+)\s*-\s*(\d+)\s*$/.exec(text) ?? [];
+    return { first: Number(first), last: Number(last) };
+  })
+  .refine(
+    (range) => vmidRangeSchema.safeParse(range).success,
+    'must be an ascending range of VMIDs from 100, such as 90000-99999',
+  );
+
+/** Collects the templates, trusted pools, VMID range and shared storage setting. */
+export async function choosePolicy(
+  context: SetupContext,
+  observation: ClusterObservation,
+): Promise<PolicyEntry> {
+  const { options } = context;
+  const { sources } = buildClusterModel({ observation, rows: [], running: [] });
+  const vmids = new Set(sources.map(({ vmid }) => vmid));
+  const originals = observation.templates.filter(({ vmid }) => vmids.has(vmid));
+  const names = options.template ?? (await promptTemplates(context, originals));
+  const pools = options.trustedPool ?? (await promptPools(context, originals));
+  const vmidRange = await promptText(context, {
+    message: 'VMID range for replicas',
+    option: '--vmid-range',
+    provided: options.vmidRange,
+    defaultValue: suggestVmidRange(observation),
+    schema: rangeSchema,
+  });
+  const sharedStorage =
+    options.sharedStorage ??
+    (await promptChoice(context, 'Copy templates that are on shared storage, such as Ceph or NFS?', [
+      ['skip', 'No, nodes can clone them from the shared storage'],
+      ['replicate', 'Yes, give each node its own copy'],
+    ]));
+  return {
+    trust: pools.length > 0 ? { pools } : undefined,
+    replication: {
+      mode: names ? 'SELECTED' : 'ALL_NODES',
+      templates: names && { include: { names } },
+      vmidRange,
+      sharedStorage,
+    },
+  };
+}
+
+/** Returns the selected names, or undefined for all templates. Unlike a VMID, a name outlasts a rebuild. */
+async function promptTemplates(
+  context: SetupContext,
+  originals: readonly ObservedTemplate[],
+): Promise<string[] | undefined> {
+  if (originals.length === 0) return undefined;
+  const scope = await promptChoice(context, 'Which templates should be copied to every node?', [
+    ['all', `All templates (${originals.length} now), including future ones`],
+    ['some', 'Choose from a list'],
+  ]);
+  if (scope === 'all') return undefined;
+  const describe = ({ vmid, node, details }: ObservedTemplate) =>
+    `${vmid} on ${node}${details ? `, ${formatBytes(details.diskBytes)}` : ''}`;
+  const groups = [...Map.groupBy(originals, ({ name }) => name)];
+  const labels = new Map(
+    groups.map(([name, group]) => [name, `${name} (${group.map(describe).join('; ')})`]),
+  );
+  return promptList(context, { message: 'Templates to copy', labels, required: true });
+}
+
+function promptPools(context: SetupContext, originals: readonly ObservedTemplate[]): Promise<string[]> {
+  const labels = new Map<string, string>();
+  for (const [pool, group] of Map.groupBy(originals, (template) => template.pool))
+    if (pool !== undefined) labels.set(pool, `${pool} (${pluralize(group.length, 'template')})`);
+  const message = 'Trust only templates in these pools (select none to trust all)';
+  return promptList(context, { message, labels, required: false });
+}
+
+/** Suggests an unused block of VMIDs, far above those that Proxmox offers for new guests. */
+function suggestVmidRange(observation: ClusterObservation): string {
+  const size = 10_000;
+  let first = 90_000;
+  while (countFreeVmids({ first, last: first + size - 1 }, observation) < size) first += size;
+  return `${first}-${first + size - 1}`;
+}
+
+function countFreeVmids({ first, last }: VmidRange, { guests }: ClusterObservation): number {
+  return last - first + 1 - guests.filter(({ vmid }) => first <= vmid && vmid <= last).length;
+}
+
+/** Formats the number and the provisioned size of the planned copies, by template and by storage. */
+export function describePlanSize(
+  { steps, placements, storageUse }: Plan,
+  { storages }: ClusterObservation,
+): Block[] {
+  if (steps.length === 0) return ['', [styled('bold', 'Plan: nothing to copy now')]];
+  const formatTotal = (copies: Plan['steps']) =>
+    formatBytes(copies.reduce((sum, { bytes }) => sum + bytes, 0));
+  const names = new Map(placements.map(({ sourceVmid, sourceName }) => [sourceVmid, sourceName]));
+  const free = new Map(
+    storages.flatMap((storage) =>
+      storage.active && storage.available !== undefined
+        ? [[getStorageKey(storage), formatBytes(storage.available)]]
+        : [],
+    ),
+  );
+  const bySource = [...Map.groupBy(steps, ({ sourceVmid }) => sourceVmid)];
+  return [
+    '',
+    [styled('bold', `Plan: ${pluralize(steps.length, 'replica')}, ${formatTotal(steps)}`)],
+    createTable(
+      ['vmid', 'template', 'replicas', 'size'],
+      bySource.map(([vmid, copies]) => [vmid, names.get(vmid), copies.length, formatTotal(copies)]),
+    ),
+    '',
+    createTable(
+      ['storage', 'planned', 'free now'],
+      storageUse.map(({ storage, bytes }) => [storage, formatBytes(bytes), free.get(storage)]),
+    ),
+  ];
+}
+
+/** Lists the risks of a plan, and the reasons why selected templates are not copied. */
+export function listPlanWarnings(
+  plan: Plan,
+  observation: ClusterObservation,
+  { trust, replication }: PolicyEntry,
+): string[] {
+  const messages = new Set(plan.warnings);
+  if (plan.blocker) messages.add(`The size of the plan is unknown: ${plan.blocker.message}`);
+  for (const { status, reason, warnings = [] } of plan.placements) {
+    if (reason && (status === 'BLOCKED' || reason.code === 'SOURCE_UNTRUSTED'))
+      messages.add(`Not in the plan: ${reason.message}`);
+    for (const { message } of warnings) messages.add(message);
+  }
+  const free = countFreeVmids(replication.vmidRange, observation);
+  if (free < plan.steps.length)
+    messages.add(
+      `The VMID range has ${pluralize(free, 'free VMID')}, but the plan needs ${plan.steps.length}. Choose a wider range.`,
+    );
+  if (!trust)
+    messages.add(
+      'No trusted pools are set, so templates of any Proxmox user can be replicated. See docs/guides/trusted-templates.md.',
+    );
+  return [...messages];
+}

@@ -1,0 +1,98 @@
+/** Runs `hub init`. Nothing is written before the last step, so an interrupted setup leaves nothing behind. */
+import { accessSync, constants, existsSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { chooseClustersFile } from '../../../config/clusters-file.ts';
+import { readSingleCluster } from '../../../config/clusters.ts';
+import type { ClusterConfig } from '../../../config/config.ts';
+import { appendCluster } from '../../../config/file-editor.ts';
+import { loadDatabaseUrl } from '../../../config/loader.ts';
+import { planInitialRun, scanForDoctor, withDiagnosticClient } from '../../../features/doctor/index.ts';
+import { listOverrideWarnings, validatePolicy } from '../../../features/replication/index.ts';
+import { abortable } from '../../../lib/concurrency.ts';
+import type { ProxmoxClient } from '../../../proxmox/client.ts';
+import type { CliContext } from '../../context.ts';
+import { CommandFailed, UsageError } from '../../errors.ts';
+import { writeBlocks } from '../../output/writer.ts';
+import { loadSettings, overrideEnvironment } from '../../settings.ts';
+import { readStoredPolicies } from '../doctor.ts';
+import { connectCluster, toClusterConfig, type ConnectionEntry } from './connection.ts';
+import { choosePolicy, describePlanSize, listPlanWarnings, type PolicyEntry } from './policy.ts';
+import { printWarnings, promptChoice, type InitOptions, type SetupContext } from './prompts.ts';
+
+/** Connects a cluster, reviews its first plan and adds the cluster to the clusters file. */
+export async function runSetup(options: InitOptions, cli: CliContext): Promise<void> {
+  const isInteractive = !options.yes && !options.paused;
+  if (isInteractive && !(cli.stdin?.isTTY && cli.stdout.isTTY))
+    throw new UsageError('Cannot prompt without a terminal. Pass --yes or --paused; see: hub init --help');
+  const context = { ...cli, options, isInteractive };
+  const { file } = chooseClustersFile(overrideEnvironment(cli.environment, options), cli.folder);
+  const existing = readExistingClusters(context, file);
+  accessSync(dirname(file), constants.W_OK);
+  writeBlocks(context, [
+    `This setup adds a cluster to ${file}.`,
+    'It changes nothing in Proxmox. Press Ctrl-C to exit without saving.',
+  ]);
+
+  const connection = await connectCluster(context, existing);
+  const { trust, replication, paused } = await withDiagnosticClient(
+    toClusterConfig(context, connection),
+    context,
+    (client) => reviewPolicy(context, client, connection),
+  );
+  context.signal.throwIfAborted();
+  appendCluster(file, { ...connection, trust, replication: { paused, ...replication } });
+
+  writeBlocks(context, [
+    '',
+    `Saved cluster ${connection.id} in ${file} (mode 0600).`,
+    paused
+      ? 'Replication is paused. To start it, remove "paused: true" from the file.'
+      : 'Replication begins when the server starts.',
+    `Start the server with: hub serve${options.clusters ? ` --clusters ${options.clusters}` : ''}`,
+    ...(existing.length > 0 ? ['If the server is already running, restart it or send it SIGHUP.'] : []),
+  ]);
+}
+
+function readExistingClusters(context: SetupContext, file: string): readonly ClusterConfig[] {
+  // Offline mode makes credentials optional: they may exist only in the environment of the service.
+  if (existsSync(file)) return loadSettings(context, { clusters: file, offline: true }).clusters;
+  if (!readSingleCluster(context.environment)) return [];
+  throw new UsageError(
+    'PVE_HOST defines a cluster, which a clusters file would replace. Unset PVE_HOST, then run "hub init" for each cluster. Keep the existing cluster ID (PVE_CLUSTER_ID, or cluster1).',
+  );
+}
+
+/** Collects a policy and shows its plan, until the user accepts or declines the plan. */
+async function reviewPolicy(
+  context: SetupContext,
+  client: ProxmoxClient,
+  connection: ConnectionEntry,
+): Promise<PolicyEntry & { paused: boolean }> {
+  const scan = await abortable(scanForDoctor(client), context.signal);
+  if (!scan.reachable)
+    throw new CommandFailed(
+      'UNREACHABLE',
+      `Cannot list the templates, so nothing was saved: ${scan.failure?.message ?? 'Proxmox returned no data'}`,
+    );
+  const entry = await choosePolicy(context, scan);
+  const cluster = toClusterConfig(context, { ...connection, ...entry });
+  // The database keeps the stored policy of a cluster that was configured before with the same ID.
+  const stored = await readStoredPolicies({ databaseUrl: loadDatabaseUrl(context) }, context.folder);
+  const policy = stored.get(cluster.id) ?? validatePolicy(entry.replication);
+  const observation = { ...scan, trust: cluster.trust };
+  const plan = await abortable(planInitialRun(client, { observation, policy }), context.signal);
+  writeBlocks(context, describePlanSize(plan, observation));
+  printWarnings(context, [
+    ...listOverrideWarnings(cluster, policy),
+    ...listPlanWarnings(plan, observation, entry),
+  ]);
+  if (!context.isInteractive) return { ...entry, paused: context.options.paused ?? false };
+
+  const decision = await promptChoice(context, 'Accept this plan?', [
+    ['pause', 'No, save the cluster with replication paused'],
+    ['accept', 'Yes, replicate when the server starts'],
+    ['change', 'Change my choices'],
+  ]);
+  if (decision === 'change') return reviewPolicy({ ...context, options: {} }, client, connection);
+  return { ...entry, paused: decision === 'pause' };
+}

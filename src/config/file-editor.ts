@@ -1,0 +1,100 @@
+/** Edits a JSON or YAML clusters file, preserving its other content, comments, owner and symbolic links. */
+import { existsSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Document, isAlias, isMap, isScalar, isSeq, parseDocument, visit, type YAMLSeq } from 'yaml';
+import { copyOwnership, privateFileMode } from '../lib/file-permissions.ts';
+import { isYamlFile } from './clusters-file.ts';
+import { ConfigError } from './errors.ts';
+import { readTextFile } from './text-file.ts';
+
+/** In an installed package, this module is in `dist/src/config`. */
+const packageRoot = import.meta.dirname.replace(/([\\/]dist)?[\\/]src[\\/]config$/, '');
+
+const header = [
+  `yaml-language-server: $schema=${join(packageRoot, 'clusters.schema.json')}`,
+  'Template Hub configuration. Keep this file private: it contains API tokens.',
+  'After a change, run "hub config check", then restart the server or send SIGHUP.',
+];
+
+const keyComments: Readonly<Record<string, readonly string[]>> = {
+  host: ['Address of a node, or a list of nodes for failover.'],
+  fingerprint: [
+    'After a certificate renewal, run: hub cluster pin <id> --replace',
+    'If a public authority signed the certificate, you can remove this key.',
+  ],
+  trust: ['Only originals in these pools are replicated.'],
+  paused: ['Nothing is copied while this is true.'],
+  mode: ['ALL_NODES copies every template; SELECTED only templates.include.'],
+  names: ['Template names. The wildcards * and ? are supported.'],
+  vmidRange: ['VMIDs for new replicas.'],
+  sharedStorage: ['"skip" or "replicate" templates that nodes reach on shared storage.'],
+};
+
+/**
+ * Appends a cluster entry, with comments if the file is YAML. Creates a missing file. Sets mode 0600.
+ *
+ * @throws {ConfigError} If the existing file is not a valid clusters file.
+ */
+export function appendCluster(file: string, entry: object): void {
+  const document = existsSync(file) ? parseDocument(readTextFile(file)) : createDocument();
+  const list = findClusterList(document);
+  if (!list || document.errors.length > 0)
+    throw new ConfigError([{ where: file, message: 'has no valid list of clusters; run: hub config check' }]);
+  const node = document.createNode(entry);
+  visit(node, {
+    Pair: (_index, { key }) => {
+      if (isScalar(key)) key.commentBefore = formatComment(keyComments[String(key.value)]);
+    },
+  });
+  node.spaceBefore = list.items.length > 0;
+  list.flow = false;
+  list.add(node);
+  saveDocument(file, document, privateFileMode);
+}
+
+/**
+ * Saves a cluster's certificate fingerprints.
+ *
+ * @returns False if the file or the cluster entry does not exist.
+ */
+export function writeFingerprint(file: string, clusterId: string, fingerprints: readonly string[]): boolean {
+  if (!existsSync(file)) return false;
+  const document = parseDocument(readTextFile(file));
+  const entries = findClusterList(document)?.items.filter((item) => isMap(item));
+  const entry = entries?.find((candidate) => String(candidate.get('id')) === clusterId);
+  if (!entry) return false;
+  entry.set('fingerprint', fingerprints.length === 1 ? fingerprints[0] : fingerprints);
+  saveDocument(file, document, statSync(file).mode);
+  return true;
+}
+
+function createDocument(): Document {
+  const document = new Document({ clusters: [] });
+  document.commentBefore = formatComment(header);
+  return document;
+}
+
+function formatComment(lines: readonly string[] | undefined): string | null {
+  return lines?.map((line) => ` ${line}`).join('\n') ?? null;
+}
+
+function findClusterList(document: Document): YAMLSeq | undefined {
+  const node = isSeq(document.contents) ? document.contents : document.get('clusters');
+  const list = isAlias(node) ? node.resolve(document) : node;
+  return isSeq(list) ? list : undefined;
+}
+
+/** Replaces a file atomically. */
+function saveDocument(file: string, document: Document, mode: number): void {
+  const text = isYamlFile(file)
+    ? document.toString({ lineWidth: 0 })
+    : `${JSON.stringify(document.toJS(), undefined, 2)}\n`;
+  const exists = existsSync(file);
+  const target = exists ? realpathSync(file) : file;
+  const temporaryFile = `${target}.new`;
+  // A leftover temporary file could be a symbolic link.
+  rmSync(temporaryFile, { force: true });
+  writeFileSync(temporaryFile, text, { mode, flag: 'wx', flush: true });
+  if (exists) copyOwnership(temporaryFile, target);
+  renameSync(temporaryFile, target);
+}

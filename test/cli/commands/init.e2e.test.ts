@@ -1,0 +1,179 @@
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Ajv } from 'ajv';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { parse } from 'yaml';
+import { z } from 'zod';
+import { poolSchema } from '../../../src/simulator/world/schema.ts';
+import { openField } from '../../field/support/open-field.ts';
+import { logIn, runShell } from '../../support/pveum.ts';
+import { createTempFolder, runHubInProcess, startHub } from '../support.ts';
+import { startOnTerminal } from '../terminal.ts';
+
+vi.setConfig({ testTimeout: 180_000 });
+
+const [enter, down, ctrlC, ctrlD] = ['\r', '\u001B[B', '\u0003', '\u0004'];
+const token = 'hub@pve!hub=00000000-0000-4000-8000-000000000001';
+const wrongSecret = '11111111-1111-4111-8111-111111111111';
+
+/** Starts a two-node cluster with two 8 GiB templates, one of them in a pool, and creates an empty folder. */
+async function openCluster(version = '8.4.21') {
+  const field = await openField('n', {
+    simulatorSpeed: 50,
+    change: (cluster) => ({
+      ...cluster,
+      version,
+      tokens: cluster.tokens.map((entry) => ({ ...entry, privsep: false })),
+      guests: cluster.guests.flatMap((guest) => [guest, { ...guest, vmid: 9001, name: 'scratch' }]),
+      pools: [poolSchema.parse({ id: 'templates', guests: [9000] })],
+    }),
+  });
+  const { folder, remove } = createTempFolder();
+  onTestFinished(() => field.close().finally(remove));
+  const [server] = field.addresses;
+  if (!server) throw new Error('the simulator has no address');
+  const flags = ['init', '--id=lab', `--address=${server.url}`, `--fingerprint=${server.fingerprint}`];
+  const init = (args: string[], environment: Record<string, string> = {}) =>
+    runHubInProcess([...flags, ...args], { folder, environment: { PVE_TOKEN: token, ...environment } });
+  return { field, folder, server, flags, init, file: join(folder, 'clusters.yaml') };
+}
+
+describe('in a terminal', () => {
+  test('leads from an empty folder to a replicated cluster despite a wrong token and a missing privilege', async () => {
+    const { field, folder, file, server } = await openCluster();
+    const send = await logIn(field);
+    const runPrintedCommands = async (screen: string) => {
+      let output = '';
+      for (const [command] of screen.matchAll(/(?<=^ {2})pveum .*/gm)) {
+        const result = await runShell(command, send);
+        expect(result.code, command).toBe(0);
+        output = result.output;
+      }
+      return output;
+    };
+    const terminal = startOnTerminal(['init'], { folder });
+    await terminal.respond('Address of', `127.0.0.1:1${enter}`);
+    await terminal.waitFor('Cannot connect');
+    await terminal.respond('◆  Address of', `${server.host}:${server.port}${enter}`);
+    await terminal.waitFor(server.fingerprint);
+    await terminal.respond('list this fingerprint?', down + enter);
+    await terminal.respond('Cluster ID', `lab${enter}`);
+    const created = await runPrintedCommands(await terminal.waitFor('API token:'));
+    const { value: secret } = z.object({ value: z.string() }).parse(JSON.parse(created));
+    await runShell('pveum acl modify /vms -user template-hub@pve -role PVEAuditor', send);
+    await terminal.respond('API token:', wrongSecret + enter);
+    await terminal.respond('The connection check failed', enter);
+    await terminal.respond('API token:', secret + enter);
+    const diagnosis = await terminal.waitFor('Some checks failed');
+    expect(diagnosis).toMatch(/✗ +privileges +VM\.Clone/);
+    await runPrintedCommands(diagnosis);
+    await terminal.respond('Some checks failed', enter);
+    await terminal.respond('Which templates', down + enter);
+    await terminal.respond('Templates to copy', ` ${enter}`);
+    await terminal.respond('Trust only', ` ${enter}`);
+    await terminal.respond('VMID range', `5000-5999${enter}`);
+    await terminal.respond('on shared storage', enter);
+    expect(await terminal.waitFor('Accept this plan?')).toMatch(/pve2\/local-lvm +8\.0 GiB/);
+    expect(readdirSync(folder)).toEqual([]);
+    await terminal.respond('Accept this plan?', down + enter);
+
+    expect(await terminal.exitCode).toBe(0);
+    writeFileSync('/tmp/init-screen.txt', terminal.output() + readFileSync(file, 'utf8'));
+    expect(terminal.output()).not.toMatch(new RegExp(`${secret}|${wrongSecret}`));
+    expect(statSync(file).mode & 0o777).toBe(0o600);
+    expect(parse(readFileSync(file, 'utf8')).clusters).toMatchObject([
+      { trust: { pools: ['templates'] }, replication: { templates: { include: { names: ['debian-12'] } } } },
+    ]);
+    expect(field.state().counts.clones).toBe(0);
+
+    const hub = startHub(['serve', '--port=0', '--json'], { folder, environment: { DASHBOARD: 'false' } });
+    onTestFinished(async () => {
+      hub.kill();
+      await hub.ended;
+    });
+    await hub.waitFor(/replication planned: 1 copy, 8 GiB/);
+    await expect
+      .poll(() => field.state().guests.find(({ vmid }) => vmid === 5000), { timeout: 90_000 })
+      .toMatchObject({ node: 'pve2', template: true });
+    expect(field.state().counts.clones).toBe(1);
+  });
+
+  test.each([
+    ['Ctrl-C', ctrlC],
+    ['Ctrl-D', ctrlD],
+  ])('exits without saving on %s', async (_name, key) => {
+    const { folder, flags } = await openCluster();
+    const terminal = startOnTerminal(flags, { folder, environment: { PVE_TOKEN: token } });
+    await terminal.respond('Which templates', key);
+    expect(await terminal.exitCode).toBe(130);
+    expect(readdirSync(folder)).toEqual([]);
+  });
+
+  test('pauses replication if a revised plan is declined', async () => {
+    const { folder, file, flags } = await openCluster();
+    const terminal = startOnTerminal(flags, { folder, environment: { PVE_TOKEN: token } });
+    for (const decision of [down + down + enter, enter]) {
+      for (const prompt of ['Which templates', 'Trust only', 'VMID range', 'on shared storage'])
+        await terminal.respond(prompt, enter);
+      await terminal.respond('Accept this plan?', decision);
+    }
+    expect(await terminal.exitCode).toBe(0);
+    expect(parse(readFileSync(file, 'utf8')).clusters).toMatchObject([{ replication: { paused: true } }]);
+  });
+});
+
+describe('unattended', () => {
+  test('writes a file that satisfies the JSON Schema named in its first line', async () => {
+    const { file, init } = await openCluster();
+    expect((await init(['--yes'])).stdout).toMatch(
+      /Plan: 2 replicas, 16\.0 GiB[^]*pve2\/local-lvm +16\.0 GiB/,
+    );
+    const text = readFileSync(file, 'utf8');
+    const schema = JSON.parse(readFileSync(/\$schema=(.*)/.exec(text)?.[1] ?? '', 'utf8'));
+    expect(new Ajv({ allowUnionTypes: true }).validate(schema, parse(text))).toBe(true);
+  });
+
+  test('adds a cluster to an existing JSON file and makes the file private', async () => {
+    const { folder, init } = await openCluster();
+    const file = join(folder, 'clusters.json');
+    const other = { id: 'other', host: '127.0.0.1:1', note: 'kept' };
+    writeFileSync(file, JSON.stringify([other]), { mode: 0o644 });
+    expect(await init(['--paused'])).toMatchObject({ code: 0 });
+    expect(JSON.parse(readFileSync(file, 'utf8'))).toMatchObject([
+      other,
+      { id: 'lab', replication: { paused: true } },
+    ]);
+    expect(statSync(file).mode & 0o777).toBe(0o600);
+  });
+
+  test('rejects a cluster that is already configured, even under another address', async () => {
+    const { file, init, server } = await openCluster();
+    await init(['--yes']);
+    const before = readFileSync(file, 'utf8');
+    const alias = `--address=localhost:${server.port}`;
+    expect((await init(['--yes', '--id=second'])).stderr).toContain('--address is already');
+    expect((await init(['--yes', alias])).stderr).toContain('--id is already');
+    expect((await init(['--yes', alias, '--id=second'])).stdout).toContain('same cluster as "lab"');
+    expect(readFileSync(file, 'utf8')).toBe(before);
+  });
+
+  test('omits SDN.Use from the commands for Proxmox VE 7', async () => {
+    const { init } = await openCluster('7.4.19');
+    const { stdout } = await init(['--yes'], { PVE_TOKEN: '' });
+    expect(stdout).toMatch(/Proxmox VE 7\.4[^]*pveum role add/);
+    expect(stdout).not.toContain('SDN.Use');
+  });
+
+  test.each<[string, string[], Record<string, string>, number]>([
+    ['without a terminal', [], {}, 2],
+    ['fingerprint does not match', ['--yes', `--fingerprint=${'AB'.repeat(32)}`], {}, 1],
+    ['checks failed', ['--yes'], { PVE_TOKEN: wrongSecret }, 1],
+    ['--address must be', ['--yes', '--address=http://pve1/'], {}, 2],
+    ['--vmid-range must be', ['--yes', '--vmid-range=900-100'], {}, 2],
+    ['PVE_HOST defines a cluster', ['--yes'], { PVE_HOST: 'pve9' }, 2],
+  ])('saves nothing after the error "%s"', async (message, args, environment, code) => {
+    const { folder, init } = await openCluster();
+    expect(await init(args, environment)).toMatchObject({ code, stderr: expect.stringContaining(message) });
+    expect(readdirSync(folder)).toEqual([]);
+  });
+});

@@ -1,0 +1,66 @@
+import { join } from 'node:path';
+import Database from 'better-sqlite3';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { createTemplateHub } from '../../src/app/main.ts';
+import { loadConfig } from '../../src/config/loader.ts';
+import { createSilentLogger } from '../../src/telemetry/logger.ts';
+import { openField, type Field } from './support/open-field.ts';
+
+vi.setConfig({ testTimeout: 90_000, hookTimeout: 90_000 });
+
+const warning = 'overrides the clusters file (bandwidthLimit). The pause in the file still applies';
+let field: Field;
+
+beforeEach(async () => {
+  field = await openField('n', {
+    change: (cluster) => ({
+      ...cluster,
+      tokens: cluster.tokens.map((token) => ({ ...token, privsep: false })),
+    }),
+  });
+  expect(await field.hub('replicate', 'policy', 'set', 'lab', 'bandwidthLimit=1000')).toMatchObject({
+    code: 0,
+  });
+});
+
+afterEach(() => field.close());
+
+test('a reload applies a pause in the file and warns about the stored policy', async () => {
+  const { folder } = field;
+  const load = () =>
+    loadConfig({ folder, environment: { PORT: '0', REPLICATE_AT_START: 'false', DASHBOARD: 'false' } });
+  const logger = createSilentLogger();
+  const warn = vi.spyOn(logger, 'warn');
+  const hub = await createTemplateHub({ config: load(), logger, folder });
+  try {
+    await hub.start();
+    field.configure({ replication: { paused: true } });
+    await hub.reload(load());
+    expect(warn).toHaveBeenCalledWith({ clusterId: 'lab' }, expect.stringContaining(warning));
+    expect(await hub.replicator?.plan({})).toMatchObject([{ errorCode: 'PAUSED' }]);
+  } finally {
+    await hub.stop();
+  }
+});
+
+test('config check and the doctor warn only if the file has an overridden policy', async () => {
+  expect((await field.hub('config', 'check')).stdout).not.toContain('overrides');
+  field.configure({ replication: { paused: true } });
+  expect((await field.hub('config', 'check')).stdout).toContain(warning);
+  expect((await field.hub('doctor')).stdout).toContain(warning);
+});
+
+test('resume fails while the file pauses the cluster', async () => {
+  field.configure({ replication: { paused: true } });
+  const { stderr } = await field.hub('replicate', 'resume', '--json');
+  expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'PAUSED' } });
+});
+
+test('config check neither migrates nor requires the database', async () => {
+  field.configure({ replication: { paused: true } });
+  const database = new Database(join(field.folder, 'empty.db'));
+  onTestFinished(() => void database.close());
+  for (const url of ['file:empty.db', 'postgresql://hub@127.0.0.1:1/hub'])
+    expect(await field.hub('config', 'check', '--database', url)).toMatchObject({ code: 0 });
+  expect(database.prepare('SELECT name FROM sqlite_master').all()).toEqual([]);
+});
