@@ -9,7 +9,11 @@ import {
   type Link,
   type LinkService,
 } from '../features/links/index.ts';
-import { replicationPolicySchema, type Replicator } from '../features/replication/index.ts';
+import {
+  listOverrideWarnings,
+  replicationPolicySchema,
+  type Replicator,
+} from '../features/replication/index.ts';
 import { createDatabaseIdentityStore, DuplicateClusterGuard } from '../inventory/duplicate-clusters.ts';
 import type { Clock, Random } from '../lib/clock.ts';
 import { createLimiter } from '../lib/concurrency.ts';
@@ -71,12 +75,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
     ? undefined
     : createJobServices({
         ...dependencies,
-        policies: new Map(
-          config.clusters.map(({ id, replication }) => [
-            id,
-            replicationPolicySchema.nullish().parse(replication),
-          ]),
-        ),
+        policies: parseFilePolicies(config),
         families: listFamilyNames(config),
         intervals: {
           runMs: config.replicationInterval,
@@ -132,9 +131,9 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
       // Families may have changed since the last shutdown.
       isStarted = true;
       reconcile();
-      await replicator?.start({ shares: true });
       if (!replicator) return;
-        configSync = runConfigSync(dependencies, config, { signal: stopping.signal, onChange: reconcile });
+      await replicator.start({ shares: true });
+      configSync = runConfigSync(dependencies, config, { signal: stopping.signal, onChange: reconcile });
       await logOverriddenPolicies(options, replicator);
     },
     stop: async () => {
@@ -184,8 +183,17 @@ function connectClusters({ config, store, clock, ...dependencies }: ClusterServi
   return { clients: new Map([...clients].map(([id, client]) => [id, duplicates.guard(client)])), duplicates };
 }
 
+function parseFilePolicies({ clusters }: ClusterServicesOptions['config']): Map<string, unknown> {
+  return new Map(
+    clusters.map(({ id, replication }) => [id, replicationPolicySchema.nullish().parse(replication)]),
+  );
+}
+
 /** Warns about stored policies that override the clusters file. A database outage must not fail the start. */
-async function logOverriddenPolicies({ config: { clusters }, logger }: ClusterServicesOptions, replicator: Replicator): Promise<void> {
+async function logOverriddenPolicies(
+  { config: { clusters }, logger }: ClusterServicesOptions,
+  replicator: Replicator,
+): Promise<void> {
   try {
     const policies = await replicator.readPolicies(clusters.map(({ id }) => id));
     for (const cluster of clusters)

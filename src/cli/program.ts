@@ -45,7 +45,8 @@ export async function runCli(args: readonly string[], context: CliContext): Prom
     }
     const hubError = toHubError(error, context);
     printError(hubError, args.includes('--json'), context);
-    const { reason }: { reason: unknown } = context.signal;
+    // Ctrl-C in a prompt throws without aborting the signal.
+    const reason: unknown = context.signal.reason ?? hubError;
     if (hubError.code === 'INTERRUPTED' && reason instanceof InterruptedError) return signalExitCode(reason);
     return hubError instanceof UsageError ? exitCodes.usage : exitCodes.failed;
   } finally {

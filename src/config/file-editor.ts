@@ -24,7 +24,7 @@ const keyComments: Readonly<Record<string, readonly string[]>> = {
   ],
   trust: ['Only originals in these pools are replicated.'],
   paused: ['Nothing is copied while this is true.'],
-  mode: ['ALL_NODES copies every template; SELECTED only templates.include.'],
+  mode: ['ALL_NODES, SELECTED (requires templates.include) or ON_DEMAND.'],
   names: ['Template names. The wildcards * and ? are supported.'],
   vmidRange: ['VMIDs for new replicas.'],
   sharedStorage: ['"skip" or "replicate" templates that nodes reach on shared storage.'],

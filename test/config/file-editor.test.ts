@@ -10,9 +10,10 @@ const file = join(temp.folder, 'clusters.yaml');
 
 afterAll(() => temp.remove());
 
-function pinIn(text: string, path = file): string {
+function pinIn(text: string, id = 'lab'): string {
+  const path = text.startsWith('#') ? file : join(temp.folder, 'clusters.json');
   writeFileSync(path, text, { mode: 0o600 });
-  expect(writeFingerprint(path, 'lab', ['AB:CD'])).toBe(true);
+  expect(writeFingerprint(path, id, ['AB:CD'])).toBe(true);
   expect(statSync(path).mode & 0o777).toBe(0o600);
   return readFileSync(path, 'utf8');
 }
@@ -30,7 +31,7 @@ it('writeFingerprint replaces the fingerprint in a JSON file and keeps the JSON 
     { id: 'lab', host: 'pve1', fingerprint: 'old' },
     { id: 'other', host: 'pve2' },
   ];
-  expect(JSON.parse(pinIn(JSON.stringify(entries), join(temp.folder, 'clusters.json')))).toEqual([
+  expect(JSON.parse(pinIn(JSON.stringify(entries)))).toEqual([
     { ...entries[0], fingerprint: 'AB:CD' },
     entries[1],
   ]);

@@ -319,3 +319,14 @@ it('secrets are redacted when the configuration is serialized or inspected', () 
     expect(shown).toContain('***');
   }
 });
+
+it('reads clusters.yaml by default, unless clusters.json exists', () => {
+  const entry = { host: 'pve1', token: 'hub@pve!hub=secret' };
+  writeClusters(JSON.stringify([{ ...entry, id: 'yaml' }]), 'clusters.yaml');
+  expect(load({}).clusters).toMatchObject([{ id: 'yaml' }]);
+  writeClusters(JSON.stringify([{ ...entry, id: 'json' }]));
+  expect(load({})).toMatchObject({
+    clusters: [{ id: 'json' }],
+    warnings: [expect.stringContaining('clusters.yaml is ignored')],
+  });
+});

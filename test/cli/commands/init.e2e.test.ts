@@ -78,7 +78,6 @@ describe('in a terminal', () => {
     await terminal.respond('Accept this plan?', down + enter);
 
     expect(await terminal.exitCode).toBe(0);
-    writeFileSync('/tmp/init-screen.txt', terminal.output() + readFileSync(file, 'utf8'));
     expect(terminal.output()).not.toMatch(new RegExp(`${secret}|${wrongSecret}`));
     expect(statSync(file).mode & 0o777).toBe(0o600);
     expect(parse(readFileSync(file, 'utf8')).clusters).toMatchObject([

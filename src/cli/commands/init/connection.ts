@@ -189,7 +189,8 @@ async function runChecks(
   existing: readonly ClusterConfig[],
 ): Promise<DoctorCheck[]> {
   writeBlocks(context, ['', 'Checking the cluster...']);
-  const all = await withDuplicateClusterGuard([...existing, cluster], context, (guard) =>
+  const comparable = existing.filter(({ token, password }) => token ?? password);
+  const all = await withDuplicateClusterGuard([...comparable, cluster], context, (guard) =>
     withDiagnosticClient(cluster, { ...context, guard }, (client) =>
       abortable(diagnoseCluster(cluster, client), context.signal),
     ),
