@@ -9,7 +9,7 @@ import { listGuests } from '../../proxmox/endpoints/guests.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import type { ClassServiceOptions } from './context.ts';
-import { isSameGuest } from './machines.ts';
+import { isCreatedGuest, readMachines } from './machines.ts';
 import type { MachineRow } from './model.ts';
 
 interface MachineStatus {
@@ -39,14 +39,17 @@ const agentConcurrency = 3;
 
 /** Creates a reader that shares lookups between callers, so that polling clients cannot overload Proxmox. */
 export function createStatusReader(context: ClassServiceOptions): StatusReader {
-  const cache = new Map<number, { status: Promise<ClassStatus>; expiresAt: number }>();
+  const cache = new Map<number, { status: Promise<ClassStatus>; version: string; expiresAt: number }>();
   return {
     invalidate: (classId) => void cache.delete(classId),
-    read: (classId) => {
+    read: async (classId) => {
+      const machines = await readMachines(context.store.prisma, classId);
+      // A run, possibly on another server, may have created or replaced guests since the last lookup.
+      const version = JSON.stringify(machines);
       for (const [id, { expiresAt }] of cache) if (expiresAt <= context.clock.now()) cache.delete(id);
       const cached = cache.get(classId);
-      if (cached) return cached.status;
-      const entry = { status: readStatus(context, classId), expiresAt: Infinity };
+      if (cached?.version === version) return cached.status;
+      const entry = { status: readStatus(context, machines), version, expiresAt: Infinity };
       cache.set(classId, entry);
       return entry.status.finally(() => {
         entry.expiresAt = context.clock.now() + cacheMs;
@@ -55,16 +58,15 @@ export function createStatusReader(context: ClassServiceOptions): StatusReader {
   };
 }
 
-async function readStatus(context: ClassServiceOptions, classId: number): Promise<ClassStatus> {
+async function readStatus(
+  context: ClassServiceOptions,
+  machines: readonly MachineRow[],
+): Promise<ClassStatus> {
   const status = new Map<number, MachineStatus>();
-  const row = await context.store.prisma.class.findUnique({
-    where: { id: classId },
-    select: { cluster: true, machines: { where: { vmid: { not: null } } } },
-  });
-  if (!row?.cluster || row.machines.length === 0) return status;
-  const { cluster, machines } = row;
-  const client = context.replicator && context.clients.get(cluster.id);
+  const clusterId = machines.find(({ vmid }) => vmid !== null)?.clusterId;
+  const client = clusterId && context.replicator && context.clients.get(clusterId);
   if (!client) return status;
+  const cluster = await context.store.prisma.cluster.findUniqueOrThrow({ where: { id: client.clusterId } });
   const located = await locateMachines(context, client, machines);
   const limiter = createLimiter(agentConcurrency);
   await withDeadline(context.clock, responseLimitMs, (signal) =>
@@ -106,7 +108,7 @@ export function locateMachines(
         const machine = machines.find((row) => row.vmid === vmid);
         if (
           machine &&
-          (machine.name === name || (await isSameGuest(store.prisma, client, { ...machine, vmid }, false)))
+          (machine.name === name || (await isCreatedGuest(store.prisma, client, machine, signal)))
         )
           located.set(machine.id, { address: { ...host, vmid }, isRunning: status === 'running' });
       }

@@ -5,6 +5,7 @@ import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { ClassError } from './errors.ts';
+import { matchesCreatedGuest } from './identity.ts';
 import { parseClassSettings, type ClassRow, type MachineRow } from './model.ts';
 import type { StudentFacts } from './plan/facts.ts';
 
@@ -73,27 +74,39 @@ type Machine = Pick<MachineRow, 'classId' | 'name' | 'managed'> & { vmid: number
 
 /**
  * Returns whether a row describes the guest that currently has its VMID. Managed guests are matched by the
- * step token in their lineage marker, attached guests by name. By default, an unreadable guest counts as a match,
- * so that it is not created twice.
+ * step token in their lineage marker, attached guests by name. An unreadable guest counts as a match, so that
+ * it is not created twice.
  */
 export async function isSameGuest(
   database: Pick<Database, 'replicationStep'>,
   client: ProxmoxClient,
   { classId, vmid, name, managed }: Machine,
-  ifUnreadable = true,
 ): Promise<boolean> {
   try {
     const inspection = await inspectVmid(client, vmid);
-    if (inspection.state !== 'present') return ifUnreadable;
+    if (inspection.state !== 'present') return true;
     const { marker, config } = inspection;
     if (!managed) return config.name === name;
     if (marker?.classId !== classId) return false;
     const step = await database.replicationStep.findUnique({ where: { token: marker.token } });
     return (step?.name ?? config.name) === name;
   } catch (error) {
-    if (isProxmoxError(error)) return ifUnreadable;
+    if (isProxmoxError(error)) return true;
     throw error;
   }
+}
+
+/** Returns whether a row's VMID is known to hold a guest that the class created, even if it was renamed. */
+export async function isCreatedGuest(
+  database: Pick<Database, 'replicationStep'>,
+  client: ProxmoxClient,
+  { classId, vmid, managed }: MachineRow,
+  signal?: AbortSignal,
+): Promise<boolean> {
+  if (vmid === null || !managed) return false;
+  const guest = await inspectVmid(client, vmid, signal);
+  if (guest.state !== 'present') return false;
+  return guest.marker?.classId === classId || matchesCreatedGuest(database, classId, guest);
 }
 
 /** Returns the student guests that the database records as existing. */

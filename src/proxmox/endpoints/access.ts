@@ -73,6 +73,12 @@ export function addAclEntry(
   return client.call({ method: 'PUT', path: '/access/acl', parameters, schema: nothing, ...options });
 }
 
+/** Removes an ACL entry. Removing an entry that does not exist has no effect. */
+export function removeAclEntry(client: ProxmoxClient, { path, type, id, role }: AclEntry): Promise<void> {
+  const parameters = { path, [`${type}s`]: id, roles: role, propagate: false, delete: true };
+  return client.call({ method: 'PUT', path: '/access/acl', parameters, schema: nothing });
+}
+
 const rolesResponse = sortedListOf(
   z
     .object({ roleid: text, privs: names })

@@ -1,7 +1,17 @@
-import { listAllUsers } from '../../../proxmox/endpoints/access.ts';
+import { isVmidFree } from '../../../guests/index.ts';
+import type { ProxmoxClient } from '../../../proxmox/client.ts';
+import {
+  addAclEntry,
+  listAcl,
+  listAllUsers,
+  removeAclEntry,
+  type AclEntry,
+} from '../../../proxmox/endpoints/access.ts';
+import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { Database } from '../../../store/database.ts';
 import { findLiveClass, getRetryingClient, type ClassContext } from '../context.ts';
 import { ClassError } from '../errors.ts';
+import { parseSavedIdentity, studentRole } from '../identity.ts';
 import {
   parseClassInput,
   updateClassSchema,
@@ -9,8 +19,9 @@ import {
   type UpdateClassInput,
   type UpdateStudentInput,
 } from '../input.ts';
-import { findStudent, readMachines } from '../machines.ts';
+import { findStudent, isCreatedGuest, readMachines } from '../machines.ts';
 import { mergeClassSettings, parseClassSettings, type ClassRow, type MachineRow } from '../model.ts';
+import { findMissingPrivileges } from '../privileges.ts';
 import { validateStudent } from '../roster.ts';
 import { assertNodesExist } from './creation.ts';
 import { findLastRun } from './submission.ts';
@@ -60,6 +71,65 @@ export async function updateStudent(context: ClassContext, input: UpdateStudentI
   });
   if (issue !== undefined)
     throw new ClassError('INVALID_INPUT', issue, { field: [user ? 'proxmoxUser' : 'name'] });
-  if (user !== undefined) await findLastRun(prisma, classRow);
-  return prisma.classMachine.update({ where: { id: student.id }, data: entry });
+  if (user || entry.proxmoxUser !== student.proxmoxUser)
+    await transferAccess(context, student, entry.proxmoxUser);
+  return prisma.classMachine.update({ where: { id: student.id }, data: { assignedTo: name } });
+}
+
+/**
+ * Replaces a student's Proxmox user. The user is stored between the revocation and the grant, so an
+ * interruption never leaves access that the roster does not show, and the request can be repeated.
+ */
+async function transferAccess(
+  context: ClassContext,
+  student: MachineRow,
+  proxmoxUser: string | null,
+): Promise<void> {
+  const { prisma } = context.store;
+  const classRow = await findLiveClass(prisma, student.classId);
+  await findLastRun(prisma, classRow);
+  const client = getRetryingClient(context, classRow.clusterId);
+  const path = await findAclPath(context, client, student);
+  const isRevoked = ({ id }: AclEntry) => id === student.proxmoxUser && id !== proxmoxUser;
+  for (const entry of path === undefined ? [] : await listAcl(client))
+    if (entry.path === path && isRevoked(entry)) await removeAclEntry(client, entry);
+  // Completing an interrupted reset must not restore the previous user's access.
+  const saved = parseSavedIdentity(student);
+  const savedIdentity =
+    saved && JSON.stringify({ ...saved, acl: saved.acl.filter((entry) => !isRevoked(entry)) });
+  await prisma.classMachine.update({ where: { id: student.id }, data: { proxmoxUser, savedIdentity } });
+  if (path === undefined || proxmoxUser === null) return;
+  try {
+    await addAclEntry(client, { path, type: 'user', id: proxmoxUser, role: studentRole, propagate: false });
+  } catch (error) {
+    if (!isProxmoxError(error)) throw error;
+    const message = `${proxmoxUser} was saved but has no access to the VM. Set the user again after fixing this error: ${error.message}`;
+    throw new ClassError('PROXMOX_FAILURE', message, { field: ['proxmoxUser'], cause: error });
+  }
+}
+
+/**
+ * Returns the ACL path of a student's guest, or undefined if the guest does not exist.
+ *
+ * @throws {ClassError} `NOT_MANAGED` or `PRIVILEGE_MISSING` if the guest's permissions cannot be changed.
+ */
+async function findAclPath(
+  { store }: ClassContext,
+  client: ProxmoxClient,
+  student: MachineRow,
+): Promise<string | undefined> {
+  const { vmid } = student;
+  if (vmid === null || (await isVmidFree(client, vmid))) return undefined;
+  const prefix = `Cannot change the permissions of guest ${vmid}`;
+  if (!(await isCreatedGuest(store.prisma, client, student)))
+    throw new ClassError(
+      'NOT_MANAGED',
+      `${prefix} because the class did not create it. Change them in Proxmox.`,
+    );
+  const missing = await findMissingPrivileges(client, { vmid, privileges: [], roles: [studentRole] });
+  if (missing.length === 0) return `/vms/${vmid}`;
+  throw new ClassError(
+    'PRIVILEGE_MISSING',
+    `${prefix}: the Proxmox account lacks ${missing.join(', ')}. Grant the privileges (hub doctor shows the command).`,
+  );
 }

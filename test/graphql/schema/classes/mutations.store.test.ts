@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { z } from 'zod';
+import { createTokenService } from '../../../../src/access/token-service.ts';
 import { createHubServer, type HubServer } from '../../../../src/server/server.ts';
 import { createLogger } from '../../../../src/telemetry/logger.ts';
 import { clusterId, original, unmanagedVmid } from '../../../features/classes/support/class-world.ts';
@@ -42,10 +43,14 @@ const responseSchema = z.object({
   errors: z.undefined().optional(),
 });
 
-async function query(document: string, variables: object = {}): Promise<Record<string, unknown>> {
+async function query(
+  document: string,
+  variables: object = {},
+  token?: string,
+): Promise<Record<string, unknown>> {
   const response = await fetch(`${server.url}/graphql`, {
     method: 'POST',
-    headers: { 'content-type': 'application/json' },
+    headers: { 'content-type': 'application/json', ...(token && { authorization: `Bearer ${token}` }) },
     body: JSON.stringify({ query: document, variables }),
   });
   return responseSchema.parse(await response.json()).data;
@@ -195,4 +200,23 @@ test('a dry run of createClass returns a preview and does not create the class',
   expect(createClass).toMatchObject({ class: null, userErrors: [] });
   expect(JSON.stringify(createClass)).toContain('{"role":"STUDENT","name":"Seen-2"}');
   expect(await query('{ classes { id } }')).toEqual(before);
+});
+
+// The first token turns on authentication, so this test must be the last one.
+test('an operator owns the class that they create, even after their token is rotated', async () => {
+  const tokens = createTokenService(classroom);
+  const { row, text } = await tokens.create({
+    name: 'Ada',
+    role: 'OPERATOR',
+    expiresAt: new Date('2999-01-01'),
+  });
+  const input = { name: 'Owned', clusterId, sourceVmid: original, roster: 'Anna' };
+  await query(
+    'mutation ($input: CreateClassInput!) { createClass(input: $input) { class { id } } }',
+    { input },
+    text,
+  );
+  const { classes } = await query('{ classes { owner canManage } }', {}, (await tokens.rotate(row.id)).text);
+  expect(classes).toContainEqual({ owner: 'Ada', canManage: true });
+  expect(classes).not.toContainEqual({ owner: null, canManage: true });
 });

@@ -1,0 +1,181 @@
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { CreateClassInput, SetPowerInput } from '../../../src/features/classes/input.ts';
+import { readMachines } from '../../../src/features/classes/machines.ts';
+import { formatRoster } from '../../../src/features/classes/roster.ts';
+import { createFamilyReconciler } from '../../../src/features/families/index.ts';
+import { readClassFailures } from '../../../src/features/status/class-failures.ts';
+import { listAcl } from '../../../src/proxmox/endpoints/access.ts';
+import { createLogger } from '../../../src/telemetry/logger.ts';
+import { clusterId, createGuestInput, original, unmanagedVmid } from './support/class-world.ts';
+import { openClassroom, type Classroom } from './support/classroom.ts';
+
+const trigger = 'MUTATION';
+let room: Classroom;
+
+beforeAll(async () => {
+  room = await openClassroom({ nodes: 1, bytes: 2 ** 20 });
+  for (const id of ['anna@pve', 'ben@pve']) await room.simulator.control({ do: 'set-user', user: { id } });
+});
+afterAll(() => room.close());
+
+function create(roster: string, change: Partial<CreateClassInput> = {}) {
+  const input = { name: 'go', clusterId, sourceVmid: original, teacherMachine: false, roster, ...change };
+  return room.drive(room.classes.createClass(input));
+}
+
+async function deploy(roster: string) {
+  const { id: classId } = await create(roster);
+  await room.finish(room.classes.deployClass({ classId, trigger }));
+  const [first = 0, second = 0] = (await students(classId)).map(({ vmid }) => vmid ?? 0);
+  return { classId, first, second };
+}
+
+const students = (classId: number) => readMachines(room.store.prisma, classId);
+const guest = (vmid: number) => room.guests().find((other) => other.vmid === vmid);
+const configure = (vmid: number, config: Record<string, string>) =>
+  room.simulator.control({ do: 'set-guest', vmid, config });
+
+async function power(input: SetPowerInput) {
+  return (await room.drive(room.classes.setPower(input))).map(({ outcome }) => outcome);
+}
+
+describe('a roster', () => {
+  it.each([
+    ['an unknown Proxmox user', 'Anna,anna@pve\nBen,bne@pve', {}, 'roster'],
+    ['too few VMs', 'Anna\nBen', { students: 1 }, 'students'],
+    ['two sources', 'Anna', { source: 'debian@stable' }, 'source'],
+  ])('creates nothing with %s', async (_title, roster, change, field) => {
+    await expect(create(roster, { name: 'invalid', ...change })).rejects.toMatchObject({
+      code: 'INVALID_INPUT',
+      field: [field],
+    });
+    expect(await room.store.prisma.class.count({ where: { name: 'invalid' } })).toBe(0);
+  });
+
+  it('gives each VM a unique host name', async () => {
+    const { classId } = await deploy('Zoë\nZoe\n李明');
+    expect((await students(classId)).map(({ name }) => name)).toEqual(['go-Zoe', 'go-Zoe-2', 'go-3']);
+  });
+
+  it('neither deploys a removed student nor reuses the number or the VMID', async () => {
+    const { classId, second } = await deploy('Anna\nBen');
+    await room.finish(room.classes.removeStudents({ classId, trigger, numbers: [2] }));
+    const add = () =>
+      room.finish(room.classes.addStudents({ classId, trigger, roster: 'Cleo', idempotencyKey: 'cleo' }));
+    expect((await add()).id).toBe((await add()).id);
+    expect(await students(classId)).toMatchObject([
+      { number: 1 },
+      { number: 3, assignedTo: 'Cleo', state: 'PRESENT' },
+    ]);
+    expect(guest(second)).toBeUndefined();
+  });
+
+  it('tracks the protected VM of a removed student until it can be deleted', async () => {
+    const { classId, first } = await deploy('Anna');
+    await configure(first, { protection: '1' });
+    await room.finish(room.classes.removeStudents({ classId, trigger, numbers: [1] }));
+    expect(await readClassFailures(room.store.prisma, classId)).toMatchObject([
+      { code: 'PROTECTED', guests: ['go-Anna'] },
+    ]);
+    await configure(first, { protection: '0' });
+    await room.finish(room.classes.deployClass({ classId, trigger }));
+    expect(guest(first)).toBeUndefined();
+    expect(await readClassFailures(room.store.prisma, classId)).toEqual([]);
+  });
+
+  it('resets and repairs VMs after the class and a student were renamed', async () => {
+    const { classId, second } = await deploy('Anna\nBen');
+    await room.drive(room.classes.updateClass({ classId, name: 'rust' }));
+    await room.drive(room.classes.updateStudent({ classId, number: 2, name: 'Benno' }));
+    await room.finish(room.classes.resetStudent({ classId, trigger, numbers: [1] }));
+    await room.simulator.control({ do: 'remove-guest', vmid: second });
+    await room.finish(room.classes.deployClass({ classId, trigger }));
+    expect(await students(classId)).toMatchObject([
+      { name: 'go-Anna', state: 'PRESENT' },
+      { name: 'rust-Benno', state: 'PRESENT' },
+    ]);
+  });
+
+  it('gives access only to the current Proxmox user of a student', async () => {
+    const { classId, first } = await deploy('Anna,anna@pve');
+    const users = async () =>
+      (await room.drive(listAcl(room.client)))
+        .filter(({ path }) => path === `/vms/${first}`)
+        .map(({ id }) => id);
+    expect(await users()).toEqual(['anna@pve']);
+    await room.drive(room.classes.updateStudent({ classId, number: 1, proxmoxUser: 'ben@pve' }));
+    expect(await users()).toEqual(['ben@pve']);
+    await room.drive(room.classes.updateStudent({ classId, number: 1, proxmoxUser: '' }));
+    expect(await users()).toEqual([]);
+  });
+
+  it('is exported without spreadsheet formulas', async () => {
+    const { id } = await create('=1+1\n"Ng;=2"');
+    expect(formatRoster(await students(id), undefined)).toMatch(/\n1,'=1\+1,.*\n2,"Ng;=2",/);
+  });
+});
+
+it('creates a class from the version that a channel points to', async () => {
+  const { prisma } = room.store;
+  const spec = JSON.stringify({
+    name: 'debian',
+    originals: { vmids: [original] },
+    version: { from: 'CREATED' },
+  });
+  await prisma.family.create({ data: { name: 'debian', spec } });
+  await room.drive(room.replicator.scan(clusterId));
+  const reconciler = createFamilyReconciler({
+    ...room,
+    logger: createLogger({ level: 'error', format: 'json' }),
+  });
+  reconciler.trigger();
+  await reconciler.settled();
+  const from = (source: string) => create('Anna', { source, sourceVmid: undefined });
+  expect(await from('debian@latest')).toMatchObject({ sourceVmid: original, sourceName: 'debian-12' });
+  await expect(from('debian@stabel')).rejects.toMatchObject({ code: 'SOURCE_NOT_FOUND' });
+});
+
+describe('power actions', () => {
+  it('are reflected at once, with the IP address if the guest agent reports one', async () => {
+    const { classId, first, second } = await deploy('Anna\nBen');
+    const read = async () => {
+      const status = await room.drive(room.classes.readStatus(classId));
+      return (await students(classId)).map(({ id }) => status.get(id));
+    };
+    await configure(first, { agent: '1', net0: 'virtio=BC:24:11:00:00:01,bridge=vmbr0' });
+    await configure(second, { name: 'mine', description: 'My notes' });
+    expect(await power({ classId, action: 'START', numbers: [1] })).toEqual(['DONE']);
+    expect(await power({ classId, action: 'START' })).toEqual(['UNCHANGED', 'DONE']);
+    expect(await read()).toMatchObject([
+      {
+        power: 'RUNNING',
+        ipAddress: expect.stringMatching(/^10\./),
+        consoleUrl: `https://lab.test:8006/?console=kvm&novnc=1&vmid=${first}&node=pve1`,
+      },
+      { power: 'RUNNING', ipAddress: undefined },
+    ]);
+    expect(await power({ classId, action: 'SHUTDOWN' })).toEqual(['DONE', 'DONE']);
+    expect(await read()).toMatchObject([{ power: 'STOPPED' }, { power: 'STOPPED' }]);
+  });
+
+  it('continue after a VM fails to start', async () => {
+    const { classId, first } = await deploy('Anna\nBen');
+    await configure(first, { net0: 'virtio=BC:24:11:00:00:02,bridge=gone' });
+    expect(await power({ classId, action: 'START' })).toEqual(['FAILED', 'DONE']);
+  });
+
+  it('and permission changes do not affect an attached guest or a guest that reuses a VMID', async () => {
+    const { classId, first } = await deploy('Anna');
+    await room.drive(room.classes.attachMachine({ classId, vmid: unmanagedVmid }));
+    await room.simulator.control({ do: 'remove-guest', vmid: first });
+    await room.simulator.control({
+      do: 'add-guest',
+      guest: createGuestInput(first, { storage: 'data', bytes: 2 ** 20 }),
+    });
+    expect(await power({ classId, action: 'START', numbers: [1, 2] })).toEqual(['FAILED', 'FAILED']);
+    for (const number of [1, 2])
+      await expect(
+        room.drive(room.classes.updateStudent({ classId, number, proxmoxUser: 'ben@pve' })),
+      ).rejects.toMatchObject({ code: 'NOT_MANAGED' });
+  });
+});
