@@ -5,6 +5,7 @@ import { isTemplate, type Guest } from '../engine/guests.ts';
 import { listBridges, readBridge } from '../engine/networks.ts';
 import { parseProperties } from '../engine/property-string.ts';
 import { serverError } from '../errors.ts';
+import { measureData } from '../storage/copy.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { requireVolume } from '../storage/volumes.ts';
 import { applyPending } from './config-change.ts';
@@ -72,7 +73,7 @@ function hasSystem(cluster: Cluster, guest: Guest): boolean {
   if (guest.type === 'lxc') return true;
   return listDrives(guest.config)
     .map((drive) => cluster.volumes.findById(drive.volume, guest.node))
-    .some((volume) => volume !== undefined && volume.data > 0);
+    .some((volume) => volume !== undefined && measureData(cluster, volume) > 0);
 }
 
 /** Throws if a resource needed to start the guest is missing. Checks run in the same order as in Proxmox. */

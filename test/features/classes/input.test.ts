@@ -19,8 +19,6 @@ it.each([
     {
       nodes: [],
       tags: [],
-      namePattern: '<class>-<n>',
-      students: 30,
       teacherMachine: true,
       start: false,
       allowFullClones: false,

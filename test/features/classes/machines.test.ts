@@ -15,6 +15,7 @@ const student: MachineRow = {
   baseVmid: 200,
   managed: true,
   assignedTo: null,
+  proxmoxUser: null,
   assignedAt: null,
   generation: 0,
   reservedVmid: null,

@@ -115,6 +115,13 @@ describe('a roster', () => {
   });
 });
 
+it('creates a class for 30 numbered students if there is no roster', async () => {
+  expect(await create('', { roster: undefined })).toMatchObject({
+    namePattern: '<class>-<n>',
+    settings: expect.stringContaining('"students":30'),
+  });
+});
+
 it('creates a class from the version that a channel points to', async () => {
   const { prisma } = room.store;
   const spec = JSON.stringify({

@@ -216,7 +216,7 @@ builder.prismaObjectFields('Class', (t) => ({
     resolve: ({ id }, _args, { prisma }) => readClassFailures(prisma, id),
   }),
   csv: t.string({
-    extensions: alsoReads('ClassMachine'),
+    extensions: alsoReads('ClassMachine', 'Cluster'),
     select: { id: true },
     description: 'The students and their VMs as CSV. Selecting this field queries Proxmox.',
     resolve: async ({ id }, _args, { prisma, loaders, response }) => {

@@ -12,6 +12,8 @@ const row: ClassRow = {
   name: 'Linux 101',
   teacher: 'ada',
   description: null,
+  ownerId: null,
+  owner: null,
   joinToken: null,
   joinExpiresAt: null,
   joinNeverExpires: false,
