@@ -98,7 +98,7 @@ describe('the CLI', () => {
       warnings: [],
     };
     const plans = [{ ...cluster, lines: [planLine] }];
-    const server = await startStubServer({ data: { replicate: { plans, userErrors: [] } } });
+    const server = await startStubServer({ data: { problems: [], replicate: { plans, userErrors: [] } } });
     try {
       const plan = await runAgainst(server, 'replicate', 'plan');
       expect(plan).toMatchObject({ code: 0, stderr: '' });
@@ -121,7 +121,7 @@ describe('the CLI', () => {
       warnings: [],
     };
     const plans = [{ ...cluster, lines: [{ ...planLine, sourceName: 'debian' }] }];
-    const server = await startStubServer({ data: { replicate: { plans, userErrors: [] } } });
+    const server = await startStubServer({ data: { problems: [], replicate: { plans, userErrors: [] } } });
     try {
       const { stdout } = await runAgainst(server, 'replicate', 'plan');
       expect(stdout).toMatch(/^lab: 1 blocked\n! blocked: debian \(9000\) on pve2: /);
@@ -132,7 +132,7 @@ describe('the CLI', () => {
 
   it('reports which fields are missing from a server response', async () => {
     const server = await startStubServer({
-      data: { replicate: { plans: [{ clusterId: 'lab' }], userErrors: [] } },
+      data: { problems: [], replicate: { plans: [{ clusterId: 'lab' }], userErrors: [] } },
     });
     try {
       const { code, stderr } = await runAgainst(server, 'replicate', 'plan');
