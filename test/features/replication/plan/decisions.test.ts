@@ -26,7 +26,14 @@ function planWith(
   const [planned] = planReplication(input(cluster(template({ vmid: 100, node: 'pve1' })))).steps;
   const steps: PlannedStep[] = step && planned ? [planned] : [];
   const placement = { ...place, sourceName: 'a', original: false, status: 'PLANNED', ...said } as const;
-  const nothing = { removals: [], updates: [], deferredRemovals: [], laterRemovals: [], warnings: [] };
+  const nothing = {
+    removals: [],
+    updates: [],
+    storageUse: [],
+    deferredRemovals: [],
+    laterRemovals: [],
+    warnings: [],
+  };
   return { clusterId: 'lab', placements: [placement], steps, ...nothing, ...plan };
 }
 
