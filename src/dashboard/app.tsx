@@ -14,6 +14,7 @@ import { ClusterPage } from './pages/clusters/cluster.tsx';
 import { ClustersPage } from './pages/clusters/clusters.tsx';
 import { FamiliesPage } from './pages/families/families.tsx';
 import { FamilyPage } from './pages/families/family.tsx';
+import { LinksPage } from './pages/links/links.tsx';
 import { OverviewPage } from './pages/overview/overview.tsx';
 import { RunPage } from './pages/runs/run.tsx';
 import { RunsPage } from './pages/runs/runs.tsx';
@@ -34,6 +35,7 @@ const pages: ReadonlyMap<string, ComponentType> = new Map([
   ['/templates/:clusterId/:vmid', TemplatePage],
   ['/runs', RunsPage],
   ['/runs/:id', RunPage],
+  ['/links', LinksPage],
   ['/clusters', ClustersPage],
   ['/clusters/:clusterId', ClusterPage],
   ['/families', FamiliesPage],

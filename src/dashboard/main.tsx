@@ -11,8 +11,6 @@ import './styles/parts.css';
 import './styles/page.css';
 import './styles/table.css';
 import './styles/pages.css';
-import './styles/overview.css';
-import './styles/runs.css';
 import './styles/forms.css';
 
 installLinkResolver();

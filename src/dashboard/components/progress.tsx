@@ -1,5 +1,6 @@
 import { now } from '../live/connection.ts';
 import type { RunRow } from '../live/fragments.ts';
+import { useClusterNames } from '../live/use-clusters.ts';
 import { runProgressTexts as texts, runStateTexts } from '../texts/runs.ts';
 import { outcomeLabels, runKindLabels } from '../texts/states.ts';
 import { formatBytes, formatDuration, formatRate } from './format.ts';
@@ -64,13 +65,14 @@ export function RunProgress({ run }: { run: RunRow }) {
 }
 
 export function RunCards({ runs }: { runs: readonly RunRow[] }) {
+  const names = useClusterNames();
   return (
     <div class="cards">
       {runs.map((run) => (
         <article key={run.id} class="card">
           <h3>
             <a href={`/runs/${run.databaseId}`}>{runKindLabels[run.kind]}</a>{' '}
-            <small>{texts.where(run.clusterId, run.databaseId)}</small>
+            <small>{texts.where(names[run.clusterId] ?? run.clusterId, run.databaseId)}</small>
           </h3>
           <RunProgress run={run} />
         </article>

@@ -17,3 +17,8 @@ export function patchActiveRuns(
   const newest = new Map([...before, ...runs.map((run) => [run.id, run] as const)]);
   return [...newest.values()].filter(({ status }) => status !== 'FINISHED');
 }
+
+/** Keeps a query result during progress events, and requests a refetch when a run finishes. */
+export function ignoreRunProgress<Data>(cached: Data, { runs }: Pick<Activity, 'runs'>): Data | undefined {
+  return runs.some(({ status }) => status === 'FINISHED') ? undefined : cached;
+}

@@ -11,6 +11,7 @@ export const clusterStatusLabels: Readonly<Record<ClusterRow['status'], string>>
 
 export const clustersTexts = {
   title: 'Clusters',
+  description: 'To add a cluster, run “hub init” on the server.',
   paused: 'Paused',
   noQuorum: 'No quorum',
   stale: 'Last scanned',
@@ -32,7 +33,10 @@ export const clusterTexts = {
   missing: 'Cluster not found',
   views: { state: 'State', policy: 'Replication policy' },
   viewsLabel: 'View',
+  summary: 'Summary',
+  replicate: 'Replicate now',
   scan: 'Scan now',
+  scanned: 'Scan finished.',
   pause: 'Pause replication',
   resume: 'Resume replication',
   pausedSince: 'Replication was paused',
@@ -96,6 +100,7 @@ export const linksTexts = {
   title: 'Links to other clusters',
   columns: {
     link: 'Link',
+    state: 'State',
     templates: 'Templates',
     copies: 'Copies on target',
     transfers: 'Active transfers',
@@ -104,6 +109,27 @@ export const linksTexts = {
   link: (from: string, to: string) => `${from} → ${to}`,
   all: 'All originals',
   plan: 'Preview transfers',
+  page: 'Links',
+  description: 'A link copies templates from one cluster to another.',
+  none: 'No links configured',
+  noneHint: 'Define a link in the clusters file, then edit its rules here.',
+  clusters: 'View clusters',
+  except: (included: string, excluded: string) => `${included} except ${excluded}`,
+  paused: 'Paused',
+  enabled: 'Enabled',
+  edit: 'Edit rules',
+  editHint: 'Rules saved here override the rules in the clusters file.',
+  save: 'Save rules',
+  saved: 'Link rules saved.',
+  reset: 'Reset rules',
+  resetWarning: 'The saved rules will be deleted. The link reverts to the rules in the clusters file.',
+  wasReset: 'Link rules reset.',
+  fields: {
+    paused: ['Pause transfers'],
+    storage: ['Storage mappings', 'Comma-separated source=target pairs, such as local-lvm=tank.'],
+    bridge: ['Bridge mappings', 'Comma-separated source=target pairs, such as vmbr0=vmbr1.'],
+    concurrency: ['Concurrent transfers'],
+  } as const,
 };
 
 export const findingsTexts = {
@@ -117,7 +143,7 @@ export const findingsTexts = {
 export const removalTexts = {
   title: 'Pending removals',
   review: 'Approve removals',
-  approve: 'Approve',
+  approve: 'Approve deletion',
   warning: 'Later replication runs will permanently delete these templates.',
   template: 'Template',
   node: 'Node',

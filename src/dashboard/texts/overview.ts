@@ -48,11 +48,18 @@ export const coverageTexts = {
 
 export const overviewTexts = {
   title: 'Overview',
-  placements: 'Placements by state',
+  statuses: { good: 'Healthy', busy: 'Pending', warn: 'Warnings', bad: 'Errors' },
+  figures: 'Key figures',
+  coverage: 'Coverage',
+  nodes: 'Nodes online',
+  failures: 'Failed runs (24 h)',
+  replicaStorage: 'Replica storage',
+  storage: 'Storage',
+  history: 'View run history',
   clusters: 'Clusters',
   attention: 'Needs attention',
   active: 'Active runs',
-  noActiveRuns: 'No active runs.',
+  noActiveRuns: 'No active runs',
   nextRun: 'Next replication check',
   changes: 'Recent changes',
   allChanges: 'All changes',
@@ -79,7 +86,38 @@ export const clusterCardTexts = {
 
 export const problemTexts = {
   count: (count: number) => `${pluralize(count, 'problem')} found.`,
-  more: (count: number) => `${formatNumber(count)} more not shown. Run "hub status" for the full list.`,
+  more: (count: number) => `Show more (${formatNumber(count)})`,
+  pending: (count: number) => pluralize(count, 'pending operation'),
+  none: 'No action is required',
+  templates: 'View templates',
+  links: {
+    runs: 'View run',
+    classes: 'View class',
+    link: 'View links',
+    family: 'View family',
+    cluster: 'View cluster',
+    template: 'View template',
+  },
+};
+
+export const chartTexts = {
+  segments: {
+    originals: 'Originals',
+    replicas: 'Replicas',
+    classes: 'Class templates',
+    other: 'Other data',
+    planned: 'Planned',
+  },
+  free: (free: string, capacity: string) => `${free} free of ${capacity}`,
+  noCapacity: 'Capacity unknown',
+  storageHint:
+    'Templates are counted at their provisioned size. On thin-provisioned storage, they may occupy less.',
+  throughput: 'Throughput',
+  period: 'Period',
+  periods: { day: '24 h', week: '7 d', month: '30 d' },
+  copied: 'Data copied',
+  runs: 'Finished runs',
+  figures: { bytesCopied: 'Total', succeeded: 'Succeeded', failed: 'Failed', cancelled: 'Cancelled' },
 };
 
 export const firstStepsTexts = {

@@ -28,8 +28,9 @@ export const runsTexts = {
   title: 'Runs',
   filters: { kind: 'Type', status: 'State' },
   active: 'Active runs',
-  noActiveRuns:
-    'No active runs. A run starts when replicas are missing or when you click Replicate on a template.',
+  noActiveRuns: 'No active runs',
+  replicate: 'Choose templates to replicate',
+  clear: 'Clear filters',
   finished: 'History',
   none: 'No finished runs yet.',
   noResults: 'No runs match the filters.',
@@ -38,7 +39,6 @@ export const runsTexts = {
     cluster: 'Cluster',
     trigger: 'Trigger',
     started: 'Started',
-    duration: 'Duration',
     steps: 'Steps',
     outcome: 'Outcome',
   },
@@ -51,7 +51,10 @@ export const runTexts = {
   quarter: (percent: number) => `${percent} percent`,
   missing: 'Run not found',
   all: 'All runs',
-  cancel: 'Cancel',
+  summary: 'Summary',
+  failedSteps: (names: readonly string[]) =>
+    `${pluralize(names.length, 'step')} failed: ${names.slice(0, 3).join(', ')}${names.length > 3 ? ', …' : ''}`,
+  cancel: 'Cancel run',
   retry: 'Retry',
   cluster: 'Cluster',
   class: 'Class',
@@ -68,7 +71,7 @@ export const runTexts = {
     node: 'Node',
     state: 'State',
     attempts: 'Failed attempts',
-    duration: 'Duration',
+    target: 'Target',
   },
   kinds: {
     REPLICA: 'replica',
@@ -82,14 +85,14 @@ export const runTexts = {
   method: (source: string | null, target: string) =>
     source === null || source === target ? target : `${source} → ${target}`,
   notBefore: 'Next attempt',
-  detail: 'Proxmox error details',
+  detail: 'Error details',
   noDetail: 'Proxmox returned no further details.',
   task: 'Proxmox task',
 };
 
 export const timelineTexts = {
   title: 'Timeline',
-  hint: (duration: string) => `Total time: ${duration}`,
+  legend: { good: 'Done', busy: 'Running', bad: 'Failed', cancelled: 'Cancelled' },
   step: (name: string, phase: string, after: string, duration: string) =>
     `${name}: ${phase}, started after ${after}, took ${duration}`,
 };
@@ -97,11 +100,14 @@ export const timelineTexts = {
 export const cancelTexts = {
   title: 'Cancel this run',
   start: 'Cancel run',
+  success: 'Cancellation requested.',
   description: (left: number) =>
     `${left > 0 ? `${pluralize(left, 'step')} left. ` : ''}Running tasks will be stopped and partially created guests will be deleted. Completed steps are not undone.`,
 };
 
 export const retryTexts = {
   title: 'Retry this run',
+  start: 'Retry run',
+  started: 'Retry started.',
   description: (count: number) => `A new run will retry ${pluralize(count, 'failed or cancelled step')}.`,
 };

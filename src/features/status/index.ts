@@ -6,3 +6,4 @@
 export { readClassFailures, type ClassFailure } from './class-failures.ts';
 export type { Problem } from './problem.ts';
 export { listProblems, problemModels } from './summary.ts';
+export { readRunHistory, readStorageUsage, type RunTotals, type StorageUsage } from './usage.ts';

@@ -26,6 +26,7 @@ import './runs/types.ts';
 import './server/activity.ts';
 import './server/types.ts';
 import './status/types.ts';
+import './status/usage.ts';
 import './templates/changes.ts';
 import './templates/filters.ts';
 import './templates/mutations.ts';

@@ -39,6 +39,8 @@ export const queries: Readonly<Record<string, RequestBuilder<string>>> = {
     `{ nodeDistribution(vmid: ${vmid}) { clusterId nodes { node name } otherClusters original ${templateFields} } }`,
   pendingRemovals: () => '{ pendingRemovals { clusterId name node } }',
   problems: () => '{ problems { kind code clusterId node vmid message remedy } }',
+  storageUsage: () => '{ storageUsage { clusterId originalBytes replicaBytes classBytes plannedBytes } }',
+  runHistory: () => '{ runHistory(since: "2026-01-01T00:00:00Z") { hour bytesCopied failed } }',
   placementCounts: () => '{ placementCounts { clusterId status count } }',
   replicationRun: ({ runId }) =>
     `{ replicationRun(databaseId: ${runId}) { clusterId steps { name } cluster { name } } }`,

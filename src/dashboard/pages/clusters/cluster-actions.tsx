@@ -1,7 +1,9 @@
+import { useState } from 'preact/hooks';
 import { ActionButton, userErrorFields } from '../../actions/action.tsx';
 import { send } from '../../live/client.ts';
 import { graphql } from '../../live/graphql.ts';
 import { clusterTexts as texts } from '../../texts/clusters.ts';
+import { ReplicateSheet } from '../templates/replica-sheets.tsx';
 import type { ClusterView } from './documents.ts';
 
 export const scanDocument = graphql(
@@ -48,8 +50,9 @@ interface ClusterActionsProps {
   onDone(): Promise<void>;
 }
 
-/** Renders the buttons that scan a cluster and pause or resume its replication. */
+/** Renders the buttons that scan a cluster and start, pause or resume its replication. */
 export function ClusterActions({ cluster, onDone }: ClusterActionsProps) {
+  const [isReplicating, setReplicating] = useState(false);
   const input = { clusterId: cluster.clusterId };
   const scan = async () => {
     const { scanCluster } = await send(scanDocument, { input });
@@ -67,11 +70,19 @@ export function ClusterActions({ cluster, onDone }: ClusterActionsProps) {
     return resumeReplication.userErrors;
   };
   return (
-    <div class="actions above">
-      <ActionButton action={scan}>{texts.scan}</ActionButton>
+    <>
+      <ActionButton action={scan} success={texts.scanned}>
+        {texts.scan}
+      </ActionButton>
       <ActionButton action={cluster.paused ? resume : pause} isPrimary={cluster.paused}>
         {cluster.paused ? texts.resume : texts.pause}
       </ActionButton>
-    </div>
+      {!cluster.paused && (
+        <button type="button" class="primary" onClick={() => setReplicating(true)}>
+          {texts.replicate}
+        </button>
+      )}
+      {isReplicating && <ReplicateSheet templates={[input]} onClose={() => setReplicating(false)} />}
+    </>
   );
 }

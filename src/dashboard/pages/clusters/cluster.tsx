@@ -1,21 +1,22 @@
 import { useRoute } from 'preact-iso/router';
 import { ClusterTags } from '../../components/cluster-tags.tsx';
+import { DataTable } from '../../components/data-table.tsx';
 import { Fact } from '../../components/fact.tsx';
 import { formatBytes, formatDuration, formatDateTime } from '../../components/format.ts';
 import { usePageTitle, useSearchParams } from '../../components/hooks.ts';
+import { Card, PageHeader } from '../../components/page.tsx';
+import { ProgressBar } from '../../components/progress.tsx';
 import { NotFound, QueryResult } from '../../components/query-result.tsx';
-import { ViewSwitcher } from '../../components/selectors.tsx';
-import { Table } from '../../components/table.tsx';
 import { Age, Duration } from '../../components/time.tsx';
 import { now } from '../../live/connection.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { clusterStatusLabels, clustersTexts, clusterTexts as texts } from '../../texts/clusters.ts';
 import { policyTexts } from '../../texts/policy.ts';
+import { Links } from '../links/links.tsx';
 import { ClusterActions } from './cluster-actions.tsx';
 import { clusterDocument, type ClusterView } from './documents.ts';
 import { Findings } from './findings.tsx';
-import { Links } from './links.tsx';
 import { PendingRemovals } from './pending-removals.tsx';
 import { PolicyEditor } from './policy-editor.tsx';
 
@@ -33,21 +34,21 @@ export function ClusterPage() {
           <NotFound text={texts.missing} />
         ) : (
           <>
-            <div class="heading">
-              <div class="tags">
-                <h1>{cluster.name}</h1>
-                <ClusterTags cluster={cluster} scanInterval={server.scanInterval} />
-              </div>
-              <ViewSwitcher
-                label={texts.viewsLabel}
-                views={texts.views}
-                view={view}
-                change={(name) => change({ view: name === 'state' ? undefined : name })}
-              />
-            </div>
-            {canActAs('OPERATOR') && cluster.configured && (
-              <ClusterActions cluster={cluster} onDone={result.refetch} />
-            )}
+            <PageHeader
+              title={cluster.name}
+              breadcrumbs={[{ name: clustersTexts.title, href: '/clusters' }]}
+              badges={<ClusterTags cluster={cluster} scanInterval={server.scanInterval} />}
+              actions={
+                canActAs('OPERATOR') &&
+                cluster.configured && <ClusterActions cluster={cluster} onDone={result.refetch} />
+              }
+              tabs={{
+                label: texts.viewsLabel,
+                views: texts.views,
+                view,
+                change: (name) => change({ view: name === 'state' ? undefined : name }),
+              }}
+            />
             {view === 'state' && <ClusterState cluster={cluster} />}
             {view === 'policy' && cluster.replicationPolicy === null && (
               <p class="empty">{policyTexts.none}</p>
@@ -75,19 +76,21 @@ function ClusterState({ cluster }: { cluster: ClusterView }) {
           {pausedBy !== null && texts.by(pausedBy)}. {texts.pausedHint}
         </p>
       )}
-      <Facts cluster={cluster} />
+      <div class="grid">
+        <Card title={texts.summary}>
+          <Facts cluster={cluster} />
+        </Card>
+        {canActAs('OPERATOR') && configured && <Findings clusterId={clusterId} />}
+      </div>
       <PendingRemovals clusterId={clusterId} />
-      <h2>{texts.nodes.title}</h2>
-      <Nodes nodes={cluster.nodes} />
-      <h2>{texts.storages.title}</h2>
-      {cluster.storages.length === 0 ? (
-        <p class="empty">{texts.noStorages}</p>
-      ) : (
+      <Card title={texts.nodes.title}>
+        <Nodes nodes={cluster.nodes} />
+      </Card>
+      <Card title={texts.storages.title}>
         <Storages storages={cluster.storages} />
-      )}
+      </Card>
       <Links clusterId={clusterId} />
       {leftoverGuests.length > 0 && <LeftoverGuests guests={leftoverGuests} />}
-      {canActAs('OPERATOR') && configured && <Findings clusterId={clusterId} />}
     </>
   );
 }
@@ -151,15 +154,16 @@ function formatShare(part: number | string | null, total: number | string | null
 function Nodes({ nodes }: Pick<ClusterView, 'nodes'>) {
   const names = texts.nodes;
   return (
-    <Table
+    <DataTable
       label={names.title}
       rows={nodes}
       getKey={({ id }) => id}
       columns={[
-        [names.name, ({ name }) => name],
-        [
-          names.state,
-          ({ state, lastErrorMessage }) => (
+        { name: names.name, value: ({ name }) => name },
+        {
+          name: names.state,
+          value: ({ state }) => state,
+          render: ({ state, lastErrorMessage }) => (
             <span>
               <span class={`tag ${{ ONLINE: 'good', OFFLINE: 'bad', UNKNOWN: '' }[state]}`}>
                 {texts.nodeStates[state]}
@@ -167,12 +171,23 @@ function Nodes({ nodes }: Pick<ClusterView, 'nodes'>) {
               {lastErrorMessage}
             </span>
           ),
-        ],
-        [clustersTexts.columns.version, ({ version }) => version],
-        [names.guests, ({ guests }) => guests],
-        [names.cpus, ({ cpus }) => cpus],
-        [names.memory, ({ memoryUsed, memoryTotal }) => formatShare(memoryUsed, memoryTotal)],
-        [names.seen, ({ lastSeenAt }) => <Age at={lastSeenAt} />],
+        },
+        { name: clustersTexts.columns.version, value: ({ version }) => version, isMinor: true },
+        { name: names.guests, value: ({ guests }) => guests, isNumeric: true },
+        { name: names.cpus, value: ({ cpus }) => cpus, isNumeric: true, isMinor: true },
+        {
+          name: names.memory,
+          value: ({ memoryUsed }) => Number(memoryUsed),
+          render: ({ memoryUsed, memoryTotal }) => formatShare(memoryUsed, memoryTotal),
+          isNumeric: true,
+          isMinor: true,
+        },
+        {
+          name: names.seen,
+          value: ({ lastSeenAt }) => lastSeenAt,
+          render: ({ lastSeenAt }) => <Age at={lastSeenAt} />,
+          isMinor: true,
+        },
       ]}
     />
   );
@@ -186,27 +201,38 @@ function Storages({ storages }: Pick<ClusterView, 'storages'>) {
     first ? { ...first, node: [first, ...others].map(({ node }) => node).join(', ') } : [],
   );
   return (
-    <Table
+    <DataTable
       label={names.title}
       rows={rows}
       getKey={({ node, name }) => `${node} ${name}`}
+      hasFilter={rows.length > 10}
+      empty={<p>{texts.noStorages}</p>}
       columns={[
-        [names.name, ({ name }) => name],
-        [names.node, ({ node }) => node],
-        [names.type, ({ type, shared }) => (shared ? `${type}, ${texts.shared}` : type)],
-        [names.free, ({ availableBytes, totalBytes }) => formatShare(availableBytes, totalBytes)],
-        [
-          names.full,
-          ({ node, name, availableBytes, totalBytes }) =>
+        { name: names.name, value: ({ name }) => name },
+        { name: names.node, value: ({ node }) => node },
+        {
+          name: names.type,
+          value: ({ type, shared }) => (shared ? `${type}, ${texts.shared}` : type),
+          isMinor: true,
+        },
+        {
+          name: names.free,
+          value: ({ availableBytes }) => Number(availableBytes),
+          render: ({ availableBytes, totalBytes }) => formatShare(availableBytes, totalBytes),
+          isNumeric: true,
+        },
+        {
+          name: names.full,
+          render: ({ node, name, availableBytes, totalBytes }) =>
             Number(totalBytes) > 0 && (
-              <progress
-                max={Number(totalBytes)}
-                value={Number(totalBytes) - Number(availableBytes)}
-                aria-label={`${names.full}: ${name}, ${node}`}
+              <ProgressBar
+                percent={100 - (Number(availableBytes) / Number(totalBytes)) * 100}
+                label={`${names.full}: ${name}, ${node}`}
               />
             ),
-        ],
-        [names.state, ({ active }) => (active ? texts.active : texts.inactive)],
+          isMinor: true,
+        },
+        { name: names.state, value: ({ active }) => (active ? texts.active : texts.inactive) },
       ]}
     />
   );
@@ -215,21 +241,20 @@ function Storages({ storages }: Pick<ClusterView, 'storages'>) {
 function LeftoverGuests({ guests }: { guests: ClusterView['leftoverGuests'] }) {
   const names = texts.leftover;
   return (
-    <>
-      <h2>{names.title}</h2>
+    <Card title={names.title}>
       <p>{names.hint}</p>
-      <Table
+      <DataTable
         label={names.title}
         rows={guests}
         getKey={({ vmid }) => vmid}
         columns={[
-          [names.name, ({ name, vmid }) => `${name} (${vmid})`],
-          [names.node, ({ node }) => node],
-          [names.role, ({ role }) => texts.leftoverRoles[role]],
-          [names.since, ({ since }) => <Age at={since} />],
-          [names.reason, ({ reason }) => reason ?? texts.pendingRemoval],
+          { name: names.name, value: ({ name, vmid }) => `${name} (${vmid})` },
+          { name: names.node, value: ({ node }) => node },
+          { name: names.role, value: ({ role }) => texts.leftoverRoles[role], isMinor: true },
+          { name: names.since, value: ({ since }) => since, render: ({ since }) => <Age at={since} /> },
+          { name: names.reason, value: ({ reason }) => reason ?? texts.pendingRemoval },
         ]}
       />
-    </>
+    </Card>
   );
 }

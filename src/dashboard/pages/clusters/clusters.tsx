@@ -1,7 +1,8 @@
 import { ClusterTags } from '../../components/cluster-tags.tsx';
+import { DataTable } from '../../components/data-table.tsx';
 import { usePageTitle } from '../../components/hooks.ts';
+import { PageHeader } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
-import { Table } from '../../components/table.tsx';
 import { Age } from '../../components/time.tsx';
 import { clusterFields } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
@@ -33,49 +34,66 @@ const clustersDocument = graphql(
 export function ClustersPage() {
   usePageTitle(texts.title);
   const result = useQuery(clustersDocument, {}, { kinds: ['clusters', 'templates'] });
+  const getCoverage = (id: string) =>
+    sumPlacements(result.data?.placementCounts.filter(({ clusterId }) => clusterId === id) ?? []);
   const names = texts.columns;
   return (
     <QueryResult result={result}>
-      {({ clusters, placementCounts, server }) =>
+      {({ clusters, server }) =>
         clusters.length === 0 ? (
           <FirstSteps />
         ) : (
           <>
-            <h1>{texts.title}</h1>
-            <Table
+            <PageHeader title={texts.title} description={texts.description} />
+            <DataTable
               label={texts.title}
               rows={clusters}
               getKey={({ id }) => id}
               columns={[
-                [
-                  names.name,
-                  ({ clusterId, name }) => <a href={`/clusters/${encodeURIComponent(clusterId)}`}>{name}</a>,
-                ],
-                [
-                  names.state,
-                  (cluster) => (
+                {
+                  name: names.name,
+                  value: ({ name }) => name,
+                  render: ({ clusterId, name }) => (
+                    <a href={`/clusters/${encodeURIComponent(clusterId)}`}>{name}</a>
+                  ),
+                },
+                {
+                  name: names.state,
+                  value: ({ status }) => status,
+                  render: (cluster) => (
                     <div>
                       <ClusterTags cluster={cluster} scanInterval={server.scanInterval} />
                       {cluster.status !== 'ONLINE' && <small>{cluster.lastErrorMessage}</small>}
                     </div>
                   ),
-                ],
-                [
-                  names.nodes,
-                  ({ nodes }) =>
+                },
+                {
+                  name: names.nodes,
+                  value: ({ nodes }) =>
                     texts.of(nodes.filter(({ state }) => state === 'ONLINE').length, nodes.length),
-                ],
-                [
-                  names.covered,
-                  (cluster) => {
-                    const group = placementCounts.filter(({ clusterId }) => clusterId === cluster.clusterId);
-                    const { covered, required } = sumPlacements(group);
+                  isNumeric: true,
+                },
+                {
+                  name: names.covered,
+                  value: ({ clusterId }) => {
+                    const { covered, required } = getCoverage(clusterId);
                     return texts.of(covered, required);
                   },
-                ],
-                [names.templates, ({ templateCount }) => templateCount],
-                [names.version, ({ version }) => version],
-                [names.scanned, ({ lastScanAt }) => <Age at={lastScanAt} fallback={texts.never} />],
+                  isNumeric: true,
+                },
+                {
+                  name: names.templates,
+                  value: ({ templateCount }) => templateCount,
+                  isNumeric: true,
+                  isMinor: true,
+                },
+                { name: names.version, value: ({ version }) => version, isMinor: true },
+                {
+                  name: names.scanned,
+                  value: ({ lastScanAt }) => lastScanAt,
+                  render: ({ lastScanAt }) => <Age at={lastScanAt} fallback={texts.never} />,
+                  isMinor: true,
+                },
               ]}
             />
           </>

@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
 import { ActionButton, userErrorFields } from '../../actions/action.tsx';
+import { Card } from '../../components/page.tsx';
 import { Snippet } from '../../components/snippet.tsx';
 import { send } from '../../live/client.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
@@ -39,8 +40,7 @@ export function Findings({ clusterId }: { clusterId: string }) {
   const bad = findings?.filter(({ level }) => level !== 'OK') ?? [];
   const good = findings?.filter(({ level }) => level === 'OK') ?? [];
   return (
-    <section>
-      <h2>{texts.title}</h2>
+    <Card title={texts.title}>
       <p>{texts.hint}</p>
       <div class="actions above">
         <ActionButton action={diagnose}>{texts.start}</ActionButton>
@@ -60,7 +60,7 @@ export function Findings({ clusterId }: { clusterId: string }) {
           </details>
         )}
       </div>
-    </section>
+    </Card>
   );
 }
 

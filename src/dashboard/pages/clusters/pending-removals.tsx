@@ -1,7 +1,8 @@
 import { useState } from 'preact/hooks';
 import { userErrorFields } from '../../actions/action.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
-import { Table } from '../../components/table.tsx';
+import { DataTable } from '../../components/data-table.tsx';
+import { Card } from '../../components/page.tsx';
 import { send } from '../../live/client.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
@@ -52,8 +53,7 @@ export function PendingRemovals({ clusterId }: { clusterId: string }) {
     return approveRemovals.userErrors;
   };
   return (
-    <>
-      <h2>{texts.title}</h2>
+    <Card title={texts.title}>
       {canActAs('ADMIN') && waiting.length > 0 && (
         <div class="actions above">
           <button type="button" onClick={() => setReviewed(waiting)}>
@@ -66,29 +66,31 @@ export function PendingRemovals({ clusterId }: { clusterId: string }) {
         <FormSheet
           title={texts.review}
           start={texts.approve}
-          isDestructive
+          warning={texts.warning}
           action={() => approve(reviewed.map(({ vmid }) => vmid))}
           onClose={() => setReviewed(undefined)}
         >
-          <p>{texts.warning}</p>
           <RemovalTable removals={reviewed} />
         </FormSheet>
       )}
-    </>
+    </Card>
   );
 }
 
 function RemovalTable({ removals }: { removals: Removals }) {
   return (
-    <Table
+    <DataTable
       label={texts.title}
       rows={removals}
       getKey={({ vmid }) => vmid}
       columns={[
-        [texts.template, ({ name, vmid }) => `${name} (${vmid})`],
-        [texts.node, ({ node }) => node],
-        [texts.kind, ({ cause }) => (cause === 'RETIRED_ORIGINAL' ? texts.original : texts.copy)],
-        [texts.reason, ({ reason }) => reason ?? texts.allowed],
+        { name: texts.template, value: ({ name, vmid }) => `${name} (${vmid})` },
+        { name: texts.node, value: ({ node }) => node },
+        {
+          name: texts.kind,
+          value: ({ cause }) => (cause === 'RETIRED_ORIGINAL' ? texts.original : texts.copy),
+        },
+        { name: texts.reason, value: ({ reason }) => reason ?? texts.allowed },
       ]}
     />
   );

@@ -67,8 +67,9 @@ export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
       <div>
         <p>{texts.sources[policy.source]}</p>
         <FieldErrorsContext.Provider value={after.errors}>
-          <fieldset disabled={!mayEdit}>
+          <fieldset class="policy-groups" disabled={!mayEdit}>
             <PolicyFields
+              isPausedByPolicy={policy.paused}
               cluster={cluster}
               form={edited?.form ?? toForm(policy)}
               change={(form) => setEdited({ form, base: edited?.base ?? policy })}
@@ -87,7 +88,12 @@ export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
             <p class="notice warn">{texts.editConflict}</p>
           )}
           <div class="actions">
-            <ActionButton action={save} isPrimary isDisabled={!isChanged || after.errors.length > 0}>
+            <ActionButton
+              action={save}
+              success={texts.saved}
+              isPrimary
+              isDisabled={!isChanged || after.errors.length > 0}
+            >
               {texts.save}
             </ActionButton>
             {isChanged && (

@@ -6,82 +6,198 @@ import {
   TextField,
   type FieldBinding,
 } from '../../actions/fields.tsx';
+import { parseList } from '../../actions/input-parsers.ts';
+import { Card } from '../../components/page.tsx';
+import { graphql } from '../../live/graphql.ts';
+import { useQuery } from '../../live/queries.ts';
 import { policyChoices as choices, policyFieldTexts, policyTexts as texts } from '../../texts/policy.ts';
 import type { ClusterView } from './documents.ts';
-import type { Policy, PolicyForm } from './policy-form.ts';
+import type { Policy, PolicyForm, SelectionForm } from './policy-form.ts';
+import './clusters.css';
 
 interface PolicyFieldsProps {
-  readonly cluster: Pick<ClusterView, 'nodes' | 'storages'>;
+  readonly cluster: Pick<ClusterView, 'clusterId' | 'nodes' | 'storages'>;
+  /** Whether the saved policy sets `paused`. Otherwise, the page header has the only pause control. */
+  readonly isPausedByPolicy: boolean;
   readonly form: PolicyForm;
   change(form: PolicyForm): void;
 }
 
 const zones = Intl.supportedValuesOf('timeZone');
 
-export function PolicyFields({ cluster, form, change }: PolicyFieldsProps) {
+export function PolicyFields({ cluster, isPausedByPolicy, form, change }: PolicyFieldsProps) {
   const bind = bindForm(form, change, policyFieldTexts);
-  const selector = (prefix: 'templates.include' | 'templates.exclude') => (
-    <div class="columns">
-      <TextField {...bind(`${prefix}.names`)} />
-      <TextField {...bind(`${prefix}.tags`)} />
-      <TextField {...bind(`${prefix}.pools`)} />
-      <TextField {...bind(`${prefix}.vmids`)} />
-    </div>
-  );
+  const merge = (values: Partial<PolicyForm>) => change({ ...form, ...values });
+  const nodes = cluster.nodes.map(({ name }) => name);
   return (
     <>
-      <h2>{texts.groups.scope}</h2>
+      <Card title={texts.groups.scope}>
+        {isPausedByPolicy && <CheckField {...bind('paused')} />}
+        <div class="columns">
+          <SelectField {...bind('mode')} labels={choices.mode} />
+          <SelectField {...bind('nodes.include')} labels={choices.nodes} />
+        </div>
+        {form['nodes.include'] === 'LISTED' && (
+          <NamesField {...bind('nodes.include.names')} prompt={texts.addNode} names={nodes} />
+        )}
+        <NamesField {...bind('nodes.exclude')} prompt={texts.addNode} names={nodes} />
+        <SelectionFields clusterId={cluster.clusterId} form={form} change={merge} />
+      </Card>
+      <Card title={texts.groups.when}>
+        <ScheduleFields form={form} change={merge} />
+      </Card>
+      <details class="card">
+        <summary>{texts.groups.replicas}</summary>
+        <StorageField {...bind('storage')} cluster={cluster} />
+        <div class="columns">
+          <TextField {...bind('namePattern')} />
+          <TextField {...bind('pool')} />
+          <TextField {...bind('vmidRange.first')} inputMode="numeric" />
+          <TextField {...bind('vmidRange.last')} inputMode="numeric" />
+        </div>
+        <div class="columns">
+          <SelectField {...bind('tags')} labels={choices.tags} />
+          {form.tags !== 'AS_COPIED' && <TextField {...bind('tags.add')} />}
+          {form.tags === 'FOLLOW' && <TextField {...bind('tags.remove')} />}
+        </div>
+      </details>
+      <details class="card">
+        <summary>{texts.groups.limits}</summary>
+        <div class="columns">
+          <TextField {...bind('limits.perCluster')} inputMode="numeric" />
+          <TextField {...bind('limits.perSource')} inputMode="numeric" />
+          <TextField {...bind('limits.perTarget')} inputMode="numeric" />
+          <TextField {...bind('limits.perStorage')} inputMode="numeric" />
+        </div>
+      </details>
+      <details class="card">
+        <summary>{texts.groups.rules}</summary>
+        <div class="columns">
+          <SelectField {...bind('outdated')} labels={choices.outdated} />
+          <SelectField {...bind('orphans')} labels={choices.orphans} />
+          <SelectField {...bind('sharedStorage')} labels={choices.sharedStorage} />
+          <SelectField {...bind('fullCloneOnly')} labels={choices.fullCloneOnly} />
+          <SelectField {...bind('sameName')} labels={choices.sameName} />
+          <TextField {...bind('reservePercent')} inputMode="numeric" />
+          <TextField {...bind('overcommit')} inputMode="decimal" />
+        </div>
+      </details>
+    </>
+  );
+}
+
+interface FormPartProps<Form> {
+  readonly form: Form;
+  change(form: Form): void;
+}
+
+const namesDocument = graphql(`
+  query OriginalNames($clusterId: String!) {
+    templates(
+      first: 100
+      orderBy: [{ field: NAME, direction: ASC }]
+      where: {
+        clusterId: { eq: $clusterId }
+        isReplica: { eq: false }
+        isClassTemplate: { eq: false }
+        state: { ne: MISSING }
+      }
+    ) {
+      nodes {
+        name
+      }
+    }
+  }
+`);
+
+/** Renders the fields that include and exclude the templates of a cluster. */
+export function SelectionFields({
+  clusterId,
+  form,
+  change,
+}: FormPartProps<SelectionForm> & { clusterId: string }) {
+  const bind = bindForm(form, change, policyFieldTexts);
+  const { data } = useQuery(namesDocument, { clusterId }, { kinds: [] });
+  const names = data?.templates.nodes.map(({ name }) => name) ?? [];
+  const renderSelector = (prefix: 'templates.include' | 'templates.exclude') => {
+    const fields = [bind(`${prefix}.tags`), bind(`${prefix}.pools`), bind(`${prefix}.vmids`)];
+    return (
+      <>
+        <NamesField {...bind(`${prefix}.names`)} prompt={texts.addTemplate} names={names} />
+        <details class="more-criteria">
+          <summary>
+            {texts.criteria[prefix]}{' '}
+            <strong>{fields.flatMap(({ value }) => parseList(value)).join(', ')}</strong>
+          </summary>
+          <div class="columns">
+            {fields.map((field) => (
+              <TextField key={field.name} {...field} />
+            ))}
+          </div>
+        </details>
+      </>
+    );
+  };
+  return (
+    <>
+      <SelectField {...bind('templates.include')} labels={choices.templates} />
+      {form['templates.include'] === 'LISTED' && renderSelector('templates.include')}
+      {renderSelector('templates.exclude')}
+    </>
+  );
+}
+
+type ScheduleForm = Pick<PolicyForm, 'schedule' | 'timezone' | 'bandwidthLimit' | 'quietHours'>;
+
+/** Renders the fields that control when and how fast templates are copied. */
+export function ScheduleFields({ form, change }: FormPartProps<ScheduleForm>) {
+  const bind = bindForm(form, change, policyFieldTexts);
+  return (
+    <>
+      <PickerField {...bind('schedule')} prompt={texts.presets} options={choices.schedule} />
       <div class="columns">
-        <SelectField {...bind('mode')} labels={choices.mode} />
-        <CheckField {...bind('paused')} />
-        <SelectField {...bind('templates.include')} labels={choices.templates} />
-      </div>
-      {form['templates.include'] === 'LISTED' && selector('templates.include')}
-      <h3>{texts.groups.except}</h3>
-      {selector('templates.exclude')}
-      <div class="columns">
-        <SelectField {...bind('nodes.include')} labels={choices.nodes} />
-        {form['nodes.include'] === 'LISTED' && <TextField {...bind('nodes.include.names')} />}
-        <TextField {...bind('nodes.exclude')} />
-      </div>
-      <h2>{texts.groups.replicas}</h2>
-      <StorageField {...bind('storage')} cluster={cluster} />
-      <div class="columns">
-        <TextField {...bind('namePattern')} />
-        <TextField {...bind('pool')} />
-        <TextField {...bind('vmidRange.first')} inputMode="numeric" />
-        <TextField {...bind('vmidRange.last')} inputMode="numeric" />
-      </div>
-      <div class="columns">
-        <SelectField {...bind('tags')} labels={choices.tags} />
-        {form.tags !== 'AS_COPIED' && <TextField {...bind('tags.add')} />}
-        {form.tags === 'FOLLOW' && <TextField {...bind('tags.remove')} />}
-      </div>
-      <h2>{texts.groups.limits}</h2>
-      <div class="columns">
-        <TextField {...bind('limits.perCluster')} inputMode="numeric" />
-        <TextField {...bind('limits.perSource')} inputMode="numeric" />
-        <TextField {...bind('limits.perTarget')} inputMode="numeric" />
-        <TextField {...bind('limits.perStorage')} inputMode="numeric" />
-        <TextField {...bind('bandwidthLimit')} inputMode="numeric" />
-      </div>
-      <h2>{texts.groups.when}</h2>
-      <div class="columns">
-        <TextField {...bind('schedule')} />
         <TextField {...bind('timezone')} choices={zones} />
+        <TextField {...bind('bandwidthLimit')} inputMode="decimal" />
       </div>
       <QuietHoursField {...bind('quietHours')} />
-      <h2>{texts.groups.rules}</h2>
-      <div class="columns">
-        <SelectField {...bind('outdated')} labels={choices.outdated} />
-        <SelectField {...bind('orphans')} labels={choices.orphans} />
-        <SelectField {...bind('sharedStorage')} labels={choices.sharedStorage} />
-        <SelectField {...bind('fullCloneOnly')} labels={choices.fullCloneOnly} />
-        <SelectField {...bind('sameName')} labels={choices.sameName} />
-        <TextField {...bind('reservePercent')} inputMode="numeric" />
-        <TextField {...bind('overcommit')} inputMode="decimal" />
-      </div>
     </>
+  );
+}
+
+interface PickerFieldProps extends FieldBinding<string> {
+  readonly prompt: string;
+  /** Maps the label of each option to the field value that it sets. */
+  readonly options: Readonly<Record<string, string>>;
+}
+
+/** Renders a text field with a dropdown that fills it in. */
+function PickerField({ prompt, options, ...field }: PickerFieldProps) {
+  return (
+    <div class="picker">
+      <TextField {...field} />
+      <select
+        aria-label={prompt}
+        value=""
+        onChange={({ currentTarget }) => field.change(options[currentTarget.value] ?? field.value)}
+      >
+        <option value="">{prompt}</option>
+        {Object.keys(options).map((label) => (
+          <option key={label}>{label}</option>
+        ))}
+      </select>
+    </div>
+  );
+}
+
+/** Renders a list of name patterns with a dropdown that appends an existing name. */
+function NamesField({ names, ...field }: Omit<PickerFieldProps, 'options'> & { names: readonly string[] }) {
+  const listed = parseList(field.value);
+  const unlisted = names.filter((name) => !listed.includes(name));
+  return (
+    <PickerField
+      {...field}
+      options={Object.fromEntries(unlisted.map((name) => [name, [...listed, name].join(', ')]))}
+    />
   );
 }
 

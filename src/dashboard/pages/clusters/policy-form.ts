@@ -121,19 +121,10 @@ export type PolicyForm = ReturnType<typeof toForm>;
 /** Converts a policy to form values. */
 export function toForm(policy: Policy) {
   const { templates, nodes, tags, vmidRange, limits } = policy;
-  const { include, exclude } = templates;
   return {
     paused: policy.paused,
     mode: policy.mode,
-    'templates.include': include === null ? 'ALL' : 'LISTED',
-    'templates.include.names': formatList(include?.names),
-    'templates.include.tags': formatList(include?.tags),
-    'templates.include.pools': formatList(include?.pools),
-    'templates.include.vmids': formatList(include?.vmids),
-    'templates.exclude.names': formatList(exclude.names),
-    'templates.exclude.tags': formatList(exclude.tags),
-    'templates.exclude.pools': formatList(exclude.pools),
-    'templates.exclude.vmids': formatList(exclude.vmids),
+    ...toSelectionForm(templates),
     'nodes.include': nodes.include === null ? 'ALL' : 'LISTED',
     'nodes.include.names': formatList(nodes.include),
     'nodes.exclude': formatList(nodes.exclude),
@@ -145,7 +136,7 @@ export function toForm(policy: Policy) {
     'tags.remove': formatList(tags?.remove),
     'vmidRange.first': formatNumber(vmidRange?.first),
     'vmidRange.last': formatNumber(vmidRange?.last),
-    bandwidthLimit: formatNumber(policy.bandwidthLimit),
+    bandwidthLimit: formatBandwidth(policy.bandwidthLimit),
     'limits.perSource': formatNumber(limits.perSource),
     'limits.perTarget': formatNumber(limits.perTarget),
     'limits.perStorage': formatNumber(limits.perStorage),
@@ -168,10 +159,7 @@ export function toInput(form: PolicyForm): PolicyInput {
   return {
     paused: form.paused,
     mode: form.mode,
-    templates: {
-      include: form['templates.include'] === 'ALL' ? null : readSelector(form, 'templates.include'),
-      exclude: readSelector(form, 'templates.exclude'),
-    },
+    templates: readSelection(form),
     nodes: {
       include: form['nodes.include'] === 'ALL' ? null : parseList(form['nodes.include.names']),
       exclude: parseList(form['nodes.exclude']),
@@ -188,7 +176,7 @@ export function toInput(form: PolicyForm): PolicyInput {
             remove: parseList(form['tags.remove']),
           },
     vmidRange: parseVmidRange(form['vmidRange.first'], form['vmidRange.last']),
-    bandwidthLimit: readOptional(form.bandwidthLimit, parseInteger),
+    bandwidthLimit: parseBandwidth(form.bandwidthLimit),
     limits: {
       perSource: readOptional(form['limits.perSource'], parseInteger),
       perTarget: readOptional(form['limits.perTarget'], parseInteger),
@@ -223,7 +211,41 @@ export function toFile({ storage, ...policy }: PolicyInput): string {
   return JSON.stringify({ ...policy, storage: choices }, replacer, 2);
 }
 
-function readSelector(form: PolicyForm, prefix: 'templates.include' | 'templates.exclude'): Selector {
+/** The form values that select templates, in a policy or in the rules of a link. */
+export type SelectionForm = ReturnType<typeof toSelectionForm>;
+
+export function toSelectionForm({ include, exclude }: Policy['templates']) {
+  return {
+    'templates.include': include === null ? 'ALL' : 'LISTED',
+    'templates.include.names': formatList(include?.names),
+    'templates.include.tags': formatList(include?.tags),
+    'templates.include.pools': formatList(include?.pools),
+    'templates.include.vmids': formatList(include?.vmids),
+    'templates.exclude.names': formatList(exclude.names),
+    'templates.exclude.tags': formatList(exclude.tags),
+    'templates.exclude.pools': formatList(exclude.pools),
+    'templates.exclude.vmids': formatList(exclude.vmids),
+  } as const;
+}
+
+export function readSelection(form: SelectionForm): Policy['templates'] {
+  return {
+    include: form['templates.include'] === 'ALL' ? null : readSelector(form, 'templates.include'),
+    exclude: readSelector(form, 'templates.exclude'),
+  };
+}
+
+/** Converts KiB/s to MiB/s, with enough decimals to convert back without loss. */
+export function formatBandwidth(limit: number | null): string {
+  return limit === null ? '' : String(Number((limit / 1024).toFixed(4)));
+}
+
+/** Converts MiB/s to KiB/s. Invalid text becomes -1, which the server rejects. */
+export function parseBandwidth(text: string): number | null {
+  return readOptional(text, (value) => Math.round(Number(value) * 1024) || -1);
+}
+
+function readSelector(form: SelectionForm, prefix: 'templates.include' | 'templates.exclude'): Selector {
   return {
     names: parseList(form[`${prefix}.names`]),
     tags: parseList(form[`${prefix}.tags`]),

@@ -1,5 +1,9 @@
+import { useComputed } from '@preact/signals';
+import { RefreshCw } from 'lucide-preact';
+import { useEffect } from 'preact/hooks';
 import { ChangeLine } from '../../components/change-line.tsx';
 import { usePageTitle } from '../../components/hooks.ts';
+import { Card, EmptyState } from '../../components/page.tsx';
 import { RunCards } from '../../components/progress.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Age } from '../../components/time.tsx';
@@ -8,9 +12,12 @@ import { changeFields, clusterFields, type ChangeRow } from '../../live/fragment
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { overviewTexts as texts } from '../../texts/overview.ts';
+import { StorageBars, ThroughputCard } from './charts.tsx';
 import { ClusterCard } from './cluster-card.tsx';
 import { FirstSteps } from './first-steps.tsx';
-import { problemFields, Summary } from './summary.tsx';
+import { ProblemsCard, Tiles, problemFields, Summary } from './summary.tsx';
+import { storageDocument } from './usage.ts';
+import './overview.css';
 
 const overviewDocument = graphql(
   `
@@ -50,6 +57,9 @@ export function OverviewPage() {
     {},
     { kinds: ['clusters', 'templates', 'changes', 'classes', 'families'] },
   );
+  // A run can fail without changing a template.
+  const activeCount = useComputed(() => activeRuns.state.value.data?.length).value;
+  useEffect(() => void state.refetch(), [activeCount]);
   return (
     <QueryResult result={state}>
       {(overview) =>
@@ -61,9 +71,21 @@ export function OverviewPage() {
 
 function OverviewContent({ overview }: { overview: Overview }) {
   const { clusters, placementCounts, server, templateChanges } = overview;
+  const storage = useQuery(storageDocument, {}, { kinds: ['clusters', 'templates'] });
   return (
     <>
       <Summary clusters={clusters} counts={placementCounts} problems={overview.problems} />
+      <Tiles clusters={clusters} counts={placementCounts} storage={storage.data} />
+      <div class="grid">
+        <ProblemsCard clusters={clusters} problems={overview.problems} />
+        <ActiveRuns nextRunAt={server.nextRunAt} />
+      </div>
+      <div class="grid">
+        <Card title={texts.storage}>
+          <QueryResult result={storage}>{(data) => <StorageBars data={data} />}</QueryResult>
+        </Card>
+        <ThroughputCard />
+      </div>
       <section aria-labelledby="clusters">
         <h2 id="clusters">{texts.clusters}</h2>
         <div class="cards">
@@ -77,7 +99,6 @@ function OverviewContent({ overview }: { overview: Overview }) {
           ))}
         </div>
       </section>
-      <ActiveRuns nextRunAt={server.nextRunAt} />
       <RecentChanges changes={templateChanges.nodes} />
     </>
   );
@@ -86,32 +107,37 @@ function OverviewContent({ overview }: { overview: Overview }) {
 function ActiveRuns({ nextRunAt }: { nextRunAt: string | null }) {
   const { state, refetch } = activeRuns;
   return (
-    <section aria-labelledby="active">
-      <h2 id="active">{texts.active}</h2>
+    <Card title={texts.active} class="active-runs">
       <QueryResult result={{ ...state.value, refetch }}>
         {(runs) =>
           runs.length > 0 ? (
             <RunCards runs={runs} />
           ) : (
-            <p>
-              {texts.noActiveRuns}{' '}
+            <EmptyState
+              title={texts.noActiveRuns}
+              icon={RefreshCw}
+              action={
+                <a class="button" href="/runs">
+                  {texts.history}
+                </a>
+              }
+            >
               {nextRunAt !== null && (
                 <small>
                   {texts.nextRun}: <Age at={nextRunAt} />
                 </small>
               )}
-            </p>
+            </EmptyState>
           )
         }
       </QueryResult>
-    </section>
+    </Card>
   );
 }
 
 function RecentChanges({ changes }: { changes: readonly ChangeRow[] }) {
   return (
-    <section aria-labelledby="changes">
-      <h2 id="changes">{texts.changes}</h2>
+    <Card title={texts.changes} actions={<a href="/changes">{texts.allChanges}</a>}>
       {changes.length === 0 && <p>{texts.noChanges}</p>}
       <ol class="lines timeline">
         {changes.map((change) => (
@@ -123,7 +149,6 @@ function RecentChanges({ changes }: { changes: readonly ChangeRow[] }) {
           </li>
         ))}
       </ol>
-      {changes.length > 0 && <a href="/changes">{texts.allChanges}</a>}
-    </section>
+    </Card>
   );
 }

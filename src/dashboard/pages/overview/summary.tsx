@@ -1,10 +1,15 @@
-import { formatNumber } from '../../components/format.ts';
+import { CircleCheck } from 'lucide-preact';
+import { useState } from 'preact/hooks';
+import { formatBytes } from '../../components/format.ts';
+import { Card, EmptyState, PageHeader } from '../../components/page.tsx';
 import { StateIcon } from '../../components/state-icon.tsx';
-import type { ClusterRow, PlacementStatus } from '../../live/fragments.ts';
+import { activeRuns } from '../../live/active-runs.ts';
+import type { ClusterRow } from '../../live/fragments.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { overviewTexts as texts, problemTexts } from '../../texts/overview.ts';
-import { placementLabels } from '../../texts/states.ts';
+import { useRunHistory } from './charts.tsx';
 import { describeCoverage, sumPlacements, type PlacementCount } from './coverage.ts';
+import { sum, type StorageData } from './usage.ts';
 
 export const problemFields = graphql(`
   fragment ProblemRow on Problem {
@@ -13,18 +18,21 @@ export const problemFields = graphql(`
     severity
     subject
     clusterId
+    vmid
     message
     remedy
   }
 `);
 
+type Problem = ResultOf<typeof problemFields>;
+
 interface SummaryProps {
   readonly clusters: readonly ClusterRow[];
   readonly counts: readonly PlacementCount[];
-  readonly problems: readonly ResultOf<typeof problemFields>[];
+  readonly problems: readonly Problem[];
 }
 
-/** Renders the placement counts and the server's status summary. */
+/** Renders the page header with the overall status. */
 export function Summary({ clusters, counts, problems }: SummaryProps) {
   const blockers = problems.filter(
     ({ kind, code, subject }) => code === 'NODE_OFFLINE' || (kind === 'BLOCKED' && subject === 'replicas'),
@@ -35,47 +43,51 @@ export function Summary({ clusters, counts, problems }: SummaryProps) {
     blockerCodes: new Set(blockers.map(({ code }) => code)),
   });
   const isHealthy = coverage.isHealthy && problems.length === 0;
+  const hasErrors = problems.some(({ severity }) => severity === 'ERROR');
+  const hasWarnings = problems.some(({ severity }) => severity === 'WARNING');
+  const status = isHealthy ? 'good' : hasErrors ? 'bad' : hasWarnings ? 'warn' : 'busy';
   return (
-    <>
-      <h1 class="hidden">{texts.title}</h1>
-      <p class={isHealthy ? 'headline good' : 'headline warn'}>
-        <StateIcon state={isHealthy ? 'PRESENT' : 'ORPHANED'} />{' '}
-        {coverage.isHealthy && !isHealthy ? problemTexts.count(problems.length) : coverage.sentence}
-      </p>
-      <StatusTiles counts={sumPlacements(counts).counts} />
-      {problems.length > 0 && <ProblemList problems={problems} />}
-    </>
+    <PageHeader
+      title={texts.title}
+      badges={<span class={`tag ${status}`}>{texts.statuses[status]}</span>}
+      description={coverage.isHealthy && !isHealthy ? problemTexts.count(problems.length) : coverage.sentence}
+    />
   );
 }
 
-const tileOrder = [
-  'PRESENT',
-  'SHARED',
-  'IN_PROGRESS',
-  'WAITING',
-  'MISSING',
-  'OUTDATED',
-  'FAILED',
-  'BLOCKED',
-  'UNKNOWN',
-  'ORPHANED',
-  'EXCLUDED',
-] as const satisfies readonly PlacementStatus[];
-
-/** Shows a tile for each status, with the number of placements and a link to the matching templates. */
-function StatusTiles({ counts }: { counts: ReadonlyMap<PlacementStatus, number> }) {
-  const states = tileOrder.filter((status) => counts.has(status));
-  if (states.length === 0) return null;
+/** Shows the key figures. A figure that has not loaded is shown as a dash. */
+export function Tiles({
+  clusters,
+  counts,
+  storage,
+}: Omit<SummaryProps, 'problems'> & { storage?: StorageData }) {
+  const { covered, required } = sumPlacements(counts);
+  const nodes = clusters.flatMap((cluster) =>
+    cluster.nodes.map(({ state }) => cluster.status !== 'UNREACHABLE' && state === 'ONLINE'),
+  );
+  const online = nodes.filter(Boolean).length;
+  const history = useRunHistory('day').result.data?.runHistory;
+  const failures = history && sum(history.map(({ failed }) => failed));
+  const replicaSize = storage && formatBytes(sum(storage.storageUsage.map((usage) => usage.replicaBytes)));
+  const coverage = required > 0 ? `${Math.floor((covered * 100) / required)} %` : undefined;
+  const tiles = [
+    { name: texts.coverage, href: '/templates', value: coverage, color: covered < required ? 'warn' : '' },
+    {
+      name: texts.nodes,
+      href: '/clusters',
+      value: `${online} / ${nodes.length}`,
+      color: online < nodes.length ? 'warn' : '',
+    },
+    { name: texts.active, href: '/runs', value: activeRuns.state.value.data?.length },
+    { name: texts.failures, href: '/runs?status=FINISHED', value: failures, color: failures ? 'bad' : '' },
+    { name: texts.replicaStorage, href: '/templates?view=list', value: replicaSize },
+  ];
   return (
-    <ul class="tiles" aria-label={texts.placements}>
-      {states.map((status) => (
-        <li key={status}>
-          {/* Orphaned replicas do not appear in the matrix. */}
-          <a href={status === 'ORPHANED' ? '/templates?view=list' : `/templates?state=${status}`}>
-            <strong>{formatNumber(counts.get(status) ?? 0)}</strong>
-            <span>
-              <StateIcon state={status} /> {placementLabels[status]}
-            </span>
+    <ul class="key-figures" aria-label={texts.figures}>
+      {tiles.map(({ name, href, value, color }) => (
+        <li key={name} class={color}>
+          <a class="card" href={href}>
+            <small>{name}</small> <strong>{value ?? '–'}</strong>
           </a>
         </li>
       ))}
@@ -83,22 +95,65 @@ function StatusTiles({ counts }: { counts: ReadonlyMap<PlacementStatus, number> 
   );
 }
 
-const maxProblems = 10;
-const severityIcons = { ERROR: 'FAILED', WARNING: 'BLOCKED', INFO: 'WAITING' } as const;
+const pageSize = 5;
 
-function ProblemList({ problems }: Pick<SummaryProps, 'problems'>) {
+/** Lists the problems that need action, each with its remedy. Pending operations are only counted. */
+export function ProblemsCard({ clusters, problems }: Omit<SummaryProps, 'counts'>) {
+  const [limit, setLimit] = useState(pageSize);
+  const urgent = problems.filter(({ severity }) => severity !== 'INFO');
+  const pending = problems.length - urgent.length;
   return (
-    <section aria-labelledby="attention">
-      <h2 id="attention">{texts.attention}</h2>
-      <ul class="lines card">
-        {problems.slice(0, maxProblems).map(({ severity, clusterId, subject, message, remedy }) => (
-          <li key={`${clusterId} ${message}`}>
-            <StateIcon state={severityIcons[severity]} /> {message} <small>{clusterId ?? subject}</small>{' '}
-            {remedy !== null && severity !== 'INFO' && <code>{remedy}</code>}
-          </li>
-        ))}
-        {problems.length > maxProblems && <li>{problemTexts.more(problems.length - maxProblems)}</li>}
+    <Card title={texts.attention} actions={pending > 0 && <small>{problemTexts.pending(pending)}</small>}>
+      {urgent.length === 0 && (
+        <EmptyState
+          title={problemTexts.none}
+          icon={CircleCheck}
+          action={
+            <a class="button" href="/templates">
+              {problemTexts.templates}
+            </a>
+          }
+        />
+      )}
+      <ul class="problems">
+        {urgent.slice(0, limit).map((problem) => {
+          const { severity, clusterId, message, remedy } = problem;
+          const { href, label } = locateProblem(problem);
+          return (
+            <li key={`${clusterId} ${message}`}>
+              <StateIcon state={severity === 'ERROR' ? 'FAILED' : 'BLOCKED'} />
+              <div>
+                <div>{message}</div>
+                <small>{clusters.find((cluster) => cluster.clusterId === clusterId)?.name}</small>{' '}
+                {remedy !== null && <code>{remedy}</code>}
+              </div>
+              <a class="button" href={href}>
+                {label}
+              </a>
+            </li>
+          );
+        })}
       </ul>
-    </section>
+      {urgent.length > limit && (
+        <button type="button" onClick={() => setLimit(limit * pageSize)}>
+          {problemTexts.more(urgent.length - limit)}
+        </button>
+      )}
+    </Card>
   );
+}
+
+/** Returns a link to the page on which a problem can be resolved. */
+function locateProblem({ subject, clusterId, vmid, remedy }: Problem): { href: string; label: string } {
+  const { links } = problemTexts;
+  // The remedy of a run or class problem ends with the database ID.
+  if (subject === 'runs' || subject === 'classes')
+    return { href: `/${subject}/${remedy?.match(/ (\d+)$/)?.[1] ?? ''}`, label: links[subject] };
+  if (subject === 'link') return { href: '/links', label: links.link };
+  if (clusterId === null || subject.startsWith('family '))
+    return { href: `/families/${encodeURIComponent(subject.split(' ')[1] ?? '')}`, label: links.family };
+  const cluster = encodeURIComponent(clusterId);
+  if (vmid === null || subject === 'removals' || subject === 'leftovers')
+    return { href: `/clusters/${cluster}`, label: links.cluster };
+  return { href: `/templates/${cluster}/${vmid}`, label: links.template };
 }

@@ -63,3 +63,26 @@ export function canRetry(
   const isRetryable = run.status === 'FINISHED' && countRetryableSteps(run.steps) > 0;
   return isRetryable && hasRole(removalKinds.includes(run.kind) ? 'ADMIN' : 'OPERATOR');
 }
+
+const phaseRanks: Partial<Record<StepRow['phase'], number>> = {
+  FAILED: 0,
+  PLANNED: 2,
+  CANCELLED: 3,
+  DONE: 4,
+};
+
+/** Returns a sort key that puts failed steps first, followed by active steps. */
+export function rankStep({ phase }: Pick<StepRow, 'phase'>): number {
+  return phaseRanks[phase] ?? 1;
+}
+
+/** Groups the failed steps whose errors differ only in the guest's name and VMID, largest group first. */
+export function groupFailures<Step extends Pick<StepRow, 'phase' | 'name' | 'vmid' | 'errorMessage'>>(
+  steps: readonly Step[],
+): Step[][] {
+  const failed = steps.filter(({ phase, errorMessage }) => phase === 'FAILED' && errorMessage !== null);
+  const groups = Map.groupBy(failed, ({ errorMessage, name, vmid }) =>
+    errorMessage?.replaceAll(name, '').replaceAll(String(vmid), ''),
+  );
+  return [...groups.values()].sort((a, b) => b.length - a.length);
+}

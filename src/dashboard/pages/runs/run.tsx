@@ -2,22 +2,34 @@ import { useRoute } from 'preact-iso/router';
 import { useState } from 'preact/hooks';
 import { userErrorFields } from '../../actions/action.tsx';
 import { parseInteger } from '../../actions/input-parsers.ts';
-import { ActionSheet, type ActionRequest, type ActionResult } from '../../actions/sheets.tsx';
+import { FormSheet } from '../../actions/sheets.tsx';
 import { Fact } from '../../components/fact.tsx';
 import { formatBytes } from '../../components/format.ts';
 import { usePageTitle } from '../../components/hooks.ts';
+import { Card, PageHeader } from '../../components/page.tsx';
 import { RunProgress, RunState } from '../../components/progress.tsx';
 import { NotFound, QueryResult } from '../../components/query-result.tsx';
+import { Advice } from '../../components/snippet.tsx';
 import { Age, Duration } from '../../components/time.tsx';
+import { showToast } from '../../components/toasts.tsx';
 import { send } from '../../live/client.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
-import { cancelTexts, retryTexts, runProgressTexts, runTexts as texts } from '../../texts/runs.ts';
+import { useClusterNames } from '../../live/use-clusters.ts';
+import { runsTexts, cancelTexts, retryTexts, runProgressTexts, runTexts as texts } from '../../texts/runs.ts';
 import { outcomeLabels, runKindLabels, triggerLabels } from '../../texts/states.ts';
-import { canRetry, countRetryableSteps, patchRun, runDocument, type RunView } from './run-model.ts';
+import {
+  groupFailures,
+  canRetry,
+  countRetryableSteps,
+  patchRun,
+  runDocument,
+  type RunView,
+} from './run-model.ts';
 import { StepTable } from './step-table.tsx';
 import { StepTimeline } from './timeline.tsx';
+import './runs.css';
 
 /** Shows the progress, timeline and steps of a run. */
 export function RunPage() {
@@ -45,28 +57,46 @@ function RunNotFound() {
 
 function RunDetails({ run }: { run: RunView }) {
   const title = texts.title(runKindLabels[run.kind], run.databaseId);
-  usePageTitle(title);
   return (
     <>
-      <div class="heading">
-        <h1>
-          {title} <RunState run={run} />
-        </h1>
-        <RunActions run={run} />
-      </div>
+      <PageHeader
+        title={title}
+        breadcrumbs={[{ name: runsTexts.title, href: '/runs' }]}
+        badges={<RunState run={run} />}
+        actions={<RunActions run={run} />}
+      />
       <Announcement run={run} />
-      {run.status !== 'FINISHED' && <RunProgress run={run} />}
-      {run.errorMessage !== null && <p class="notice bad">{run.errorMessage}</p>}
-      <RunFacts run={run} />
+      <Failures run={run} />
+      <Card title={texts.summary}>
+        {run.status !== 'FINISHED' && <RunProgress run={run} />}
+        <RunFacts run={run} />
+      </Card>
       <StepTimeline run={run} steps={run.steps} />
-      <section aria-labelledby="steps">
-        <h2 id="steps">{texts.steps}</h2>
+      <Card title={texts.steps}>
         {run.steps.length > 0 ? (
           <StepTable steps={run.steps} />
         ) : (
-          <p class="empty">{run.status === 'FINISHED' ? texts.hadNoSteps : texts.noSteps}</p>
+          <p>{run.status === 'FINISHED' ? texts.hadNoSteps : texts.noSteps}</p>
         )}
-      </section>
+      </Card>
+    </>
+  );
+}
+
+/** Shows the error of the run, and each distinct error of its steps once. */
+function Failures({ run: { errorMessage, steps } }: { run: RunView }) {
+  const isRunError =
+    errorMessage !== null &&
+    steps.every((step) => step.phase !== 'FAILED' || step.errorMessage !== errorMessage);
+  return (
+    <>
+      {isRunError && <p class="notice bad">{errorMessage}</p>}
+      {groupFailures(steps).map((group) => (
+        <div key={group[0]?.id} class="notice bad">
+          <strong>{texts.failedSteps(group.map(({ name }) => name))}</strong>
+          <Advice message={group[0]?.errorMessage ?? ''} />
+        </div>
+      ))}
     </>
   );
 }
@@ -83,10 +113,11 @@ function Announcement({ run: { percent, outcome } }: { run: RunView }) {
 }
 
 function RunFacts({ run }: { run: RunView }) {
+  const names = useClusterNames();
   return (
     <dl class="facts">
       <Fact name={texts.cluster}>
-        <a href={`/clusters/${encodeURIComponent(run.clusterId)}`}>{run.clusterId}</a>
+        <a href={`/clusters/${encodeURIComponent(run.clusterId)}`}>{names[run.clusterId] ?? run.clusterId}</a>
       </Fact>
       {run.class && (
         <Fact name={texts.class}>
@@ -173,39 +204,27 @@ interface RunSheetProps {
   onClose(): void;
 }
 
-/** Placeholder preview result for the cancel and retry mutations, which have no dry run. */
-const emptyResult = { userErrors: [], plan: undefined };
-
 function CancelSheet({ run, onClose }: RunSheetProps) {
-  const submit = async ({ dryRun }: ActionRequest): Promise<ActionResult<undefined>> => {
-    if (dryRun) return emptyResult;
-    const { cancelReplicationRun } = await send(cancelDocument, { id: run.id });
-    return { ...emptyResult, ...cancelReplicationRun };
-  };
+  const cancel = async () => (await send(cancelDocument, { id: run.id })).cancelReplicationRun.userErrors;
   return (
-    <ActionSheet
-      title={cancelTexts.title}
-      start={cancelTexts.start}
-      isDestructive
-      submit={submit}
-      describe={() => <p>{cancelTexts.description(run.stepsTotal - run.stepsDone - run.stepsFailed)}</p>}
+    <FormSheet
+      {...cancelTexts}
+      warning={cancelTexts.description(run.stepsTotal - run.stepsDone - run.stepsFailed)}
+      action={cancel}
       onClose={onClose}
     />
   );
 }
 
 function RetrySheet({ run, onClose }: RunSheetProps) {
-  const submit = async ({ dryRun }: ActionRequest): Promise<ActionResult<undefined>> => {
-    if (dryRun) return emptyResult;
+  const retry = async () => {
     const { userErrors, run: next } = (await send(retryDocument, { id: run.id })).retryReplicationRun;
-    return { ...emptyResult, userErrors, runNumber: next?.databaseId };
+    if (next) showToast(retryTexts.started, next.databaseId);
+    return userErrors;
   };
   return (
-    <ActionSheet
-      title={retryTexts.title}
-      submit={submit}
-      describe={() => <p>{retryTexts.description(countRetryableSteps(run.steps))}</p>}
-      onClose={onClose}
-    />
+    <FormSheet {...retryTexts} action={retry} onClose={onClose}>
+      <p>{retryTexts.description(countRetryableSteps(run.steps))}</p>
+    </FormSheet>
   );
 }

@@ -1,28 +1,31 @@
+import { RefreshCw } from 'lucide-preact';
 import { isOption } from '../../actions/input-parsers.ts';
-import { usePageTitle, useSearchParams } from '../../components/hooks.ts';
+import { DataTable } from '../../components/data-table.tsx';
+import { useSearchParams } from '../../components/hooks.ts';
+import { Card, EmptyState, PageHeader } from '../../components/page.tsx';
 import { Pager, usePagination } from '../../components/pager.tsx';
 import { RunCards, RunState } from '../../components/progress.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { FilterSelect, ClusterFilter } from '../../components/selectors.tsx';
-import { Table } from '../../components/table.tsx';
-import { Age, Duration } from '../../components/time.tsx';
+import { Age } from '../../components/time.tsx';
 import { activeRuns } from '../../live/active-runs.ts';
-import type { Activity } from '../../live/activity.ts';
 import { runFields, type RunRow } from '../../live/fragments.ts';
-import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { graphql } from '../../live/graphql.ts';
+import { ignoreRunProgress } from '../../live/patch-runs.ts';
 import { useQuery } from '../../live/queries.ts';
+import { useClusterNames } from '../../live/use-clusters.ts';
 import { runProgressTexts, runStateTexts, runsTexts as texts } from '../../texts/runs.ts';
 import { runKindLabels, triggerLabels } from '../../texts/states.ts';
+import { durationColumn } from './step-table.tsx';
 
 /** Lists active and finished runs. */
 export function RunsPage() {
-  usePageTitle(texts.title);
   const [query, change] = useSearchParams();
   const filter = readRunFilter(query);
   const { cluster, kind, status } = filter;
   return (
     <>
-      <h1>{texts.title}</h1>
+      <PageHeader title={texts.title} />
       <search class="filters">
         <ClusterFilter value={cluster} change={(cluster) => change({ cluster })} />
         <FilterSelect
@@ -39,19 +42,23 @@ export function RunsPage() {
         />
       </search>
       {status !== 'FINISHED' && (
-        <section aria-labelledby="active">
-          <h2 id="active">{texts.active}</h2>
+        <Card title={texts.active} class="active-runs">
           <QueryResult result={{ ...activeRuns.state.value, refetch: activeRuns.refetch }}>
             {(runs) => {
               const shown = runs.filter((run) => matchesRun(run, filter));
               return shown.length === 0 ? (
-                <p class="empty">{texts.noActiveRuns}</p>
+                <EmptyState
+                  title={texts.noActiveRuns}
+                  icon={RefreshCw}
+                  action={<ReplicateLink />}
+                  docs="guides/replication-policies.md"
+                />
               ) : (
                 <RunCards runs={shown} />
               );
             }}
           </QueryResult>
-        </section>
+        </Card>
       )}
       {(status === undefined || status === 'FINISHED') && <FinishedRuns cluster={cluster} kind={kind} />}
     </>
@@ -76,19 +83,27 @@ const finishedRunsDocument = graphql(
   [runFields],
 );
 
-type FinishedRunsData = ResultOf<typeof finishedRunsDocument>;
-
 function FinishedRuns({ cluster, kind }: Pick<RunFilter, 'cluster' | 'kind'>) {
   const pagination = usePagination(`${cluster} ${kind}`);
   const variables = { after: pagination.after, clusterId: cluster ?? null, kind: kind ?? null };
-  const result = useQuery(finishedRunsDocument, variables, { kinds: ['runs'], patch: patchFinishedRuns });
+  const result = useQuery(finishedRunsDocument, variables, { kinds: ['runs'], patch: ignoreRunProgress });
   return (
-    <section aria-labelledby="finished">
-      <h2 id="finished">{texts.finished}</h2>
+    <Card title={texts.finished}>
       <QueryResult result={result}>
         {({ replicationRuns: page }) =>
           page.totalCount === 0 ? (
-            <p class="empty">{(cluster ?? kind) ? texts.noResults : texts.none}</p>
+            <EmptyState
+              title={(cluster ?? kind) ? texts.noResults : texts.none}
+              action={
+                (cluster ?? kind) ? (
+                  <a class="button" href="/runs">
+                    {texts.clear}
+                  </a>
+                ) : (
+                  <ReplicateLink />
+                )
+              }
+            />
           ) : (
             <>
               <RunTable runs={page.nodes} />
@@ -97,41 +112,52 @@ function FinishedRuns({ cluster, kind }: Pick<RunFilter, 'cluster' | 'kind'>) {
           )
         }
       </QueryResult>
-    </section>
+    </Card>
   );
 }
 
-/** Ignores progress events and requests a refetch only when a run finishes. */
-function patchFinishedRuns(cached: FinishedRunsData, { runs }: Activity): FinishedRunsData | undefined {
-  return runs.some(({ status }) => status === 'FINISHED') ? undefined : cached;
+function ReplicateLink() {
+  return (
+    <a class="button" href="/templates">
+      {texts.replicate}
+    </a>
+  );
 }
 
 export function RunTable({ runs }: { runs: readonly RunRow[] }) {
   const { columns } = texts;
+  const names = useClusterNames();
   return (
-    <Table
+    <DataTable<RunRow>
       label={texts.finished}
       rows={runs}
       getKey={({ id }) => id}
       columns={[
-        [
-          columns.run,
-          ({ kind, databaseId }) => (
+        {
+          name: columns.run,
+          value: ({ databaseId }) => databaseId,
+          render: ({ kind, databaseId }) => (
             <span>
               <a href={`/runs/${databaseId}`}>{runKindLabels[kind]}</a>{' '}
               <small>{texts.number(databaseId)}</small>
             </span>
           ),
-        ],
-        [columns.cluster, ({ clusterId }) => clusterId],
-        [columns.trigger, ({ trigger }) => triggerLabels[trigger]],
-        [columns.started, ({ startedAt }) => <Age at={startedAt} fallback={texts.neverStarted} />],
-        [
-          columns.duration,
-          ({ startedAt, finishedAt }) => startedAt !== null && <Duration from={startedAt} to={finishedAt} />,
-        ],
-        [columns.steps, runProgressTexts.steps],
-        [columns.outcome, (run) => <RunState run={run} />],
+        },
+        { name: columns.outcome, value: ({ outcome }) => outcome, render: (run) => <RunState run={run} /> },
+        { name: columns.cluster, value: ({ clusterId }) => names[clusterId] ?? clusterId },
+        { name: columns.trigger, value: ({ trigger }) => triggerLabels[trigger], isMinor: true },
+        {
+          name: columns.started,
+          value: ({ startedAt }) => startedAt,
+          render: ({ startedAt }) => <Age at={startedAt} fallback={texts.neverStarted} />,
+        },
+        {
+          name: columns.steps,
+          value: ({ stepsTotal }) => stepsTotal,
+          render: runProgressTexts.steps,
+          isMinor: true,
+        },
+        durationColumn,
       ]}
     />
   );

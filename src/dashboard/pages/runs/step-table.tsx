@@ -1,16 +1,17 @@
 import { useState } from 'preact/hooks';
+import { DataTable, type Column } from '../../components/data-table.tsx';
 import { useMonotonicPercent } from '../../components/hooks.ts';
 import { memo } from '../../components/memo.tsx';
 import { ProgressBar, TransferStats } from '../../components/progress.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Snippet } from '../../components/snippet.tsx';
-import { Table } from '../../components/table.tsx';
 import { Age, Duration } from '../../components/time.tsx';
 import type { StepRow } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { runTexts as texts } from '../../texts/runs.ts';
 import { phaseLabels } from '../../texts/states.ts';
+import { rankStep } from './run-model.ts';
 
 const detailDocument = graphql(`
   query StepDetail($id: ID!) {
@@ -27,13 +28,11 @@ function StepError({ step: { id, errorMessage, phase } }: { step: StepRow }) {
   const [isOpen, setOpen] = useState(false);
   if (errorMessage === null) return null;
   return (
-    <div class={phase === 'FAILED' ? 'notice bad' : 'notice warn'}>
-      {errorMessage}
-      <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-        <summary>{texts.detail}</summary>
-        {isOpen && <ErrorDetail id={id} />}
-      </details>
-    </div>
+    <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>{phase === 'FAILED' ? texts.detail : errorMessage}</summary>
+      {isOpen && phase === 'FAILED' && <p class="notice bad">{errorMessage}</p>}
+      {isOpen && <ErrorDetail id={id} />}
+    </details>
   );
 }
 
@@ -56,38 +55,45 @@ const tagClasses: Partial<Record<StepRow['phase'], string>> = {
   CANCELLED: '',
 };
 
+/** The table column for the duration of a run or step. */
+export const durationColumn: Column<Pick<StepRow, 'startedAt' | 'finishedAt'>> = {
+  name: texts.duration,
+  value: ({ startedAt, finishedAt }) =>
+    startedAt === null || finishedAt === null ? null : Date.parse(finishedAt) - Date.parse(startedAt),
+  render: ({ startedAt, finishedAt }) => startedAt !== null && <Duration from={startedAt} to={finishedAt} />,
+  isNumeric: true,
+  isMinor: true,
+};
+
 /** Lists the steps of a run with their progress and errors. */
 export function StepTable({ steps }: { steps: readonly StepRow[] }) {
   const { columns } = texts;
   return (
-    <Table
+    <DataTable<StepRow>
       label={texts.steps}
       rows={steps}
       getKey={({ id }) => id}
+      sort={{ column: columns.state }}
+      hasFilter={steps.length > 10}
       columns={[
-        [
-          columns.guest,
-          ({ name, vmid, kind }) => (
+        {
+          name: columns.guest,
+          value: ({ name, vmid }) => `${name} ${vmid ?? ''}`,
+          render: ({ name, vmid, kind }) => (
             <span>
               {name} <small>{[vmid, texts.kinds[kind]].filter(Boolean).join(', ')}</small>
             </span>
           ),
-        ],
-        [
-          columns.node,
-          ({ sourceNode, targetNode, targetStorage, remoteNode, remoteClusterId }) => (
-            <span>
-              {texts.method(sourceNode, remoteNode ?? targetNode)}{' '}
-              <small>{remoteClusterId ?? targetStorage}</small>
-            </span>
-          ),
-        ],
-        [columns.state, (step) => <StepState step={step} />],
-        [columns.attempts, ({ attempts }) => attempts > 0 && attempts],
-        [
-          columns.duration,
-          ({ startedAt, finishedAt }) => startedAt !== null && <Duration from={startedAt} to={finishedAt} />,
-        ],
+        },
+        {
+          name: columns.node,
+          value: ({ sourceNode, targetNode, remoteNode }) =>
+            texts.method(sourceNode, remoteNode ?? targetNode),
+        },
+        { name: columns.target, value: (step) => step.remoteClusterId ?? step.targetStorage, isMinor: true },
+        { name: columns.state, value: rankStep, render: (step) => <StepState step={step} /> },
+        { name: columns.attempts, value: ({ attempts }) => attempts, isNumeric: true, isMinor: true },
+        durationColumn,
       ]}
     />
   );

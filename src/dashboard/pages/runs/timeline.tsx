@@ -1,4 +1,7 @@
+import { scaleUtc } from 'd3-scale';
+import { Legend } from '../../components/chart.tsx';
 import { formatDuration } from '../../components/format.ts';
+import { Card } from '../../components/page.tsx';
 import { now } from '../../live/connection.ts';
 import type { RunRow, StepRow } from '../../live/fragments.ts';
 import { timelineTexts as texts } from '../../texts/runs.ts';
@@ -15,22 +18,44 @@ export function StepTimeline({ run: { startedAt, finishedAt }, steps }: StepTime
   const from = Date.parse(startedAt);
   const to = finishedAt === null ? now.value : Date.parse(finishedAt);
   return (
-    <section aria-labelledby="strip">
-      <h2 id="strip">{texts.title}</h2>
+    <Card
+      title={texts.title}
+      actions={<Legend items={Object.entries(texts.legend).map(([color, label]) => ({ color, label }))} />}
+    >
       <ul class="strip">
         {arrangeLanes(steps, { from, to }).map(({ node, lines, segments }) => (
           <li key={node}>
             <span>{node}</span>
-            <ul style={{ blockSize: `${lines * 1.25}rem` }}>
+            <ul style={{ blockSize: `${lines * 1.5}rem` }}>
               {segments.map((segment) => (
                 <SegmentBar key={segment.step.id} segment={segment} from={from} to={to} />
               ))}
             </ul>
           </li>
         ))}
+        <TimeAxis duration={to - from} />
       </ul>
-      <p class="figures">{texts.hint(formatDuration(to - from))}</p>
-    </section>
+    </Card>
+  );
+}
+
+/** Renders the time since the start of the run. `duration` is in milliseconds. */
+function TimeAxis({ duration }: { duration: number }) {
+  const scale = scaleUtc([0, Math.max(1, duration)], [0, 100]);
+  const ticks = scale
+    .ticks(4)
+    .map(Number)
+    .filter((tick) => tick % 1000 === 0 && scale(tick) < 90);
+  return (
+    <li aria-hidden="true">
+      <div class="time-axis">
+        {ticks.map((tick) => (
+          <small key={tick} style={{ insetInlineStart: `${scale(tick)}%` }}>
+            {formatDuration(tick)}
+          </small>
+        ))}
+      </div>
+    </li>
   );
 }
 
@@ -48,10 +73,11 @@ function SegmentBar({ segment, from, to }: { segment: Segment<StepRow>; from: nu
   const position = {
     insetInlineStart: `${start}%`,
     inlineSize: `${length}%`,
-    insetBlockStart: `${line * 1.25}rem`,
+    insetBlockStart: `${line * 1.5}rem`,
   };
   return (
     <li class={getPhaseClass(phase)} style={position} title={summary}>
+      <span aria-hidden="true">{name}</span>
       <span class="hidden">{summary}</span>
     </li>
   );

@@ -4,7 +4,6 @@ import { CheckField } from '../../actions/fields.tsx';
 import { ActionSheet, type ActionRequest, type ActionResult } from '../../actions/sheets.tsx';
 import { Lines, planFields, PlanLines } from '../../components/plan-lines.tsx';
 import { send } from '../../live/client.ts';
-import type { TemplateRow } from '../../live/fragments.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { planTexts } from '../../texts/plan.ts';
 import { removeTexts, replicateTexts as texts } from '../../texts/templates.ts';
@@ -31,7 +30,8 @@ const replicateDocument = graphql(
 type Plans = NonNullable<ResultOf<typeof replicateDocument>['replicate']['plans']>;
 
 interface ReplicateSheetProps {
-  readonly templates: readonly Pick<TemplateRow, 'vmid' | 'clusterId'>[];
+  /** An entry without a VMID selects every template that the cluster's policy includes. */
+  readonly templates: readonly { readonly clusterId: string | null; readonly vmid?: number }[];
   /** The node to replicate to. If omitted, the replication policy selects the nodes. */
   readonly node?: string;
   onClose(): void;
@@ -43,9 +43,11 @@ export function ReplicateSheet({ templates, node, onClose }: ReplicateSheetProps
     const clusters = Map.groupBy(templates, ({ clusterId }) => clusterId);
     const results = await Promise.all(
       [...clusters].map(([clusterId, group]) => {
-        const vmids = group.map(({ vmid }) => vmid);
+        const vmids = group.flatMap(({ vmid }) => vmid ?? []);
         const selection =
-          node === undefined ? { vmids } : { placements: vmids.map((vmid) => ({ vmid, node })) };
+          node === undefined
+            ? { vmids: vmids.length === group.length ? vmids : null }
+            : { placements: vmids.map((vmid) => ({ vmid, node })) };
         const key = `${idempotencyKey} ${clusterId}`;
         const input = { clusterId, ...selection, retry: true, dryRun, idempotencyKey: dryRun ? null : key };
         return send(replicateDocument, { input });

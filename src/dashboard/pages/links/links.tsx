@@ -1,0 +1,237 @@
+import { ArrowLeftRight } from 'lucide-preact';
+import { useState } from 'preact/hooks';
+import { userErrorFields, UserErrors } from '../../actions/action.tsx';
+import { usePreview } from '../../actions/use-preview.ts';
+import { DataTable } from '../../components/data-table.tsx';
+import { formatBytes } from '../../components/format.ts';
+import { Card, EmptyState, PageHeader } from '../../components/page.tsx';
+import { Lines } from '../../components/plan-lines.tsx';
+import { QueryResult } from '../../components/query-result.tsx';
+import { Sheet } from '../../components/sheet.tsx';
+import { Advice } from '../../components/snippet.tsx';
+import { send } from '../../live/client.ts';
+import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { useQuery } from '../../live/queries.ts';
+import { canActAs } from '../../live/session.ts';
+import { useClusterNames } from '../../live/use-clusters.ts';
+import { linksTexts as texts } from '../../texts/clusters.ts';
+import { planTexts } from '../../texts/plan.ts';
+import { policyTexts } from '../../texts/policy.ts';
+import { ruleFields } from './rules-form.ts';
+import { EditRulesSheet, ResetRulesSheet, type LinkSheetProps } from './rules-sheets.tsx';
+
+const linksDocument = graphql(
+  `
+    query Links {
+      links {
+        fromClusterId
+        toClusterId
+        storedAt
+        ...LinkRules
+        copies {
+          id
+        }
+        transfers {
+          id
+          name
+          percent
+          run {
+            databaseId
+          }
+        }
+      }
+    }
+  `,
+  [ruleFields],
+);
+
+type Link = ResultOf<typeof linksDocument>['links'][number];
+
+const useLinks = () => useQuery(linksDocument, {}, { kinds: ['clusters', 'runs', 'templates'] });
+
+/** Lists all links and lets an administrator edit their rules. */
+export function LinksPage() {
+  const result = useLinks();
+  return (
+    <>
+      <PageHeader title={texts.page} description={texts.description} />
+      <QueryResult result={result}>
+        {({ links }) =>
+          links.length > 0 ? (
+            <LinkTable links={links} />
+          ) : (
+            <EmptyState
+              title={texts.none}
+              icon={ArrowLeftRight}
+              docs="guides/cross-cluster-replication.md"
+              action={
+                <a class="button" href="/clusters">
+                  {texts.clusters}
+                </a>
+              }
+            >
+              {texts.noneHint}
+            </EmptyState>
+          )
+        }
+      </QueryResult>
+    </>
+  );
+}
+
+/** Lists the links to and from a cluster. */
+export function Links({ clusterId }: { clusterId: string }) {
+  const links = useLinks().data?.links.filter((link) =>
+    [link.fromClusterId, link.toClusterId].includes(clusterId),
+  );
+  if (!links?.length) return null;
+  return (
+    <Card title={texts.title}>
+      <LinkTable links={links} />
+    </Card>
+  );
+}
+
+const sheets = { plan: PlanSheet, edit: EditRulesSheet, reset: ResetRulesSheet };
+
+function LinkTable({ links }: { links: readonly Link[] }) {
+  const [opened, setOpened] = useState<{ link: Link; action: keyof typeof sheets }>();
+  const clusters = useClusterNames();
+  const formatLink = ({ fromClusterId: from, toClusterId: to }: Link) =>
+    texts.link(clusters[from] ?? from, clusters[to] ?? to);
+  const renderButton = (link: Link, action: keyof typeof sheets) => (
+    <button type="button" onClick={() => setOpened({ link, action })}>
+      {texts[action]}
+    </button>
+  );
+  const OpenedSheet = opened && sheets[opened.action];
+  const names = texts.columns;
+  return (
+    <>
+      <DataTable
+        label={texts.title}
+        rows={links}
+        getKey={(link) => `${link.fromClusterId} ${link.toClusterId}`}
+        columns={[
+          { name: names.link, value: formatLink },
+          {
+            name: names.state,
+            value: ({ paused }) => Number(paused),
+            render: ({ paused }) => (
+              <span class={paused ? 'tag warn' : 'tag'}>{paused ? texts.paused : texts.enabled}</span>
+            ),
+          },
+          { name: names.templates, value: formatSelection },
+          { name: names.copies, value: ({ copies }) => copies.length, isNumeric: true, isMinor: true },
+          { name: names.transfers, render: renderTransfers },
+          {
+            name: names.next,
+            isActions: true,
+            render: (link) => (
+              <div class="actions">
+                {canActAs('OPERATOR') && renderButton(link, 'plan')}
+                {canActAs('ADMIN') && renderButton(link, 'edit')}
+                {canActAs('ADMIN') && link.storedAt !== null && renderButton(link, 'reset')}
+              </div>
+            ),
+          },
+        ]}
+      />
+      {OpenedSheet && (
+        <OpenedSheet
+          link={opened.link}
+          title={formatLink(opened.link)}
+          onClose={() => setOpened(undefined)}
+        />
+      )}
+    </>
+  );
+}
+
+function formatSelection({ templates: { include, exclude } }: Link): string {
+  const included = include ? formatSelector(include) : texts.all;
+  const excluded = formatSelector(exclude);
+  return excluded ? texts.except(included, excluded) : included;
+}
+
+function formatSelector({ names, tags, pools, vmids }: Link['templates']['exclude']): string {
+  return [...names, ...tags, ...pools, ...vmids].join(', ');
+}
+
+function renderTransfers({ transfers }: Link) {
+  if (transfers.length === 0) return null;
+  return (
+    <ul class="lines">
+      {transfers.map(({ id, name, percent, run }) => (
+        <li key={id}>
+          <a href={`/runs/${run.databaseId}`}>{name}</a> {percent} %
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+const planLinksDocument = graphql(
+  `
+    mutation PlanLinks($input: PlanLinksInput!) {
+      planLinks(input: $input) {
+        plans {
+          errorMessage
+          lines {
+            sourceName
+            bytes
+            reason
+          }
+        }
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  [userErrorFields],
+);
+
+type LinkClusters = Pick<Link, 'fromClusterId' | 'toClusterId'>;
+
+/** Previews the planned and blocked transfers of a link. Computing the plan contacts both clusters. */
+function PlanSheet({ link, title, onClose }: LinkSheetProps) {
+  const { fromClusterId, toClusterId } = link;
+  const { plan, errors, isLoading } = usePreview(
+    { fromClusterId, toClusterId },
+    { load: fetchPlan, delay: 0 },
+  );
+  const sent = plan?.lines.filter(({ bytes }) => bytes !== null) ?? [];
+  const blocked = plan?.lines.filter(({ bytes, reason }) => bytes === null && reason !== null) ?? [];
+  return (
+    <Sheet title={title} onClose={onClose}>
+      {isLoading && <p class="loading">{policyTexts.loading}</p>}
+      <UserErrors errors={errors} />
+      {plan && plan.errorMessage !== null && (
+        <div class="notice bad">
+          <Advice message={plan.errorMessage} />
+        </div>
+      )}
+      {plan && plan.errorMessage === null && (
+        <>
+          {sent.length === 0 && <p>{planTexts.noChanges}</p>}
+          <Lines
+            items={sent.map(({ sourceName, bytes }) =>
+              planTexts.copy(sourceName, toClusterId, formatBytes(bytes ?? 0)),
+            )}
+          />
+          <Lines
+            items={blocked.map(({ sourceName, reason }) =>
+              planTexts.placement(sourceName, toClusterId, reason),
+            )}
+          />
+        </>
+      )}
+    </Sheet>
+  );
+}
+
+async function fetchPlan(input: LinkClusters) {
+  const { plans, userErrors } = (await send(planLinksDocument, { input })).planLinks;
+  return { plan: plans[0] ?? null, errors: userErrors };
+}

@@ -1,0 +1,87 @@
+import { finalPhases } from '../../jobs/index.ts';
+import type { Store } from '../../store/store.ts';
+
+/** Provisioned disk sizes in one cluster. Thin-provisioned disks may occupy less space. */
+export interface StorageUsage {
+  readonly clusterId: string;
+  readonly originalBytes: bigint;
+  readonly replicaBytes: bigint;
+  readonly classBytes: bigint;
+  readonly plannedBytes: bigint;
+}
+
+/** Sums the template sizes and unfinished copies of each configured cluster in the store's access scope. */
+export async function readStorageUsage({ prisma }: Store): Promise<StorageUsage[]> {
+  const [clusters, templates, steps] = await Promise.all([
+    prisma.cluster.findMany({ where: { configured: true }, select: { id: true }, orderBy: { id: 'asc' } }),
+    prisma.template.groupBy({
+      by: ['clusterId', 'isReplica', 'isClassTemplate'],
+      where: { state: { not: 'MISSING' } },
+      _sum: { diskBytes: true },
+    }),
+    prisma.replicationStep.findMany({
+      where: { kind: 'REPLICA', phase: { notIn: [...finalPhases] } },
+      select: { clusterId: true, bytesTotal: true },
+    }),
+  ]);
+  return clusters.map(({ id }) => {
+    const usage = { clusterId: id, originalBytes: 0n, replicaBytes: 0n, classBytes: 0n, plannedBytes: 0n };
+    for (const { clusterId, isReplica, isClassTemplate, _sum: sum } of templates) {
+      const category = isClassTemplate ? 'classBytes' : isReplica ? 'replicaBytes' : 'originalBytes';
+      if (clusterId === id) usage[category] += sum.diskBytes ?? 0n;
+    }
+    for (const step of steps) if (step.clusterId === id) usage.plannedBytes += step.bytesTotal;
+    return usage;
+  });
+}
+
+/** Totals of the runs that finished within one hour. */
+export interface RunTotals {
+  readonly hour: Date;
+  bytesCopied: bigint;
+  succeeded: number;
+  /** Includes runs in which only some steps failed. */
+  failed: number;
+  cancelled: number;
+}
+
+const hourMs = 3_600_000;
+const maxHours = 31 * 24;
+const counters = {
+  SUCCEEDED: 'succeeded',
+  PARTIAL: 'failed',
+  FAILED: 'failed',
+  CANCELLED: 'cancelled',
+} as const;
+
+/**
+ * Returns hourly totals for up to 31 days from `since`, oldest first. Successful runs without steps and hours
+ * without runs are omitted.
+ */
+export async function readRunHistory({ prisma }: Store, since: Date): Promise<RunTotals[]> {
+  const start = since.getTime();
+  const runs = await prisma.replicationRun.findMany({
+    where: {
+      finishedAt: { gte: since, lt: new Date(start + maxHours * hourMs) },
+      NOT: { outcome: 'SUCCEEDED', stepsTotal: 0 },
+    },
+    select: { finishedAt: true, outcome: true, bytesDone: true },
+    orderBy: { finishedAt: 'asc' },
+  });
+  const hours = new Map<number, RunTotals>();
+  for (const { finishedAt, outcome, bytesDone } of runs) {
+    if (finishedAt === null || outcome === null) continue;
+    const hour = start + Math.floor((finishedAt.getTime() - start) / hourMs) * hourMs;
+    const totals = hours.get(hour) ?? {
+      hour: new Date(hour),
+      bytesCopied: 0n,
+      succeeded: 0,
+      failed: 0,
+      cancelled: 0,
+    };
+    totals.bytesCopied += bytesDone;
+    totals[counters[outcome]] += 1;
+    hours.set(hour, totals);
+  }
+  return [...hours.values()];
+}

@@ -1,0 +1,53 @@
+import {
+  readRunHistory,
+  readStorageUsage,
+  type RunTotals,
+  type StorageUsage,
+} from '../../../features/status/index.ts';
+import { alsoReads } from '../../sql/table-dependencies.ts';
+import { builder } from '../builder.ts';
+
+const StorageUsageRef = builder.objectRef<StorageUsage>('StorageUsage').implement({
+  description: 'Provisioned disk sizes in one cluster. Thin-provisioned disks may occupy less space.',
+  fields: (t) => ({
+    clusterId: t.exposeString('clusterId', { description: 'ID of the cluster.' }),
+    originalBytes: t.expose('originalBytes', { type: 'BigInt', description: 'Size of the originals.' }),
+    replicaBytes: t.expose('replicaBytes', { type: 'BigInt', description: 'Size of the replicas.' }),
+    classBytes: t.expose('classBytes', {
+      type: 'BigInt',
+      description: 'Size of the class templates, excluding student and teacher VMs.',
+    }),
+    plannedBytes: t.expose('plannedBytes', {
+      type: 'BigInt',
+      description: 'Size of the replicas that active runs have not finished yet.',
+    }),
+  }),
+});
+
+const RunTotalsRef = builder.objectRef<RunTotals>('RunTotals').implement({
+  description: 'Totals of the runs that finished within one hour.',
+  fields: (t) => ({
+    hour: t.expose('hour', { type: 'DateTime', description: 'Start of the hour.' }),
+    bytesCopied: t.expose('bytesCopied', { type: 'BigInt', description: 'Bytes that the runs copied.' }),
+    succeeded: t.exposeInt('succeeded', { description: 'Number of successful runs with at least one step.' }),
+    failed: t.exposeInt('failed', { description: 'Number of runs that failed completely or partially.' }),
+    cancelled: t.exposeInt('cancelled', { description: 'Number of cancelled runs.' }),
+  }),
+});
+
+builder.queryFields((t) => ({
+  storageUsage: t.field({
+    type: [StorageUsageRef],
+    extensions: alsoReads('Cluster', 'Template', 'ReplicationStep/still'),
+    description: 'Returns the total size of the templates in each configured cluster.',
+    resolve: (_parent, _args, { store }) => readStorageUsage(store),
+  }),
+  runHistory: t.field({
+    type: [RunTotalsRef],
+    args: { since: t.arg({ type: 'DateTime', required: true, description: 'Start of the first hour.' }) },
+    extensions: alsoReads('ReplicationRun/still'),
+    description:
+      'Returns hourly totals of finished runs for up to 31 days, oldest first. Hours without runs are omitted.',
+    resolve: (_parent, { since }, { store }) => readRunHistory(store, since),
+  }),
+}));
