@@ -103,7 +103,7 @@ describe('hub class', { timeout: 60_000 }, () => {
     expect(wrong).toContain('Type "Rust" to confirm: ');
     expect(wrong).toContain('The name you typed does not match the name in the prompt. Nothing was changed.');
     const before = await readStudents();
-    expect(await onTerminal('class', 'reset', '1', '2', '--server', url)('Rust-2')).toMatch(/done.*Rust-2/);
+    expect(await onTerminal('class', 'reset', '1', '2', '--server', url)('Rust-2')).toMatch(/✓.* Rust-2 →/);
     expect((await readStudents())[1]?.vmid).toBe(before[1]?.vmid);
   });
 
@@ -196,7 +196,15 @@ describe('hub replicate cancel and retry', { timeout: 60_000 }, () => {
 async function readStudents() {
   const schema = z.object({
     machines: z.array(
-      z.looseObject({ role: z.string(), number: z.int().nullable(), vmid: z.int().nullable() }),
+      // The power state is omitted, because Proxmox reports it for a new VM only after a delay.
+      z.object({
+        name: z.string().nullable(),
+        node: z.string().nullable(),
+        state: z.string(),
+        role: z.string(),
+        number: z.int().nullable(),
+        vmid: z.int().nullable(),
+      }),
     ),
   });
   const { machines } = schema.parse(await runJson('class', 'show', '1'));
