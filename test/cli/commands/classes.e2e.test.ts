@@ -196,15 +196,7 @@ describe('hub replicate cancel and retry', { timeout: 60_000 }, () => {
 async function readStudents() {
   const schema = z.object({
     machines: z.array(
-      // The power state is omitted, because Proxmox reports it for a new VM only after a delay.
-      z.object({
-        name: z.string().nullable(),
-        node: z.string().nullable(),
-        state: z.string(),
-        role: z.string(),
-        number: z.int().nullable(),
-        vmid: z.int().nullable(),
-      }),
+      z.looseObject({ role: z.string(), number: z.int().nullable(), vmid: z.int().nullable() }),
     ),
   });
   const { machines } = schema.parse(await runJson('class', 'show', '1'));
