@@ -20,6 +20,7 @@ const paths = [
   '/clusters/beta?view=policy',
   '/links',
   '/families',
+  '/families?new=yes',
   '/families/debian',
   '/classes',
   '/classes?new=yes',

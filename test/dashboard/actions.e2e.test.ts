@@ -49,15 +49,11 @@ describe('the dashboard', { timeout: 120_000 }, () => {
     await page.getByRole('button', { name: 'debian-12 on alpha2: Synced' }).click();
     await press('Remove this replica');
     await sheet().getByText('1 template would be removed').waitFor();
-    await sheet().getByRole('button', { name: 'Remove' }).click();
-    await sheet().getByText('Request accepted.').waitFor();
-    await page.keyboard.press('Escape');
+    await sheet().getByRole('button', { name: 'Remove replicas' }).click();
     await page.getByRole('button', { name: 'debian-12 on alpha2: Missing' }).click();
     await press('Copy to this node');
     await sheet().getByText('1 copy, 8 GiB').waitFor();
-    await sheet().getByRole('button', { name: 'Start' }).click();
-    await sheet().getByText('Request accepted.').waitFor();
-    await page.keyboard.press('Escape');
+    await press('Start replication');
     await page.getByRole('button', { name: 'debian-12 on alpha2: Synced' }).waitFor({ timeout: 60_000 });
   });
 
@@ -87,36 +83,27 @@ describe('the dashboard', { timeout: 120_000 }, () => {
     await expect.poll(readSource).toBe('DEFAULT');
   });
 
-  test('creates, deploys and deletes a class', async () => {
-    await go('/classes');
-    await page
-      .getByRole('link', { name: 'New class' })
-      .or(page.getByRole('button', { name: 'New class' }))
-      .click();
-    await page.getByLabel('Name', { exact: true }).fill('Databases');
-    await page.getByLabel('Students', { exact: true }).fill('2');
-    // The preview appears before the class is created.
-    await page.locator('aside').getByText('Databases-2 on').waitFor();
-    await press('Create class');
-    await sheet()
-      .getByText(/would be created/)
-      .waitFor();
-    await sheet().getByRole('button', { name: 'Start' }).click();
-    await sheet().getByText('Request accepted.').waitFor();
-    await page.keyboard.press('Escape');
-    await waitForText('Ready');
-    await press('Delete class');
-    await sheet()
-      .getByText(/would be removed/)
-      .waitFor();
-    const name = sheet().getByRole('textbox');
-    if (await name.count()) await name.fill('Databases');
-    await sheet()
-      .getByRole('button', { name: /Delete|Start/ })
-      .click();
-    await sheet().getByText('Request accepted.').waitFor();
-    await page.keyboard.press('Escape');
-    await waitForText('Deleted');
+  test('sorts the template list on the server', async () => {
+    await go('/templates?view=list');
+    await press('VMID');
+    await press('VMID');
+    const { _max: highest } = await dashboard.hub().store.prisma.template.aggregate({ _max: { vmid: true } });
+    await expect
+      .poll(() => page.locator('[data-name=VMID]').first().innerText(), { timeout: 10_000 })
+      .toBe(String(highest.vmid));
+  });
+
+  test('removes the replicas in the lineage of a template and excludes the template', async () => {
+    await go('/templates/alpha/9000');
+    const lineage = page.getByRole('region', { name: 'Lineage' });
+    await lineage.getByText('2 replicas').waitFor();
+    await press('Remove replicas');
+    await sheet().getByLabel('Exclude these templates').check();
+    await press('Remove and exclude');
+    await lineage.getByText('0 replicas').waitFor();
+    await expect
+      .poll(() => page.locator('.placements').getByText('Excluded').count(), { timeout: 10_000 })
+      .toBe(2);
   });
 
   test('creates a webhook and sends a test delivery', async () => {

@@ -35,10 +35,9 @@ describe('family page', { timeout: 120_000 }, () => {
     expect(await resolveChannel('stable')).toMatchObject({ status: 404 });
     await version('9000 in alpha').getByRole('button', { name: 'Promote' }).click();
     await sheet().getByLabel('Reason').fill('tests are green');
-    await sheet().getByRole('button', { name: 'Promote' }).click();
+    await sheet().getByRole('button', { name: 'Create channel and promote' }).click();
     await version('9000 in alpha').getByText('stable').waitFor();
     expect(await resolveChannel('stable')).toEqual({ status: 200, text: '9000' });
-    await page.getByText('Channel history').click();
     await page.getByText('tests are green').waitFor();
   });
 
@@ -55,13 +54,58 @@ describe('family page', { timeout: 120_000 }, () => {
     await version('9000 in alpha').getByText('candidate').waitFor({ timeout: 5000 });
   });
 
+  test('names the target version of a rollback', async () => {
+    await dashboard
+      .hub()
+      .services.families?.promote({
+        family: 'linux',
+        version: '9',
+        channel: 'candidate',
+        actor: 'ci',
+        force: true,
+      });
+    await page
+      .getByRole('region', { name: 'linux@candidate' })
+      .getByRole('button', { name: 'Roll back' })
+      .click();
+    await sheet().getByRole('button', { name: 'Roll back to 12' }).click();
+    await sheet().waitFor({ state: 'detached' });
+    expect(await resolveChannel('candidate')).toEqual({ status: 200, text: '9000' });
+  });
+
   test('revokes a version, after which requests for its channel return HTTP 410', async () => {
     await version('9000 in alpha').getByRole('button', { name: 'Revoke' }).click();
+    await sheet()
+      .getByText(/These channels point to this version:.*stable/)
+      .waitFor();
     await sheet().getByLabel('Reason').fill('a key was left in it');
     await sheet().getByRole('button', { name: 'Revoke' }).click();
     await version('9000 in alpha').getByText('a key was left in it').waitFor();
     expect(await resolveChannel('stable')).toMatchObject({ status: 410 });
-    expect(await version('9000 in alpha').getByRole('button').count()).toBe(0);
+    expect(await version('9000 in alpha').getByRole('button').allInnerTexts()).toEqual(['Undo revocation']);
+  });
+
+  test('creates a family after previewing its templates, then edits and deletes it', async () => {
+    const press = (name: string) => page.getByRole('button', { name }).last().click();
+    await page.goto(`${dashboard.url}/families?new=yes`);
+    await page.getByLabel('Family name').fill('linux');
+    await page.getByRole('alert').getByText('already exists').waitFor();
+    await page.getByLabel('Family name').fill('ubuntu');
+    await page.getByLabel('Template names').fill('ubuntu-*');
+    await page.getByLabel('Version pattern').fill('ubuntu-(?<version>.+)');
+    await page
+      .getByText(/^Version 24/)
+      .first()
+      .waitFor();
+    await press('Create family');
+    await press('Edit family');
+    await page.getByLabel('Versions to keep').fill('3');
+    await press('Save family');
+    await page.getByText('Keep the newest 3 versions').waitFor();
+    await press('Delete family');
+    await sheet().getByRole('button', { name: 'Delete family' }).click();
+    await page.getByRole('table', { name: 'Families' }).waitFor();
+    expect(await page.getByRole('rowheader').allInnerTexts()).toEqual(['linux']);
     expect(dashboard.violations).toEqual([]);
   });
 });

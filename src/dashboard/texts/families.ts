@@ -35,7 +35,7 @@ export const familyTexts = {
   delete: 'Delete family',
   deletion: (name: string) => ({
     title: `Delete ${name}`,
-    warning: `Lookups of ${name} and its channels will fail. The templates are kept in Proxmox.`,
+    warning: `The channels, history and revocations of ${name} will be deleted, and its lookups will fail. The templates are kept in Proxmox.`,
     success: `Family ${name} deleted.`,
   }),
   rules: 'Rules',

@@ -1,0 +1,181 @@
+/** Follows a teacher with an operator token through the life of a class. */
+import { readFile } from 'node:fs/promises';
+import { parse } from 'csv-parse/sync';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { z } from 'zod';
+import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
+
+const names =
+  'Anna Ben Cleo Dev Émile Farah Gus Hana Ivo Jin Kai Lena Mo Nia Omar Pia Quinn Rosa Sam Tara Uma Vik Wen Yara Zoë'.split(
+    ' ',
+  );
+const family = {
+  name: 'debian',
+  originals: { names: ['debian-*'] },
+  version: { pattern: 'debian-(?<version>.+)' },
+};
+const slow = { timeout: 90_000 };
+
+describe('a teacher', { timeout: 120_000 }, () => {
+  let dashboard: Dashboard;
+  let page: Page;
+  let adminToken: string | undefined;
+  beforeAll(async () => {
+    dashboard = await openDashboard({ speed: 500, config: { families: [family] } });
+    await dashboard.hub().replicator?.settled();
+    adminToken = await createToken('admin', 'ADMIN');
+    page = await signIn('grace', '/classes');
+  });
+  afterAll(() => dashboard.close());
+
+  async function createToken(name: string, role: string): Promise<string> {
+    const expiresAt = new Date(Date.now() + 3_600_000).toISOString();
+    const query = `mutation { createToken(input: { name: "${name}", role: ${role}, expiresAt: "${expiresAt}" }) { token } }`;
+    const headers = {
+      'content-type': 'application/json',
+      ...(adminToken && { authorization: `Bearer ${adminToken}` }),
+    };
+    const response = await fetch(`${dashboard.url}/graphql`, {
+      method: 'POST',
+      headers,
+      body: JSON.stringify({ query }),
+    });
+    const schema = z.object({ data: z.object({ createToken: z.object({ token: z.string() }) }) });
+    return schema.parse(await response.json()).data.createToken.token;
+  }
+
+  async function signIn(name: string, path: string): Promise<Page> {
+    const opened = await dashboard.open(path);
+    await opened
+      .getByRole('dialog')
+      .locator('input')
+      .fill(await createToken(name, 'OPERATOR'));
+    await opened.keyboard.press('Enter');
+    return opened;
+  }
+
+  const sheet = () => page.getByRole('dialog');
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).first().click();
+  const confirm = async (name: string) => {
+    await sheet().getByRole('button', { name, exact: true }).click();
+    await sheet().waitFor({ state: 'detached' });
+  };
+  const choose = async (student: string, action: string) => {
+    await press(`Actions for ${student}`);
+    await press(action);
+  };
+  const table = () => page.getByRole('table', { name: 'Students' });
+  const row = (name: string) => table().getByRole('row').filter({ hasText: name });
+  const waitForState = (state: string) => page.locator('.page-header').getByText(state).waitFor(slow);
+  const readCluster = () => dashboard.simulator.state().clusters[0];
+  const listGuests = () => readCluster()?.guests.filter(({ vmid }) => vmid >= 10_000) ?? [];
+  const exportCsv = async () => {
+    const [download] = await Promise.all([page.waitForEvent('download'), press('Export CSV')]);
+    return parse<Record<string, string>>(await readFile(await download.path()), { bom: true, columns: true });
+  };
+
+  test('sees the invalid line of a roster, and no class is created', async () => {
+    await press('New class');
+    await page.getByLabel('Name', { exact: true }).fill('Linux');
+    await page.getByLabel('Students', { exact: true }).fill('anna, ben, cleo');
+    await press('Create class');
+    await page.locator('.field-error').getByText('Line 1:').waitFor();
+    expect(await dashboard.hub().store.prisma.class.count()).toBe(0);
+  });
+
+  test('deploys 25 named VMs from a CSV file and a channel', async () => {
+    const buffer = Buffer.from(['Name', ...names].join('\r\n'), 'latin1');
+    await page.locator('[type=file]').setInputFiles({ name: 'roster.csv', mimeType: 'text/csv', buffer });
+    await page.getByLabel('Template or channel').selectOption('debian@latest alpha');
+    await page.getByLabel('Create a teacher VM').uncheck();
+    await page.getByText('guests would be created').waitFor();
+    await press('Create class');
+    await confirm('Deploy');
+    await waitForState('Ready');
+    expect(await table().getByRole('rowheader').allInnerTexts()).toEqual(names);
+    expect(listGuests().filter(({ template }) => !template)).toHaveLength(25);
+  });
+
+  test('starts all VMs and exports the list', async () => {
+    await press('Start all');
+    await expect.poll(() => row('Running').count(), slow).toBe(25);
+    expect(await exportCsv()).toMatchObject(names.map((Name) => ({ Name, Power: 'running' })));
+    expect(await row('Anna').getByRole('link').getAttribute('href')).toContain('console=kvm');
+  });
+
+  test('shuts down only the selected VM', async () => {
+    await page.getByLabel('Select Ben').check();
+    await press('Shut down VM');
+    await confirm('Shut down VM');
+    await row('Ben').getByText('Stopped').waitFor();
+    expect(listGuests().filter(({ running }) => running)).toHaveLength(24);
+  });
+
+  test('resets one VM after a warning, and the student keeps the VMID', async () => {
+    const before = (await exportCsv()).map(({ Name, VMID }) => ({ Name, VMID }));
+    await choose('Cleo', 'Reset VM');
+    await sheet().getByText('All data on this VM will be deleted').waitFor();
+    await confirm('Reset VM');
+    await page.getByRole('row', { name: /Student VM reset.*Succeeded/ }).waitFor(slow);
+    expect(await exportCsv()).toMatchObject(before);
+  });
+
+  test('renames and removes a student', async () => {
+    await choose('Gus', 'Edit student');
+    await sheet().getByLabel('Name').fill('Gustav');
+    await confirm('Save student');
+    await choose('Gustav', 'Remove student');
+    await confirm('Remove student and delete VM');
+    await expect.poll(() => table().getByRole('rowheader').count(), slow).toBe(24);
+  });
+
+  test('adds a student to a deployed class', async () => {
+    await waitForState('Ready');
+    await press('Add students');
+    await sheet().getByLabel('Students').fill('Xavier');
+    await confirm('Add students');
+    await expect.poll(() => row('Xavier').innerText(), slow).toContain('Stopped');
+  });
+
+  test('has no actions for the class of another teacher', async () => {
+    const other = await signIn('alan', '/classes/1');
+    await other.getByText('Only the owner of this class').waitFor();
+    expect(await other.getByRole('button', { name: /actions|start all|reset|add/i }).count()).toBe(0);
+    await other.context().close();
+  });
+
+  test('edits the class, and deletes it after typing its name', async () => {
+    await press('More actions');
+    await press('Edit class');
+    await sheet().getByLabel('Name').fill('Unix');
+    await confirm('Save class');
+    await press('More actions');
+    await press('Delete class');
+    await sheet().getByLabel('Type “Unix”').fill('Unix');
+    await confirm('Delete class and VMs');
+    await waitForState('Deleted');
+    expect(listGuests()).toEqual([]);
+  });
+
+  test('sees the cause of a failed deployment on the class page and on the overview', async () => {
+    const message = 'clone failed: No space left on device';
+    await dashboard.simulator.control({
+      do: 'fault-on',
+      fault: { kind: 'task-fails', type: 'qmclone', message },
+    });
+    await page.goto(`${dashboard.url}/classes?new=yes`);
+    await page.getByLabel('Name', { exact: true }).fill('Networks');
+    await page.getByLabel('Template or channel').selectOption('debian@latest alpha');
+    await page.getByLabel('Students', { exact: true }).fill('2');
+    await press('Create class');
+    await confirm('Deploy');
+    await page.getByRole('alert').getByText(message).waitFor(slow);
+    await row('Student 1')
+      .getByText(/Failed|Not created/)
+      .waitFor();
+    await page.goto(dashboard.url);
+    await page.locator('main').getByText(message).first().waitFor();
+    expect(dashboard.violations).toEqual([]);
+  });
+});

@@ -1,0 +1,55 @@
+import { describe, expect, it } from 'vitest';
+import { buildLineage, type LineageRow } from '../../../../src/dashboard/pages/templates/lineage-tree.ts';
+
+function createRow(clusterId: string, vmid: number, overrides: Partial<LineageRow> = {}): LineageRow {
+  return {
+    id: `${clusterId}/${vmid}`,
+    clusterId,
+    vmid,
+    name: 'debian',
+    node: 'pve1',
+    state: 'PRESENT',
+    integrity: 'VERIFIED',
+    isReplica: false,
+    isClassTemplate: false,
+    sourceVmid: null,
+    sourceClusterId: null,
+    class: null,
+    ...overrides,
+  };
+}
+
+describe('buildLineage', () => {
+  it('places link copies, replicas and classes under their sources', () => {
+    const base = { isClassTemplate: true, class: { databaseId: 1, name: 'Linux' } };
+    const roots = buildLineage([
+      createRow('south', 100, { isReplica: true, sourceVmid: 9000 }),
+      createRow('south', 9000, { sourceClusterId: 'north', sourceVmid: 9000 }),
+      createRow('north', 9000),
+      createRow('north', 200, { ...base, sourceVmid: 9000 }),
+      createRow('north', 201, { ...base, isReplica: true, sourceVmid: 200 }),
+    ]);
+    expect(roots).toMatchObject([
+      {
+        clusterId: 'north',
+        replicas: [],
+        classes: new Map([[1, 'Linux']]),
+        linkCopies: [{ clusterId: 'south', replicas: [{ vmid: 100 }] }],
+      },
+    ]);
+  });
+
+  it('keeps the replicas of a lost original', () => {
+    const roots = buildLineage([createRow('north', 100, { isReplica: true, sourceVmid: 9000 })]);
+    expect(roots).toMatchObject([{ vmid: 9000, replicas: [{ vmid: 100 }] }]);
+    expect(roots[0]?.template).toBeUndefined();
+  });
+
+  it('shows link copies that refer to each other once', () => {
+    const roots = buildLineage([
+      createRow('north', 100, { sourceClusterId: 'south', sourceVmid: 100 }),
+      createRow('south', 100, { sourceClusterId: 'north', sourceVmid: 100 }),
+    ]);
+    expect(roots).toMatchObject([{ linkCopies: [{ linkCopies: [] }] }]);
+  });
+});
