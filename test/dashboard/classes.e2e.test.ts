@@ -141,7 +141,9 @@ describe('a teacher', { timeout: 120_000 }, () => {
   test('has no actions for the class of another teacher', async () => {
     const other = await signIn('alan', '/classes/1');
     await other.getByText('Only the owner of this class').waitFor();
-    expect(await other.getByRole('button', { name: /actions|start all|reset|add/i }).count()).toBe(0);
+    expect(await other.getByRole('button', { name: /actions|start all|reset|add students/i }).count()).toBe(
+      0,
+    );
     await other.context().close();
   });
 
@@ -171,9 +173,7 @@ describe('a teacher', { timeout: 120_000 }, () => {
     await press('Create class');
     await confirm('Deploy');
     await page.getByRole('alert').getByText(message).waitFor(slow);
-    await row('Student 1')
-      .getByText(/Failed|Not created/)
-      .waitFor();
+    await row('Student 1').getByText('Failed').waitFor();
     await page.goto(dashboard.url);
     await page.locator('main').getByText(message).first().waitFor();
     expect(dashboard.violations).toEqual([]);

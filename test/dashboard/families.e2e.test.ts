@@ -55,15 +55,13 @@ describe('family page', { timeout: 120_000 }, () => {
   });
 
   test('names the target version of a rollback', async () => {
-    await dashboard
-      .hub()
-      .services.families?.promote({
-        family: 'linux',
-        version: '9',
-        channel: 'candidate',
-        actor: 'ci',
-        force: true,
-      });
+    await dashboard.hub().services.families?.promote({
+      family: 'linux',
+      version: '9',
+      channel: 'candidate',
+      actor: 'ci',
+      force: true,
+    });
     await page
       .getByRole('region', { name: 'linux@candidate' })
       .getByRole('button', { name: 'Roll back' })

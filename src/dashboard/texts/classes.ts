@@ -139,6 +139,7 @@ export const classPlanTexts = {
   noChanges: 'No guests would be created or removed.',
   create: (count: number, bytes: string) =>
     `${pluralize(count, 'guest')} would be created (${bytes} to copy):`,
+  reset: (count: number) => `${pluralize(count, 'VM')} would be reset:`,
   creation: (role: Role, name: string, node: string) => `${name} on ${node}, ${roleLabels[role]}`,
   remove: (count: number) => `${pluralize(count, 'guest')} would be removed:`,
   keep: (count: number) => `${pluralize(count, 'guest')} would be kept:`,

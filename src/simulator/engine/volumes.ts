@@ -12,6 +12,8 @@ export interface Volume {
   size: number;
   /** The number of bytes written to the volume. */
   data: number;
+  /** Whether this is a linked clone of a volume with data. On LVM-thin, such a clone has no `parent`. */
+  readonly inheritsData?: boolean;
   /** A label for the data on the volume. Complete copies inherit it, and the Proxmox API never reveals it. */
   image?: string;
   /** The name of the base volume, if this is a linked clone. */

@@ -47,7 +47,11 @@ export async function linkVolume(call: StorageCall, base: Volume, vmid: number):
     const format = kind.links === 'overlay' ? 'qcow2' : base.format;
     const parent = kind.links === 'plain' ? undefined : base.name;
     const spec = { storage: storage.id, vmid, size: base.size, format, parent, node };
-    const volume = { ...createVolume(cluster, storage, spec), image: base.image };
+    const volume = {
+      ...createVolume(cluster, storage, spec),
+      image: base.image,
+      inheritsData: base.data > 0,
+    };
     cluster.volumes.add(volume);
     for (const line of describeLink(cluster, storage, { base, volume })) worker.log(line);
     return volume;

@@ -12,7 +12,7 @@ export const exampleFamilies = ['debian', 'ubuntu'].map((name) => ({
 
 const students = ['Amara Okafor', 'Ben Fischer', 'Chen Wei', 'Daniela Ruiz', 'Emil Novak', 'Farah Haddad'];
 
-/** Adds an older and a newer version of the Debian template. */
+/** Adds an older and a newer version of the Debian template, and enables the guest agent for IP addresses. */
 export function addExampleVersions({ clusters }: World): World {
   const versions = [11, 13].map((version) =>
     guestSchema.parse({
@@ -32,7 +32,16 @@ export function addExampleVersions({ clusters }: World): World {
   );
   return {
     clusters: clusters.map((cluster) =>
-      cluster.id === clusterId ? { ...cluster, guests: [...cluster.guests, ...versions] } : cluster,
+      cluster.id === clusterId
+        ? {
+            ...cluster,
+            guests: [...cluster.guests, ...versions].map((guest) =>
+              guest.name?.startsWith('debian-')
+                ? { ...guest, config: { ...guest.config, agent: '1' } }
+                : guest,
+            ),
+          }
+        : cluster,
     ),
   };
 }

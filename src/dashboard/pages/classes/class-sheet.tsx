@@ -110,14 +110,22 @@ function request(
     : send(resetDocument, { input: { ...input, refreshBase } });
 }
 
-/** Lists the guests that a class operation would create, remove or keep. */
+/** Lists the guests that a class operation would reset, create, remove or keep. */
 export function ClassPlanLines({ plan }: { plan: ClassPlan }) {
-  const { create, remove, keep, rollBack, warnings } = plan;
+  const { keep, rollBack, warnings } = plan;
+  // A reset is planned as the removal and creation of the same student VM.
+  const reset = plan.remove.filter(({ name }) =>
+    plan.create.some((guest) => guest.role === 'STUDENT' && guest.name === name),
+  );
+  const remove = plan.remove.filter((guest) => !reset.includes(guest));
+  const create = plan.create.filter(({ name }) => !reset.some((guest) => guest.name === name));
   const bytes = create.reduce((sum, guest) => sum + Number(guest.bytes), 0);
   const formatGuest = ({ name, node, vmid }: (typeof remove)[number]) => planTexts.replica(name, node, vmid);
   return (
     <>
-      {create.length + remove.length + rollBack.length === 0 && <p>{classPlanTexts.noChanges}</p>}
+      {plan.create.length + remove.length + rollBack.length === 0 && <p>{classPlanTexts.noChanges}</p>}
+      {reset.length > 0 && <p>{classPlanTexts.reset(reset.length)}</p>}
+      <Lines items={reset.map(formatGuest)} />
       {create.length > 0 && <p>{classPlanTexts.create(create.length, formatBytes(bytes))}</p>}
       <Lines items={create.map(({ role, name, node }) => classPlanTexts.creation(role, name, node))} />
       {remove.length > 0 && <p>{classPlanTexts.remove(remove.length)}</p>}

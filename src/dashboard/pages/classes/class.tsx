@@ -115,16 +115,25 @@ function ClassActions({ state, open }: { state: ClassView['state']; open: (dialo
 }
 
 function Failures({ failures }: Pick<ClassView, 'failures'>) {
-  return failures.map(({ code, message, remedy, guests, runId }) => (
-    <div key={code} class="notice bad class-failure" role="alert">
-      <strong>{texts.failed(guests.length)}</strong>
-      <p>{message}</p>
-      <p>{remedy}</p>
-      <a class="button" href={`/runs/${runId}`}>
-        {texts.viewRun(runId)}
+  const [first] = failures;
+  if (!first) return null;
+  // A step that failed because of its prerequisite only repeats that cause.
+  const causes = failures.filter(({ code }) => code !== 'SOURCE_STEP_FAILED' || failures.length === 1);
+  return (
+    <div class="notice bad class-failure" role="alert">
+      <strong>{texts.failed(new Set(failures.flatMap(({ guests }) => guests)).size)}</strong>
+      {causes.map(({ code, message, remedy }) => (
+        <p key={code}>
+          {message}
+          <br />
+          {remedy}
+        </p>
+      ))}
+      <a class="button" href={`/runs/${first.runId}`}>
+        {texts.viewRun(first.runId)}
       </a>
     </div>
-  ));
+  );
 }
 
 function Facts({ classView }: { classView: ClassView }) {

@@ -262,7 +262,7 @@ const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
       </th>
       <td class="detail detail-size">{diskBytes !== null && formatBytes(diskBytes)}</td>
       <td class="detail detail-os" title={os}>
-        {os}
+        {os?.split(' ')[0]}
       </td>
       <td class="detail" title={channels}>
         {channels}
@@ -307,7 +307,7 @@ interface StateCountsProps {
 
 /** Renders a summary cell that shows the number of nodes in each replication state for a template. */
 function StateCounts({ row: { name, placements }, at, isActive, open }: StateCountsProps) {
-  const counts = [...Map.groupBy(placements, getDisplayState)];
+  const counts = [...Map.groupBy(placements, getDisplayState)].sort(([a], [b]) => a.localeCompare(b));
   const labels = counts
     .map(([displayState, { length }]) => `${length} ${placementLabels[displayState]}`)
     .join(', ');

@@ -68,7 +68,7 @@ function isEqual(before: object, updated: object): boolean {
 /** Compares names in natural order, so that pve2 sorts before pve10. */
 const collator = new Intl.Collator(undefined, { numeric: true });
 
-function sortPlacements(row: TemplateRow): TemplateRow {
+export function sortPlacements(row: TemplateRow): TemplateRow {
   return { ...row, placements: row.placements.toSorted((a, b) => collator.compare(a.node, b.node)) };
 }
 

@@ -16,6 +16,7 @@ import { integrityLabels, templatesTexts, templateTexts as texts } from '../../t
 import { AdoptSheet, findAdoptionCause } from './adopt-sheet.tsx';
 import { CloneSnippets } from './clone-snippets.tsx';
 import { Lineage } from './lineage.tsx';
+import { sortPlacements } from './originals.ts';
 import { PlacementList } from './placements.tsx';
 import { useReleases } from './releases.ts';
 import { RemoveSheet, ReplicateSheet } from './replica-sheets.tsx';
@@ -142,11 +143,11 @@ function TemplateDetails({ template, changes, refetch }: TemplateDetailsProps) {
       <Lineage template={template} />
       <div class="grid">
         <Facts template={template} />
-        <CloneSnippets template={template} />
+        <CloneSnippets template={sortPlacements(template)} />
         {template.placements.length > 0 && (
           <section class="card">
             <h2>{texts.placements}</h2>
-            <PlacementList row={template} />
+            <PlacementList row={sortPlacements(template)} />
           </section>
         )}
         <History changes={changes} />

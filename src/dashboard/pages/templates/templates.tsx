@@ -207,7 +207,7 @@ function ByNode({ rows }: { rows: readonly TemplateRow[] }) {
       {[...nodes].map(([name, group]) => (
         <section key={name} class="card">
           <h2>{name}</h2>
-          <ul class="lines">
+          <ul class="lines node-templates">
             {group.map(({ row, placement }) => (
               <li key={row.id}>
                 <StateIcon state={getDisplayState(placement)} />{' '}
