@@ -31,15 +31,14 @@ describe('the dashboard', { timeout: 120_000 }, () => {
   test('cancels an active run and retries it', async () => {
     await go('/runs');
     await page.getByRole('link', { name: 'Replication' }).first().click();
-    await press('Cancel');
-    await sheet().getByRole('button', { name: 'Cancel' }).click();
-    await sheet().getByText('Request accepted.').waitFor();
-    await page.keyboard.press('Escape');
-    await waitForText('Cancelled');
+    await press('Cancel run');
+    await sheet().getByRole('button', { name: 'Cancel run' }).click();
+    await page.locator('.page-header').getByText('Cancelled').waitFor({ timeout: 60_000 });
     dashboard.speedUp(200);
     await press('Retry');
-    await sheet().getByRole('button').last().click();
-    await sheet().getByText('Request accepted.').waitFor();
+    await sheet().getByRole('button', { name: 'Retry run' }).click();
+    await page.locator('.toast', { hasText: 'Retry started.' }).getByRole('link').click();
+    await waitForText('Started by');
     await dashboard.hub().replicator?.settled();
   });
 
@@ -57,6 +56,12 @@ describe('the dashboard', { timeout: 120_000 }, () => {
     await page.getByRole('button', { name: 'debian-12 on alpha2: Synced' }).waitFor({ timeout: 60_000 });
   });
 
+  test('previews replication of a whole cluster', async () => {
+    await go('/clusters/beta');
+    await press('Replicate now');
+    await expect.poll(() => sheet().textContent(), { timeout: 20_000 }).toContain('beta3 is offline');
+  });
+
   test('pauses and resumes replication of a cluster', async () => {
     await go('/clusters/alpha');
     await press('Pause replication');
@@ -69,7 +74,7 @@ describe('the dashboard', { timeout: 120_000 }, () => {
     const readSource = async () =>
       (await dashboard.hub().replicator?.readPolicies(['beta']))?.get('beta')?.source;
     await go('/clusters/beta?view=policy');
-    await page.getByLabel('Excluded nodes').fill('beta3');
+    await page.getByLabel('Add node').selectOption('beta3');
     await waitForText('rocky-9 on beta3: Blocked → Excluded');
     expect(await readSource()).toBe('DEFAULT');
     const other = await dashboard.open('/clusters/beta?view=policy');

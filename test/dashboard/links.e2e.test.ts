@@ -1,11 +1,11 @@
-/** Tests the links section of the cluster page. */
+/** Tests the Links page and the links section of the cluster page. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Secret } from '../../src/config/secret.ts';
 import { worldSchema } from '../../src/simulator/world/schema.ts';
 import { northToSouth, readSites } from '../features/links/support/two-sites.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 
-describe('the cluster page', { timeout: 60_000 }, () => {
+describe('links in the dashboard', { timeout: 60_000 }, () => {
   let dashboard: Dashboard;
   beforeAll(async () => {
     const link = northToSouth();
@@ -25,11 +25,32 @@ describe('the cluster page', { timeout: 60_000 }, () => {
     await expect.poll(() => row.innerText()).toContain('All originals');
     await page.goto(`${dashboard.url}/clusters/north`);
     await row.getByRole('button', { name: 'Preview transfers' }).click();
-    const sheet = page.getByRole('dialog', { name: 'north → south' });
+    const sheet = page.getByRole('dialog', { name: /north.* → .*south/i });
     // The simulator's certificate does not match the link's pinned fingerprint.
     await expect
       .poll(() => sheet.innerText(), { timeout: 12_000 })
       .toContain('Cannot connect to cluster south');
     expect(dashboard.violations).toEqual([]);
+  });
+
+  test('saves and resets the rules of a link', async () => {
+    const page = await dashboard.open('/links');
+    const sheet = page.getByRole('dialog');
+    await page.getByRole('button', { name: 'Edit rules' }).click();
+    await sheet.getByLabel('Excluded templates').fill('old-*');
+    await sheet.getByLabel('Bridge mappings').fill('vmbr0 = vmbr1');
+    await sheet.getByLabel('Bandwidth (MiB/s)').fill('1.5');
+    await page.screenshot({ path: '/tmp/ov-link.png' });
+    await sheet.getByRole('button', { name: 'Save rules' }).click();
+    await page.getByText('All originals except old-*').waitFor();
+    await page.screenshot({ path: '/tmp/ov-link2.png' });
+    const query = '{ links { bandwidthLimit bridge { source target } } }';
+    const response = await page.request.post(`${dashboard.url}/graphql`, { data: { query } });
+    expect(await response.json()).toMatchObject({
+      data: { links: [{ bandwidthLimit: 1536, bridge: [{ source: 'vmbr0', target: 'vmbr1' }] }] },
+    });
+    await page.getByRole('button', { name: 'Reset rules' }).click();
+    await sheet.getByRole('button', { name: 'Reset rules' }).click();
+    await page.getByText('All originals', { exact: true }).waitFor();
   });
 });

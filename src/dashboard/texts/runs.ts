@@ -59,6 +59,7 @@ export const runTexts = {
   cluster: 'Cluster',
   class: 'Class',
   trigger: 'Trigger',
+  requester: 'Started by',
   requested: 'Requested',
   started: 'Started',
   duration: 'Duration',
@@ -71,7 +72,6 @@ export const runTexts = {
     node: 'Node',
     state: 'State',
     attempts: 'Failed attempts',
-    target: 'Target',
   },
   kinds: {
     REPLICA: 'replica',

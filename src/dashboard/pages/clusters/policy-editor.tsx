@@ -45,6 +45,7 @@ export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
   const load = (requested: PolicyInput) => fetchPlan(clusterId, requested);
   const before = usePreview(mayEdit ? saved : undefined, { load, delay: 0 });
   const after = usePreview(isChanged ? input : undefined, { load, delay: debounceMs });
+  const canSave = isChanged && after.errors.length === 0;
 
   const finish = async () => {
     await onSaved();
@@ -88,12 +89,7 @@ export function PolicyEditor({ cluster, policy, onSaved }: PolicyEditorProps) {
             <p class="notice warn">{texts.editConflict}</p>
           )}
           <div class="actions">
-            <ActionButton
-              action={save}
-              success={texts.saved}
-              isPrimary
-              isDisabled={!isChanged || after.errors.length > 0}
-            >
+            <ActionButton action={save} success={texts.saved} isPrimary isDisabled={!canSave}>
               {texts.save}
             </ActionButton>
             {isChanged && (

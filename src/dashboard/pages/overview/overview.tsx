@@ -1,4 +1,3 @@
-import { useComputed } from '@preact/signals';
 import { RefreshCw } from 'lucide-preact';
 import { useEffect } from 'preact/hooks';
 import { ChangeLine } from '../../components/change-line.tsx';
@@ -12,11 +11,11 @@ import { changeFields, clusterFields, type ChangeRow } from '../../live/fragment
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { overviewTexts as texts } from '../../texts/overview.ts';
-import { StorageBars, ThroughputCard } from './charts.tsx';
+import { useRunHistory, StorageBars, ThroughputCard } from './charts.tsx';
 import { ClusterCard } from './cluster-card.tsx';
 import { FirstSteps } from './first-steps.tsx';
 import { ProblemsCard, Tiles, problemFields, Summary } from './summary.tsx';
-import { storageDocument } from './usage.ts';
+import { type History, storageDocument } from './usage.ts';
 import './overview.css';
 
 const overviewDocument = graphql(
@@ -57,25 +56,29 @@ export function OverviewPage() {
     {},
     { kinds: ['clusters', 'templates', 'changes', 'classes', 'families'] },
   );
-  // A run can fail without changing a template.
-  const activeCount = useComputed(() => activeRuns.state.value.data?.length).value;
-  useEffect(() => void state.refetch(), [activeCount]);
+  // A run can fail without changing a template. The history is reloaded whenever a run finishes.
+  const history = useRunHistory('day').result.data?.runHistory;
+  useEffect(() => void state.refetch(), [history]);
   return (
     <QueryResult result={state}>
       {(overview) =>
-        overview.clusters.length === 0 ? <FirstSteps /> : <OverviewContent overview={overview} />
+        overview.clusters.length === 0 ? (
+          <FirstSteps />
+        ) : (
+          <OverviewContent overview={overview} history={history} />
+        )
       }
     </QueryResult>
   );
 }
 
-function OverviewContent({ overview }: { overview: Overview }) {
+function OverviewContent({ overview, history }: { overview: Overview; history?: History }) {
   const { clusters, placementCounts, server, templateChanges } = overview;
   const storage = useQuery(storageDocument, {}, { kinds: ['clusters', 'templates'] });
   return (
     <>
       <Summary clusters={clusters} counts={placementCounts} problems={overview.problems} />
-      <Tiles clusters={clusters} counts={placementCounts} storage={storage.data} />
+      <Tiles clusters={clusters} counts={placementCounts} storage={storage.data} history={history} />
       <div class="grid">
         <ProblemsCard clusters={clusters} problems={overview.problems} />
         <ActiveRuns nextRunAt={server.nextRunAt} />
@@ -88,7 +91,7 @@ function OverviewContent({ overview }: { overview: Overview }) {
       </div>
       <section aria-labelledby="clusters">
         <h2 id="clusters">{texts.clusters}</h2>
-        <div class="cards">
+        <div class="grid">
           {clusters.map((cluster) => (
             <ClusterCard
               key={cluster.id}

@@ -7,9 +7,8 @@ import { activeRuns } from '../../live/active-runs.ts';
 import type { ClusterRow } from '../../live/fragments.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { overviewTexts as texts, problemTexts } from '../../texts/overview.ts';
-import { useRunHistory } from './charts.tsx';
 import { describeCoverage, sumPlacements, type PlacementCount } from './coverage.ts';
-import { sum, type StorageData } from './usage.ts';
+import { type History, sum, type StorageData } from './usage.ts';
 
 export const problemFields = graphql(`
   fragment ProblemRow on Problem {
@@ -55,18 +54,19 @@ export function Summary({ clusters, counts, problems }: SummaryProps) {
   );
 }
 
+interface TilesProps extends Omit<SummaryProps, 'problems'> {
+  readonly storage?: StorageData;
+  /** The run history of the last 24 hours. */
+  readonly history?: History;
+}
+
 /** Shows the key figures. A figure that has not loaded is shown as a dash. */
-export function Tiles({
-  clusters,
-  counts,
-  storage,
-}: Omit<SummaryProps, 'problems'> & { storage?: StorageData }) {
+export function Tiles({ clusters, counts, storage, history }: TilesProps) {
   const { covered, required } = sumPlacements(counts);
   const nodes = clusters.flatMap((cluster) =>
     cluster.nodes.map(({ state }) => cluster.status !== 'UNREACHABLE' && state === 'ONLINE'),
   );
   const online = nodes.filter(Boolean).length;
-  const history = useRunHistory('day').result.data?.runHistory;
   const failures = history && sum(history.map(({ failed }) => failed));
   const replicaSize = storage && formatBytes(sum(storage.storageUsage.map((usage) => usage.replicaBytes)));
   const coverage = required > 0 ? `${Math.floor((covered * 100) / required)} %` : undefined;

@@ -15,7 +15,7 @@ import { showToast } from '../../components/toasts.tsx';
 import { send } from '../../live/client.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
-import { canActAs } from '../../live/session.ts';
+import { session, canActAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { runsTexts, cancelTexts, retryTexts, runProgressTexts, runTexts as texts } from '../../texts/runs.ts';
 import { outcomeLabels, runKindLabels, triggerLabels } from '../../texts/states.ts';
@@ -114,6 +114,9 @@ function Announcement({ run: { percent, outcome } }: { run: RunView }) {
 
 function RunFacts({ run }: { run: RunView }) {
   const names = useClusterNames();
+  const isManual = run.trigger === 'MUTATION' || run.trigger === 'COMMAND';
+  const viewer = session.state.value.data?.viewer;
+  const mayReadAudit = viewer?.role === 'ADMIN' && viewer.clusterIds === null;
   return (
     <dl class="facts">
       <Fact name={texts.cluster}>
@@ -125,6 +128,7 @@ function RunFacts({ run }: { run: RunView }) {
         </Fact>
       )}
       <Fact name={texts.trigger}>{triggerLabels[run.trigger]}</Fact>
+      {isManual && mayReadAudit && <Requester runId={run.databaseId} />}
       <Fact name={texts.requested}>
         <Age at={run.createdAt} />
       </Fact>
@@ -146,6 +150,24 @@ function RunFacts({ run }: { run: RunView }) {
       )}
     </dl>
   );
+}
+
+const requesterDocument = graphql(`
+  query RunRequester($runId: Int!) {
+    auditEvents(runId: $runId, last: 1) {
+      nodes {
+        actor
+        action
+      }
+    }
+  }
+`);
+
+/** Names the caller in the run's oldest audit log entry, if that entry is still retained. */
+function Requester({ runId }: { runId: number }) {
+  const entry = useQuery(requesterDocument, { runId }, { kinds: [] }).data?.auditEvents.nodes[0];
+  if (!entry || entry.action === 'cancelReplicationRun') return null;
+  return <Fact name={texts.requester}>{entry.actor}</Fact>;
 }
 
 const cancelDocument = graphql(

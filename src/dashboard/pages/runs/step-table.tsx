@@ -89,8 +89,13 @@ export function StepTable({ steps }: { steps: readonly StepRow[] }) {
           name: columns.node,
           value: ({ sourceNode, targetNode, remoteNode }) =>
             texts.method(sourceNode, remoteNode ?? targetNode),
+          render: ({ sourceNode, targetNode, targetStorage, remoteNode, remoteClusterId }) => (
+            <span>
+              {texts.method(sourceNode, remoteNode ?? targetNode)}{' '}
+              <small>{remoteClusterId ?? targetStorage}</small>
+            </span>
+          ),
         },
-        { name: columns.target, value: (step) => step.remoteClusterId ?? step.targetStorage, isMinor: true },
         { name: columns.state, value: rankStep, render: (step) => <StepState step={step} /> },
         { name: columns.attempts, value: ({ attempts }) => attempts, isNumeric: true, isMinor: true },
         durationColumn,

@@ -196,13 +196,15 @@ interface AuditArguments extends PageArguments {
   readonly action?: string | null;
   readonly outcome?: stored.AuditOutcome | null;
   readonly since?: Date | null;
+  readonly runId?: number | null;
   readonly includeDryRuns?: boolean | null;
 }
 
 const auditList: PagedList<AuditArguments, Omit<AuditArguments, keyof PageArguments>> = {
   model: 'AuditEvent',
   orders: () => [{ column: 'id', direction: 'desc' }],
-  read: ({ actor, action, outcome, since, includeDryRuns }) => ({
+  read: ({ actor, action, outcome, runId, since, includeDryRuns }) => ({
+    runId,
     actor,
     action,
     outcome,
@@ -227,6 +229,7 @@ builder.queryField('auditEvents', (t) =>
         actor: t.arg.string({ description: 'Return only entries for the caller with this name.' }),
         action: t.arg.string({ description: 'Filter by action, such as `replicate`.' }),
         outcome: t.arg({ type: AuditOutcome, description: 'Filter by outcome.' }),
+        runId: t.arg.int({ description: 'Return only entries for the run with this database ID.' }),
         includeDryRuns: t.arg.boolean({
           defaultValue: false,
           description:
