@@ -40,10 +40,8 @@ describe('links in the dashboard', { timeout: 60_000 }, () => {
     await sheet.getByLabel('Excluded templates').fill('old-*');
     await sheet.getByLabel('Bridge mappings').fill('vmbr0 = vmbr1');
     await sheet.getByLabel('Bandwidth (MiB/s)').fill('1.5');
-    await page.screenshot({ path: '/tmp/ov-link.png' });
     await sheet.getByRole('button', { name: 'Save rules' }).click();
     await page.getByText('All originals except old-*').waitFor();
-    await page.screenshot({ path: '/tmp/ov-link2.png' });
     const query = '{ links { bandwidthLimit bridge { source target } } }';
     const response = await page.request.post(`${dashboard.url}/graphql`, { data: { query } });
     expect(await response.json()).toMatchObject({

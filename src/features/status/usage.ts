@@ -35,8 +35,9 @@ export async function readStorageUsage({ prisma }: Store): Promise<StorageUsage[
   });
 }
 
-/** Totals of the runs that finished within one hour. */
+/** Totals of a cluster's runs that finished within one hour. */
 export interface RunTotals {
+  readonly clusterId: string;
   readonly hour: Date;
   bytesCopied: bigint;
   succeeded: number;
@@ -65,14 +66,16 @@ export async function readRunHistory({ prisma }: Store, since: Date): Promise<Ru
       finishedAt: { gte: since, lt: new Date(start + maxHours * hourMs) },
       NOT: { outcome: 'SUCCEEDED', stepsTotal: 0 },
     },
-    select: { finishedAt: true, outcome: true, bytesDone: true },
+    select: { clusterId: true, finishedAt: true, outcome: true, bytesDone: true },
     orderBy: { finishedAt: 'asc' },
   });
-  const hours = new Map<number, RunTotals>();
-  for (const { finishedAt, outcome, bytesDone } of runs) {
+  const hours = new Map<string, RunTotals>();
+  for (const { clusterId, finishedAt, outcome, bytesDone } of runs) {
     if (finishedAt === null || outcome === null) continue;
     const hour = start + Math.floor((finishedAt.getTime() - start) / hourMs) * hourMs;
-    const totals = hours.get(hour) ?? {
+    const key = `${clusterId} ${hour}`;
+    const totals = hours.get(key) ?? {
+      clusterId,
       hour: new Date(hour),
       bytesCopied: 0n,
       succeeded: 0,
@@ -81,7 +84,7 @@ export async function readRunHistory({ prisma }: Store, since: Date): Promise<Ru
     };
     totals.bytesCopied += bytesDone;
     totals[counters[outcome]] += 1;
-    hours.set(hour, totals);
+    hours.set(key, totals);
   }
   return [...hours.values()];
 }

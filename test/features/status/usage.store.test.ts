@@ -42,7 +42,7 @@ test('the run history counts partial runs as failed and omits idle runs', async 
     ],
   });
   expect(await readRunHistory(store, at(30))).toEqual([
-    { hour: at(30), bytesCopied: 7n, succeeded: 1, failed: 1, cancelled: 0 },
-    { hour: at(90), bytesCopied: 0n, succeeded: 0, failed: 1, cancelled: 0 },
+    { clusterId, hour: at(30), bytesCopied: 7n, succeeded: 1, failed: 1, cancelled: 0 },
+    { clusterId, hour: at(90), bytesCopied: 0n, succeeded: 0, failed: 1, cancelled: 0 },
   ]);
 });

@@ -40,7 +40,7 @@ export const queries: Readonly<Record<string, RequestBuilder<string>>> = {
   pendingRemovals: () => '{ pendingRemovals { clusterId name node } }',
   problems: () => '{ problems { kind code clusterId node vmid message remedy } }',
   storageUsage: () => '{ storageUsage { clusterId originalBytes replicaBytes classBytes plannedBytes } }',
-  runHistory: () => '{ runHistory(since: "2026-01-01T00:00:00Z") { hour bytesCopied failed } }',
+  runHistory: () => '{ runHistory(since: "2026-01-01T00:00:00Z") { clusterId hour bytesCopied failed } }',
   placementCounts: () => '{ placementCounts { clusterId status count } }',
   replicationRun: ({ runId }) =>
     `{ replicationRun(databaseId: ${runId}) { clusterId steps { name } cluster { name } } }`,

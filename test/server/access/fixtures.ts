@@ -80,7 +80,14 @@ export async function addAccessFixtures(
     },
   });
   const run = await prisma.replicationRun.create({
-    data: { clusterId, trigger: 'TIMER', status: 'FINISHED', outcome: 'FAILED', kind: 'REPLICATION' },
+    data: {
+      clusterId,
+      trigger: 'TIMER',
+      status: 'FINISHED',
+      outcome: 'FAILED',
+      kind: 'REPLICATION',
+      finishedAt: new Date('2026-01-02T00:00:00Z'),
+    },
   });
   await prisma.replicationStep.create({
     data: {

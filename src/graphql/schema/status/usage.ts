@@ -25,8 +25,9 @@ const StorageUsageRef = builder.objectRef<StorageUsage>('StorageUsage').implemen
 });
 
 const RunTotalsRef = builder.objectRef<RunTotals>('RunTotals').implement({
-  description: 'Totals of the runs that finished within one hour.',
+  description: 'Totals of the runs that finished in one cluster within one hour.',
   fields: (t) => ({
+    clusterId: t.exposeString('clusterId', { description: 'ID of the cluster.' }),
     hour: t.expose('hour', { type: 'DateTime', description: 'Start of the hour.' }),
     bytesCopied: t.expose('bytesCopied', { type: 'BigInt', description: 'Bytes that the runs copied.' }),
     succeeded: t.exposeInt('succeeded', { description: 'Number of successful runs with at least one step.' }),
