@@ -27,6 +27,7 @@ export const dashboardPages = [
   'runs',
   'clusters',
   'families',
+  'links',
   'classes',
   'changes',
   'settings',
