@@ -41,6 +41,7 @@ import {
   createReplicationRunHandler,
   createReplicationRuntime,
   createReplicator,
+  removalRunHandler,
   readPolicy,
   replicaStepHandler,
   type ReplicationHooks,
@@ -133,7 +134,7 @@ function createJobHandlers(runtime: ReplicationRuntime, links: LinkContext): Job
     },
     runs: {
       REPLICATION: { ...createReplicationRunHandler(runtime), onFinished },
-      REMOVAL: { pausable: false },
+      REMOVAL: removalRunHandler,
       CLASS_DEPLOY: classRun,
       CLASS_STUDENTS: classRun,
       CLASS_RESET: classRun,

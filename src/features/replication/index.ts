@@ -86,3 +86,4 @@ export type {
   Schedule,
 } from './types.ts';
 export { describeModifiedCopy, listRepairWarnings, needsRepair } from './plan/drift.ts';
+export { removalRunHandler } from './removal-requests.ts';

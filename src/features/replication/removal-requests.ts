@@ -1,3 +1,4 @@
+import { z } from 'zod';
 import type { Template } from '../../../prisma/generated/sqlite/client.ts';
 import {
   findConfirmationError,
@@ -13,6 +14,7 @@ import {
   submitRun,
   type Engine,
   type EngineCluster,
+  type RunHandler,
 } from '../../jobs/index.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import { readPolicy } from './effective-policy.ts';
@@ -25,6 +27,21 @@ import { readPlanInput, scanOnce } from './scan.ts';
 import type { RemovalRequest, RemovalResult, ReplicaRemoval, ReplicaSelection } from './types.ts';
 
 type RequestedRemoval = RemovalTarget & ReplicaRemoval;
+
+const exclusionRequest = z.union([
+  z.object({ excluded: z.literal(true) }),
+  z.object({ excludeSources: z.literal(true) }),
+]);
+
+/** Plans again after excluded replicas are removed, so that their placements are not reported as missing. */
+export const removalRunHandler: RunHandler = {
+  pausable: false,
+  async followUp(context, { request }) {
+    if (exclusionRequest.safeParse(JSON.parse(request)).success)
+      await context.engine.scheduler.onPolicyChanged(context);
+    return 0;
+  },
+};
 
 /**
  * Queues the removal of replicas and reports which removals are currently blocked. Blocked removals are
