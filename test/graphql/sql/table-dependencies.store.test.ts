@@ -25,6 +25,7 @@ const rootArguments: Readonly<Record<string, string>> = {
   nodeDistribution: '(vmid: 111)',
   replicationRun: '(databaseId: 1)',
   resolveTemplate: '(family: "alpine", channel: "1", clusterId: "cluster1")',
+  runHistory: '(since: "2026-01-01T00:00:00Z")',
   template: '(databaseId: 1)',
   templates:
     '(first: 10, where: { OR: [{ class: { name: { eq: "x" } } }, { cluster: { name: { ne: "x" } } }] })',
