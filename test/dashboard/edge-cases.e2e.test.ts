@@ -53,7 +53,7 @@ describe('the dashboard with large clusters and unusual names', { timeout: 120_0
     await page.goBack();
     await expect.poll(title).toBe('Templates');
     await page.getByRole('button', { name: 'By node' }).click();
-    await page.getByRole('heading', { name: 'middle / pve1', exact: true }).waitFor();
+    await page.getByRole('heading', { name: `${oddName} / pve1`, exact: true }).waitFor();
     await page.goBack();
     await page.locator('.matrix tbody tr').first().waitFor();
   });
@@ -131,7 +131,7 @@ describe('the dashboard of an empty or offline server', { timeout: 60_000 }, () 
     const page = await dashboard.open('/classes');
     await page.getByText('Read-only').waitFor();
     await page.locator('main .empty-state').waitFor();
-    expect(await page.locator('main').getByRole('button').count()).toBe(0);
+    expect(await page.locator('main').getByRole('button').allInnerTexts()).toEqual(['Active', 'Deleted']);
     expect(dashboard.violations).toEqual([]);
     await dashboard.close();
   });
