@@ -20,10 +20,10 @@ const keyComments: Readonly<Record<string, readonly string[]>> = {
   host: ['Address of a node, or a list of nodes for failover.'],
   fingerprint: [
     'After a certificate renewal, run: hub cluster pin <id> --replace',
-    'If a public authority signed the certificate, you can remove this key.',
+    'If a public certificate authority signed the certificate, you can remove this key.',
   ],
   trust: ['Only originals in these pools are replicated.'],
-  paused: ['Nothing is copied while this is true.'],
+  paused: ['Nothing is copied while "paused" is true.'],
   mode: ['ALL_NODES, SELECTED (requires templates.include) or ON_DEMAND.'],
   names: ['Template names. The wildcards * and ? are supported.'],
   vmidRange: ['VMIDs for new replicas.'],

@@ -169,7 +169,7 @@ function clonesKnownBase({ kind, sourceGeneration }: StepRow): boolean {
 export async function verifyClone(context: StepContext, step: StepRow, clone: Guest): Promise<void> {
   if (!(clonesCopy(step) || clonesKnownBase(step)) || readCloneState(step).prepared) return;
   if (hasExpectedContent(step, clone) && (await readSourceIfSame(context, step))) return;
-  const message = `Guest ${step.cloneSourceVmid ?? step.sourceVmid} was changed or deleted while it was cloned, so clone ${clone.address.vmid} is discarded.`;
+  const message = `Guest ${step.cloneSourceVmid ?? step.sourceVmid} was changed or deleted while it was being cloned, so clone ${clone.address.vmid} is discarded.`;
   throw new StepFailure('roll-back', { code: 'SOURCE_CHANGED', message });
 }
 

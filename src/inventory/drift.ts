@@ -207,7 +207,10 @@ function compareSettings(
   if (stored === acceptedBaseline || stored === formatAcceptance(copy, expected)) return undefined;
   const baselines = [stored, readBaselineNote(copy.description)].filter((baseline) => baseline !== undefined);
   if (baselines.includes(digestSettings(copy.settings)))
-    return { integrity: 'DRIFTED', integrityDetail: `Settings changed on the original: ${keys}` };
+    return {
+      integrity: 'DRIFTED',
+      integrityDetail: `These settings were changed on the original template: ${keys}`,
+    };
   const cause = baselines.length > 0 ? 'was edited' : 'has no record of its earlier settings';
   return {
     integrity: 'MODIFIED',

@@ -63,6 +63,6 @@ async function adoptTemplate(vmid: number, options: AdoptOptions, context: CliCo
     `Adopted ${name} (${vmid}) as ${role}.`,
     ...(integrityDetail === null
       ? []
-      : [createNote(styled('yellow', '!'), `Lookups do not return it yet. ${integrityDetail}`)]),
+      : [createNote(styled('yellow', '!'), `Lookups do not return the template yet. ${integrityDetail}`)]),
   ]);
 }

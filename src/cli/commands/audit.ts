@@ -29,7 +29,7 @@ export function registerAudit(program: Command, context: CliContext): void {
       'maximum age of the events to show, such as 12h or 30d',
       parseDurationArgument,
     )
-    .option('--include-dry-runs', 'also show actions that only previewed a change')
+    .option('--include-dry-runs', 'also show dry runs, which only previewed a change')
     .option('--actor <name>', 'filter by token or user name')
     .option('--action <name>', 'filter by action, such as replicate')
     .option('--outcome <outcome>', 'filter by outcome: done, failed, denied or started', parseOutcome);

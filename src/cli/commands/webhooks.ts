@@ -71,7 +71,7 @@ function addWebhookOptions(command: Command): Command {
   return command
     .option(
       '--format <format>',
-      'json for programs (default), or slack, discord or ntfy for a sentence and a link',
+      'message format: json (default), or slack, discord or ntfy for a short text notification',
       (text) => parseEnumValue(WebhookFormat, text),
     )
     .option(

@@ -60,7 +60,7 @@ export const classFieldTexts: Readonly<Record<keyof ClassForm, readonly [string,
   source: ['Template or channel'],
   students: [
     'Students',
-    'One student per line: a name, and optionally a comma and the Proxmox user who gets access to the VM. For unnamed VMs, enter only a number.',
+    'One student per line: a name, and optionally a comma and the Proxmox user who gets access to the VM. For unnamed VMs, enter only the number of students.',
   ],
   teacherMachine: ['Create a teacher VM'],
   start: ['Start student VMs after cloning'],
@@ -92,7 +92,7 @@ export const newClassTexts = {
   more: 'Advanced options',
   create: 'Create class',
   source: (name: string, detail: string | number, cluster: string) => `${name} (${detail}, ${cluster})`,
-  previewHint: 'Enter the students to see which VMs will be created.',
+  previewHint: 'Enter the list of students to see which VMs will be created.',
   preview: 'Preview',
   next: 'No VMs are created in Proxmox until you deploy the class.',
 };

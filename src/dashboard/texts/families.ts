@@ -101,7 +101,8 @@ export const familyTexts = {
   revokeHint:
     'Template lookups will no longer return this version, even if a channel points to it. Only an administrator can undo this.',
   unrevokeHint: 'The version will be replicated and served again, and can become the latest version.',
-  removeChannelHint: 'Lookups of this channel will fail, and retention rules can retire its version.',
+  removeChannelHint:
+    'Lookups of this channel will fail, and retention rules can retire the version that the channel points to.',
   fields: {
     channel: ['Channel'],
     reason: ['Reason'],
@@ -134,7 +135,7 @@ export const ruleFieldTexts: Readonly<Record<keyof RulesForm, readonly [string, 
   'version.from': ['Version source'],
   'version.pattern': ['Version pattern', 'Example: debian-(?<version>.+)'],
   'version.order': ['Version order'],
-  latestAfterMinutes: ['Minutes before a ready version becomes the latest'],
+  latestAfterMinutes: ['Minutes before a ready version becomes the latest version'],
   channels: ['Show channels as tags in Proxmox'],
   'keep.versions': ['Versions to keep'],
   'keep.days': ['Days to keep'],
@@ -157,7 +158,7 @@ export const editorTexts = {
   orders,
   retention: 'Retention',
   retentionHint:
-    'A version is retired if it is outside every limit and no channel points to it. Leave both limits empty to keep all versions.',
+    'A version is retired if it exceeds all of the retention limits that are set and no channel points to it. Leave both limits empty to keep all versions.',
   removalWarning: 'The original templates of retired versions will be permanently deleted with their disks.',
   preview: 'Preview',
   previewHint: 'Complete the rules to see the matching templates.',

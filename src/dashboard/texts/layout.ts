@@ -81,6 +81,6 @@ export const searchTexts = {
   class: 'class',
   family: 'family',
   studentVm: (vmid: number | null, className: string) =>
-    vmid === null ? `student in ${className}` : `VM ${vmid} in ${className}`,
+    vmid === null ? `student in ${className}` : `VM ${vmid} in class ${className}`,
   run: (run: number, cluster: string) => `run ${run}, ${cluster}`,
 };

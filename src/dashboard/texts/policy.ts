@@ -28,8 +28,14 @@ export const policyFieldTexts: Readonly<Record<keyof PolicyForm, readonly [strin
   'tags.remove': ['Tags to omit'],
   'vmidRange.first': ['First VMID'],
   'vmidRange.last': ['Last VMID', 'Leave both VMID fields empty to use the cluster’s VMID range.'],
-  bandwidthLimit: ['Bandwidth (MiB/s)', 'Per copy. If empty, the Proxmox limits apply.'],
-  'limits.perCluster': ['Per cluster', 'If empty, half the number of nodes, and at least 3.'],
+  bandwidthLimit: [
+    'Bandwidth (MiB/s)',
+    'The limit applies to each copy operation. If empty, the Proxmox limits apply.',
+  ],
+  'limits.perCluster': [
+    'Per cluster',
+    'If empty, the limit is half the number of nodes, with a minimum of 3.',
+  ],
   'limits.perSource': ['Per source node'],
   'limits.perTarget': ['Per target node'],
   'limits.perStorage': ['Per storage'],
@@ -38,10 +44,13 @@ export const policyFieldTexts: Readonly<Record<keyof PolicyForm, readonly [strin
     'A cron expression such as 0 2 * * *. Defaults to the server’s replication interval.',
   ],
   quietHours: ['Quiet hours', 'No new copies start during quiet hours.'],
-  timezone: ['Time zone', 'Applies to the schedule and quiet hours.'],
+  timezone: ['Time zone', 'This time zone applies to the schedule and quiet hours.'],
   sharedStorage: ['Templates on shared storage'],
   fullCloneOnly: ['Nodes without linked clone support'],
-  reservePercent: ['Storage reserve (%)', 'Copies must leave this percentage of each storage free.'],
+  reservePercent: [
+    'Storage reserve (%)',
+    'Percentage of each storage’s capacity that must remain free after a template is copied.',
+  ],
   overcommit: [
     'Thin storage overcommit ratio',
     'On thin-provisioned storage, the total disk size may be at most the free space multiplied by this ratio. If left empty, only the data actually written must fit.',

@@ -51,7 +51,7 @@ export const webhooksTexts = {
   title: 'Webhooks',
   none: 'No webhooks yet',
   noneHint:
-    'Send failed runs, unreachable clusters and new versions to Slack, Discord, ntfy or your own service.',
+    'Send notifications about failed runs, unreachable clusters and new versions to Slack, Discord, ntfy or your own service.',
   createFirst: 'Add a webhook',
   edit: 'Edit',
   editWebhook: 'Edit webhook',

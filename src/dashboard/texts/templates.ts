@@ -70,8 +70,10 @@ export const removeTexts = {
   success: 'Removal started.',
   none: 'There are no replicas that can be removed.',
   exclude: 'Exclude these templates from replication to all nodes',
-  recreateHint: 'Otherwise, the next run recreates the replicas that the policy requires.',
-  excludeHint: 'This saves a replication policy, which overrides the policy in the clusters file.',
+  recreateHint:
+    'Unless the templates are excluded, the next run recreates the replicas that the policy requires.',
+  excludeHint:
+    'Excluding the templates saves a replication policy, which overrides the policy in the clusters file.',
 };
 
 export const adoptTexts = {
@@ -82,7 +84,7 @@ export const adoptTexts = {
   success: (name: string) => `${name} adopted.`,
   hints: {
     UNVERIFIED:
-      'The origin of this template is not proven. Adopt it only if you trust its contents, because lookups will then return it.',
+      'The origin of this template could not be verified. Adopt it only if you trust its contents, because lookups will then return it.',
     MODIFIED: 'The settings of this copy were edited by hand. Adopting the copy accepts these changes.',
     ORPHANED: 'The original of this replica no longer exists. The replica will become the new original.',
   },
@@ -113,7 +115,8 @@ export const listTexts = {
   },
   original: 'Original',
   classTemplate: 'Class base template',
-  copiedFrom: (clusterId: string, vmid: number | null) => `Copied from ${clusterId} ${vmid ?? ''}`,
+  copiedFrom: (clusterId: string, vmid: number | null) =>
+    `Copied from ${vmid ? `template ${vmid} in ` : ''}cluster ${clusterId}`,
   replicaOf: (vmid: number | null) => (vmid === null ? 'Replica' : `Replica of ${vmid}`),
   never: 'Never',
   states: { PRESENT: 'Present', MISSING: 'Missing', OUTDATED: 'Outdated', ORPHANED: 'Orphaned' },
@@ -137,7 +140,7 @@ export const templateTexts = {
   channels: 'Channels',
   adopt: 'Adopt',
   removeReplica: 'Remove replica',
-  none: (vmid: number, cluster: string) => `Template ${vmid} not found in ${cluster}`,
+  none: (vmid: number, cluster: string) => `Template ${vmid} not found in cluster ${cluster}`,
   inProxmox: 'Open in Proxmox',
   replicate: 'Replicate',
   facts: 'Details',
@@ -167,7 +170,7 @@ export const cloneTexts = {
   title: 'Clone this template',
   node: 'Target node',
   nearest: (vmid: number, node: string | null) =>
-    `The nearest copy is template ${vmid} on ${node ?? 'an unknown node'}.`,
+    `The nearest copy is template ${vmid} on ${node ? `node ${node}` : 'an unknown node'}.`,
   none: 'No copy of this template is available to clone.',
   tools: {
     shell: 'Node shell',

@@ -39,7 +39,7 @@ export function parseRoster(text: string, { existing = [], users }: RosterRules 
   for (const { line, cells } of rows) {
     const entry = { assignedTo: cells[nameColumn] ?? '', proxmoxUser: cells[userColumn] || null };
     const issue = cells.slice(width).some((cell) => cell !== '')
-      ? 'There are too many columns. Enter one student per line, and put a name that contains a comma in double quotes.'
+      ? 'The roster line has too many columns. Enter one student per line, and put a name that contains a comma in double quotes.'
       : validateStudent(entry, { existing: entries, users });
     if (issue !== undefined) issues.push(`Line ${line}: ${issue}`);
     entries.push(entry);

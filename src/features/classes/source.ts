@@ -79,7 +79,7 @@ async function findSourceProblem(
   if (isReplica && state === 'OUTDATED') return 'The template is an outdated replica';
   const version = { revokedFrom: { not: null }, revokesLater: false };
   const revoked = await database.template.count({ where: { ...(buildId ? { buildId } : { id }), version } });
-  return revoked > 0 ? 'Its version was revoked' : undefined;
+  return revoked > 0 ? 'The template version was revoked' : undefined;
 }
 
 /** Reads an original template's details from Proxmox. Throws the same errors as `findUsableOriginal`. */

@@ -152,7 +152,7 @@ function checkTrustRule(rule: TrustRule | undefined, { templates }: ClusterObser
   const subject = 'trust';
   if (rule === undefined) {
     const message =
-      'templates of any Proxmox user are replicated and can join a family; to prevent this, add a rule such as "trust": {"pools": ["templates"]} to the cluster in the clusters file';
+      'templates created by any Proxmox user are replicated and can join a family; to prevent this, add a rule such as "trust": {"pools": ["templates"]} to the cluster in the clusters file';
     return [{ level: 'warn', subject, message }];
   }
   if (templates.length === 0 || templates.some((template) => isTrusted(rule, template)))

@@ -71,7 +71,7 @@ const maxDescribedBlockers = 3;
 /** Formats the first few blockers as sentences, and counts the others. */
 export function describeBlockers(blockers: readonly VersionBlocker[]): string[] {
   const sentences = blockers.slice(0, maxDescribedBlockers).map(({ clusterId, node, reason }) => {
-    const location = node === null ? `Cluster ${clusterId}` : `Node ${node} in ${clusterId}`;
+    const location = node === null ? `Cluster ${clusterId}` : `Node ${node} in cluster ${clusterId}`;
     return `${location}: ${reason.replace(/\.$/, '')}.`;
   });
   const omitted = blockers.length - sentences.length;
@@ -131,19 +131,26 @@ export async function readGaps(store: CoverageStore, versionId?: number): Promis
   return [...nodeGaps, ...(await readLinkGaps(store, versionId))];
 }
 
-const notCopied = { kind: 'LACKING', reason: 'No current replica has been created yet' } as const;
+const notCopied = {
+  kind: 'LACKING',
+  reason: 'The node does not have an up-to-date replica of this version yet',
+} as const;
 
 function findNodeGap(placement: z.output<typeof placementSchema>): Pick<Gap, 'kind' | 'reason'> | undefined {
   const { nodeState, integrity, verdictCode, reason } = placement;
   const status = computePlacementStatus({ ...placement, phase: null });
-  if (status === 'UNKNOWN') return { kind: 'UNKNOWN', reason: 'The last scan could not read the node' };
+  if (status === 'UNKNOWN')
+    return { kind: 'UNKNOWN', reason: 'The last scan could not list the templates on the node' };
   if (nodeState !== 'ONLINE') return { kind: 'UNAVAILABLE', reason: 'The node is not online' };
   if (verdictCode === 'NODE_IN_MAINTENANCE')
     return { kind: 'UNAVAILABLE', reason: 'The node is in HA maintenance mode' };
   switch (status) {
     case 'PRESENT':
       if (integrity === 'VERIFIED') return undefined;
-      return { kind: 'LACKING', reason: `The template is not served because its integrity is ${integrity}` };
+      return {
+        kind: 'LACKING',
+        reason: `Lookups do not return the template because its integrity status is ${integrity}`,
+      };
     case 'SHARED':
       return undefined;
     case 'EXCLUDED':
@@ -241,8 +248,8 @@ async function readLinkGaps({ prisma, scope }: CoverageStore, versionId: number 
       .filter((row) => !matchesSelector(exclude, row) && (!include || matchesSelector(include, row)))
       .map(({ id }) => id);
     const reason = link.paused
-      ? `The link from ${fromId} is paused`
-      : `The link from ${fromId} has not transferred the version yet (see: hub link plan)`;
+      ? `The link from cluster ${fromId} is paused`
+      : `The link from cluster ${fromId} has not transferred the version yet (see: hub link plan)`;
     const copies = (byCluster.get(toId) ?? []).filter(
       ({ sourceClusterId, version }) =>
         sourceClusterId === fromId && (versionId === undefined || version?.id === versionId),
@@ -267,6 +274,7 @@ function findSourceGap(clusterId: string, sources: readonly Member[], copies: re
   const ids = copies
     .filter(({ version }) => version && families.has(version.familyId) && !versions.has(version.id))
     .map(({ id }) => id);
-  const reason = 'The original no longer exists. Rebuild it, or run: hub template adopt --as-original';
+  const reason =
+    'The original no longer exists. Rebuild the template, or make a replica the new original with: hub template adopt --as-original';
   return { ids, clusterId, node: null, reason, kind: 'LACKING', isOrphaned: true };
 }

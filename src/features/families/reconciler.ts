@@ -56,7 +56,7 @@ export function createFamilyReconciler({ store, clock, logger }: FamilyReconcile
         if (await isStale()) await reconcileFamilies({ store, clock });
       } catch (error) {
         isStale = createChangeDetector({ store, clock });
-        logger.error({ err: error }, 'Failed to update families; retrying after the next scan');
+        logger.error({ err: error }, 'Failed to update the template families; retrying after the next scan');
       }
     }
     running = undefined;

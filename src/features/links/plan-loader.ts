@@ -205,7 +205,7 @@ async function probeEndpoint(
     if (!isProxmoxError(error)) throw error;
     if (error.code !== 'TLS_UNTRUSTED') return { entry, error: describeError(error) };
     // The usual advice, to pin the cluster again, does not change a link's own fingerprints.
-    const advice = `Run "pvenode cert info" on the node and add its fingerprint to the link's "fingerprint" list, which defaults to that of cluster ${link.to}`;
+    const advice = `Run "pvenode cert info" on the node and add its fingerprint to the link's "fingerprint" list, which defaults to the fingerprints of cluster ${link.to}`;
     return { entry, error: `Cannot verify ${entry.host}: ${error.serverMessage}. ${advice}` };
   } finally {
     client.close();

@@ -46,7 +46,10 @@ export async function gateRemovals(
 }
 
 function describeUnrecorded(vmid: number): DeferralReason {
-  return { code: 'UNVERIFIED', message: `Template ${vmid} is kept because no scan has recorded it.` };
+  return {
+    code: 'UNVERIFIED',
+    message: `Template ${vmid} is kept because no cluster scan has recorded the template yet.`,
+  };
 }
 
 /** Checks whether replicas, classes or running copies depend on a retired link copy. */
@@ -138,7 +141,7 @@ export async function approveRemovals(
   if (unknown !== undefined)
     throw new JobError(
       'TEMPLATE_NOT_FOUND',
-      `No removal of template ${unknown} in cluster ${clusterId} needs approval. To list pending removals, run: hub removal list`,
+      `Template ${unknown} in cluster ${clusterId} has no pending removal that needs approval. To list pending removals, run: hub removal list`,
     );
   if (dryRun) return waiting;
   const unconfirmed = findConfirmationError({ count: waiting.length, name: clusterId, confirm });

@@ -43,12 +43,15 @@ export async function adoptTemplate(
   const template = observation.templates.find((candidate) => candidate.vmid === vmid);
   const claim = listClaims(observation).find((candidate) => candidate.vmid === vmid);
   if (!template?.seen || !claim)
-    rejectAdoption(row, `It cannot be read. Check that node ${row.node} is online.`);
+    rejectAdoption(row, `The template cannot be read. Check that node ${row.node} is online.`);
   const step = await prisma.replicationStep.findFirst({
     where: { clusterId, vmid, phase: { notIn: [...finalPhases] } },
   });
   if (step)
-    rejectAdoption(row, `Run ${step.runId} is changing or removing it. Wait for that run or cancel it.`);
+    rejectAdoption(
+      row,
+      `Run ${step.runId} is changing or removing the template. Wait for that run or cancel it.`,
+    );
 
   const token = createToken(engine.random);
   const adoption = planAdoption({ row, claim, rows, asOriginal, token, now: new Date(engine.clock.now()) });

@@ -46,7 +46,7 @@ export function toRemovalFinding({
   return {
     kind: 'BLOCKED',
     code,
-    message: `${name} (${vmid}) on ${node} is not removed yet: ${message}`,
+    message: `${name} (${vmid}) on ${node} has not been removed yet: ${message}`,
     vmid,
     node,
   };

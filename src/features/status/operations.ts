@@ -93,7 +93,7 @@ export const readPendingRemovals: ProblemSource = async ({ prisma }, clusterIds)
       kind: needsApproval ? 'PENDING_APPROVAL' : kind,
       code,
       subject: 'removals',
-      message: `${formatGuest(guest)} is not removed yet: ${reason ?? code}`,
+      message: `${formatGuest(guest)} has not been removed yet: ${reason ?? code}`,
       remedy: needsApproval ? `hub removal approve --cluster ${guest.clusterId}` : null,
     });
   });

@@ -31,7 +31,7 @@ export const readIntegrityProblems: ProblemSource = async ({ prisma }, clusterId
       ...integrityProblems[code],
       code,
       subject,
-      message: `${formatGuest(guest)} is not served: ${integrityDetail ?? code}`,
+      message: `${formatGuest(guest)} is excluded from lookups: ${integrityDetail ?? code}`,
       remedy: code === 'UNTRUSTED' ? null : remedy,
     });
   });

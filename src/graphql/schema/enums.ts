@@ -31,14 +31,18 @@ export const Integrity = builder.enumType(stored.Integrity, {
   values: {
     VERIFIED: { description: 'The template passed all checks.' },
     UNVERIFIED: {
-      description: "The template's notes or name claim that it is a copy, but there is no proof.",
+      description:
+        "The template's notes or name mark it as a copy, but Template Hub cannot verify its origin.",
     },
     UNTRUSTED: {
       description: "The template or its original is outside the cluster's trusted pools and VMID ranges.",
     },
-    DISK_MISSING: { description: 'The template is a copy that has lost one of its disks.' },
+    DISK_MISSING: { description: 'The template is a copy with a missing disk.' },
     MODIFIED: { description: 'The template is a copy whose settings were edited by hand.' },
-    DRIFTED: { description: "The template is a copy whose original's settings have changed." },
+    DRIFTED: {
+      description:
+        "The template is a copy, and the original's settings have changed since the copy was made.",
+    },
   },
 });
 
@@ -127,7 +131,7 @@ export const StepKind = builder.enumType(stored.StepKind, {
     CLASS_BASE: { description: 'Creates a base template for a class.' },
     CLASS_STUDENT: { description: 'Creates a student VM.' },
     REMOVE: { description: 'Removes a guest that Template Hub created.' },
-    UPDATE: { description: 'Gives an existing copy the current settings of its original.' },
+    UPDATE: { description: 'Applies the current settings of the original template to an existing copy.' },
     TRANSFER: { description: 'Copies a template to another cluster.' },
   },
 });

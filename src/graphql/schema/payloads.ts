@@ -12,7 +12,7 @@ import { builder } from './builder.ts';
 
 /** User error codes and their schema descriptions. */
 const codes = {
-  ADOPTION_NOT_POSSIBLE: 'The template cannot be adopted in the requested role.',
+  ADOPTION_NOT_POSSIBLE: 'The template cannot be adopted in the requested role (replica or original).',
   CHANNEL_READ_ONLY: 'The `latest` channel cannot be moved manually.',
   CHANNEL_NOT_FOUND: 'The family has no such channel.',
   BELONGS_TO_ANOTHER_CLASS: 'The guest belongs to another class.',
@@ -39,16 +39,18 @@ const codes = {
   NOT_A_TEMPLATE: 'The guest is not a template.',
   NOT_MANAGED: 'Template Hub did not create the guest.',
   NODE_NOT_FOUND: 'There is no node with that name.',
-  NO_SPACE: 'The full clones do not fit in the free space above the storage reserve.',
+  NO_SPACE: 'The full clones would leave less free space on the storage than the configured reserve.',
   COPY_NOT_POSSIBLE: 'The original template cannot be cloned because Proxmox would reject the request.',
   NO_NODE: 'No node can host the guest.',
   NO_QUORUM: 'The cluster has no quorum.',
   OFFLINE: 'This server is in offline mode and does not contact Proxmox.',
   POOL_NOT_FOUND: 'The resource pool does not exist.',
-  PRIVILEGE_MISSING: 'The Proxmox account lacks a privilege. The message has the commands that grant it.',
+  PRIVILEGE_MISSING:
+    'The Proxmox account lacks a privilege. The error message includes the commands that grant the privilege.',
   PROXMOX_FAILURE: 'A Proxmox request failed or was rejected. No work was started.',
   REMOVAL_NOT_ALLOWED: 'The template cannot currently be removed.',
-  RESET_BLOCKED: 'A student VM cannot currently be deleted, so no VM was reset.',
+  RESET_BLOCKED:
+    'No VM was reset, because a reset recreates each VM and one of the VMs cannot currently be deleted.',
   RUN_FINISHED: 'The run has already finished.',
   RUN_NOT_FINISHED: 'The run has not finished yet.',
   RUN_NOT_FOUND: 'The run does not exist.',

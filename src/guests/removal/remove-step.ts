@@ -139,7 +139,7 @@ async function checkNotBeingCloned({ store }: StepContext, step: StepRow): Promi
     where: { clusterId: step.clusterId, cloneSourceVmid: vmid, phase: { in: ['CLONING', 'PREPARING'] } },
   });
   if (reader === null) return;
-  const message = `Cannot remove guest ${vmid} while it is being copied. Try again after run ${reader.runId}.`;
+  const message = `Cannot remove guest ${vmid} while it is being copied. Try again after run ${reader.runId} has finished.`;
   throw new StepFailure('leave', { code: 'BEING_COPIED', message });
 }
 

@@ -151,7 +151,7 @@ function describeClaim({ marker, inherited, legacySource }: Claim): string | und
   if (inherited)
     return `The notes contain the lineage marker of guest ${inherited.vmid}, so this is a restored backup or a clone of that guest`;
   if (legacySource === undefined) return undefined;
-  return `The template is named like a legacy replica of ${legacySource}, but is not recorded as one`;
+  return `The template is named like a legacy replica of ${legacySource}, but is not recorded as a replica`;
 }
 
 /** Builds the marker that lets a legacy replica be recognized after the database is lost. */

@@ -66,7 +66,7 @@ export function registerClass(program: Command, context: CliContext): void {
     .option('--start', 'start student VMs after creating them')
     .option('--no-teacher-machine', 'do not create a teacher VM')
     .option('--storage <id>', 'storage for the teacher VM and base templates')
-    .option('--snapshot <name>', 'snapshot to take of each new student VM')
+    .option('--snapshot <name>', 'name of the snapshot to take of each new student VM')
     .option('--tag <tag...>', 'Proxmox tags for the VMs')
     .option('--vmids <first-last>', 'VMID range to reserve', parseRange)
     .option('--full-clones', 'allow full clones if linked clones are not possible')

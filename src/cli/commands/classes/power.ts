@@ -60,7 +60,7 @@ export function registerClassPower(group: Command, context: CliContext): void {
 }
 
 function describeResults({ results }: ResultOf<typeof powerDocument>['payload']): Block {
-  if (results.length === 0) return 'The class has no matching VMs. Create them with: hub class deploy';
+  if (results.length === 0) return 'The class has no matching VMs. Create the VMs with: hub class deploy';
   return createTable(
     ['n', 'name', 'vmid', 'result', 'cause'],
     results.map(({ machine, outcome, message }) => [

@@ -51,7 +51,7 @@ export async function choosePolicy(
   });
   const sharedStorage =
     options.sharedStorage ??
-    (await promptChoice(context, 'Copy templates that are on shared storage, such as Ceph or NFS?', [
+    (await promptChoice(context, 'Replicate templates that are on shared storage, such as Ceph or NFS?', [
       ['skip', 'No, nodes can clone them from the shared storage'],
       ['replicate', 'Yes, give each node its own copy'],
     ]));
@@ -145,7 +145,7 @@ export function listPlanWarnings(
   { trust, replication }: PolicyEntry,
 ): string[] {
   const messages = new Set(plan.warnings);
-  if (plan.blocker) messages.add(`The size of the plan is unknown: ${plan.blocker.message}`);
+  if (plan.blocker) messages.add(`Cannot estimate how much data will be copied: ${plan.blocker.message}`);
   for (const { status, reason, warnings = [] } of plan.placements) {
     if (reason && (status === 'BLOCKED' || reason.code === 'SOURCE_UNTRUSTED'))
       messages.add(`Not in the plan: ${reason.message}`);
@@ -158,7 +158,7 @@ export function listPlanWarnings(
     );
   if (!trust)
     messages.add(
-      'No trusted pools are set, so templates of any Proxmox user can be replicated. See docs/guides/trusted-templates.md.',
+      'No trusted pools are set, so templates created by any Proxmox user can be replicated. See docs/guides/trusted-templates.md.',
     );
   return [...messages];
 }

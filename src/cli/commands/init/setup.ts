@@ -30,7 +30,7 @@ export async function runSetup(options: InitOptions, cli: CliContext): Promise<v
   accessSync(dirname(file), constants.W_OK);
   writeBlocks(context, [
     `This setup adds a cluster to ${file}.`,
-    'It changes nothing in Proxmox. Press Ctrl-C to exit without saving.',
+    'The setup changes nothing in Proxmox. Press Ctrl-C to exit without saving.',
   ]);
 
   const connection = await connectCluster(context, existing);

@@ -172,7 +172,7 @@ function describePreview(preview: Removals, { excluded, excludeSources }: Remove
   if (notes.length === 0) return ['No matching replicas found.'];
   if (preview.remove.length === 0 || (excluded && !excludeSources)) return notes;
   const consequence = excludeSources
-    ? 'Their originals will be excluded in a saved policy, which overrides the policy in the clusters file.'
+    ? 'The originals of these replicas will be excluded from replication. This saves a policy that overrides the policy in the clusters file.'
     : 'The next run recreates the replicas that the policy requires. To prevent that, add --exclude-sources.';
   return [...notes, createNote(styled('yellow', '!'), consequence)];
 }

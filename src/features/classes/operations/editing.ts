@@ -124,7 +124,7 @@ async function findAclPath(
   if (!(await isCreatedGuest(store.prisma, client, student)))
     throw new ClassError(
       'NOT_MANAGED',
-      `${prefix} because the class did not create it. Change them in Proxmox.`,
+      `${prefix} because the guest was not created for this class. Change the permissions in Proxmox.`,
     );
   const missing = await findMissingPrivileges(client, { vmid, privileges: [], roles: [studentRole] });
   if (missing.length === 0) return `/vms/${vmid}`;

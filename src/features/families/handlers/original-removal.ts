@@ -78,7 +78,7 @@ async function verifyStillRetired(
   if (dependent) throw new StepFailure('leave', dependent);
   const guest = await inspectVmid(client, vmid, signal);
   if (!isDue || guest.state !== 'present' || !hasTags(guest, pending.tags)) {
-    const message = `Original ${vmid} was kept because it is no longer due for removal from family ${original.family}.`;
+    const message = `Original template ${vmid} was not deleted because the template or its retention status in family ${original.family} changed after the removal was planned.`;
     throw new StepFailure('leave', { code: 'STILL_WANTED', message });
   }
   const mismatch = checkOriginalIdentity(guest, original);
@@ -140,7 +140,7 @@ function findGracePeriodBlocker(
 ): DeferralReason | undefined {
   if (removeAfter.getTime() <= now) return undefined;
   const day = removeAfter.toISOString().slice(0, 10);
-  const message = `Original ${vmid} will be removed on ${day} because family ${family} has retired version ${version}. To keep the template, point a channel to ${version}.`;
+  const message = `Original template ${vmid} will be removed on ${day} because family ${family} has retired version ${version}. To keep the template, point a channel to ${version}.`;
   return { code: 'IN_GRACE_PERIOD', message };
 }
 

@@ -165,12 +165,12 @@ function describeConflicts(
     const clusters = new Set(winners.map(({ template }) => template.clusterId));
     if (clusters.size <= 1 || pin === 'revoked') return [];
     return [
-      `Version ${version} has a separate build in each of several clusters: ${list(winners)}. To serve the same build everywhere, keep one original and send it over a link`,
+      `Version ${version} was built separately in several clusters, so these templates may differ: ${list(winners)}. To use identical templates everywhere, keep one original and configure a link that copies it to the other clusters`,
     ];
   }
   const absent = pin
     ? `the version belongs to the build that was ${pin}`
-    : 'the version may have been inherited by cloning';
+    : 'the version may have been inherited by cloning another template';
   const reason = winners.length > 0 ? `the version belongs to another build, ${list(winners)}` : absent;
   const isReplaceable = pin === 'promoted' && !winners.some(({ template }) => isSource(template));
   const alternative = isReplaceable ? ', or repeat the promotion with --force to accept the new build' : '';

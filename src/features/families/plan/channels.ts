@@ -78,7 +78,7 @@ export function validateChannelMove({ channel, version, force, now }: Move): Mov
   const problem = state === 'RETIRED' ? 'was retired' : 'has not been replicated to all target nodes yet';
   return {
     code: 'VERSION_NOT_READY',
-    message: `Version ${name} ${problem}. Use the force option to move ${channel} anyway.`,
+    message: `Version ${name} ${problem}. Use the force option to move channel ${channel} anyway.`,
   };
 }
 

@@ -86,7 +86,7 @@ function failMigration(result: TaskResult, vmid: number, { to }: Link): never {
   if (result.failure?.code !== 'FORBIDDEN')
     failWithoutEffect(result, { missing: `guest ${vmid} was not found in target cluster ${to}` });
   const failure = describeTaskFailure(result);
-  const message = `Cluster ${to} denied a request of the link's token. ${failure.message}`;
+  const message = `Cluster ${to} denied a request made with the link's token. ${failure.message}`;
   throw new StepFailure('give-up', { ...failure, message });
 }
 

@@ -17,7 +17,7 @@ export function compareWithOriginal(copy: PlanTemplate, original: PlanTemplate, 
   const cards = details.needs.cards.map(({ key, bridge }) => ({ key, bridge: mapName(link.bridge, bridge) }));
   const expected = { settings: withBridges(settings, cards), disks };
   if (original.integrity === 'UNTRUSTED') {
-    const integrityDetail = `Original ${original.vmid} is not trusted in the source cluster`;
+    const integrityDetail = `Original template ${original.vmid} is not trusted in the source cluster`;
     return { ...copy, expected, integrity: 'UNTRUSTED', integrityDetail };
   }
   if (original.integrity !== 'VERIFIED') return copy;

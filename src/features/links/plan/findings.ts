@@ -26,7 +26,7 @@ export function listLinkFindings(
       findings.push(
         report('PENDING', {
           code: 'TRANSFER_SCHEDULED',
-          message: "The transfer waits for the link's schedule",
+          message: "The transfer will start at the link's next scheduled time",
         }),
       );
     return findings;

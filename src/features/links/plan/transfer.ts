@@ -62,7 +62,7 @@ export function planTransfer(original: ObservedPlanTemplate, context: TransferCo
 function findAccountBlocker({ link, source, target }: LinkPlanInput): LinkReason | undefined {
   if (!lacksGuestPrivilege(target.facts, 'VM.Allocate', { vmidRange: target.policy.vmidRange }))
     return findPrivilegeBlocker(source.facts, source.policy);
-  const message = `The Proxmox account of cluster ${link.to} cannot convert the copy to a template. Grant its role, including VM.Allocate, on /vms, because a transferred guest arrives outside of any pool`;
+  const message = `The Proxmox account of cluster ${link.to} cannot convert the copy to a template. Grant the account its role, including VM.Allocate, on /vms, because a newly transferred guest does not belong to any pool`;
   return { code: 'PRIVILEGE_MISSING', message };
 }
 
@@ -80,7 +80,7 @@ export function listPoolWarnings({ link, target }: LinkPlanInput, copy?: PlanTem
     // Proxmox reports a guest's pool only to accounts with Pool.Audit.
     if (!copy.seen || copy.seen.pool !== undefined || !has('Pool.Audit')) return [];
     return warn(
-      `Copy ${copy.vmid} is not in pool ${pool}. In cluster ${link.to}, run: pveum pool modify ${pool} --vms ${copy.vmid}`,
+      `Transferred template ${copy.vmid} is not in pool ${pool}. In cluster ${link.to}, run: pveum pool modify ${pool} --vms ${copy.vmid}`,
     );
   }
   if (has('Pool.Allocate')) return [];

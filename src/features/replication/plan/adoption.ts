@@ -30,7 +30,7 @@ export function planAdoption(input: AdoptionInput): Adoption {
   const { row, asOriginal } = input;
   const { integrity, integrityDetail } = row;
   if (integrity === 'UNTRUSTED')
-    rejectAdoption(row, `${integrityDetail}. Move it to a trusted pool or extend the trust rule.`);
+    rejectAdoption(row, `${integrityDetail}. Move the template to a trusted pool or extend the trust rule.`);
   if (integrity === 'DISK_MISSING') rejectAdoption(row, `${integrityDetail}. Choose an intact template.`);
   if (integrity === 'UNVERIFIED')
     return asOriginal ? { columns: verified, marker: null } : acceptClaim(input);
@@ -38,7 +38,7 @@ export function planAdoption(input: AdoptionInput): Adoption {
   if (integrity === 'MODIFIED') return { columns: { settingsBaseline: acceptedBaseline } };
   return rejectAdoption(
     row,
-    'It is neither unverified nor modified. To replace a lost original, adopt it as an original.',
+    'The template is neither unverified nor modified, so there is nothing to accept. To replace a lost original, adopt the template as an original.',
   );
 }
 
@@ -50,7 +50,7 @@ function acceptClaim({ row, claim, rows, token, now }: AdoptionInput): Adoption 
   if (source === undefined || source === vmid || isOtherKind)
     rejectAdoption(
       row,
-      'It does not claim to be a replica of another template. Adopt it as an original or delete it.',
+      'The template is not marked as a replica of another template. Adopt it as an original or delete it.',
     );
   const generation =
     claimed?.generation ?? rows.find((other) => other.vmid === source)?.generation ?? unknownGeneration;
@@ -64,7 +64,10 @@ function acceptClaim({ row, claim, rows, token, now }: AdoptionInput): Adoption 
 function replaceOriginal({ row, claim, rows }: AdoptionInput): Adoption {
   const { vmid, sourceVmid: source, sourceGeneration, buildId } = row;
   if (!row.isReplica || row.isClassTemplate || row.classId !== null || source === null)
-    rejectAdoption(row, 'Only a replica that belongs to no class can replace an original.');
+    rejectAdoption(
+      row,
+      'Only a replica can replace an original, and the replica must not belong to a class.',
+    );
   const originals = rows.filter(
     (other) => !other.isReplica && !other.isClassTemplate && other.buildId === buildId,
   );
@@ -72,7 +75,7 @@ function replaceOriginal({ row, claim, rows }: AdoptionInput): Adoption {
   if (existing || row.state === 'PRESENT')
     rejectAdoption(
       row,
-      `Proxmox still lists its original ${existing?.vmid ?? source}. Delete that template or, if its node is permanently lost, its configuration file in /etc/pve/nodes.`,
+      `Proxmox still lists the original template ${existing?.vmid ?? source}. Delete that template or, if its node is permanently lost, its configuration file in /etc/pve/nodes.`,
     );
   // Families derive the version from the original's name.
   const name = originals.at(-1)?.name ?? row.name.replace(/-replica(?:-.+)?$/, '');

@@ -22,7 +22,7 @@ export function listRepairWarnings(copy: PlanTemplate | undefined): Warning[] {
   return [
     {
       code,
-      message: `Copy ${copy.vmid} on ${copy.node} is not served until it is repaired. ${copy.integrityDetail}`,
+      message: `Template copy ${copy.vmid} on node ${copy.node} is excluded from lookups until it is repaired. ${copy.integrityDetail}`,
     },
   ];
 }
@@ -31,7 +31,7 @@ export function listRepairWarnings(copy: PlanTemplate | undefined): Warning[] {
 export function describeModifiedCopy({ vmid, integrityDetail }: PlanTemplate): Reason {
   return {
     code: 'COPY_MODIFIED',
-    message: `Copy ${vmid} is neither served nor overwritten. ${integrityDetail}. Undo the edits, accept them with "hub template adopt", or remove the copy to get a new one`,
+    message: `Template copy ${vmid} is excluded from lookups and will not be overwritten. ${integrityDetail}. Undo the edits, accept them with "hub template adopt", or remove the copy to get a new one`,
   };
 }
 
@@ -39,7 +39,7 @@ export function describeModifiedCopy({ vmid, integrityDetail }: PlanTemplate): R
 export function findRepeatedDiskLoss(replicas: readonly PlanTemplate[]): Reason | undefined {
   const damaged = replicas.filter(({ integrity }) => integrity === 'DISK_MISSING').map(({ vmid }) => vmid);
   if (damaged.length < 2) return undefined;
-  const message = `No further copy is made because several replicas on this node have missing disks. Check the storage, then run: hub replicate remove ${damaged.join(' ')}`;
+  const message = `No new replica will be created because several replicas on this node have missing disks. Check the storage, then run: hub replicate remove ${damaged.join(' ')}`;
   return { code: 'REPEATED_DISK_LOSS', message };
 }
 
@@ -89,7 +89,7 @@ function listTagWarnings(pairs: readonly ReplicaPair[]): string[] {
   if (differing.length === 0) return [];
   const vmids = differing.map(({ replica }) => replica.vmid).join(', ');
   return [
-    `The tags of some replicas (${vmids}) differ from those of their originals. To synchronize tags, set "tags: {}" in the policy`,
+    `The tags of some replicas (VMIDs ${vmids}) differ from those of their originals. To synchronize tags, set "tags: {}" in the policy`,
   ];
 }
 

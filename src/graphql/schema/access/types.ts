@@ -172,9 +172,11 @@ const AuditEventRef = builder.prismaNode('AuditEvent', {
     target: t.exposeString('target', {
       nullable: true,
       description:
-        'The resources that the action names, such as `cluster lab, VMID 9000`. Null if none were recorded.',
+        'The resources that the action applies to, such as `cluster lab, VMID 9000`. Null if none were recorded.',
     }),
-    dryRun: t.exposeBoolean('dryRun', { description: 'Whether the action only previewed a change.' }),
+    dryRun: t.exposeBoolean('dryRun', {
+      description: 'Whether the action was a dry run, which only previewed a change.',
+    }),
     outcome: t.expose('outcome', { type: AuditOutcome, description: 'Outcome of the action.' }),
     code: t.exposeString('code', {
       nullable: true,
@@ -233,7 +235,7 @@ builder.queryField('auditEvents', (t) =>
         includeDryRuns: t.arg.boolean({
           defaultValue: false,
           description:
-            'Whether to include actions that only previewed a change. Denied previews are always included.',
+            'Whether to include dry runs, which only previewed a change. Dry runs that were denied are always included.',
         }),
         since: t.arg({
           type: 'DateTime',

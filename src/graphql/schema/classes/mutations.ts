@@ -150,7 +150,7 @@ const UpdateClassPayload = definePayload<Class>('UpdateClassPayload', {
 builder.mutationField('updateClass', (t) =>
   t.field({
     type: UpdateClassPayload,
-    args: inputArgument(UpdateClassInput, 'The class and the new values.'),
+    args: inputArgument(UpdateClassInput, 'The class to update and its new settings.'),
     description: 'Changes the settings or the owner of a class. Existing VMs are not modified.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => requireService(context, 'classes').updateClass(readClassInput(input))),

@@ -39,7 +39,10 @@ const RemoveStudentsInput = builder.inputType('RemoveStudentsInput', {
   description: 'Input for `removeStudents`.',
   fields: (t) => ({
     ...classKeyFields(t),
-    numbers: t.intList({ required: true, description: 'Numbers of the students to remove.' }),
+    numbers: t.intList({
+      required: true,
+      description: 'The students to remove, identified by their student numbers.',
+    }),
     confirm: t.string({ description: confirmDescription('the class') }),
     ...classRunFields(t),
   }),
@@ -77,12 +80,14 @@ const PowerResultRef = builder.objectRef<PowerResult>('PowerResult').implement({
 
 const SetClassPowerInput = builder.inputType('SetClassPowerInput', {
   description:
-    'Input for `setClassPower`. Without `numbers` and `teacher`, the action applies to all VMs that were created for the class.',
+    'Input for `setClassPower`. If both `numbers` and `teacher` are omitted, the action applies to all VMs that were created for the class.',
   fields: (t) => ({
     ...classKeyFields(t),
     action: t.field({ type: PowerAction, required: true, description: 'The action to perform.' }),
     numbers: t.intList({ description: 'Selects the VMs of the students with these numbers.' }),
-    teacher: t.boolean({ description: 'True selects the teacher VM, and false excludes it.' }),
+    teacher: t.boolean({
+      description: 'Set to true to apply the action to the teacher VM, or to false to exclude that VM.',
+    }),
   }),
 });
 
@@ -99,7 +104,7 @@ const SetClassPowerPayload = definePayload<PowerResult[]>('SetClassPowerPayload'
 builder.mutationFields((t) => ({
   updateStudent: t.field({
     type: UpdateStudentPayload,
-    args: inputArgument(UpdateStudentInput, 'The student and the new values.'),
+    args: inputArgument(UpdateStudentInput, 'The student to update and the new name or Proxmox user.'),
     description: "Changes a student's name or Proxmox user.",
     resolve: (_parent, { input }, context) =>
       runMutation(async () => requireService(context, 'classes').updateStudent(readClassInput(input))),
@@ -108,7 +113,7 @@ builder.mutationFields((t) => ({
     type: RemoveStudentsPayload,
     args: inputArgument(RemoveStudentsInput, 'The students to remove.'),
     description:
-      'Removes students from a class and deletes their VMs with all data. Attached VMs are kept. Student numbers are not reused.',
+      'Removes students from a class and deletes their VMs with all data. VMs that were attached to the class rather than created for it are kept. Student numbers are not reused.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () =>
         requireService(context, 'classes').removeStudents(readRunInput(input, context)),
@@ -116,7 +121,7 @@ builder.mutationFields((t) => ({
   }),
   setClassPower: t.field({
     type: SetClassPowerPayload,
-    args: inputArgument(SetClassPowerInput, 'The VMs and the action.'),
+    args: inputArgument(SetClassPowerInput, 'The power action and the VMs to apply it to.'),
     description: 'Starts, shuts down or stops VMs of a class. Waits up to 15 seconds for the Proxmox tasks.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => requireService(context, 'classes').setPower(readClassInput(input))),

@@ -36,7 +36,7 @@ const ClassFailureRef = builder.objectRef<ClassFailure>('ClassFailure').implemen
     code: t.exposeString('code', { description: 'Machine-readable error code.' }),
     message: t.exposeString('message', { description: 'Error message for the first affected guest.' }),
     guests: t.exposeStringList('guests', { description: 'Names of the affected guests.' }),
-    remedy: t.exposeString('remedy', { description: 'A sentence that describes how to recover.' }),
+    remedy: t.exposeString('remedy', { description: 'Instructions for recovering from the failure.' }),
   }),
 });
 

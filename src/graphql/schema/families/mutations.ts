@@ -164,7 +164,7 @@ builder.mutationFields((t) => ({
     type: UnrevokePayload,
     args: inputArgument(UnrevokeInput, 'The revoked version.'),
     description:
-      'Undoes a revocation, or cancels a scheduled one. The version is replicated and served again, and can become `latest`.',
+      'Undoes the revocation of a version, or cancels a scheduled revocation. The version is replicated and served again, and can become `latest`.',
     resolve: (_parent, { input }, context) =>
       runMutation(() => requireFamilies(context).unrevoke({ ...input, dryRun: input.dryRun ?? false })),
   }),
@@ -173,7 +173,7 @@ builder.mutationFields((t) => ({
     type: RemoveChannelPayload,
     args: inputArgument(RemoveChannelInput, 'The channel to remove.'),
     description:
-      'Removes a channel other than `latest`. The channel no longer protects its version from retention.',
+      'Removes a channel other than `latest`. Retention rules can then retire the version that the channel pointed to.',
     resolve: (_parent, { input }, context) =>
       runMutation(() => requireFamilies(context).removeChannel(readMove(input, context))),
   }),

@@ -19,7 +19,8 @@ const FamilyVersionState = builder.enumType('FamilyVersionState', {
   values: {
     REPLICATING: { description: 'The version has not yet been replicated to all required nodes.' },
     READY: {
-      description: 'The version can be cloned on all required nodes, including those of link targets.',
+      description:
+        'The version can be cloned on all required nodes, including the nodes in the target clusters of links.',
     },
     RETIRED: { description: 'The version was retired by a retention rule and is no longer replicated.' },
     REVOKED: { description: 'The version was revoked, so `resolveTemplate` no longer returns it.' },
@@ -54,12 +55,12 @@ const VersionCloneRef = builder.objectRef<VersionClone>('VersionClone').implemen
 });
 
 const VersionBlockerRef = builder.objectRef<VersionBlocker>('VersionBlocker').implement({
-  description: 'A location that requires a version, but in which the version cannot be cloned.',
+  description: 'A node or cluster where a version should be available but cannot currently be cloned.',
   fields: (t) => ({
     clusterId: t.exposeString('clusterId', { description: 'Cluster ID.' }),
     node: t.exposeString('node', {
       nullable: true,
-      description: 'Name of the node. Null if the version has not reached the cluster.',
+      description: 'Name of the node. Null if the version has not been transferred to the cluster.',
     }),
     reason: t.exposeString('reason', { description: 'Explanation of why the version cannot be cloned.' }),
   }),
@@ -83,7 +84,7 @@ const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').impleme
       complexity: { field: 2, multiplier: 4 },
       extensions: alsoReads('Node', 'PlacementDecision', 'LinkState'),
       description:
-        'The nodes and link targets that keep the version from being READY. The list is empty unless the state is REPLICATING.',
+        'The nodes and linked clusters where the version must become available before it is READY. The list is empty unless the state is REPLICATING.',
       resolve: (version, _args, context) =>
         computeVersionState(version, readTimeForRevocations(context, [version.revokedFrom])) === 'REPLICATING'
           ? readVersionBlockers(context.store, version.id)

@@ -134,14 +134,14 @@ const RemoveReplicasInput = builder.inputType('RemoveReplicasInput', {
     }),
     excluded: t.boolean({
       description:
-        'Removes the replicas that the replication policy excludes by template, by node or because the original is on shared storage.',
+        'Removes the replicas that the replication policy no longer requires, because their template or node is excluded or because the original is on shared storage.',
     }),
     all: t.boolean({
       description: 'Removes every replica in the cluster, except the base templates of classes.',
     }),
     excludeSources: t.boolean({
       description:
-        'Whether to exclude the originals of the selected replicas from replication to all nodes. This saves a replication policy, which overrides the policy in the clusters file. Without it, the next run recreates the replicas that the policy requires.',
+        'Whether to exclude the originals of the selected replicas from replication to all nodes. This saves a replication policy, which overrides the policy in the clusters file. Unless the originals are excluded, the next run recreates the replicas that the policy requires.',
     }),
     confirm: t.string({ description: confirmDescription('the cluster') }),
     dryRun: t.boolean({

@@ -25,7 +25,7 @@ const PendingRemovalRef = builder.objectRef<PendingRemoval>('PendingRemoval').im
     reasonCode: t.exposeString('reasonCode', {
       nullable: true,
       description:
-        'Code for the reason why the template is kept, such as RULES_CHANGED. Null if only the deletion checks remain, such as the check for linked clones.',
+        'Code that indicates why the template has not been removed yet, such as RULES_CHANGED. Null if only the deletion checks remain, such as the check for linked clones.',
     }),
     reason: t.exposeString('reason', { nullable: true, description: 'Explanation of `reasonCode`.' }),
   }),

@@ -15,7 +15,7 @@ export const RemovalCause = builder.enumType('RemovalCause', {
     ORPHANED: { description: 'The original no longer exists, and the policy removes orphaned replicas.' },
     RETIRED: {
       description:
-        'The replica or link copy belongs to a version that was retired by the retention rule of its family.',
+        'The replica or cross-cluster copy belongs to a version that was retired by the retention rule of its family.',
     },
     RETIRED_ORIGINAL: {
       description:

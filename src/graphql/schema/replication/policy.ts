@@ -141,7 +141,7 @@ const CopyLimits = defineOptionTypes('CopyLimits', shape.limits.unwrap(), {
     perStorage: { description: 'Maximum number of concurrent copies per storage.' },
     perCluster: {
       description: 'Maximum number of concurrent copies per cluster.',
-      inputNote: 'Defaults to half the number of nodes, and at least 3.',
+      inputNote: 'Defaults to half the number of nodes, with a minimum of 3.',
       outputNote: 'If `scalesWithNodes` is true, this is the limit for clusters of up to six nodes.',
       outputDefault: getDefaultClusterLimit(0),
     },
@@ -151,7 +151,7 @@ const CopyLimits = defineOptionTypes('CopyLimits', shape.limits.unwrap(), {
 builder.objectField(CopyLimits.output, 'scalesWithNodes', (t) =>
   t.boolean({
     description:
-      'Whether the policy omits `perCluster`, so that the limit grows to half the number of nodes.',
+      'Whether the policy omits `perCluster`, in which case the concurrency limit of larger clusters is half the number of nodes.',
     resolve: (limits) => limits['perCluster'] === undefined,
   }),
 );
@@ -238,7 +238,7 @@ export const policyFields = {
   },
   reservePercent: {
     description:
-      'Percentage of the capacity of each storage that replicas, temporary clones, link copies and full clones for classes must leave free.',
+      'Percentage of the capacity of each storage that must remain free after creating a replica, a temporary clone, a cross-cluster copy or a full clone for a class.',
   },
   overcommit: {
     description:

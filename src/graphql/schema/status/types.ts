@@ -7,18 +7,20 @@ const ProblemKind = builder.enumType('ProblemKind', {
   description: 'Category of a problem.',
   values: {
     UNAVAILABLE: { description: 'A cluster or node is unreachable, has no quorum or has not been scanned.' },
-    FAILED: { description: 'A copy or run failed.' },
+    FAILED: { description: 'A copy operation or a run failed.' },
     BLOCKED: { description: 'A copy, removal or tag update is required but not possible.' },
-    DAMAGED: { description: 'A template has lost a disk.' },
-    DRIFTED: { description: 'An original has changed since it was copied.' },
-    MODIFIED: { description: 'A copy was edited by hand.' },
-    UNVERIFIED: { description: 'The origin of a template is not proven or not trusted.' },
+    DAMAGED: { description: 'One of the disks of a template is missing.' },
+    DRIFTED: { description: 'An original template has changed since it was copied.' },
+    MODIFIED: { description: 'The settings of a template copy were edited by hand.' },
+    UNVERIFIED: { description: 'The origin of a template could not be verified or is not trusted.' },
     DUPLICATED: { description: 'A node has several replicas of one original.' },
-    CONFLICT: { description: "Originals conflict with each other or with their family's rules." },
-    ORPHANED: { description: 'A build has replicas but no original.' },
+    CONFLICT: { description: "Original templates conflict with each other or with their family's rules." },
+    ORPHANED: { description: 'Replicas remain of an original template that no longer exists.' },
     DEGRADED: { description: 'A class is incomplete, or a plan has a warning, such as a missing bridge.' },
     PENDING_APPROVAL: { description: "A removal requires an administrator's approval." },
-    PENDING: { description: 'A copy or removal is expected to finish without intervention.' },
+    PENDING: {
+      description: 'A copy operation or removal is pending and is expected to finish without intervention.',
+    },
   } as const,
 });
 
@@ -43,7 +45,7 @@ const ProblemRef = builder.objectRef<Problem>('Problem').implement({
     clusterId: t.exposeString('clusterId', {
       nullable: true,
       description:
-        'ID of the affected cluster, or the source cluster of a link. Null for problems of a family.',
+        'ID of the affected cluster. If the problem affects a link, this is the source cluster. Null if the problem affects a template family rather than a cluster.',
     }),
     node: t.exposeString('node', { nullable: true, description: 'Name of the affected node.' }),
     vmid: t.exposeInt('vmid', {
@@ -61,10 +63,14 @@ const ProblemRef = builder.objectRef<Problem>('Problem').implement({
 builder.queryField('problems', (t) =>
   t.field({
     type: [ProblemRef],
-    args: { clusterId: t.arg.string({ description: 'Omits the problems of other clusters.' }) },
+    args: {
+      clusterId: t.arg.string({
+        description: 'ID of the cluster to filter by. Problems in other clusters are omitted.',
+      }),
+    },
     extensions: alsoReads(...problemModels),
     description:
-      'Everything that is blocked, drifted, unverified, duplicated or pending as of the last scan and run, most severe first.',
+      'Lists the problems found by the last scan and run, most severe first. Examples are blocked or pending operations and modified, unverified or duplicate templates.',
     resolve: async (_parent, args, { prisma, store }) => {
       await requireCluster(prisma, args);
       return listProblems(store, args.clusterId ?? undefined);

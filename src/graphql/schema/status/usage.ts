@@ -11,25 +11,34 @@ const StorageUsageRef = builder.objectRef<StorageUsage>('StorageUsage').implemen
   description: 'Provisioned disk sizes in one cluster. Thin-provisioned disks may occupy less space.',
   fields: (t) => ({
     clusterId: t.exposeString('clusterId', { description: 'ID of the cluster.' }),
-    originalBytes: t.expose('originalBytes', { type: 'BigInt', description: 'Size of the originals.' }),
-    replicaBytes: t.expose('replicaBytes', { type: 'BigInt', description: 'Size of the replicas.' }),
+    originalBytes: t.expose('originalBytes', {
+      type: 'BigInt',
+      description: 'Total provisioned size of the original templates.',
+    }),
+    replicaBytes: t.expose('replicaBytes', {
+      type: 'BigInt',
+      description: 'Total provisioned size of the replicas.',
+    }),
     classBytes: t.expose('classBytes', {
       type: 'BigInt',
-      description: 'Size of the class templates, excluding student and teacher VMs.',
+      description: 'Total provisioned size of the class templates, excluding student and teacher VMs.',
     }),
     plannedBytes: t.expose('plannedBytes', {
       type: 'BigInt',
-      description: 'Size of the replicas that active runs have not finished yet.',
+      description: 'Total provisioned size of the replicas that active runs have not finished creating.',
     }),
   }),
 });
 
 const RunTotalsRef = builder.objectRef<RunTotals>('RunTotals').implement({
-  description: 'Totals of the runs that finished in one cluster within one hour.',
+  description: 'Statistics for the runs that finished in a cluster during a one-hour interval.',
   fields: (t) => ({
     clusterId: t.exposeString('clusterId', { description: 'ID of the cluster.' }),
-    hour: t.expose('hour', { type: 'DateTime', description: 'Start of the hour.' }),
-    bytesCopied: t.expose('bytesCopied', { type: 'BigInt', description: 'Bytes that the runs copied.' }),
+    hour: t.expose('hour', { type: 'DateTime', description: 'Start of the one-hour interval.' }),
+    bytesCopied: t.expose('bytesCopied', {
+      type: 'BigInt',
+      description: 'Number of bytes copied by the runs that finished in this interval.',
+    }),
     succeeded: t.exposeInt('succeeded', { description: 'Number of successful runs with at least one step.' }),
     failed: t.exposeInt('failed', { description: 'Number of runs that failed completely or partially.' }),
     cancelled: t.exposeInt('cancelled', { description: 'Number of cancelled runs.' }),
@@ -45,7 +54,13 @@ builder.queryFields((t) => ({
   }),
   runHistory: t.field({
     type: [RunTotalsRef],
-    args: { since: t.arg({ type: 'DateTime', required: true, description: 'Start of the first hour.' }) },
+    args: {
+      since: t.arg({
+        type: 'DateTime',
+        required: true,
+        description: 'Start of the first one-hour interval to return.',
+      }),
+    },
     extensions: alsoReads('ReplicationRun/still'),
     description:
       'Returns hourly totals of finished runs for up to 31 days, oldest first. Hours without runs are omitted.',

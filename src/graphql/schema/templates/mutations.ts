@@ -32,7 +32,7 @@ builder.mutationField('adoptTemplate', (t) =>
     authScopes: { admin: true },
     args: inputArgument(AdoptInput, 'The template to adopt.'),
     description:
-      "Accepts an unverified template as the replica that it claims to be, accepts a modified replica's edits, or makes either one an original. Disk contents are not checked.",
+      'Accepts an unverified template as a replica, accepts the manual changes to a modified replica, or turns the template into an original. Disk contents are not checked.',
     resolve: (_parent, { input: { clusterId, vmid, asOriginal } }, context) =>
       runMutation(() =>
         requireService(context, 'replicator').adoptTemplate({

@@ -13,7 +13,7 @@ import { WebhookFormat, WebhookRef } from './types.ts';
 const webhookFields = {
   id: 'Global ID or database ID of the webhook.',
   url: 'HTTP or HTTPS URL that receives the deliveries. The URL must not contain credentials or exceed 2000 characters.',
-  format: 'Format of the deliveries. By default, a new webhook sends JSON.',
+  format: 'Format of the webhook messages. By default, a new webhook sends JSON.',
   secret:
     'Signing secret of 16 to 200 characters, preferably in the Standard Webhooks format `whsec_<base64>`. The API never returns the secret.',
   kinds:

@@ -15,9 +15,11 @@ export const WebhookFormat = builder.enumType(stored.WebhookFormat, {
   description: 'Format of the requests that a webhook sends.',
   values: {
     JSON: { description: 'Structured JSON for programs.' },
-    SLACK: { description: 'A sentence and a link for a Slack-compatible incoming webhook.' },
-    DISCORD: { description: 'A sentence and a link for a Discord webhook.' },
-    NTFY: { description: 'A sentence and a link for an ntfy topic.' },
+    SLACK: {
+      description: 'A short notification with a link, formatted for a Slack-compatible incoming webhook.',
+    },
+    DISCORD: { description: 'A short notification with a link, formatted for a Discord webhook.' },
+    NTFY: { description: 'A short notification with a link, formatted for an ntfy topic.' },
   },
 });
 
@@ -169,7 +171,7 @@ export const WebhookRef = builder.prismaNode('Webhook', {
       description: 'Delivery URL. Unless the format is JSON, the path is a credential and is shown as `***`.',
       resolve: (webhook) => displayWebhookUrl(webhook),
     }),
-    format: t.expose('format', { type: WebhookFormat, description: 'Format of the deliveries.' }),
+    format: t.expose('format', { type: WebhookFormat, description: 'Format of the webhook messages.' }),
     kinds: t.field({
       type: [ChangeKind],
       select: { kinds: true },
