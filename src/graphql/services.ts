@@ -162,7 +162,10 @@ function guardClasses(inner: ClassService, caller: Caller, guard: AccessGuard): 
         classId: await guard.requireClass(input.classId, { allowUnowned: true }),
         clusterId: guard.requireCluster(input.clusterId),
       }),
-    attachMachine: async (input) => inner.attachMachine(await requireClass(input)),
+    attachMachine: async (input) => {
+      await guard.requireAttachableGuest(await requireClass(input));
+      return inner.attachMachine(input);
+    },
   };
 }
 
@@ -184,6 +187,8 @@ export interface AccessGuard {
   readonly requireCancellableRun: (runId: number) => Promise<number>;
   /** Checks that the caller may retry the run. Retrying a removal requires the ADMIN role. */
   readonly requireRetryableRun: (runId: number) => Promise<number>;
+  /** Checks that the caller may manage the class whose pending removal the attachment would cancel, if any. */
+  readonly requireAttachableGuest: (guest: { classId: number; vmid: number }) => Promise<void>;
   /** Checks that the caller may manage the class. Throws `CLASS_NOT_FOUND` or `FORBIDDEN`. */
   readonly requireClass: (classId: number, options?: { allowUnowned: boolean }) => Promise<number>;
 }
@@ -224,6 +229,13 @@ function createAccessGuard({ caller, store }: { caller: Caller; store: Store }):
       const { id, kind } = await findManagedRun(runId);
       if (kind !== 'REMOVAL' || hasRole(caller, 'ADMIN')) return id;
       throw new RequestError('FORBIDDEN', 'Only an administrator can retry a run that removes guests.');
+    },
+    requireAttachableGuest: async ({ classId, vmid }) => {
+      const { clusterId } = await findClass(store.prisma, classId);
+      const other = await store.prisma.class.findFirst({
+        where: { clusterId, leftoverGuests: { some: { vmid } } },
+      });
+      if (other !== null) await requireClass(other.id);
     },
     requireClass,
   };

@@ -1,5 +1,5 @@
 import { fingerprintGeneration, fingerprintIdentity, isCopiedDisk } from '../inventory/lineage/generation.ts';
-import { markDescription, unknownGeneration } from '../inventory/lineage/marker.ts';
+import { markDescription, registeredToken, unknownGeneration } from '../inventory/lineage/marker.ts';
 import { signMarker } from '../inventory/proof/signature.ts';
 import { StepFailure, type StepContext, type StepRow } from '../jobs/index.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
@@ -169,6 +169,8 @@ export async function checkRepurposed(
     code: 'NOT_MANAGED' as const,
     message: `Cannot remove guest ${address.vmid}: ${reason}, so it may contain user data.`,
   });
+  // An operator can register any template, including one that reuses the VMID of a class guest.
+  if (marker.token === registeredToken) return notManaged('it was created outside Template Hub');
   if (regularGuestKinds.has(marker.kind))
     return config.template
       ? notManaged('it was created as a regular guest but is now a template')

@@ -66,14 +66,19 @@ export function applyMacAddresses(
   );
 }
 
-/** Returns whether the class created this student guest, without relying on the guest's notes. */
+/** Returns whether the class created this student or teacher guest, without relying on the guest's notes. */
 export async function matchesCreatedGuest(
   database: Pick<Database, 'replicationStep'>,
   classId: number,
   guest: PresentGuest,
 ): Promise<boolean> {
   const step = await database.replicationStep.findFirst({
-    where: { classId, kind: 'CLASS_STUDENT', phase: 'DONE', vmid: guest.address.vmid },
+    where: {
+      classId,
+      kind: { in: ['CLASS_STUDENT', 'CLASS_TEACHER'] },
+      phase: 'DONE',
+      vmid: guest.address.vmid,
+    },
     orderBy: { finishedAt: 'desc' },
   });
   if (step === null) return false;

@@ -105,7 +105,8 @@ export async function isCreatedGuest(
 ): Promise<boolean> {
   if (vmid === null || !managed) return false;
   const guest = await inspectVmid(client, vmid, signal);
-  if (guest.state !== 'present') return false;
+  // Registering a template also writes the class's marker.
+  if (guest.state !== 'present' || guest.marker?.kind === 'class-base') return false;
   return guest.marker?.classId === classId || matchesCreatedGuest(database, classId, guest);
 }
 

@@ -163,6 +163,11 @@ describe('unattended', () => {
     expect(stdout).not.toContain('SDN.Use');
   });
 
+  test('names the privileges that classes need', async () => {
+    const { init } = await openCluster();
+    expect((await init(['--yes'], { PVE_TOKEN: '' })).stdout).toContain('VM.Config.Network');
+  });
+
   test.each<[string, string[], Record<string, string>, number]>([
     ['without a terminal', [], {}, 2],
     ['fingerprint does not match', ['--yes', `--fingerprint=${'AB'.repeat(32)}`], {}, 1],

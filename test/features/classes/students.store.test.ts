@@ -4,6 +4,7 @@ import { readMachines } from '../../../src/features/classes/machines.ts';
 import { formatRoster } from '../../../src/features/classes/roster.ts';
 import { createFamilyReconciler } from '../../../src/features/families/index.ts';
 import { readClassFailures } from '../../../src/features/status/class-failures.ts';
+import { guardServices } from '../../../src/graphql/services.ts';
 import { listAcl } from '../../../src/proxmox/endpoints/access.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
 import { clusterId, createGuestInput, original, unmanagedVmid } from './support/class-world.ts';
@@ -184,5 +185,61 @@ describe('power actions', () => {
       await expect(
         room.drive(room.classes.updateStudent({ classId, number, proxmoxUser: 'ben@pve' })),
       ).rejects.toMatchObject({ code: 'NOT_MANAGED' });
+  });
+});
+
+describe('a guest outside the class', () => {
+  async function replace(vmid: number, change: { name?: string; template?: boolean }) {
+    await room.simulator.control({ do: 'remove-guest', vmid });
+    const input = createGuestInput(vmid, { storage: 'data', bytes: 2 ** 20 });
+    await room.simulator.control({ do: 'add-guest', guest: { ...input, ...change } });
+  }
+
+  async function replaceWithRegisteredTemplate(classId: number, vmid: number) {
+    await replace(vmid, { template: true });
+    const input = { classId, clusterId, vmid, sourceVmid: original, node: 'pve1', writeMarker: true };
+    await room.drive(room.classes.registerClassTemplate(input));
+  }
+
+  it('is not started if it reuses a VMID and a name, unlike a teacher VM with edited notes', async () => {
+    const { id: classId } = await create('Anna', { teacherMachine: true });
+    await room.finish(room.classes.deployClass({ classId, trigger }));
+    for (const { role, vmid } of await students(classId)) {
+      if (role === 'TEACHER') await configure(vmid ?? 0, { description: 'My notes' });
+      else await replace(vmid ?? 0, { name: 'go-Anna' });
+    }
+    expect(await power({ classId, action: 'START', teacher: true, numbers: [1] })).toEqual([
+      'DONE',
+      'FAILED',
+    ]);
+  });
+
+  it('is not deleted if it is registered with the VMID of a former base', async () => {
+    const { classId, first } = await deploy('Anna');
+    const { vmid } = await room.store.prisma.template.findFirstOrThrow({ where: { classId } });
+    await room.simulator.control({ do: 'remove-guest', vmid: first });
+    await replaceWithRegisteredTemplate(classId, vmid);
+    const { run } = await room.drive(room.classes.deleteClass({ classId, trigger }));
+    if (run) await room.drive(room.replicator.finished(run.id));
+    expect(guest(vmid)).toBeDefined();
+  });
+
+  it('gets no permissions if it is registered with the VMID of a student', async () => {
+    const { classId, first } = await deploy('Anna');
+    await replaceWithRegisteredTemplate(classId, first);
+    await expect(
+      room.drive(room.classes.updateStudent({ classId, number: 1, proxmoxUser: 'ben@pve' })),
+    ).rejects.toMatchObject({ code: 'NOT_MANAGED' });
+  });
+
+  it("cannot be attached by an operator while another owner's class is removing it", async () => {
+    const { classId, first: vmid } = await deploy('Anna');
+    await configure(vmid, { protection: '1' });
+    await room.finish(room.classes.removeStudents({ classId, trigger, numbers: [1] }));
+    const { id } = await create('Ben', { ownerId: 'token:7' });
+    const caller = { name: 'eve', role: 'OPERATOR', clusters: null, tokenId: 7 } as const;
+    const { classes } = guardServices({ classes: room.classes }, { caller, store: room.store });
+    const attach = async () => classes?.attachMachine({ classId: id, vmid });
+    await expect(room.drive(attach())).rejects.toThrow('only their own classes');
   });
 });

@@ -175,6 +175,9 @@ async function printAccountCommands(
     '',
     ...buildAccountCommands(account, version).map((command) => `  ${command}`),
     '',
+    'This role covers replication. Classes also need VM.Config.Network (resets),',
+    'VM.Snapshot and the PVEVMUser role (power actions and student access).',
+    '',
   ]);
 }
 

@@ -3,12 +3,13 @@ import { isSuccess } from '../../../guests/index.ts';
 import { createLimiter, withDeadline } from '../../../lib/concurrency.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { shutDownGuest, startGuest, stopGuest } from '../../../proxmox/endpoints/guest-tasks.ts';
-import { isProxmoxError } from '../../../proxmox/errors.ts';
+import { isProxmoxError, type ProxmoxError } from '../../../proxmox/errors.ts';
 import { waitForTask } from '../../../proxmox/tasks/polling.ts';
+import type { Database } from '../../../store/database.ts';
 import { findLiveClass, getRetryingClient, type ClassContext } from '../context.ts';
 import { parseClassInput, setPowerSchema, type SetPowerInput } from '../input.ts';
 import { ifAvailable, locateMachines, type LocatedMachine } from '../live-status.ts';
-import { findStudent, readMachines } from '../machines.ts';
+import { findStudent, isCreatedGuest, readMachines } from '../machines.ts';
 import type { MachineRow } from '../model.ts';
 import { findLastRun } from './submission.ts';
 
@@ -38,7 +39,7 @@ export async function setPower(context: ClassContext, input: SetPowerInput): Pro
   const limiter = createLimiter(requestConcurrency);
   const results = await Promise.all(
     machines.map((machine) =>
-      limiter.run(() => startTask(client, request, machine, located.get(machine.id))),
+      limiter.run(() => startTask({ prisma, client }, request, machine, located.get(machine.id))),
     ),
   );
   return withDeadline(context.clock, taskWaitMs, (signal) =>
@@ -56,7 +57,7 @@ function selectMachines(machines: readonly MachineRow[], { numbers, teacher }: P
 }
 
 async function startTask(
-  client: ProxmoxClient,
+  { prisma, client }: { prisma: Database; client: ProxmoxClient },
   { action }: PowerRequest,
   machine: MachineRow,
   guest: LocatedMachine | undefined,
@@ -68,16 +69,24 @@ async function startTask(
   if (!guest) return fail('The VM no longer exists, or its node is unreachable. Check the VM in Proxmox.');
   if (guest.isRunning === (action === 'START')) return { machine, outcome: 'UNCHANGED' };
   try {
+    // The guest was located by its VMID and name, and another guest can reuse both.
+    if (!(await isCreatedGuest(prisma, client, machine)))
+      return fail(`VMID ${machine.vmid} now belongs to another guest. Check the VM in Proxmox.`);
     return { machine, outcome: 'PENDING', upid: await endpoints[action](client, guest.address) };
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
-    if (error.code === 'ALREADY_RUNNING') return { machine, outcome: 'UNCHANGED' };
-    if (error.code === 'OUTCOME_UNKNOWN') return { machine, outcome: 'PENDING' };
-    if (error.code !== 'FORBIDDEN') return fail(error.message);
-    return fail(
-      'The Proxmox account lacks VM.PowerMgmt. Grant the privilege (hub doctor shows the command).',
-    );
+    return { machine, ...describeError(error) };
   }
+}
+
+function describeError({ code, message }: ProxmoxError): Omit<PowerResult, 'machine'> {
+  if (code === 'ALREADY_RUNNING') return { outcome: 'UNCHANGED' };
+  if (code === 'OUTCOME_UNKNOWN') return { outcome: 'PENDING' };
+  if (code !== 'FORBIDDEN') return { outcome: 'FAILED', message };
+  return {
+    outcome: 'FAILED',
+    message: 'The Proxmox account lacks VM.PowerMgmt. Grant the privilege (hub doctor shows the command).',
+  };
 }
 
 async function awaitResult(

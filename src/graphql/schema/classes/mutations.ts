@@ -239,7 +239,7 @@ builder.mutationFields((t) => ({
     type: ResetStudentPayload,
     args: inputArgument(ResetStudentInput, 'The student VMs to reset.'),
     description:
-      'Replaces the selected student VMs with fresh clones. Each old VM is removed only after its replacement exists.',
+      'Replaces the selected student VMs with fresh clones. Each old VM is deleted first, with all its data, so that the new VM can keep the VMID.',
     resolve: (_parent, { input }, context) =>
       runMutation(async () => requireService(context, 'classes').resetStudent(readRunInput(input, context))),
   }),
