@@ -8,6 +8,7 @@ test.each([
   ['changed settings reach every node despite a crash', 'edit-original:2 edit-copy crash:20'],
   ['a lost database and a mistyped rule delete nothing', 'lose-database mistype-rules:1 run wait'],
   ['a version that exists only in the link target is not READY', 'delete-original:2'],
+  ['replication continues after root removes a reported stale lock', 'disrupt-source:28'],
 ])(
   '%s',
   async (_title, sequence) => {

@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { cleanupCommandPattern, runCommand } from '../support/administrator.ts';
 import { actions, confirmRestoredStable, promote } from './actions.ts';
 import { createModel } from './model.ts';
 import type { Violation } from './oracle.ts';
@@ -122,6 +123,7 @@ async function converge(session: Session): Promise<boolean> {
   const { oracle, model } = session;
   session.log?.('converge');
   await session.run();
+  await clearStaleLocks(session);
   await actions['fix-rules'](session);
   for (const guest of session.guests) if (model.edited.has(guest.id)) await session.remove(guest);
   await confirmRestoredStable(session);
@@ -140,6 +142,21 @@ async function converge(session: Session): Promise<boolean> {
   if (!latest || model.stable !== latest.image) defects.push('the latest build was not promoted');
   for (const defect of defects) oracle.report('not_converged', defect);
   return defects.length === 0;
+}
+
+/** Runs the commands that the status recommends for stale locks, which only root can remove. */
+async function clearStaleLocks(session: Session): Promise<void> {
+  for (const { code, clusterId: cluster, message } of await session.oracle.listProblems()) {
+    if (code !== 'STALE_LOCK' || cluster === null || message === null) continue;
+    for (const [, command = '', node = ''] of message.matchAll(cleanupCommandPattern)) {
+      session.log?.(`  run "${command}" on ${node}`);
+      await runCommand(
+        { cluster, state: () => session.simulator.state(), control: (step) => session.change(cluster, step) },
+        command,
+        node,
+      );
+    }
+  }
 }
 
 async function logState({ guests, oracle }: Session, log: Log): Promise<void> {

@@ -5,11 +5,14 @@ import type { Store } from '../../../../src/store/store.ts';
 /** Captures the command and node of a cleanup instruction in an error message. */
 export const cleanupCommandPattern = /run "([^"]+)" (?:as root )?on ([\w-]+)/gi;
 
-export interface Administration {
-  store: Store;
+interface ClusterAccess {
   cluster: string;
   state(): SimulatorState;
   control(step: ControlStepInput): Promise<unknown>;
+}
+
+export interface Administration extends ClusterAccess {
+  store: Store;
 }
 
 /**
@@ -38,7 +41,7 @@ function isAbout(command: string, vmid: number | null): boolean {
  * `&&`.
  */
 export async function runCommand(
-  administration: Administration,
+  administration: ClusterAccess,
   command: string,
   node: string,
 ): Promise<void> {
@@ -52,7 +55,7 @@ export async function runCommand(
 }
 
 async function changeGuest(
-  { cluster, control, state }: Administration,
+  { cluster, control, state }: ClusterAccess,
   vmid: number,
   { unlock }: { unlock: boolean },
 ): Promise<void> {
@@ -65,7 +68,7 @@ async function changeGuest(
 }
 
 async function freeVolume(
-  { cluster, control, state }: Administration,
+  { cluster, control, state }: ClusterAccess,
   volid: string,
   node: string,
 ): Promise<void> {
