@@ -67,7 +67,7 @@ describe('dashboard accessibility', { timeout: 120_000 }, () => {
 
   test.each(paths)('%s has no axe violations or overflow at any width', async (path) => {
     await visit(path);
-    for (const width of [1400, 390]) {
+    for (const width of [1400, 768, 390]) {
       await page.setViewportSize({ width, height: 900 });
       expect.soft(await checkColorSchemes(page), `${width} px`).toEqual([]);
     }

@@ -73,7 +73,9 @@ test("a link copy follows the VMID range and pool of the target's policy", async
   expect(await field.admin('GET', '/pools/Templates', {}, 'edge')).toMatchObject({
     members: [{ vmid: 5000 }],
   });
-  expect(await field.hubJson('link', 'plan')).toMatchObject([{ lines: [{ state: 'PRESENT', warnings: [] }] }]);
+  expect(await field.hubJson('link', 'plan')).toMatchObject([
+    { lines: [{ state: 'PRESENT', warnings: [] }] },
+  ]);
 });
 
 test('a link plan warns before and after the transfer if the account may not add the copy to the pool', async () => {

@@ -13,8 +13,7 @@ async function openTwoVersions(rules: object = {}) {
     ...field,
     family,
     revoke: () => family('revoke', '1.1.0', '--reason', 'Leaked key'),
-    tagsOf: (vmid: number) =>
-      String(field.guests().find((guest) => guest.vmid === vmid)?.config['tags'] ?? ''),
+    tagsOf: (vmid: number) => field.guests().find((guest) => guest.vmid === vmid)?.config['tags'] ?? '',
   };
 }
 

@@ -40,8 +40,10 @@ async function openProxy(prefix = 'http://hub:p%40ss@') {
   const targets: unknown[] = [];
   const proxy = createServer().on('connect', ({ url, headers }, socket) => {
     targets.push(url);
-    if (headers['proxy-authorization'] !== `Basic ${btoa('hub:p@ss')}`)
-      return void socket.end('HTTP/1.1 407 No\r\n\r\n');
+    if (headers['proxy-authorization'] !== `Basic ${btoa('hub:p@ss')}`) {
+      socket.end('HTTP/1.1 407 No\r\n\r\n');
+      return;
+    }
     socket.write('HTTP/1.1 200 OK\r\n\r\n');
     pipeline(socket, connect(server.port, '127.0.0.1'), socket, () => socket.destroy());
   });

@@ -1,3 +1,4 @@
+import { OperationTypeNode } from '@0no-co/graphql.web';
 import { Client, createRequest, fetchExchange, type AnyVariables, type CombinedError } from '@urql/core';
 import type { TadaDocumentNode } from 'gql.tada';
 
@@ -23,7 +24,7 @@ export async function send<Data, Variables extends AnyVariables>(
   // A unique key prevents urql from reusing a request in flight, whose response may predate a change.
   const request = { ...createRequest<Data, Variables>(document, variables), key: ++requestCount };
   const isMutation = document.definitions.some(
-    (node) => 'operation' in node && String(node.operation) === 'mutation',
+    (node) => 'operation' in node && node.operation === OperationTypeNode.MUTATION,
   );
   const { data, error } = await (
     isMutation ? client.executeMutation(request) : client.executeQuery(request)

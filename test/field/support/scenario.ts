@@ -9,11 +9,20 @@ type ControlStep = Parameters<Field['control']>[0];
 type GuestInput = Extract<ControlStep, { do: 'add-guest' }>['guest'];
 
 /** The link between the two clusters of the `link*` worlds. */
-export const labToEdge = { from: 'lab', to: 'edge', token: 'link@pve!lab=00000000-0000-4000-8000-000000000003' };
+export const labToEdge = {
+  from: 'lab',
+  to: 'edge',
+  token: 'link@pve!lab=00000000-0000-4000-8000-000000000003',
+};
 
 /** Returns the definition of a family whose originals are named `<name>-<version>`. */
 export function familyOf(name: string, overrides: object = {}): object {
-  return { name, originals: { names: [`${name}-*`] }, version: { pattern: `${name}-(?<version>.+)` }, ...overrides };
+  return {
+    name,
+    originals: { names: [`${name}-*`] },
+    version: { pattern: `${name}-(?<version>.+)` },
+    ...overrides,
+  };
 }
 
 /** Opens a world and closes it when the current test finishes. Actions apply to cluster `lab` by default. */
@@ -49,11 +58,13 @@ function createGuestActions(field: Field) {
   /** Runs a control step and makes its result visible in the resource lists. */
   const apply = async (step: ControlStep) => {
     await field.control(step);
-    for (const { id } of field.simulator.state().clusters) await field.control({ do: 'broadcast', cluster: id });
+    for (const { id } of field.simulator.state().clusters)
+      await field.control({ do: 'broadcast', cluster: id });
   };
   return {
     apply,
-    guests: (cluster = 'lab') => field.simulator.state().clusters.find(({ id }) => id === cluster)?.guests ?? [],
+    guests: (cluster = 'lab') =>
+      field.simulator.state().clusters.find(({ id }) => id === cluster)?.guests ?? [],
     /** Adds a newly built template, by default on pve1. */
     add: (vmid: number, name: string, overrides: Partial<GuestInput> = {}, cluster = 'lab') => {
       builds += 1;
@@ -63,7 +74,11 @@ function createGuestActions(field: Field) {
         ...overrides.config,
       };
       const disks = [{ key: 'scsi0', storage: 'local-lvm', size: '2G' }];
-      return apply({ do: 'add-guest', cluster, guest: { vmid, name, node: 'pve1', template: true, disks, ...overrides, config } });
+      return apply({
+        do: 'add-guest',
+        cluster,
+        guest: { vmid, name, node: 'pve1', template: true, disks, ...overrides, config },
+      });
     },
     /** Changes a guest's configuration. A null value deletes the key. */
     set: (vmid: number, config: Record<string, string | null>, cluster = 'lab') =>
@@ -89,14 +104,16 @@ async function callAsRoot(
     },
     body: hasBody ? encoded : undefined,
   });
-  if (response.status !== 200) throw new Error(`${method} ${path} failed: ${response.reason} ${response.body}`);
+  if (response.status !== 200)
+    throw new Error(`${method} ${path} failed: ${response.reason} ${response.body}`);
   return z.object({ data: z.unknown() }).parse(JSON.parse(response.body)).data;
 }
 
 async function waitForTask(field: Field, cluster: string, upid: string): Promise<void> {
   const path = `/nodes/${upid.split(':')[1]}/tasks/${encodeURIComponent(upid)}/status`;
   const { exitstatus } = await vi.waitFor(
-    async () => z.object({ exitstatus: z.string() }).parse(await callAsRoot(field, { method: 'GET', path, cluster })),
+    async () =>
+      z.object({ exitstatus: z.string() }).parse(await callAsRoot(field, { method: 'GET', path, cluster })),
     { timeout: 60_000 },
   );
   if (exitstatus !== 'OK') throw new Error(`Task ${upid} failed: ${exitstatus}`);

@@ -2,4 +2,4 @@
 ALTER TABLE "family_versions" ADD COLUMN "unrevoked_at" TIMESTAMP(3);
 
 -- AlterTable
-ALTER TABLE "link_states" ADD COLUMN "file_rules" TEXT;
+ALTER TABLE "link_states" ADD COLUMN "file_rules" TEXT COLLATE "C";

@@ -35,13 +35,11 @@ export function Students({ classView, canManage, open }: StudentsProps) {
   const [keys, setKeys] = useState<ReadonlySet<string>>(new Set());
   const [stopping, shutDown] = useState<readonly Machine[]>();
   const failed = new Set(classView.failures.flatMap(({ guests }) => guests));
-  const rows: Row[] = [classView.teacherMachine ?? [], classView.students]
-    .flat()
-    .map((machine) => ({
-      ...machine,
-      ...statuses.get(machine.id),
-      hasFailed: failed.has(machine.name ?? ''),
-    }));
+  const rows: Row[] = [classView.teacherMachine ?? [], classView.students].flat().map((machine) => ({
+    ...machine,
+    ...statuses.get(machine.id),
+    hasFailed: failed.has(machine.name ?? ''),
+  }));
   const controls: Controls = {
     open,
     shutDown,

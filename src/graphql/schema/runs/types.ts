@@ -193,25 +193,6 @@ builder.prismaNode('ReplicationStep', {
       nullable: true,
       description: 'ID (UPID) of the Proxmox task that is currently running for this step.',
     }),
-    attempts: t.exposeInt('attempts', { description: 'Number of times that the step has been attempted.' }),
-    notBefore: t.expose('notBefore', {
-      type: 'DateTime',
-      nullable: true,
-      description: 'Earliest time at which the step will be retried.',
-    }),
-    errorCode: t.exposeString('errorCode', {
-      nullable: true,
-      description: 'Error code of the last failure.',
-    }),
-    errorMessage: t.exposeString('errorMessage', {
-      nullable: true,
-      description: 'Summary of the last failure.',
-    }),
-    errorDetail: t.string({
-      ...crossClusterField('ReplicationStep', 'errorDetail'),
-      description:
-        'Details of the last failure, including the Proxmox task and the last lines of the task log.',
-    }),
     createdAt: t.expose('createdAt', { type: 'DateTime', description: 'When the step was planned.' }),
     startedAt: t.expose('startedAt', {
       type: 'DateTime',
@@ -226,6 +207,29 @@ builder.prismaNode('ReplicationStep', {
     run: t.relation('run', { ...belongsTo('run'), description: 'The run that contains the step.' }),
   }),
 });
+
+// Failures and retries.
+builder.prismaObjectFields('ReplicationStep', (t) => ({
+  attempts: t.exposeInt('attempts', { description: 'Number of times that the step has been attempted.' }),
+  notBefore: t.expose('notBefore', {
+    type: 'DateTime',
+    nullable: true,
+    description: 'Earliest time at which the step will be retried.',
+  }),
+  errorCode: t.exposeString('errorCode', {
+    nullable: true,
+    description: 'Error code of the last failure.',
+  }),
+  errorMessage: t.exposeString('errorMessage', {
+    nullable: true,
+    description: 'Summary of the last failure.',
+  }),
+  errorDetail: t.string({
+    ...crossClusterField('ReplicationStep', 'errorDetail'),
+    description:
+      'Details of the last failure, including the Proxmox task and the last lines of the task log.',
+  }),
+}));
 
 builder.prismaObjectField('ReplicationStep', 'removalCause', (t) =>
   t.field({
