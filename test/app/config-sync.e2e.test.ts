@@ -25,20 +25,21 @@ let databaseUrl: string;
 let count = 0;
 
 beforeAll(async () => {
+  postgres = await startPostgres();
+});
+// Revocations are recorded in Proxmox, so each test needs its own simulator.
+beforeEach(async () => {
   const [lab] = buildWorld({ nodes: 1, local: 1, shared: 0 }).clusters;
   if (!lab) throw new Error('the world has no cluster');
   const clusters = ['new', 'old'].map((id) => ({ ...lab, id, name: id }));
   simulator = await startSimulator({ world: { clusters } });
-  postgres = await startPostgres();
-});
-beforeEach(async () => {
   databaseUrl = await postgres.createDatabase(`hub${(count += 1)}`);
 });
 afterEach(async () => {
   for (const hub of servers.keys()) await stop(hub);
+  await simulator.close();
 });
 afterAll(async () => {
-  await simulator.close();
   await postgres.stop();
 });
 
