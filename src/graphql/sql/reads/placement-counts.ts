@@ -89,7 +89,7 @@ function selectPlacements(original: RowRef, conditions: readonly Sql[]): Sql {
     [
       node.column('state'),
       node.column('lastErrorCode'),
-      sql`CASE WHEN ${isOriginalNode} THEN ${original.column('state')} ELSE ${replica} END`,
+      sql`CASE WHEN ${isOriginalNode} THEN ${selectPlacementState(original)} ELSE ${replica} END`,
       selectLatestStep(placement, (step) => step.column('phase')),
       selectDecision(placement, (verdict) => verdict.column('status')),
       selectDecision(placement, (verdict) => verdict.column('reasonCode')),
