@@ -21,7 +21,7 @@ try {
   for (const colorScheme of ['light', 'dark'] as const) {
     const context = await browser.newContext({
       colorScheme,
-      viewport: { width: 1280, height: 440 },
+      viewport: { width: 1280, height: 760 },
       deviceScaleFactor: 1.5,
     });
     const page = await context.newPage();

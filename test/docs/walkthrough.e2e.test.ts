@@ -118,15 +118,16 @@ function openTerminal() {
 const replicated = { originalTemplates: 3, replicaTemplates: 6 };
 
 test.each([
-  ['docs/getting-started.md', undefined],
-  ['README.md', 'Quick start'],
+  ['docs/getting-started.md', undefined, replicated],
+  // The demo adds two more Debian versions.
+  ['README.md', 'Quick start', { originalTemplates: 5, replicaTemplates: 10 }],
 ])(
   'the commands in %s replicate a simulated cluster and print the documented output',
   { timeout },
-  async (file, heading) => {
+  async (file, heading, stats) => {
     const terminal = openTerminal();
     await terminal.follow(readBlocks(file, heading));
-    expect(await terminal.readStats('alpha')).toMatchObject(replicated);
+    expect(await terminal.readStats('alpha')).toMatchObject(stats);
   },
 );
 
