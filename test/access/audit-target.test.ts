@@ -10,6 +10,6 @@ test.each([
   [{ rules: '{"name":"debian"}' }, 'family debian'],
   [{ rules: '{' }, null],
   [{ name: 'https://user:hunter2@example.org' }, 'https://***@example.org'],
-])('the audit target of %j is %j', (input, target) => {
+])('the audit log describes the target of the input %j as %j', (input, target) => {
   expect(describeAuditTarget(input)).toBe(target);
 });

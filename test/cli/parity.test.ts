@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 const root = join(import.meta.dirname, '..', '..');
 
 // The linter and knip reject unused documents and modules, so every document belongs to a command.
-test('the CLI commands send every mutation in the schema', () => {
+test('every GraphQL mutation is used by a CLI command', () => {
   const schema = buildSchema(readFileSync(join(root, 'schema.graphql'), 'utf8'));
   const folder = join(root, 'src', 'cli', 'commands');
   const source = readdirSync(folder, { recursive: true, encoding: 'utf8' })

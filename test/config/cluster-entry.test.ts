@@ -170,7 +170,7 @@ describe('cluster headers', () => {
   it.each([
     [{ headers: { 'X-Id': 'hub', 'X-Key': 's3:cret' } }, {}],
     [{}, { PVE_HEADERS_LAB_FILE: 'headers' }],
-  ])('are read as secrets from %j and %j', (entry, environment) => {
+  ])('are loaded as secrets, given the cluster settings %j and the environment %j', (entry, environment) => {
     write([{ id: 'lab', host: 'pve1', token, ...entry }]);
     writeFileSync(join(folder, 'headers'), 'X-Id: hub\r\nX-Key: s3:cret\n');
     const config = load(environment);
@@ -179,7 +179,7 @@ describe('cluster headers', () => {
   });
 
   it.each(['s3cret', { 'X-Key': 's3cret\nHost: a' }, { Host: 's3cret' }, { Authorization: 's3cret' }])(
-    'are rejected without quoting the value: %j',
+    'are rejected if set to %j, and the error does not reveal the value',
     (headers) => {
       write([{ id: 'lab', host: 'pve1', token, headers }]);
       expect(findIssues()).toContain('[0].headers');

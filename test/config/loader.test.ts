@@ -320,7 +320,7 @@ it('secrets are redacted when the configuration is serialized or inspected', () 
   }
 });
 
-it('reads clusters.yaml by default, unless clusters.json exists', () => {
+it('the configuration loader reads clusters.yaml by default, unless clusters.json exists', () => {
   const entry = { host: 'pve1', token: 'hub@pve!hub=secret' };
   writeClusters(JSON.stringify([{ ...entry, id: 'yaml' }]), 'clusters.yaml');
   expect(load({}).clusters).toMatchObject([{ id: 'yaml' }]);

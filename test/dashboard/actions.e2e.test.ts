@@ -98,7 +98,7 @@ describe('the dashboard', { timeout: 120_000 }, () => {
       .toBe(String(highest.vmid));
   });
 
-  test('removes the replicas in the lineage of a template and excludes the template', async () => {
+  test('removes the replicas of a template and excludes the template from replication', async () => {
     await go('/templates/alpha/9000');
     const lineage = page.getByRole('region', { name: 'Lineage' });
     await lineage.getByText('2 replicas').waitFor();

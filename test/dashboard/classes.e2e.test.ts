@@ -75,7 +75,7 @@ describe('a teacher', { timeout: 120_000 }, () => {
     return parse<Record<string, string>>(await readFile(await download.path()), { bom: true, columns: true });
   };
 
-  test('sees the invalid line of a roster, and no class is created', async () => {
+  test('sees which roster line is invalid, and no class is created', async () => {
     await press('New class');
     await page.getByLabel('Name', { exact: true }).fill('Linux');
     await page.getByLabel('Students', { exact: true }).fill('anna, ben, cleo');
@@ -84,7 +84,7 @@ describe('a teacher', { timeout: 120_000 }, () => {
     expect(await dashboard.hub().store.prisma.class.count()).toBe(0);
   });
 
-  test('deploys 25 named VMs from a CSV file and a channel', async () => {
+  test('deploys 25 named VMs by providing a CSV roster and selecting a release channel', async () => {
     const buffer = Buffer.from(['Name', ...names].join('\r\n'), 'latin1');
     await page.locator('[type=file]').setInputFiles({ name: 'roster.csv', mimeType: 'text/csv', buffer });
     await page.getByLabel('Template or channel').selectOption('debian@latest alpha');
@@ -112,7 +112,7 @@ describe('a teacher', { timeout: 120_000 }, () => {
     expect(listGuests().filter(({ running }) => running)).toHaveLength(24);
   });
 
-  test('resets one VM after a warning, and the student keeps the VMID', async () => {
+  test('resets a student VM after confirming a warning, and the VMID stays the same', async () => {
     const before = (await exportCsv()).map(({ Name, VMID }) => ({ Name, VMID }));
     await choose('Cleo', 'Reset VM');
     await sheet().getByText('All data on this VM will be deleted').waitFor();
@@ -138,7 +138,7 @@ describe('a teacher', { timeout: 120_000 }, () => {
     await expect.poll(() => row('Xavier').innerText(), slow).toContain('Stopped');
   });
 
-  test('has no actions for the class of another teacher', async () => {
+  test("sees no action buttons for another teacher's class", async () => {
     const other = await signIn('alan', '/classes/1');
     await other.getByText('Only the owner of this class').waitFor();
     expect(await other.getByRole('button', { name: /actions|start all|reset|add students/i }).count()).toBe(

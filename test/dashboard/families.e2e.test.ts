@@ -54,7 +54,7 @@ describe('family page', { timeout: 120_000 }, () => {
     await version('9000 in alpha').getByText('candidate').waitFor({ timeout: 5000 });
   });
 
-  test('names the target version of a rollback', async () => {
+  test('shows which version a rollback will restore', async () => {
     await dashboard.hub().services.families?.promote({
       family: 'linux',
       version: '9',

@@ -27,7 +27,7 @@ describe('the dashboard layout', { timeout: 60_000 }, () => {
   const go = (path: string) => page.goto(`${dashboard.url}${path}`);
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
 
-  test('filters and sorts a table', async () => {
+  test('lets the user filter and sort a table', async () => {
     const names = page.getByRole('table', { name: 'Effective configuration' }).getByRole('rowheader');
     await page.getByRole('searchbox').fill('n_interval');
     await press('Setting');
@@ -36,7 +36,7 @@ describe('the dashboard layout', { timeout: 60_000 }, () => {
     expect(await names.allInnerTexts()).toEqual(['SCAN_INTERVAL', 'REPLICATION_INTERVAL']);
   });
 
-  test('skips to the content without leaving the page', async () => {
+  test('has a skip link that jumps to the main content of the current page', async () => {
     await page.getByRole('link', { name: 'Skip to content' }).press('Enter');
     expect(await page.locator('main:focus h1').innerText()).toBe('Administration');
   });
@@ -65,7 +65,7 @@ describe('the dashboard layout', { timeout: 60_000 }, () => {
     await page.setViewportSize({ width: 1400, height: 800 });
   });
 
-  test('finds a class by the name of a student', async () => {
+  test('lets the user find a class by searching for a student', async () => {
     const query = `mutation { createClass(input: { name: "Linux", clusterId: "alpha", sourceVmid: 9000, roster: "Ada Lovelace" }) { userErrors { code } } }`;
     await page.request.post(`${dashboard.url}/graphql`, { data: { query } });
     await page.getByRole('button', { name: 'Search' }).click();
@@ -74,7 +74,7 @@ describe('the dashboard layout', { timeout: 60_000 }, () => {
     expect(page.url()).toBe(`${dashboard.url}/classes/1`);
   });
 
-  test('changes the format of a webhook', async () => {
+  test('lets the user change the format of a webhook', async () => {
     await go('/settings?view=webhooks');
     await press('New webhook');
     await page.getByLabel('URL').fill('http://127.0.0.1:9/');

@@ -33,7 +33,7 @@ describe('links in the dashboard', { timeout: 60_000 }, () => {
     expect(dashboard.violations).toEqual([]);
   });
 
-  test('saves and resets the rules of a link', async () => {
+  test('can have their rules saved and reset', async () => {
     const page = await dashboard.open('/links');
     const sheet = page.getByRole('dialog');
     await page.getByRole('button', { name: 'Edit rules' }).click();

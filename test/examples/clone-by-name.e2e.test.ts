@@ -87,7 +87,7 @@ test('clone.sh fails without cloning if the channel does not exist', async () =>
   expect(await readGuests()).toEqual(before);
 });
 
-test('wait-until-ready.sh starts a run, succeeds for a ready version and times out otherwise', async () => {
+test('wait-until-ready.sh starts replication and succeeds if the version becomes ready before the timeout', async () => {
   const wait = join(examples, 'wait-until-ready.sh');
   const { stdout } = await run(wait, ['debian', '12'], { env: environment });
   expect(stdout).toBe('debian 12 is ready\n');

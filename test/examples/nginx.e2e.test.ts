@@ -53,7 +53,7 @@ async function startNginx(url: URL, upstream: string): Promise<void> {
 }
 
 test.each([{ trustProxy }, {}])(
-  'a server without a token denies proxied clients (settings: %j)',
+  'a server with no API token configured denies requests that arrive through nginx (settings: %j)',
   async (settings) => {
     const hub = await startHub({ settings, empty: true });
     onTestFinished(() => hub.close());

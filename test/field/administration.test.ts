@@ -19,7 +19,7 @@ test('link rules can be previewed, changed and reset', async () => {
   expect(await rules('reset')).toEqual(original);
 });
 
-test('a list setting accepts a single value but not an unbracketed list', async () => {
+test('a list setting accepts a single value but requires brackets around multiple values', async () => {
   const field = await openScenario('three');
   const set = ['replicate', 'policy', 'set', 'lab'];
   expect(await field.hubJson(...set, 'templates.exclude.names=*-old')).toMatchObject({
@@ -28,7 +28,7 @@ test('a list setting accepts a single value but not an unbracketed list', async 
   expect(await field.hub(...set, 'nodes.exclude=pve1,pve2')).toMatchObject({ code: 2 });
 });
 
-test('the audit log names targets and hides dry runs by default', async () => {
+test('the audit log shows the target of each action and hides dry runs by default', async () => {
   const field = await openScenario('three');
   await field.hub('replicate', 'plan');
   await field.hub('replicate', 'pause');
@@ -56,7 +56,7 @@ test('a family can be saved from YAML', async () => {
   expect(await field.hubJson('family', 'list')).toMatchObject([{ name: 'debian' }]);
 });
 
-test('templates are listed by VMID and their changes by time', async () => {
+test('the CLI sorts templates by VMID and template changes by time', async () => {
   const field = await openScenario('three');
   await field.hub('scan');
   await field.add(500, 'alpine-3');
@@ -66,7 +66,7 @@ test('templates are listed by VMID and their changes by time', async () => {
   expect(await field.hubJson('template', 'history', '9000')).toMatchObject([{ kind: 'DISCOVERED' }]);
 });
 
-test('the doctor explains that a missing SQLite database is created later', async () => {
+test('`hub doctor` explains that the SQLite database will be created later if it does not exist yet', async () => {
   const field = await openScenario('three');
   field.loseDatabase();
   expect((await field.hub('doctor')).stdout).toContain('created on first start');

@@ -29,7 +29,7 @@ async function openWithRestoredReplica() {
 }
 
 test.each(['online', 'offline'])(
-  'a replica replaces its lost original, and a replica on an %s node follows',
+  'adopting a replica in place of a deleted original also reassigns another replica on an %s node',
   async (state) => {
     const field = await openReplicated('three');
     field.configure({ trust });
@@ -54,7 +54,7 @@ test.each(['online', 'offline'])(
   },
 );
 
-test('a revoked build stays revoked when a replica replaces its original', async () => {
+test('a build stays revoked after one of its replicas is adopted as the original', async () => {
   const field = await openReplicated('one');
   await field.hub('family', 'revoke', 'debian', '1.0.0', '--reason', 'Broken');
   await field.delete(9000);
@@ -63,13 +63,13 @@ test('a revoked build stays revoked when a replica replaces its original', async
   expect(await field.resolve('debian@1.0.0', 'pve2')).toBeNull();
 });
 
-test('a replica cannot replace an original that still exists', async () => {
+test('a replica cannot be adopted as the original while the original still exists', async () => {
   const field = await openReplicated('one');
   expect((await field.adopt(100, '--as-original')).stderr).toContain('9000');
   expect(await field.show(100)).toMatchObject({ isReplica: true });
 });
 
-test('an adopted backup is served as a replica, also after the database is lost', async () => {
+test('lookups return a restored backup that was adopted as a replica, even after the database is lost', async () => {
   const field = await openWithRestoredReplica();
   expect(await field.adopt(150)).toMatchObject({ code: 0 });
   expect(await field.resolve('debian@1.0.0', 'pve2')).toBe(150);
@@ -99,7 +99,7 @@ test('adopting a modified replica accepts its current edits but not later ones',
   expect(await field.show(100)).toMatchObject({ integrity: 'MODIFIED' });
 });
 
-test('a link does not send a build again after a replica replaces its original', async () => {
+test('a link does not transfer a build again after a replica is adopted as the original', async () => {
   const field = await openScenario('link', {
     families: [familyOf('debian')],
     links: [labToEdge],
@@ -123,7 +123,7 @@ test('a link does not send a build again after a replica replaces its original',
   expect(await field.resolve('debian@1.0.0', 'edge2')).not.toBeNull();
 });
 
-test('a promoted build resolves and reaches a new node after the node of its original left the cluster', async () => {
+test("a promoted build can still be looked up and replicated after the original template's node leaves the cluster", async () => {
   const before = await openReplicated('three');
   await before.hub('family', 'promote', 'debian', '1.0.0', 'stable');
   const replica = await before.resolve('debian@stable', 'pve2');

@@ -38,7 +38,7 @@ function withWarning(pattern: RegExp) {
 }
 
 describe('builds that claim the same version', { timeout: 60_000 }, () => {
-  test('every node serves the newer build and the conflict is reported', async () => {
+  test('are reported as a conflict, and lookups return the newer build on every node', async () => {
     const scenario = await openReplicated('same-version', { families: [familyOf('ubuntu-2404-kube')] });
     const [replica, original] = await resolveOnBothNodes(scenario, 'ubuntu-2404-kube@latest');
     expect(original).toBe(111);
@@ -50,7 +50,7 @@ describe('builds that claim the same version', { timeout: 60_000 }, () => {
     );
   });
 
-  test('a patched clone is a newer version if versions come from the creation time', async () => {
+  test('a patched clone becomes a newer version if version numbers are derived from the creation time', async () => {
     const scenario = await openReplicated('one', {
       families: [familyOf('debian', { version: { from: 'CREATED' } })],
     });
@@ -59,7 +59,7 @@ describe('builds that claim the same version', { timeout: 60_000 }, () => {
     expect(await scenario.resolve('debian@latest', 'pve1')).toBe(9001);
   });
 
-  test('a clone that inherited a version tag never joins the version', async () => {
+  test('a clone that inherited a version tag is never assigned to that version', async () => {
     const scenario = await openReplicated('tagged', { families: [talos] });
     await cloneOriginal(scenario, 500, 'team-database');
     await scenario.run();
@@ -101,7 +101,7 @@ describe('a revoked build', { timeout: 60_000 }, () => {
     expect(await scenario.resolve('debian@latest', 'pve1')).toBe(9000);
   });
 
-  test('is not served by a link copy that has its earlier name', async () => {
+  test("is not returned by lookups even if a cross-cluster copy still has the build's previous name", async () => {
     const scenario = await openReplicated('link', { families, links: [labToEdge] });
     await scenario.set(9000, { name: 'debian-2.0.0' });
     await scenario.run();
@@ -111,7 +111,7 @@ describe('a revoked build', { timeout: 60_000 }, () => {
     expect(await scenario.resolve('debian@1.0.0', 'edge1')).toBeNull();
   });
 
-  test('gets no new replicas or link copies', async () => {
+  test('is no longer replicated or transferred to other clusters', async () => {
     const scenario = await openScenario('link', { families, links: [labToEdge] });
     await scenario.hub('scan');
     await revoke(scenario, '1.0.0');
@@ -136,7 +136,7 @@ describe('a promoted build', { timeout: 60_000 }, () => {
     expect(await scenario.hubJson('family', 'show', 'debian')).toMatchObject(withWarning(/500.*9000/));
   });
 
-  test('resolves to its tagged replicas while its original is being rebuilt', async () => {
+  test('remains available through its replicas while the original template is being rebuilt', async () => {
     const scenario = await openPromoted();
     await scenario.delete(9000);
     await scenario.add(9000, 'debian-1.0.0', { template: false });
@@ -186,7 +186,7 @@ describe('an unrelated template that reuses a VMID', { timeout: 60_000 }, () => 
 });
 
 test(
-  'the replica of a rebuilt container without a network interface is replaced',
+  'rebuilding a container template causes its replica to be replaced even if the container has no network interface',
   { timeout: 60_000 },
   async () => {
     const scenario = await openScenario('one', { families: [familyOf('alpine')] });

@@ -37,7 +37,7 @@ function show() {
 }
 
 describe('a running VM without VM.PowerMgmt', { timeout: 120_000 }, () => {
-  it('is not reset, and the error has the commands that grant the privileges', async () => {
+  it('is not reset, and the error lists the commands that grant the missing privileges', async () => {
     const old = await openClass('pm');
     await run(old);
     const { code, stderr } = await field.hub('class', 'reset', '1', '1', '--yes');

@@ -32,7 +32,7 @@ describe('a change to the original', () => {
   test.for([
     { repair: 'a new copy', change: undefined, vmid: 101 },
     { repair: 'an update in place', change: allowUpdates, vmid: 100 },
-  ])('reaches the replica through $repair', async ({ change, vmid }) => {
+  ])('is applied to the replica through $repair', async ({ change, vmid }) => {
     const field = await openReplicated('one', { change });
     await field.set(9000, edits);
 
@@ -52,14 +52,14 @@ describe('a change to the original', () => {
     expect(field.config(vmid)?.['net0']).not.toContain('BC:24:11:00:00:01');
   });
 
-  test('adds a cloud-init drive with a new copy', async () => {
+  test('causes the replica to be recreated if a cloud-init drive was added', async () => {
     const field = await openReplicated('one');
     await field.admin('PUT', '/nodes/pve1/qemu/9000/config', { ide2: 'local-lvm:cloudinit' });
     await field.run();
     expect(field.config(await field.served())?.['ide2']).toContain('vm-101-cloudinit');
   });
 
-  test('is detected if only the masked password changed', async () => {
+  test('is detected even if it affects only the cloud-init password, which Proxmox masks', async () => {
     const field = await openReplicated('one');
     for (const cipassword of ['first', 'second']) {
       await field.set(9000, { cipassword });
@@ -71,7 +71,7 @@ describe('a change to the original', () => {
     expect(await field.plan()).not.toContain('SETTINGS_DRIFTED');
   });
 
-  test('is repaired after the database was lost', async () => {
+  test('is applied to the replica even after the database is lost', async () => {
     const field = await openReplicated('one', { change: allowUpdates });
     await field.set(9000, { memory: '2048' });
     await field.run();
@@ -81,7 +81,7 @@ describe('a change to the original', () => {
     expect(field.config(100)).toMatchObject({ memory: '4096' });
   });
 
-  test('is repaired with a new copy after Proxmox rejected the update', async () => {
+  test('is applied by recreating the replica if Proxmox rejects an in-place update', async () => {
     const field = await openReplicated('one', { change: allowUpdates });
     await field.set(9000, { balloon: 'invalid' });
     expect((await field.run()).code).toBe(1);
@@ -89,7 +89,7 @@ describe('a change to the original', () => {
     expect(await field.served()).toBe(101);
   });
 
-  test('updates a container without changing its MAC address', async () => {
+  test("is applied to a container replica without changing the replica's MAC address", async () => {
     const field = await openReplicated('one', { change: allowUpdates });
     const net0 = 'name=eth0,bridge=vmbr0,hwaddr=BC:24:11:00:00:09,type=veth';
     const disks = [{ key: 'rootfs', storage: 'local-lvm', size: '1G' }];
@@ -116,19 +116,22 @@ describe('a change to the original', () => {
   test.for([
     { repair: 'in place', config: { ciuser: 'new' }, isSameGuest: true },
     { repair: 'with a new transfer', config: { serial0: 'socket' }, isSameGuest: false },
-  ])('reaches a link copy $repair, and then its replicas', async ({ config, isSameGuest }) => {
-    const field = await openReplicated('link', { links: [labToEdge] });
-    await field.run();
-    const before = await field.served('edge1');
-    const count = field.guests('edge').length;
-    await field.set(9000, Object.fromEntries(Object.entries(config)));
-    await field.run();
-    await field.run();
-    for (const node of ['edge1', 'edge2'])
-      expect(field.config(await field.served(node), 'edge')).toMatchObject(config);
-    expect((await field.served('edge1')) === before).toBe(isSameGuest);
-    expect(field.guests('edge')).toHaveLength(count);
-  });
+  ])(
+    'is applied to a cross-cluster copy $repair, and then to the replicas of that copy',
+    async ({ config, isSameGuest }) => {
+      const field = await openReplicated('link', { links: [labToEdge] });
+      await field.run();
+      const before = await field.served('edge1');
+      const count = field.guests('edge').length;
+      await field.set(9000, Object.fromEntries(Object.entries(config)));
+      await field.run();
+      await field.run();
+      for (const node of ['edge1', 'edge2'])
+        expect(field.config(await field.served(node), 'edge')).toMatchObject(config);
+      expect((await field.served('edge1')) === before).toBe(isSameGuest);
+      expect(field.guests('edge')).toHaveLength(count);
+    },
+  );
 
   test('is reported if it affects tags that the policy does not synchronize', async () => {
     const field = await openReplicated('one');
@@ -137,7 +140,7 @@ describe('a change to the original', () => {
     expect(await field.hubJson('replicate', 'run')).toMatchObject([reporting('tags: {}')]);
   });
 
-  test('is reported until a link copy has the same tags', async () => {
+  test('is reported for as long as the tags of a cross-cluster copy differ from those of the original', async () => {
     const field = await openReplicated('link', { links: [labToEdge], policy: { tags: {} } });
     await field.set(9000, { tags: 'gold' });
     expect((await field.run()).stdout).toContain("/nodes/edge1/qemu/100/config --tags 'gold'");
@@ -149,7 +152,7 @@ describe('a change to the original', () => {
 
 describe('a replica', () => {
   test.for([false, true])(
-    'is neither served nor overwritten after a manual edit (database lost: %s)',
+    'is excluded from lookups, but not overwritten, after a manual edit, whether or not the database is deleted (%s)',
     async (isLost) => {
       const field = await openReplicated('one', { change: allowUpdates });
       await field.set(100, { memory: '512' });
@@ -165,7 +168,7 @@ describe('a replica', () => {
   test.for([
     { do: 'set-guest', vmid: 100, config: { scsi0: null } },
     { do: 'remove-volume', storage: 'local-lvm', node: 'pve2', name: 'base-100-disk-0' },
-  ] as const)('is replaced after losing its disk through $do', async (step) => {
+  ] as const)('is replaced after the simulator action $do removes its disk', async (step) => {
     const field = await openReplicated('one');
     await field.apply(step);
     expect(await field.plan()).toContain('DISK_MISSING');
@@ -175,7 +178,7 @@ describe('a replica', () => {
     expect(field.config(100)).toBeUndefined();
   });
 
-  test("is reported with a command if it is outside its original's pool", async () => {
+  test('is reported, along with a command to fix the problem, if it is not in the same pool as its original', async () => {
     const field = await openScenario('pool');
     expect(await field.hubJson('replicate', 'run')).toMatchObject([reporting('pveum pool modify Templates')]);
     field.configure({ replication: { pool: 'Templates' } });
@@ -185,7 +188,7 @@ describe('a replica', () => {
   });
 });
 
-test('a promotion notices that the original was rebuilt since the last scan', async () => {
+test('promoting a version detects that the original template has been rebuilt since the last scan', async () => {
   const field = await openReplicated('one');
   await field.delete(9000);
   await field.add(9000, 'debian-1.0.0');
@@ -194,7 +197,7 @@ test('a promotion notices that the original was rebuilt since the last scan', as
 });
 
 test(
-  'a running server notices a rebuilt original in a requested scan or run',
+  'a running server detects a rebuilt original template during a manually requested scan or run',
   { timeout: 120_000 },
   async () => {
     const field = await openScenario('one', { families: [familyOf('debian')], simulatorSpeed: 100 });

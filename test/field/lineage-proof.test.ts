@@ -48,8 +48,8 @@ function forge(vmid: number, fields: Partial<Marker> = {}) {
   };
 }
 
-describe('a claim without proof', () => {
-  it('is neither served, copied nor deleted, even after the database is lost', async () => {
+describe('an unverified lineage marker or replica name', () => {
+  it('does not cause a guest to be returned by lookups, copied or deleted, even after the database is lost', async () => {
     const lab = await open();
     await lab.run();
     await lab.add(500, 'student', { node: 'pve2', config: forge(500) });
@@ -64,7 +64,7 @@ describe('a claim without proof', () => {
     }
   });
 
-  it('does not replace a link copy', async () => {
+  it('does not let a template take the place of a cross-cluster copy', async () => {
     const lab = await open('link', { links: [labToEdge] });
     await lab.run();
     await lab.run();
@@ -77,7 +77,7 @@ describe('a claim without proof', () => {
     expect(before).toContain(await lab.resolve('debian@latest', 'edge1'));
   });
 
-  it('does not bring back a revoked build from the backup of a replica', async () => {
+  it('does not make a revoked build available again when a replica is restored from a backup', async () => {
     const lab = await open();
     await lab.run();
     await lab.add(9001, 'debian-1.1.0');
@@ -114,7 +114,7 @@ describe('a claim without proof', () => {
     expect(lab.vmids()).toEqual([100, 8000, 8500]);
   });
 
-  it('does not demote an original, even after the database is lost', async () => {
+  it('does not cause an original template to be treated as a replica, even after the database is lost', async () => {
     const lab = await open();
     await lab.run();
     await lab.set(9000, { description: (await lab.read(100)).description });
@@ -127,7 +127,7 @@ describe('a claim without proof', () => {
 });
 
 describe('the signed marker of a deleted replica', () => {
-  it.each(['kept', 'lost'])('does not prove another guest if the database is %s', async (database) => {
+  it.each(['kept', 'lost'])('is not accepted on another guest if the database is %s', async (database) => {
     const lab = await open();
     await lab.run();
     const { description } = await lab.read(100);
@@ -139,7 +139,7 @@ describe('the signed marker of a deleted replica', () => {
     expect(await lab.resolve('debian@latest', 'pve2')).toBe(101);
   });
 
-  it('does not prove a guest with a copied identity once the deletion is recorded', async () => {
+  it('is not accepted on a guest with an identical configuration after a scan has recorded the deletion', async () => {
     const lab = await open();
     await lab.run();
     const config = await lab.read(100);
@@ -152,9 +152,9 @@ describe('the signed marker of a deleted replica', () => {
   });
 });
 
-describe('recovery', () => {
+describe('lineage recovery', () => {
   it.each(['scan', 'replicate run'])(
-    'reports trust on first use once, in the output of "%s"',
+    'lists the replicas that were trusted on first use only the first time that "%s" runs',
     async (command) => {
       const lab = await open();
       await lab.add(300, 'debian-1-0-0-replica-pve2', { node: 'pve2' });
@@ -163,7 +163,7 @@ describe('recovery', () => {
     },
   );
 
-  it('trusts a replica on a node that is offline in the first scan, but no later guest', async () => {
+  it('trusts a replica whose node was offline during the first scan, but does not trust guests created later', async () => {
     const lab = await open('three');
     await lab.run();
     const before = lab.vmids();
@@ -179,7 +179,7 @@ describe('recovery', () => {
     expect((await lab.hub('audit', '--action', 'trustOnFirstUse', '--json')).stdout).toContain('vmids');
   });
 
-  it('keeps replicas and legacy replicas through key rotations and a lost database', async () => {
+  it('still recognizes current and legacy replicas after key rotations and the loss of the database', async () => {
     const lab = await open();
     await lab.add(9001, 'rocky');
     await lab.add(300, 'rocky-replica-pve2', { node: 'pve2' });

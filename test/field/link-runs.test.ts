@@ -52,7 +52,7 @@ describe('a run without a server', () => {
     expect(field.state().counts.clones).toBe(1);
   });
 
-  test('names a run that it leaves unfinished in a paused target cluster', async () => {
+  test('reports which follow-up run remains unfinished if the target cluster is paused', async () => {
     const field = await openScenario('link', { links: [labToEdge] });
     await field.run('--cluster', 'edge', '--no-wait');
     await field.hub('replicate', 'pause', 'edge');

@@ -25,7 +25,7 @@ beforeEach(async () => {
 
 afterEach(() => field.close());
 
-test('a reload applies a pause in the file and warns about the stored policy', async () => {
+test('reloading the clusters file applies its pause setting and warns that a stored policy overrides the file', async () => {
   const { folder } = field;
   const load = () =>
     loadConfig({ folder, environment: { PORT: '0', REPLICATE_AT_START: 'false', DASHBOARD: 'false' } });
@@ -43,20 +43,20 @@ test('a reload applies a pause in the file and warns about the stored policy', a
   }
 });
 
-test('config check and the doctor warn only if the file has an overridden policy', async () => {
+test('`hub config check` and `hub doctor` warn about a stored policy only if it overrides a policy in the clusters file', async () => {
   expect((await field.hub('config', 'check')).stdout).not.toContain('overrides');
   field.configure({ replication: { paused: true } });
   expect((await field.hub('config', 'check')).stdout).toContain(warning);
   expect((await field.hub('doctor')).stdout).toContain(warning);
 });
 
-test('resume fails while the file pauses the cluster', async () => {
+test('`hub replicate resume` fails while the cluster is paused in the clusters file', async () => {
   field.configure({ replication: { paused: true } });
   const { stderr } = await field.hub('replicate', 'resume', '--json');
   expect(JSON.parse(stderr)).toMatchObject({ error: { code: 'PAUSED' } });
 });
 
-test('config check neither migrates nor requires the database', async () => {
+test('`hub config check` neither requires a database nor migrates an existing database', async () => {
   field.configure({ replication: { paused: true } });
   const database = new Database(join(field.folder, 'empty.db'));
   onTestFinished(() => void database.close());

@@ -5,7 +5,7 @@ import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
 
 const families = [familyOf('debian')];
 
-test('a version is not ready until it has reached the link target', async () => {
+test('a version is not ready until it has been transferred to the linked cluster', async () => {
   const field = await openScenario('link', {
     families: [familyOf('debian', { keep: { versions: 1 } })],
     links: [labToEdge],
@@ -26,7 +26,7 @@ test('a version is not ready until it has reached the link target', async () => 
 test.each([
   ['was removed', []],
   ['excludes the original', [{ ...labToEdge, templates: { exclude: { vmids: [9000] } } }]],
-])('a link that %s does not delay a version', async (_title, links) => {
+])('a link that %s does not prevent a version from becoming ready', async (_title, links) => {
   const field = await openScenario('link', { families, links: [{ ...labToEdge, paused: true }] });
   await field.run();
   expect(await field.resolve('debian', 'pve1')).toBeNull();
@@ -35,7 +35,7 @@ test.each([
   expect(await field.resolve('debian', 'pve1')).toBe(9000);
 });
 
-test('a template on shared storage resolves with the node that must receive the clone request', async () => {
+test('looking up a template on shared storage returns the node to which the clone request must be sent', async () => {
   const field = await openScenario('ceph', { families, policy: { sharedStorage: 'skip' } });
   await field.run();
   expect(await field.hubJson('template', 'resolve', 'debian', '--node', 'pve2')).toMatchObject({
@@ -44,7 +44,7 @@ test('a template on shared storage resolves with the node that must receive the 
   });
 });
 
-test('a node in maintenance does not delay a version', async () => {
+test('a node in maintenance mode does not prevent a version from becoming ready', async () => {
   const field = await openScenario('three', { families });
   await field.run();
   await field.apply({ do: 'set-node', node: 'pve2', maintenance: true });
@@ -57,7 +57,7 @@ test('a node in maintenance does not delay a version', async () => {
   );
 });
 
-test('lookups, promotions and "family show" name the node and the reason that delay a version', async () => {
+test('lookups, promotions and `hub family show` report on which node a version is not ready, and why', async () => {
   const field = await openScenario('san', { families });
   await field.run();
   const explanation = /pve2.*fullCloneOnly/s;
@@ -66,7 +66,7 @@ test('lookups, promotions and "family show" name the node and the reason that de
   expect((await field.hub('family', 'show', 'debian')).stdout).toMatch(explanation);
 });
 
-test('a family sorts its versions by its date format', async () => {
+test('the versions of a family are sorted according to the configured date format', async () => {
   const version = { pattern: 'ubuntu--(?<version>.+)', order: 'DD-MM-YYYY' };
   const field = await openScenario('day-first', { families: [familyOf('ubuntu', { version })] });
   await field.run();
@@ -76,7 +76,7 @@ test('a family sorts its versions by its date format', async () => {
   });
 });
 
-test('a family that names an unknown cluster is rejected in the API and in the clusters file', async () => {
+test('a family that refers to an unknown cluster is rejected in the API and in the clusters file', async () => {
   const family = familyOf('debian', { originals: { names: ['debian-*'], clusters: ['lba'] } });
   const field = await openScenario('one');
   writeFileSync(join(field.folder, 'family.json'), JSON.stringify(family));

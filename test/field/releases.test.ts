@@ -17,7 +17,7 @@ async function openTwoVersions(rules: object = {}) {
   };
 }
 
-test('a revocation and a tagged channel survive a lost database', async () => {
+test('revocations and channels are recovered from Proxmox tags after the database is lost', async () => {
   const field = await openTwoVersions({ channels: 'tags' });
   await field.family('promote', '1.0.0', 'stable');
   await field.revoke();
@@ -42,7 +42,7 @@ test('restoring an older database does not undo a revocation', async () => {
   expect(await field.resolve('debian', 'pve1')).toBe(9000);
 });
 
-test('a revoked build gets no new replica after a lost database', async () => {
+test('a revoked build is not replicated again after the database is lost', async () => {
   const field = await openTwoVersions();
   const replica = await field.resolve('debian', 'pve2');
   await field.revoke();
@@ -63,7 +63,7 @@ test('a revocation tag that is copied to another template revokes nothing', asyn
   expect(await field.resolve('debian', 'pve1')).toBe(9002);
 });
 
-test('an undone revocation stays undone, even if its tag reappears', async () => {
+test('a reinstated version is not revoked again if its old revocation tag reappears', async () => {
   const field = await openTwoVersions();
   await field.revoke();
   const tags = field.tagsOf(9001);
@@ -77,7 +77,7 @@ test('an undone revocation stays undone, even if its tag reappears', async () =>
   expect(await field.resolve('debian', 'pve1')).toBe(9001);
 });
 
-test('a channel is not recovered from a new template or from tags on two versions', async () => {
+test('a channel is not restored from its Proxmox tag if the tag is on a newly added template or on two versions', async () => {
   const field = await openTwoVersions({ channels: 'tags' });
   await field.add(9002, 'debian-0.9.0', { config: { tags: 'channel-stable' } });
   await field.hub('scan');
@@ -88,7 +88,7 @@ test('a channel is not recovered from a new template or from tags on two version
   expect(await field.resolve('debian@stable', 'pve1')).toBeNull();
 });
 
-test('a removed channel no longer resolves and loses its tag', async () => {
+test('removing a channel deletes its Proxmox tag and makes the channel unavailable to lookups', async () => {
   const field = await openTwoVersions({ channels: 'tags' });
   await field.family('promote', '1.0.0', 'stable');
   expect(field.tagsOf(9000)).toContain('channel-stable');

@@ -29,7 +29,7 @@ async function open(world: string, options: FieldOptions) {
   };
 }
 
-test('routine retention removes replicas and link copies without approval', async () => {
+test('routine retention cleanup removes replicas and cross-cluster copies without approval', async () => {
   const field = await open('link', { links: [labToEdge] });
   await field.runTwice();
   expect(field.countOld('edge')).toBe(2);
@@ -39,7 +39,7 @@ test('routine retention removes replicas and link copies without approval', asyn
   expect(await field.reasons()).toEqual([]);
 });
 
-test('a cluster keeps a version until its successor has arrived', async () => {
+test('an old version is kept in a cluster until the next version is available there', async () => {
   const field = await open('link', { links: [labToEdge] });
   await field.runTwice();
   field.configure({}, { links: [{ ...labToEdge, paused: true }] });
@@ -51,7 +51,7 @@ test('a cluster keeps a version until its successor has arrived', async () => {
   expect(await field.reasons()).toContain('SUCCESSOR_NOT_READY');
 });
 
-test('a retired link copy is kept if it is the last copy of its build', async () => {
+test('a cross-cluster copy of a retired version is kept if no other copy of that build exists', async () => {
   const field = await open('link', { links: [labToEdge] });
   await field.runTwice();
   await field.delete(9000);
@@ -77,7 +77,7 @@ test('renaming a family does not remove its stable version', async () => {
 });
 
 test.each(['none', 'tags'])(
-  'a lost database does not remove the stable version (channels: %s)',
+  'the stable version is not removed after the database is lost if the `channels` option is "%s"',
   async (channels) => {
     const field = await open('one', { families: keepOne({ channels }) });
     await field.run();
@@ -100,7 +100,7 @@ test('orphan removal keeps the replicas of a promoted build', async () => {
   expect(await field.reasons()).toEqual(['STILL_WANTED']);
 });
 
-test('a restore requires approval and restarts the grace period', async () => {
+test('after a database restore, pending removals require approval and their grace period restarts', async () => {
   const field = await open('one', { families: keepOne({ removeOriginals: true }) });
   field.configure({ trust: { vmidRanges: [{ first: 9000, last: 9999 }] } });
   await field.run();
@@ -119,7 +119,7 @@ test('a restore requires approval and restarts the grace period', async () => {
   expect(field.countOld()).toBe(0);
 });
 
-test('a family warns if its most recent build is retired in favor of an older build', async () => {
+test("a warning is reported if a family's most recent build is retired while an older build is kept", async () => {
   const field = await open('one', {});
   await field.run();
   await field.add(9001, 'debian-1.0.0-2');

@@ -18,7 +18,7 @@ async function openReplicated() {
   };
 }
 
-test('an original without disks replaces its replicas only after it gets a new disk', async () => {
+test('if an original template loses its only disk, its replicas are not replaced until a new disk is added', async () => {
   const lab = await openReplicated();
   await lab.set(9000, { scsi0: null });
   await lab.run();
@@ -39,7 +39,7 @@ test("an unverified template with the original's VMID does not replace the repli
   expect(lab.vmids()).toEqual([100, 9000]);
 });
 
-test('a replica with a replaced disk is not served until it is adopted', async () => {
+test('a replica whose disk was replaced is excluded from lookups until the replica is adopted', async () => {
   const lab = await openReplicated();
   await lab.admin('PUT', '/nodes/pve2/qemu/100/config', { scsi0: 'local-lvm:2' });
   await lab.run();
@@ -50,7 +50,7 @@ test('a replica with a replaced disk is not served until it is adopted', async (
   expect(await lab.resolve('debian@1.0.0', 'pve2')).toBe(100);
 });
 
-test('a clone of an adopted original can be a new version', async () => {
+test('after a replica is adopted as the original, a clone of that template can become a new version', async () => {
   const lab = await openReplicated();
   await lab.delete(9000);
   expect(await lab.hub('template', 'adopt', '100', '--as-original')).toMatchObject({ code: 0 });

@@ -6,7 +6,7 @@ const including = (...items: object[]) =>
   expect.arrayContaining(items.map((item) => expect.objectContaining(item)));
 
 describe('status reporting', { timeout: 120_000 }, () => {
-  it('ends a successful run with its blocked copies and warnings', async () => {
+  it('lists blocked copies and warnings at the end of a successful run', async () => {
     const lab = await openScenario('sdn');
     const { code, stdout } = await lab.run();
     expect(code).toBe(0);
@@ -27,7 +27,7 @@ describe('status reporting', { timeout: 120_000 }, () => {
     expect(await lab.hubJson('replicate', 'run')).toMatchObject([{ problems: [] }, { problems: [] }]);
   });
 
-  it('prints the VMID and the reason of a removal', async () => {
+  it('prints the VMID of a removed template and the reason for the removal', async () => {
     const lab = await openScenario('one');
     await lab.run();
     await lab.delete(9000);
@@ -50,7 +50,7 @@ describe('status reporting', { timeout: 120_000 }, () => {
     },
   );
 
-  it('names the lost original of a promoted version in the run and fails the doctor', async () => {
+  it('reports the deleted original of a promoted version in the run output, `hub doctor` and `hub status`', async () => {
     const lab = await openScenario('one', { families: [familyOf('debian')] });
     await lab.run();
     await lab.hub('family', 'promote', 'debian', '1.0.0', 'stable');
@@ -61,7 +61,7 @@ describe('status reporting', { timeout: 120_000 }, () => {
     expect(await lab.hub('status')).toMatchObject({ code: 1, stdout: lost });
   });
 
-  it('does not call a cluster without quorum synced', async () => {
+  it('does not show a cluster as synced if the cluster has no quorum', async () => {
     const lab = await openScenario('one');
     await lab.run();
     await lab.apply({ do: 'fault-on', fault: { kind: 'no-quorum' } });
@@ -71,7 +71,7 @@ describe('status reporting', { timeout: 120_000 }, () => {
     });
   });
 
-  it('warns about a missing start privilege and keeps the student VM', async () => {
+  it('warns if the account has no permission to start a student VM, and the VM is kept', async () => {
     const lab = await openScenario('one');
     await lab.hub('scan');
     await lab.hub(

@@ -6,7 +6,7 @@ import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
 const trust = { vmidRanges: [{ first: 9000, last: 9099 }] };
 const removing = familyOf('debian', { keep: { versions: 1 }, removeOriginals: true });
 
-test('untrusted templates neither take over a family nor displace its versions', async () => {
+test('untrusted templates are not added to a family and do not cause its versions to be retired', async () => {
   const field = await openScenario('one', { families: [removing] });
   field.configure({ trust });
   await field.run();
@@ -22,7 +22,7 @@ test('untrusted templates neither take over a family nor displace its versions',
   expect(await field.hubJson('template', 'show', '500')).toMatchObject([{ integrity: 'UNTRUSTED' }]);
 });
 
-test('a new trust rule withdraws an untrusted original and its replicas, even after the original is deleted', async () => {
+test('a new trust rule excludes an untrusted original and its replicas from lookups, even after the original is deleted', async () => {
   const field = await openScenario('one', { families: [familyOf('debian')] });
   await field.run();
   await field.add(500, 'debian-99.0.0');
@@ -36,7 +36,7 @@ test('a new trust rule withdraws an untrusted original and its replicas, even af
   expect(await field.hubJson('template', 'show', '101')).toMatchObject([{ integrity: 'UNTRUSTED' }]);
 });
 
-test('an untrusted template with the name and VMID of a deleted original does not replace its replicas', async () => {
+test("the replicas of a deleted original are not replaced if an untrusted template reuses the original's name and VMID", async () => {
   const field = await openScenario('pool', { families: [familyOf('debian')] });
   field.configure({ trust: { pools: ['Templates'] } });
   await field.run();
@@ -60,7 +60,7 @@ test('a link sends only trusted originals, and the target trusts the copies', as
 });
 
 test(
-  'link copies follow changes to the trust rule of their source cluster',
+  "changes to a source cluster's trust rule also apply to copies in linked clusters",
   { timeout: 60_000 },
   async () => {
     const field = await openScenario('link', { families: [familyOf('debian')], links: [labToEdge] });
@@ -77,7 +77,7 @@ test(
   },
 );
 
-test('removeOriginals requires a trust rule in the clusters file and in the API', async () => {
+test('both the clusters file and the API accept removeOriginals only if a trust rule is configured', async () => {
   const field = await openScenario('one', { families: [removing] });
   const checked = await field.hub('config', 'check');
   expect(checked.code).not.toBe(0);
@@ -94,7 +94,7 @@ test.each([
   [undefined, 'warn'],
   [{ pools: ['typo'] }, 'warn'],
   [trust, 'ok'],
-])('doctor reports the trust rule %j as %s', async (rule, level) => {
+])('`hub doctor` reports the trust rule %j with the severity "%s"', async (rule, level) => {
   const field = await openScenario('one');
   field.configure({ trust: rule });
   expect(JSON.stringify(await field.hubJson('doctor'))).toContain(`"level":"${level}","subject":"trust"`);

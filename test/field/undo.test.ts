@@ -24,7 +24,7 @@ test('replicas that are removed with --exclude-sources are not recreated', async
   expect(field.names()).toEqual(['alpine-3-replica', 'alpine-3-replica']);
 });
 
-test('--excluded removes the replicas of excluded templates and nodes, but keeps on-demand replicas', async () => {
+test('removing replicas with --excluded deletes the replicas that the policy excludes, except those created on demand', async () => {
   const field = await openReplicated();
   const changes = ['mode=ON_DEMAND', 'templates.exclude.names=debian-*', 'nodes.exclude=pve2'];
   await field.hub('replicate', 'policy', 'set', 'lab', ...changes);
@@ -33,7 +33,7 @@ test('--excluded removes the replicas of excluded templates and nodes, but keeps
   expect(await field.remove('--excluded', '--json')).toMatchObject({ code: 0, stdout: '[]\n' });
 });
 
-test('--excluded keeps the last copies of a deleted original', async () => {
+test('removing replicas with --excluded keeps the last copies of a deleted original', async () => {
   const field = await openReplicated();
   await field.delete(9000);
   field.configure({ replication: { mode: 'SELECTED' } });
@@ -41,7 +41,7 @@ test('--excluded keeps the last copies of a deleted original', async () => {
   expect(field.names()).toEqual(['debian-1.0.0-replica', 'debian-1.0.0-replica']);
 });
 
-test('--excluded removes replicas that shared storage makes unnecessary', async () => {
+test('removing replicas with --excluded deletes the replicas that shared storage makes unnecessary', async () => {
   const field = await openReplicated('ceph');
   expect(field.replicas()).not.toEqual([]);
   field.configure({ replication: { sharedStorage: 'skip' } });
@@ -49,7 +49,7 @@ test('--excluded removes replicas that shared storage makes unnecessary', async 
   expect(field.replicas()).toEqual([]);
 });
 
-test("--all on a paused cluster keeps originals, protected replicas and users' clones", async () => {
+test("removing replicas with --all on a paused cluster keeps originals, protected replicas and users' clones", async () => {
   const field = await openReplicated();
   const { vmid = 0, node } = field.replicas()[0] ?? {};
   await field.admin('POST', `/nodes/${node}/qemu/${vmid}/clone`, { newid: '9500', full: '1' });
@@ -60,7 +60,7 @@ test("--all on a paused cluster keeps originals, protected replicas and users' c
   expect(new Set(field.guests().map((guest) => guest.vmid))).toEqual(new Set([vmid, 9000, 9001, 9500]));
 });
 
-test('a missing, ambiguous or unknown selection is rejected', async () => {
+test('a request to remove replicas is rejected if its selection is missing, ambiguous or unknown', async () => {
   const { hub } = await openScenario('three');
   expect(await hub('replicate', 'remove')).toMatchObject({ code: 2 });
   expect(await hub('replicate', 'remove', '100', '--all')).toMatchObject({ code: 2 });

@@ -6,11 +6,14 @@ test.for([
   ['scsi0', 'a:9/base-9-disk-0.qcow2,ssd=1,size=1M', 'b:base-1-disk-1,format=raw,size=4M,ssd=1'],
   ['ide2', 'local:iso/a.iso,media=cdrom,size=1G', 'none,media=cdrom'],
   ['smbios1', 'uuid=1,serial=a', 'serial=a,uuid=2'],
-] as const)('ignores the changes that copying makes to %s', ([key, original, copy]) => {
-  expect(diffSettings(readSettings({ [key]: original }), readSettings({ [key]: copy }))).toEqual([]);
-});
+] as const)(
+  'the settings comparison ignores the changes that copying makes to %s',
+  ([key, original, copy]) => {
+    expect(diffSettings(readSettings({ [key]: original }), readSettings({ [key]: copy }))).toEqual([]);
+  },
+);
 
-test('a card on a mapped bridge matches only the mapped settings of its original', () => {
+test("a copy's network interface matches that of the original only after the bridge mapping is applied", () => {
   const options = { net0: 'virtio=BC:24:11:00:00:02,bridge=vmbr0' };
   const original = readSettings(options);
   const copy = readSettings(mapBridges(options, 'vmbr0:edge,vmbr1:other'));

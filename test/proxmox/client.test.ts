@@ -248,7 +248,7 @@ test.each([
   expect(connect(credentials, undefined).client.isRoot).toBe(isRoot);
 });
 
-test('the client notifies the request observer of finished requests, but not of aborted requests', async () => {
+test('the Proxmox client notifies its observer when a request finishes, but not when a request is aborted', async () => {
   const reported: ObservedCall[] = [];
   const observe = (call: ObservedCall) => reported.push(call);
   const responses = [okResponse(version), errorResponse(403, 'no'), okResponse('odd')];

@@ -162,7 +162,7 @@ describe('a client that receives an invalid response', () => {
 });
 
 describe('the Proxmox client', () => {
-  test('sends forms with a content length and DELETE parameters in the query string', async () => {
+  test('sets Content-Length for form bodies, and puts the parameters of DELETE requests in the query string', async () => {
     const { server, client } = await open((_request, response) => sendData(response, upid));
     await cloneGuest(client, guest, {
       newid: 101,

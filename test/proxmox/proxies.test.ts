@@ -57,7 +57,7 @@ async function openProxy(prefix = 'http://hub:p%40ss@') {
 
 describe('a forward proxy', () => {
   test.each(['http://hub:p%40ss@', 'hub:p%40ss@'])(
-    'carries requests and certificate probes (%s)',
+    'is used both to send API requests and to fetch certificates (%s)',
     async (prefix) => {
       const { server, send, targets } = await openProxy(prefix);
       expect(await send({ host: '::1', port: 1 })).toBe(7);
@@ -67,7 +67,7 @@ describe('a forward proxy', () => {
     },
   );
 
-  test('does not weaken fingerprint, authority or host name verification', async () => {
+  test('does not weaken the verification of fingerprints, certificate authorities or hostnames', async () => {
     const { server, send } = await openProxy();
     const tls = { mode: 'ca', ca: server.pem } as const;
     const untrusted: Partial<ProxmoxConnection>[] = [
@@ -85,7 +85,7 @@ describe('a forward proxy', () => {
   test.each([
     ['http://hub:s3cret@', 'HTTP 407'],
     ['socks5://hub:s3cret@', 'HTTPS_PROXY must be'],
-  ])('reports a failure without the password (%s)', async (prefix, reason) => {
+  ])('does not have its password exposed in connection errors (proxy URL: %s)', async (prefix, reason) => {
     const { send } = await openProxy(prefix);
     const error = await send().catch((error: unknown) => error);
     expect(error).toMatchObject({ code: 'UNREACHABLE', retryable: 'safe' });
@@ -100,13 +100,16 @@ describe('a forward proxy', () => {
     ['127.0.0.0/8', '127.0.0.9', false],
     ['lab.test', 'otherlab.test', true],
     ['127.1.0.0/16', '127.0.0.9', true],
-  ])('with NO_PROXY=%s is used for %s: %s', async (value, host, isUsed) => {
-    await openProxy();
-    vi.stubEnv('NO_PROXY', value);
-    const socket = await openProxyTunnel({ host, port: 8006 }, { timeoutMs: 10_000 });
-    socket?.destroy();
-    expect(socket !== undefined).toBe(isUsed);
-  });
+  ])(
+    'is used or bypassed according to NO_PROXY=%s (host: %s, proxy used: %s)',
+    async (value, host, isUsed) => {
+      await openProxy();
+      vi.stubEnv('NO_PROXY', value);
+      const socket = await openProxyTunnel({ host, port: 8006 }, { timeoutMs: 10_000 });
+      socket?.destroy();
+      expect(socket !== undefined).toBe(isUsed);
+    },
+  );
 
   test('can be bypassed for a local simulator', async () => {
     const { send, targets } = await openProxy();
@@ -116,7 +119,7 @@ describe('a forward proxy', () => {
 });
 
 describe('a client behind a reverse proxy', () => {
-  test('names the target of a redirect without its query string', async () => {
+  test('reports the target URL of a redirect but omits the query string', async () => {
     const location = 'https://login.test/start?session=abc';
     const { send } = await openServer((_request, response) => response.writeHead(302, { location }).end());
     await expect(send()).rejects.toThrow(
@@ -125,7 +128,7 @@ describe('a client behind a reverse proxy', () => {
   });
 
   test.each([{}, { token: undefined, user: 'root@pam', password: secrets.password }])(
-    'sends secret headers and redacts them from errors (%#)',
+    'sends the configured secret headers and redacts their values from errors (case %#)',
     async (login) => {
       const { send } = await openServer(({ headers }, response) =>
         sendError(response, 403, `Bad key ${String(headers['x-key'])}`),
@@ -153,7 +156,7 @@ describe('a client behind a reverse proxy', () => {
     expect(await drive(clock, client.call(write))).toBe(7);
   });
 
-  test('leaves a long delay to the caller', async () => {
+  test('returns a retryable error instead of waiting if Retry-After specifies a long delay', async () => {
     const { server, send } = await openServer((_request, response) =>
       response.writeHead(429, { 'retry-after': '300' }).end(),
     );
@@ -166,7 +169,7 @@ describe('a client behind a reverse proxy', () => {
     ['Thu, 01 Jan 1970 00:00:05 GMT', undefined],
     ['86400', 900_000],
     ['soon', undefined],
-  ])('reads Retry-After "%s" as %s ms', (header, ms) => {
+  ])('parses the Retry-After header "%s" as a delay of %s ms', (header, ms) => {
     expect(parseRetryAfter(header, 10_000)).toBe(ms);
   });
 });

@@ -13,9 +13,12 @@ test.each<[string, (client: ProxmoxClient) => Promise<unknown>]>([
   ['members', getClusterStatus],
   ['storages', listStorageDefinitions],
   ['guest options', (client) => getGuestConfig(client, { kind: 'qemu', node: 'pve1', vmid: 100 })],
-])('parsed %s do not depend on the order of the response', async (_name, read) => {
-  const cluster = simulateCluster();
-  const client = cluster.connect();
-  const results = await cluster.run(Promise.all(Array.from({ length: 8 }, () => read(client))));
-  expect(new Set(results.map((result) => JSON.stringify(result))).size).toBe(1);
-});
+])(
+  'the Proxmox client returns the same %s regardless of their order in the response',
+  async (_name, read) => {
+    const cluster = simulateCluster();
+    const client = cluster.connect();
+    const results = await cluster.run(Promise.all(Array.from({ length: 8 }, () => read(client))));
+    expect(new Set(results.map((result) => JSON.stringify(result))).size).toBe(1);
+  },
+);

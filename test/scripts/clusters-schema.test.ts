@@ -9,11 +9,11 @@ import { legacyClusters } from '../cli/support.ts';
 const validate = new Ajv({ allowUnionTypes: true }).compile(schema);
 const cluster = { id: 'lab', host: 'pve1' };
 
-test('the package includes the schema', () => {
+test('the npm package includes the JSON Schema for the clusters file', () => {
   expect(manifest.files).toContain('clusters.schema.json');
 });
 
-test('the schema accepts the examples in the documentation', () => {
+test('the clusters file schema accepts the examples in the documentation', () => {
   const examples = globSync('docs/**/*.md').flatMap(
     (file) =>
       readFileSync(file, 'utf8').match(/(?<=^```yaml\n)(clusters|links|families):.*?(?=^```)/gms) ?? [],
@@ -22,7 +22,7 @@ test('the schema accepts the examples in the documentation', () => {
   for (const example of examples) expect(validate({ clusters: [], ...parse(example) }), example).toBe(true);
 });
 
-test('the schema accepts legacy entries', () => {
+test('the clusters file schema accepts entries in the legacy format', () => {
   expect(validate([...legacyClusters, { id: 3, hosts: ['pve1'], port: '8006' }])).toBe(true);
 });
 
@@ -33,6 +33,6 @@ test.each([
   { clusters: [{ ...cluster, replication: { sharedStorage: 'never' } }] },
   { clusters: [cluster], links: [{ from: 'lab' }] },
   { clusters: [cluster], families: [{ name: 'debian' }] },
-])('the schema rejects %j', (file) => {
+])('the clusters file schema rejects %j', (file) => {
   expect(validate(file)).toBe(false);
 });

@@ -28,11 +28,11 @@ test.each([
   expect(toRoutePath({ publicUrl: new URL(publicUrl) }, url)).toBe(expected);
 });
 
-test('a public server without a token denies requests that have no forwarding header', async () => {
+test('a server with a public URL but no API token denies requests even if they have no forwarding header', async () => {
   expect((await fetch(`${await start({})}/hub/api/templates`)).status).toBe(403);
 });
 
-test('a session is limited to the public path and origin', async () => {
+test('a session is restricted to the path and origin of the public URL', async () => {
   const url = `${await start({ apiToken })}/hub/auth/session`;
   const browser = new Browser();
   await browser.send(url, { method: 'POST', headers });
@@ -41,7 +41,7 @@ test('a session is limited to the public path and origin', async () => {
   expect((await browser.send(url, { headers: { origin: 'http://example.org' } })).status).toBe(403);
 });
 
-test('the OpenAPI document includes the sub-path', async () => {
+test('the OpenAPI document includes the sub-path of the public URL', async () => {
   const response = await fetch(`${await start({ apiToken })}/hub/openapi.json`, { headers });
   expect(await response.json()).toMatchObject({ servers: [{ url: '/hub' }] });
 });
@@ -55,7 +55,7 @@ test('the CLI accepts a server URL with a sub-path', async () => {
   expect(result).toMatchObject({ stdout: '[]\n', stderr: '' });
 });
 
-test('single sign-on and GraphiQL stay under the sub-path', async () => {
+test('the single sign-on and GraphiQL URLs include the sub-path of the public URL', async () => {
   const issuer = await startIssuer({ accounts: { ada: { groups: ['hub-admins'], clusters: '*' } } });
   onTestFinished(() => issuer.close());
   issuer.user = 'ada';

@@ -264,17 +264,20 @@ test.each([
   ['qemu', { 'allow-ksm': '0' }, '8.4.21', "unknown setting 'allow-ksm'"],
   ['lxc', { features: 'keyctl=1' }, '9.2.11', 'changing feature flags (except nesting)'],
   ['lxc', { unprivileged: null }, '9.2.11', '403 Permission check failed (/, Sys.Modify)'],
-])('the target permanently rejects a %s guest with %j on %s', async (type, config, version, message) => {
-  sites = await Sites.open(version);
-  await sites.clone(type === 'qemu' ? 9000 : 9100, 700, 'north1', type);
-  await sites.control({ do: 'set-guest', cluster: 'north', vmid: 700, config });
-  const { exit = '', log } = await sites.run('POST', `/nodes/north1/${type}/700/remote_migrate`, {
-    body: sites.parameters(),
-  });
-  expect(log.join('\n')).toContain(message);
-  expect(classifyExitStatus(exit, log)).toMatchObject({ retryable: 'never' });
-  expect(sites.guest('south', 700)).toBeUndefined();
-});
+])(
+  'remote migration of a %s guest with the options %j to Proxmox VE %s fails with a permanent error',
+  async (type, config, version, message) => {
+    sites = await Sites.open(version);
+    await sites.clone(type === 'qemu' ? 9000 : 9100, 700, 'north1', type);
+    await sites.control({ do: 'set-guest', cluster: 'north', vmid: 700, config });
+    const { exit = '', log } = await sites.run('POST', `/nodes/north1/${type}/700/remote_migrate`, {
+      body: sites.parameters(),
+    });
+    expect(log.join('\n')).toContain(message);
+    expect(classifyExitStatus(exit, log)).toMatchObject({ retryable: 'never' });
+    expect(sites.guest('south', 700)).toBeUndefined();
+  },
+);
 
 test('a VM does not start if its machine type is newer than the installed QEMU', async () => {
   await sites.clone(9000, 700);

@@ -31,7 +31,7 @@ test.each([
     { 'content-type': 'text/plain; charset=utf-8', click: link, 'x-priority': 'high' },
   ],
 ] as const)(
-  'the %s format reports a failed run with a sentence and a link',
+  'a notification in the %s format describes a failed run in one sentence and includes a link',
   async (format, body, headers) => {
     await outbox.service.create({ url: receiver.url, secret, format });
     const run = { clusterId: 'lab', runId: 42, outcome: 'PARTIAL', message: 'The storage\nis full' } as const;
@@ -42,7 +42,7 @@ test.each([
   },
 );
 
-test('a long description of a template change is truncated and keeps its link', async () => {
+test('a notification truncates a long description of a template change but still includes the link', async () => {
   await outbox.service.create({ url: receiver.url, secret, format: 'NTFY' });
   await outbox.addChanges({ kind: 'MOVED', fromNode: 'pve2', detail: 'x'.repeat(5000) });
   expect((await deliver())?.body.split(/x{100,700}…\n/)).toEqual([
@@ -51,7 +51,7 @@ test('a long description of a template change is truncated and keeps its link', 
   ]);
 });
 
-test('text from Proxmox cannot mention users or disguise a link', () => {
+test('text from Proxmox cannot inject user mentions or disguised links into a notification', () => {
   const notification = { text: '<!here> @all [a](b) debian@stable', page: '' };
   expect(JSON.parse(formatNotification('SLACK', notification, undefined).body)).toEqual({
     text: '&lt;!here&gt; @\u200Ball [a]\u200B(b) debian@stable',
@@ -62,7 +62,7 @@ test('text from Proxmox cannot mention users or disguise a link', () => {
   });
 });
 
-test('an update that submits the masked URL keeps the real URL', async () => {
+test('updating a webhook with its masked URL leaves the stored URL unchanged', async () => {
   const webhook = await outbox.service.create({ url: receiver.url, secret, format: 'SLACK' });
   const url = displayWebhookUrl(webhook);
   expect(url).not.toContain('/hook');

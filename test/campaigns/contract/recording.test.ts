@@ -23,7 +23,7 @@ const line = (series: string, changed: object = {}) =>
   });
 
 describe('parseRecording', () => {
-  it('groups the recorded requests into series and numbers them within each series', () => {
+  it('groups related requests into sequences and numbers the requests within each sequence', () => {
     const recording = parseRecording([line('a'), line('b'), '', line('a')].join('\n'));
     expect(
       recording.series.map((series) => [series.name, series.exchanges.map((exchange) => exchange.index)]),
@@ -33,11 +33,11 @@ describe('parseRecording', () => {
     ]);
   });
 
-  it('puts requests recorded on different Proxmox versions into separate series', () => {
+  it('puts requests recorded on different Proxmox versions into separate sequences', () => {
     expect(parseRecording([line('a'), line('a', { pve: '9.2.11' })].join('\n')).series).toHaveLength(2);
   });
 
-  it('keeps requests from different Proxmox versions in one series if the series contains a remote migration', () => {
+  it('keeps requests to different Proxmox versions in one sequence if they include a remote migration', () => {
     const request = { method: 'POST', path: '/nodes/pve1/qemu/100/remote_migrate', headers: {}, body: '' };
     const lines = [line('a', { request }), line('a', { pve: '9.2.11' }), line('b', { pve: '9.2.11' })];
     const { series } = parseRecording(lines.join('\n'));
@@ -163,7 +163,7 @@ describe('Timeline', () => {
       .join('\n'),
   ).series;
 
-  it('uses the first recorded timestamp as the start time of a request series', () => {
+  it('starts at the first timestamp in the recorded requests', () => {
     expect(series && readStart(series)).toBe(0x6b035940 * 1000);
   });
 

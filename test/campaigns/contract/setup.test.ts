@@ -149,7 +149,7 @@ describe('SetupCatalog', () => {
 describe('planSeries', () => {
   const setup = parseOne(text);
 
-  it('falls back to a simulator setup with the required users and guests if a recorded series has no assigned setup', () => {
+  it('generates a simulator setup with the required users and guests if a recording has no setup assigned', () => {
     const hub = { user: 'hub@pve', id: 't', secret: '489c1856-7db6-431e-bf20-86f883136f04' };
     const authorization = `PVEAPIToken=${hub.user}!${hub.id}=${hub.secret}`;
     const series = createSeries('other', { headers: { Authorization: authorization } });
@@ -161,11 +161,11 @@ describe('planSeries', () => {
     });
   });
 
-  it('prefers the simulator setup that is explicitly assigned to the recorded series', () => {
+  it('prefers the simulator setup that is explicitly assigned to a recording', () => {
     expect(guestsOf(createSeries('known', {}), [setup])).toEqual([101]);
   });
 
-  it('adds the required guests to the simulator state if a recorded series has no assigned setup', () => {
+  it('adds the required guests to the simulator if a recording has no setup assigned', () => {
     expect(guestsOf(createSeries('other', {}), [setup])).toEqual([101]);
     const later = { path: '/api2/json/nodes/pve1/qemu/103/config' };
     expect(guestsOf(createSeries('other', later), [setup])).toEqual([101, 103]);
@@ -181,7 +181,7 @@ describe('planSeries', () => {
     expect(cluster?.users.map((user) => user.id)).toEqual(['b@pve']);
   });
 
-  it('reuses the setup steps of another recorded series if the requests of both series have the same annotations', () => {
+  it('reuses existing simulator setup steps for a new recording if the steps refer to request labels in that recording', () => {
     const similar = parseOne(withSeries('{ start: [machine], after: { try: [{ pause: 7 }] } }'));
     expect(planSeries(createSeries('other', {}), new SetupCatalog([similar])).steps.after.get(0)).toEqual([
       { pause: 7 },
@@ -198,7 +198,7 @@ describe('planSeries', () => {
     ]);
   });
 
-  it('builds an initial simulator state for every recorded series listed in the built-in setups', async () => {
+  it('builds an initial simulator state for every recording that has a built-in setup', async () => {
     const catalog = new SetupCatalog(await readOwnSetups());
     for (const own of catalog.all) {
       for (const { start } of [...Object.values(own.series), { start: [...own.base, ...own.later] }]) {

@@ -18,39 +18,36 @@ const fastClock: Clock = {
 const { series: recording } = await readRecording(join(import.meta.dirname, '../../data/recorded.jsonl'));
 const setups = new SetupCatalog(await readOwnSetups());
 
-describe.each(['rec1', 'rec1-pve9'])(
-  'error responses over HTTPS, compared with the recorded series %s',
-  (name) => {
-    const series = recording.find((candidate) => candidate.name === name);
-    const exchanges = (series?.exchanges ?? []).filter(isStandaloneError);
-    let simulator: Simulator;
-    let address: SimulatorAddress;
+describe.each(['rec1', 'rec1-pve9'])('error responses over HTTPS, compared with the recording %s', (name) => {
+  const series = recording.find((candidate) => candidate.name === name);
+  const exchanges = (series?.exchanges ?? []).filter(isStandaloneError);
+  let simulator: Simulator;
+  let address: SimulatorAddress;
 
-    beforeAll(async () => {
-      if (series === undefined) throw new TypeError(`The recording has no series ${name}`);
-      // Start with the tokens and users that the full series would create.
-      const { world } = planSeries({ ...series, name: 'refusals', exchanges }, setups);
-      simulator = createSimulator({ world, clock: fastClock, random: Math.random });
-      const [first] = await simulator.listen({ host: '127.0.0.1', port: 0 });
-      if (first === undefined) throw new TypeError('The simulator has no listening address');
-      address = first;
-    });
+  beforeAll(async () => {
+    if (series === undefined) throw new TypeError(`The recording has no series ${name}`);
+    // Start with the tokens and users that the full series would create.
+    const { world } = planSeries({ ...series, name: 'refusals', exchanges }, setups);
+    simulator = createSimulator({ world, clock: fastClock, random: Math.random });
+    const [first] = await simulator.listen({ host: '127.0.0.1', port: 0 });
+    if (first === undefined) throw new TypeError('The simulator has no listening address');
+    address = first;
+  });
 
-    afterAll(() => simulator.close());
+  afterAll(() => simulator.close());
 
-    it('the recording contains more than ten error responses to compare', () => {
-      expect(exchanges.length).toBeGreaterThan(10);
-    });
+  it('the recording contains more than ten error responses to compare', () => {
+    expect(exchanges.length).toBeGreaterThan(10);
+  });
 
-    it.each(exchanges.map((exchange) => [exchange.note, exchange] as const))(
-      'the simulator returns the recorded error for the request "%s"',
-      async (_, exchange) => {
-        const response = await sendOver(address, exchange);
-        expect(compareResponses(readRecorded(exchange.response), response, {})).toEqual([]);
-      },
-    );
-  },
-);
+  it.each(exchanges.map((exchange) => [exchange.note, exchange] as const))(
+    'the simulator returns the recorded error for the request "%s"',
+    async (_, exchange) => {
+      const response = await sendOver(address, exchange);
+      expect(compareResponses(readRecorded(exchange.response), response, {})).toEqual([]);
+    },
+  );
+});
 
 /** Selects error responses to requests that need no ticket. */
 function isStandaloneError({ request, response }: Exchange): boolean {

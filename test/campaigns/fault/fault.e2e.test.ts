@@ -49,7 +49,7 @@ test('a cross-cluster link transfers each template exactly once despite server c
   expect(sumReports(reports)).toMatchObject({ converged: chosen.length, unreported: 0, ...nothing });
 }, 300_000);
 
-test('a base template that is replaced just before it is cloned does not spread its image', async () => {
+test('class VMs never get the wrong disk image if their base template is replaced just before cloning', async () => {
   const run = { kind: 'source', workload: 'classes', change: 'replace', when: 'before', seed: 1 } as const;
   expect(await executePlannedRun(run)).toMatchObject({ clean: true, violations: emptyViolations() });
 }, 300_000);

@@ -39,7 +39,7 @@ async function openCluster(version = '8.4.21') {
 }
 
 describe('in a terminal', () => {
-  test('leads from an empty folder to a replicated cluster despite a wrong token and a missing privilege', async () => {
+  test('`hub init` completes the first-time setup after the user corrects a wrong token and a missing privilege', async () => {
     const { field, folder, file, server } = await openCluster();
     const send = await logIn(field);
     const runPrintedCommands = async (screen: string) => {
@@ -100,7 +100,7 @@ describe('in a terminal', () => {
   test.each([
     ['Ctrl-C', ctrlC],
     ['Ctrl-D', ctrlD],
-  ])('exits without saving on %s', async (_name, key) => {
+  ])('`hub init` exits without saving on %s', async (_name, key) => {
     const { folder, flags } = await openCluster();
     const terminal = startOnTerminal(flags, { folder, environment: { PVE_TOKEN: token } });
     await terminal.respond('Which templates', key);
@@ -108,7 +108,7 @@ describe('in a terminal', () => {
     expect(readdirSync(folder)).toEqual([]);
   });
 
-  test('pauses replication if a revised plan is declined', async () => {
+  test('`hub init` pauses replication if the user declines a revised plan', async () => {
     const { folder, file, flags } = await openCluster();
     const terminal = startOnTerminal(flags, { folder, environment: { PVE_TOKEN: token } });
     for (const decision of [down + down + enter, enter]) {
@@ -121,8 +121,8 @@ describe('in a terminal', () => {
   });
 });
 
-describe('unattended', () => {
-  test('writes a file that satisfies the JSON Schema named in its first line', async () => {
+describe('in non-interactive mode', () => {
+  test('`hub init` writes a file that conforms to the JSON Schema referenced in its first line', async () => {
     const { file, init } = await openCluster();
     expect((await init(['--yes'])).stdout).toMatch(
       /Plan: 2 replicas, 16\.0 GiB[^]*pve2\/local-lvm +16\.0 GiB/,
@@ -132,7 +132,7 @@ describe('unattended', () => {
     expect(new Ajv({ allowUnionTypes: true }).validate(schema, parse(text))).toBe(true);
   });
 
-  test('adds a cluster to an existing JSON file and makes the file private', async () => {
+  test('`hub init` adds a cluster to an existing JSON file and restricts the file permissions', async () => {
     const { folder, init } = await openCluster();
     const file = join(folder, 'clusters.json');
     const other = { id: 'other', host: '127.0.0.1:1', note: 'kept' };
@@ -145,7 +145,7 @@ describe('unattended', () => {
     expect(statSync(file).mode & 0o777).toBe(0o600);
   });
 
-  test('rejects a cluster that is already configured, even under another address', async () => {
+  test('`hub init` rejects a cluster that is already configured, even under another address', async () => {
     const { file, init, server } = await openCluster();
     await init(['--yes']);
     const before = readFileSync(file, 'utf8');
@@ -156,14 +156,14 @@ describe('unattended', () => {
     expect(readFileSync(file, 'utf8')).toBe(before);
   });
 
-  test('omits SDN.Use from the commands for Proxmox VE 7', async () => {
+  test('`hub init` omits the SDN.Use privilege from the commands that it suggests for Proxmox VE 7', async () => {
     const { init } = await openCluster('7.4.19');
     const { stdout } = await init(['--yes'], { PVE_TOKEN: '' });
     expect(stdout).toMatch(/Proxmox VE 7\.4[^]*pveum role add/);
     expect(stdout).not.toContain('SDN.Use');
   });
 
-  test('names the privileges that classes need', async () => {
+  test('`hub init` lists the privileges required to deploy classes', async () => {
     const { init } = await openCluster();
     expect((await init(['--yes'], { PVE_TOKEN: '' })).stdout).toContain('VM.Config.Network');
   });
@@ -175,7 +175,7 @@ describe('unattended', () => {
     ['--address must be', ['--yes', '--address=http://pve1/'], {}, 2],
     ['--vmid-range must be', ['--yes', '--vmid-range=900-100'], {}, 2],
     ['PVE_HOST defines a cluster', ['--yes'], { PVE_HOST: 'pve9' }, 2],
-  ])('saves nothing after the error "%s"', async (message, args, environment, code) => {
+  ])('`hub init` saves nothing after the error "%s"', async (message, args, environment, code) => {
     const { folder, init } = await openCluster();
     expect(await init(args, environment)).toMatchObject({ code, stderr: expect.stringContaining(message) });
     expect(readdirSync(folder)).toEqual([]);

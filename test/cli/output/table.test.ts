@@ -20,7 +20,7 @@ describe('renderTable', () => {
     [20, 'RUN  TRIGGER  COPIED'],
     [19, 'RUN  COPIED'],
     [10, 'RUN'],
-  ])('omits only as many minor columns as a width of %i requires', (width, heading) => {
+  ])('omits only as many low-priority columns as necessary to fit a width of %i', (width, heading) => {
     const table = createTable(['run', 'trigger', 'copied'], [[1, 'boot', '2 GiB']], ['trigger', 'copied']);
     expect(renderTable(table, { output: new PassThrough(), width, now })[0]).toBe(heading);
   });

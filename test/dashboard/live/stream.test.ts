@@ -20,7 +20,7 @@ function subscribe(response: Response) {
 test.each([
   ['is dropped', ''],
   ['is completed by the server', 'event: complete\ndata:\n\n'],
-])('resumes from the last cursor if the stream %s', async (_name, ending) => {
+])('the dashboard resumes live updates from the last cursor if the stream %s', async (_name, ending) => {
   const { request, events, reconnect } = subscribe(
     new Response(`:\n\nevent: next\ndata: {"data":{"activity":{"cursor":"7"}}}\n\n${ending}`),
   );
@@ -29,7 +29,7 @@ test.each([
   await expect.poll(() => request.mock.calls[1]?.[1]?.body).toContain('"after":"7"');
 });
 
-test('reports that the user is signed out after HTTP 401', async () => {
+test('the live update stream reports that the user is signed out after HTTP 401', async () => {
   const { events } = subscribe(new Response('', { status: 401 }));
   await expect.poll(() => events).toEqual([{ kind: 'disconnected', isSignedOut: true }]);
 });

@@ -34,7 +34,7 @@ describe('class base creation', () => {
     expect(counts()).toMatchObject({ fullClones: 2 + 3, migrations: 2, linkedClones: 4 });
   });
 
-  it('clones finished base templates to further nodes', async () => {
+  it('uses completed base templates as clone sources for the remaining nodes', async () => {
     classroom = await openClassroom({ nodes: 4 });
     await deploy({ teacherMachine: false, nodes: ['pve2', 'pve3', 'pve4'] });
     const steps = await classroom.store.prisma.replicationStep.findMany({

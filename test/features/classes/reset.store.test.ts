@@ -106,7 +106,7 @@ describe('a reset', () => {
     expect(identify(1)).toEqual(before);
   });
 
-  it('moves the identity to a new VMID, with a warning, if another guest has taken the VMID', async () => {
+  it('is completed under a new VMID, with a warning, if another guest has taken the old VMID', async () => {
     const { simulator, identify, reset, listWarnings, vmid } = await openClass();
     const { net0 } = identify(1);
     await simulator.control({ do: 'fault-on', fault: { kind: 'vmid-taken', times: 1 } });
@@ -130,7 +130,7 @@ describe('a reset', () => {
     { config: { protection: '1' } },
     { config: { lock: 'backup' } },
     { ha: 'started' },
-  ] as const)('changes nothing if a guest has %j', async (change) => {
+  ] as const)('changes nothing if a guest has the settings %j', async (change) => {
     const { simulator, vmid, reset, guests } = await openClass();
     await simulator.control({ do: 'set-guest', vmid, running: true, ...change });
     const before = guests();

@@ -7,7 +7,7 @@ test.each([
   ['semicolons, a byte order mark and CRLF', '\uFEFFName;User\r\nNg, Anna;anna@pve\r\nBen;\r\n;\r\n'],
   ['tabs', 'Ng, Anna\tanna@pve\nBen\t'],
   ['reordered and extra columns', 'Proxmox user\tEmail\tName\nanna@pve\ta@b.org\tNg, Anna\n\tb@b.org\tBen'],
-])('parses a roster with %s', (_format, text) => {
+])('the roster parser accepts a roster with %s', (_format, text) => {
   expect(parseRoster(text)).toEqual([
     { assignedTo: 'Ng, Anna', proxmoxUser: 'anna@pve' },
     { assignedTo: 'Ben', proxmoxUser: null },
@@ -22,16 +22,16 @@ test.each([
   ['mixed separators', 'Anna;a@pve\nBen,b@pve', [2]],
   ['an unclosed quote', 'Anna\n\n"Ben\nCleo', [3]],
   ['control characters', 'An\u001Bna', [1]],
-])('reports %s by line', (_problem, text, lines) => {
+])('the roster parser reports the line number for %s', (_problem, text, lines) => {
   const issues = lines.map((line): unknown => expect.stringMatching(`^Line ${line}: `));
   expect(() => parseRoster(text)).toThrow(expect.objectContaining({ code: 'INVALID_INPUT', issues }));
 });
 
-test.each(['', 'Name,User\n'])('rejects the empty roster %j', (text) => {
+test.each(['', 'Name,User\n'])('the roster parser rejects the empty roster %j', (text) => {
   expect(() => parseRoster(text)).toThrow(/empty/);
 });
 
-test('lists only a valid address that can be reached from outside the guest', () => {
+test("a guest's IP address is listed only if it is valid and reachable from outside the guest", () => {
   const addresses = ['127.0.0.1', 'fe80::1', '=1+1', '2001:db8::1', '192.0.2.7'];
   expect(
     chooseAddress([

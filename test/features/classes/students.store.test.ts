@@ -45,20 +45,23 @@ describe('a roster', () => {
     ['an unknown Proxmox user', 'Anna,anna@pve\nBen,bne@pve', {}, 'roster'],
     ['too few VMs', 'Anna\nBen', { students: 1 }, 'students'],
     ['two sources', 'Anna', { source: 'debian@stable' }, 'source'],
-  ])('creates nothing with %s', async (_title, roster, change, field) => {
-    await expect(create(roster, { name: 'invalid', ...change })).rejects.toMatchObject({
-      code: 'INVALID_INPUT',
-      field: [field],
-    });
-    expect(await room.store.prisma.class.count({ where: { name: 'invalid' } })).toBe(0);
-  });
+  ])(
+    'is rejected, and no class is created, if the request specifies %s',
+    async (_title, roster, change, field) => {
+      await expect(create(roster, { name: 'invalid', ...change })).rejects.toMatchObject({
+        code: 'INVALID_INPUT',
+        field: [field],
+      });
+      expect(await room.store.prisma.class.count({ where: { name: 'invalid' } })).toBe(0);
+    },
+  );
 
   it('gives each VM a unique host name', async () => {
     const { classId } = await deploy('Zoë\nZoe\n李明');
     expect((await students(classId)).map(({ name }) => name)).toEqual(['go-Zoe', 'go-Zoe-2', 'go-3']);
   });
 
-  it('neither deploys a removed student nor reuses the number or the VMID', async () => {
+  it("excludes a removed student from deployments and does not reuse that student's number or VMID", async () => {
     const { classId, second } = await deploy('Anna\nBen');
     await room.finish(room.classes.removeStudents({ classId, trigger, numbers: [2] }));
     const add = () =>
@@ -84,7 +87,7 @@ describe('a roster', () => {
     expect(await readClassFailures(room.store.prisma, classId)).toEqual([]);
   });
 
-  it('resets and repairs VMs after the class and a student were renamed', async () => {
+  it('still allows VMs to be reset and repaired after the class and a student are renamed', async () => {
     const { classId, second } = await deploy('Anna\nBen');
     await room.drive(room.classes.updateClass({ classId, name: 'rust' }));
     await room.drive(room.classes.updateStudent({ classId, number: 2, name: 'Benno' }));
@@ -116,14 +119,14 @@ describe('a roster', () => {
   });
 });
 
-it('creates a class for 30 numbered students if there is no roster', async () => {
+it('a class can be created for 30 numbered students without a roster', async () => {
   expect(await create('', { roster: undefined })).toMatchObject({
     namePattern: '<class>-<n>',
     settings: expect.stringContaining('"students":30'),
   });
 });
 
-it('creates a class from the version that a channel points to', async () => {
+it('a class can be created from the version that a channel points to', async () => {
   const { prisma } = room.store;
   const spec = JSON.stringify({
     name: 'debian',
@@ -144,7 +147,7 @@ it('creates a class from the version that a channel points to', async () => {
 });
 
 describe('power actions', () => {
-  it('are reflected at once, with the IP address if the guest agent reports one', async () => {
+  it('immediately update the reported VM state, including any IP address from the guest agent', async () => {
     const { classId, first, second } = await deploy('Anna\nBen');
     const read = async () => {
       const status = await room.drive(room.classes.readStatus(classId));
@@ -172,7 +175,7 @@ describe('power actions', () => {
     expect(await power({ classId, action: 'START' })).toEqual(['FAILED', 'DONE']);
   });
 
-  it('and permission changes do not affect an attached guest or a guest that reuses a VMID', async () => {
+  it('do not affect a manually attached guest or a guest that reuses a VMID, and neither do permission changes', async () => {
     const { classId, first } = await deploy('Anna');
     await room.drive(room.classes.attachMachine({ classId, vmid: unmanagedVmid }));
     await room.simulator.control({ do: 'remove-guest', vmid: first });
@@ -201,7 +204,7 @@ describe('a guest outside the class', () => {
     await room.drive(room.classes.registerClassTemplate(input));
   }
 
-  it('is not started if it reuses a VMID and a name, unlike a teacher VM with edited notes', async () => {
+  it('is not started with the class even if it has the VMID and name of a student VM', async () => {
     const { id: classId } = await create('Anna', { teacherMachine: true });
     await room.finish(room.classes.deployClass({ classId, trigger }));
     for (const { role, vmid } of await students(classId)) {
@@ -214,7 +217,7 @@ describe('a guest outside the class', () => {
     ]);
   });
 
-  it('is not deleted if it is registered with the VMID of a former base', async () => {
+  it('is not deleted if it is registered with the VMID of a former base template', async () => {
     const { classId, first } = await deploy('Anna');
     const { vmid } = await room.store.prisma.template.findFirstOrThrow({ where: { classId } });
     await room.simulator.control({ do: 'remove-guest', vmid: first });

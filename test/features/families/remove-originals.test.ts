@@ -170,7 +170,7 @@ test.each(Object.entries(lateChanges))(
   },
 );
 
-test('no original is scheduled for removal after its cluster loses its trust rule', async () => {
+test("no original template is scheduled for removal after the cluster's trust rule is removed", async () => {
   const { prisma } = laboratory.store;
   expect(await prisma.pendingOriginalRemoval.count()).toBe(2);
   await prisma.cluster.updateMany({ data: { trust: null } });

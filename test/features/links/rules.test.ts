@@ -152,7 +152,7 @@ test('link rules stored in the database override the clusters file until the rul
   expect(await links.list()).toEqual([northToSouth({ bandwidthLimit: 1000, token: held?.token })]);
 }, 60_000);
 
-test('stored link rules do not lift a pause in the clusters file', async () => {
+test('link rules in the database cannot resume a link that is paused in the clusters file', async () => {
   laboratory = await openSites({ links: [northToSouth({ paused: true })] });
   const { links } = laboratory.boot();
   await links?.set(name, { concurrency: 1 });

@@ -38,19 +38,19 @@ async function run() {
   };
 }
 
-test("an operator's revocation removes replicas only after approval", async () => {
+test('if an operator revokes a version, its replicas are removed only after approval', async () => {
   await service.revoke(request);
   expect(await run()).toEqual({ replicas: 3, reasons: ['REVOKED_BY_OPERATOR'] });
   await approveAllRemovals(laboratory);
   expect(await run()).toEqual({ replicas: 2, reasons: [] });
 });
 
-test("an administrator's revocation needs no approval", async () => {
+test('if an administrator revokes a version, its replicas are removed without approval', async () => {
   await service.revoke({ ...request, isAdmin: true });
   expect(await run()).toEqual({ replicas: 2, reasons: [] });
 });
 
-test('neither a narrow request nor a partial approval releases a removal of many builds', async () => {
+test('the approval required for a bulk removal cannot be bypassed by selecting or approving only some of the templates', async () => {
   for (const version of ['9000', '9001', '9002'])
     await service.revoke({ ...request, version, isAdmin: true });
   const { replicator } = laboratory.boot();
@@ -60,7 +60,7 @@ test('neither a narrow request nor a partial approval releases a removal of many
   expect(await run()).toEqual({ replicas: 2, reasons: ['MANY_BUILDS', 'MANY_BUILDS'] });
 });
 
-test('an approval expires when the rules change again', async () => {
+test('the approval of a removal expires if the rules change afterwards', async () => {
   await service.save({ family: { ...family, keep: { versions: 2 } } });
   await approveAllRemovals(laboratory);
   await service.save({ family: { ...family, keep: { versions: 1 } } });
@@ -74,7 +74,7 @@ const lateChanges: Record<string, (vmid: number) => Promise<unknown>> = {
 };
 
 test.each(Object.entries(lateChanges))(
-  'the gate stops an approved removal just before the deletion: %s',
+  'the final safety check blocks an approved removal after a last-minute change: %s',
   async (_name, change) => {
     await service.save({ family: { ...family, keep: { versions: 2 } } });
     await approveAllRemovals(laboratory);

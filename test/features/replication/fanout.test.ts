@@ -41,7 +41,7 @@ const isCloningReplica = ({ phase, cloneSourceVmid, upid }: StepRow) =>
   phase === 'CLONING' && cloneSourceVmid === 100 && upid !== null;
 const withoutLastNode = { nodes: { exclude: ['pve3'] } };
 
-test('finished replicas are sources for first copies and for replacements', async () => {
+test('completed replicas are used as clone sources for both new and replacement replicas', async () => {
   const lab = await open(4);
   const tree = ['pve1>pve2 DONE', 'pve1>pve3 DONE', 'pve2>pve4 DONE'];
   expect(listRoutes(await lab.run())).toEqual(tree);
@@ -87,7 +87,7 @@ test('a replica that is edited after its creation is not cloned', async () => {
   expect(lab.simulator.state().clusters[0]?.counts.clones).toBe(3);
 });
 
-test("a new node is served from a replica while the original's node is offline", async () => {
+test("a new node gets its copy from an existing replica while the original template's node is offline", async () => {
   const lab = await open(3);
   await lab.control({ do: 'set-guest', vmid: 9000, config: { tags: 'gold' } });
   await lab.run({ policy: withoutLastNode });
@@ -98,7 +98,7 @@ test("a new node is served from a replica while the original's node is offline",
   ]);
 });
 
-test('a clone that is stranded on an offline source node does not block its target', async () => {
+test('a clone left on an offline source node does not block replication to the target node', async () => {
   const lab = await open(4);
   await lab.run({
     when: ({ phase, cloneSourceVmid }) => phase === 'MIGRATING' && cloneSourceVmid === 100,
@@ -111,7 +111,7 @@ test('a clone that is stranded on an offline source node does not block its targ
   expect(lab.simulator.state().clusters[0]?.guests).toHaveLength(5);
 });
 
-test('the first time estimate accounts for the sources that the run will create', async () => {
+test("a run's initial time estimate assumes that new replicas will be used as additional clone sources", async () => {
   const lab = await open(8);
   const server = lab.boot();
   const estimates: number[] = [];

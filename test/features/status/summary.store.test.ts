@@ -44,7 +44,7 @@ test('a fully replicated cluster has no problems', async () => {
   expect(await listProblems(store)).toEqual([]);
 });
 
-test('a missing replica is pending unless the policy excludes it', async () => {
+test('a replica that does not exist yet is reported as pending unless the policy excludes it', async () => {
   await store.prisma.template.deleteMany({ where: { isReplica: true } });
   await store.prisma.placementDecision.create({
     data: {
@@ -69,14 +69,17 @@ test.each([
   ['MODIFIED', 'warn'],
   ['DRIFTED', 'warn'],
   ['DISK_MISSING', 'fail'],
-] as const)('a replica with integrity %s has the doctor level %s', async (integrity, level) => {
-  await store.prisma.template.updateMany({ where: { vmid: 100 }, data: { integrity } });
-  const problems = await listProblems(store);
-  expect(problems[0]).toMatchObject({ code: integrity, vmid: 100 });
-  expect(checkProblems(problems)[0]).toMatchObject({ level });
-});
+] as const)(
+  '`hub doctor` reports a replica in the integrity state %s with the severity "%s"',
+  async (integrity, level) => {
+    await store.prisma.template.updateMany({ where: { vmid: 100 }, data: { integrity } });
+    const problems = await listProblems(store);
+    expect(problems[0]).toMatchObject({ code: integrity, vmid: 100 });
+    expect(checkProblems(problems)[0]).toMatchObject({ level });
+  },
+);
 
-test('a removal that needs approval is reported', async () => {
+test('the status summary reports removals that need approval', async () => {
   const decision = {
     cause: 'RETIRED',
     basis: '',
@@ -90,7 +93,7 @@ test('a removal that needs approval is reported', async () => {
   expect(await listProblems(store)).toMatchObject([{ kind: 'PENDING_APPROVAL', code: 'RULES_CHANGED' }]);
 });
 
-test('the doctor reports a failed tag update', async () => {
+test('`hub doctor` reports a failed tag update', async () => {
   await store.prisma.appliedTags.create({
     data: { clusterId, vmid: 100, generation: '', errorMessage: 'Denied' },
   });
@@ -114,27 +117,30 @@ test.each([
     'hub replicate run --cluster lab',
   ],
   ['UNKNOWN', '200 Rust-1 on pve2: Locked', null],
-] as const)('a leftover guest in state %s is reported with its reason', async (state, message, remedy) => {
-  const guest = {
-    clusterId,
-    vmid: 200,
-    name: 'Rust-1',
-    node: 'pve2',
-    kind: 'QEMU',
-    role: 'STUDENT',
-  } as const;
-  await store.prisma.leftoverGuest.create({
-    data: {
-      ...guest,
-      state,
-      reasonCode: 'LOCKED',
-      reason: 'Locked',
-      since: new Date(0),
-      lastCheckedAt: new Date(0),
-    },
-  });
-  expect(await listProblems(store)).toMatchObject([{ code: 'LEFTOVER_GUEST', message, remedy }]);
-});
+] as const)(
+  'the status summary explains why a leftover guest in the state %s still exists',
+  async (state, message, remedy) => {
+    const guest = {
+      clusterId,
+      vmid: 200,
+      name: 'Rust-1',
+      node: 'pve2',
+      kind: 'QEMU',
+      role: 'STUDENT',
+    } as const;
+    await store.prisma.leftoverGuest.create({
+      data: {
+        ...guest,
+        state,
+        reasonCode: 'LOCKED',
+        reason: 'Locked',
+        since: new Date(0),
+        lastCheckedAt: new Date(0),
+      },
+    });
+    expect(await listProblems(store)).toMatchObject([{ code: 'LEFTOVER_GUEST', message, remedy }]);
+  },
+);
 
 const findings: PlanFinding[] = [{ kind: 'BLOCKED', code: 'NO_SPACE', message: 'No space', linkTo: 'edge' }];
 
@@ -146,13 +152,13 @@ test('only callers with access to both clusters see the problems of a link', asy
   expect(await listFor('lab', 'edge')).toMatchObject([{ code: 'NO_SPACE' }]);
 });
 
-test('a partial run keeps earlier findings', async () => {
+test('a run that covers only part of a cluster does not clear previously reported problems', async () => {
   await savePlanFindings(store.prisma, clusterId, { findings, isComplete: true });
   await savePlanFindings(store.prisma, clusterId, { findings: [], isComplete: false });
   expect(await listProblems(store)).toMatchObject([{ code: 'NO_SPACE' }]);
 });
 
-test('a scan deletes a node that has left the cluster', async () => {
+test('a scan deletes the database record of a node that has left the cluster', async () => {
   await store.prisma.node.create({ data: { clusterId, name: 'departed', state: 'OFFLINE' } });
   await scan();
   expect(await store.prisma.node.count({ where: { name: 'departed' } })).toBe(0);

@@ -107,7 +107,7 @@ const roots = Object.values(schema.getQueryType()?.getFields() ?? {}).filter(
 );
 
 describe('findModels', () => {
-  test('has a test case for every root query field', () => {
+  test('is tested with every root query field', () => {
     expect(roots).toHaveLength(Object.keys(schema.getQueryType()?.getFields() ?? {}).length);
   });
 
@@ -139,7 +139,7 @@ describe('response cache dependencies', () => {
   const moving = roots.filter((root) => [...documentsOf(root)].some((document) => /replic/i.test(document)));
 
   test.each(moving.map((root) => [root.name, root] as const))(
-    'include replication progress if progress changes the result of the %s query',
+    'cause a progress update to invalidate the %s query if the update changes the result',
     async (_name, root) => {
       const { prisma } = hub.store;
       const copying = { bytesTotal: 1000n, bytesPerSecond: 10, progressAt: new Date() };
@@ -160,7 +160,7 @@ describe('response cache dependencies', () => {
     },
   );
 
-  test('include replication progress for progress fields but not for status fields', () => {
+  test("cause progress updates to invalidate queries that select a run's progress, but not queries that select only its status", () => {
     const find = (fields: string) =>
       findModels(schema, parse(`{ replicationRuns(first: 5) { nodes { ${fields} } } }`));
     expect(find('percent')).toContain('ReplicationRun');
@@ -172,7 +172,7 @@ describe('response cache dependencies', () => {
   });
 });
 
-test('exclude the replication tables for template list and stats queries', () => {
+test('cached template lists and statistics do not depend on the replication tables', () => {
   const list = parse(
     '{ templates(first: 10) { totalCount nodes { name cluster { name } replicas { vmid } } } }',
   );

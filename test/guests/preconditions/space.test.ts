@@ -56,18 +56,18 @@ describe.each(['lvmthin', 'zfspool'])('the reserve on %s storage', (type) => {
       { type, overcommit, reservePercent: 10 },
     ).reason;
 
-  it('allows a copy that leaves exactly the reserve free', () => {
+  it('allows a copy that uses all of the unreserved space', () => {
     expect(check(800, 800)).toBeUndefined();
   });
 
-  it('blocks a replica that would use the reserve, and names the option', () => {
+  it('blocks a replica that would use reserved space, and the message mentions the relevant policy option', () => {
     expect(check(800, 801)).toMatchObject({
       code: 'NO_SPACE',
       message: expect.stringContaining('reservePercent'),
     });
   });
 
-  it('blocks a temporary clone that would use the reserve', () => {
+  it('blocks a temporary clone that would use reserved space', () => {
     expect(check(801, 800)?.code).toBe('NO_SPACE_ON_SOURCE');
   });
 

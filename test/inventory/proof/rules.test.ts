@@ -13,7 +13,7 @@ describe('a signature', () => {
   const signed = signMarker(vaultOf('old'), 'lab', { ...marker, build: generation, guest: identity });
   const signer = createMarkerSigner(vaultOf('new', 'old'));
 
-  it('is stored in the marker', () => {
+  it('is stored in the lineage marker', () => {
     expect(parseMarker(formatMarker(signed), 100)).toEqual(signed);
   });
 
@@ -30,28 +30,28 @@ describe('a signature', () => {
     },
   );
 
-  it('without a guest identity proves only an unfinished copy', () => {
+  it('is accepted without a guest identity only if the copy has not yet been converted to a template', () => {
     expect(isMarkerProven({ ...claim, template: false }, { steps: [], key: 'current' })).toBe(true);
     expect(isMarkerProven(claim, { steps: [], key: 'current' })).toBe(false);
   });
 });
 
-describe('without a key', () => {
-  it('a step proves only the guest that it cloned', () => {
+describe('without a signing key', () => {
+  it('a recorded clone step verifies the lineage marker only for the guest that the step created', () => {
     const steps = [{ token: 'token', sourceVmid: 9000, vmid: 100, isDone: false, identity }];
     expect(isMarkerProven(claim, { steps })).toBe(true);
     expect(isMarkerProven({ ...claim, identity: other }, { steps })).toBe(false);
     expect(isMarkerProven({ ...claim, vmid: 101 }, { steps })).toBe(false);
   });
 
-  it('trust on first use does not cover later edits or another guest', () => {
+  it('a marker that was trusted on first use is rejected if it is edited or copied to another guest', () => {
     const evidence = { steps: [], pin: hashClaim(claim) };
     expect(isMarkerProven(claim, evidence)).toBe(true);
     expect(isMarkerProven({ ...claim, marker: { ...marker, source: 9001 } }, evidence)).toBe(false);
     expect(isMarkerProven({ ...claim, identity: other }, evidence)).toBe(false);
   });
 
-  it('trust on first use does not cover a restored backup', () => {
+  it('a marker that was trusted on first use is rejected on a restored backup', () => {
     const restored = { ...claim, vmid: 150, marker: undefined, inherited: marker };
     expect(proveTemplate(restored, { steps: [], pin: hashClaim(restored) }).problem).toContain('guest 100');
   });

@@ -212,7 +212,7 @@ test('the connection error lists every node if no node is reachable', async () =
 });
 
 test.each([get, status, login, post])(
-  '$method $path fails over from a host whose cluster file system is down',
+  'the request $method $path is sent to another node if the cluster file system is down on the first node',
   async (request) => {
     const { send, takeRequests } = createNodes({ pve1: 'no pmxcfs' });
     expect((await send(request)).body).toContain('pve2');
@@ -222,7 +222,7 @@ test.each([get, status, login, post])(
   },
 );
 
-test('a host stays preferred after it forwards the file system failure of another node', async () => {
+test('the failover transport keeps using a node that only relays a file system error from another node', async () => {
   const { send, failure } = createNodes({});
   await send(get);
   failure.set('pve1', 'no pmxcfs');
@@ -231,7 +231,7 @@ test('a host stays preferred after it forwards the file system failure of anothe
   expect((await send(get)).body).toBe('pve1');
 });
 
-test('a gateway error causes a read to fail over, but not a write', async () => {
+test('after a gateway error, read requests fail over to another node but write requests do not', async () => {
   expect((await createNodes({ pve1: 'gateway' }).send(get)).body).toBe('pve2');
   expect((await createNodes({ pve1: 'gateway' }).send(post)).status).toBe(524);
 });

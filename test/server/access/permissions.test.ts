@@ -184,13 +184,13 @@ describe('an operator', () => {
   }
 
   test.each([...classMutations, ...runMutations])(
-    'is denied %s for the class of another owner',
+    'cannot call %s on a class owned by another user',
     async (field) => {
       expect(await mutate(field, () => 'oidc:colleague')).toEqual(['FORBIDDEN']);
     },
   );
 
-  test.each(runMutations)('is allowed %s for their own class', async (field) => {
+  test.each(runMutations)('can call %s on their own class', async (field) => {
     expect(await mutate(field, ({ ownerId }) => ownerId ?? null)).toEqual([stubErrorCode]);
   });
 

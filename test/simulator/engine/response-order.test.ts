@@ -13,11 +13,11 @@ test.each([
   ['nodes', '/nodes', /"node":"\w+"/],
   ['guests of a node', '/nodes/pve1/qemu', /"vmid":\d+/],
   ['content types', '/storage/local', /"content":"\w+/],
-])('the order of %s differs between requests', async (_name, path, firstItem) => {
+])('the simulator varies the order of %s between requests', async (_name, path, firstItem) => {
   const bodies = await readRepeatedly(path);
   expect(new Set(bodies.map((body) => firstItem.exec(body)?.[0])).size).toBeGreaterThan(1);
 });
 
-test('the same seed produces the same order', async () => {
+test('the simulator orders response data identically when given the same seed', async () => {
   expect(await readRepeatedly('/storage')).toEqual(await readRepeatedly('/storage'));
 });

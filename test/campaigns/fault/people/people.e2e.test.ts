@@ -17,7 +17,7 @@ test.each([
   120_000,
 );
 
-test('shrinking keeps only the actions that cause the failure', async () => {
+test('minimizing a failing test scenario keeps only the actions that cause the failure', async () => {
   const shrunk = await shrinkSequence(['build', 'revoke', 'run', 'wait', 'rename', 'scan'], (candidate) =>
     Promise.resolve(candidate.includes('revoke') && candidate.includes('rename')),
   );

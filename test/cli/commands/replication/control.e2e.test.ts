@@ -178,7 +178,7 @@ describe('hub webhook', { timeout: 90_000 }, () => {
     }
   });
 
-  it('creates a notification without showing its URL path or a signing secret', async () => {
+  it('creates a notification webhook without printing its URL path or a signing secret', async () => {
     const { stdout } = await hub('webhook', 'create', 'https://chat.invalid/T0/key', '--format', 'slack');
     expect(stdout).toMatch(/chat\.invalid\/\*{3} +slack/);
     expect(stdout).not.toContain('whsec_');

@@ -194,7 +194,7 @@ describe('signal handling', { timeout: 120_000 }, () => {
     hanging.destroy();
   });
 
-  it('SIGKILL to the launcher leaves no server running', async () => {
+  it('killing the launcher process with SIGKILL also stops the server', async () => {
     const started = start(process.execPath, [join(root, 'bin', 'template-hub.js'), 'serve']);
     const url = await started.waitFor(listening);
     expect(findServer(started).pid).toBe(started.child.pid);

@@ -12,7 +12,7 @@ test('the storage bar counts a shared storage once', () => {
   expect(divideStorage(usage, storages)).toMatchObject({ capacity: 100, free: 60, segments: { other: 10 } });
 });
 
-test('the weekly chart sums hours by local day', () => {
+test('the weekly chart sums hourly values for each day in the local time zone', () => {
   const totals = { bytesCopied: 0, succeeded: 0, failed: 1, cancelled: 0 };
   const history = [-1, 0, 9].map((hour) => ({ ...totals, hour: new Date(2026, 2, 3, hour).toISOString() }));
   const starts = listIntervals('week', new Date(2026, 2, 3, 12).getTime());

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { groupFailures } from '../../../../src/dashboard/pages/runs/run-model.ts';
 
-test('errors that differ only in the guest are grouped', () => {
+test('groupFailures groups errors that differ only in the guest name and VMID', () => {
   const groups = groupFailures([
     { phase: 'FAILED', name: 'anna', vmid: 100, errorMessage: 'No space left' },
     { phase: 'FAILED', name: 'ben', vmid: 101, errorMessage: 'Cannot start ben (101)' },

@@ -20,7 +20,7 @@ function createRow(clusterId: string, vmid: number, overrides: Partial<LineageRo
 }
 
 describe('buildLineage', () => {
-  it('places link copies, replicas and classes under their sources', () => {
+  it('nests cross-cluster copies, replicas and classes under their source templates', () => {
     const base = { isClassTemplate: true, class: { databaseId: 1, name: 'Linux' } };
     const roots = buildLineage([
       createRow('south', 100, { isReplica: true, sourceVmid: 9000 }),
@@ -39,13 +39,13 @@ describe('buildLineage', () => {
     ]);
   });
 
-  it('keeps the replicas of a lost original', () => {
+  it('includes replicas whose original template no longer exists', () => {
     const roots = buildLineage([createRow('north', 100, { isReplica: true, sourceVmid: 9000 })]);
     expect(roots).toMatchObject([{ vmid: 9000, replicas: [{ vmid: 100 }] }]);
     expect(roots[0]?.template).toBeUndefined();
   });
 
-  it('shows link copies that refer to each other once', () => {
+  it('lists each cross-cluster copy only once if the source references form a cycle', () => {
     const roots = buildLineage([
       createRow('north', 100, { sourceClusterId: 'south', sourceVmid: 100 }),
       createRow('south', 100, { sourceClusterId: 'north', sourceVmid: 100 }),

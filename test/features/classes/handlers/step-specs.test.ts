@@ -116,7 +116,7 @@ describe('toClassStepSpecs', () => {
     }
   });
 
-  it('makes a reset create the new VM after the old VM is removed', () => {
+  it('orders the steps of a reset so that the old VM is removed before the new VM is created', () => {
     const reset = toSpecs(planReset(applyPlan(facts, plan), { numbers: [1], refreshBase: false }));
     const [student] = findCreateSpec(reset, 'CLASS_STUDENT');
     const removal = reset.find(({ kind }) => kind === 'REMOVE');

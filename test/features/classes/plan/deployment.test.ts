@@ -306,7 +306,7 @@ describe('the space for full clones of an 8 GiB template', () => {
     ['the teacher VM', withFree([33, 18]), {}],
     ['the temporary clone', withFree([17, 90]), { nodes: ['pve2'] }],
     ['a clone on shared storage', withFree([25, 25], true), {}],
-  ])('is insufficient if %s would use the reserve', (_, facts, spec) => {
+  ])('is insufficient if %s would use reserved storage space', (_, facts, spec) => {
     expect(() => deploy(facts, spec)).toThrow(noSpace);
     expect(deploy({ ...facts, policy: { reservePercent: 0 } }, spec).warnings).toEqual([]);
   });

@@ -39,7 +39,7 @@ function listMembers(originals: BuildOriginal[], promotedBuilds?: object): numbe
     .sort((a, b) => a - b);
 }
 
-test('originals that the policy merges share a version', () => {
+test('original templates belong to the same version if the replication policy merges them', () => {
   expect(listMembers([original(1, { isMerged: true }), original(2)])).toEqual([1, 2]);
 });
 
@@ -47,20 +47,20 @@ test('each cluster can have its own build of a version', () => {
   expect(listMembers([original(1), original(2, { clusterId: 'edge' })])).toEqual([1, 2]);
 });
 
-test('a build in another cluster cannot join a promoted version', () => {
+test('a different build in another cluster is not added to a version that has already been promoted', () => {
   expect(listMembers([original(1), original(2, { clusterId: 'edge' })], { accepted: ['build-1'] })).toEqual([
     1,
   ]);
 });
 
-test('a link copy leaves its version when its original is rebuilt', () => {
+test('a cross-cluster copy no longer belongs to a version after the original template is rebuilt', () => {
   expect(listMembers([original(1, { clusterId: 'edge', sourceClusterId: 'lab' }), original(2)])).toEqual([2]);
 });
 
-test('neither a template nor its clone joins a version if both are discovered together', () => {
+test('if one scan discovers a template and its clone with the same version number, neither is assigned to that version', () => {
   expect(listMembers([original(1), original(2, { name: 'debian-1-team', ctime: 1 })])).toEqual([]);
 });
 
-test('a version that an earlier release promoted keeps its original', () => {
+test('a version that was promoted in an earlier Template Hub release keeps its original template', () => {
   expect(listMembers([original(1, { versionId: 1 }), original(2)], {})).toEqual([1]);
 });

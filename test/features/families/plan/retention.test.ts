@@ -71,7 +71,7 @@ describe('retention', () => {
     expect(find({ versions: 2 }, '1')).toEqual(['4', '2']);
   });
 
-  it('does not let versions that are still being replicated displace a ready version', () => {
+  it('keeps a ready version while newer versions are still being replicated', () => {
     const facts = [
       describeVersion('3', 1, { readySince: null }),
       describeVersion('2', 2, { readySince: null }),

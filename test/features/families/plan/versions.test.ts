@@ -67,6 +67,6 @@ describe('compareVersions', () => {
 it.each([
   ['DD-MM-YYYY', ['2027-01-01', '30-11-2026', '07-12-2026', '07-12-2026.2', '01-01-2027']],
   ['MMDDYY', ['130126', '123126', '010127']],
-])('the format %s sorts by date, with invalid versions first', (format, names) => {
+])('versions in the format %s are sorted by date, with invalid versions first', (format, names) => {
   expect(names.toReversed().sort((a, b) => compareVersions(format, a, b))).toEqual(names);
 });

@@ -17,15 +17,21 @@ test.each([
   ['lxc', { unprivileged: '1', features: 'keyctl=1,nesting=1' }, '8.4.21', /features \(keyctl=1\)/],
   ['lxc', { features: 'nesting=1' }, '8.4.21', /privileged container/],
   ['lxc', {}, '9.2.11', /Sys\.Modify.*unprivileged/],
-] as const)('a %s template with %j is blocked for version %s', (kind, config, version, named) => {
-  expect(check(kind, config, version)?.message).toMatch(named);
-});
+] as const)(
+  'a %s template with the options %j cannot be transferred to Proxmox VE %s',
+  (kind, config, version, named) => {
+    expect(check(kind, config, version)?.message).toMatch(named);
+  },
+);
 
 test.each([
   ['qemu', { startup: 'order=1' }, '9.2.11', { 'Sys.Modify': true }],
   ['qemu', { 'allow-ksm': '0', rng0: '/dev/urandom' }, '10.0.1', {}],
   ['lxc', { unprivileged: '1', features: 'nesting=1' }, '9.2.11', {}],
   ['lxc', {}, '8.4.21', {}],
-] as const)('a %s template with %j is accepted for version %s with %j', (kind, config, version, granted) => {
-  expect(check(kind, config, version, granted)).toBeUndefined();
-});
+] as const)(
+  'a %s template with the options %j can be transferred to Proxmox VE %s, given the privileges %j',
+  (kind, config, version, granted) => {
+    expect(check(kind, config, version, granted)).toBeUndefined();
+  },
+);

@@ -161,7 +161,7 @@ describe('planLink', () => {
     expect(result.steps).toEqual([]);
   });
 
-  it('keeps the storage reserve of the target cluster free', () => {
+  it('does not use the reserved storage space of the target cluster', () => {
     const policy = { ...defaultPolicy, reservePercent: 90 };
     expect(findReason(plan([original], [], { target: { policy } }))).toBe('NO_SPACE');
   });
@@ -192,7 +192,7 @@ describe('planLink', () => {
     ).toHaveLength(1);
   });
 
-  it('remembers a rejection regardless of the order in which Proxmox lists the privileges', () => {
+  it('does not retry a rejected transfer just because Proxmox lists the privileges in a different order', () => {
     const [first, second] = [
       { '/a': { x: true, y: true }, '/b': {} },
       { '/b': {}, '/a': { y: true, x: true } },

@@ -13,26 +13,29 @@ function listSourceNodes(observation: ClusterObservation) {
 test.each([
   ['local', ['pve1', 'pve2']],
   ['san', ['pve1']],
-])('a replica without the ISO on %s is a source only if the new copy loses the ISO too', (storage, nodes) => {
-  const original = template({
-    vmid: 100,
-    node: 'pve1',
-    config: { scsi0: 'local:100/base-100-disk-0.raw,size=10G', ide2: `${storage}:iso/a.iso,media=cdrom` },
-  });
-  const replica = template({
-    vmid: 201,
-    node: 'pve2',
-    config: { scsi0: 'local:201/base-201-disk-0.raw,size=10G', ide2: 'none,media=cdrom' },
-    marker: { generation: original.details?.generation },
-  });
-  expect(listSourceNodes(cluster(original, replica))).toEqual(nodes);
-});
+])(
+  'a replica whose ISO (on storage %s) was ejected is used as a clone source only if the new copy would also omit the ISO',
+  (storage, nodes) => {
+    const original = template({
+      vmid: 100,
+      node: 'pve1',
+      config: { scsi0: 'local:100/base-100-disk-0.raw,size=10G', ide2: `${storage}:iso/a.iso,media=cdrom` },
+    });
+    const replica = template({
+      vmid: 201,
+      node: 'pve2',
+      config: { scsi0: 'local:201/base-201-disk-0.raw,size=10G', ide2: 'none,media=cdrom' },
+      marker: { generation: original.details?.generation },
+    });
+    expect(listSourceNodes(cluster(original, replica))).toEqual(nodes);
+  },
+);
 
 test.each([
   [125, ['pve1', 'pve2']],
   [115, ['pve1']],
 ])(
-  'a node with %i GiB free is a source only if a temporary clone fits beside its replica and the reserve',
+  'a node with %i GiB free is used as a clone source only if it has enough unreserved space for a replica and a temporary clone',
   (free, nodes) => {
     const observation = cluster(template({ vmid: 100, node: 'pve1' }));
     const storages = observation.storages.map((storage) =>

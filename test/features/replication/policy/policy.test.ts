@@ -44,7 +44,7 @@ describe('replicationPolicySchema', () => {
     expect(replicationPolicySchema.parse({ vmidRange }).vmidRange).toEqual(vmidRange);
   });
 
-  it('parses a policy unchanged after a JSON round trip', () => {
+  it('returns an identical policy when a parsed policy is serialized to JSON and parsed again', () => {
     const policy = replicationPolicySchema.parse({
       templates: { include: { tags: ['gold'] } },
       vmidRange: { first: 900, last: 999 },
@@ -62,7 +62,7 @@ describe('replicationPolicySchema', () => {
     ['an unknown time zone', { timezone: 'Middle/Earth' }, 'time zone'],
     ['a limit of zero', { limits: { perCluster: 0 } }, 'perCluster'],
     ['an empty name', { namePattern: ' ' }, 'must not be empty'],
-  ])('rejects %s with an explanation', (_, raw, text) => {
+  ])('rejects %s and explains why', (_, raw, text) => {
     const result = replicationPolicySchema.safeParse(raw);
     expect(result.success).toBe(false);
     if (!result.success) expect(z.prettifyError(result.error)).toContain(text);

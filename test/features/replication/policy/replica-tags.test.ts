@@ -36,7 +36,7 @@ describe('the replica tag policy', () => {
     [{ add: ['ok', 'Channel-stable'] }, /^tags\.add\.1: must not start with "channel-", which is reserved/],
     [{ add: ['Gold'], remove: ['gold'] }, /^tags\.add\.0: Gold cannot be in both "add" and "remove"/],
     [{ keep: ['gold'] }, /^tags: /],
-  ])('rejects the invalid settings %o with an explanation', (tags, pattern) => {
+  ])('rejects the invalid settings %o and explains why', (tags, pattern) => {
     expect(findIssues(tags)).toEqual([expect.stringMatching(pattern)]);
   });
 

@@ -29,7 +29,7 @@ test.each([
   expect(data).toEqual({ template: { databaseId: 1, vmid: 111, clusterId: 'cluster1' } });
 });
 
-test('the `template` query returns the existing template if a missing template has the same VMID', async () => {
+test('the `template` query returns the current template if a deleted template had the same VMID', async () => {
   const { data } = await hub.query('{ template(clusterId: "cluster2", vmid: 7000) { name } }');
   expect(data).toEqual({ template: { name: 'present' } });
 });

@@ -141,7 +141,7 @@ test.each([
     'by a column with duplicate values',
     '[{ field: NODE, direction: DESC }, { field: NAME, direction: ASC }]',
   ],
-])('pagination returns every template once when sorting %s', async (_name, orderBy) => {
+])('pagination returns every template exactly once when sorting %s', async (_name, orderBy) => {
   const document = `query ($after: String) {
     templates(first: 7, after: $after, orderBy: ${orderBy}) { nodes { databaseId } pageInfo { hasNextPage endCursor } }
   }`;

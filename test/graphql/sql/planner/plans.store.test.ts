@@ -79,7 +79,7 @@ describe('a query that is executed repeatedly', () => {
   });
 });
 
-test('reads rows, cursors and the total count only if the query selects them', async () => {
+test('the SQL planner reads rows, cursors and the total count only if the query selects them', async () => {
   const statements: string[] = [];
   onTestFinished(
     watchStatements((sql) => {

@@ -45,18 +45,21 @@ test.each([
   { integrity: 'DISK_MISSING' },
   { integrity: 'MODIFIED' },
   { integrity: 'DRIFTED' },
-] as const)('lookups and new classes skip a replica with %j', async (data) => {
-  await hub.store.prisma.template.updateMany({ where: { vmid: 100 }, data });
-  const original = { vmid: 9000 };
-  expect(await lookUp()).toEqual({
-    nearest: original,
-    named: [original],
-    distribution: { nodes: [original] },
-  });
-  await expect(findClassSource(100)).rejects.toMatchObject({ code: 'SOURCE_NOT_USABLE' });
-});
+] as const)(
+  'a replica with the properties %j is not returned by lookups or used for new classes',
+  async (data) => {
+    await hub.store.prisma.template.updateMany({ where: { vmid: 100 }, data });
+    const original = { vmid: 9000 };
+    expect(await lookUp()).toEqual({
+      nearest: original,
+      named: [original],
+      distribution: { nodes: [original] },
+    });
+    await expect(findClassSource(100)).rejects.toMatchObject({ code: 'SOURCE_NOT_USABLE' });
+  },
+);
 
-test('lookups and new classes skip a build once its revocation takes effect', async () => {
+test('a build is not returned by lookups or used for new classes once its revocation takes effect', async () => {
   const context = { store: hub.store, clock: new ManualClock(Date.parse('2026-01-01T00:00:00Z')) };
   const families = createFamilyService(context);
   const version = { pattern: 'debian-(?<version>.+)' };
