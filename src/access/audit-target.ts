@@ -24,7 +24,10 @@ const maxListed = 5;
 const inputSchema = z.record(z.string(), z.unknown()).catch({});
 const valuesSchema = z.array(z.union([z.string(), z.number()])).catch([]);
 
-/** Names the resources in a mutation input, such as `cluster lab, VMID 9000`. Returns null if there are none. */
+/**
+ * Describes the resources in a mutation input, such as `cluster lab, VMID 9000`. Returns null if there are
+ * none.
+ */
 export function describeAuditTarget(input: unknown): string | null {
   const fields = inputSchema.parse(input);
   const named: Record<string, unknown> = { family: readFamilyName(fields['rules']), ...fields };

@@ -189,7 +189,9 @@ function parseFilePolicies({ clusters }: ClusterServicesOptions['config']): Map<
   );
 }
 
-/** Warns about stored policies that override the clusters file. A database outage must not fail the start. */
+/**
+ * Warns about stored policies that override the clusters file. A database outage must not prevent startup.
+ */
 async function logOverriddenPolicies(
   { config: { clusters }, logger }: ClusterServicesOptions,
   replicator: Replicator,

@@ -7,7 +7,7 @@ import { isYamlFile } from './clusters-file.ts';
 import { ConfigError } from './errors.ts';
 import { readTextFile } from './text-file.ts';
 
-/** In an installed package, this module is in `dist/src/config`. */
+/** The package's root directory. In an installed package, this module is in `dist/src/config`. */
 const packageRoot = import.meta.dirname.replace(/([\\/]dist)?[\\/]src[\\/]config$/, '');
 
 const header = [

@@ -145,7 +145,7 @@ function listCredentials({ environment, issues }: SecretsContext): string[] {
 
 const entryWithId = z.looseObject({ id: z.coerce.string() });
 
-/** Adds the credentials and headers from the environment, unless the cluster entry has its own. */
+/** Adds the credentials and headers from the environment, unless the cluster entry already defines them. */
 export function addClusterSecrets(entry: unknown, environment: Environment): unknown {
   const { data } = entryWithId.safeParse(entry);
   if (!data) return entry;

@@ -183,11 +183,17 @@ export interface AccessGuard {
   readonly resolveCluster: (clusterId: string | undefined) => string | undefined;
   /** Checks that the caller can access the run. @throws {JobError} `RUN_NOT_FOUND` */
   readonly requireRun: (runId: number) => Promise<number>;
-  /** Checks that the caller can access the run and may manage its class, if it has one. */
+  /**
+   * Checks that the caller can access the run. For a class run, the caller must also be allowed to manage the
+   * class.
+   */
   readonly requireCancellableRun: (runId: number) => Promise<number>;
   /** Checks that the caller may retry the run. Retrying a removal requires the ADMIN role. */
   readonly requireRetryableRun: (runId: number) => Promise<number>;
-  /** Checks that the caller may manage the class whose pending removal the attachment would cancel, if any. */
+  /**
+   * If the guest is pending removal from a class, checks that the caller may manage that class. Attaching the
+   * guest would cancel the removal.
+   */
   readonly requireAttachableGuest: (guest: { classId: number; vmid: number }) => Promise<void>;
   /** Checks that the caller may manage the class. Throws `CLASS_NOT_FOUND` or `FORBIDDEN`. */
   readonly requireClass: (classId: number, options?: { allowUnowned: boolean }) => Promise<number>;

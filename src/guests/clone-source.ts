@@ -150,12 +150,15 @@ function hasExpectedContent(step: StepRow, { address, config }: Guest): boolean 
   return digestContent(toTemplateDetails(config, { ...address, readAt: 0 }), recipe) === recipe.content;
 }
 
-/** Returns whether a step clones another copy instead of the template that its lineage names. */
+/** Returns whether a step clones another copy instead of the template recorded as its lineage source. */
 export function clonesCopy({ cloneSourceVmid, sourceVmid }: StepRow): boolean {
   return cloneSourceVmid !== null && cloneSourceVmid !== sourceVmid;
 }
 
-/** Returns whether a step must clone one specific build of a base template. No later run corrects a student VM. */
+/**
+ * Returns whether a step must clone one specific build of a base template. This matters for student VMs,
+ * which later runs never update.
+ */
 function clonesKnownBase({ kind, sourceGeneration }: StepRow): boolean {
   return kind === 'CLASS_STUDENT' && sourceGeneration !== null;
 }

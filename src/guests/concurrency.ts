@@ -111,7 +111,10 @@ function isWithinLimits(
   );
 }
 
-/** Returns whether two steps must not run at the same time. A container is locked while it is cloned. */
+/**
+ * Returns whether two steps must not run at the same time. A container is locked while it is
+ * cloned.
+ */
 function excludes(other: Schedulable, step: Schedulable): boolean {
   return step.guestKind === 'lxc' && other.cloneSourceVmid === step.cloneSourceVmid;
 }
@@ -161,8 +164,8 @@ export const fullCloneGroup: ConcurrencyGroup = ({ ready, running, limits, all }
 };
 
 /**
- * Estimates the whole bytes of waiting copies that add no time at the current rate. Assumes that copies run in
- * rounds, and that each finished copy is a source in the next round.
+ * Estimates how many queued bytes to exclude from the remaining time because more copies will run in parallel
+ * later. Assumes that copies run in rounds, and that each finished copy is a source in the next round.
  */
 export function estimateOverlap(
   waiting: readonly StepRow[],

@@ -48,8 +48,8 @@ export async function inspectVmid(
 }
 
 /**
- * Inspects a VMID like `inspectVmid`, but omits a marker that is not proven. Required for a guest that the
- * caller does not match against a recorded step.
+ * Inspects a VMID like `inspectVmid`, but omits unverified lineage markers. Use this function unless the
+ * guest is checked against a recorded step.
  */
 export async function inspectProvenVmid(
   { store, client, signal }: { store: Store; client: ProxmoxClient; signal?: AbortSignal },

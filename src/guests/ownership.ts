@@ -73,7 +73,10 @@ function isOwn({ marker, address, config }: PresentGuest, step: OwningStep): boo
   return step.kind !== 'REMOVE' && readCloneState(step).made === fingerprintGuest({ address, config });
 }
 
-/** Returns whether another guest has taken the place of the step's clone. Its owner may have copied the marker. */
+/**
+ * Returns whether another guest has taken the place of the step's clone. That guest's owner may have copied
+ * the marker.
+ */
 function isReplaced({ lock, options }: GuestConfig, step: OwningStep): boolean {
   // The configuration of a locked guest may be incomplete.
   if (step.kind === 'REMOVE' || lock !== undefined) return false;

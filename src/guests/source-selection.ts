@@ -14,7 +14,7 @@ export interface SourceChoice {
   route: SourceRoute;
 }
 
-/** The outcome so far of the steps of a run that copy one template. */
+/** The results so far of a run's attempts to copy one template. */
 export interface SourceHistory {
   /** VMIDs of the finished copies, by node. */
   created: ReadonlyMap<string, number>;
@@ -22,7 +22,7 @@ export interface SourceHistory {
   failed: ReadonlySet<number>;
 }
 
-/** If a copy fails from this many sources, the cause is probably not the source. */
+/** After a copy has failed from this many sources, only the original is tried. */
 const maxFailedSources = 2;
 
 /** Summarizes the steps of a run that copy the same build as `step`. */

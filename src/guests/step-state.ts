@@ -25,7 +25,10 @@ const sourceRouteSchema = z.object({
   sourceStorages: z.array(z.string()),
   /** Keys of the other storages that the copy uses. */
   storages: z.array(z.string()),
-  /** An entry without a VMID refers to the copy that the same run creates on that node. */
+  /**
+   * The templates to which the route applies. An entry without a VMID refers to the copy that the same run
+   * creates on that node.
+   */
   holders: z.array(z.object({ node: z.string(), vmid: z.int().optional() })),
 });
 
@@ -57,7 +60,9 @@ export const cloneOptionsSchema = z.object({
   start: z.boolean().default(false),
   /** VMID range to allocate from. By default, allocation starts at Proxmox's `nextid`. */
   vmids: vmidRangeSchema.optional(),
-  /** A VMID that is reserved for this guest. `vmids` applies only if another guest or a volume uses it. */
+  /**
+   * A VMID that is reserved for this guest. `vmids` applies only if another guest or a volume uses this VMID.
+   */
   vmid: vmidSchema.optional(),
   /** Number of the student for whom the guest is created. */
   student: z.int().optional(),

@@ -32,7 +32,7 @@ import { readUpdateOptions } from './step-state.ts';
 
 /** Gives UPDATE steps access to copies in other clusters. */
 export interface RemoteCopyAccess {
-  /** Returns the client of the cluster's own account. */
+  /** Returns a client that authenticates with the account configured for the cluster. */
   getClient(clusterId: string): ProxmoxClient;
   /** Runs `work` with a client that uses the token of the step's link. */
   withLinkClient(
@@ -135,7 +135,10 @@ function computeUpdate(
   };
 }
 
-/** Gives a network card the MAC address of the copy's card. Proxmox generates an address for a new card. */
+/**
+ * Applies the copy's existing MAC address to a network card setting. Proxmox generates addresses for new
+ * cards.
+ */
 function keepMacAddress(card: string, current = ''): string {
   const pattern = new RegExp(`=${macAddress.source}(?=,|$)`, 'i');
   return card.replace(pattern, pattern.exec(current)?.[0] ?? '');

@@ -42,8 +42,8 @@ const expectationSchema = z.object({
 export type Expectation = z.output<typeof expectationSchema>;
 
 /**
- * The `settingsBaseline` that accepts a copy's manual edits. The next scan binds the acceptance to the current
- * settings of the copy and its original, so the copy is reported again if either changes.
+ * The `settingsBaseline` value indicating that a copy's manual edits were accepted. The next scan records the
+ * settings of the copy and its original, and the copy is reported again if either changes.
  */
 export const acceptedBaseline = 'accepted';
 
@@ -69,7 +69,10 @@ export function checkDrift(
   return compareCopy({ node, details }, row, findExpectation(vmid, context));
 }
 
-/** Detects an original that no longer has any disk. As a new build, it would replace its intact copies. */
+/**
+ * Detects an original with no remaining disks. Otherwise, it would count as a new build and its intact copies
+ * would be replaced.
+ */
 function checkDetachedDisks(
   vmid: number,
   details: TemplateDetails,
@@ -99,14 +102,17 @@ function isSameMachine({ machineId }: TemplateDetails, row: DriftRow | undefined
   return machineId !== undefined && machineId === row?.machineId;
 }
 
-/** Returns whether a template is kept in line with its source. A class keeps the settings it was deployed with. */
+/**
+ * Returns whether a template's settings are synchronized with its source. Class templates keep their initial
+ * settings.
+ */
 function followsSource(vmid: number, { lineages }: DriftContext): boolean {
   const { role, origin, classId, sourceVmid = 0 } = lineages.get(vmid) ?? {};
   if (origin) return true;
   return role === 'replica' && classId === undefined && lineages.get(sourceVmid)?.role !== 'class-base';
 }
 
-/** Returns what a copy should look like, or undefined if the original of its build cannot be read. */
+/** Returns a copy's expected settings and disks, or undefined if the original of its build cannot be read. */
 function findExpectation(vmid: number, context: DriftContext): Expectation | undefined {
   const { lineages, rows, templatesByVmid } = context;
   const { origin, sourceVmid = 0, sourceGeneration, sourceReused } = lineages.get(vmid) ?? {};
@@ -163,13 +169,19 @@ export function compareCopy(
   return drift?.integrity !== 'MODIFIED' && hasReplacedDisk(copy, node, row) ? replacedDisk : drift;
 }
 
-/** Only one scan can observe the replacement, so the result is kept until the copy is adopted or removed. */
+/**
+ * The drift result for a replaced disk. Only the first scan after the replacement can detect it, so the
+ * result is kept until the copy is adopted or removed.
+ */
 const replacedDisk: Drift = {
   integrity: 'MODIFIED',
   integrityDetail: 'A disk of the copy was replaced or resized',
 };
 
-/** Compares a copy's volumes with the last scan. Proxmox also renames volumes when it moves them. */
+/**
+ * Returns whether a copy's disk was replaced since the last scan. A new volume name is not sufficient
+ * evidence, because Proxmox also renames volumes when it moves them.
+ */
 function hasReplacedDisk({ generation, disks }: TemplateDetails, node: string, row: DriftRow): boolean {
   // Undoing a reported edit, such as an added disk, changes the generation too.
   if (row.integrity !== 'VERIFIED' && row.integrity !== 'DRIFTED') return false;

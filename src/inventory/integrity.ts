@@ -4,10 +4,10 @@ import { checkDrift, type DriftRow } from './drift.ts';
 import type { Lineage } from './lineage/lineage.ts';
 import type { ClusterObservation, ObservedTemplate } from './observation.ts';
 
-/** Whether a template may be served and copied. Only VERIFIED templates may. */
+/** The result of a template's integrity checks. Only VERIFIED templates are served and copied. */
 export interface IntegrityResult {
   integrity: Integrity;
-  /** Explains an integrity other than VERIFIED. Names configuration keys, never their values. */
+  /** The reason why the template is not VERIFIED. May include configuration keys, but never their values. */
   integrityDetail: string | null;
 }
 
@@ -51,7 +51,7 @@ function checkProof({ proof }: ObservedTemplate): IntegrityResult | undefined {
   return proof?.problem ? { integrity: 'UNVERIFIED', integrityDetail: proof.problem } : undefined;
 }
 
-/** Applies a link plan's finding that an original is untrusted to its link copy and to that copy's replicas. */
+/** Marks a link copy and its replicas as untrusted if link planning found the original to be untrusted. */
 function checkRemoteTrust(
   { vmid }: ObservedTemplate,
   { lineages, rows }: IntegrityContext,

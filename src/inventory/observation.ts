@@ -72,7 +72,7 @@ export interface TemplateDetails {
   digest: string;
   /** A hash that changes when the template is rebuilt (see `fingerprintGeneration`). */
   generation: string;
-  /** A hash that a restored backup shares with the template (see `fingerprintMachine`). */
+  /** A hash that stays the same when the template is restored from a backup (see `fingerprintMachine`). */
   machineId?: string;
   /** Creation time of the root disk in epoch milliseconds. Read only for containers without a machine ID. */
   diskCreatedAt?: number;
@@ -110,7 +110,7 @@ export interface TemplateDetails {
   readAt: number;
 }
 
-/** The result of verifying the lineage that a template's notes and name claim. */
+/** The result of verifying the lineage indicated by a template's notes and name. */
 export interface LineageProof {
   /** The accepted source of the template's lineage. With `none`, the template is not treated as a copy. */
   basis: 'marker' | 'row' | 'name' | 'none';
@@ -118,7 +118,7 @@ export interface LineageProof {
   problem?: string;
   /** A proven marker that must still be signed with the current key. */
   unsigned?: Marker;
-  /** Whether `unsigned` names a new original, and must therefore be written even without a key. */
+  /** Whether `unsigned` refers to a new original, and must therefore be written even without a key. */
   isRedirected?: boolean;
 }
 
@@ -134,7 +134,7 @@ export interface ObservedTemplate {
   seen: boolean;
   /** Details from the template's configuration; undefined if the read failed (see `failure`). */
   details?: TemplateDetails;
-  /** Set by `proveObservation`. */
+  /** The result of verifying the template's lineage. Set by `proveObservation`. */
   proof?: LineageProof;
   failure?: ScanFailure;
 }

@@ -10,7 +10,10 @@ import { parseProperties } from '../proxmox/guests/host-requirements.ts';
 /** Hashes of setting values by configuration key. A network card's bridge has its own key: `net0.bridge`. */
 export type Settings = Readonly<Record<string, string>>;
 
-/** Keys that identify one guest, that clones do not inherit, or that Template Hub changes on copies. */
+/**
+ * Matches the configuration keys that comparisons ignore: keys that are unique to a guest, not inherited by
+ * clones, or changed on copies by Template Hub.
+ */
 const ownKey =
   /^(?:name|hostname|description|tags|template|digest|lock|parent|snaptime|snapstate|vmstate|running.*|meta|vmgenid|protection|onboot|unused\d+)$/;
 

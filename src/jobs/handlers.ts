@@ -39,8 +39,8 @@ export interface StepHandler {
   /** Returns whether the step may start alongside the other active steps of the same kind. */
   canStart?(step: StepRow, active: readonly StepRow[]): boolean;
   /**
-   * Estimates by how many bytes the remaining work effectively shrinks because more steps will run concurrently
-   * than do now. Both lists contain only steps of this kind.
+   * Estimates how many bytes to subtract from the remaining work because more steps will run in parallel
+   * later. Both lists contain only steps of this handler's kind.
    */
   estimateOverlap?(
     waiting: readonly StepRow[],

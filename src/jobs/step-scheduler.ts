@@ -151,7 +151,10 @@ async function startPlannedSteps(execution: Execution, steps: readonly StepRow[]
     );
 }
 
-/** Stores the handlers' forecast, from which `estimateRunEnd` corrects the current transfer rate. */
+/**
+ * Stores the handlers' estimate of future parallel work, which `estimateRunEnd` uses to adjust its
+ * prediction.
+ */
 async function updateOverlap(
   execution: Execution,
   waiting: readonly StepRow[],

@@ -61,7 +61,10 @@ function findProxy(target: NodeEndpoint): URL | undefined {
   );
 }
 
-/** Applies `NO_PROXY`. The library lacks two forms that curl accepts: networks and domains without a leading dot. */
+/**
+ * Returns whether `NO_PROXY` matches the target. Also handles two forms that curl supports but the proxy
+ * library does not: networks, and domains without a leading dot.
+ */
 function isExcluded(target: NodeEndpoint): boolean {
   if (getProxyForUrl(`https://${formatEndpoint(target)}`) === '') return true;
   const host = target.host.toLowerCase();

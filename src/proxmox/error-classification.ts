@@ -35,7 +35,10 @@ function classifyOutage({ method, status, message }: ErrorResponse): FailureClas
   return undefined;
 }
 
-/** Checks whether a node executed nothing because its cluster file system (pmxcfs) is down. */
+/**
+ * Checks whether a node rejected a request without executing it because its cluster file system (pmxcfs) is
+ * down.
+ */
 export function isRequestInitFailure(status: number, message: string): boolean {
   return status === 500 && message.includes('RPCEnvironment init request failed');
 }

@@ -5,7 +5,7 @@ export interface Behaviour {
   /** The major and minor version, such as `8.4`. */
   readonly release: string;
   readonly major: number;
-  /** The QEMU version of a world that does not specify one. */
+  /** The QEMU version to simulate if the world definition does not specify a version. */
   readonly qemu: string;
   readonly schema: SchemaVersion;
   /** Whether error messages appear in the JSON body as well as in the HTTP reason phrase. */

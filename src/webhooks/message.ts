@@ -21,7 +21,7 @@ export interface WebhookMessage {
 /** Determines how a message is presented. The default is JSON. */
 interface Presentation {
   readonly format?: WebhookFormat;
-  /** The base of the links in notifications. */
+  /** The base URL for links in notifications. */
   readonly dashboardUrl?: string;
 }
 

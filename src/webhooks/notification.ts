@@ -1,7 +1,7 @@
 import type { HubEvent, TemplateChange } from '../../prisma/generated/sqlite/client.ts';
 import type { ChangeKind, HubEventKind, WebhookFormat } from '../../prisma/generated/sqlite/enums.ts';
 
-/** A description of a change or event for people to read. */
+/** A human-readable description of a change or event. */
 export interface Notification {
   /** Plain text. It contains names from Proxmox, so it must be escaped for the receiver. */
   readonly text: string;
@@ -83,7 +83,10 @@ function describeFamily({ kind, family, message }: HubEvent): Notification {
   };
 }
 
-/** Leaves room for escapes and the link within Discord's 2000 characters and ntfy's 4096 bytes. */
+/**
+ * Maximum length of a notification's text. Leaves room for escapes and the link within Discord's 2000
+ * characters and ntfy's 4096 bytes.
+ */
 const maxTextLength = 700;
 
 function toSentence(summary: string, detail: string | null): string {

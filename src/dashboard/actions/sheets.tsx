@@ -30,7 +30,7 @@ interface ConfirmationProps {
   /** Label of the submit button, which must name the action. */
   readonly start: string;
   readonly isDestructive?: boolean;
-  /** Names the data that the action destroys. Shown as a warning; implies `isDestructive`. */
+  /** Describes the data that the action destroys. Shown as a warning; implies `isDestructive`. */
   readonly warning?: string;
   /** Toast message to show on success. */
   readonly success?: string;
@@ -40,7 +40,7 @@ interface ConfirmationProps {
 interface ActionSheetProps<Plan> extends ConfirmationProps {
   /** Fields to show above the preview. */
   readonly children?: ComponentChildren;
-  /** The values of those fields. The preview is reloaded when a value changes. */
+  /** The values of the fields in `children`. The preview is reloaded when a value changes. */
   readonly inputs?: readonly unknown[];
   /** Returns the name the user must type to confirm, or undefined if no confirmation is required. */
   nameToConfirm?(plan: Plan): string | undefined;

@@ -59,7 +59,7 @@ interface SearchResult {
   readonly path: string;
   readonly name: string;
   readonly detail?: string;
-  /** An ID that finds the item if it is entered in full. */
+  /** The item's ID. A search term must match the whole ID. */
   readonly id?: string | number | null;
 }
 

@@ -2,7 +2,10 @@ import { OperationTypeNode } from '@0no-co/graphql.web';
 import { Client, createRequest, fetchExchange, type AnyVariables, type CombinedError } from '@urql/core';
 import type { TadaDocumentNode } from 'gql.tada';
 
-/** Short queries use GET, so the browser caches their responses and revalidates them with If-None-Match. */
+/**
+ * The GraphQL client. Short queries use GET, so the browser caches their responses and revalidates them with
+ * If-None-Match.
+ */
 const client = new Client({
   // The browser resolves this URL against the document's base path.
   url: 'graphql',

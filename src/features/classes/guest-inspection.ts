@@ -23,7 +23,10 @@ export interface ClassGuestInspection {
   status: ClassGuestStatus;
   /** The guest's node, or undefined if the guest could not be located. */
   node?: string;
-  /** Set if the guest was identified without relying on its notes (see `fingerprintGuest`). */
+  /**
+   * The guest's fingerprint (see `fingerprintGuest`). Set if the guest was identified without using its
+   * notes.
+   */
   fingerprint?: string;
   /** A condition that prevents removal. Linked clones are reported in `children` instead. */
   blocker?: DeletionBlocker;

@@ -33,7 +33,9 @@ export function parseSavedIdentity({ savedIdentity }: MachineRow): GuestIdentity
 
 const macProperty = new RegExp(`(?<==)${macAddress.source}(?=,|$)`, 'i');
 
-/** Reads the identities of guests. An account that may delete a guest can also see its ACL entries. */
+/**
+ * Reads the identities of guests. An account that may delete a guest may also read that guest's ACL entries.
+ */
 export async function readIdentities(
   client: ProxmoxClient,
   guests: readonly PresentGuest[],

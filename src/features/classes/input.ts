@@ -153,7 +153,10 @@ export const updateStudentSchema = z.strictObject({
   proxmoxUser: clearable(200),
 });
 
-/** Without `numbers` and `teacher`, the action applies to all guests that were created for the class. */
+/**
+ * The input of a power action. Without `numbers` and `teacher`, the action applies to all guests that were
+ * created for the class.
+ */
 export const setPowerSchema = z.strictObject({
   classId,
   action: z.enum(['START', 'SHUTDOWN', 'STOP']),

@@ -32,9 +32,11 @@ export interface StatusReader {
 }
 
 const cacheMs = 2000;
-/** Time allowed for the nodes, and again for the guest agents, to respond. */
+/** The timeout for status requests. It applies separately to the nodes and to the guest agents. */
 const responseLimitMs = 4000;
-/** Guest agent requests occupy one of the few API workers of a node, so only a few run at a time. */
+/**
+ * Maximum number of concurrent guest agent requests. Each request occupies one of a node's few API workers.
+ */
 const agentConcurrency = 3;
 
 /** Creates a reader that shares lookups between callers, so that polling clients cannot overload Proxmox. */

@@ -96,7 +96,7 @@ export async function isSameGuest(
   }
 }
 
-/** Returns whether a row's VMID is known to hold a guest that the class created, even if it was renamed. */
+/** Returns whether a row's VMID is known to belong to a guest created for the class, even after a rename. */
 export async function isCreatedGuest(
   database: Pick<Database, 'replicationStep'>,
   client: ProxmoxClient,
@@ -118,7 +118,7 @@ export function listStudents(machines: readonly MachineRow[]): StudentFacts[] {
   });
 }
 
-/** Returns the VMIDs to use again for students without a guest, by student number. */
+/** Returns the VMIDs reserved for students without a guest, by student number. */
 export function listReservedVmids(machines: readonly MachineRow[]): Map<number, number> {
   return new Map(
     machines.flatMap((row) => {

@@ -12,7 +12,7 @@ export type { ClassState } from '../../../prisma/generated/sqlite/enums.ts';
 const classSettingsSchema = z.object({
   /** Highest student number to deploy. */
   students: z.int().min(0).default(0),
-  /** Numbers of removed students. They are neither deployed nor reused. */
+  /** Numbers of removed students. These numbers are neither deployed nor reused. */
   removedStudents: z.array(z.int()).optional(),
   /** Whether to create a guest for the teacher. */
   teacherMachine: z.boolean().default(true),

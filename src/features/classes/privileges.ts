@@ -11,7 +11,7 @@ import type { GuestPlan } from './plan/types.ts';
 
 /** The privileges that the Proxmox account needs on a future guest. */
 export interface GuestNeeds {
-  /** Set only if ACL entries on the VMID count. They do not in a reset, which deletes them. */
+  /** The guest's VMID, if its ACL entries apply. Omitted for a reset, which deletes those entries. */
   vmid?: number;
   pool?: string;
   privileges: readonly string[];
@@ -21,18 +21,19 @@ export interface GuestNeeds {
 
 type PlannedStudents = Pick<GuestPlan, 'create'> & Pick<ClassFacts, 'roster'>;
 
-/** An unused VMID, which has only the privileges that every new guest inherits. */
+/** An unused VMID for checking which privileges the account inherits on new guests. */
 const probeVmid = 999_999_999;
 
-/** Returns what is needed to create a guest with this identity. */
+/** Returns the privileges and roles required to create a guest with this identity. */
 export function toGuestNeeds({ macAddresses, acl, pool }: GuestIdentity): GuestNeeds {
   const network = Object.keys(macAddresses).length > 0 ? ['VM.Config.Network'] : [];
   return { pool, privileges: ['VM.Allocate', 'VM.Audit', ...network], roles: acl.map(({ role }) => role) };
 }
 
 /**
- * Lists the needed privileges that the account lacks. Proxmox lets an account assign a role if the account has
- * Permissions.Modify or every privilege of that role. The latter is reported, because it grants less.
+ * Lists the needed privileges that the account lacks. Proxmox lets an account assign a role if the account
+ * has Permissions.Modify or every privilege of that role. The result lists the role's privileges, because
+ * they are less powerful than Permissions.Modify.
  */
 export async function findMissingPrivileges(
   client: ProxmoxClient,

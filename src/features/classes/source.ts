@@ -56,8 +56,8 @@ export async function findUsableOriginal(
 }
 
 /**
- * Checks that a class's source VMID still holds the build that was chosen, or a rebuild with the same name.
- *
+ * Checks that a class's source VMID still refers to the build that was chosen, or a rebuild with the same
+ * name.
  * @throws {ClassError} `SOURCE_NOT_FOUND` or `CLASS_TEMPLATE_AS_SOURCE`
  */
 export async function assertSameSource(

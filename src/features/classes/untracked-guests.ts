@@ -15,7 +15,7 @@ import type { VmidRange } from './plan/vmid-range.ts';
 /** A guest that carries a lineage marker. */
 interface MarkedGuest extends PresentGuest {
   marker: Marker;
-  /** Whether the marker is proven. Other guests are only reported. */
+  /** Whether the guest's lineage marker was verified. Guests with unverified markers are only reported. */
   isProven: boolean;
 }
 

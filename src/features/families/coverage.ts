@@ -26,14 +26,17 @@ export interface Coverage {
   readonly lacking: ReadonlySet<number>;
   /** IDs of the original templates whose replication status is unknown on at least one node. */
   readonly unknown: ReadonlySet<number>;
-  /** IDs of the link copies whose version no longer exists in the link's source cluster. They also count as lacking. */
+  /**
+   * IDs of the link copies whose version no longer exists in the link's source cluster. These IDs are also in
+   * `lacking`.
+   */
   readonly orphaned: ReadonlySet<number>;
 }
 
-/** A location that requires a version, but in which consumers cannot clone that version. */
+/** A node or cluster where a version is required but cannot be cloned. */
 export interface VersionBlocker {
   readonly clusterId: string;
-  /** Null if the version has not reached the cluster. */
+  /** The affected node, or null if the version has not reached the cluster. */
   readonly node: string | null;
   readonly reason: string;
 }
@@ -41,7 +44,9 @@ export interface VersionBlocker {
 interface Gap extends VersionBlocker {
   /** Template IDs of the affected originals. */
   readonly ids: readonly number[];
-  /** UNAVAILABLE means that the node is offline or in maintenance, which does not delay the version. */
+  /**
+   * Why the version cannot be cloned. UNAVAILABLE (node offline or in maintenance) does not affect readiness.
+   */
   readonly kind: 'LACKING' | 'UNKNOWN' | 'UNAVAILABLE';
   readonly isOrphaned?: boolean;
 }
@@ -163,7 +168,7 @@ function findNodeGap(placement: z.output<typeof placementSchema>): Pick<Gap, 'ki
   }
 }
 
-/** Groups the placements that have identical inputs, so that the rule runs once per group. */
+/** Groups placements with identical inputs, so that their status is computed only once per group. */
 function selectGroups(target: SqlTarget, versionId: number | undefined): Sql {
   const original = new RowRef(target, 'Template', 't');
   const node = original.sibling('Node');

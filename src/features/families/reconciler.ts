@@ -104,7 +104,7 @@ export function createChangeDetector({ store, clock }: { store: Store; clock: Cl
 
 /** The difference between the stored and the desired state of all families. */
 interface FamilyDiff {
-  /** Changes to apply first. The rest of the diff does not reflect them and must then be computed again. */
+  /** The revocations and channels to restore first. The diff must be recomputed after they are restored. */
   readonly recoveries: readonly Recovery[];
   readonly changed: readonly DesiredFamily[];
   /** Originals whose version changed. `version` is undefined if the original no longer has a version. */

@@ -123,7 +123,10 @@ export async function readOriginals(
   );
 }
 
-/** Reads the replicas that have lost their original or still carry a version because they once had. */
+/**
+ * Reads the replicas whose original is missing, and the replicas that are still assigned directly to a
+ * version.
+ */
 export function readDetachedReplicas(database: Pick<Database, 'template'>): Promise<DetachedReplica[]> {
   return database.template.findMany({
     where: {

@@ -122,7 +122,10 @@ function listAclPaths({ templates }: ClusterObservation, link: Link): string[] {
   return [...new Set(['/', '/vms', ...storagePaths, ...bridgePaths, ...devicePaths])];
 }
 
-/** Reads what the source cluster needs to clone the templates, and what the target needs to start their clones. */
+/**
+ * Reads the cluster details needed to check that the templates can be cloned in the source cluster and that
+ * their clones can start in the target cluster.
+ */
 async function readFacts(
   context: LinkContext,
   { target, options: { observation, signal } }: PlanInputQuery,

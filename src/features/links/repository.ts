@@ -44,7 +44,7 @@ export async function recordConfiguredLinks(
     await linkState.updateMany({ where: { fromId, toId }, data: { fileRules: null } });
 }
 
-/** Replaces the rules of a configured link, keeping its connection settings and its pause. */
+/** Replaces the rules of a configured link, keeping its connection settings and paused state. */
 function applyRules({ from, to, token, fingerprint, endpoints, paused }: Link, rules: LinkRules): Link {
   return { from, to, token, fingerprint, endpoints, ...rules, paused: paused || rules.paused };
 }

@@ -28,8 +28,9 @@ interface SelectedTemplate extends Pick<PlannedRemoval, 'vmid' | 'node' | 'cause
 }
 
 /**
- * Reads the facts that the gate needs about the templates selected for removal in a cluster. Templates that no
- * scan has recorded are omitted. `basis` identifies the circumstances that an approval applies to.
+ * Reads the facts that the removal gate needs about the templates selected for removal in a cluster.
+ * Templates that no scan has recorded are omitted. `basis` identifies the circumstances that an approval
+ * applies to.
  */
 export async function readCandidates<Selected extends SelectedTemplate>(
   context: RemovalContext,
@@ -169,7 +170,10 @@ function describeVersion(version: Version, node: string, facts: Facts): Candidat
   };
 }
 
-/** Returns whether the cluster has a verified template of a version that is on the node or needs no copy there. */
+/**
+ * Returns whether a version has a verified template that is usable on the node, either because the template
+ * is on that node or because the node needs no copy.
+ */
 function isUsableOn(node: string, versionId: number, { byVersion, byBuild, exclusions }: Facts): boolean {
   return (byVersion.get(versionId) ?? [])
     .flatMap((row) => byBuild.get(getBuildKey(row)) ?? [])
@@ -178,7 +182,10 @@ function isUsableOn(node: string, versionId: number, { byVersion, byBuild, exclu
     );
 }
 
-/** Lists the channels that point to the version or were promoted to the build, even if its original is gone. */
+/**
+ * Lists the channels that protect a build from removal. A channel is included if it points to `version`. A
+ * channel other than `latest` is also included if its version contains `build`.
+ */
 function listChannels(
   build: string,
   version: Version | undefined,
@@ -196,7 +203,9 @@ function listChannels(
   return { channels: list(false), formerChannels: list(true) };
 }
 
-/** Lists the channel tags that belong to no known channel and that the template's replacement does not carry. */
+/**
+ * Lists a template's tags that refer to unknown channels. Omits tags that the replacement template also has.
+ */
 function listUnknownTags(
   tags: readonly string[],
   { version, replacement }: { version: Version | undefined; replacement: TemplateRow | undefined },

@@ -17,7 +17,7 @@ async function readDatabaseId({ prisma, provider }: Store): Promise<string> {
   return z.tuple([z.object({ id: z.string() })]).parse(rows)[0].id;
 }
 
-/** Returns a template's build ID, or a key of its own if the build is unknown. */
+/** Returns a template's build ID, or a unique placeholder if the build is unknown. */
 export function getBuildKey({ id, buildId }: Pick<TemplateRow, 'id' | 'buildId'>): string {
   return buildId ?? `template ${id}`;
 }

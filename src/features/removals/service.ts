@@ -14,7 +14,10 @@ import type { ApprovalRequest, DeferralReason, GateDecision, SelectedRemoval } f
 import { readCandidates, type RemovalContext } from './candidates.ts';
 import { findHolds } from './plan/gate.ts';
 
-/** Applies the gate to all removals that a cluster's plan has selected. Writes nothing until `save` is called. */
+/**
+ * Applies the removal gate to all removals that a cluster's plan has selected. Writes nothing until `save` is
+ * called.
+ */
 export async function gateRemovals(
   context: RemovalContext,
   clusterId: string,
@@ -84,9 +87,8 @@ async function saveDecisions(store: Store, clusterId: string, rows: readonly Dec
 }
 
 /**
- * Applies the gate again just before a guest is deleted. Does nothing if the removal was requested by a user
- * or cleans up an incomplete copy.
- *
+ * Applies the removal gate again just before a guest is deleted. Does nothing if the removal was requested by
+ * a user or cleans up an incomplete copy.
  * @throws {StepFailure} `STILL_WANTED` if the template must be kept.
  */
 export async function authorizeRemoval(
@@ -105,7 +107,7 @@ export async function authorizeRemoval(
   if (reason) throw new StepFailure('leave', { code: 'STILL_WANTED', message: reason.message });
 }
 
-/** Deletes the pending removal of a guest that a step has removed. */
+/** Deletes the pending-removal record after a step has removed the guest. */
 export async function deletePendingRemoval(database: Database, step: StepRow): Promise<void> {
   await database.pendingRemoval.deleteMany({ where: { clusterId: step.clusterId, vmid: requireVmid(step) } });
 }

@@ -21,7 +21,10 @@ export function parsePlanFindings(json: string): PlanFinding[] {
   return z.array(findingSchema).parse(JSON.parse(json));
 }
 
-/** A template's integrity already reports these, and a stored finding would outlast the repair. */
+/**
+ * Warning codes that are not stored as findings. The template's integrity status already reports these
+ * problems, and a stored finding would remain after the repair.
+ */
 const repairCodes: ReadonlySet<string> = new Set(['DISK_MISSING', 'SETTINGS_DRIFTED']);
 
 /** Lists a plan's warnings. */

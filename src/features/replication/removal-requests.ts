@@ -33,7 +33,10 @@ const exclusionRequest = z.union([
   z.object({ excludeSources: z.literal(true) }),
 ]);
 
-/** Plans again after excluded replicas are removed, so that their placements are not reported as missing. */
+/**
+ * Handles removal runs. Recomputes the plan after excluded replicas are removed, so that their placements are
+ * not reported as missing.
+ */
 export const removalRunHandler: RunHandler = {
   pausable: false,
   async followUp(context, { request }) {

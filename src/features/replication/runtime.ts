@@ -44,7 +44,7 @@ export interface ReplicationHooks {
    * template's copies.
    */
   loadFamilyLookup(clusterId: string): Promise<FamilyLookup>;
-  /** Restores the revocations that the cluster's templates record but the database has lost. */
+  /** Restores revocations that are recorded in template tags but missing from the database. */
   recoverRevocations(clusterId: string): Promise<void>;
   /** Decides which of the removals that a cluster's plan has selected must wait. */
   gateRemovals(clusterId: string, removals: readonly SelectedRemoval[]): Promise<GateDecision>;

@@ -72,7 +72,10 @@ export interface ReplicaRemoval {
 
 export interface ApprovalRequest {
   readonly clusterId: string;
-  /** Defaults to all templates of the cluster whose removal needs approval. */
+  /**
+   * VMIDs of the templates whose removal to approve. Defaults to all templates awaiting approval in the
+   * cluster.
+   */
   readonly vmids?: readonly number[];
   /** The cluster ID. Required to approve many removals at once. */
   readonly confirm?: string;

@@ -21,7 +21,7 @@ const fixes: Readonly<Record<string, string>> = {
   PROTECTED: 'Turn off the protection of the guest in Proxmox',
 };
 
-/** The action that completes the work, by error code or run kind. */
+/** The suggested action after a failure, keyed by error code or run kind. */
 const nextActions: Readonly<Record<string, string>> = {
   NOT_STARTED: 'start the VMs',
   ACCESS_NOT_GRANTED: "set the student's Proxmox user again",

@@ -31,7 +31,10 @@ const factsSchema = z.tuple([
   text,
 ]);
 
-/** Reports each online node that lacks a required, current replica. Other nodes are reported once, as unavailable. */
+/**
+ * Reports each online node where a required replica is missing or outdated. Unavailable nodes are reported
+ * separately.
+ */
 export const readPlacementProblems: ProblemSource = async (store, clusterIds) => {
   const original = new RowRef(store, 'Template', 't');
   const node = original.sibling('Node');

@@ -1,4 +1,4 @@
-/** Problems of existing templates. */
+/** Detects problems with existing templates. */
 import { fromRowKind } from '../../inventory/template-rows.ts';
 import { formatOwnTags } from '../replication/index.ts';
 import { createProblem, formatGuest, type ProblemSource } from './problem.ts';
@@ -134,7 +134,10 @@ export const readDivergedOriginals: ProblemSource = async ({ prisma }, clusterId
   });
 };
 
-/** Reports link copies whose tags differ from those of their original. A link copies tags only in the transfer. */
+/**
+ * Reports link copies whose tags differ from those of their original. Tags are copied only during the
+ * transfer.
+ */
 export const readLinkTagDifferences: ProblemSource = async ({ prisma }, clusterIds) => {
   const usable = { state: 'PRESENT', integrity: 'VERIFIED', isReplica: false } as const;
   const select = { ...guestColumns, tags: true, buildId: true } as const;

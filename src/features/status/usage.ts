@@ -41,7 +41,7 @@ export interface RunTotals {
   readonly hour: Date;
   bytesCopied: bigint;
   succeeded: number;
-  /** Includes runs in which only some steps failed. */
+  /** The number of failed runs, including runs in which only some steps failed. */
   failed: number;
   cancelled: number;
 }

@@ -35,7 +35,10 @@ export async function convertPhase(context: StepContext, step: StepRow): Promise
   return context.journal.writeStep(step, { ...done, parameters: withResult(step, guest) });
 }
 
-/** Adds the build and the guest's identity to the marker, so that it cannot be replayed on another guest. */
+/**
+ * Adds the build and the guest's identity to the marker, so that the marker cannot be replayed on another
+ * guest.
+ */
 async function bindMarker(
   { client, store, signal }: StepContext,
   step: StepRow,

@@ -29,7 +29,10 @@ interface PreparationInput {
   storages: StorageMap;
 }
 
-/** Determines what to remove from a copy, and warns about that and about resources that the target lacks. */
+/**
+ * Determines what to remove from a copy. Warns about the removed items and about resources missing on the
+ * target.
+ */
 export function planPreparation(input: PreparationInput): { prepare: CopyPreparation; warnings: Warning[] } {
   const { vmid, guest, node, migration, storages } = input;
   const isShared = (storage: string) => {

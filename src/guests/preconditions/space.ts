@@ -40,7 +40,7 @@ export interface SpaceLedger {
 }
 
 interface StorageBalance {
-  /** The free bytes above the reserve. */
+  /** The free space in bytes, excluding the storage reserve. */
   free: number;
   thin: boolean;
   /** Total virtual disk size of the planned copies in bytes, grouped by source storage and target node. */
@@ -144,8 +144,8 @@ function estimateWrittenBytes({ reserved }: StorageBalance, used: ReadonlyMap<st
 }
 
 /**
- * Creates one balance per storage. If nodes report different free space for a shared storage, the lowest
- * value is used.
+ * Computes the space available for copies on each storage: its free space minus the policy's reserve. If
+ * nodes report different values for a shared storage, the lowest value is used.
  */
 function createBalances(
   storages: readonly StorageSpace[],

@@ -7,8 +7,9 @@ import type { GuestKind } from '../../proxmox/guests/address.ts';
 import type { UpdateStepSpec } from '../step-spec.ts';
 
 /**
- * The options that can be updated in place, with the `VM.Config.*` privileges of which each needs one. All other
- * options refer to volumes or host resources, or can be set only by root, and therefore need a new copy.
+ * Maps the options that can be updated in place to `VM.Config.*` privileges. Any one of the listed privileges
+ * is sufficient. Other options require a new copy, because they refer to volumes or host resources or can be
+ * set only by root.
  */
 const optionPrivileges: Readonly<Record<GuestKind, readonly (readonly [RegExp, ...string[]])[]>> = {
   qemu: [

@@ -132,7 +132,10 @@ async function advanceRemoval(context: StepContext, step: StepRow, hooks: Remova
   return beginDeletion(context, updated, { guest: inspection, stop, halfMade, passGate });
 }
 
-/** Keeps a guest that another step is cloning. Proxmox does not lock the source of a VM clone. */
+/**
+ * Prevents the removal of a guest that another step is cloning. Proxmox does not lock the source of a VM
+ * clone.
+ */
 async function checkNotBeingCloned({ store }: StepContext, step: StepRow): Promise<void> {
   const vmid = requireVmid(step);
   const reader = await store.prisma.replicationStep.findFirst({

@@ -1,6 +1,7 @@
 /**
- * A replica that an administrator made the original has a marker of kind `original`. That marker names the lost
- * original, so a single write redirects all other replicas, including those on nodes that are offline.
+ * When an administrator adopts a replica as the new original, the replica receives a marker of kind
+ * `original`. That marker identifies the lost original, so a single write redirects all other replicas,
+ * including those on nodes that are offline.
  */
 import type { ObservedTemplate } from '../observation.ts';
 

@@ -15,9 +15,8 @@ interface BuildContext {
 const maxDepth = 4;
 
 /**
- * Returns the ID of the disk content that a template holds, or undefined if it is unknown. An original's build
- * ID starts as its generation, and every copy inherits it. A copy keeps its build ID whatever happens to its
- * source.
+ * Returns the ID of a template's disk content, or undefined if it is unknown. An original's build ID starts
+ * as its generation, and every copy inherits it. A copy keeps its build ID whatever happens to its source.
  */
 export function resolveBuildId(vmid: number, context: BuildContext, depth = 0): string | undefined {
   const details = context.templatesByVmid.get(vmid)?.details;

@@ -41,7 +41,7 @@ export interface Marker {
   token: string;
   /** The marked guest's identity (see `fingerprintIdentity`). Added when the guest becomes a template. */
   guest?: string;
-  /** See `signMarker`. A parsed signature has not been verified. */
+  /** The marker's signature (see `signMarker`). Parsing a marker does not verify the signature. */
   signature?: string;
 }
 

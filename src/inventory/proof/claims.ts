@@ -6,7 +6,7 @@ import { findMarkers, parseMarker, parseTransitMarker } from '../lineage/marker.
 import type { ClusterObservation } from '../observation.ts';
 import type { Claim } from './rules.ts';
 
-/** Lists the claims of the templates whose configuration is known. */
+/** Lists the unverified lineage claims of the templates whose configuration is known. */
 export function listClaims({ templates, nodes }: ClusterObservation): Claim[] {
   const legacy = findLegacyReplicas(
     templates,
@@ -30,7 +30,7 @@ export function listClaims({ templates, nodes }: ClusterObservation): Claim[] {
   });
 }
 
-/** Reads the claim in the notes of a single guest, which need not be a template. */
+/** Reads the lineage claim in the notes of a single guest, which need not be a template. */
 export function readClaim(clusterId: string, { kind, vmid }: GuestAddress, config: GuestConfig): Claim {
   const { description, name = '', template, options } = config;
   return {

@@ -1,4 +1,7 @@
-/** Trust on first use: the first scan of a cluster pins the claims that its guests have at that time. */
+/**
+ * Implements trust on first use: lineage claims found in a cluster's first scan are recorded (pinned) as
+ * trusted.
+ */
 import { z } from 'zod';
 import { createLimiter } from '../../lib/concurrency.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
@@ -15,7 +18,10 @@ const pinsSchema = z.record(z.string(), z.string());
 /** The `hashClaim` value of each trusted guest, or `unreadPin`, keyed by VMID. */
 export type Pins = z.output<typeof pinsSchema>;
 
-/** Stands for the claim of a guest that the first scan listed but could not read, such as on an offline node. */
+/**
+ * The placeholder hash for a guest that the first scan listed but could not read, such as a guest on an
+ * offline node.
+ */
 export const unreadPin = 'unread';
 
 export interface ProofContext {
@@ -28,11 +34,17 @@ export interface ProofContext {
 interface PinInput {
   observation: ClusterObservation;
   claims: readonly Claim[];
-  /** Whether a known key signed a marker in the cluster. Unsigned claims are then not Template Hub's. */
+  /**
+   * Whether any marker in the cluster was signed with a known key. If so, unsigned lineage claims are not
+   * trusted.
+   */
   hasSignatures: boolean;
 }
 
-/** Returns a cluster's pins, or undefined before its first scan. */
+/**
+ * Returns the hashes of the lineage claims trusted on first use, or undefined before the cluster's first
+ * scan.
+ */
 export async function readPins(
   { cluster }: Pick<Database, 'cluster'>,
   id: string,
@@ -41,7 +53,10 @@ export async function readPins(
   return row?.firstUse ? pinsSchema.parse(JSON.parse(row.firstUse)) : undefined;
 }
 
-/** Pins the claims that a scan reads for the first time, and drops the pins of deleted guests. */
+/**
+ * Records the hashes of lineage claims that are trusted on first use, and removes the entries of deleted
+ * guests.
+ */
 export async function updatePins(context: ProofContext, input: PinInput): Promise<Pins> {
   const { store, logger } = context;
   const { clusterId: id, guests, guestsHidden, complete } = input.observation;
@@ -72,7 +87,10 @@ export async function updatePins(context: ProofContext, input: PinInput): Promis
   return pins;
 }
 
-/** Saves the pins and audits the newly trusted `vmids`. Returns false if a concurrent scan saved its pins first. */
+/**
+ * Saves the trusted claim hashes and records the newly trusted `vmids` in the audit log. Returns false if a
+ * concurrent scan saved its hashes first.
+ */
 function savePins(
   { store, client }: ProofContext,
   clusterId: string,

@@ -12,17 +12,17 @@ import {
 import type { LineageProof } from '../observation.ts';
 import type { TemplateRow } from '../template-rows.ts';
 
-/** A guest and the lineage that its notes and name claim. */
+/** A guest and the unverified lineage indicated by its notes and name. */
 export interface Claim {
   vmid: number;
   name: string;
   template: boolean;
-  /** See `fingerprintIdentity`. */
+  /** A hash that distinguishes this guest from others that reuse its VMID (see `fingerprintIdentity`). */
   identity: string | undefined;
   generation: string;
-  /** The marker that names this guest's VMID. */
+  /** The lineage marker that contains this guest's VMID. */
   marker?: Marker;
-  /** A marker that names another VMID, as in a restored backup or a clone. */
+  /** A lineage marker that contains another VMID, as in a restored backup or a clone. */
   inherited?: Marker;
   /** VMID of the original, if the guest is named like a legacy replica. */
   legacySource?: number;
@@ -56,17 +56,17 @@ export interface EvidenceStep {
   identity: string | undefined;
 }
 
-/** The facts about a guest that its owner cannot write. */
+/** Information about a guest that its owner cannot forge. */
 export interface Evidence {
   /** The row for the guest's VMID, unless it is MISSING. */
   row?: EvidenceRow;
-  /** The steps that have the guest's VMID or the token in its marker, oldest first. */
+  /** The steps that match the guest's VMID or marker token, oldest first. */
   steps: readonly EvidenceStep[];
   /** The key that signed the guest's marker. */
   key?: 'current' | 'previous';
   /** The `hashClaim` value that was trusted on first use. */
   pin?: string;
-  /** Whether a proven copy names this guest as its source. */
+  /** Whether this guest is the source of a copy with verified lineage. */
   hasCopies?: boolean;
 }
 
@@ -139,7 +139,10 @@ export function proveTemplate(claim: Claim, evidence: Evidence): LineageProof & 
   };
 }
 
-/** Returns whether a template was an original before its claim appeared. Its claim is then ignored. */
+/**
+ * Returns whether a template was recorded as an original before its notes or name identified it as a copy. If
+ * so, the template remains an original.
+ */
 function isEstablishedOriginal(claim: Claim, { row, hasCopies }: Evidence): boolean {
   if (hasCopies) return true;
   if (!row || !isOriginal(row)) return false;

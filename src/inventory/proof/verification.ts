@@ -1,4 +1,4 @@
-/** Loads the evidence for lineage claims, and removes the claims that it does not prove. */
+/** Loads the evidence for lineage claims and discards the claims that cannot be verified. */
 import { z } from 'zod';
 import { updateGuestConfig, type GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';

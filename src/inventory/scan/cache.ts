@@ -61,7 +61,10 @@ export class GuestCache {
     this.#openForWrite().set(vmid, guest);
   }
 
-  /** Makes the next scan read these guests again, by default all. The entries remain for nodes that are offline. */
+  /**
+   * Makes the next scan read the given guests again (all guests by default). Expired entries are still used
+   * for offline nodes.
+   */
   expire(vmids: Iterable<number> = this.#open().keys()): void {
     for (const vmid of vmids) {
       const guest = this.get(vmid);

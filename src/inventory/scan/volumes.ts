@@ -104,7 +104,9 @@ function listVolumes(
   return listing;
 }
 
-/** Omits the parts of a volume ID that change during conversion to a template: `100-disk-0.qcow2`. */
+/**
+ * Returns the part of a volume ID that conversion to a template does not change, such as `100-disk-0.qcow2`.
+ */
 function toVolumeName(volume = ''): string {
   return volume.replace(/^.*[:/](?:(?:base|basevol|vm|subvol)-)?/, '');
 }

@@ -35,7 +35,7 @@ export async function listAllUsers(client: ProxmoxClient): Promise<Set<string> |
   return new Set(users.map(({ userid }) => userid));
 }
 
-/** Assigns a role on a path to a user, group or API token. */
+/** An ACL entry, which assigns a role on a path to a user, group or API token. */
 export const aclEntrySchema = z.object({
   path: z.string(),
   type: z.enum(['user', 'group', 'token']),

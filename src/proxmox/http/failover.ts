@@ -91,7 +91,7 @@ function shouldFailOver(request: TransportRequest, response: TransportResponse):
   return isRequestInitFailure(status, `${reason} ${body}`);
 }
 
-/** Keeps the earlier response unless its host was unavailable and therefore reported nothing about the cluster. */
+/** Chooses which error response to report. Prefers the earlier response unless its host was unavailable. */
 function pickErrorResponse(
   earlier: TransportResponse | undefined,
   later: TransportResponse,

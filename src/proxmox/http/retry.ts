@@ -14,7 +14,10 @@ export interface RetryOptions {
 
 const requestBackoff: Backoff = { firstMs: 500, maxMs: 10_000, jitter: [0.5, 1.5] };
 
-/** The longest Retry-After delay that a request waits for. The caller must schedule a later retry itself. */
+/**
+ * The longest Retry-After delay that a request waits for. For longer delays, the caller must schedule the
+ * retry.
+ */
 const maxWaitMs = 60_000;
 /** The upper limit for Retry-After, so that an incorrect header cannot suspend a step for days. */
 const maxRetryAfterMs = 15 * 60_000;

@@ -84,7 +84,9 @@ function checkModify([template]: Check, request: PermissionRequest): ApiError | 
   return hasAny(request, path, required) ? undefined : permissionError(`${path}, ${required.join('|')}`);
 }
 
-/** Lists the privileges that each allow a caller to see and modify the ACL entries of a path. */
+/**
+ * Lists the privileges that allow reading and modifying a path's ACL entries. Any one of them is sufficient.
+ */
 export function listModifyPrivileges(path: string): string[] {
   const byKind: readonly (readonly [RegExp, string])[] = [
     [/^\/storage\//, 'Datastore.Allocate'],

@@ -107,7 +107,10 @@ function updateAcl(call: ApiCall): null {
   return null;
 }
 
-/** Without Permissions.Modify, a caller can assign only the privileges that the caller has. */
+/**
+ * Checks that the caller may assign a role, which requires Permissions.Modify or all of the role's
+ * privileges.
+ */
 function requireAssignable(
   { cluster, identity, parameters }: ApiCall,
   { path, role, propagate }: WorldAcl,

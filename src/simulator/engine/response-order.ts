@@ -1,6 +1,7 @@
 /**
  * Randomizes the parts of a response that Proxmox builds from Perl hashes, whose order differs between
- * requests. It has its own generator, so that read requests do not change the UUIDs and PIDs of a seeded run.
+ * requests. Uses a separate random number generator, so that read requests do not change the UUIDs and PIDs
+ * of a seeded run.
  */
 export class ResponseOrder {
   #state: number;

@@ -103,7 +103,7 @@ export const diskSchema = z.object({
   format: z.enum(['raw', 'qcow2', 'vmdk', 'subvol']).optional(),
   /** The number of bytes written to the disk, which determines how long a copy takes. */
   data: bytesSchema.default(0),
-  /** A label for the data, which copies inherit. */
+  /** A label that represents the simulated disk contents. Copies inherit the label. */
   image: z.string().optional(),
   /** The VMID of the source template, if the disk is a linked clone. */
   base: vmidSchema.optional(),
@@ -159,7 +159,7 @@ export const volumeSchema = z.object({
   content: z.string().default('images'),
   size: bytesSchema,
   data: bytesSchema.default(0),
-  /** A label for the data, which copies inherit. */
+  /** A label that represents the simulated disk contents. Copies inherit the label. */
   image: z.string().optional(),
   /** The name of the base volume, if this is a linked clone. */
   parent: z.string().optional(),

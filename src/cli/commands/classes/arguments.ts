@@ -60,7 +60,7 @@ export function withClass<Result>(
   );
 }
 
-/** An ID takes precedence over a name, and an existing class over a deleted class with the same name. */
+/** Resolves a class ID or name. IDs take precedence over names, and existing classes over deleted classes. */
 async function findClassId(api: ApiClient, reference: string): Promise<number> {
   const { classes } = await api.request(classNames, {});
   if (classes.some(({ databaseId }) => String(databaseId) === reference)) return Number(reference);

@@ -39,7 +39,7 @@ interface Server {
 
 const account = { user: 'template-hub@pve', id: 'hub' };
 
-/** Also accepts a URL copied from the browser. */
+/** Parses a cluster address, which may be a URL copied from the browser. */
 const addressSchema = z
   .string()
   .transform((text): string | string[] =>
@@ -50,7 +50,7 @@ const addressSchema = z
   .pipe(clusterEntrySchema.shape.host)
   .transform((host) => listNodeEndpoints({ host }));
 
-/** Also accepts the secret alone, as `pveum` prints it for the suggested account. */
+/** Parses a complete API token, or only the secret that `pveum` prints for the suggested account. */
 const tokenSchema = z
   .string()
   .trim()

@@ -66,7 +66,9 @@ export async function choosePolicy(
   };
 }
 
-/** Returns the selected names, or undefined for all templates. Unlike a VMID, a name outlasts a rebuild. */
+/**
+ * Prompts for template names, which stay the same after a rebuild. Returns undefined to select all templates.
+ */
 async function promptTemplates(
   context: SetupContext,
   originals: readonly ObservedTemplate[],

@@ -33,7 +33,7 @@ interface TextPrompt<Value> {
   readonly schema: z.ZodType<Value>;
   /** The name of the option or variable that replaces the prompt. */
   readonly option: string;
-  /** The value of that option. */
+  /** The value given through the option or environment variable, if any. */
   readonly provided: string | undefined;
   readonly defaultValue?: string;
   readonly isSecret?: boolean;
@@ -93,7 +93,7 @@ export function printWarnings(context: CliContext, messages: readonly string[]):
   );
 }
 
-/** Shows a prompt. A prompt receives Ctrl-C as a key rather than as SIGINT, so this function throws for it. */
+/** Shows a prompt and throws if the user presses Ctrl-C, which does not raise SIGINT during a prompt. */
 async function show<Value>(
   { stdin, stdout, signal }: CliContext,
   prompt: (common: clack.CommonOptions) => Promise<Value | typeof clack.CANCEL_SYMBOL>,

@@ -117,8 +117,8 @@ const linksDocument = graphql(`
 `);
 
 /**
- * Lists the replication runs, in the clusters of the given runs and in their link targets, that had not finished
- * when the given runs started. The result is ordered by ID.
+ * Lists the replication runs that had not finished when the given runs started, ordered by ID. Searches the
+ * clusters of the given runs and the targets of their links.
  */
 async function listRelatedRuns(api: ApiClient, requested: readonly RunView[]): Promise<RunView[]> {
   const { links } = await api.request(linksDocument, {});

@@ -9,7 +9,7 @@ import { useQuery } from '../../live/queries.ts';
 import { classTexts, powerTexts as texts } from '../../texts/classes.ts';
 import { powerDocument, statusDocument, type ClassView, type Machine } from './documents.ts';
 
-/** Students also start and stop their VMs in Proxmox, which causes no activity event. */
+/** The polling interval for VM status. Power changes made directly in Proxmox emit no activity event. */
 const pollIntervalMs = 10_000;
 
 /**

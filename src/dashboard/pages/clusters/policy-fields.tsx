@@ -17,7 +17,7 @@ import './clusters.css';
 
 interface PolicyFieldsProps {
   readonly cluster: Pick<ClusterView, 'clusterId' | 'nodes' | 'storages'>;
-  /** Whether the saved policy sets `paused`. Otherwise, the page header has the only pause control. */
+  /** Whether the saved policy sets `paused`. If false, the form omits its pause control. */
   readonly isPausedByPolicy: boolean;
   readonly form: PolicyForm;
   change(form: PolicyForm): void;

@@ -11,7 +11,7 @@ import { editorTexts as texts, familyTexts, ruleFieldTexts } from '../../texts/f
 import { saveDocument } from './documents.ts';
 import { toRulesForm, toRulesJson, type RulesForm } from './family-form.ts';
 
-/** Returns whether the user is an administrator of all clusters, which editing a family requires. */
+/** Returns whether the user may edit families, which requires administrator access to all clusters. */
 export function canEditFamilies(): boolean {
   return canActAs('ADMIN') && session.state.value.data?.viewer.clusterIds === null;
 }

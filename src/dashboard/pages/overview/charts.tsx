@@ -63,7 +63,7 @@ export function StorageBars({ data: { clusters, storageUsage } }: { data: Storag
   );
 }
 
-/** Loads the run history of a period that advances every hour. */
+/** Loads the run history for the given period. The time window moves forward every hour. */
 export function useRunHistory(period: Period) {
   const hour = useComputed(() => new Date(now.value).setMinutes(0, 0, 0)).value;
   const starts = listIntervals(period, hour);

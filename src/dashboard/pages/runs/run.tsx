@@ -163,7 +163,7 @@ const requesterDocument = graphql(`
   }
 `);
 
-/** Names the caller in the run's oldest audit log entry, if that entry is still retained. */
+/** Shows who requested the run, if the run's first audit log entry still exists. */
 function Requester({ runId }: { runId: number }) {
   const entry = useQuery(requesterDocument, { runId }, { kinds: [] }).data?.auditEvents.nodes[0];
   if (!entry || entry.action === 'cancelReplicationRun') return null;

@@ -20,7 +20,7 @@ const adoptDocument = graphql(
   [userErrorFields],
 );
 
-/** Returns the condition that adopting the template would resolve, if any. */
+/** Returns the problem that adopting the template would resolve, if any. */
 export function findAdoptionCause({ state, integrity, isReplica, isClassTemplate }: LineageRow) {
   if (state === 'MISSING') return undefined;
   if (integrity === 'UNVERIFIED' || integrity === 'MODIFIED') return integrity;

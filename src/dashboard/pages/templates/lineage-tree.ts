@@ -26,7 +26,7 @@ export type LineageRow = FragmentOf<typeof lineageFields>;
 export interface Branch {
   readonly clusterId: string | null;
   readonly vmid: number | null;
-  /** Undefined if only copies of the template remain. */
+  /** The original or link copy. Undefined if only its copies remain. */
   template?: LineageRow;
   readonly replicas: LineageRow[];
   /** Class names by database ID. */

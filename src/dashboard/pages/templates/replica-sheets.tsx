@@ -30,7 +30,10 @@ const replicateDocument = graphql(
 type Plans = NonNullable<ResultOf<typeof replicateDocument>['replicate']['plans']>;
 
 interface ReplicateSheetProps {
-  /** An entry without a VMID selects every template that the cluster's policy includes. */
+  /**
+   * The templates to replicate. An entry without a VMID selects every template that the cluster's policy
+   * includes.
+   */
   readonly templates: readonly { readonly clusterId: string | null; readonly vmid?: number }[];
   /** The node to replicate to. If omitted, the replication policy selects the nodes. */
   readonly node?: string;

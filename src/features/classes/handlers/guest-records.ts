@@ -4,7 +4,7 @@ import type { Database } from '../../../store/database.ts';
 import { markForRemoval, deleteLeftoverRecord, toPendingRemoval, type GuestKey } from '../leftover-guests.ts';
 import type { MachineRow } from '../model.ts';
 
-/** Returns the row for which a step creates a guest. The rows of attached guests never match. */
+/** Returns the database row of the guest that a step creates. Ignores manually attached guests. */
 export function findMachineRow(database: Database, step: StepRow): Promise<MachineRow | null> {
   const { student: number } = readCloneState(step).recipe;
   return database.classMachine.findFirst({

@@ -58,7 +58,10 @@ export async function saveStudentIdentity(
   }
 }
 
-/** Delays a step while an earlier step for the same student is rolled back, because both use one VMID. */
+/**
+ * Delays a step while an earlier step for the same student is rolled back, because both steps use the same
+ * VMID.
+ */
 export function canStartStudent(step: StepRow, active: readonly StepRow[]): boolean {
   const { student } = readCloneState(step).recipe;
   return student === undefined || active.every((other) => readCloneState(other).recipe.student !== student);

@@ -100,7 +100,7 @@ export async function readRoster(
   }));
 }
 
-/** Stores new students, whose guests a deployment creates. */
+/** Adds students to the stored roster. Their guests are created during deployment. */
 export async function saveRoster(
   database: Database,
   { id: classId, clusterId }: ClassRow,

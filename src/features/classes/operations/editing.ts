@@ -77,8 +77,8 @@ export async function updateStudent(context: ClassContext, input: UpdateStudentI
 }
 
 /**
- * Replaces a student's Proxmox user. The user is stored between the revocation and the grant, so an
- * interruption never leaves access that the roster does not show, and the request can be repeated.
+ * Replaces a student's Proxmox user. Revokes the old user's access, saves the new user, and then grants
+ * access. If the request is interrupted, no unlisted user retains access and a retry is safe.
  */
 async function transferAccess(
   context: ClassContext,

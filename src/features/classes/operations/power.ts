@@ -15,7 +15,10 @@ import { findLastRun } from './submission.ts';
 
 export interface PowerResult {
   machine: MachineRow;
-  /** PENDING means that the task is still running or that its result is unknown. */
+  /**
+   * The result of the power action. PENDING means that the task is still running or that its result is
+   * unknown.
+   */
   outcome: 'DONE' | 'UNCHANGED' | 'PENDING' | 'FAILED';
   message?: string;
   upid?: string;

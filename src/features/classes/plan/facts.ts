@@ -66,7 +66,7 @@ export interface StorageFacts {
   shared: boolean;
   /** Whether the storage is active, enabled and accepts guest disks. */
   usable: boolean;
-  /** Capacity, in bytes. */
+  /** The storage's total capacity, in bytes. */
   total?: number;
   /** Free space, in bytes. */
   available?: number;
@@ -122,7 +122,7 @@ export interface ClassFacts {
   taken: ReadonlySet<number>;
   /** Whether the Proxmox account is known to lack the privilege to start the class's guests. */
   lacksStartPrivilege?: boolean;
-  /** The VMIDs that students without a guest have had or were assigned, by student number. */
+  /** The VMIDs reserved for students who currently have no guest, keyed by student number. */
   reservedVmids?: ReadonlyMap<number, number>;
   teacherPresent: boolean;
   bases: readonly BaseFacts[];

@@ -29,7 +29,10 @@ export function addAlternatives(
   });
 }
 
-/** Lists the replicas and planned bases whose clones get the same storages as a clone of the original. */
+/**
+ * Lists the replicas and planned base templates whose clones would use the same storages as a clone of the
+ * original.
+ */
 function listHolders({ spec, source }: ClassFacts, create: readonly PlannedGuest[]): AlternativeSource[] {
   const disks = source.drives.filter(({ use }) => use === 'DISK');
   const replicas = source.replicas.filter(

@@ -18,7 +18,9 @@ export interface SourceTemplate {
   generation?: string;
 }
 
-/** A template that a guest can also be cloned from. Without a VMID, it is the base planned for that node. */
+/**
+ * An alternative template to clone. An entry without a VMID refers to the base template planned for its node.
+ */
 export interface AlternativeSource {
   vmid?: number;
   node: string;

@@ -35,7 +35,10 @@ const creationPrivileges = [
   'VM.Config.Disk',
 ];
 const guestPrivileges = [...sourcePrivileges, ...creationPrivileges];
-/** The last three are part of PVEVMUser. An account can assign only a role whose privileges it has. */
+/**
+ * The privileges required for classes. The last three are needed to assign the PVEVMUser role, because an
+ * account must have every privilege of a role that it assigns.
+ */
 const classPrivileges = [
   'VM.PowerMgmt',
   'VM.Snapshot',

@@ -18,14 +18,14 @@ import {
 } from './claims.ts';
 import type { Original } from './membership.ts';
 
-/** The outcome of all claims to one version. */
+/** The result of deciding which builds belong to a version. */
 export interface VersionDecision<T extends BuildOriginal> {
   readonly family: string;
-  /** Undefined for the family's originals that have no version. */
+  /** The version name. Undefined for the group of originals that have no version. */
   readonly version: string | undefined;
   readonly members: readonly BuildClaim<T>[];
   readonly builds: VersionBuilds;
-  /** Messages that name the builds that compete for the version. */
+  /** Messages describing conflicts between builds that match the same version. */
   readonly conflicts: readonly string[];
 }
 
@@ -45,7 +45,7 @@ export function assignBuilds<T extends BuildOriginal>(input: BuildInput<T>): Ver
 
 const noBuilds: VersionBuilds = { accepted: [], machines: [], excluded: [] };
 
-/** A build that claims a version. */
+/** A build that is a candidate for a version. */
 interface Candidate<T extends BuildOriginal> {
   readonly claims: readonly BuildClaim<T>[];
   /** The build's original or, if the original is gone, a link copy. */
@@ -112,7 +112,10 @@ function toIdList(ids: readonly (string | null)[]): string[] {
   return [...new Set(ids)].filter((id) => id !== null).sort();
 }
 
-/** Sorts the preferred build first: one with an original, the pinned one, the newer one, the accepted one. */
+/**
+ * Orders builds by preference. The criteria, in order, are: has an original, is pinned, is newer, and is
+ * already accepted.
+ */
 function compareCandidates(a: AnyCandidate, b: AnyCandidate, pin: KnownVersion['pin']): number {
   const byAcceptance = Number(b.isAccepted) - Number(a.isAccepted);
   return (
@@ -124,7 +127,7 @@ function compareCandidates(a: AnyCandidate, b: AnyCandidate, pin: KnownVersion['
   );
 }
 
-/** Returns whether one original may be a clone of the other that was created for a different purpose. */
+/** Returns whether one of two originals may have been cloned from the other for an unrelated purpose. */
 function mayBeClone({ template: a }: AnyCandidate, { template: b }: AnyCandidate): boolean {
   return a.clusterId === b.clusterId && a.ctime === b.ctime && a.name !== b.name;
 }
@@ -184,15 +187,16 @@ export function describeOriginal({ name, vmid, clusterId }: Original): string {
   return `${name} (${vmid} in ${clusterId})`;
 }
 
-/** A replica that has a version of its own or may need one. */
+/** A replica that is, or may need to be, assigned to a version directly instead of through its original. */
 export interface DetachedReplica extends Pick<BuildOriginal, 'id' | 'versionId' | 'buildId'> {
   readonly clusterId: string | null;
   readonly state: string;
 }
 
 /**
- * Returns the replicas whose version must change. A replica normally belongs to a version through its original.
- * While a cluster lacks the original of a promoted or revoked build, the build's replicas carry the version.
+ * Returns the replicas whose version must change. A replica normally belongs to a version through its
+ * original. If the original of a promoted or revoked build is missing from a cluster, its replicas are
+ * assigned to the version directly.
  */
 export function assignDetachedReplicas(
   replicas: readonly DetachedReplica[],

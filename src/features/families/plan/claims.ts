@@ -26,9 +26,9 @@ export interface BuildOriginal extends Original {
   readonly versionId: number | null;
   readonly buildId: string | null;
   readonly machineId: string | null;
-  /** Set only for a link copy. */
+  /** The ID of the cluster that a link copy came from. Null for other templates. */
   readonly sourceClusterId: string | null;
-  /** The creation time in Proxmox, in epoch milliseconds. Containers have none. */
+  /** The creation time in Proxmox, in epoch milliseconds. Null for containers. */
   readonly ctime: number | null;
   /** Whether the policy treats originals with this name as one template (`sameName: merge`). */
   readonly isMerged: boolean;
@@ -56,7 +56,10 @@ export interface KnownVersion extends VersionBuilds {
 }
 
 export interface BuildClaim<T extends BuildOriginal> extends Assignment<T> {
-  /** Set if the original keeps a pinned version although its name or tags no longer match. */
+  /**
+   * The reason why the original stays in its version even though its name or tags no longer match: the
+   * version was promoted or revoked. Undefined if the original still matches.
+   */
   readonly heldAs?: KnownVersion['pin'];
 }
 
@@ -99,7 +102,7 @@ export function indexVersions(known: readonly KnownVersion[], list: 'accepted' |
   return new Map(known.flatMap((version) => version[list].map((id) => [id, version] as const)));
 }
 
-/** Determines the version that each original claims. A link copy claims the version of its original. */
+/** Determines the candidate version of each original. A link copy uses the version of its original. */
 export function listClaims<T extends BuildOriginal>(
   { families, originals, now }: BuildInput<T>,
   known: readonly KnownVersion[],
@@ -166,8 +169,8 @@ export function getBuildKey({ buildId, id }: BuildOriginal): string {
 }
 
 /**
- * Returns a function that names a build after its creation time. A clone inherits that time, so a build that
- * shares it with an earlier build is named after the time of its discovery instead.
+ * Returns a function that derives a version name from a build's creation time. Clones inherit the creation
+ * time, so the discovery time is used if an earlier build has the same creation time.
  */
 function createTimestampReader({
   originals,

@@ -11,11 +11,11 @@ import { readRevocationTag, type RevocableGuest } from './tags.ts';
 export interface TaggedTemplate extends Original, Omit<RevocableGuest, 'tags'> {
   readonly id: number;
   readonly buildId: string | null;
-  /** Whether the template was among the first that the database recorded in its cluster. */
+  /** Whether the template was discovered during the first scan of its cluster. */
   readonly isFromFirstScan: boolean;
 }
 
-/** The revocation and the channels of a version that Proxmox tags record but the database lacks. */
+/** A version's revocation and channels that are recorded in Proxmox tags but missing from the database. */
 export interface Recovery {
   readonly family: StoredFamily;
   readonly version: string;

@@ -59,9 +59,9 @@ export function fingerprintRules({
 }
 
 /**
- * Returns the versions to record as kept by the family's current rules, which makes their later retirement
- * routine. A version qualifies if the rules would keep it once all versions are READY, or if it was added after
- * an older version had qualified.
+ * Returns the versions to mark as retained under the family's current rules, so that retiring them later
+ * counts as routine. A version qualifies if the rules would retain it once all versions are READY, or if it
+ * was added after an older version qualified.
  */
 export function findNewlyKept({ family, versions }: DesiredRetention, now: number): string[] {
   const { spec, channels } = family;

@@ -152,7 +152,7 @@ function fingerprintGuest({ machineId, generation }: RevocableGuest): string {
   return (machineId ?? generation ?? '').slice(0, 8);
 }
 
-/** Returns the start of the revocation that a guest's tags record, unless that revocation was undone. */
+/** Reads the revocation start time from a guest's tags. Ignores a revocation that was undone. */
 export function readRevocationTag(guest: RevocableGuest, unrevokedAt?: Date | null): Date | undefined {
   return (
     guest.tags

@@ -4,7 +4,7 @@ import { channelTagPrefix, revocationTagPrefix } from '../../replication/index.t
 import type { Recovery, TaggedTemplate } from '../plan/recovery.ts';
 import { readRevocationTag } from '../plan/tags.ts';
 
-/** Reads the templates that may record a channel or a revocation, except those whose origin is in doubt. */
+/** Reads the templates that may have channel or revocation tags. Omits templates of doubtful origin. */
 export async function readTaggedTemplates({
   template,
 }: Pick<Database, 'template'>): Promise<TaggedTemplate[]> {

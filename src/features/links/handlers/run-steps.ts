@@ -260,7 +260,10 @@ async function updateCopyStates(
   });
 }
 
-/** Records how the copies compare with their originals, which a scan of the target cluster cannot read. */
+/**
+ * Saves the results of comparing link copies with their originals. A scan of the target cluster cannot make
+ * this comparison, because the originals are in another cluster.
+ */
 async function recordComparisons(
   store: Store,
   { from, to: clusterId, comparisons }: LinkPlan,

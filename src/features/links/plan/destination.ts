@@ -27,11 +27,11 @@ import type { EndpointFacts, LinkPlanInput, LinkReason } from './types.ts';
 interface DiskPlacement {
   /** The target storage of each disk. */
   disks: { disk: CopiedDisk; storage: ObservedStorage }[];
-  /** Set if the disks cannot be sent as they are. */
+  /** The disk conversion to apply, if the disks cannot be transferred unchanged. */
   conversion?: Partial<DiskConversion>;
 }
 
-/** The target node of a transfer, and the changes that the clone needs in order to get there. */
+/** The target node of a transfer, and the changes required to migrate the clone to that node. */
 export interface TransferDestination extends DiskPlacement {
   node: string;
   facts: EndpointFacts;
@@ -86,7 +86,10 @@ function evaluateEndpoint(facts: EndpointFacts, query: DestinationQuery): Destin
   return reason ? { reason } : { destination };
 }
 
-/** Applies the host rules of local copies. In addition, a remote migration fails if a bridge is missing. */
+/**
+ * Checks the target node as for a copy within a cluster. Also checks for missing bridges, which make a remote
+ * migration fail.
+ */
 function prepareForNode(
   node: string,
   { original: { vmid, seen }, input: { link, source, target } }: DestinationQuery,
@@ -151,7 +154,7 @@ function placeDisks(node: string, query: DestinationQuery): DiskPlacement | { re
   return addConversion(disks, query);
 }
 
-/** Lets the clone convert the disks if they cannot be migrated to their target storages as they are. */
+/** Plans a conversion during cloning if the disks cannot be migrated to their target storages as they are. */
 function addConversion(
   disks: DiskPlacement['disks'],
   { input, source, copy }: DestinationQuery,

@@ -25,7 +25,10 @@ export function compareWithOriginal(copy: PlanTemplate, original: PlanTemplate, 
   return { ...copy, expected, integrity: 'VERIFIED', integrityDetail: null, ...drift };
 }
 
-/** Plans the in-place update of a link copy, if the copy has drifted and the link's token may change the keys. */
+/**
+ * Plans the in-place update of a link copy, if the copy has drifted and the link's token may change the
+ * affected settings.
+ */
 export function planCopyUpdate(
   { seen, expected, integrity }: ComparedCopy,
   original: PlanTemplate,

@@ -32,7 +32,7 @@ interface OptionTarget extends Pick<EndpointFacts, 'permissions'> {
   removed: readonly string[];
 }
 
-/** Returns a reason that names every option that the target is known to reject, if there are any. */
+/** Returns a blocker listing the options that the target is known to reject, if any. */
 export function findOptionBlocker(template: Template, target: OptionTarget): LinkReason | undefined {
   const { clusterId, version, permissions, removed } = target;
   const keys = Object.keys(template.details.settings).filter((key) => !removed.includes(key));
@@ -63,7 +63,7 @@ function checkOption(key: string, template: Template, version: string | undefine
   return { code: 'OPTION_REJECTED', message };
 }
 
-/** Names the container features that need root: all except `nesting=1` on an unprivileged container. */
+/** Describes the container features that need root: all except `nesting=1` on an unprivileged container. */
 function describeRootFeatures({ details: { features = [], privileged } }: Template): string | undefined {
   if (privileged) return `features (${features.join(', ')}) on a privileged container`;
   const restricted = features.filter((feature) => feature !== 'nesting=1');

@@ -155,7 +155,7 @@ function findCopy(original: PlanTemplate, { input, target }: TransferContext): P
   );
 }
 
-/** Returns whether the original is a former replica of the build that the copy holds. */
+/** Returns whether the original is an adopted replica with the same build as the link copy. */
 function hasAdoptedBuild({ row }: Pick<PlanTemplate, 'row'>, { seen }: PlanTemplate): boolean {
   const marker = seen?.details.marker;
   return marker?.kind === 'original' && marker.build !== undefined && marker.build === row?.buildId;

@@ -58,7 +58,10 @@ export function planTransfer(original: ObservedPlanTemplate, context: TransferCo
     : { step, warnings: [...reservation.warnings, ...destination.warnings, ...listPoolWarnings(input)] };
 }
 
-/** Checks that the clusters' own accounts may create the clone and convert the copy, which arrives in no pool. */
+/**
+ * Checks that the source cluster's account may create the clone, and that the target cluster's account may
+ * convert the copy to a template. The copy does not belong to a pool at that point.
+ */
 function findAccountBlocker({ link, source, target }: LinkPlanInput): LinkReason | undefined {
   if (!lacksGuestPrivilege(target.facts, 'VM.Allocate', { vmidRange: target.policy.vmidRange }))
     return findPrivilegeBlocker(source.facts, source.policy);

@@ -113,7 +113,7 @@ export interface PlannedTransfer {
   /** The source-to-target storage mapping, in the Proxmox syntax `a:b,c:d`, or one storage for all disks. */
   storage: string;
   bridge: string;
-  /** The range for another target VMID, in case `vmid` is taken. */
+  /** The range from which to choose another target VMID if `vmid` is taken. */
   vmids?: ReplicationPolicy['vmidRange'];
   /** The options of the temporary clone in the source cluster. */
   clone: CloneOptionsInput;

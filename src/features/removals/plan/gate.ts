@@ -1,6 +1,9 @@
 import type { DeferralReason, PlannedRemoval } from '../../replication/index.ts';
 
-/** The number of builds of one family, or of no family, that may be selected at once without approval. */
+/**
+ * Maximum number of builds per family that can be removed at once without approval. Builds without a family
+ * count as one group.
+ */
 const maxRoutineBuilds = 2;
 
 /** The family version that a removal candidate belongs to. */
@@ -9,15 +12,18 @@ export interface CandidateVersion {
   readonly name: string;
   readonly isRetired: boolean;
   readonly revokedBy: 'ADMIN' | 'OPERATOR' | undefined;
-  /** Whether the family's current rules kept this version before they retired it. */
+  /** Whether this version was previously retained under the family's current rules. */
   readonly wasKeptByRules: boolean;
-  /** How many more newer versions must be usable on the candidate's node before this version is displaced. */
+  /**
+   * The number of additional newer versions that must be usable on the node before this version can be
+   * removed.
+   */
   readonly missingSuccessors: number;
   /** Whether `removeOriginals` is set and the grace period has ended. */
   readonly mayLoseLastCopy: boolean;
 }
 
-/** Everything that the gate needs to know about a template that was selected for removal. */
+/** The details that the removal gate uses to evaluate a template selected for removal. */
 export interface Candidate extends Pick<PlannedRemoval, 'vmid' | 'node' | 'cause'> {
   readonly build: string;
   readonly version: CandidateVersion | undefined;
@@ -32,15 +38,17 @@ export interface Candidate extends Pick<PlannedRemoval, 'vmid' | 'node' | 'cause
   readonly formerChannels: readonly string[];
   /** Channel tags on the build's templates that match no channel in the database. */
   readonly unknownTags: readonly string[];
-  /** Whether an empty or restored database may have lost a reason to keep the build. */
+  /**
+   * Whether records that protect the build may have been lost because the database was recreated or restored.
+   */
   readonly isRecovered: boolean;
   /** The earlier decision about this removal, if its circumstances have not changed. */
   readonly previous: 'APPROVED' | 'ALLOWED' | 'MANY_BUILDS' | undefined;
 }
 
-/** The reason why the gate keeps a template. */
+/** The reason why the removal gate defers a template's removal. */
 export interface Hold extends DeferralReason {
-  /** Whether an administrator's approval releases the template. */
+  /** Whether the removal can proceed once an administrator approves it. */
   readonly needsApproval: boolean;
 }
 
@@ -56,7 +64,7 @@ export function findHolds(candidates: readonly Candidate[]): ReadonlyMap<number,
   return holds;
 }
 
-/** Returns a reason to keep a template that no approval can override. */
+/** Returns the reason why a template must be kept even if its removal is approved, if any. */
 function findProtection(candidate: Candidate): DeferralReason | undefined {
   const { vmid, node, cause, version, channels, unknownTags } = candidate;
   const keep = (code: DeferralReason['code'], reason: string) => ({
@@ -87,7 +95,7 @@ function findProtection(candidate: Candidate): DeferralReason | undefined {
   return undefined;
 }
 
-/** Returns the reason why a removal is not routine, unless an administrator has approved it. */
+/** Returns the reason why a removal needs approval, or undefined if it is routine or already approved. */
 function findApprovalReason(candidate: Candidate, isBulk: boolean): DeferralReason | undefined {
   const { vmid, cause, version, previous, formerChannels } = candidate;
   if (previous === 'APPROVED' || candidate.isReplacedBySameBuild) return undefined;

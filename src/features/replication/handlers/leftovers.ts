@@ -24,7 +24,9 @@ export interface LeftoverStep {
   step: StepRow;
   /** The result of inspecting the step's VMID, or undefined if the inspection failed. */
   inspection: GuestInspection | undefined;
-  /** Whether a later step for the same placement also left a guest. Only one of them may be resumed. */
+  /**
+   * Whether a later step for the same placement also left a guest. Only one of these steps may be resumed.
+   */
   isSuperseded?: boolean;
 }
 
@@ -193,7 +195,10 @@ function canAdopt({ guest }: UntrackedClone, step: PlannedStep): boolean {
   return sameSource && isOnRoute && address.kind === step.guestKind;
 }
 
-/** The database update that recovers a failed or cancelled step from an earlier run. */
+/**
+ * A failed or cancelled step from an earlier run, and the changes to its database row that resume the step,
+ * roll it back or finalize it.
+ */
 export interface Reopening {
   step: StepRow;
   change: StepChange;

@@ -94,7 +94,10 @@ function replaceOriginal({ row, claim, rows }: AdoptionInput): Adoption {
   };
 }
 
-/** @throws {JobError} `ADOPTION_NOT_POSSIBLE` */
+/**
+ * Rejects the adoption of a template.
+ * @throws {JobError} `ADOPTION_NOT_POSSIBLE`
+ */
 export function rejectAdoption({ vmid }: { vmid: number }, reason: string): never {
   throw new JobError('ADOPTION_NOT_POSSIBLE', `Cannot adopt template ${vmid}. ${reason}`, {
     field: ['vmid'],

@@ -43,13 +43,19 @@ export function findRepeatedDiskLoss(replicas: readonly PlanTemplate[]): Reason 
   return { code: 'REPEATED_DISK_LOSS', message };
 }
 
-/** Returns whether the reason for not making a new copy, if any, still permits an in-place update. */
+/**
+ * Returns whether a replica may be updated in place, given the reason (if any) why no new copy can be
+ * created.
+ */
 export function permitsUpdate(reason: Reason | undefined): boolean {
   const copyOnly: readonly ReasonCode[] = ['OUTDATED_KEPT', 'ON_DEMAND', 'SHARED_STORAGE'];
   return reason === undefined || copyOnly.includes(reason.code);
 }
 
-/** Plans the in-place update of a replica, if the replica has drifted and the account may change the keys. */
+/**
+ * Plans the in-place update of a replica, if the replica has drifted and the account may change the affected
+ * settings.
+ */
 export function planReplicaUpdate(
   replica: PlanTemplate,
   source: PlanTemplate,

@@ -177,7 +177,10 @@ export function listExcludedReplicas({ input, model }: PlanContext): number[] {
     .map(({ vmid }) => vmid);
 }
 
-/** Uses the last known tags and pool of a template that the scan could not read. */
+/**
+ * Returns the properties that selection rules match. If the scan could not read the template, uses its last
+ * known tags and pool.
+ */
 function toSelectable({ vmid, name, seen, row }: PlanTemplate): SelectableTemplate {
   if (seen) return { vmid, name, tags: seen.tags, pool: seen.pool };
   return { vmid, name, tags: row?.tags ? row.tags.split(';') : [], pool: row?.pool ?? undefined };

@@ -90,7 +90,7 @@ function decideRemoval(
   return { removal: { ...removal, cause: 'ORPHANED' }, when: 'NOW' };
 }
 
-/** Selects a template that was received over a link if its version is retired. */
+/** Selects a link copy for removal if its version is retired. */
 function decideLinkCopyRemoval(
   copy: PlanTemplate,
   { input, model }: PlanContext,

@@ -173,7 +173,10 @@ function checkLinkedCloneSupport(
   return blockedBy('STORAGE_CANNOT_HOLD_BASES', message);
 }
 
-/** Finds a route on which the clone converts the disks. A shared destination is written to directly. */
+/**
+ * Finds a copy route that converts the disks during cloning. If the destination storage is shared, the clone
+ * is created there directly.
+ */
 function findConvertingRoute(
   { source, target, storages }: RouteRequest,
   storage: ObservedStorage,

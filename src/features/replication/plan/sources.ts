@@ -82,7 +82,7 @@ function isObserved(item: PlanTemplate): item is ObservedPlanTemplate {
   return item.seen !== undefined;
 }
 
-/** An existing template or, without a VMID, a copy that the plan creates. */
+/** A template that can be cloned. An entry without a VMID refers to a planned copy. */
 interface Holder {
   vmid?: number;
   layout: CopySource;
@@ -152,7 +152,9 @@ function listHolders(
   return [...existing, ...future];
 }
 
-/** Returns whether everything that one copy loses is also removed from the other. */
+/**
+ * Returns whether everything removed from the first copy during preparation is also removed from the second.
+ */
 function isSubset(lost: CopyPreparation, { detach, remove }: CopyPreparation): boolean {
   return (
     lost.detach.every((drive) => detach.includes(drive)) && lost.remove.every((key) => remove.includes(key))

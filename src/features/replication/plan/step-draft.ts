@@ -40,7 +40,7 @@ export interface StepDraft {
   warnings: Warning[];
   /** The drives of the guest that the step prefers to clone. */
   layout: CopySource;
-  /** The existing templates that give the same result. */
+  /** The existing templates that would produce an identical copy if cloned. */
   copies: ObservedPlanTemplate[];
 }
 
@@ -71,7 +71,7 @@ export function draftStep(request: DraftRequest): StepDraft | { reason: Reason }
   );
 }
 
-/** Rejects a replica that lacks something that the new copy would keep, such as an ISO or a hook script. */
+/** Returns whether a replica has everything that the new copy needs, such as an ISO or a hook script. */
 function givesSameResult(request: DraftRequest, { copy, route }: SelectedRoute): boolean {
   const { reference } = request;
   if (copy === reference) return true;

@@ -74,7 +74,10 @@ export const replicationPolicySchema = z.strictObject({
       perSource: concurrency.default(1),
       perTarget: concurrency.default(1),
       perStorage: concurrency.default(2),
-      /** Defaults to `getDefaultClusterLimit`. */
+      /**
+       * Maximum number of concurrent copies in the cluster. Defaults to the result of
+       * `getDefaultClusterLimit`.
+       */
       perCluster: concurrency.optional(),
     })
     .default({ perSource: 1, perTarget: 1, perStorage: 2 }),
