@@ -15,7 +15,7 @@ const graphqlResponse = z.strictObject({ data: z.object({ templates: z.object({ 
 const query = '{ templates(first: 100) { nodes { node proxmox_vmid: vmid is_replica: isReplica } } }';
 
 test(
-  'the server replicates templates at startup and lists the replicas over GraphQL and REST',
+  'the server replicates templates at startup',
   { timeout: 120_000 },
   async () => {
     const directory = createTempFolder();

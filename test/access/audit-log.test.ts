@@ -25,7 +25,7 @@ afterEach(async () => {
 
 const request = { caller: systemCaller, clientAddress: null, action: 'scanCluster', input: {} };
 
-it('the audit log combines identical denied requests that occur within a minute into one entry with a count', async () => {
+it('the audit log merges identical denied requests within a minute into one entry', async () => {
   const audit = createAuditLog({ store, clock, logger });
   const denial = { clientAddress: '10.0.0.9', action: 'GET /', code: 'UNAUTHENTICATED' };
   const deny = (times: number) => {
@@ -61,7 +61,7 @@ it.each([
   ['nobody', anonymousCaller],
   ['noisy', { ...anonymousCaller, name: 'noisy', tokenId: 1 }],
 ])(
-  'the audit log still records denied requests from other callers when the caller "%s" floods the server',
+  'a flood of requests from "%s" does not suppress audit entries for other callers',
   async (actor, caller) => {
     const audit = createAuditLog({ store, clock, logger });
     for (let index = 0; index < 110; index += 1)

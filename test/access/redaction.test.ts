@@ -40,7 +40,7 @@ it('redactInput redacts the values of secret fields at any nesting depth', () =>
   );
 });
 
-it('redactInput redacts a URL password even if the password has special characters or the URL is malformed', () => {
+it('redactInput redacts the password even in a malformed URL', () => {
   const special = fc.string({
     unit: fc.constantFrom('@', '/', '?', '#', ':', '\\', ' ', 'x'),
     maxLength: 600,

@@ -33,7 +33,7 @@ const createToken = () =>
     expiresAt: new Date(Date.now() + 60_000),
   });
 
-it('the token cache is invalidated when another process writes a token, but not by writes to other tables', async () => {
+it('the token cache is invalidated when another process writes a token', async () => {
   expect(cache.getIfFresh()).toBeUndefined();
   expect((await cache.read()).size).toBe(0);
   expect(cache.getIfFresh()?.size).toBe(0);
@@ -52,7 +52,7 @@ it('the token cache detects a token that is revoked while a database read is in 
   expect(later.get(row.id)?.revokedAt).toBeInstanceOf(Date);
 });
 
-it("the token cache saves a token's last-used time at most once a minute, unless the clock moves backwards", async () => {
+it("the token cache saves a token's last-used time at most once a minute", async () => {
   const { row } = await createToken();
   const logger = { warn: () => undefined };
   let now = 0;
@@ -72,7 +72,7 @@ it("the token cache saves a token's last-used time at most once a minute, unless
   expect(await useAt(0)).toBe(0);
 });
 
-it("the token cache logs a warning instead of throwing if it cannot save a token's last-used time", async () => {
+it('the token cache logs a warning if saving the last-used time fails', async () => {
   await store.prisma.$executeRawUnsafe('DROP TABLE api_tokens');
   cache.recordUse(1);
   await cache.flush();

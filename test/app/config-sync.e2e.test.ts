@@ -132,7 +132,7 @@ it('starting a server with an outdated clusters file removes no clusters or fami
     expect(await readState(hub)).toEqual({ clusters: ['new', 'old'], families: [expected] });
 });
 
-it('a template family is hidden when removed from the configuration, and restored with its state when added back', async () => {
+it('a template family keeps its state while it is temporarily absent from the configuration', async () => {
   const first = await start('new', 'old');
   const expected = await promoteAndRevoke(first);
   await first.reload(configure('old'));
@@ -151,7 +151,7 @@ it('reloading the configuration saves it to the database even if the clusters fi
   expect(await readState(hub)).toMatchObject({ clusters: before.clusters, families: [{}] });
 });
 
-it("config sync keeps a stopped server's clusters and families marked as configured for ten minutes", async () => {
+it('the clusters of a stopped server remain configured for ten minutes', async () => {
   const store = await openStore({ url: databaseUrl });
   const minute = 60_000;
   const now = Date.now();

@@ -90,7 +90,7 @@ const read = ({ store }: TemplateHub, id: string) =>
     },
   });
 
-it('the server reports a configuration entry as a duplicate if an earlier entry points to the same cluster', async () => {
+it('the server reports a second configuration entry for the same cluster as a duplicate', async () => {
   const port = await startCluster();
   const proxy: TcpProxy = await startTcpProxy(port);
   const first = await boot(proxy.port, port);

@@ -43,7 +43,7 @@ const databases = [
 ];
 
 describe.each(databases)('the application on $provider', { timeout: 120_000 }, ({ createUrl }) => {
-  it('replicates on reachable clusters and preserves the data of unreachable clusters', async () => {
+  it('continues replicating while another cluster is unreachable', async () => {
     const databaseUrl = await createUrl();
     const dead = await describeDeadCluster();
     const first = await boot({ databaseUrl, clusters: [...describeClusters(), dead] });

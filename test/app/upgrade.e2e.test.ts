@@ -19,7 +19,7 @@ const fixtures = join(import.meta.dirname, '..', 'data', 'upgrade-0.1.0');
 const upgradeTime = Date.parse('2026-12-25T03:20:00Z');
 const token = 'root@pam!hub=00000000-0000-0000-0000-000000000000';
 
-test('an upgraded server finishes the runs that version 0.1.0 started and copies nothing twice', async () => {
+test('an upgraded server finishes the runs that version 0.1.0 started', async () => {
   const { hub, simulator } = await openUpgradedHub();
   const { replicationRun: runs, replicationStep: steps, template: templates } = hub.store.prisma;
   const interrupted = await steps.findMany({

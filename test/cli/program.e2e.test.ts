@@ -69,7 +69,7 @@ describe('config', () => {
     );
   });
 
-  it('a validation error mentions the command-line option that was passed, not the equivalent environment variable', async () => {
+  it('a validation error mentions the command-line option that caused it', async () => {
     const { stderr } = await hub('serve', '--port', 'http', '--log-level', 'loud', '--clusters', 'none.json');
     expect(stderr).toMatch(/^ {2}--port: must be a port/m);
     expect(stderr).toMatch(/^ {2}--log-level: /m);

@@ -45,7 +45,7 @@ describe('the cluster entry parser', () => {
     [{ host: 'pve1', port: 443 }, 'pve1', 443],
     [{ host: 'pve1:443', port: '443' }, 'pve1', 443],
   ])(
-    'returns the same result for %j whether it is called by loadConfig or loadStoreConfig',
+    'parses %j identically for loadConfig and loadStoreConfig',
     (entry, host, port) => {
       write([{ id: 'lab', token, ...entry }]);
       expect(load().clusters).toMatchObject([{ host, port }]);
@@ -93,7 +93,7 @@ describe('the cluster entry parser', () => {
     ]);
   });
 
-  it('strips IPv6 brackets from HOST and rejects a HOST value that includes a port', () => {
+  it('accepts a bracketed IPv6 address in HOST', () => {
     expect(load({ HOST: '[::1]' }).host).toBe('::1');
     expect(load({ HOST: '[::1]' }).apiToken).toBeUndefined();
     expect(findIssues({ HOST: '127.0.0.1:9000' })).toContain('HOST: must not include a port; set PORT=9000');
@@ -179,7 +179,7 @@ describe('cluster headers', () => {
   });
 
   it.each(['s3cret', { 'X-Key': 's3cret\nHost: a' }, { Host: 's3cret' }, { Authorization: 's3cret' }])(
-    'are rejected if set to %j, and the error does not reveal the value',
+    'are rejected without revealing their values if set to %j',
     (headers) => {
       write([{ id: 'lab', host: 'pve1', token, headers }]);
       expect(findIssues()).toContain('[0].headers');

@@ -15,7 +15,7 @@ test.each<[string, Partial<Config>]>([
   ['DATABASE_URL', { databaseUrl: 'postgresql://hub:hunter2@db/hub' }],
   ['DATABASE_READ_URL', { databaseReadUrl: 'postgresql://hub:hunter2@standby/hub' }],
 ])(
-  'a configuration reload reports that changing %s requires a restart, without printing the value',
+  'a configuration reload reports that changing %s requires a restart',
   (name, change) => {
     const expected = `${name}: restart required to apply the change`;
     expect(describeRestartRequired(config, { ...config, ...change })).toEqual([expected]);

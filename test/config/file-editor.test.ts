@@ -46,7 +46,7 @@ it('writeFingerprint returns false if the file or cluster does not exist', () =>
   expect(writeFingerprint(file, 'lab', ['AB:CD'])).toBe(false);
 });
 
-it('writeFingerprint follows a symlinked clusters file but never writes through a symlinked temporary file', () => {
+it('writeFingerprint never writes through a symlinked temporary file', () => {
   const [link, other] = [join(temp.folder, 'link'), join(temp.folder, 'other')];
   writeFileSync(file, '- id: lab\n');
   writeFileSync(other, 'untouched');

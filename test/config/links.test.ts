@@ -52,7 +52,7 @@ test('a link inherits all fingerprints of its target cluster', () => {
   expect(read?.fingerprint).toEqual([fingerprint, fingerprint.replaceAll('AB', 'CD')]);
 });
 
-test('a link can specify a single target storage and take its token from the environment', () => {
+test('a link can read its token from the environment', () => {
   const { token, ...bare } = link;
   const written = {
     ...bare,

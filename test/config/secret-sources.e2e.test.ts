@@ -49,7 +49,7 @@ describe('the secret loader', () => {
   });
 });
 
-it('commands that need only the database read DATABASE_URL_FILE unless --database is passed', async () => {
+it('database-only commands read the database URL from DATABASE_URL_FILE', async () => {
   const environment = { DATABASE_URL_FILE: write('url', 'file:./from-file.db\n') };
   expect(loadStoreConfig({ environment, folder }).databaseUrl).toBe('file:./from-file.db');
   const { stdout } = await runHub(['config', 'print', '--database', 'file:./given.db'], {
@@ -59,7 +59,7 @@ it('commands that need only the database read DATABASE_URL_FILE unless --databas
   expect(stdout).toMatch(/^databaseUrl +file:\.\/given\.db$/m);
 });
 
-it('`hub config print` shows the standby database URL with its password redacted, or omits the URL if --database is passed', async () => {
+it('`hub config print` redacts the password of the standby database', async () => {
   const environment = {
     DATABASE_URL: 'postgresql://db/hub',
     DATABASE_READ_URL_FILE: write('standby', 'postgresql://hub:hunter2@standby/hub\n'),
@@ -70,7 +70,7 @@ it('`hub config print` shows the standby database URL with its password redacted
   expect(await print('--database', 'file:./given.db')).toMatch(/^(?![^]*databaseReadUrl)[^]*given\.db/);
 });
 
-it('the secret loader looks up cluster credentials by ID in variables, files and systemd credentials', () => {
+it('the secret loader finds the credentials of a cluster by its ID', () => {
   const entries = ['lab-1', 'lab.2', 'three', 'own'].map((id, index) => ({
     id,
     host: `10.0.0.${index}`,

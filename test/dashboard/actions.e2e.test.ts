@@ -70,7 +70,7 @@ describe('the dashboard', { timeout: 120_000 }, () => {
     await page.getByRole('button', { name: 'Pause replication' }).waitFor();
   });
 
-  test('previews, saves and resets a policy, and warns about concurrent edits', async () => {
+  test('lets the user edit a replication policy', async () => {
     const readSource = async () =>
       (await dashboard.hub().replicator?.readPolicies(['beta']))?.get('beta')?.source;
     await go('/clusters/beta?view=policy');

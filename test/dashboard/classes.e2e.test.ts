@@ -75,7 +75,7 @@ describe('a teacher', { timeout: 120_000 }, () => {
     return parse<Record<string, string>>(await readFile(await download.path()), { bom: true, columns: true });
   };
 
-  test('sees which roster line is invalid, and no class is created', async () => {
+  test('sees which line of a rejected roster is invalid', async () => {
     await press('New class');
     await page.getByLabel('Name', { exact: true }).fill('Linux');
     await page.getByLabel('Students', { exact: true }).fill('anna, ben, cleo');
@@ -84,7 +84,7 @@ describe('a teacher', { timeout: 120_000 }, () => {
     expect(await dashboard.hub().store.prisma.class.count()).toBe(0);
   });
 
-  test('deploys 25 named VMs by providing a CSV roster and selecting a release channel', async () => {
+  test('deploys 25 VMs from a CSV roster', async () => {
     const buffer = Buffer.from(['Name', ...names].join('\r\n'), 'latin1');
     await page.locator('[type=file]').setInputFiles({ name: 'roster.csv', mimeType: 'text/csv', buffer });
     await page.getByLabel('Template or channel').selectOption('debian@latest alpha');
@@ -112,7 +112,7 @@ describe('a teacher', { timeout: 120_000 }, () => {
     expect(listGuests().filter(({ running }) => running)).toHaveLength(24);
   });
 
-  test('resets a student VM after confirming a warning, and the VMID stays the same', async () => {
+  test('resets a student VM without changing its VMID', async () => {
     const before = (await exportCsv()).map(({ Name, VMID }) => ({ Name, VMID }));
     await choose('Cleo', 'Reset VM');
     await sheet().getByText('All data on this VM will be deleted').waitFor();
@@ -147,7 +147,7 @@ describe('a teacher', { timeout: 120_000 }, () => {
     await other.context().close();
   });
 
-  test('edits the class, and deletes it after typing its name', async () => {
+  test('can edit and delete the class', async () => {
     await press('More actions');
     await press('Edit class');
     await sheet().getByLabel('Name').fill('Unix');

@@ -20,7 +20,7 @@ describe('the dashboard with large clusters and unusual names', { timeout: 120_0
   const go = (path: string) => page.goto(`${dashboard.url}${path}`);
   const title = () => page.locator('main h1').first().innerText();
 
-  test('shows compact cells for a 40-node cluster and an expandable summary for a 70-node cluster', async () => {
+  test('uses a more compact layout for clusters with many nodes', async () => {
     await expect.poll(() => page.locator('[aria-label=middle] tbody [data-cell]').count()).toBe(80);
     const wide = page.locator('[aria-label=wide] tbody tr').first();
     await expect.poll(() => wide.innerText()).toContain('69');

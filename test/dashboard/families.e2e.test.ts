@@ -29,7 +29,7 @@ describe('family page', { timeout: 120_000 }, () => {
     return { status: response.status, text: (await response.text()).trim() };
   };
 
-  test('promotes a version to the stable channel and shows the reason in the channel history', async () => {
+  test('promotes a version to the stable channel', async () => {
     await page.getByRole('link', { name: 'linux' }).click();
     await version('9000 in alpha').getByText('Ready', { exact: true }).waitFor({ timeout: 60_000 });
     expect(await resolveChannel('stable')).toMatchObject({ status: 404 });
@@ -83,7 +83,7 @@ describe('family page', { timeout: 120_000 }, () => {
     expect(await version('9000 in alpha').getByRole('button').allInnerTexts()).toEqual(['Undo revocation']);
   });
 
-  test('creates a family after previewing its templates, then edits and deletes it', async () => {
+  test('lets the user create, edit and delete a family', async () => {
     const press = (name: string) => page.getByRole('button', { name }).last().click();
     await page.goto(`${dashboard.url}/families?new=yes`);
     await page.getByLabel('Family name').fill('linux');

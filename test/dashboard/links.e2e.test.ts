@@ -19,7 +19,7 @@ describe('links in the dashboard', { timeout: 60_000 }, () => {
   });
   afterAll(() => dashboard.close());
 
-  test('lists incoming and outgoing links, and shows a connection error in the transfer preview', async () => {
+  test('are listed in both the incoming and outgoing directions', async () => {
     const page = await dashboard.open('/clusters/south');
     const row = page.getByRole('table', { name: 'Links to other clusters' }).getByRole('row').last();
     await expect.poll(() => row.innerText()).toContain('All originals');

@@ -68,7 +68,7 @@ describe('dashboard with token authentication', { timeout: 120_000 }, () => {
     await page.context().close();
   });
 
-  test('lets an administrator stay signed in after a reload, perform actions and sign out', async () => {
+  test('keeps an administrator signed in after a reload', async () => {
     const page = await signIn('/clusters/alpha', apiToken);
     await page.getByRole('button', { name: 'Scan now' }).waitFor();
     await page.reload();

@@ -87,7 +87,7 @@ test('clone.sh fails without cloning if the channel does not exist', async () =>
   expect(await readGuests()).toEqual(before);
 });
 
-test('wait-until-ready.sh starts replication and succeeds if the version becomes ready before the timeout', async () => {
+test('wait-until-ready.sh succeeds if the version becomes ready before the timeout', async () => {
   const wait = join(examples, 'wait-until-ready.sh');
   const { stdout } = await run(wait, ['debian', '12'], { env: environment });
   expect(stdout).toBe('debian 12 is ready\n');
@@ -134,7 +134,7 @@ test("the simulator's certificate passes the strict validation that recent Pytho
   expect((await result).stdout).toContain('Verification: OK');
 });
 
-test('OpenTofu resolves the template in clone.tf only with a token, and does not print the token', async () => {
+test('OpenTofu needs an API token to look up the template in clone.tf', async () => {
   const program = findProgram(['tofu'], {});
   if (!program) throw new Error('OpenTofu is not installed. See docs/development/testing.md.');
   const lookup = readFileSync(join(examples, 'clone.tf'), 'utf8').replaceAll(

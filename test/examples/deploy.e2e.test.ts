@@ -193,7 +193,7 @@ describe('the example proxy configuration', () => {
     ['Caddyfile', `reverse_proxy 127.0.0.1:${port}`, 'flush_interval -1'],
     ['nginx.conf', `proxy_pass http://127.0.0.1:${port};`, 'proxy_buffering off;'],
   ])(
-    'in %s disables response buffering and documents a valid TRUST_PROXY value',
+    'disables response buffering in %s',
     (name, target, unbuffered) => {
       const text = read(name);
       const lines = text.split('\n').map((line) => line.trim());

@@ -69,7 +69,7 @@ test('a replica cannot be adopted as the original while the original still exist
   expect(await field.show(100)).toMatchObject({ isReplica: true });
 });
 
-test('lookups return a restored backup that was adopted as a replica, even after the database is lost', async () => {
+test('lookups return a restored backup that was adopted as a replica', async () => {
   const field = await openWithRestoredReplica();
   expect(await field.adopt(150)).toMatchObject({ code: 0 });
   expect(await field.resolve('debian@1.0.0', 'pve2')).toBe(150);
@@ -123,7 +123,7 @@ test('a link does not transfer a build again after a replica is adopted as the o
   expect(await field.resolve('debian@1.0.0', 'edge2')).not.toBeNull();
 });
 
-test("a promoted build can still be looked up and replicated after the original template's node leaves the cluster", async () => {
+test("a promoted build stays available after its original's node leaves the cluster", async () => {
   const before = await openReplicated('three');
   await before.hub('family', 'promote', 'debian', '1.0.0', 'stable');
   const replica = await before.resolve('debian@stable', 'pve2');

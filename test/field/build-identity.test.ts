@@ -38,7 +38,7 @@ function withWarning(pattern: RegExp) {
 }
 
 describe('builds that claim the same version', { timeout: 60_000 }, () => {
-  test('are reported as a conflict, and lookups return the newer build on every node', async () => {
+  test('are reported as a conflict', async () => {
     const scenario = await openReplicated('same-version', { families: [familyOf('ubuntu-2404-kube')] });
     const [replica, original] = await resolveOnBothNodes(scenario, 'ubuntu-2404-kube@latest');
     expect(original).toBe(111);
@@ -186,7 +186,7 @@ describe('an unrelated template that reuses a VMID', { timeout: 60_000 }, () => 
 });
 
 test(
-  'rebuilding a container template causes its replica to be replaced even if the container has no network interface',
+  'the replica of a container without network interfaces is replaced after a rebuild',
   { timeout: 60_000 },
   async () => {
     const scenario = await openScenario('one', { families: [familyOf('alpine')] });

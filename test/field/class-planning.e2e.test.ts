@@ -42,7 +42,7 @@ describe('deploying a class to nodes that lack a bridge or snippet', { timeout: 
     },
   );
 
-  it('fails if the class is configured to start its VMs and no node is usable', async () => {
+  it('fails if the VMs must be started but no node is usable', async () => {
     field = await openField('j');
     await openClass(9000, '--start', '--node', 'pve2');
     const { code, stderr } = await field.hub('class', 'deploy', '1');

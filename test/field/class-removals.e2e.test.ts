@@ -37,7 +37,7 @@ function show() {
 }
 
 describe('a running VM without VM.PowerMgmt', { timeout: 120_000 }, () => {
-  it('is not reset, and the error lists the commands that grant the missing privileges', async () => {
+  it('cannot be reset', async () => {
     const old = await openClass('pm');
     await run(old);
     const { code, stderr } = await field.hub('class', 'reset', '1', '1', '--yes');
@@ -49,7 +49,7 @@ describe('a running VM without VM.PowerMgmt', { timeout: 120_000 }, () => {
     expect(find('Rust-1')).toMatchObject([{ vmid: old, running: false }]);
   });
 
-  it('leaves the class in the DEGRADED state after deletion until all guests of the class are removed', async () => {
+  it('keeps a deleted class in the DEGRADED state until its guests are removed', async () => {
     const old = await openClass('pm');
     await run(old);
     const deletion = await field.hub('class', 'delete', '1', '--yes');
@@ -113,7 +113,7 @@ describe('an HA-managed VM', { timeout: 120_000 }, () => {
 });
 
 describe('protected class guests', { timeout: 120_000 }, () => {
-  it('a protected student VM survives class deletion, and every plan lists the VM as kept', async () => {
+  it('a protected student VM is kept when its class is deleted', async () => {
     const old = await openClass('prot');
     await run(old, { protection: '1' });
     const kept = new RegExp(`^  keep +${old} Rust-1 on pve\\d: PROTECTED: .*--protection 0`, 'm');
@@ -149,7 +149,7 @@ describe('protected class guests', { timeout: 120_000 }, () => {
 });
 
 describe('a VM locked by a backup', { timeout: 120_000 }, () => {
-  it('is reported as locked and is removed by the first run after the backup finishes', async () => {
+  it('is removed by the first run after the backup finishes', async () => {
     const old = await openClass('prot');
     await run(old, { lock: 'backup' });
     expect((await field.hub('class', 'delete', '1', '--dry-run')).stdout).toMatch(/LOCKED: .*\(backup\)/);

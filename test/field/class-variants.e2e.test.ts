@@ -96,7 +96,7 @@ describe.each(kinds)('class cleanup (guest type: $kind)', { timeout: 120_000 }, 
     expect(await show()).toMatchObject({ state: 'DELETED', pendingRemovals: [] });
   });
 
-  it('postpones removing a guest locked by a backup until the first run after the lock is released', async () => {
+  it('postpones removing a guest until its backup lock is released', async () => {
     const old = await openClass('prot', kind);
     await change(old, { lock: 'backup' });
     expect((await field.hub('class', 'delete', '1', '--yes')).code).toBe(1);
@@ -114,7 +114,7 @@ describe.each(kinds)('class cleanup (guest type: $kind)', { timeout: 120_000 }, 
     ['VM.PowerMgmt', all.replace(' VM.PowerMgmt', '')],
     ['VM.Allocate', all.replace(' VM.Allocate', '')],
   ])(
-    'reports a guest that cannot be removed without %s, and removes the guest once that privilege is granted',
+    'removes a guest only after the %s privilege is granted',
     async (privilege, rest) => {
       const old = await openClass('prot', kind);
       await change(old);

@@ -117,7 +117,7 @@ describe('a change to the original', () => {
     { repair: 'in place', config: { ciuser: 'new' }, isSameGuest: true },
     { repair: 'with a new transfer', config: { serial0: 'socket' }, isSameGuest: false },
   ])(
-    'is applied to a cross-cluster copy $repair, and then to the replicas of that copy',
+    'is applied to a cross-cluster copy (updated $repair)',
     async ({ config, isSameGuest }) => {
       const field = await openReplicated('link', { links: [labToEdge] });
       await field.run();
@@ -152,7 +152,7 @@ describe('a change to the original', () => {
 
 describe('a replica', () => {
   test.for([false, true])(
-    'is excluded from lookups, but not overwritten, after a manual edit, whether or not the database is deleted (%s)',
+    'is excluded from lookups after a manual edit (database deleted: %s)',
     async (isLost) => {
       const field = await openReplicated('one', { change: allowUpdates });
       await field.set(100, { memory: '512' });
@@ -178,7 +178,7 @@ describe('a replica', () => {
     expect(field.config(100)).toBeUndefined();
   });
 
-  test('is reported, along with a command to fix the problem, if it is not in the same pool as its original', async () => {
+  test('is reported if it is in a different pool than its original', async () => {
     const field = await openScenario('pool');
     expect(await field.hubJson('replicate', 'run')).toMatchObject([reporting('pveum pool modify Templates')]);
     field.configure({ replication: { pool: 'Templates' } });

@@ -29,7 +29,7 @@ describe('a clone that the account cannot read', { timeout: 90_000 }, () => {
   it.each([
     ['after a lost response', true],
     ['after a successful task', false],
-  ])('is created only once and remains tracked by the step that created it %s', async (_title, isCut) => {
+  ])('is not created a second time (checked %s)', async (_title, isCut) => {
     field = await openField('prot', { change: hideCopies });
     await field.hub('scan');
     const cut = { kind: 'cut-connection', when: 'after', path: '/clone$', times: 1 } as const;

@@ -38,7 +38,7 @@ describe('the "replicate plan" and "replicate run" commands', () => {
     expect(await field.hubJson('replicate', 'status')).toEqual([]);
   });
 
-  it('explain that a requested VMID belongs to a replica or to a guest that is not a template', async () => {
+  it('explain why a requested VMID cannot be replicated', async () => {
     expect((await field.hub('replicate', 'run', '--vmid', '9000')).code).toBe(0);
     const replica = await field.hub('replicate', 'plan', '--vmid', '100');
     expect(replica.stderr).toMatch(/Template 100 in lab is a replica of 9000; request the original/);
@@ -101,7 +101,7 @@ describe('the "stats" command', () => {
 });
 
 describe('the "replicate policy set" command', () => {
-  it('saves a policy with unknown nodes, storages and templates and warns about each', async () => {
+  it('warns when it saves a policy that refers to unknown resources', async () => {
     const include = 'templates.include={vmids: [9000, 9009], names: [debain-12, "deb*"]}';
     const args = [include, 'nodes.exclude=[pve3]', 'storage={pve22: local-lvm, "*": local-zfs}'];
     const set = await field.hub('replicate', 'policy', 'set', 'lab', ...args);

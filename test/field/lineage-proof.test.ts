@@ -49,7 +49,7 @@ function forge(vmid: number, fields: Partial<Marker> = {}) {
 }
 
 describe('an unverified lineage marker or replica name', () => {
-  it('does not cause a guest to be returned by lookups, copied or deleted, even after the database is lost', async () => {
+  it('does not cause a guest to be treated as a replica', async () => {
     const lab = await open();
     await lab.run();
     await lab.add(500, 'student', { node: 'pve2', config: forge(500) });
@@ -154,7 +154,7 @@ describe('the signed marker of a deleted replica', () => {
 
 describe('lineage recovery', () => {
   it.each(['scan', 'replicate run'])(
-    'lists the replicas that were trusted on first use only the first time that "%s" runs',
+    'lists automatically trusted replicas only the first time that "%s" runs',
     async (command) => {
       const lab = await open();
       await lab.add(300, 'debian-1-0-0-replica-pve2', { node: 'pve2' });
@@ -163,7 +163,7 @@ describe('lineage recovery', () => {
     },
   );
 
-  it('trusts a replica whose node was offline during the first scan, but does not trust guests created later', async () => {
+  it('trusts a replica whose node was offline during the first scan', async () => {
     const lab = await open('three');
     await lab.run();
     const before = lab.vmids();
@@ -179,7 +179,7 @@ describe('lineage recovery', () => {
     expect((await lab.hub('audit', '--action', 'trustOnFirstUse', '--json')).stdout).toContain('vmids');
   });
 
-  it('still recognizes current and legacy replicas after key rotations and the loss of the database', async () => {
+  it('still recognizes replicas after the signing key is rotated', async () => {
     const lab = await open();
     await lab.add(9001, 'rocky');
     await lab.add(300, 'rocky-replica-pve2', { node: 'pve2' });

@@ -15,7 +15,7 @@ test('a link converts ZFS and qcow2 disks for a target that has only a thin pool
   ]);
 });
 
-test('a link plan lists the guest options that the target cluster would reject or that would prevent the guest from starting', async () => {
+test('a link plan lists guest options that are incompatible with the target cluster', async () => {
   const field = await openScenario('link-options', { links });
   await field.set(9002, { machine: 'pc-q35-99.0+pve1' });
   const lines = [
@@ -78,7 +78,7 @@ test("a cross-cluster copy uses the VMID range and pool from the target cluster'
   ]);
 });
 
-test('a link plan warns, both before and after the transfer, if the account has no permission to add the copy to the pool', async () => {
+test('a link plan warns if the account cannot add the copy to the pool', async () => {
   const field = await openWithPool([]);
   const warnings = [{ code: 'POOL_NOT_ASSIGNED' }];
   expect(await field.hubJson('link', 'plan')).toMatchObject([{ lines: [{ state: 'PLANNED', warnings }] }]);

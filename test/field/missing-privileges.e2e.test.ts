@@ -44,7 +44,7 @@ describe('an account that cannot see any guests', { timeout: 60_000 }, () => {
     ['n2: a token with Sys.Audit only', grantToken({ path: '/', role: 'PVEAuditorOfNothing' })],
     ['a token with privileges on an empty pool only', grantToken({ path: '/pool/hub', role: 'TemplateHub' })],
   ])(
-    'causes the scan, plan and run commands to fail and a cluster error to be recorded (%s)',
+    'causes the replication commands to fail (%s)',
     async (what, change) => {
       const role = { id: 'PVEAuditorOfNothing', privileges: ['Sys.Audit'] };
       const lab = await open('n', {

@@ -15,7 +15,7 @@ beforeAll(async () => {
 afterAll(() => field.close());
 
 describe('on a paused cluster', () => {
-  it('the "replicate run" command reports the pause and leaves the run queued when --timeout expires', async () => {
+  it('the "replicate run" command leaves the run queued when --timeout expires', async () => {
     await field.hub('replicate', 'pause', 'lab');
     const { code, stdout, stderr } = await field.hub('replicate', 'run', '--timeout', '5s');
     expect(code).toBe(1);
@@ -50,7 +50,7 @@ describe('on a paused cluster', () => {
 });
 
 describe('a run without steps', () => {
-  it('reports that there was nothing to do and lists the replicas that cannot be created', async () => {
+  it('reports that there was nothing to do', async () => {
     const { code, stdout } = await field.hub('replicate', 'run');
     expect(code).toBe(0);
     expect(stdout).toMatch(

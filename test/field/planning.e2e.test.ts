@@ -93,7 +93,7 @@ describe('replication between different storage types', () => {
 });
 
 describe('replication of templates that depend on host resources', () => {
-  it('keeps the hook script option in the replica and warns that the script is missing on the target node', async () => {
+  it('warns if a hook script is missing on the target node', async () => {
     const lab = await open('c');
     const [line] = await plan(lab);
     expect(line?.warnings).toMatchObject([
@@ -112,7 +112,7 @@ describe('replication of templates that depend on host resources', () => {
     ['g', 'PRIVILEGE_MISSING', 'Sys.Console on /'],
     ['h', 'SOURCE_ISO_LOST', 'sata0'],
   ])(
-    'blocks a template that Proxmox would reject and never clones it (fixture: %s, reason: %s)',
+    'blocks a template that Proxmox would reject (fixture: %s, reason: %s)',
     async (world, code, expected) => {
       const lab = await open(world);
       expect(await plan(lab)).toMatchObject([
@@ -133,7 +133,7 @@ describe('replication of templates that depend on host resources', () => {
     expect(stdout).toMatch(expected);
   });
 
-  it('copies a template with a mapped device to nodes that have the mapping if Mapping.Use is granted', async () => {
+  it('copies a template that uses a mapped device if Mapping.Use is granted', async () => {
     const lab = await open('fg', {
       change: (cluster) => ({
         ...cluster,

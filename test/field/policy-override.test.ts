@@ -25,7 +25,7 @@ beforeEach(async () => {
 
 afterEach(() => field.close());
 
-test('reloading the clusters file applies its pause setting and warns that a stored policy overrides the file', async () => {
+test('reloading the clusters file warns if a stored policy overrides the file', async () => {
   const { folder } = field;
   const load = () =>
     loadConfig({ folder, environment: { PORT: '0', REPLICATE_AT_START: 'false', DASHBOARD: 'false' } });
@@ -43,7 +43,7 @@ test('reloading the clusters file applies its pause setting and warns that a sto
   }
 });
 
-test('`hub config check` and `hub doctor` warn about a stored policy only if it overrides a policy in the clusters file', async () => {
+test('`hub doctor` warns if a stored policy overrides the clusters file', async () => {
   expect((await field.hub('config', 'check')).stdout).not.toContain('overrides');
   field.configure({ replication: { paused: true } });
   expect((await field.hub('config', 'check')).stdout).toContain(warning);

@@ -35,7 +35,7 @@ test.each([
   expect(await field.resolve('debian', 'pve1')).toBe(9000);
 });
 
-test('looking up a template on shared storage returns the node to which the clone request must be sent', async () => {
+test('a lookup on shared storage returns the node to clone the template from', async () => {
   const field = await openScenario('ceph', { families, policy: { sharedStorage: 'skip' } });
   await field.run();
   expect(await field.hubJson('template', 'resolve', 'debian', '--node', 'pve2')).toMatchObject({
@@ -57,7 +57,7 @@ test('a node in maintenance mode does not prevent a version from becoming ready'
   );
 });
 
-test('lookups, promotions and `hub family show` report on which node a version is not ready, and why', async () => {
+test('`hub family show` explains why a version is not ready', async () => {
   const field = await openScenario('san', { families });
   await field.run();
   const explanation = /pve2.*fullCloneOnly/s;
@@ -76,7 +76,7 @@ test('the versions of a family are sorted according to the configured date forma
   });
 });
 
-test('a family that refers to an unknown cluster is rejected in the API and in the clusters file', async () => {
+test('a family that refers to an unknown cluster is rejected', async () => {
   const family = familyOf('debian', { originals: { names: ['debian-*'], clusters: ['lba'] } });
   const field = await openScenario('one');
   writeFileSync(join(field.folder, 'family.json'), JSON.stringify(family));

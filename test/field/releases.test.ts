@@ -77,7 +77,7 @@ test('a reinstated version is not revoked again if its old revocation tag reappe
   expect(await field.resolve('debian', 'pve1')).toBe(9001);
 });
 
-test('a channel is not restored from its Proxmox tag if the tag is on a newly added template or on two versions', async () => {
+test('a channel is not restored from a tag that appears on two versions', async () => {
   const field = await openTwoVersions({ channels: 'tags' });
   await field.add(9002, 'debian-0.9.0', { config: { tags: 'channel-stable' } });
   await field.hub('scan');
@@ -88,7 +88,7 @@ test('a channel is not restored from its Proxmox tag if the tag is on a newly ad
   expect(await field.resolve('debian@stable', 'pve1')).toBeNull();
 });
 
-test('removing a channel deletes its Proxmox tag and makes the channel unavailable to lookups', async () => {
+test('removing a channel deletes its Proxmox tag', async () => {
   const field = await openTwoVersions({ channels: 'tags' });
   await field.family('promote', '1.0.0', 'stable');
   expect(field.tagsOf(9000)).toContain('channel-stable');

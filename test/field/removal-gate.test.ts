@@ -100,7 +100,7 @@ test('orphan removal keeps the replicas of a promoted build', async () => {
   expect(await field.reasons()).toEqual(['STILL_WANTED']);
 });
 
-test('after a database restore, pending removals require approval and their grace period restarts', async () => {
+test('pending removals require approval after the database is restored', async () => {
   const field = await open('one', { families: keepOne({ removeOriginals: true }) });
   field.configure({ trust: { vmidRanges: [{ first: 9000, last: 9999 }] } });
   await field.run();

@@ -18,7 +18,7 @@ async function openReplicated() {
   };
 }
 
-test('if an original template loses its only disk, its replicas are not replaced until a new disk is added', async () => {
+test('replicas are not replaced while their original has no disk', async () => {
   const lab = await openReplicated();
   await lab.set(9000, { scsi0: null });
   await lab.run();
@@ -50,7 +50,7 @@ test('a replica whose disk was replaced is excluded from lookups until the repli
   expect(await lab.resolve('debian@1.0.0', 'pve2')).toBe(100);
 });
 
-test('after a replica is adopted as the original, a clone of that template can become a new version', async () => {
+test('a clone of an adopted original can become a new version', async () => {
   const lab = await openReplicated();
   await lab.delete(9000);
   expect(await lab.hub('template', 'adopt', '100', '--as-original')).toMatchObject({ code: 0 });

@@ -50,7 +50,7 @@ describe('status reporting', { timeout: 120_000 }, () => {
     },
   );
 
-  it('reports the deleted original of a promoted version in the run output, `hub doctor` and `hub status`', async () => {
+  it('reports that the original of a promoted version was deleted', async () => {
     const lab = await openScenario('one', { families: [familyOf('debian')] });
     await lab.run();
     await lab.hub('family', 'promote', 'debian', '1.0.0', 'stable');
@@ -71,7 +71,7 @@ describe('status reporting', { timeout: 120_000 }, () => {
     });
   });
 
-  it('warns if the account has no permission to start a student VM, and the VM is kept', async () => {
+  it('warns if the account has no permission to start a student VM', async () => {
     const lab = await openScenario('one');
     await lab.hub('scan');
     await lab.hub(

@@ -6,7 +6,7 @@ import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
 const trust = { vmidRanges: [{ first: 9000, last: 9099 }] };
 const removing = familyOf('debian', { keep: { versions: 1 }, removeOriginals: true });
 
-test('untrusted templates are not added to a family and do not cause its versions to be retired', async () => {
+test('untrusted templates are not added to a family', async () => {
   const field = await openScenario('one', { families: [removing] });
   field.configure({ trust });
   await field.run();
@@ -22,7 +22,7 @@ test('untrusted templates are not added to a family and do not cause its version
   expect(await field.hubJson('template', 'show', '500')).toMatchObject([{ integrity: 'UNTRUSTED' }]);
 });
 
-test('a new trust rule excludes an untrusted original and its replicas from lookups, even after the original is deleted', async () => {
+test('a new trust rule excludes the replicas of untrusted originals from lookups', async () => {
   const field = await openScenario('one', { families: [familyOf('debian')] });
   await field.run();
   await field.add(500, 'debian-99.0.0');
@@ -36,7 +36,7 @@ test('a new trust rule excludes an untrusted original and its replicas from look
   expect(await field.hubJson('template', 'show', '101')).toMatchObject([{ integrity: 'UNTRUSTED' }]);
 });
 
-test("the replicas of a deleted original are not replaced if an untrusted template reuses the original's name and VMID", async () => {
+test('replicas are not replaced if an untrusted template impersonates their deleted original', async () => {
   const field = await openScenario('pool', { families: [familyOf('debian')] });
   field.configure({ trust: { pools: ['Templates'] } });
   await field.run();
@@ -77,7 +77,7 @@ test(
   },
 );
 
-test('both the clusters file and the API accept removeOriginals only if a trust rule is configured', async () => {
+test('the removeOriginals option requires a trust rule', async () => {
   const field = await openScenario('one', { families: [removing] });
   const checked = await field.hub('config', 'check');
   expect(checked.code).not.toBe(0);

@@ -24,7 +24,7 @@ test('replicas that are removed with --exclude-sources are not recreated', async
   expect(field.names()).toEqual(['alpine-3-replica', 'alpine-3-replica']);
 });
 
-test('removing replicas with --excluded deletes the replicas that the policy excludes, except those created on demand', async () => {
+test('the --excluded option removes replicas that the policy excludes', async () => {
   const field = await openReplicated();
   const changes = ['mode=ON_DEMAND', 'templates.exclude.names=debian-*', 'nodes.exclude=pve2'];
   await field.hub('replicate', 'policy', 'set', 'lab', ...changes);
@@ -49,7 +49,7 @@ test('removing replicas with --excluded deletes the replicas that shared storage
   expect(field.replicas()).toEqual([]);
 });
 
-test("removing replicas with --all on a paused cluster keeps originals, protected replicas and users' clones", async () => {
+test('the --all option removes only unprotected replicas', async () => {
   const field = await openReplicated();
   const { vmid = 0, node } = field.replicas()[0] ?? {};
   await field.admin('POST', `/nodes/${node}/qemu/${vmid}/clone`, { newid: '9500', full: '1' });

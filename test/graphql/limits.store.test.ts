@@ -57,7 +57,7 @@ test('the query cost estimate takes variable values into account', async () => {
   );
 });
 
-test('the server sends the X-Query-Cost header for executed queries, cache hits and queries rejected as too complex', async () => {
+test('the server reports the query cost in the X-Query-Cost header', async () => {
   const readCost = async (query: string) => {
     const response = await fetch(`${hub.url}/graphql?query=${encodeURIComponent(query)}`);
     return response.headers.get('x-query-cost');

@@ -74,7 +74,7 @@ describe('selectFullClones', () => {
       false,
     ],
   ])(
-    'respects the limits of two concurrent copies per node or storage and three per cluster when %s',
+    'respects the concurrency limits when %s',
     (_, running, isSelected) => {
       const some = { perSource: 2, perTarget: 2, perStorage: 2, perCluster: 3 };
       const ready = [copy('pve1', 'pve2')];

@@ -5,7 +5,7 @@ import { buildWorld, clusterId } from '../features/replication/support/small-wor
 const message =
   "storage migration for 'data:100/vm-100-disk-0.qcow2' failed - no such logical volume pve/data";
 
-test('the end of the task log is stored for a step that failed and was rolled back, but not for a successful step', async () => {
+test('the end of the task log is stored only for failed steps', async () => {
   const laboratory = await createLaboratory({ world: buildWorld({ nodes: 2, local: 1, shared: 0 }) });
   try {
     const fault = { kind: 'migration-breaks', when: 'early', message } as const;

@@ -35,7 +35,7 @@ function guests({ simulator }: Laboratory) {
   return simulator.state().clusters[0]?.guests ?? [];
 }
 
-test('a copy step restores the lineage marker without cloning again if the notes of the clone were erased', async () => {
+test('a copy step restores an erased lineage marker without cloning again', async () => {
   const lab = await replicate(dropNotes(/\/clone$/));
   const replicas = guests(lab).filter(({ vmid }) => vmid >= 100 && vmid < 200);
   expect(replicas).toHaveLength(2);
@@ -48,7 +48,7 @@ test('a copy step restores the lineage marker without cloning again if the notes
   expect(steps.map(({ phase }) => phase)).toEqual(['DONE', 'DONE']);
 });
 
-test('a copy step restores the lineage marker on containers and on clones that inherited the notes of their source', async () => {
+test("a copy step restores the lineage marker if a clone inherited its source's notes", async () => {
   const world = buildWorld({ nodes: 2, local: 1, shared: 0 });
   const [cluster] = world.clusters;
   const [template] = cluster?.guests ?? [];
@@ -70,7 +70,7 @@ test('a copy step restores the lineage marker on containers and on clones that i
   expect(lab.simulator.state().clusters[0]?.counts.clones).toBe(2);
 });
 
-test('a copy fails and is rolled back if Proxmox never stores the lineage marker in the guest notes', async () => {
+test('a copy is rolled back if Proxmox never stores its lineage marker', async () => {
   const lab = await replicate(dropNotes(/\/clone$|\/config$/), buildWorld({ nodes: 2, local: 1, shared: 0 }));
   const [step, ...others] = await lab.store.prisma.replicationStep.findMany();
   expect(others).toEqual([]);

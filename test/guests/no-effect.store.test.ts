@@ -45,7 +45,7 @@ test.each([
   ['a conversion', { method: 'POST', path: /\/template$/, type: 'qmtemplate' }, 'is not a template'],
   ['a migration', { method: 'POST', path: /\/migrate$/, type: 'qmigrate' }, 'is still on pve1'],
 ] as const)(
-  'a step retries with backoff and then rolls back if %s reports success but has no effect',
+  'a step eventually rolls back if %s reports success but has no effect',
   async (_, call, missing) => {
     const { steps, calls, warnings, elapsedMs, guests } = await replicateOn(call);
     expect(steps).toMatchObject([{ phase: 'FAILED', errorCode: 'NO_EFFECT', vmid: null }]);
@@ -69,7 +69,7 @@ test('a step eventually stops retrying a clone task that reports success but has
   expect(elapsedMs).toBeGreaterThan(60_000);
 });
 
-test('a step eventually stops retrying a container conversion that has no effect and returns no task ID', async () => {
+test('a step eventually stops retrying a container conversion that has no effect', async () => {
   const world = buildWorld({ nodes: 2, local: 0, shared: 0 });
   const content = ['images', 'rootdir'];
   world.clusters[0]?.storages?.push({ id: 'thin', type: 'lvmthin', content });
@@ -129,7 +129,7 @@ test.each([
   },
 );
 
-test('a removal step stops retrying and keeps the template row if the deletion reports success but has no effect', async () => {
+test('a removal step eventually stops retrying a deletion that has no effect', async () => {
   const noOp = createNoOpTasks({ method: 'DELETE', path: /\/qemu\/\d+$/, type: 'qmdestroy' });
   laboratory = await createLaboratory({
     world: buildWorld({ nodes: 2, local: 1, shared: 0 }),

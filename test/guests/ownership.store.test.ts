@@ -150,7 +150,7 @@ describe('an incomplete copy', () => {
   test.each([
     ['starts it', { do: 'set-guest', vmid: 100, running: true }],
     ['takes a snapshot of it', { do: 'snapshot-guest', vmid: 100, name: 'mine' }],
-  ] as const)('is preserved and replaced by a new copy if a user %s', async (_title, taken) => {
+  ] as const)('is not deleted if a user %s', async (_title, taken) => {
     const lab = await createLaboratory({ world: buildWorld({ nodes: 2, shared: 0, foreign: [] }) });
     laboratory = lab;
     const settling = lab.settle(lab.boot());
@@ -195,7 +195,7 @@ test('a removal step from a restored database does not remove a newer copy with 
   expect(find(lab, 100)?.config).toEqual(config);
 });
 
-test('a replica is not deleted after a user runs it as a VM and converts it back to a template', async () => {
+test('a replica is not deleted if a user has run it as a VM', async () => {
   const { lab, server } = await open(buildWorld({ nodes: 2, local: 0, shared: 1, bytes: 2 ** 28 }));
   const client = server.clients.get(clusterId);
   await change(lab, 100, { template: null, name: 'golden' });

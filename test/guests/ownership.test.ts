@@ -55,7 +55,7 @@ test.each([
   expect(classifyOwnership(inspection, stepWithFingerprint)).toBe(expected);
 });
 
-test('a copy is complete if it has every source disk at full size, ignoring CD drives and unused volumes', () => {
+test('a copy is complete if it has every source disk at full size', () => {
   const source = buildGuestConfig({
     scsi0: 'data:9000/base-9000-disk-0.qcow2,size=2G',
     scsi1: 'data:9000/base-9000-disk-1.qcow2,size=1G',

@@ -100,7 +100,7 @@ it('the duplicate cluster guard returns the Proxmox client unchanged if skipDupl
   expect(guard.guard(client)).toBe(client);
 });
 
-it('a cluster that is configured twice can be accessed only through the entry that is listed first in the configuration', async () => {
+it('a cluster that is configured twice is accessible only through its first entry', async () => {
   const request = start({ a: { authority: 'X' }, b: { authority: 'X' }, c: { authority: 'X' } });
   expect(await Promise.all(['c', 'b', 'a'].map((id) => request(id)))).toEqual([
     'SAME_CLUSTER',
@@ -155,7 +155,7 @@ it('the duplicate cluster check skips the identity lookup if only one cluster is
   expect(lookups).toEqual([]);
 });
 
-it('the duplicate cluster check does not wait again for an unresponsive cluster, but compares its identity once that is known', async () => {
+it('the check for duplicate clusters waits only once for an unresponsive cluster', async () => {
   const request = start({ a: 'hang', b: { authority: 'X' } });
   const result = request('b');
   await expect.poll(() => clock.sleeping).toBe(1);
@@ -168,14 +168,14 @@ it('the duplicate cluster check does not wait again for an unresponsive cluster,
   expect(await request('b')).toBe('SAME_CLUSTER');
 });
 
-it('a duplicate cluster is detected after a restart even if the cluster that it duplicates is unreachable', async () => {
+it('a duplicate of an unreachable cluster is still detected after a restart', async () => {
   const request = start({ a: { authority: 'X' }, b: { authority: 'X' } });
   expect(await request('a')).toBe('ok');
   expect(await start({ a: { code: 'UNREACHABLE' }, b: { authority: 'X' } })('b')).toBe('SAME_CLUSTER');
 });
 
 it.each<IdentityResponse>([{ code: 'TIMEOUT' }, { authority: 'X', ip: null }])(
-  'the duplicate cluster check falls back to the stored identity if a lookup after a restart returns the incomplete result %o',
+  "a cluster's stored identity is used if a lookup returns the incomplete result %o",
   async (incomplete) => {
     const request = start({ a: { authority: 'X' }, b: { authority: 'X' } });
     expect(await Promise.all(['a', 'b'].map((id) => request(id)))).toEqual(['ok', 'SAME_CLUSTER']);

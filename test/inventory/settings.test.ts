@@ -13,7 +13,7 @@ test.for([
   },
 );
 
-test("a copy's network interface matches that of the original only after the bridge mapping is applied", () => {
+test('the settings comparison applies the bridge mapping to network interfaces', () => {
   const options = { net0: 'virtio=BC:24:11:00:00:02,bridge=vmbr0' };
   const original = readSettings(options);
   const copy = readSettings(mapBridges(options, 'vmbr0:edge,vmbr1:other'));

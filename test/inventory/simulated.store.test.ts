@@ -162,7 +162,7 @@ describe('scanning with corrupted responses', () => {
     };
   }
 
-  it('never marks an existing template as missing and recovers on the next scan', async () => {
+  it('never marks an existing template as missing', async () => {
     const faults = fc.array(fc.nat(9), { minLength: 1, maxLength: 12 });
     await fc.assert(
       fc.asyncProperty(faults, async (numbers) => {

@@ -133,13 +133,13 @@ async function crashDuringBuild() {
   };
 }
 
-test('a step with a custom handler resumes in its stored phase after a crash and is retried after a failure', async () => {
+test('a step with a custom handler resumes in its stored phase after a crash', async () => {
   const { calls, resume } = await crashDuringBuild();
   expect(await resume()).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
   expect(calls).toEqual(['plan', 'start', 'verify', 'verify']);
 });
 
-test("cancelling a step with a custom handler runs the handler's rollback and preserves the step state", async () => {
+test("cancelling a step with a custom handler runs the handler's rollback", async () => {
   const { calls, cancel, resume, readStep } = await crashDuringBuild();
   await cancel();
   expect(await resume()).toMatchObject({ outcome: 'CANCELLED' });

@@ -21,7 +21,7 @@ test('exactly one of several concurrent callers acquires a lease', async () => {
   expect(leases.filter((lease) => lease !== undefined)).toHaveLength(1);
 });
 
-test('a lease can be taken over only after it expires, and the previous holder can then no longer write', async () => {
+test('a lease can be taken over only after it expires', async () => {
   const first = await acquire('a');
   await laboratory.clock.advance(700);
   await first?.renew();
@@ -50,7 +50,7 @@ test('the lease of a dead process on this host is available immediately', async 
   expect(await acquire('b')).toBeDefined();
 });
 
-test('an unexpired lease cannot be taken over from another container or host that has the same hostname', async () => {
+test('another host with the same hostname cannot take over an unexpired lease', async () => {
   const { hostname } = await import('node:os');
   await acquire(`${hostname()}/${2 ** 22 + 1}/there/elsewhere`);
   expect(await acquire('b')).toBeUndefined();

@@ -47,7 +47,7 @@ afterAll(async () => {
   await postgres.stop();
 });
 
-test('a run can be requested and cancelled on one server while another server executes the run', async () => {
+test('one server can cancel a run that another server is executing', async () => {
   const [store] = stores;
   if (store === undefined) throw new Error('no store');
   const servers = await readServers(store.prisma, clock.now());

@@ -44,7 +44,7 @@ async function areScanned(withinMs: number): Promise<boolean> {
   );
 }
 
-test('clusters are reassigned within 35 s of a server crash and immediately after a graceful shutdown', async () => {
+test('clusters are reassigned within 35 seconds of a server crash', async () => {
   const servers = [await start(), await start(), await start()];
   expect(await readShares()).toEqual([2, 2, 2]);
   await laboratory.drive(servers[0]?.replicator.settled() ?? Promise.resolve());

@@ -21,7 +21,7 @@ test('assignClusters distributes clusters evenly, assigning each cluster to exac
   );
 });
 
-test('assignClusters deterministically assigns each cluster to a server whose configuration includes that cluster', () => {
+test('assignClusters assigns a cluster only to a server that is configured for it', () => {
   const ids = names('c', 12);
   const candidates = fc
     .array(fc.subarray(ids), { maxLength: 6 })

@@ -14,7 +14,7 @@ import { buildRun, buildStep } from '../features/replication/support/rows.ts';
 const start = Date.UTC(2026, 0, 1);
 const gibibyte = 1024n ** 3n;
 
-test('the estimated remaining time is three minutes if a quarter of the data was copied in one minute', () => {
+test('the remaining time is extrapolated from the data copied so far', () => {
   const steps = [buildStep({ phase: 'CLONING', bytesTotal: 400n, bytesDone: 100n })];
   expect(computeProgress(buildRun(), steps, start + 60_000)).toEqual({
     runId: 1,
@@ -28,7 +28,7 @@ test('the estimated remaining time is three minutes if a quarter of the data was
   });
 });
 
-test('the remaining time is estimated from the latest transfer rate, or from the average rate if the latest rate is stale', () => {
+test('the remaining time is estimated from the latest transfer rate unless that rate is stale', () => {
   const copying = { bytesTotal: 1000n, bytesDone: 500n, bytesPerSecond: 50 };
   const run = buildRun({ ...copying, progressAt: new Date(start + 60_000) });
   expect(estimateRunEnd(run, start + 61_000)).toBe(start + 71_000);
@@ -41,7 +41,7 @@ test('the remaining time is estimated from the latest transfer rate, or from the
   expect(estimateRunEnd(buildRun({ ...run, status: 'QUEUED' }), start + 61_000)).toBeUndefined();
 });
 
-test('computeProgress gives no time estimate at the start of a run and reports at most 99% until the run finishes', () => {
+test('computeProgress reports at most 99% until the run finishes', () => {
   const started = [buildStep({ bytesTotal: 1000n, bytesDone: 1n })];
   expect(computeProgress(buildRun(), started, start + 1000).finishedAt).toBeUndefined();
   const almost = [buildStep({ bytesTotal: 10n, bytesDone: 10n })];
@@ -49,7 +49,7 @@ test('computeProgress gives no time estimate at the start of a run and reports a
   expect(computeProgress(buildRun({ status: 'FINISHED' }), almost, start + 1000).percent).toBe(100);
 });
 
-test('measureRun returns the completed percentage for a partly successful run and 100% for a successful run', () => {
+test('measureRun returns the completed percentage of a run', () => {
   const counted = buildRun({ status: 'FINISHED', bytesTotal: 100n, bytesDone: 40n });
   expect(measureRun({ ...counted, outcome: 'PARTIAL' })).toBe(40);
   expect(measureRun({ ...counted, outcome: 'SUCCEEDED' })).toBe(100);

@@ -72,7 +72,7 @@ test('a run that is retrying a step does not delay the deployment of another cla
   expect(await lab.drive(server.replicator.finished(first.id))).toMatchObject({ outcome: 'SUCCEEDED' });
 });
 
-test('a replication run that is waiting to retry a step lets a class deployment run first and then resumes', async () => {
+test('a class can be deployed while a replication run waits to retry a step', async () => {
   const { lab, server } = await open();
   const fault = {
     kind: 'refuse',
@@ -94,7 +94,7 @@ test('a replication run that is waiting to retry a step lets a class deployment 
   expect(await lab.drive(server.replicator.finished(runId))).toMatchObject({ outcome: 'SUCCEEDED' });
 });
 
-test('two runs that are both waiting to retry a step do not block each other indefinitely', async () => {
+test('two runs with pending retries do not block each other indefinitely', async () => {
   const { lab, server } = await open();
   const fault = { kind: 'guest-locked', vmid: 9000, lock: 'backup' } as const;
   await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
@@ -108,7 +108,7 @@ test('two runs that are both waiting to retry a step do not block each other ind
   ]);
 });
 
-test('isRunnable returns false for a deferred run and for a paused run without active steps', () => {
+test('isRunnable returns false for a deferred run', () => {
   const facts = fc.record({ isPaused: fc.boolean(), hasActiveSteps: fc.boolean(), isDeferred: fc.boolean() });
   fc.assert(
     fc.property(facts, (state) => {

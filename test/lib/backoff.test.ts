@@ -4,7 +4,7 @@ import { computeBackoff } from '../../src/lib/backoff.ts';
 
 const backOff = { firstMs: 2_000, maxMs: 300_000 };
 
-test('computeBackoff doubles the delay up to the maximum and subtracts at most 50% as jitter', () => {
+test('computeBackoff doubles the delay up to the maximum', () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 2_000 }),

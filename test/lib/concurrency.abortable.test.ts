@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { abortable } from '../../src/lib/concurrency.ts';
 
-test('abortable() causes no unhandled rejection if the signal is already aborted and the promise rejects later', async () => {
+test('abortable() causes no unhandled rejection if the promise rejects after an abort', async () => {
   const work = Promise.withResolvers<never>();
   await expect(abortable(work.promise, AbortSignal.abort(new Error('gone')))).rejects.toThrow('gone');
   const unhandled = new Array<unknown>();

@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import { expect, it, vi } from 'vitest';
 import { createLimiter } from '../../src/lib/concurrency.ts';
 
-it('aborting removes a queued task from the limiter, but a running task keeps its slot until it finishes', async () => {
+it('the limiter removes an aborted task only if the task has not started', async () => {
   const limiter = createLimiter(1);
   const controller = new AbortController();
   const work = Promise.withResolvers<string>();

@@ -41,7 +41,7 @@ describe('parseEndpoint', () => {
   const host = fc.oneof(fc.ipV4(), fc.ipV6(), fc.domain());
   const port = fc.option(fc.integer({ min: 1, max: 65_535 }), { nil: undefined });
 
-  it('round-trips a formatted endpoint, which is also valid in a URL', () => {
+  it('parses a formatted endpoint back to the original value', () => {
     fc.assert(
       fc.property(host, port, (host, port) => {
         const written = formatEndpoint({ host, port });

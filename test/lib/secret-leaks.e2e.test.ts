@@ -175,7 +175,7 @@ async function runCommands(): Promise<void> {
   }
 }
 
-it('the server leaks no secret to logs, errors, responses, the process list, the database or the WAL', async () => {
+it('the server does not expose secrets in its output or database', async () => {
   await useTokens();
   await useWebhooks();
   await sendInvalidRequests();

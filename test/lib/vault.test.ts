@@ -8,7 +8,7 @@ import { createVault, openKeyFile } from '../../src/lib/vault.ts';
 const first = { read: () => ['the first key'] };
 const second = { read: () => ['the second key', 'the first key'] };
 
-it('the vault produces a different ciphertext each time it encrypts a secret and can decrypt the result', () => {
+it('the vault produces a different ciphertext each time it encrypts a secret', () => {
   const vault = createVault(first);
   fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (secret) => {
@@ -30,7 +30,7 @@ it('the vault rejects a ciphertext that was modified at any position', () => {
   );
 });
 
-it('after a key rotation, the vault encrypts with the new key and still decrypts old ciphertexts', () => {
+it('the vault still decrypts old ciphertexts after a key rotation', () => {
   const old = createVault(first).encrypt('a secret');
   const vault = createVault(second);
   expect(vault.decrypt(old)).toBe('a secret');
@@ -42,7 +42,7 @@ it('after a key rotation, the vault encrypts with the new key and still decrypts
   expect(() => createVault(first).decrypt(vault.encrypt('a secret'))).toThrow(/SECRET_KEY/);
 });
 
-it('the key file is created on first use with owner-only permissions and retains the previous key after a rotation', () => {
+it('the key file is created with owner-only permissions', () => {
   const folder = mkdtempSync(join(tmpdir(), 'hub-key-'));
   const [database, file] = [join(folder, 'hub.db'), join(folder, 'hub.db.key')];
   writeFileSync(database, '');

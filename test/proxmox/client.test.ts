@@ -24,7 +24,7 @@ const guest = { kind: 'qemu', node: 'pve1', vmid: 100 } as const;
 const template = 'UPID:pve1:0035D677:03AB00C3:66DC5987:qmtemplate:100:hub@pve:';
 
 describe('ticket authentication', () => {
-  test('shares one login between concurrent requests and sends the CSRF token only on writes', async () => {
+  test('shares one login between concurrent requests', async () => {
     const { client, requests, logins } = withPassword();
     await Promise.all([getVersion(client), getVersion(client), convertToTemplate(client, guest)]);
     expect(logins()).toEqual(['password']);
@@ -96,7 +96,7 @@ describe('ticket authentication', () => {
     expect(error.message).toContain('API token');
   });
 
-  test('completes a login that several requests are waiting for even if the first request is aborted', async () => {
+  test('completes a shared login even if the request that started it is aborted', async () => {
     const { client, logins, clock } = withPassword({ slowLogin: true });
     const controller = new AbortController();
     const aborted = getVersion(client, { signal: controller.signal });
@@ -219,7 +219,7 @@ describe('the retry policy of the Proxmox client', () => {
     }
   });
 
-  test('retries a guest list request that failed because a guest was deleted during the listing', async () => {
+  test('retries listing guests if a concurrent guest deletion makes the request fail', async () => {
     const gone = errorResponse(500, "Configuration file 'nodes/pve1/qemu-server/100.conf' does not exist");
     let count = 0;
     const { client, clock } = withToken(async () => ((count += 1) === 1 ? gone : okResponse([])), {
@@ -248,7 +248,7 @@ test.each([
   expect(connect(credentials, undefined).client.isRoot).toBe(isRoot);
 });
 
-test('the Proxmox client notifies its observer when a request finishes, but not when a request is aborted', async () => {
+test('the Proxmox client notifies its observer when a request finishes', async () => {
   const reported: ObservedCall[] = [];
   const observe = (call: ObservedCall) => reported.push(call);
   const responses = [okResponse(version), errorResponse(403, 'no'), okResponse('odd')];

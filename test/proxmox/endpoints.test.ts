@@ -100,7 +100,7 @@ test.each(Object.entries(calls))(
   },
 );
 
-test('the test helper that validates requests against the Proxmox API schema detects invalid requests', () => {
+test('validation against the Proxmox API schema detects invalid requests', () => {
   const request = {
     method: 'POST',
     path: '/api2/json/nodes/a/lxc/200/clone',
@@ -162,7 +162,7 @@ describe('the response parser', () => {
     });
   });
 
-  test('parses guests, nodes and storages and ignores other resource types', async () => {
+  test('extracts only guests, nodes and storages from the resource list', async () => {
     const rows = [
       {
         id: 'qemu/9000',
@@ -248,7 +248,7 @@ describe('the response parser', () => {
     ]);
   });
 
-  test('returns no lines for an empty task log and the error text for an unreadable log', async () => {
+  test('returns no lines for an empty task log', async () => {
     const empty = createTestClient(async () => okResponse([{ n: 1, t: 'no content' }]));
     expect(await tasks.getTaskLog(empty.client, upid)).toEqual({ lines: [] });
     const gone = createTestClient(async () => okResponse({ n: 1, t: 'unable to open file' }));

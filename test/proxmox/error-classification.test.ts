@@ -69,7 +69,7 @@ const errorCases: readonly (readonly [number, string, ProxmoxErrorCode, Retryabl
 ];
 
 test.each(errorCases)(
-  'an HTTP %i response with the message "%s" maps to the expected error code and retry policy',
+  'an HTTP %i response with the message "%s" is classified correctly',
   (status, message, code, retryable) => {
     expect(classifyFailure({ method: 'POST', status, message })).toEqual({ code, retryable });
     const withLocation = `${message} at /usr/share/perl5/PVE/Any.pm line 12.`;

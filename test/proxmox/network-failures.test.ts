@@ -58,7 +58,7 @@ describe('a client with a failing connection', () => {
     ['before the response', cut],
     ['during the response', cutInside],
   ])(
-    'does not resend a write, and reports its outcome as unknown, if the connection drops %s',
+    'reports the outcome of a write as unknown if the connection drops %s',
     async (_when, fault) => {
       const { server, client } = await open(fault);
       expect(await failure(clone(client))).toMatchObject({
@@ -153,7 +153,7 @@ describe('a client that receives an invalid response', () => {
     },
   );
 
-  test('retries a write request after HTTP 595, which means that the request did not reach the target node', async () => {
+  test('retries a write request after HTTP 595 (target node unreachable)', async () => {
     const fault: Responder = (_request, response) => sendError(response, 595, 'No route to host');
     const { server, client } = await open(first(fault, (_request, response) => sendData(response, upid)));
     expect(await clone(client)).toBe(upid);
@@ -162,7 +162,7 @@ describe('a client that receives an invalid response', () => {
 });
 
 describe('the Proxmox client', () => {
-  test('sets Content-Length for form bodies, and puts the parameters of DELETE requests in the query string', async () => {
+  test('sends the parameters of a DELETE request in the query string', async () => {
     const { server, client } = await open((_request, response) => sendData(response, upid));
     await cloneGuest(client, guest, {
       newid: 101,
@@ -231,7 +231,7 @@ describe('the Proxmox client', () => {
     expect(server.seen).toEqual([]);
   });
 
-  test('connects if the CA matches, if the pinned fingerprint matches, or if TLS verification is disabled', async () => {
+  test('connects with each supported TLS verification setting', async () => {
     const { server } = await open((_request, response) => sendData(response, version));
     const warnings: object[] = [];
     const logger = { debug: () => {}, warn: (fields: object) => warnings.push(fields) };

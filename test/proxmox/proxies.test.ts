@@ -85,7 +85,7 @@ describe('a forward proxy', () => {
   test.each([
     ['http://hub:s3cret@', 'HTTP 407'],
     ['socks5://hub:s3cret@', 'HTTPS_PROXY must be'],
-  ])('does not have its password exposed in connection errors (proxy URL: %s)', async (prefix, reason) => {
+  ])('has its password omitted from connection errors (proxy URL: %s)', async (prefix, reason) => {
     const { send } = await openProxy(prefix);
     const error = await send().catch((error: unknown) => error);
     expect(error).toMatchObject({ code: 'UNREACHABLE', retryable: 'safe' });
@@ -128,7 +128,7 @@ describe('a client behind a reverse proxy', () => {
   });
 
   test.each([{}, { token: undefined, user: 'root@pam', password: secrets.password }])(
-    'sends the configured secret headers and redacts their values from errors (case %#)',
+    'redacts the values of secret headers from errors (case %#)',
     async (login) => {
       const { send } = await openServer(({ headers }, response) =>
         sendError(response, 403, `Bad key ${String(headers['x-key'])}`),

@@ -66,7 +66,7 @@ describe.each([
   );
 });
 
-test('the recordings contain more than 60 errors from Proxmox VE 8 and more than 40 from Proxmox VE 9', () => {
+test('the recordings contain dozens of errors from both Proxmox VE 8 and 9', () => {
   expect(failed.filter(({ pve }) => pve.startsWith('8')).length).toBeGreaterThan(60);
   expect(failed.filter(({ pve }) => pve.startsWith('9')).length).toBeGreaterThan(40);
 });

@@ -19,7 +19,7 @@ function measure(backoff: AuthBackoff, clock: { at: number }): number {
   return (clock.at - began) / minute;
 }
 
-it('AuthBackoff doubles its delay from 5 minutes up to an hour and starts over after a reset', () => {
+it('AuthBackoff doubles its delay from 5 minutes up to an hour', () => {
   const clock = { at: 0 };
   const now = { now: () => clock.at, sleep: () => Promise.resolve() };
   const backoff = new AuthBackoff(now, 'lab');
@@ -30,7 +30,7 @@ it('AuthBackoff doubles its delay from 5 minutes up to an hour and starts over a
   expect(measure(backoff, clock)).toBe(5);
 });
 
-it('AuthBackoff counts concurrent authentication failures as one failure and reports the reason for the first', () => {
+it('AuthBackoff counts concurrent authentication failures as one failure', () => {
   const backoff = new AuthBackoff({ now: () => 0, sleep: () => Promise.resolve() }, 'lab');
   for (const reason of ['first', 'second']) backoff.recordFailure(reason);
   expect(() => backoff.check('GET', '/version')).toThrow(

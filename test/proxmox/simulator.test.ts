@@ -29,7 +29,7 @@ const copy = { kind: 'qemu', node: 'pve1', vmid: 101 } as const;
 const versions = ['7.4-17', '8.4.21', '9.2.11'] as const;
 
 describe.each(versions)('a client connected to simulated Proxmox VE %s', (version) => {
-  test('can list nodes, clone and migrate a guest, and convert the guest to a template', async () => {
+  test('can copy a template to another node', async () => {
     const { client, run, state } = open({ version });
     expect((await run(getVersion(client))).version).toContain(version.split('-')[0]);
     expect((await run(getClusterStatus(client))).members).toHaveLength(2);
@@ -151,7 +151,7 @@ describe('a client connected to a faulty cluster', () => {
     expect(await run(listStorageDefinitions(client))).toHaveLength(1);
   });
 
-  test('identifies an offline node in the error and can still query the other nodes', async () => {
+  test('reports which node is offline when a request to that node fails', async () => {
     const { client, run, injectFault } = open();
     await injectFault({ kind: 'node-off', node: 'pve2' });
     const error = await run(failure(listGuests(client, { kind: 'qemu', node: 'pve2' })));

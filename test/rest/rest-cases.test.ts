@@ -47,7 +47,7 @@ describe.each([
     },
   );
 
-  test('returns zero counts from the stats route for an unknown cluster_id, as the legacy API does', async () => {
+  test('returns zero counts from the stats route for an unknown cluster_id', async () => {
     const response = await fetch(`${hub.url}/api/templates/stats?cluster_id=nowhere`);
     expect(response.status).toBe(200);
     expect(await response.json()).toMatchObject({ total_templates: 0, templates_by_node: {} });

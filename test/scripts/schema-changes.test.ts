@@ -38,7 +38,7 @@ test.each([
   expect(breaks.join('\n')).toMatch(message);
 });
 
-test('the schema compatibility check allows removing a deprecated element along with any types that become unused', () => {
+test('the schema compatibility check allows removing a deprecated element', () => {
   const after = `
 type Query { templates(first: Int): [Template!]! }
 type Template implements Node { id: ID!, name: String, state: State! }

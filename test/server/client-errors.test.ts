@@ -21,7 +21,7 @@ function get(path: string): Promise<IncomingMessage> {
   });
 }
 
-test('the server responds to an oversized URL with HTTP 431 and a JSON error, then closes the connection', async () => {
+test('the server responds to an oversized URL with HTTP 431', async () => {
   const rejected = await get(`/graphql?query=${'x'.repeat(17_000)}`);
   expect([rejected.statusCode, rejected.headers.connection]).toEqual([431, 'close']);
   expect(JSON.parse(await text(rejected))).toEqual({

@@ -64,7 +64,7 @@ describe('a server without authentication', () => {
     expect(crossSite.headers.get('access-control-allow-origin')).toBeNull();
   });
 
-  test('returns the same content and cache headers whether a GraphQL query is sent by GET, HEAD or POST', async () => {
+  test('responds consistently to a GraphQL query sent by GET, HEAD or POST', async () => {
     const query = 'query ($first: Int) { templates(first: $first) { nodes { name vmid } } }';
     const variables = { first: 3 };
     const search = new URLSearchParams({ query, variables: JSON.stringify(variables) });

@@ -51,7 +51,7 @@ async function measure(path: string): Promise<number> {
 }
 
 it(
-  'the server keeps serving health probes and reads during a 15 s database lock and completes pending writes afterwards',
+  'the server keeps serving reads while the database is locked',
   { timeout: 60_000 },
   async () => {
     const { released } = await lock();

@@ -25,7 +25,7 @@ const read = async (path: string) => {
 };
 
 it(
-  'the server reports a database outage on /readyz without exposing stack traces, and recovers when the outage ends',
+  'the server reports a database outage on /readyz until the outage ends',
   { timeout: 60_000 },
   async () => {
     expect(await read('/readyz')).toMatchObject({ status: 200 });

@@ -28,7 +28,7 @@ test.each([
   expect(toRoutePath({ publicUrl: new URL(publicUrl) }, url)).toBe(expected);
 });
 
-test('a server with a public URL but no API token denies requests even if they have no forwarding header', async () => {
+test('a server with a public URL denies requests if no API token exists', async () => {
   expect((await fetch(`${await start({})}/hub/api/templates`)).status).toBe(403);
 });
 

@@ -12,7 +12,7 @@ import { apiToken } from './access/callers.ts';
 import { startHub, type StartedHub } from './start-hub.ts';
 
 describe('createRateLimiter', () => {
-  it('counts requests per caller and resets the count after a minute or if the clock moves backwards', () => {
+  it('limits the number of requests per minute for each caller', () => {
     const clock = { time: 1_000_000, now: () => clock.time };
     const limiter = createRateLimiter(2, clock);
     const takeThree = () => [1, 1, 1].map((count) => limiter.take('a', count));
@@ -52,7 +52,7 @@ describe('a server with rate limits', () => {
   const bearer = (token: string | undefined): Record<string, string> =>
     token === undefined ? {} : { authorization: `Bearer ${token}` };
 
-  it('returns HTTP 429 with Retry-After only to the caller who exceeded the limit, even if the response is cached', async () => {
+  it('returns HTTP 429 only to the caller who exceeded the limit', async () => {
     const [busy, quiet] = await start({ requests: 5, mutations: 0 });
     const statuses: number[] = [];
     for (let count = 0; count < 7; count += 1)
@@ -103,7 +103,7 @@ describe('a server with rate limits', () => {
   });
 
   it.each(['application/json', 'application/graphql-response+json'])(
-    'counts each mutation field toward the mutation limit without blocking queries (Accept: %s)',
+    'counts each mutation in a request toward the mutation limit (Accept: %s)',
     async (accept) => {
       const [busy, quiet] = await start({ requests: 0, mutations: 4 });
       const send = async (query: string, token: string | undefined) => {

@@ -96,7 +96,7 @@ describe('a server that reads from a standby database', () => {
     expect(reads.onStandby).toBeGreaterThan(5);
   });
 
-  it("makes its own writes visible immediately and other servers' writes within a second, even if the standby lags", async () => {
+  it('returns recently written data even if the standby lags', async () => {
     await executeOnStandby("ALTER SYSTEM SET recovery_min_apply_delay = '200ms'");
     await executeOnStandby('SELECT pg_reload_conf()');
     for (let round = 0; round < 50; round += 1) {
@@ -115,7 +115,7 @@ describe('a server that reads from a standby database', () => {
   });
 
   it(
-    'falls back to the primary and reports a degraded status while WAL replay is paused',
+    'falls back to the primary while WAL replay is paused',
     { timeout: 60_000 },
     async () => {
       await executeOnStandby('SELECT pg_wal_replay_pause()');
@@ -139,7 +139,7 @@ describe('a server that reads from a standby database', () => {
   );
 
   it(
-    'reports a standby outage once and reads from the standby again when the outage ends',
+    'resumes reading from the standby after an outage',
     { timeout: 60_000 },
     async () => {
       const before = statuses.length;

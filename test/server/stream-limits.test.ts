@@ -25,7 +25,7 @@ describe('createStreamLimiter', () => {
     expect(limiter.take({ name: 'grafana', tokenId: 2 }, '10.0.0.1')).toBeDefined();
   });
 
-  it('never exceeds the limits or leaks a slot, regardless of the order in which streams open and close', () => {
+  it('enforces the limits when streams open and close in any order', () => {
     const step = fc.record({ client: fc.integer({ min: 0, max: 3 }), opens: fc.boolean() });
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {

@@ -26,7 +26,7 @@ it.each([
   ['full', 'PRAGMA max_page_count = 1', 'PRAGMA max_page_count = 1000000'],
   ['read-only', 'PRAGMA query_only = 1', 'PRAGMA query_only = 0'],
 ])(
-  'the server reports a degraded status and keeps serving reads while the database is %s, and recovers afterwards',
+  'the server keeps serving reads while the database is %s',
   async (state, begin, end) => {
     hub = await startHub({
       databaseUrl: `file:${join(folder, `${state}.db`)}`,

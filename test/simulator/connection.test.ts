@@ -37,7 +37,7 @@ describe.each(['8.4.21', '9.2.11'])('the HTTP server of simulated Proxmox VE %s'
     expect(await isEnded(socket)).toBe(true);
   });
 
-  test('responds to an HTTP/1.0 request with HTTP/1.0 and disconnects unless keep-alive is requested', async () => {
+  test('closes an HTTP/1.0 connection unless keep-alive is requested', async () => {
     const [plain = ''] = await exchange(`GET /api2/json/version HTTP/1.0\r\n${token}\r\n\r\n`);
     expect(plain).toMatch(/^HTTP\/1\.0 200 OK\r\nCache-Control: max-age=0\r\nConnection: close\r\nDate: /);
     const [keepAlive = ''] = await exchange(
@@ -96,7 +96,7 @@ describe.each(['8.4.21', '9.2.11'])('the HTTP server of simulated Proxmox VE %s'
   });
 
   test.each(['HEAD', 'OPTIONS', 'PATCH'])(
-    'rejects the %s method with a 501 response that has no body or Content-Length',
+    'rejects the %s method with an empty HTTP 501 response',
     async (method) => {
       const [response = ''] = await exchange(`${method} /api2/json/version HTTP/1.1\r\n${token}\r\n\r\n`);
       expect(response).toMatch(new RegExp(`^HTTP/1\\.1 501 method '${method}' not available\r\n`));

@@ -86,7 +86,7 @@ describe('the container API', () => {
     });
   });
 
-  test('migrates a container, and refuses to destroy a container while it is locked', async () => {
+  test('refuses to destroy a locked container', async () => {
     const lab = createLab();
     const moved = await lab.run('POST', '/nodes/pve1/lxc/200/migrate', { body: { target: 'pve2' } });
     expect([moved.exit, lab.guest(200)?.node]).toEqual(['OK', 'pve2']);
@@ -96,7 +96,7 @@ describe('the container API', () => {
     expect((await lab.run('DELETE', '/nodes/pve2/lxc/200')).exit).toBe('OK');
   });
 
-  test('rejects starting a running container or stopping a stopped one, without creating a task', async () => {
+  test('refuses to start a container that is already running', async () => {
     const lab = createLab();
     const change = async (how: string) =>
       (await lab.call('POST', `/nodes/pve1/lxc/200/status/${how}`)).reason;
@@ -105,7 +105,7 @@ describe('the container API', () => {
     expect(await change('start')).toBe('CT 200 already running');
   });
 
-  test('returns VMIDs as strings on Proxmox VE 7.4, and offers the migration precondition check only on 9.x', async () => {
+  test('returns VMIDs as strings on Proxmox VE 7.4', async () => {
     const list = async (version: string) =>
       (await createLab('lvmthin', version).call('GET', '/nodes/pve1/lxc')).data;
     expect(await list('7.4-17')).toContainEqual(

@@ -41,7 +41,7 @@ const clone = (lab: Lab, headers: Record<string, string>) =>
   lab.call('POST', '/nodes/pve1/qemu/9000/clone', { headers, body: { newid: '850', full: '1' } });
 
 describe('the permission check for root-only options', () => {
-  test('allows regular users to clone a guest with a hook script, but allows only root@pam to set or delete the script', async () => {
+  test('allows only root@pam to change the hook script of a guest', async () => {
     const lab = createLab({ hookscript: 'local:snippets/hook.pl' });
     const { data } = await clone(lab, hub);
     expect((await lab.finish(String(data))).exit).toBe('OK');

@@ -34,7 +34,7 @@ describe('the simulator', () => {
     tpmstate0: 'local:1,version=v2.0',
   };
 
-  test('EFI and TPM state disks are created and cloned at a fixed size, regardless of the requested size', async () => {
+  test('EFI disks and TPM state disks have a fixed size', async () => {
     const lab = createLab();
     const { log } = await create(lab, drives);
     expect(log.filter((line) => line.includes('successfully created'))).toEqual([
@@ -74,7 +74,7 @@ describe('the simulator', () => {
 });
 
 describe('the simulator', () => {
-  test('a new disk is saved with its size rounded up to whole KiB and its options sorted', async () => {
+  test('the size of a new disk is rounded up to whole KiB', async () => {
     const lab = createLab();
     await create(lab, { scsi0: 'local:0.0156,ssd=1,format=qcow2,discard=on' });
     expect(lab.guest(150)?.config['scsi0']).toBe(
@@ -99,7 +99,7 @@ describe('the simulator', () => {
     expect(exit).toBe("unable to create VM 150 - ide2 - cloud-init drive is already attached at 'ide0'");
   });
 
-  test('attaching an ISO image records the image size, or fails if the image does not exist', async () => {
+  test('attaching an ISO image records the image size', async () => {
     const lab = createLab();
     await create(lab, { ide2: 'local:iso/x.iso,media=cdrom' });
     expect(lab.guest(150)?.config['ide2']).toBe('local:iso/x.iso,media=cdrom,size=400K');
@@ -154,7 +154,7 @@ describe('the simulator', () => {
 });
 
 describe('the disk resize task', () => {
-  test('logs the LVM output when resizing a disk, but fails when resizing a CD-ROM drive', async () => {
+  test('logs the LVM output when resizing a disk', async () => {
     const lab = createLab('lvmthin');
     await create(lab, { scsi0: 'local:1', ide2: 'none,media=cdrom' });
     const resize = (disk: string) =>

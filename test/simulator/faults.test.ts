@@ -31,7 +31,7 @@ async function getStatus(row: string): Promise<unknown> {
 }
 
 describe('node faults', () => {
-  test('requests to a powered-off node are dropped or fail with HTTP 595, and its guests get the status "unknown" after 300 s', async () => {
+  test('requests to a powered-off node fail', async () => {
     await lab.control({ do: 'set-guest', vmid: 100, node: 'pve2' });
     await lab.fault({ kind: 'node-off', node: 'pve2' });
     expect((await lab.send('GET', '/api2/json/version', { node: 'pve2' })).failure).toBe('ECONNRESET');
@@ -45,7 +45,7 @@ describe('node faults', () => {
     expect([await getStatus('node/pve2'), await getStatus('qemu/100')]).toEqual(['online', 'stopped']);
   });
 
-  test('after a power loss during a clone, the guest stays locked and the task reports "unexpected status"', async () => {
+  test('a power loss during a clone leaves the guest locked', async () => {
     await lab.control({ do: 'set-guest', vmid: 100, running: true });
     const upid = await cloneOverHttps({ ...full, bwlimit: '1024' });
     await lab.fault({ kind: 'node-off', node: 'pve1' });
@@ -90,7 +90,7 @@ describe('node faults', () => {
 });
 
 describe('the simulator', () => {
-  test('fails a clone and removes the new guest if the target storage is full', async () => {
+  test('fails a clone if the target storage is full', async () => {
     await lab.fault({ kind: 'storage-full', storage: 'local' });
     const { exit } = await lab.finish(await cloneOverHttps());
     expect(exit).toMatch(/^clone failed: .*No space left on device$/);
@@ -137,7 +137,7 @@ describe('the simulator', () => {
 });
 
 describe('the simulator', () => {
-  test('leaves the guest locked and reports "unexpected status" if a clone worker is killed', async () => {
+  test('leaves the guest locked if the clone process is killed', async () => {
     await lab.fault({ kind: 'worker-killed', type: 'qmclone', afterMs: 1500 });
     const { exit, log } = await lab.finish(await cloneOverHttps());
     expect(exit).toBe('unexpected status');
@@ -148,7 +148,7 @@ describe('the simulator', () => {
     expect(response.exit).toBe('VM is locked (clone)');
   });
 
-  test('can fail a task with a configured message either before or after the task takes effect', async () => {
+  test('can make a task fail with a configured message', async () => {
     await lab.fault({ kind: 'task-fails', type: 'qmclone', message: 'the sky fell', times: 1 });
     expect((await lab.finish(await cloneOverHttps())).exit).toBe('the sky fell');
     expect(lab.guest(101)).toBeUndefined();
@@ -157,7 +157,7 @@ describe('the simulator', () => {
     expect(lab.guest(101)).toBeDefined();
   });
 
-  test('leaves the guest on the source node if a migration fails early, or locked on the target node if it fails late', async () => {
+  test('leaves the guest on the source node if a migration fails early', async () => {
     const migrate = () => lab.run('POST', '/nodes/pve1/qemu/100/migrate', { body: { target: 'pve2' } });
     await lab.fault({ kind: 'migration-breaks', when: 'early', times: 1 });
     expect((await migrate()).exit).toBe('migration aborted');

@@ -5,7 +5,7 @@ import { Lab, createCluster } from './support.ts';
 const clonePath = '/nodes/pve1/qemu/9000/clone';
 
 describe('the clone API', () => {
-  test('creates a linked clone of a template with inherited options and a new MAC address', async () => {
+  test('creates a linked clone that inherits the options of its template', async () => {
     const lab = new Lab();
     const { exit } = await lab.run('POST', clonePath, { body: { newid: '101' } });
     expect(exit).toBe('OK');
@@ -37,7 +37,7 @@ describe('the clone API', () => {
     expect(Math.round((lab.clock.now() - startedAt) / 1000)).toBe(21);
   });
 
-  test('shows the new guest as locked and blocks changes to the template while cloning', async () => {
+  test('locks the new guest while cloning', async () => {
     const lab = new Lab();
     const body = { newid: '101', full: '1', bwlimit: '10240' };
     const { data } = await lab.call('POST', clonePath, { body });
@@ -155,7 +155,7 @@ describe('the guest lifecycle API', () => {
     expect((await lab.run('DELETE', path, { headers })).exit).toBe('OK');
   });
 
-  test('rejects deleting a protected VM, migrating a VM with a local ISO, and converting or deleting a running VM', async () => {
+  test("rejects operations that a VM's current state does not allow", async () => {
     const lab = new Lab();
     await lab.call('PUT', '/nodes/pve1/qemu/100/config', { body: { protection: '1' } });
     expect((await lab.call('DELETE', '/nodes/pve1/qemu/100')).reason).toBe(
@@ -182,7 +182,7 @@ describe('the migration precondition check', () => {
   const stripTimestamps = (log: readonly string[]) =>
     log.map((line) => line.slice('2026-01-01 00:00:00 '.length));
 
-  test('logs all local volumes, then explains why each blocked volume cannot be migrated', async () => {
+  test('logs the reason why a local volume cannot be migrated', async () => {
     const lab = new Lab();
     const config = {
       ide0: 'cdrom,media=cdrom',
@@ -224,7 +224,7 @@ describe('the VM configuration API', () => {
     lab.call('PUT', '/nodes/pve1/qemu/100/config', { body });
   const read = (lab: Lab) => lab.guest(100)?.config['boot'];
 
-  test('adds new CD-ROM drives to the boot order and removes deleted devices from it', async () => {
+  test('updates the boot order when devices are added or removed', async () => {
     const lab = new Lab();
     await put(lab, { ide2: 'none,media=cdrom', net0: 'virtio,bridge=vmbr0', ide0: 'local:cloudinit' });
     expect(read(lab)).toBe('order=scsi0;ide2');
@@ -245,7 +245,7 @@ describe('the VM configuration API', () => {
 });
 
 describe('the VM configuration API', () => {
-  test('normalises tags and rejects a stale digest or unknown storage', async () => {
+  test('rejects an update with a stale digest', async () => {
     const lab = new Lab();
     const read = async () =>
       z
@@ -298,7 +298,7 @@ describe('the asynchronous configuration API', () => {
     lab.call('POST', '/nodes/pve1/qemu/100/config', { body });
 
   test.each(['8.4.21', '9.2.11'])(
-    'rejects a stale digest or locked guest without starting a task on Proxmox VE %s',
+    'rejects a stale digest without starting a task on Proxmox VE %s',
     async (version) => {
       const lab = new Lab(createCluster({ version }));
       expect((await post(lab, { cores: '2', digest: '0'.repeat(40) })).reason).toBe(
@@ -309,7 +309,7 @@ describe('the asynchronous configuration API', () => {
     },
   );
 
-  test('rejects invalid SSH keys and requests to delete unknown or conflicting options', async () => {
+  test('rejects invalid configuration changes', async () => {
     const lab = new Lab();
     expect((await post(lab, { delete: 'nosuch' })).errors).toEqual({ delete: "unknown option 'nosuch'" });
     expect((await post(lab, { delete: 'cores', cores: '2' })).errors).toEqual({
@@ -326,7 +326,7 @@ describe('the asynchronous configuration API', () => {
     );
   });
 
-  test('hides passwords in the task log and reports attempts to delete options that are not set', async () => {
+  test('hides passwords in the task log', async () => {
     const lab = new Lab();
     const body = { name: 'x', cipassword: 'secret', delete: 'onboot', ide2: 'local:cloudinit' };
     const { log } = await lab.run('POST', '/nodes/pve1/qemu/100/config', { body });
@@ -352,7 +352,7 @@ describe('the asynchronous configuration API', () => {
 });
 
 describe('the snapshot API', () => {
-  test('creates, lists and clones snapshots, and refuses to convert a VM with snapshots to a template', async () => {
+  test('creates a snapshot that can be cloned', async () => {
     const lab = new Lab();
     const taken = await lab.run('POST', '/nodes/pve1/qemu/100/snapshot', {
       body: { snapname: 'start', description: 'first' },
@@ -410,7 +410,7 @@ describe('the disk API', () => {
 });
 
 describe('the VM creation API', () => {
-  test('creates a VM with disks, a MAC address and a boot order, and starts the VM if requested', async () => {
+  test('creates a VM with the requested configuration', async () => {
     const lab = new Lab();
     const body = {
       vmid: '150',

@@ -45,7 +45,7 @@ describe('the HA resource API', () => {
     expect((await lab.call('GET', '/cluster/ha/resources')).data).toEqual([]);
   });
 
-  test('reports a guest in the HA state "ignored" as unmanaged but still prevents deleting the guest', async () => {
+  test('reports a guest as unmanaged if its HA state is "ignored"', async () => {
     const lab = createLab('8.4.21', 'ignored');
     expect((await lab.call('GET', '/nodes/pve1/qemu/100/status/current')).data).toMatchObject({
       ha: { managed: 0 },
@@ -53,7 +53,7 @@ describe('the HA resource API', () => {
     expect((await lab.call('DELETE', '/nodes/pve1/qemu/100')).reason).toContain('used in HA resources');
   });
 
-  test('hands stop, start and migration requests to the HA manager, which runs them as root', async () => {
+  test('delegates operations on an HA-managed guest to the HA manager', async () => {
     const lab = createLab();
     const { data: upid } = await lab.call('POST', '/nodes/pve1/qemu/100/status/stop');
     expect(upid).toContain(':hastop:100:');
@@ -103,7 +103,7 @@ describe('the HA resource API', () => {
     expect((await lab.call('GET', '/cluster/ha/resources/vm:100')).reason).toBe("no such resource 'vm:100'");
   });
 
-  test('includes guest HA states and node maintenance mode when the simulator state is exported', async () => {
+  test('includes its state in a simulator export', async () => {
     const lab = createLab();
     await lab.control({ do: 'set-guest', vmid: 9000, ha: 'disabled' });
     await lab.control({ do: 'set-guest', vmid: 100, ha: null });

@@ -16,7 +16,7 @@ describe("the simulator's HTTPS server", () => {
 
   afterEach(() => lab.simulator.close());
 
-  test('serves a certificate signed by the cluster CA and reports its fingerprint in /nodes', async () => {
+  test('serves a certificate signed by the cluster CA', async () => {
     const { body } = await lab.send('GET', '/api2/json/nodes');
     expect(body).toContain(`"ssl_fingerprint":"${lab.address.fingerprint}"`);
     expect(lab.address.fingerprint).toMatch(/^(?:[0-9A-F]{2}:){31}[0-9A-F]{2}$/);
@@ -44,7 +44,7 @@ describe('the simulator', () => {
     ['two-sites', ['north', 'south']],
     ['32-nodes', ['large']],
   ])(
-    'loads the built-in world definition "%s" and serves the clusters that it defines',
+    'serves the clusters defined in the built-in world "%s"',
     async (name, clusters) => {
       started = await startSimulator({ world: await readWorld(findWorld(name)) });
       expect(started.addresses.map((address) => address.cluster)).toEqual(clusters);
@@ -53,7 +53,7 @@ describe('the simulator', () => {
   );
 
   test.each(fieldWorlds)(
-    'gives each node a separate address when it loads the field test world definition %s',
+    'gives each node a separate address when loading the world file %s',
     async (file) => {
       const world = await readWorld(new URL(file, fieldFolder));
       started = await startSimulator({ world });

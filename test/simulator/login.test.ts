@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { Lab, createCluster } from './support.ts';
 
 describe('the authentication API', () => {
-  test('accepts a ticket on every node for two hours and requires its CSRF token for writes', async () => {
+  test('accepts a ticket on every node for two hours', async () => {
     const lab = new Lab();
     const headers = await lab.login('root@pam', 'secret');
     expect((await lab.call('GET', '/version', { headers, node: 'pve2' })).status).toBe(200);
@@ -28,7 +28,7 @@ describe('the authentication API', () => {
     expect((await lab.call('POST', '/access/ticket', { body, headers: {} })).status).toBe(401);
   });
 
-  test('verifies privileges instead of issuing a ticket when the request includes `path` and `privs`', async () => {
+  test('only checks privileges if a login request includes `path` and `privs`', async () => {
     const lab = new Lab();
     const body = { username: 'low@pve', password: 'low-secret', path: '/vms', privs: 'VM.Audit' };
     const request = (changes: object) =>
@@ -55,7 +55,7 @@ describe('the authentication API', () => {
     expect(lab.clock.now() - before).toBe(3000);
   });
 
-  test('accepts both token header formats and rejects invalid or expired tokens', async () => {
+  test('accepts only valid, unexpired API tokens', async () => {
     const lab = new Lab(
       createCluster({
         tokens: [

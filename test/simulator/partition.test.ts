@@ -14,7 +14,7 @@ async function onlineFrom(lab: Lab, node: string): Promise<string[]> {
 }
 
 describe('a partitioned cluster', () => {
-  test('reports nodes on the other side of the partition as offline and accepts writes only on the majority side', async () => {
+  test('accepts writes only on the majority side', async () => {
     const lab = new Lab(createCluster({ nodes }));
     await lab.fault({ kind: 'partition', nodes: ['pve1'] });
     expect(await onlineFrom(lab, 'pve1')).toEqual(['pve1']);
@@ -37,7 +37,7 @@ describe('a partitioned cluster', () => {
     expect((await lab.call('POST', '/pools', { node: 'pve2', body: { poolid: 'p' } })).status).toBe(200);
   });
 
-  test('returns HTTP 595 only for requests that cross the partition, and recovers when the partition ends', async () => {
+  test('returns HTTP 595 only for requests that cross the partition', async () => {
     const lab = new Lab(createCluster({ nodes }));
     await lab.fault({ kind: 'partition', nodes: ['pve1'], reason: 'Connection timed out', afterMs: 30_000 });
     const before = lab.clock.now();
@@ -89,7 +89,7 @@ describe('a partitioned cluster', () => {
 });
 
 describe('a node whose pvedaemon is down', () => {
-  test('returns an empty HTTP 595 response for logins and privileged endpoints but serves other requests', async () => {
+  test('returns HTTP 595 only for requests that need the daemon', async () => {
     const lab = new Lab();
     await lab.fault({ kind: 'daemon-down', node: 'pve1' });
     const rejection = { status: 595, reason: 'Connection refused' };

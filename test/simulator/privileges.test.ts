@@ -97,7 +97,7 @@ describe('API token authorization', () => {
     expect(locked.reason).toBe("only root can set 'lock' config");
   });
 
-  test('requires privileges on the node to view or stop tasks that were started with another token', async () => {
+  test("requires node privileges to access another token's tasks", async () => {
     const lab = new Lab(createCluster({ tokens }));
     const { data: upid } = await lab.call('POST', '/nodes/pve1/qemu/100/status/start');
     expect((await lab.call('GET', '/nodes/pve1/tasks?source=all', { headers })).data).toEqual([]);
@@ -109,7 +109,7 @@ describe('API token authorization', () => {
 });
 
 describe('the access control API', () => {
-  test('creates a user, grants and revokes a custom role, and deletes the user', async () => {
+  test('grants a custom role to a new user', async () => {
     const lab = new Lab();
     const post = (path: string, body: Record<string, string>) => lab.call('POST', path, { body });
     expect((await post('/access/users', { userid: 'new@pve', password: 'long-enough' })).data).toBeNull();
@@ -134,7 +134,7 @@ describe('the access control API', () => {
     );
   });
 
-  test('lists the effective permissions for every level of the ACL tree and every pool member', async () => {
+  test('lists the effective permissions at every level of the ACL tree', async () => {
     const acl = [
       { path: '/', id: 'low@pve', role: 'PVEPoolUser' },
       { path: '/sdn/zones/localnetwork', id: 'root@pam', role: 'PVESDNUser' },

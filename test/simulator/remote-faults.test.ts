@@ -90,13 +90,13 @@ describe('a remote migration', () => {
     ['configured', 'source-stopped', { exit: 'migration problems', north: 'migrate', south: 'migrate' }],
     ['deleting', 'source-stopped', { exit: 'OK', north: 'gone', south: 'free', tunnel: 'OK' }],
   ])(
-    'leaves the source and target guests in the expected state if the "%s" phase is interrupted by the "%s" fault',
+    'leaves the expected guests behind if phase "%s" is interrupted by fault "%s"',
     async (at, by, expected) => {
       expect(await breakAt(at, by)).toMatchObject(expected);
     },
   );
 
-  test('leaves a partial volume on the target if the source task is stopped, but not if the storage fills up', async () => {
+  test('leaves a partial volume on the target if the source task is stopped', async () => {
     await breakAt('sending', 'source-stopped');
     expect(sites.volumes('south', 700)).toHaveLength(1);
     await sites.control({ do: 'remove-guest', cluster: 'south', vmid: 700 });

@@ -56,7 +56,7 @@ describe('remote migration', () => {
     expect(removal.exit).toBe('VM is locked (migrate)');
   });
 
-  test('leaves the target guest configuration empty, except for a `create` lock, during the transfer', async () => {
+  test('stores only a `create` lock in the target configuration during the transfer', async () => {
     await sites.clone(9000, 700);
     const { data } = await sites.call('POST', send, { body: sites.parameters({ bwlimit: '102400' }) });
     await sites.control({ do: 'pause', ms: 20_000 });
@@ -110,7 +110,7 @@ describe('remote migration', () => {
     );
   });
 
-  test('connects to the target cluster using the host, port and fingerprint of its HTTPS listener', async () => {
+  test('connects to the target cluster over HTTPS', async () => {
     const addresses = await sites.simulator.listen();
     try {
       const south = addresses.find(({ cluster }) => cluster === 'south');
@@ -202,7 +202,7 @@ describe('the remote migration API', () => {
     expect(response.errors).toEqual({ vmid: 'cannot remote-migrate VM that is configured for HA' });
   });
 
-  test('rejects a running guest, and returns HTTP 501 if online migration is requested', async () => {
+  test('refuses to migrate a running guest', async () => {
     await sites.clone(9000, 700);
     await sites.control({ do: 'set-guest', vmid: 700, running: true });
     const rejected = await sites.call('POST', send, { body: sites.parameters() });
@@ -229,7 +229,7 @@ describe('remote migration with a restricted target token', () => {
   ];
 
   test.each(needed)(
-    'reports that the %s privilege is missing and leaves nothing on the target',
+    'fails if the %s privilege is missing',
     async (missing) => {
       await sites.clone(9000, 700);
       const role = { id: 'TemplateLink', privileges: needed.filter((privilege) => privilege !== missing) };

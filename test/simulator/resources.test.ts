@@ -11,7 +11,7 @@ describe('the simulated Proxmox API', () => {
     expect(await row()).toContainEqual(expect.objectContaining({ vmid: 100, template: 1 }));
   });
 
-  test('sorts guests by VMID and lists only those that the caller is allowed to see', async () => {
+  test('lists only the guests that the caller is allowed to see', async () => {
     const acl = [{ path: '/vms/100', id: 'low@pve', role: 'PVEAuditor' }];
     const lab = new Lab(createCluster({ acl }));
     const ids = async (headers?: Record<string, string>) => {

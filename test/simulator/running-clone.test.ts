@@ -17,7 +17,7 @@ const disk = (key: string, data: number, size = gibi) => ({ key, storage: 'local
 const mirrorLines = (log: readonly string[]) => log.filter((line) => !/^(?:create|Formatting)/.test(line));
 
 describe('a full clone of a running VM', () => {
-  test('uses drive mirroring, logs progress every second and briefly suspends the VM', async () => {
+  test('uses drive mirroring', async () => {
     const { exit, log } = await createLab([disk('scsi0', 200 * 1024 ** 2)]).run('POST', path, {
       body: { newid: '101' },
     });

@@ -36,7 +36,7 @@ describe('the VM start task', () => {
     ]);
   });
 
-  test('detects the missing bridge of a virtio NIC before starting QEMU on Proxmox VE 9', async () => {
+  test('detects a missing bridge before starting QEMU on Proxmox VE 9', async () => {
     const version = '9.2.11';
     expect((await start({ net0: 'virtio=BC:24:11:00:00:09,bridge=vmbr1' }, { version })).exit).toBe(
       "bridge 'vmbr1' does not exist",
@@ -167,7 +167,7 @@ describe('the simulator', () => {
     },
   );
 
-  test('uses the next free disk number for a cloned volume if the default volume name is already in use', async () => {
+  test('uses the next free disk number if the name of a cloned volume is taken', async () => {
     const lab = new Lab(
       createCluster({
         volumes: [

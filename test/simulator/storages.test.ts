@@ -57,7 +57,7 @@ describe.each([
 });
 
 describe('thick-provisioned LVM storage', () => {
-  test("does not convert a template's disks to base volumes and supports only full clones", async () => {
+  test('supports only full clones', async () => {
     const lab = createLab('lvm');
     expect((await lab.run('POST', '/nodes/pve1/qemu/100/template')).exit).toBe('OK');
     expect(lab.guest(100)).toMatchObject({
@@ -106,7 +106,7 @@ describe('offline migration', () => {
 });
 
 describe('the simulator', () => {
-  test('rejects a target storage that is disabled, unavailable on the node or unable to hold VM images', async () => {
+  test('rejects an unusable target storage', async () => {
     const lab = new Lab(
       createCluster({
         storages: [
@@ -133,7 +133,7 @@ describe('the simulator', () => {
     expect(move.reason).toBe("storage 'tank' is not available on node 'pve2'");
   });
 
-  test('filters storages by content type and target node, and volumes by VMID', async () => {
+  test('applies the requested filters when listing storages or volumes', async () => {
     const lab = new Lab();
     const { data } = await lab.call('GET', '/nodes/pve1/storage?content=images&target=pve2');
     expect(data).toEqual([expect.objectContaining({ storage: 'tank', shared: 1, active: 1 })]);
@@ -148,7 +148,7 @@ describe('the simulator', () => {
     ]);
   });
 
-  test('clones a disk in a supported format if the requested format is unsupported, and counts the copy as used space', async () => {
+  test('clones a disk in a supported format if the requested format is unsupported', async () => {
     const lab = createLab('dir', 'lvmthin');
     const before = await lab.call('GET', '/nodes/pve1/storage/second/status');
     expect(before.data).toMatchObject({ used: 0 });

@@ -71,7 +71,7 @@ describe('a request for the log of an unknown task', () => {
 describe('the task list API', () => {
   const rows = z.array(z.object({ type: z.string(), user: z.string(), tokenid: z.string().optional() }));
 
-  test('filters tasks by status and user, and returns at most `limit` tasks', async () => {
+  test('returns only the tasks that match the requested filters', async () => {
     const lab = new Lab();
     await fork(lab, { newid: '101' });
     await lab.run('POST', '/nodes/pve1/qemu/9000/status/start');
@@ -97,7 +97,7 @@ describe('the task list API', () => {
     expect(await request('archive')).toEqual([{ type: 'qmclone', user: 'root@pam', tokenid: 'full' }]);
   });
 
-  test('returns "no such task" instead of a permission error if an unprivileged user tries to stop an unknown task', async () => {
+  test('returns "no such task" if an unprivileged user tries to stop an unknown task', async () => {
     const lab = new Lab();
     const headers = await lab.login('low@pve', 'low-secret');
     const unknownUpid = 'UPID:pve1:00000001:00000001:6B03594A:qmclone:9000:root@pam:';

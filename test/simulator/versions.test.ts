@@ -32,7 +32,7 @@ describe('the simulator', () => {
     expect((await lab.call('GET', '/version', { headers })).reason).toBe(reason);
   });
 
-  test('returns the `memory` option as a number for Proxmox VE 7.4 and as a string for 9.2', async () => {
+  test('returns the `memory` option with a type that depends on the Proxmox version', async () => {
     const config = async (version: string) => {
       const guests = [{ vmid: 100, node: 'pve1', config: { memory: '64', cores: '2' } }];
       return (await new Lab(createCluster({ version, guests })).call('GET', '/nodes/pve1/qemu/100/config'))

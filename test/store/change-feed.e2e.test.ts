@@ -61,7 +61,7 @@ describe.each(Object.entries(providers))('the change feed on %s', (_name, create
     expect(cursor).toBe(before);
   });
 
-  test('includes deleted rows, and reports a cluster as changed when one of its nodes changes', async () => {
+  test('reports deleted rows', async () => {
     const { prisma } = store;
     const { id } = await prisma.template.findFirstOrThrow();
     await prisma.template.delete({ where: { id } });
@@ -98,7 +98,7 @@ describe.each(Object.entries(providers))('the change feed on %s', (_name, create
     expect(await readEntries()).toEqual([`Template ${id} lab`, ...delayed]);
   });
 
-  test('returns undefined if there are more changes than the requested limit or if the cursor is invalid', async () => {
+  test('returns undefined if the number of changes exceeds the requested limit', async () => {
     await store.prisma.template.updateMany({ data: { name: 'both' } });
     expect(await readEntries(1)).toBeUndefined();
     const until = cursor;

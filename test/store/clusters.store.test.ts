@@ -12,7 +12,7 @@ afterEach(() => remove());
 
 const lab = { id: 'lab', name: 'Lab', host: '127.0.0.1', port: 8006 };
 
-it('a cluster that is removed from the configuration is marked as unconfigured and keeps its templates', async () => {
+it('a cluster keeps its templates after it is removed from the configuration', async () => {
   await recordConfiguredClusters(store, [lab]);
   await store.prisma.template.create({
     data: { name: 'a', vmid: 100, clusterId: 'lab', clusterIp: lab.host },
@@ -30,7 +30,7 @@ it('imported templates are assigned to the configured cluster that has the same 
   expect(rows.map((row) => row.clusterId)).toEqual(['lab', null]);
 });
 
-it('imported templates are matched to a cluster by one of its alternative hosts, or by host and port', async () => {
+it("imported templates can be assigned to a cluster by any of the cluster's addresses", async () => {
   const alternatives = [{ host: '127.0.0.2', port: 443 }];
   for (const clusterIp of ['127.0.0.1:8006', '127.0.0.2', '127.0.0.2:443', '127.0.0.2:8006'])
     await store.prisma.template.create({ data: { name: clusterIp, vmid: 100, clusterIp } });
@@ -61,7 +61,7 @@ it('recordConfiguredClusters updates the name and port of an existing cluster', 
   expect(await store.prisma.cluster.findMany()).toMatchObject([{ name: 'New', port: 443, configured: true }]);
 });
 
-it('recordConfiguredClusters skips unchanged clusters and assigns templates to the first cluster if several clusters share a host', async () => {
+it('recordConfiguredClusters assigns templates to the first cluster if several clusters share a host', async () => {
   const clusters = [lab, { ...lab, id: 'other', port: 443 }];
   await recordConfiguredClusters(store, clusters);
   const before = await store.prisma.cluster.findMany();

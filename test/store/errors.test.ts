@@ -48,7 +48,7 @@ function log(error: unknown): string {
   return text;
 }
 
-it('a disk-full error is logged with a suggested fix and no stack trace, and writes resume once space is available', async () => {
+it('a disk-full error is logged with a suggested fix', async () => {
   await store.prisma.$queryRawUnsafe('PRAGMA max_page_count = 1');
   const error = await fail(async () => {
     for (let number = 0; number < 100; number += 1) await write(`${number}`.padEnd(4000, 'x'));
@@ -65,7 +65,7 @@ it('a disk-full error is logged with a suggested fix and no stack trace, and wri
   expect(await write('room')).toMatchObject({ name: 'room' });
 });
 
-it('a read-only database error is logged with an explanation, and writes resume once the database is writable', async () => {
+it('a failed write to a read-only database is logged with an explanation', async () => {
   await store.prisma.$queryRawUnsafe('PRAGMA query_only = 1');
   expect(log(await fail(() => write('x')))).toContain('not writable');
   await store.prisma.$queryRawUnsafe('PRAGMA query_only = 0');

@@ -85,7 +85,7 @@ it('pruning deletes expired runs and their steps but keeps the latest replicatio
   expect(await store.prisma.replicationStep.count()).toBe(0);
 });
 
-it('pruning keeps a run if one of its steps still has a guest to clean up or remove', async () => {
+it('pruning keeps a run that still has a guest to clean up', async () => {
   await addTemplate(203);
   await addStep({ phase: 'FAILED' });
   await addStep({ kind: 'REMOVE', phase: 'FAILED', vmid: 204 });
@@ -135,7 +135,7 @@ it('pruning keeps the runs of a class until the class is deleted', async () => {
   expect(await readRuns()).toEqual([]);
 });
 
-it('pruning keeps the newest template history entry and the entries that record when a replica became outdated', async () => {
+it('pruning keeps the history entries that record when a replica became outdated', async () => {
   const outdated = await addTemplate(200, { state: 'OUTDATED' });
   await addChange();
   await addChange({ templateId: (await addTemplate(201)).id });

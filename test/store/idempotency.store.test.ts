@@ -17,7 +17,7 @@ beforeAll(async () => {
 });
 afterAll(() => remove());
 
-it('reusing an idempotency key returns the stored result, or a conflict if the input differs', async () => {
+it('repeating a request with the same idempotency key returns the stored result', async () => {
   expect(await findIdempotentResult(store.prisma, request)).toBeUndefined();
   await saveIdempotentResult(store.prisma, request, '[1]');
   expect(await findIdempotentResult(store.prisma, request)).toEqual({ result: '[1]' });

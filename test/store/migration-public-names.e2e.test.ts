@@ -50,7 +50,7 @@ INSERT INTO audit_events (at, who, origin, what, outcome, code) VALUES
   (${time}, 'ada', '10.0.0.1', 'examineCluster', 'BEGUN', NULL), (${time}, 'eve', NULL, 'deleteFamily', 'REFUSED', 'FAMILY_IN_FILE');
 `;
 
-test('the SQLite migration renames the enum values, error codes and JSON keys of version 0.1.0', async () => {
+test('the SQLite migration updates the identifiers stored by version 0.1.0', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'template-hub-names-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'hub.db');
@@ -59,7 +59,7 @@ test('the SQLite migration renames the enum values, error codes and JSON keys of
   await expectMigrated(`file:${file}`);
 });
 
-test('the PostgreSQL migration renames the enum values, error codes and JSON keys of version 0.1.0', async () => {
+test('the PostgreSQL migration updates the identifiers stored by version 0.1.0', async () => {
   const postgres = await startPostgres();
   onTestFinished(() => postgres.stop());
   const url = await postgres.createDatabase('names');

@@ -57,7 +57,7 @@ describe('openStore on SQLite', () => {
     ['a path through a file', 'file:./text.txt/hub.db', 'DATABASE_PATH', 'not a directory'],
     ['another program’s database', 'file:./lab_portal.db', 'DATABASE_UNRECOGNIZED', 'hub import <file>'],
   ])(
-    'reports the path, the reason and a suggested fix if the URL points to %s',
+    'fails with an explanation if the URL points to %s',
     async (_name, url, code, reason) => {
       const path = join(folder, url.slice('file:./'.length));
       expect(await fail(url)).toMatchObject({
@@ -109,7 +109,7 @@ describe('openStore on SQLite', () => {
 });
 
 describe('openStore on PostgreSQL', () => {
-  it('reports a refused connection with the address and a suggested fix, but without the password', async () => {
+  it('reports a refused connection without revealing the password', async () => {
     for (const host of ['127.0.0.1', 'localhost']) {
       const error = await fail(`postgresql://hub:hunter2@${host}:1/lab`);
       expect(error).toMatchObject({ code: 'DATABASE_UNREACHABLE' });
@@ -141,7 +141,7 @@ describe('openStore on PostgreSQL', () => {
     'postgresql://u:a/hunter2@127.0.0.1:1/x?password=hunter2',
     'postgresql://u:5?hunter2@127.0.0.1:1/x',
     'postgresql://u:5#hunter2@127.0.0.1:1/x',
-  ])('omits the password from the error and its cause when the database URL is %s', async (url) => {
+  ])('omits the password from errors when the database URL is %s', async (url) => {
     const error = await fail(url);
     expect(error).toMatchObject({ message: expect.stringContaining('cannot be opened') });
     expect(inspect(error, { depth: 10 })).not.toContain('hunter2');

@@ -58,7 +58,7 @@ describe('a store connected through PgBouncer', () => {
     await Promise.all([store.close(), other.close()]);
   });
 
-  it('detects table changes under transaction pooling but warns if pgbouncer=true is missing', async () => {
+  it('logs a warning if transaction pooling is used without pgbouncer=true', async () => {
     const url = await server.createDatabase('ignored');
     const warn = vi.fn();
     const store = await openStore({ url: lenient.place(url), warn });

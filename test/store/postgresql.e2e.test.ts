@@ -147,7 +147,7 @@ describe('a store on PostgreSQL', () => {
   });
 
   it.each(['', '?pgbouncer=true'])(
-    'updates the cache version of a table when any server writes to the table (URL suffix "%s")',
+    'detects table changes made by any server (URL suffix "%s")',
     async (suffix) => {
       const url = (await server.createDatabase(`revision${suffix.length}`)) + suffix;
       const [store, other] = [await openStore({ url }), await openStore({ url })];
@@ -172,7 +172,7 @@ describe('a store on PostgreSQL', () => {
     ['?statement_timeout=1000&idle_in_transaction_session_timeout=20000', 35_000],
     ['?statement_timeout=0', 0],
   ])(
-    'sets the socket timeout higher than the statement and idle transaction timeouts (URL suffix "%s")',
+    'sets the socket timeout higher than the server-side timeouts (URL suffix "%s")',
     (suffix, timeout) => {
       const { stream } = createClientConfig(`postgresql://hub@127.0.0.1/hub${suffix}`);
       const socket = stream?.();

@@ -32,7 +32,7 @@ it('the database file, its WAL and its parent directories are created with owner
   await store.close();
 });
 
-it('opening a world-readable database makes the database file and its WAL accessible only to their owner', async () => {
+it('opening a world-readable database restricts its files to their owner', async () => {
   const older = await openStore({ url: 'file:./hub.db', folder });
   const files = readdirSync(folder);
   for (const file of files) chmodSync(join(folder, file), 0o644);

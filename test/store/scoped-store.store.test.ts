@@ -35,7 +35,7 @@ test('a cluster-scoped store hides the rows of other clusters in to-one relation
   expect(template).toMatchObject({ name: 'b', class: null });
 });
 
-test('a cluster-scoped store hides the rows of other clusters in to-many relations and relation counts', async () => {
+test('a cluster-scoped store hides the rows of other clusters in to-many relations', async () => {
   const found = await prisma.class.findUniqueOrThrow({
     where: { id: classIds.ours },
     include: {

@@ -25,13 +25,13 @@ async function open(): Promise<Store> {
 }
 
 describe('a store on SQLite', () => {
-  it('creates the database directory and applies migrations only when the database is first opened', async () => {
+  it('applies migrations only when the database is first opened', async () => {
     const first = await open();
     expect(first.appliedMigrations.length).toBeGreaterThan(0);
     expect((await open()).appliedMigrations).toEqual([]);
   });
 
-  it('enables WAL mode and foreign keys and disables the busy timeout', async () => {
+  it('configures the connection with the required pragmas', async () => {
     const { prisma } = await open();
     expect(await prisma.$queryRawUnsafe('PRAGMA journal_mode')).toEqual([{ journal_mode: 'wal' }]);
     expect(await prisma.$queryRawUnsafe('PRAGMA foreign_keys')).toMatchObject([{ foreign_keys: 1n }]);

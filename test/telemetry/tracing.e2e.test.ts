@@ -22,7 +22,7 @@ function listAncestry(span: ReceivedSpan): string[] {
 }
 
 it(
-  'Proxmox request spans are nested under the run, step and task spans and include the run, step and task IDs',
+  'the tracing span of a Proxmox request is nested under the span of its run',
   longTimeout,
   async () => {
     const environment = { OTEL_EXPORTER_OTLP_ENDPOINT: receiver.url, OTEL_SERVICE_NAME: 'my-hub' };
@@ -59,7 +59,7 @@ it(
 );
 
 it(
-  "the server adds its spans to the client's trace without exporting health probes, request inputs or tokens",
+  "the server adds its spans to the client's trace",
   longTimeout,
   async () => {
     const apiToken = 'a-token-that-no-trace-may-ever-tell';
@@ -108,7 +108,7 @@ it(
 );
 
 it(
-  'the server logs an unreachable trace collector only once and still shuts down cleanly',
+  'the server logs only once that the trace collector is unreachable',
   longTimeout,
   async () => {
     const environment = {

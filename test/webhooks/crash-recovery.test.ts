@@ -65,7 +65,7 @@ async function killAt(point: number) {
   return { sent, changes, killed };
 }
 
-test('a webhook receives all changes in order, with at most one duplicate, no matter when the server crashes', async () => {
+test('a webhook receives all changes in order even if the server crashes', async () => {
   let point = 1;
   for (let died = true; died; point += 1) {
     const { sent, changes, killed } = await killAt(point);

@@ -11,7 +11,7 @@ test.each([
   'whsec_but not base64!',
   'whsec_AAAAAAAAAAB=',
 ])(
-  'a webhook request is signed with the UTF-8 bytes of the secret %j, which is not a valid whsec_ secret',
+  'the plain secret %j is used as a UTF-8 key to sign webhook requests',
   async (secret) => {
     const headers = await captureHeaders({ id: '1', event: 'TEST', body: '{}' }, secret, Date.now());
     const verifier = new Webhook(`whsec_${Buffer.from(secret).toString('base64')}`);
@@ -24,7 +24,7 @@ test.each([
   [`whsec_${'A'.repeat(28)}`, false],
   [`whsec_${'-'.repeat(32)}`, false],
 ])(
-  'webhook validation accepts a whsec_ secret only if the key is valid base64 of at least 24 bytes (secret: %s, accepted: %s)',
+  'a whsec_ webhook secret must contain a valid key (secret: %s, accepted: %s)',
   (secret, isValid) => {
     expect(createWebhookSchema.safeParse({ url: 'https://example.org/', secret }).success).toBe(isValid);
   },

@@ -43,7 +43,7 @@ async function allFinished(): Promise<boolean> {
   return deliveries.length > 0 && deliveries.every((delivery) => delivery.deliveredAt ?? delivery.failedAt);
 }
 
-test('the webhook sender delivers a template change once, as a signed request in the documented format', async () => {
+test('the webhook sender delivers a template change as a signed request', async () => {
   await outbox.addChanges({ name: 'before the webhook' });
   const webhook = await outbox.createWebhook(receiver.url);
   const [id] = await outbox.addChanges({ kind: 'MOVED', vmid: 900, node: 'pve2', fromNode: 'pve1' });
@@ -84,7 +84,7 @@ test('the webhook sender delivers template changes in order even if they are que
   expect(readChanges()).toEqual(Array.from({ length: 11 }, (_, index) => 100 * index + 8));
 });
 
-test('a webhook receives only the template changes that match its filters for change kind and cluster', async () => {
+test('a webhook receives only the template changes that match its filters', async () => {
   const { prisma } = outbox.store;
   await prisma.cluster.create({ data: { id: 'lab', name: 'Lab', host: '127.0.0.2', port: 8006 } });
   const input = { url: receiver.url, secret, kinds: ['MISSING' as const], clusterId: 'lab' };
@@ -136,7 +136,7 @@ test('the webhook sender retries a delivery that times out', async () => {
   expect(new Set(readChanges()).size).toBe(1);
 });
 
-test('the webhook sender marks a delivery as failed after the last retry and continues with the next delivery', async () => {
+test('the webhook sender marks a delivery as failed after the last retry', async () => {
   receiver.react = ({ body }) => (body.includes('"poison"') ? 422 : 200);
   await outbox.createWebhook(receiver.url);
   const [bad, good] = await outbox.addChanges({ name: 'poison' }, {});
@@ -193,7 +193,7 @@ test('a slow webhook receiver does not delay deliveries to other receivers', asy
   await other.close();
 });
 
-test('the webhook sender sends pending deliveries before the next scheduled poll when wake() is called', async () => {
+test('wake() makes the webhook sender send pending deliveries immediately', async () => {
   await outbox.createWebhook(receiver.url);
   const sender = outbox.startSender({ intervals: { pollMs: 1e12 } });
   await outbox.clock.advance(1);
@@ -228,7 +228,7 @@ test('the webhook secret never appears in logs or stored error messages', async 
   expect(outbox.log() + JSON.stringify(await outbox.deliveries())).not.toContain(secret);
 });
 
-test('an HTTP 410 response does not disable a webhook whose URL was changed while the request was in progress', async () => {
+test("an HTTP 410 response from a webhook's previous URL does not disable the webhook", async () => {
   const fresh = await startReceiver();
   const { id } = await outbox.createWebhook(receiver.url);
   const changes = await outbox.addChanges({}, {});
@@ -247,7 +247,7 @@ test('an HTTP 410 response does not disable a webhook whose URL was changed whil
 });
 
 test.each(['url', 'secret'] as const)(
-  "updating a webhook's %s resets the attempt count of a pending delivery and triggers an immediate retry",
+  "updating a webhook's %s triggers an immediate retry of a pending delivery",
   async (key) => {
     const right = { url: `${receiver.url}/right`, secret: `${secret}, a better one` };
     const isRight = (request: ReceivedRequest) =>

@@ -41,7 +41,7 @@ test('the example of an event notification in the docs matches the actual reques
   for (const name of Object.keys(HubEventKind)) expect(page).toContain(`\`${name}\``);
 });
 
-test('the example webhook receiver in the docs accepts only messages with a valid signature and a recent timestamp', async () => {
+test('the example webhook receiver in the docs accepts only recent, correctly signed messages', async () => {
   // A data: module cannot resolve package names.
   const library = pathToFileURL(createRequire(import.meta.url).resolve('standardwebhooks')).href;
   const code = find(/```js\n(.*?)```/s).replace('standardwebhooks', library);

@@ -6,7 +6,7 @@ import { serializeKinds, matchesChange, matchesEvent } from '../../src/webhooks/
 const kind = fc.constantFrom(...Object.values(ChangeKind));
 const eventKind = fc.constantFrom(...Object.values(HubEventKind));
 
-test('a webhook filter matches template changes by kind and cluster, and an empty filter matches everything', () => {
+test('a webhook filter matches template changes by kind and cluster', () => {
   fc.assert(
     fc.property(
       fc.array(kind),
@@ -25,7 +25,7 @@ test('a webhook filter matches template changes by kind and cluster, and an empt
   );
 });
 
-test('a webhook is limited to the change kinds and events in its filter, unless both lists are empty', () => {
+test('a webhook with a filter receives only the selected kinds of notification', () => {
   fc.assert(
     fc.property(fc.array(kind), fc.array(eventKind), kind, eventKind, (kinds, events, change, event) => {
       const webhook = { kinds: serializeKinds(kinds), events: serializeKinds(events), clusterId: null };

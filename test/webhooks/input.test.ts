@@ -43,7 +43,7 @@ test.each(['https://example.org/hook?key=1', 'http://10.0.0.5:8080/', 'http://[:
 );
 
 test.each(['', 'short', '0123456789abcde', 'x'.repeat(201)])(
-  'webhook validation reports that the secret "%s" has an invalid length without including the secret in the error',
+  'webhook validation rejects the secret "%s" because of its length',
   (bad) => {
     const error = getValidationError({ url: 'https://example.org', secret: bad });
     expect(error.field).toEqual(['secret']);

@@ -20,7 +20,7 @@ afterEach(async () => {
 
 const intervals = { claimMs: 3_600_000 };
 
-test('two servers that share a database deliver each change only once and never call the same receiver concurrently', async () => {
+test('two servers that share a database deliver each change only once', async () => {
   let inFlight = 0;
   let peak = 0;
   receiver.react = async () => {
@@ -57,7 +57,7 @@ test('only one server claims a webhook delivery if several servers try concurren
   expect(claimed.filter((delivery) => delivery !== undefined)).toHaveLength(1);
 });
 
-test('a webhook delivery interrupted by a server crash is resent by another server with the same ID and in the original order', async () => {
+test('another server resends a webhook delivery if the sending server crashes', async () => {
   await outbox.createWebhook(receiver.url);
   const [first, second] = await outbox.addChanges({}, {});
   let die = () => {};
@@ -84,7 +84,7 @@ test('a webhook delivery interrupted by a server crash is resent by another serv
   expect((await outbox.deliveries()).map(({ lastError }) => lastError)).toEqual([null, null]);
 });
 
-test('a server that shuts down during a delivery releases the delivery so that another server can retry it', async () => {
+test('a server releases its unfinished webhook delivery on shutdown so another server can retry', async () => {
   receiver.react = (_request, before) => (before === 0 ? 'hang' : 200);
   await outbox.createWebhook(receiver.url);
   await outbox.addChanges({});

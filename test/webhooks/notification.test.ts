@@ -31,7 +31,7 @@ test.each([
     { 'content-type': 'text/plain; charset=utf-8', click: link, 'x-priority': 'high' },
   ],
 ] as const)(
-  'a notification in the %s format describes a failed run in one sentence and includes a link',
+  'a notification in the %s format describes a failed run in one sentence',
   async (format, body, headers) => {
     await outbox.service.create({ url: receiver.url, secret, format });
     const run = { clusterId: 'lab', runId: 42, outcome: 'PARTIAL', message: 'The storage\nis full' } as const;

@@ -14,7 +14,7 @@ const document = `mutation ($input: CreateWebhookInput!) {
   createWebhook(input: $input) { webhook { databaseId } userErrors { message } }
 }`;
 
-test('a server in offline mode sends webhooks for changes that other processes write, whether the server is running or stopped at the time', async () => {
+test('a server in offline mode sends webhooks for changes made by other processes', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'template-hub-offline-'));
   const databaseUrl = `file:${join(folder, 'hub.db')}`;
   const receiver = await startReceiver();

@@ -17,7 +17,7 @@ beforeAll(async () => {
 
 afterAll(() => server.stop());
 
-test('two servers that share a PostgreSQL database deliver each template change to a webhook once and in order', async () => {
+test('two servers that share a PostgreSQL database deliver each template change only once', async () => {
   const url = await server.createDatabase('sending');
   const [first, second] = [await openOutbox(url), await openOutbox(url)];
   const receiver = await startReceiver();
@@ -36,7 +36,7 @@ test('two servers that share a PostgreSQL database deliver each template change 
   await receiver.close();
 });
 
-test('a webhook delivery is queued for every template change, even if PostgreSQL commits the changes out of ID order', async () => {
+test('webhooks miss no template changes if PostgreSQL transactions commit out of order', async () => {
   const url = await server.createDatabase('late');
   const outbox = await openOutbox(url);
   await outbox.createWebhook('http://127.0.0.1:9/');

@@ -75,7 +75,7 @@ async function readEncrypted(): Promise<string[]> {
   return rows.map((row) => row.secret);
 }
 
-it('the server encrypts a new webhook secret and stores the encryption key in an owner-only file next to the database', async () => {
+it('the server encrypts a new webhook secret', async () => {
   await createDatabase();
   const { code, stdout } = await hub(['webhook', 'create', receiver.url, '--json'], {
     WEBHOOK_SECRET: secret,
@@ -89,7 +89,7 @@ it('the server encrypts a new webhook secret and stores the encryption key in an
   expect(receiver.requests.length).toBe(1);
 });
 
-it('the server encrypts plaintext webhook secrets at startup and leaves no plaintext in the database file or WAL', async () => {
+it('the server encrypts plaintext webhook secrets at startup', async () => {
   const store = await openStore({ url: 'file:./hub.db', folder: temp.folder });
   const { webhook } = store.prisma;
   await webhook.create({ data: { url: receiver.url, secret } });
@@ -104,7 +104,7 @@ it('the server encrypts plaintext webhook secrets at startup and leaves no plain
   expect(receiver.requests.map((request) => isSigned(request, secret))).toEqual([true]);
 });
 
-it('`hub secret rotate` writes a new key to the key file and re-encrypts the secrets', async () => {
+it('`hub secret rotate` re-encrypts the secrets with a new key', async () => {
   await createDatabase();
   await hub(['webhook', 'create', receiver.url], { WEBHOOK_SECRET: secret });
   const before = await readEncrypted();
@@ -130,7 +130,7 @@ it('`hub secret rotate` requires SECRET_KEY_PREVIOUS to switch to a new SECRET_K
   expect([secret, key, otherKey].flatMap(findIn)).toEqual([]);
 });
 
-it('the server starts with a warning and sends no webhooks if the secret key is wrong', async () => {
+it('the server sends no webhooks if the secret key is wrong', async () => {
   await createDatabase();
   await hub(['webhook', 'create', receiver.url], { WEBHOOK_SECRET: secret, SECRET_KEY: key });
   expect(await startAndStop({ SECRET_KEY: otherKey })).toMatch(

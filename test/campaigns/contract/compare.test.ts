@@ -79,7 +79,7 @@ describe('compareBodies', () => {
     expect(compareBodies(recorded, [task('UPID:c', 'qmdestroy')])).toHaveLength(1);
   });
 
-  it('compares array elements by structure and ignores their order if the elements have no identifiers', () => {
+  it('ignores the order of array elements that have no identifiers', () => {
     expect(compareBodies([1, 'a', { x: 1 }], [{ x: 2 }, 5, 'b'])).toEqual([]);
     expect(compareBodies([1, 'a'], ['b', 'c']).map((difference) => difference.kind)).toEqual([
       'missing',

@@ -50,7 +50,7 @@ describe('markConsequences', () => {
     ).toEqual([undefined, undefined, undefined]);
   });
 
-  it('marks mismatches in a task and its new guest as consequences of a mismatch in the request that started the task', () => {
+  it('attributes a mismatch in a task to the mismatched request that started the task', () => {
     expect(
       follow(
         { ...clone, where: ['reason'] },
@@ -61,7 +61,7 @@ describe('markConsequences', () => {
     ).toEqual([undefined, 0, 0, 0]);
   });
 
-  it('treats a mismatch in a clone task as the cause of later mismatches in the clone, but not in the source guest', () => {
+  it('attributes mismatches in a cloned guest to an earlier mismatch in its clone task', () => {
     expect(
       follow(
         clone,
@@ -72,7 +72,7 @@ describe('markConsequences', () => {
     ).toEqual([undefined, undefined, 1, undefined]);
   });
 
-  it('marks a guest list mismatch as a consequence only if an earlier mismatch affected every guest that differs', () => {
+  it('attributes a mismatch in the guest list to earlier mismatches for the same guests', () => {
     const list = { request: 'GET /cluster/resources?type=vm' };
     const cause = { ...clone, where: ['reason'] };
     expect(follow(cause, { ...list, where: ['data[id=qemu/101].name'] })).toEqual([undefined, 0]);
@@ -82,7 +82,7 @@ describe('markConsequences', () => {
     ]);
   });
 
-  it('marks a mismatch as a consequence if an earlier identical request differed in the same fields', () => {
+  it('attributes a repeated mismatch to its earlier occurrence', () => {
     const query = { ...config(101), where: ['data.name'] };
     expect(follow(query, query, { ...query, where: ['data.cores'] })).toEqual([undefined, 0, undefined]);
   });

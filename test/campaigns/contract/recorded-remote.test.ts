@@ -32,7 +32,7 @@ describe('simulator contract for remote migration', () => {
     expect([warnings, run.unread]).toEqual([[], []]);
   });
 
-  it('the simulator reproduces an excerpt of the recording without a setup file for that excerpt', async () => {
+  it('the simulator can replay an excerpt that has no setup file', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'contract-'));
     try {
       const lines = (await readFile(file, 'utf8')).split('\n').slice(83, 98);

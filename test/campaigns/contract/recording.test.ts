@@ -23,7 +23,7 @@ const line = (series: string, changed: object = {}) =>
   });
 
 describe('parseRecording', () => {
-  it('groups related requests into sequences and numbers the requests within each sequence', () => {
+  it('groups related requests into sequences', () => {
     const recording = parseRecording([line('a'), line('b'), '', line('a')].join('\n'));
     expect(
       recording.series.map((series) => [series.name, series.exchanges.map((exchange) => exchange.index)]),
@@ -37,7 +37,7 @@ describe('parseRecording', () => {
     expect(parseRecording([line('a'), line('a', { pve: '9.2.11' })].join('\n')).series).toHaveLength(2);
   });
 
-  it('keeps requests to different Proxmox versions in one sequence if they include a remote migration', () => {
+  it('keeps a remote migration between Proxmox versions in one sequence', () => {
     const request = { method: 'POST', path: '/nodes/pve1/qemu/100/remote_migrate', headers: {}, body: '' };
     const lines = [line('a', { request }), line('a', { pve: '9.2.11' }), line('b', { pve: '9.2.11' })];
     const { series } = parseRecording(lines.join('\n'));
@@ -97,7 +97,7 @@ describe('parseRecording, given a request with an auth field', () => {
     expect(read(named(auth))?.caller).toEqual(caller);
   });
 
-  it('adds form headers to the request and converts response headers to pairs', () => {
+  it('normalizes the request and response headers', () => {
     const exchange = read(named('root@pam ticket'));
     expect(exchange?.request.headers).toEqual({
       'Content-Type': 'application/x-www-form-urlencoded',
@@ -167,7 +167,7 @@ describe('Timeline', () => {
     expect(series && readStart(series)).toBe(0x6b035940 * 1000);
   });
 
-  it('preserves the intervals between task start times and never returns a negative pause', () => {
+  it('preserves the intervals between the start times of tasks', () => {
     const timeline = new Timeline();
     const pauses = series?.exchanges.map((exchange, index) =>
       timeline.pauseBefore(exchange, 5000 + index * 100),

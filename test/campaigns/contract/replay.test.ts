@@ -130,7 +130,7 @@ describe('replaySeries', () => {
     expect(fake.sent[1]?.headers['cookie']).toBe(`PVEAuthCookie=${encodeURIComponent(ownTicket)}`);
   });
 
-  it('logs in to the simulator to replace a recorded authentication ticket only if that ticket was valid', async () => {
+  it('replaces only the authentication tickets that were valid in the recording', async () => {
     const rejected = { Cookie: `PVEAuthCookie=PVE:root@pam:${HEX}::AAAA` };
     const plan = createPlan([
       { request: { headers: { Cookie: `PVEAuthCookie=${recordedTicket}` } }, data: {} },
@@ -171,7 +171,7 @@ describe('replaySeries', () => {
     ]);
   });
 
-  it('authenticates each request with a ticket or token of the recorded user, and creates missing tokens', async () => {
+  it('authenticates each request as the recorded user', async () => {
     const ticket: Caller = { kind: 'ticket', user: 'root@pam' };
     const plan = createPlan([
       { request: clone(101), data: null, caller: ticket },
@@ -195,7 +195,7 @@ describe('replaySeries', () => {
     expect(fake.steps.map((step) => step.do)).toEqual(['set-user', 'set-token']);
   });
 
-  it('sends the next requests while a slow response is pending, and compares that response when it arrives', async () => {
+  it('continues sending requests while a slow response is pending', async () => {
     const plan = createPlan([
       { request: clone(101), data: 'late' },
       { request: {}, data: null },
@@ -214,7 +214,7 @@ describe('replaySeries', () => {
     expect((last?.at ?? 0) - (first?.at ?? 0)).toBeLessThan(2000);
   });
 
-  it('waits for the response to a slow request before querying the task that the request started', async () => {
+  it('waits for a slow request to return before querying its task', async () => {
     const plan = createPlan([
       { request: clone(101), data: recordedUpid(1) },
       { request: statusOf(recordedUpid(1)), data: {} },
@@ -227,7 +227,7 @@ describe('replaySeries', () => {
     expect(fake.sent[1]?.path).toContain(encodeURIComponent(ownUpid(1)));
   });
 
-  it('waits for a task to finish and queries its final status with the replayed UPID', async () => {
+  it('queries the final status of a task after the task finishes', async () => {
     const plan = createPlan([
       { request: clone(101), data: recordedUpid(1) },
       { note: 'try : final task status', request: statusOf(recordedUpid(1)), data: {} },
@@ -238,7 +238,7 @@ describe('replaySeries', () => {
     expect(fake.sent[1]?.path).toContain(encodeURIComponent(ownUpid(1)));
   });
 
-  it('counts requests to unsupported endpoints, and queries for the tasks they started, as out of scope', async () => {
+  it('counts requests to unsupported endpoints as out of scope', async () => {
     const resize = { method: 'PUT', path: '/api2/json/nodes/pve1/qemu/102/resize' };
     const plan = createPlan([
       { request: resize, data: recordedUpid(1) },
@@ -250,7 +250,7 @@ describe('replaySeries', () => {
     expect(results.map((result) => result.outcome)).toEqual(['outside', 'outside', 'different']);
   });
 
-  it('runs setup steps before or after the specified request and continues if a step fails', async () => {
+  it('runs each setup step at its specified position in the replay', async () => {
     const warnings: string[] = [];
     const plan = createPlan(
       [
@@ -271,7 +271,7 @@ describe('replaySeries', () => {
     expect(warnings).toHaveLength(1);
   });
 
-  it('remaps UPIDs and VMIDs if a different concurrent request wins a race in the replay than in the recording', async () => {
+  it('remaps IDs if a race ends differently than it did in the recording', async () => {
     const plan = createPlan(
       [
         { request: clone(101), data: recordedUpid(1) },

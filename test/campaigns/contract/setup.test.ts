@@ -52,7 +52,7 @@ const guestsOf = (series: Series, setups: readonly Setup[]) =>
   );
 
 describe('parseSetups', () => {
-  it('parses setup steps and groups of concurrent requests, filling in default values', () => {
+  it('fills in default values for omitted fields', () => {
     const setup = parseOne(withSeries('{ start: [machine], after: { 3: [{ pause: 1.5 }, { kill: try }] } }'));
     expect(setup.series['known']?.after[3]).toEqual([{ pause: 1.5 }, { kill: 'try' }]);
     expect(setup.series['known']?.together).toEqual([]);
@@ -82,7 +82,7 @@ describe('parseSetups', () => {
 });
 
 describe('buildWorld', () => {
-  it('lets later setup layers add, replace and remove entries of the simulated cluster state', () => {
+  it('lets later setup layers override earlier layers', () => {
     const [cluster] = buildWorld(pickLayers(parseOne(text), ['machine', 'guests'])).clusters;
     expect(cluster?.users).toMatchObject([{ id: 'a@pve', comment: 'new' }]);
     expect(cluster?.guests).toMatchObject([{ vmid: 101 }]);
@@ -104,7 +104,7 @@ describe('buildWorld', () => {
 });
 
 describe('positionSteps', () => {
-  it('finds recorded requests by their position or note, and rejects unknown references', () => {
+  it('finds a recorded request by its position or note', () => {
     const series = createSeries('known', {});
     const steps = (existing: string) => {
       const setup = parseOne(withSeries(existing)).series['known'];
@@ -132,7 +132,7 @@ describe('SetupCatalog', () => {
   };
   const vmids = (series: ReturnType<typeof plan>) => series.world.clusters[0]?.guests.map(({ vmid }) => vmid);
 
-  it('lets a setup inherit state layers and addresses from other setups for the same Proxmox version', () => {
+  it('lets a setup inherit from other setups for the same Proxmox version', () => {
     const planned = plan('[machine, more]', existing);
     expect(vmids(planned)).toEqual([103]);
     expect(planned.addresses).toEqual({ '127.0.0.1': 'pve1' });
@@ -149,7 +149,7 @@ describe('SetupCatalog', () => {
 describe('planSeries', () => {
   const setup = parseOne(text);
 
-  it('generates a simulator setup with the required users and guests if a recording has no setup assigned', () => {
+  it('generates a simulator setup for a recording that has none', () => {
     const hub = { user: 'hub@pve', id: 't', secret: '489c1856-7db6-431e-bf20-86f883136f04' };
     const authorization = `PVEAPIToken=${hub.user}!${hub.id}=${hub.secret}`;
     const series = createSeries('other', { headers: { Authorization: authorization } });
@@ -181,7 +181,7 @@ describe('planSeries', () => {
     expect(cluster?.users.map((user) => user.id)).toEqual(['b@pve']);
   });
 
-  it('reuses existing simulator setup steps for a new recording if the steps refer to request labels in that recording', () => {
+  it('reuses the setup steps of a similar recording', () => {
     const similar = parseOne(withSeries('{ start: [machine], after: { try: [{ pause: 7 }] } }'));
     expect(planSeries(createSeries('other', {}), new SetupCatalog([similar])).steps.after.get(0)).toEqual([
       { pause: 7 },
@@ -190,7 +190,7 @@ describe('planSeries', () => {
     expect(planSeries(createSeries('other', {}), new SetupCatalog([unlike])).steps.after.size).toBe(0);
   });
 
-  it('infers the cluster nodes from the recorded requests if no simulator setup exists for the Proxmox version', () => {
+  it('infers the cluster nodes from the recording if its Proxmox version has no setup', () => {
     const series = createSeries('other', {}, '7.4-17');
     expect(guessSetup(series).addresses).toEqual({ '127.0.0.1': 'alpha' });
     expect(planSeries(series, new SetupCatalog([setup])).world.clusters).toMatchObject([

@@ -15,7 +15,7 @@ const upid = (pid: number, user = 'root@pam') =>
   `UPID:pve1:${pid.toString(16).toUpperCase().padStart(8, '0')}:00037FD3:6B035940:qmclone:9000:${user}:`;
 
 describe('Translation', () => {
-  it('maps generated values such as UPIDs and digests to their replayed values, but ignores names', () => {
+  it('maps recorded UPIDs and digests to their values in the replay', () => {
     const translation = new Translation();
     const digest = 'a'.repeat(40);
     translation.learn(

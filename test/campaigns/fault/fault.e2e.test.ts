@@ -9,7 +9,7 @@ import { runTwoServers } from './support/run-two-servers.ts';
 
 const nothing = { duplicates: 0, orphans: 0, lost: 0, foreignDeleted: 0 };
 
-test('replication completes and leaves no untracked clones despite a crash and a 20% response failure rate', async () => {
+test('replication completes despite a server crash and frequent request failures', async () => {
   const plan = await planRuns({ scenario: 'replication', runs: 330, seed: 11, share: 0.2 });
   const inProcess = plan.runs.filter(({ kind }) => kind === 'in-process');
   // Test every tenth kill point. `npm run fault` tests all of them.
@@ -39,7 +39,7 @@ test('two servers that share a database and a cluster create no duplicates', asy
   }
 }, 300_000);
 
-test('a cross-cluster link transfers each template exactly once despite server crashes and interrupted transfers', async () => {
+test('a cross-cluster link transfers each template exactly once despite server crashes', async () => {
   // `npm run fault -- --links` covers all kill points and transfer failures.
   const { runs } = await planLinks({ runs: 8, seed: 5, share: 0.2 });
   const reports: RunReport[] = [];
@@ -49,7 +49,7 @@ test('a cross-cluster link transfers each template exactly once despite server c
   expect(sumReports(reports)).toMatchObject({ converged: chosen.length, unreported: 0, ...nothing });
 }, 300_000);
 
-test('class VMs never get the wrong disk image if their base template is replaced just before cloning', async () => {
+test('class VMs never get the wrong disk image when their base template is replaced', async () => {
   const run = { kind: 'source', workload: 'classes', change: 'replace', when: 'before', seed: 1 } as const;
   expect(await executePlannedRun(run)).toMatchObject({ clean: true, violations: emptyViolations() });
 }, 300_000);

@@ -98,7 +98,7 @@ describe('hub class', { timeout: 60_000 }, () => {
     expect(await readStudents()).toHaveLength(3);
   });
 
-  it('asks a terminal user to confirm a reset by typing the class name or the VM name', async () => {
+  it('asks for confirmation of a reset when run in a terminal', async () => {
     const wrong = await onTerminal('class', 'reset', '1', '2', '--server', url)('Rust-3');
     expect(wrong).toContain('Type "Rust" to confirm: ');
     expect(wrong).toContain('The name you typed does not match the name in the prompt. Nothing was changed.');

@@ -56,7 +56,7 @@ afterAll(async () => {
 });
 
 describe('hub doctor', () => {
-  it('explains how to grant a missing privilege and reports a storage that does not support linked clones', async () => {
+  it('explains how to grant a missing privilege', async () => {
     const { code, stdout, stderr } = await hub('doctor');
     expect(code).toBe(1);
     expect(stderr).toBe('1 of the checks failed\n');

@@ -50,7 +50,7 @@ afterAll(async () => {
 
 const hub = (...args: string[]) => runHubInProcess(args, temp);
 
-test('`hub template resolve` returns the latest version by default, or the version promoted to the requested channel', async () => {
+test('`hub template resolve` returns the version that the requested channel points to', async () => {
   expect((await hub('scan')).code).toBe(0);
   const resolve = (name: string) => hub('template', 'resolve', name, '--node', 'pve1');
   expect(await resolve('debian')).toMatchObject({ code: 0, stdout: '9002\n' });

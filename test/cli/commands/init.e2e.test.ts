@@ -39,7 +39,7 @@ async function openCluster(version = '8.4.21') {
 }
 
 describe('in a terminal', () => {
-  test('`hub init` completes the first-time setup after the user corrects a wrong token and a missing privilege', async () => {
+  test('`hub init` lets the user correct mistakes during the first-time setup', async () => {
     const { field, folder, file, server } = await openCluster();
     const send = await logIn(field);
     const runPrintedCommands = async (screen: string) => {
@@ -122,7 +122,7 @@ describe('in a terminal', () => {
 });
 
 describe('in non-interactive mode', () => {
-  test('`hub init` writes a file that conforms to the JSON Schema referenced in its first line', async () => {
+  test('`hub init` writes a file that conforms to its JSON Schema', async () => {
     const { file, init } = await openCluster();
     expect((await init(['--yes'])).stdout).toMatch(
       /Plan: 2 replicas, 16\.0 GiB[^]*pve2\/local-lvm +16\.0 GiB/,
@@ -132,7 +132,7 @@ describe('in non-interactive mode', () => {
     expect(new Ajv({ allowUnionTypes: true }).validate(schema, parse(text))).toBe(true);
   });
 
-  test('`hub init` adds a cluster to an existing JSON file and restricts the file permissions', async () => {
+  test('`hub init` adds a cluster to an existing JSON file', async () => {
     const { folder, init } = await openCluster();
     const file = join(folder, 'clusters.json');
     const other = { id: 'other', host: '127.0.0.1:1', note: 'kept' };
@@ -156,7 +156,7 @@ describe('in non-interactive mode', () => {
     expect(readFileSync(file, 'utf8')).toBe(before);
   });
 
-  test('`hub init` omits the SDN.Use privilege from the commands that it suggests for Proxmox VE 7', async () => {
+  test('`hub init` does not suggest the SDN.Use privilege on Proxmox VE 7', async () => {
     const { init } = await openCluster('7.4.19');
     const { stdout } = await init(['--yes'], { PVE_TOKEN: '' });
     expect(stdout).toMatch(/Proxmox VE 7\.4[^]*pveum role add/);

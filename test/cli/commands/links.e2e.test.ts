@@ -32,7 +32,7 @@ afterAll(async () => {
 
 const hub = (...args: string[]) => runHubInProcess(args, { ...temp, clock });
 
-test('a template transferred over a cross-cluster link appears in the CLI, the GraphQL API and the REST API', async () => {
+test('a template that was transferred between clusters is visible in the CLI and APIs', async () => {
   const check = await hub('link', 'check');
   expect(check).toMatchObject({ code: 0, stderr: '' });
   expect(check.stdout).toMatch(/north → south[^]*\(south1\) is accessible/);

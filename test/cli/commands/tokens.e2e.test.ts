@@ -29,7 +29,7 @@ const withToken = (token: string, ...args: string[]) =>
 
 const tokenSchema = z.object({ databaseId: z.int(), token: z.string().regex(/^thub_\d+_[\da-f]{64}$/) });
 
-it('a server without tokens warns that authentication is disabled and explains how to enable it', async () => {
+it('a server without tokens warns that authentication is disabled', async () => {
   await server.waitFor(/Authentication is disabled.*hub token create <name> --role admin/);
 });
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { findFieldErrors } from '../../../src/dashboard/actions/fields.tsx';
 
-it('an error is assigned to a form field if the field name matches whole segments of the error path', () => {
+it('an error is shown on the form field that matches its path', () => {
   const all = [
     { field: ['input', 'policy', 'templates', 'include', 'vmids', '1'], message: 'no VMID' },
     { field: ['input', 'policy', 'templates', 'exclude', 'vmids', '0'], message: 'no VMID there' },

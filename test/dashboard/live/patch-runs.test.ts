@@ -22,7 +22,7 @@ test('patchActiveRuns updates, adds and removes cached runs without a refetch', 
   ]);
 });
 
-test('patchActiveRuns requests a refetch of waiting runs when a cluster is updated or another run changes status', () => {
+test('patchActiveRuns requests a refetch of waiting runs when a cluster is updated', () => {
   const cached = [createRun(), waiting];
   const resumes = createActivity({ runs: [createRun({ percent: 50 })] });
   expect(patchActiveRuns(cached, resumes)).toHaveLength(2);

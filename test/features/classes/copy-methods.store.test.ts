@@ -89,7 +89,7 @@ describe('the default replication policy', () => {
 });
 
 describe('deployClass', () => {
-  it('creates containers from a container template, and deleting the class removes them', async () => {
+  it('creates containers from a container template', async () => {
     classroom = await openClassroom({ storage: 'thin', nodes: 2 });
     const disks = [{ key: 'rootfs', storage: 'thin', size: 2 ** 30, data: 2 ** 27, format: 'raw' as const }];
     const guest = { vmid: 9200, type: 'lxc' as const, node: 'pve1', name: 'ct', template: true, disks };

@@ -63,7 +63,7 @@ describe('class request validation', () => {
     ).toBe(code);
   });
 
-  it('rejects an unknown pool, storage or node and a VMID range that is too small', async () => {
+  it('rejects invalid placement settings, such as an unknown node', async () => {
     classroom = await openClassroom({ nodes: 2 });
     const cases = [
       [{ pool: 'no-pool' }, 'POOL_NOT_FOUND'],
@@ -81,7 +81,7 @@ describe('class request validation', () => {
     expect(classroom.simulator.state().clusters[0]?.counts.clones).toBe(0);
   });
 
-  it('rejects a class if its VMID range overlaps that of another class or its source is the base template of a class', async () => {
+  it('rejects a VMID range that overlaps the range of another class', async () => {
     classroom = await openClassroom({ nodes: 1 });
     const { id } = await create({ vmids: { first: 500, last: 520 } });
     expect(await captureRejection(create({ vmids: { first: 510, last: 530 } }))).toBe('VMID_RANGE_TAKEN');

@@ -60,7 +60,7 @@ it.each([
   },
 );
 
-it('the class planner loads the base templates on known nodes and marks those created by Template Hub as managed', async () => {
+it('the class planner marks base templates as managed if Template Hub created them', async () => {
   const bases = await readBases(store.prisma, { id: createdClassId, clusterId });
   expect(bases.map(({ vmid }) => vmid)).toEqual([103]);
   expect(await findManagedBaseVmids(store.prisma, createdClassId)).toEqual(new Set());
@@ -83,7 +83,7 @@ describe('the class source loader', () => {
       return { status: 200, reason: 'OK', body: JSON.stringify({ data }) };
     }).client;
 
-  it('reads the configuration of the original template and finds its up-to-date replicas', async () => {
+  it('finds the up-to-date replicas of the original template', async () => {
     const read = () => readSource(store.prisma, connect(config), { clusterId, vmid: 100 });
     const { generation } = await read();
     const current = { where: { vmid: { in: [106, 108] } }, data: { sourceGeneration: generation } };
@@ -129,7 +129,7 @@ describe('the class source loader', () => {
     });
   });
 
-  it('reports an unknown template generation when it falls back to a base template because the original was deleted', async () => {
+  it('can read a base template in place of a deleted original', async () => {
     const [base] = await readBases(store.prisma, { id: createdClassId, clusterId });
     if (!base) throw new Error('expected a class base');
     const mixed = { digest: 'd', scsi0: 'thin:base-1-disk-0', scsi1: 'thin:vm-1-disk-1' };

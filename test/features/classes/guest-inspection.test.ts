@@ -5,7 +5,7 @@ import { connectToStudent } from './support/connect-to-student.ts';
 
 const target = { vmid: 200, classId: 5 };
 
-it('inspectClassGuest returns UNSEEN for an unreadable guest, and adds a FORBIDDEN blocker if access was denied', async () => {
+it('inspectClassGuest returns UNSEEN for a guest that cannot be read', async () => {
   const inspect = (status: number) =>
     inspectClassGuest(createTestClient(async () => ({ status, reason: 'no', body: '' })).client, target);
   expect(await inspect(595)).toEqual({ status: 'UNSEEN' });

@@ -68,7 +68,7 @@ async function addStep(runId: number, more: object = {}): Promise<void> {
 
 const readLeftovers = () => store.prisma.leftoverGuest.findMany({ orderBy: { vmid: 'asc' } });
 
-it('toPendingRemoval converts a class VM to a removal record, using the VMID as the name if the VM has no name', async () => {
+it('toPendingRemoval converts a class VM to a removal record', async () => {
   await addMachine({ node: null, baseVmid: 100 });
   const [machine] = await store.prisma.classMachine.findMany();
   if (!machine) throw new TypeError('expected a class VM');
@@ -91,7 +91,7 @@ describe('removal failure tracking', () => {
     ['CLASS_DELETE', { kind: 'CLASS_STUDENT' }, 0, 1],
     ['CLASS_DELETE', { classId: null }, 0, 1],
   ])(
-    'processes a %s run with the step %j, leaving %i guests pending removal and %i class VM records',
+    'queues a VM for removal only after a failed class deletion (run: %s, step: %j)',
     async (kind, step, pending, machines) => {
       await addMachine();
       const run = await addRun(kind);
@@ -107,7 +107,7 @@ describe('removal failure tracking', () => {
     ['CLASS_RESET', 1, 0],
     ['CLASS_RESET', 0, 1],
   ])(
-    'handles a %s run that failed to remove a base template with %i linked clones by marking %i guests as pending removal',
+    'decides whether to retry removing a base template (run: %s, linked clones: %i)',
     async (kind, machines, pending) => {
       if (machines > 0) await addMachine({ vmid: 201, baseVmid: 200 });
       const run = await addRun(kind);
@@ -131,7 +131,7 @@ describe('removal failure tracking', () => {
     expect(await readLeftovers()).toMatchObject([{ reasonCode: null, reason: null }]);
   });
 
-  it('updates the stored reason when a removal fails again, or deletes the record if the guest is unmanaged', async () => {
+  it('updates the stored reason when a removal fails again', async () => {
     const guest = {
       clusterId,
       vmid: 200,
@@ -172,7 +172,7 @@ describe('findCandidates', () => {
     return found.map(({ vmid }) => vmid);
   };
 
-  it('includes guests in the VMID range of a class or in the same block of 100 VMIDs as a class base template', async () => {
+  it('includes guests whose VMIDs may belong to a class', async () => {
     const vmids = [499, 500, 599, 600, 699, 700, 799, 800, 850];
     expect(await find(...vmids.map((vmid) => guest(vmid)))).toEqual([500, 599, 700, 799]);
   });

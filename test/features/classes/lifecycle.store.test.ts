@@ -52,7 +52,7 @@ async function readState({ id }: ClassRow): Promise<string> {
 }
 
 describe('two classes with the same original and similar names', () => {
-  it('are independent, so deleting one class affects neither the other class nor the original', async () => {
+  it('can be deleted independently', async () => {
     const before = readRecords();
     const firstClass = await open('Linux', 4);
     const vmids = new Set(readRecords().guests.map(({ vmid }) => vmid));
@@ -84,7 +84,7 @@ describe('two classes with the same original and similar names', () => {
 });
 
 describe('class deployment', () => {
-  it("creates VMs that have the class's lineage marker and an initial snapshot, and that do not start at boot", async () => {
+  it('creates VMs that have the lineage marker of the class', async () => {
     const found = await open('Linux', 3);
     const machines = classroom
       .guests()
@@ -130,7 +130,7 @@ describe('class deployment', () => {
 });
 
 describe('resetStudent', () => {
-  it('replaces a running student VM with a new linked clone and leaves the other student VMs unchanged', async () => {
+  it("replaces only the selected student's VM with a new linked clone", async () => {
     const found = await open('Linux', 3);
     const [first, second] = await listStudents(found);
     await classroom.simulator.control({ do: 'set-guest', vmid: first?.vmid ?? 0, running: true });
@@ -174,7 +174,7 @@ describe('resetStudent', () => {
     expect(await readState(found)).toBe('READY');
   });
 
-  it('creates a new base template and removes the old base template once no linked clones depend on it', async () => {
+  it('removes an outdated base template once no linked clones depend on it', async () => {
     const found = await open('Linux', 2);
     const nodes = new Set((await listStudents(found)).map(({ node }) => node));
     const uuid = 'uuid=00000000-0000-4000-8000-ffffffffffff';
@@ -237,7 +237,7 @@ describe('a class whose original was deleted', () => {
 });
 
 describe('deleteClass', () => {
-  it('keeps manually attached guests and any base template that has unmanaged linked clones', async () => {
+  it('keeps guests that were attached manually', async () => {
     const found = await open('Linux', 3);
     const attached = await classroom.drive(
       classroom.classes.attachMachine({ classId: found.id, vmid: unmanagedVmid, assignedTo: 'eve' }),

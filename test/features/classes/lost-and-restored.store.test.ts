@@ -76,7 +76,7 @@ describe('the VMID of a destroyed student VM', () => {
     expect(classroom.guests().map(({ vmid }) => vmid)).toEqual([original, unmanagedVmid]);
   });
 
-  it("is assigned to the student identified by the guest's lineage marker if two student records contain that VMID", async () => {
+  it('is assigned according to the lineage marker if two students have that VMID', async () => {
     const [lost, second] = [await findVmid(1), await findVmid(2)];
     await destroy(lost);
     // Earlier versions could leave two rows with the same VMID.
@@ -160,7 +160,7 @@ describe('attaching a guest', () => {
     expect(guestExists(old)).toBe(true);
   });
 
-  it('is unnecessary for a protected VM, because class deletion already keeps the VM and its base template', async () => {
+  it('is not required to keep a protected VM when its class is deleted', async () => {
     const old = await deleteProtected();
     const { plan } = await classroom.drive(
       classroom.classes.deleteClass({ classId, dryRun: true, trigger: 'MUTATION' }),
@@ -181,7 +181,7 @@ describe('attaching a guest', () => {
     });
   });
 
-  it('prevents the guest from being removed when an earlier failed removal is retried', async () => {
+  it('protects the guest when a failed removal is retried', async () => {
     const old = await deleteProtected();
     const failed = await classroom.store.prisma.replicationStep.findFirstOrThrow({
       where: { kind: 'REMOVE', phase: 'FAILED', vmid: old },
@@ -205,7 +205,7 @@ describe('attaching a guest', () => {
     await expect(attach(old)).rejects.toMatchObject({ code: 'CLASS_BUSY', field: ['vmid'] });
   });
 
-  it('as a student VM results in exactly one replacement VM if the guest is destroyed before the next deployment', async () => {
+  it('as a student VM yields exactly one replacement if the guest is later destroyed', async () => {
     await attach(unmanagedVmid);
     await destroy(unmanagedVmid);
     await classroom.finish(classroom.classes.addStudents({ classId, count: 1, trigger: 'MUTATION' }));
@@ -217,7 +217,7 @@ describe('attaching a guest', () => {
     expect(await students()).toEqual(five);
   });
 
-  it('as the teacher VM results in exactly one replacement VM if the guest is destroyed before the next deployment', async () => {
+  it('as the teacher VM yields exactly one replacement if the guest is later destroyed', async () => {
     await classroom.drive(classroom.classes.attachMachine({ classId, vmid: unmanagedVmid, role: 'TEACHER' }));
     await destroy(unmanagedVmid);
     const { settings } = await classroom.store.prisma.class.findUniqueOrThrow({ where: { id: classId } });

@@ -70,7 +70,7 @@ async function openClass({ type, key, storage, config }: (typeof sources)[number
 
 describe('a reset', () => {
   it.each(sources)(
-    'keeps the VMID, MAC and permissions of a $type guest on $storage whose notes were edited',
+    'preserves the identity of a $type guest on $storage',
     async (source) => {
       const { simulator, vmid, identify, find, reset } = await openClass(source);
       const before = [1, 2].map(identify);
@@ -106,7 +106,7 @@ describe('a reset', () => {
     expect(identify(1)).toEqual(before);
   });
 
-  it('is completed under a new VMID, with a warning, if another guest has taken the old VMID', async () => {
+  it('uses a new VMID if another guest has taken the old VMID', async () => {
     const { simulator, identify, reset, listWarnings, vmid } = await openClass();
     const { net0 } = identify(1);
     await simulator.control({ do: 'fault-on', fault: { kind: 'vmid-taken', times: 1 } });
@@ -155,7 +155,7 @@ describe('a deployment', () => {
     expect([2, 3, 4].map((number) => find(number)?.vmid)).toEqual([vmid + 2, vmid + 3, vmid + 4]);
   });
 
-  it("checks the privileges, then grants access to the roster's users and warns about unknown users", async () => {
+  it('grants access to the Proxmox users in the roster', async () => {
     const { simulator, store, vmid, deploy, identify, listWarnings, restrict } = await openClass();
     for (const [index, proxmoxUser] of ['nobody@pve', 'anna@pve'].entries()) {
       await simulator.control({ do: 'remove-guest', vmid: vmid + index });

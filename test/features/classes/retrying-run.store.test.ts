@@ -27,7 +27,7 @@ const noStart = {
 } as const;
 
 describe('a run that keeps retrying a step', () => {
-  it('lets the deployment of another class proceed and resumes after that deployment', async () => {
+  it('does not block the deployment of another class', async () => {
     classroom = await openClassroom({ nodes: 1 });
     await classroom.simulator.control({ do: 'fault-on', fault: noStart });
     const retrying = await deploy('Stubborn', { start: true });

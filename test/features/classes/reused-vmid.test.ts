@@ -6,7 +6,7 @@ test.each([
   ['a rebuild of the original', {}, 2],
   ['an unrelated template', { name: 'windows' }, 1],
 ])(
-  'a class base template is refreshed only if the original was rebuilt (the source VMID now belongs to %s)',
+  'a base template is refreshed only from a rebuilt original (source: %s)',
   async (_title, change, basesCreated) => {
     const classroom = await openClassroom({ nodes: 1 });
     onTestFinished(() => classroom.close());

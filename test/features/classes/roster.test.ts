@@ -31,7 +31,7 @@ test.each(['', 'Name,User\n'])('the roster parser rejects the empty roster %j', 
   expect(() => parseRoster(text)).toThrow(/empty/);
 });
 
-test("a guest's IP address is listed only if it is valid and reachable from outside the guest", () => {
+test('only externally reachable IP addresses are listed for a guest', () => {
   const addresses = ['127.0.0.1', 'fe80::1', '=1+1', '2001:db8::1', '192.0.2.7'];
   expect(
     chooseAddress([

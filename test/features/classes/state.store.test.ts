@@ -68,7 +68,7 @@ describe('the state of an active class', () => {
     expect(await computeState()).toBe(state);
   });
 
-  it('is DEGRADED while a guest is pending removal, and is not computed while a run is in progress', async () => {
+  it('is DEGRADED while a guest is pending removal', async () => {
     await addLeftover();
     expect(await computeState()).toBe('DEGRADED');
     await addRun('CLASS_DEPLOY', 'RUNNING');
@@ -89,7 +89,7 @@ describe('the state of a class after deletion', () => {
     expect(await computeState()).toBe(state);
   });
 
-  it('stays DELETED after later runs unless a guest is pending removal, in which case it is DEGRADED', async () => {
+  it('stays DELETED unless a guest is pending removal', async () => {
     await store.prisma.class.update({ where: { id: classId }, data: { state: 'DELETED' } });
     await addRun('CLASS_DEPLOY');
     expect(await computeState()).toBe('DELETED');

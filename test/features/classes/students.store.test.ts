@@ -46,7 +46,7 @@ describe('a roster', () => {
     ['too few VMs', 'Anna\nBen', { students: 1 }, 'students'],
     ['two sources', 'Anna', { source: 'debian@stable' }, 'source'],
   ])(
-    'is rejected, and no class is created, if the request specifies %s',
+    'is rejected if the request specifies %s',
     async (_title, roster, change, field) => {
       await expect(create(roster, { name: 'invalid', ...change })).rejects.toMatchObject({
         code: 'INVALID_INPUT',
@@ -61,7 +61,7 @@ describe('a roster', () => {
     expect((await students(classId)).map(({ name }) => name)).toEqual(['go-Zoe', 'go-Zoe-2', 'go-3']);
   });
 
-  it("excludes a removed student from deployments and does not reuse that student's number or VMID", async () => {
+  it('does not reuse the number or VMID of a removed student', async () => {
     const { classId, second } = await deploy('Anna\nBen');
     await room.finish(room.classes.removeStudents({ classId, trigger, numbers: [2] }));
     const add = () =>
@@ -87,7 +87,7 @@ describe('a roster', () => {
     expect(await readClassFailures(room.store.prisma, classId)).toEqual([]);
   });
 
-  it('still allows VMs to be reset and repaired after the class and a student are renamed', async () => {
+  it('still allows VM resets after a student is renamed', async () => {
     const { classId, second } = await deploy('Anna\nBen');
     await room.drive(room.classes.updateClass({ classId, name: 'rust' }));
     await room.drive(room.classes.updateStudent({ classId, number: 2, name: 'Benno' }));
@@ -175,7 +175,7 @@ describe('power actions', () => {
     expect(await power({ classId, action: 'START' })).toEqual(['FAILED', 'DONE']);
   });
 
-  it('do not affect a manually attached guest or a guest that reuses a VMID, and neither do permission changes', async () => {
+  it('do not affect unmanaged guests', async () => {
     const { classId, first } = await deploy('Anna');
     await room.drive(room.classes.attachMachine({ classId, vmid: unmanagedVmid }));
     await room.simulator.control({ do: 'remove-guest', vmid: first });
@@ -204,7 +204,7 @@ describe('a guest outside the class', () => {
     await room.drive(room.classes.registerClassTemplate(input));
   }
 
-  it('is not started with the class even if it has the VMID and name of a student VM', async () => {
+  it('is not started even if its VMID and name match a student VM', async () => {
     const { id: classId } = await create('Anna', { teacherMachine: true });
     await room.finish(room.classes.deployClass({ classId, trigger }));
     for (const { role, vmid } of await students(classId)) {

@@ -72,7 +72,7 @@ describe('a scan that finds an untracked guest with a lineage marker', () => {
     expect(await changes(lab)).toMatchObject([{ vmid, detail: expect.stringContaining('adopted') }]);
   });
 
-  it('leaves the guest for a later scan to report if the limit on guest inspections has been reached', async () => {
+  it('defers the guest to a later scan once the inspection limit is reached', async () => {
     const { lab, classId } = await openClass();
     const vmid = 10_070;
     for (let unmarked = vmid - 60; unmarked < vmid; unmarked += 1)
@@ -115,7 +115,7 @@ describe('a scan that finds an untracked guest with a lineage marker', () => {
 });
 
 describe('decideUntrackedGuestAction', () => {
-  it('reports guests of unknown origin without changing them, and adopts only complete VMs of active classes', () => {
+  it('adopts only complete VMs of active classes', () => {
     const guest: fc.Arbitrary<UntrackedGuest> = fc.record({
       marker: fc.constant({ kind: 'student', vmid: 10_001, source: 10_000, generation: '0', token: 't' }),
       step: fc.option(

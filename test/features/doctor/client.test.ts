@@ -9,7 +9,7 @@ import { startSimulator } from '../../../src/simulator/simulator.ts';
 import { startTcpProxy } from '../../campaigns/fault/multi-server/tcp-proxy.ts';
 import { buildWorld, password, user } from '../replication/support/small-world.ts';
 
-it('doctor reports an error for a duplicate cluster entry and suggests merging the two entries', async () => {
+it('doctor reports an error for a duplicate cluster entry', async () => {
   const { addresses, close } = await startSimulator({ world: buildWorld({ nodes: 1 }) });
   const proxy = await startTcpProxy(addresses[0]?.port ?? 0);
   const tools = { clock: systemClock, random: Math.random };

@@ -135,16 +135,16 @@ const grantToken = (path: string, role: string): Acl => grant(path, role, { id: 
 
 describe('running the commands that doctor suggests', () => {
   it.each<[string, Acl[], Partial<Cluster>?]>([
-    ['if neither the token nor its user has privileges', []],
-    ['if only the user has the role', [grant('/', 'TemplateHub')]],
-    ['if only the token has the role', [grantToken('/', 'TemplateHub')]],
-    ['if the token has no privileges and its user is an administrator', [grant('/', 'Administrator')]],
+    ['neither the token nor its user has privileges', []],
+    ['only the user has the role', [grant('/', 'TemplateHub')]],
+    ['only the token has the role', [grantToken('/', 'TemplateHub')]],
+    ['the token has no privileges and its user is an administrator', [grant('/', 'Administrator')]],
     [
-      'if the token is an auditor and its user is in an administrator group',
+      'the token is an auditor and its user is in an administrator group',
       [grant('/', 'Administrator', { id: 'admins', type: 'group' }), grantToken('/', 'PVEAuditor')],
     ],
     [
-      'if separate roles per path leave one privilege missing',
+      'separate roles per path leave one privilege missing',
       [
         grant('/', 'PVEAuditor'),
         grantToken('/', 'PVEAuditor'),
@@ -155,37 +155,37 @@ describe('running the commands that doctor suggests', () => {
       ],
     ],
     [
-      'if the role does not propagate',
+      'the role does not propagate',
       [grant('/', 'TemplateHub', { propagate: false }), grantToken('/', 'TemplateHub')],
     ],
     [
-      'if another account uses a different role with the same name',
+      'another account uses a different role with the same name',
       [grant('/', 'TemplateHub', { id: 'john@pve' })],
       { roles: [{ id: 'TemplateHub', privileges: ['VM.Console', 'VM.Audit'] }] },
     ],
     [
-      'if the role was created for an older version',
+      'the role was created for an older version',
       [grant('/', 'TemplateHub'), grantToken('/', 'TemplateHub')],
       { roles: [{ id: 'TemplateHub', privileges: ['VM.Audit', 'VM.Clone', 'Sys.Audit'] }] },
     ],
     [
-      'if the account has privileges on a pool only',
+      'the account has privileges on a pool only',
       [grant('/pool/hub', 'TemplateHub'), grantToken('/pool/hub', 'TemplateHub')],
     ],
-  ])('grants the missing privileges and revokes none %s', async (_title, acl, changes = {}) => {
+  ])('grants the missing privileges if %s', async (_title, acl, changes = {}) => {
     const lab = new Lab(buildCluster({ roles: [readmeRole], acl, ...changes }));
     expect(await listFailed(lab)).not.toEqual([]);
     expect(await followAll(lab)).toEqual([]);
   });
 
-  it('grants the missing privileges and revokes none if the policy creates replicas in a pool', async () => {
+  it('grants the missing privileges if the policy creates replicas in a pool', async () => {
     const acl = [grant('/pool/hub', 'PVEAuditor'), grantToken('/pool/hub', 'PVEAuditor')];
     const lab = new Lab(buildCluster({ roles: [readmeRole], acl }));
     expect(await followAll(lab, { pool: 'hub' })).toEqual([]);
   });
 
   it(
-    'grants the missing privileges and revokes none for arbitrary ACL entries',
+    'grants the missing privileges for randomly generated ACLs',
     { timeout: 180_000 },
     async () => {
       const roles = [

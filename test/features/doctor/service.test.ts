@@ -25,7 +25,7 @@ afterEach(async () => {
   rmSync(folder, { recursive: true });
 });
 
-test('doctor shows each concurrent caller only the links to clusters that the caller may access', async () => {
+test('doctor shows only links to clusters that the caller may access', async () => {
   const north = { id: 'north', name: 'north', host: '127.0.0.1', port: 1, user: 'root@pam' };
   const diagnosis = { errorCode: null, errorMessage: null, lines: [] };
   const doctor = createDoctor({

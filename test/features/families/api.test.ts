@@ -57,7 +57,7 @@ test('a saveFamily dry run lists the matching templates without saving the famil
   expect(wrong.data).toEqual({ saveFamily: { members: null, userErrors } });
 });
 
-test('the API lists the versions of a family, with "latest" pointing to the newest fully replicated version', async () => {
+test('the API reports the newest fully replicated version of a family as "latest"', async () => {
   await hub.query(saveDocument, { input: { rules } });
   const { data } = await hub.query(
     '{ family(name: "alpine") { managedByConfig warnings channels { name version } versions { name state originals { vmid } } moves { channel actor toVersion } } }',
@@ -102,7 +102,7 @@ test('resolveTemplate fails if neither a cluster nor a node is specified', async
   expect((await get('alpine/channels/latest')).status).toBe(400);
 });
 
-test('the REST endpoint for a channel returns the current template as JSON or a plain VMID after promotions and revocations', async () => {
+test("the REST endpoint for a channel returns the channel's current template", async () => {
   const stable = 'alpine/channels/stable?node=pve2';
   expect(await get(stable)).toMatchObject({
     status: 404,

@@ -40,7 +40,7 @@ test.each([
   ],
   ['a pattern that RE2 rejects', { pattern: 'template-(?<version>.{1,2000})' }, 'RE2'],
 ])(
-  'a stored family that has %s gets a warning, and none of its versions are retired',
+  'no versions are retired from a stored family that has %s',
   async (_title, version, reported) => {
     const { lab, run, prisma } = await openWithRetiredVersion();
     await prisma.family.updateMany({ data: { spec: JSON.stringify({ ...family, version }) } });
@@ -55,7 +55,7 @@ test.each([
   },
 );
 
-test('the replica of a retired original is kept if the original is renamed so that its version is invalid', async () => {
+test('a replica is kept if its retired original is renamed to an invalid version', async () => {
   const { lab, run, prisma } = await openWithRetiredVersion();
   await lab.drive(
     lab.simulator.control({ do: 'set-guest', vmid: 9000, config: { name: 'template-docker' } }),

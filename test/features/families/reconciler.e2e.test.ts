@@ -173,7 +173,7 @@ describe.each(['sqlite', 'postgresql'])('family reconciliation on %s', (provider
     expect(await list()).toEqual([]);
   });
 
-  it('moves channels on promotion and rollback, but never points a channel to a revoked version', async () => {
+  it('never points a channel to a revoked version', async () => {
     for (const version of [1, 2, 3]) {
       await addTemplate(version * 100, `ubuntu-${version}`);
       await addReplica(version * 100 + 1, version * 100);

@@ -17,7 +17,7 @@ beforeEach(async () => {
 });
 afterEach(() => remove());
 
-test('families need reconciliation after a template is added, but not after a scan that finds no changes', async () => {
+test('families need reconciliation after a template is added', async () => {
   expect(await isStale()).toBe(false);
   await store.prisma.cluster.update({ where: { id: 'lab' }, data: { lastScanAt: new Date() } });
   expect(await isStale()).toBe(false);

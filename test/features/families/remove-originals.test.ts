@@ -70,7 +70,7 @@ async function plan() {
   };
 }
 
-test('retired originals are removed after the grace period unless they are protected or in use', async () => {
+test('unused originals of a retired version are removed after the grace period', async () => {
   const removeAfter = savedAt + 7 * day;
   await runReplication();
   const { keep, remove } = await plan();

@@ -29,6 +29,6 @@ it.each([
   expect(createVersionReader(pattern)('aa')).toBeUndefined();
 });
 
-it('version matching does not hang on a pattern that causes catastrophic backtracking in other regex engines', () => {
+it('version matching does not hang on a pattern prone to catastrophic backtracking', () => {
   expect(createVersionReader(`${'.?'.repeat(60)}(?<version>!)`)('a'.repeat(28))).toBeUndefined();
 });

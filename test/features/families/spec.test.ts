@@ -4,7 +4,7 @@ import { familySchema } from '../../../src/features/families/spec.ts';
 const version = { pattern: 'ubuntu-(?<version>.+)' };
 
 it.each([{ names: ['ubuntu-*'] }, { tags: ['base'] }, { pools: ['golden'] }, { vmids: [100] }])(
-  'the family selector %j is valid, but a selector that lists only clusters is rejected',
+  'the family selector %j is valid',
   (by) => {
     const parse = (originals: object) => familySchema.safeParse({ name: 'ubuntu', version, originals });
     expect(parse({ ...by, clusters: ['lab'] }).success).toBe(true);

@@ -83,7 +83,7 @@ describe.each(['import', 'scan'] as const)('a legacy import combined with a scan
     });
   });
 
-  it('assigns a base template to its imported class even if another class already has the legacy class ID', async () => {
+  it('assigns a base template to the correct class despite a class ID conflict', async () => {
     cluster.guests = [fakeTemplate(101, 'pve2', { name: 'python-basetemplate' })];
     const { id } = await fixture.store.prisma.class.create({ data: { name: 'Rust' } });
     await work(`INSERT INTO classes VALUES (${id}, 'Python', '2025-11-20');

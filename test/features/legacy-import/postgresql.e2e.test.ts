@@ -16,7 +16,7 @@ afterAll(async () => {
   await server?.stop();
 });
 
-it('the legacy importer writes the same rows to PostgreSQL as to SQLite and advances the ID sequences', async () => {
+it('the legacy importer writes the same rows to PostgreSQL as to SQLite', async () => {
   const fixture = await createImportFixture();
   const report = await runImport(fixture.store, findSample('lab_portal'));
   expect(await runImport(store, findSample('lab_portal'))).toEqual(report);

@@ -143,7 +143,7 @@ describe('importing lab_portal.db', () => {
     ]);
   });
 
-  it('does not assign an ID to a new row if a dangling reference still points to that ID', async () => {
+  it('does not reuse an ID that a dangling reference points to', async () => {
     await runImport(fixture.store, findSample('lab_portal'));
     const created = await fixture.store.prisma.class.create({ data: { name: 'New' } });
     expect(created.id).toBe(4);
@@ -152,7 +152,7 @@ describe('importing lab_portal.db', () => {
     expect(template.id).toBe(999);
   });
 
-  it('succeeds without configured clusters, and a later import assigns the templates to their clusters', async () => {
+  it('succeeds even if no clusters are configured', async () => {
     const first = await runImport(fixture.store, findSample('lab_portal'), { clusters: [] });
     expect(first.repaired.map((note) => note.reason)).toContainEqual(
       expect.stringMatching(/rows refer to 10\.220\.12\.6, which matches no configured cluster/),

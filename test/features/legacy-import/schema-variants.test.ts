@@ -32,7 +32,7 @@ const firstMigration = `
   ALTER TABLE templates ADD COLUMN last_verified_at TIMESTAMP;`;
 
 describe('importing the earliest legacy schema after its first migration', () => {
-  it('merges duplicate rows, keeping the latest verification time and remapping references', async () => {
+  it('merges duplicate rows', async () => {
     const file = createFile(`${beforeTracking} ${firstMigration}
       INSERT INTO templates (id, name, proxmox_vmid, cluster_ip, node, cluster_name, is_replica, original_template_id,
         created_at, last_verified_at) VALUES
@@ -66,7 +66,7 @@ describe('importing the earliest legacy schema after its first migration', () =>
     expect((await runImport(fixture.store, file)).created.templates).toBe(0);
   });
 
-  it('keeps rows that have no node separate and does not duplicate them on a second import', async () => {
+  it('does not merge rows that have no node', async () => {
     const file = createFile(`${beforeTracking} ${firstMigration}
       INSERT INTO templates (id, name, proxmox_vmid, cluster_ip, node) VALUES
         (1, 'win', 112, '10.220.15.249', NULL), (2, 'win', 112, '10.220.15.249', NULL), (5, 'win', 112, NULL, 'pve1');`);
@@ -153,7 +153,7 @@ describe('importing the latest legacy schema with a populated clusters table', (
       (4, NULL, 300, 'loose', 'pve1', NULL, 'available', 0, 0, NULL, NULL),
       (5, 9, 301, 'lost', 'pve1', NULL, 'available', 0, 0, NULL, NULL);`;
 
-  it('omits cluster passwords and matches clusters by both configured and legacy hosts', async () => {
+  it('does not import cluster passwords', async () => {
     const report = await runImport(fixture.store, createFile(head));
     const { clusters, templates } = await dumpStore(fixture.store);
     expect(clusters.map(({ id, host, port }) => [id, host, port])).toEqual([
@@ -216,7 +216,7 @@ describe('importing the latest legacy schema with a populated clusters table', (
     ]);
   });
 
-  it('assigns a new ID to a class whose legacy ID is taken and updates its VMs to use the new ID', async () => {
+  it('assigns a new ID to a class whose legacy ID is taken', async () => {
     await fixture.store.prisma.class.create({ data: { id: 4, name: 'Ours', joinToken: 'rust-250' } });
     const file = createFile(head);
     const report = await runImport(fixture.store, file);
@@ -255,7 +255,7 @@ it('ignores an uncommitted transaction left by a crashed legacy application', as
   expect(await fixture.store.prisma.template.count({ where: { name: 'half written' } })).toBe(0);
 });
 
-it("the importer stores a cluster's primary host for templates that refer to one of its alternative hosts", async () => {
+it("the importer replaces a cluster's alternative host with its primary host", async () => {
   const clusters = [
     {
       id: 'lab',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { listGuests, northToSouth, openSites, pick } from './support/two-sites.ts';
 
-test('a rebuilt original is transferred to the linked cluster again, replacing the old copies on every node', async () => {
+test('a rebuilt original template replaces its old copies on the linked cluster', async () => {
   const open = await openSites({
     policy: { mode: 'ALL_NODES' },
     links: [northToSouth({ templates: pick('debian-12') })],

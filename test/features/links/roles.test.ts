@@ -43,7 +43,7 @@ async function buildWorld(
   };
 }
 
-test('the documented roles allow a transfer, and any missing link privilege is reported before cloning', async () => {
+test('the documented roles are sufficient for a cross-cluster transfer', async () => {
   const linkPrivileges = await readRole('docs/guides/cross-cluster-replication.md', 'TemplateHubLink');
   const hubPrivileges = await readRole('README.md', 'TemplateHub');
   expect(linkPrivileges.length).toBeGreaterThan(10);

@@ -33,7 +33,7 @@ function timeIn({ clock }: Laboratory, hours: number): string {
   return new Date(clock.now() + hours * hour).toISOString().slice(11, 16);
 }
 
-test('a link schedule starts one run per scheduled time but does not delay manual requests', async () => {
+test('a link starts one run at each scheduled time', async () => {
   // Polling at the default interval for seven simulated hours would dominate the run time.
   const intervals = { pollMs: 120_000 };
   const open = await openSites({ links: [northToSouth({ templates: pick('debian-12') })], intervals });
@@ -64,7 +64,7 @@ test('a link schedule starts one run per scheduled time but does not delay manua
 
 const weekly = northToSouth({ templates: pick('debian-12'), schedule: '0 3 * * 0', timezone: 'UTC' });
 
-test('a scheduled transfer is not lost if the server crashes while recording that the schedule was triggered', async () => {
+test('a scheduled transfer is not lost if the server crashes while triggering it', async () => {
   const trial = await openSites({ links: [weekly] });
   laboratory = trial;
   const first = trial.boot();

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { northToSouth, openSites, pick } from './support/two-sites.ts';
 
-test('a guest left behind by a failed transfer is reported, but a new guest that reuses its VMID is not', async () => {
+test('a guest left behind by a failed transfer is reported', async () => {
   const open = await openSites({ links: [northToSouth({ templates: pick('debian-12') })] });
   const reported = async () => (await open.store.prisma.leftoverGuest.findMany()).map(({ vmid }) => vmid);
   try {
@@ -28,7 +28,7 @@ test('a guest left behind by a failed transfer is reported, but a new guest that
   }
 }, 120_000);
 
-test('a transfer reports a leftover volume on the target that has the same VMID as the new copy', async () => {
+test('a transfer reports a leftover volume on the target cluster', async () => {
   const open = await openSites({ links: [northToSouth({ templates: pick('alpine-3-20') })] });
   try {
     const size = 1_073_741_824;

@@ -118,7 +118,7 @@ test('a template is transferred once and then replicated within the target clust
   expect(arrivals(laboratory)).toBe(1);
 }, 120_000);
 
-test('a suspended server that lost its lease on the source cluster does not change the target cluster', async () => {
+test('a server cannot continue a transfer after losing its lease', async () => {
   const converted: string[] = [];
   const suspended = Promise.withResolvers<void>();
   let first: LabServer | undefined;

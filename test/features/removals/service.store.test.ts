@@ -50,7 +50,7 @@ test('if an administrator revokes a version, its replicas are removed without ap
   expect(await run()).toEqual({ replicas: 2, reasons: [] });
 });
 
-test('the approval required for a bulk removal cannot be bypassed by selecting or approving only some of the templates', async () => {
+test('a bulk removal cannot bypass approval by selecting only some templates', async () => {
   for (const version of ['9000', '9001', '9002'])
     await service.revoke({ ...request, version, isAdmin: true });
   const { replicator } = laboratory.boot();

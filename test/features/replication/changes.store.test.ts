@@ -42,7 +42,7 @@ test('replicas are replaced when their original is rebuilt', async () => {
   });
 });
 
-test('replicas are replaced after the original is converted to a VM and back, even if its generation is unchanged', async () => {
+test('replicas are replaced after their original is temporarily converted to a VM', async () => {
   await withLaboratory({ nodes: 2, local: 0, shared: 1 }, async (laboratory, server) => {
     const old = await laboratory.store.prisma.template.findFirstOrThrow({ where: { isReplica: true } });
     const setFlag = (template: '1' | null) =>

@@ -46,7 +46,7 @@ test('container templates are replicated from both local and shared storage', as
   );
 });
 
-test('if a clone task is killed, replication reports the unlock command and retries only after the guest is removed', async () => {
+test('a killed clone task is retried only after the locked guest is removed', async () => {
   const lab = await open(buildWorld({ nodes: 2, local: 0, shared: 1 }));
   const fault = { kind: 'worker-killed', type: 'qmclone', afterMs: 1000, times: 1 } as const;
   await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
@@ -110,7 +110,7 @@ test('replication is postponed to a later run while the cluster has no quorum', 
   expect(await runOnce(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
 });
 
-test('a running migration is not reported as a stale lock after a server crash and database loss', async () => {
+test('a running migration is not mistaken for a stale lock after database loss', async () => {
   const lab = await open(buildWorld({ nodes: 2, local: 1, shared: 0, bytes: 8 * 2 ** 30 }));
   const first = lab.boot();
   const migrating = new Promise<void>((resolve) => {

@@ -41,7 +41,7 @@ const isCloningReplica = ({ phase, cloneSourceVmid, upid }: StepRow) =>
   phase === 'CLONING' && cloneSourceVmid === 100 && upid !== null;
 const withoutLastNode = { nodes: { exclude: ['pve3'] } };
 
-test('completed replicas are used as clone sources for both new and replacement replicas', async () => {
+test('completed replicas are used as sources for further clones', async () => {
   const lab = await open(4);
   const tree = ['pve1>pve2 DONE', 'pve1>pve3 DONE', 'pve2>pve4 DONE'];
   expect(listRoutes(await lab.run())).toEqual(tree);
@@ -87,7 +87,7 @@ test('a replica that is edited after its creation is not cloned', async () => {
   expect(lab.simulator.state().clusters[0]?.counts.clones).toBe(3);
 });
 
-test("a new node gets its copy from an existing replica while the original template's node is offline", async () => {
+test("a replica is used as the clone source while the original's node is offline", async () => {
   const lab = await open(3);
   await lab.control({ do: 'set-guest', vmid: 9000, config: { tags: 'gold' } });
   await lab.run({ policy: withoutLastNode });
@@ -111,7 +111,7 @@ test('a clone left on an offline source node does not block replication to the t
   expect(lab.simulator.state().clusters[0]?.guests).toHaveLength(5);
 });
 
-test("a run's initial time estimate assumes that new replicas will be used as additional clone sources", async () => {
+test('the time estimate for a run assumes that new replicas become clone sources', async () => {
   const lab = await open(8);
   const server = lab.boot();
   const estimates: number[] = [];

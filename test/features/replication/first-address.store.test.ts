@@ -46,7 +46,7 @@ function readState(): { nodes: string[]; clones: number } {
 }
 const replicated = { nodes: ['pve2', 'pve2', 'pve3', 'pve3'], clones: 2 };
 
-test('replication continues on the nodes that have quorum if the node at the first configured address loses quorum', async () => {
+test('replication continues if the first configured node loses quorum', async () => {
   await open();
   await injectFault({ kind: 'partition', nodes: ['pve1'] });
   await laboratory.settle(laboratory.boot());
@@ -55,7 +55,7 @@ test('replication continues on the nodes that have quorum if the node at the fir
   expect(nodes.map(({ state }) => state)).toEqual(['OFFLINE', 'ONLINE', 'ONLINE']);
 });
 
-test('a clone task is polled through the second configured address if the node at the first address loses quorum', async () => {
+test('task polling switches to the second address if the first node loses quorum', async () => {
   await open();
   const server = laboratory.boot();
   await laboratory.drive(server.replicator.start());
@@ -67,7 +67,7 @@ test('a clone task is polled through the second configured address if the node a
   expect(readState().nodes.filter((node) => node !== 'pve1')).toEqual(replicated.nodes);
 });
 
-test('replication fails over from an unresponsive first address without further delays or duplicate clones', async () => {
+test('replication switches to another address if the first address is unresponsive', async () => {
   const asked: string[] = [];
   await open((node, path) => asked.push(`${node} ${path}`));
   await injectFault({ kind: 'slow-answers', node: 'pve1', ms: 24 * 60 * minuteMs });

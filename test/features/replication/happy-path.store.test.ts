@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createLaboratory } from './support/laboratory.ts';
 import { buildWorld, clusterId } from './support/small-world.ts';
 
-test('templates on local and shared storage are replicated only once, even after a restart or database loss', async () => {
+test('templates are replicated only once, even if the database is lost', async () => {
   const laboratory = await createLaboratory({ world: buildWorld({ nodes: 3, local: 1, shared: 1 }) });
   const clones = () => laboratory.simulator.state().clusters[0]?.counts.clones;
   try {

@@ -66,7 +66,7 @@ async function readPlacements(vmid: number): Promise<string[]> {
 /** Returns the revision of the placement decision table. */
 const countWrites = () => laboratory.store.revision.current().get('plan_verdicts');
 
-test('the placement statuses EXCLUDED and SHARED are stored once and are not rewritten by the next run', async () => {
+test('a run does not rewrite unchanged placement statuses', async () => {
   await boot({ nodes: { exclude: ['pve4'] }, sharedStorage: 'skip' });
   expect(await readPlacements(9000)).toEqual(['PRESENT', 'PRESENT', 'PRESENT', 'EXCLUDED EXCLUDED_NODE']);
   const shared = 'SHARED SHARED_STORAGE';
@@ -100,7 +100,7 @@ test('a policy change updates the replication status of templates without starti
   expect(await laboratory.store.prisma.replicationRun.count()).toBe(runs);
 });
 
-test('placements on an unreachable cluster have status UNKNOWN and show the last known template', async () => {
+test('placements on an unreachable cluster have the status UNKNOWN', async () => {
   await boot({ nodes: { exclude: ['pve4'] } });
   const { fault } = await laboratory.simulator.control({
     do: 'fault-on',
@@ -137,7 +137,7 @@ const replicate = `mutation ($input: ReplicateInput!) {
   }
 }`;
 
-test('a request for specific placements replicates only the listed template and node pairs', async () => {
+test('a request for specific placements creates only the requested replicas', async () => {
   await boot({ mode: 'ON_DEMAND' });
   const placements = [
     { vmid: 9000, node: 'pve2' },
@@ -168,7 +168,7 @@ test('a request for specific placements replicates only the listed template and 
   });
 });
 
-test('queued requests for template and node pairs are merged with each other but not with requests for VMID and node lists', async () => {
+test('queued requests for specific placements are merged into one run', async () => {
   await boot({ mode: 'ON_DEMAND' });
   await laboratory.drive(server.replicator.pause(clusterId));
   const request = async (scope: object) => {
@@ -193,7 +193,7 @@ test.each([
   ['a template', { vmid: 9001, node: 'pve2' }, 'TEMPLATE_NOT_FOUND', ['placements', '1', 'vmid']],
   ['a node', { vmid: 9000, node: 'pve9' }, 'NODE_NOT_FOUND', ['placements', '1', 'node']],
 ])(
-  'if a requested placement refers to %s that does not exist, the error gives the index of the placement',
+  'a placement is rejected if it refers to %s that does not exist',
   async (_name, wrong, code, field) => {
     await boot({ mode: 'ON_DEMAND' });
     const placements = [{ vmid: 9000, node: 'pve2' }, wrong];
@@ -204,7 +204,7 @@ test.each([
   },
 );
 
-test('a request for specific placements is rejected if it has no valid cluster ID or also includes a node list', async () => {
+test('a request for specific placements requires a valid cluster ID', async () => {
   await boot({ mode: 'ON_DEMAND' });
   const placements = [{ vmid: 9000, node: 'pve2' }];
   const expectUserError = async (input: object, code: string, field: string) =>

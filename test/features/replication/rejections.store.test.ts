@@ -48,7 +48,7 @@ const unknownError =
   "storage migration for 'data:100/vm-100-disk-0.qcow2' to storage 'data' failed - the flux capacitor is not charged";
 
 describe('a migration that fails with an unrecognized error', () => {
-  test('is attempted only once across three runs, and the plan reports the error', async () => {
+  test('is attempted only once across three runs', async () => {
     const { lab, server } = await open();
     await breakMigrations(lab, unknownError);
     expect(await startupRun(lab, server)).toMatchObject({ outcome: 'FAILED' });
@@ -61,7 +61,7 @@ describe('a migration that fails with an unrecognized error', () => {
     expect(lab.simulator.state().clusters[0]?.guests.some(({ vmid }) => vmid === 100)).toBe(false);
   });
 
-  test('is retried on request, and the recorded failure is cleared if the retry succeeds', async () => {
+  test('is retried on request', async () => {
     const { lab, server } = await open();
     await breakMigrations(lab, unknownError);
     await startupRun(lab, server);

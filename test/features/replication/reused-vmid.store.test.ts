@@ -49,7 +49,7 @@ async function listReplicas({ store }: Laboratory): Promise<string[]> {
   return rows.map(({ name, state }) => `${name} ${state}`).sort();
 }
 
-test('the VMID of a deleted original is not assigned to a new replica while an orphaned replica refers to that VMID', async () => {
+test('a VMID is not reused while an orphaned replica refers to it', async () => {
   const lab = await open();
   await lab.simulator.control({ do: 'remove-guest', vmid: 100 });
   await lab.simulator.control({ do: 'add-guest', guest: template(9001, 'rocky-9') });
@@ -59,7 +59,7 @@ test('the VMID of a deleted original is not assigned to a new replica while an o
   ]);
 });
 
-test('an orphaned replica stays orphaned if the VMID of its original is reused by a replica of another template', async () => {
+test("a replica stays orphaned if an unrelated replica reuses its original's VMID", async () => {
   const lab = await open();
   await lab.simulator.control({ do: 'add-guest', guest: template(9001, 'rocky-9') });
   const description = formatMarker({
@@ -83,7 +83,7 @@ test('an orphaned replica stays orphaned if the VMID of its original is reused b
 });
 
 test.each(['between two scans', 'after a scan found it free', 'after the database was lost'])(
-  'the last replica of a deleted original is kept if an unrelated template reuses the source VMID %s',
+  "a deleted original's last replica survives reuse of the original's VMID (reused %s)",
   async (when) => {
     const lab = await open();
     await lab.simulator.control({ do: 'remove-guest', vmid: 100 });
@@ -105,7 +105,7 @@ test('the orphan policy applies to a replica if an unrelated template reuses the
   expect(await listReplicas(lab)).toEqual(['windows-replica PRESENT']);
 });
 
-test('a replica is replaced if the VMID of its original is reused by a newer version from the same family', async () => {
+test("a replica is replaced if a newer version reuses its original's VMID", async () => {
   const lab = await open({ namePattern: 'copy-<name>' });
   await saveFamily(lab, 'debian');
   await rebuild(lab, 'debian-2');

@@ -15,7 +15,7 @@ async function open(policy: unknown = { mode: 'ON_DEMAND' }) {
 
 const request = { clusterId, trigger: 'MUTATION' } as const;
 
-test('a run on a paused cluster reports when the pause began, and continues once the cluster is resumed', async () => {
+test('a run on a paused cluster continues once the cluster is resumed', async () => {
   const lab = await open();
   const server = lab.boot();
   await lab.settle(server);
@@ -37,7 +37,7 @@ test('a run on a paused cluster reports when the pause began, and continues once
   expect(cluster.pausedAt).toBeNull();
 });
 
-test('a run reports the wait reason OTHER_RUN while queued, and NO_SERVER after its server crashes', async () => {
+test('a run that is queued behind another run reports OTHER_RUN', async () => {
   const lab = await open({});
   const server = lab.boot();
   const started = new Promise<void>((resolve) => {
@@ -57,7 +57,7 @@ test('a run reports the wait reason OTHER_RUN while queued, and NO_SERVER after 
   expect((await readRunWaits({ store, clock }, ids)).get(ids[0] ?? 0)).toMatchObject({ reason: 'NO_SERVER' });
 });
 
-test('a run reports the wait reason RETRY_BACKOFF while the scan of an unreachable cluster is being retried', async () => {
+test('a run reports RETRY_BACKOFF while waiting to rescan an unreachable cluster', async () => {
   const lab = await open({});
   for (const node of ['pve1', 'pve2'])
     await lab.simulator.control({ do: 'fault-on', cluster: clusterId, fault: { kind: 'node-off', node } });

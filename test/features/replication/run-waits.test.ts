@@ -26,7 +26,7 @@ function findWait(facts: Partial<RunWaitFacts>) {
   return findRunWait({ now, run: queued, policy: plain, configured: true, steps: [], ...facts });
 }
 
-test('a run has no wait reason if it is finished, active, about to start or being cancelled', () => {
+test('a run that is not waiting has no wait reason', () => {
   expect(findWait({})).toBeUndefined();
   expect(findWait({ run: buildRun({ status: 'FINISHED' }), pause: {} })).toBeUndefined();
   expect(
@@ -50,7 +50,7 @@ test('a paused run reports when the pause began and how to resume replication', 
   expect(findWait({ policy: { ...plain, paused: true } })).toMatchObject({ reason: 'PAUSED' });
 });
 
-test('pausing replication does not delay steps in progress or runs that manage a class', () => {
+test('pausing replication does not delay steps that have already started', () => {
   const step = buildStep({ phase: 'MIGRATING' });
   expect(findWait({ run: running, worker: ours, pause: {}, steps: [step] })).toBeUndefined();
   const planned = buildStep({ phase: 'PLANNED' });
@@ -60,7 +60,7 @@ test('pausing replication does not delay steps in progress or runs that manage a
   expect(findWait({ run: buildRun({ ...queued, kind: 'CLASS_DEPLOY' }), pause: {} })).toBeUndefined();
 });
 
-test('a run delayed by quiet hours reports when the quiet hours start and end, in the time zone of the policy', () => {
+test('a run that is delayed by quiet hours reports when they end', () => {
   expect(findWait({ policy: quiet })).toEqual({
     reason: 'QUIET_HOURS',
     since: Date.UTC(2026, 10, 27, 18),
@@ -71,7 +71,7 @@ test('a run delayed by quiet hours reports when the quiet hours start and end, i
   expect(findWait({ policy: { ...quiet, quietHours: [] } })).toBeUndefined();
 });
 
-test('a waiting run reports whether the cause is another run, another server or an unconfigured cluster', () => {
+test('a queued run reports why it is waiting', () => {
   const before = buildRun({ id: 20, startedAt: new Date(now - 5 * minute) });
   expect(findWait({ before })).toEqual({
     reason: 'OTHER_RUN',

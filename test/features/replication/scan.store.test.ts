@@ -49,7 +49,7 @@ test('the scan result from a stalled server is discarded if a newer scan has bee
   expect(emitted).toEqual([]);
 });
 
-test('a listener that is processing a scan cannot write to the database once a newer scan has been recorded', async () => {
+test('a scan listener cannot write to the database after a newer scan is recorded', async () => {
   laboratory = await createLaboratory({
     world: buildWorld({ nodes: 2, local: 1, shared: 0 }),
     scanListeners: createSlowListener(30_000),

@@ -37,7 +37,7 @@ test('a dry run returns the plan and clones nothing', async () => {
   expect(laboratory.simulator.state().clusters[0]?.counts.clones).toBe(0);
 });
 
-test('a replication request reuses an existing run if that run is still queued or has the same idempotency key', async () => {
+test('a repeated replication request reuses the existing run', async () => {
   await laboratory.drive(server.replicator.pause(clusterId));
   const first = await replicate({ vmids: [9000], idempotencyKey: 'a' });
   const joined = await replicate({ vmids: [9500], idempotencyKey: 'b' });
@@ -79,7 +79,7 @@ test('cancelling a run stops its Proxmox task and removes the incomplete guest',
   });
 });
 
-test('a run cancelled before the clone response arrives stops the clone task', async () => {
+test('cancelling a run stops the clone task even if the clone response is delayed', async () => {
   const fault = { kind: 'slow-answers', ms: 2000, method: 'POST', path: '/clone$' } as const;
   await laboratory.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
   const run = await replicate({ vmids: [9000] });
@@ -93,7 +93,7 @@ test('a run cancelled before the clone response arrives stops the clone task', a
   expect(findCopy()).toBeUndefined();
 });
 
-test('a run cancelled at the end of a migration leaves no locked guest and can be retried', async () => {
+test('cancelling a run at the end of a migration leaves no locked guest', async () => {
   const run = await replicate({ vmids: [9000] });
   const isHandedOver = () =>
     guests().some(({ node, config }) => node === 'pve2' && config['lock'] === 'migrate');
@@ -108,7 +108,7 @@ test('a run cancelled at the end of a migration leaves no locked guest and can b
   });
 });
 
-test('the replication service rejects requests that specify an unknown run or cluster, or that cancel or retry a successful run', async () => {
+test('the replication service rejects invalid requests', async () => {
   const { replicator } = server;
   await expect(laboratory.drive(replicator.cancel(4711))).rejects.toMatchObject({ code: 'RUN_NOT_FOUND' });
   await expect(
@@ -122,7 +122,7 @@ test('the replication service rejects requests that specify an unknown run or cl
   });
 });
 
-test('a removal request deletes replicas, but never an original or a replica that has linked clones', async () => {
+test('a removal request deletes only replicas that have no linked clones', async () => {
   const { replicator } = server;
   const run = await replicate({ vmids: [9500] });
   await laboratory.drive(replicator.finished(run.id));
@@ -150,7 +150,7 @@ test('a removal request deletes replicas, but never an original or a replica tha
   expect(await laboratory.store.prisma.template.count({ where: { vmid } })).toBe(0);
 });
 
-test('a protected replica is not removed, and a dry run of the removal reports the protection', async () => {
+test('a protected replica is not removed', async () => {
   const { replicator } = server;
   const run = await replicate({ vmids: [9500] });
   await laboratory.drive(replicator.finished(run.id));
@@ -194,7 +194,7 @@ test('removing replicas in bulk requires the cluster ID as confirmation', async 
   expect(confirmed?.run?.stepsTotal).toBe(6);
 });
 
-test('a paused run lets other runs proceed and later resumes where it stopped', async () => {
+test('a paused run does not block other runs', async () => {
   const { replicator } = server;
   const seen = (test: (step: StepRow) => boolean) =>
     new Promise<void>((resolve) => replicator.events.on('step', (step) => test(step) && resolve()));

@@ -59,7 +59,7 @@ async function waitForStep(
 
 const isDone = ({ phase }: Step) => phase === 'DONE';
 
-test('after a database error, a run continues to start other steps while a long copy is in progress', async () => {
+test('a run continues to start new steps after a database error', async () => {
   failing.add('replicationStep.findMany');
   for (const vmid of [9501, 9502]) await waitForStep(vmid, isDone);
   expect(failing.size).toBe(0);

@@ -71,7 +71,7 @@ test('a dry run of a policy change reports that a manually paused cluster stays 
   expect(tried).toMatchObject({ policy: { paused: false }, plan: { errorCode: 'PAUSED' } });
 });
 
-test('an invalid policy is rejected when saved and ignored when read from the database', async () => {
+test('an invalid policy cannot be saved', async () => {
   const { prisma } = laboratory.store;
   await expect(
     laboratory.drive(server.replicator.setPolicy({ clusterId, policy: { nodez: {} } })),

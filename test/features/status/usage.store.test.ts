@@ -30,7 +30,7 @@ test('storage usage counts each existing template in one category', async () => 
   ]);
 });
 
-test('the run history counts partially successful runs as failed and omits runs that had nothing to do', async () => {
+test('the run history counts partially successful runs as failed', async () => {
   const run = { clusterId, trigger: 'TIMER', status: 'FINISHED' } as const;
   await store.prisma.replicationRun.createMany({
     data: [

@@ -20,7 +20,7 @@ function watchRun(databaseId: number) {
   return client.iterate<{ replicationRun: unknown }>({ query: document, variables: { id } });
 }
 
-test('a subscription to a run emits the current state, followed by each update until the run finishes', async () => {
+test('a subscription to a run emits updates until the run finishes', async () => {
   const [run] = await replicator.request({ clusterId: 'cluster1', trigger: 'MUTATION' });
   if (!run) throw new TypeError('no run');
   const states: unknown[] = [];
@@ -71,14 +71,14 @@ test('a subscription to a run emits updates written by another server that share
   expect(states).toHaveLength(2);
 });
 
-test('a query that uses the server-sent events transport receives one result before the stream ends', async () => {
+test('a query over server-sent events returns exactly one result', async () => {
   const client = createClient({ url: `${hub.url}/graphql`, retryAttempts: 0 });
   const results: unknown[] = [];
   for await (const result of client.iterate({ query: '{ stats { totalTemplates } }' })) results.push(result);
   expect(results).toEqual([{ data: { stats: { totalTemplates: 36 } } }]);
 });
 
-test('the templateChanged subscription emits each matching change once, starting after the given change ID', async () => {
+test('the templateChanged subscription emits each matching change once', async () => {
   const change = (vmid: number, kind: 'DISCOVERED' | 'MOVED') =>
     hub.store.prisma.templateChange.create({
       data: { at: new Date(0), kind, vmid, name: 'changed', clusterId: 'cluster1' },

@@ -160,7 +160,7 @@ describe('response cache dependencies', () => {
     },
   );
 
-  test("cause progress updates to invalidate queries that select a run's progress, but not queries that select only its status", () => {
+  test('cause progress updates to invalidate only queries that select progress', () => {
     const find = (fields: string) =>
       findModels(schema, parse(`{ replicationRuns(first: 5) { nodes { ${fields} } } }`));
     expect(find('percent')).toContain('ReplicationRun');

@@ -14,7 +14,7 @@ const planned: StepSnapshot = {
 };
 const cloning = { ...planned, phase: 'CLONING', attempts: 1 };
 
-test('StepChangeTracker reports a new step in two consecutive polls, then omits the step until it changes', () => {
+test('StepChangeTracker stops reporting an unchanged step after two polls', () => {
   const memory = new StepChangeTracker();
   expect(memory.compare('a', 'b')(planned)).toBe(true);
   expect(memory.compare('b', 'c')(planned)).toBe(true);

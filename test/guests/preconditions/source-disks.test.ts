@@ -7,7 +7,7 @@ import { storage } from '../../features/replication/plan/support/observed.ts';
 const describe = (config: Record<string, string>, ...storages: ReturnType<typeof storage>[]) =>
   resolveCopySource({ kind: 'qemu', node: 'pve1', disks: parseDisks(config) }, createStorageMap(storages));
 
-it('the disk list of a source guest includes the cloud-init drive and reports unknown sizes as zero', () => {
+it('the disk list of a source guest includes the cloud-init drive', () => {
   const local = storage('pve1/local');
   const config = {
     scsi0: 'local:100/base-100-disk-0.qcow2,size=2K',

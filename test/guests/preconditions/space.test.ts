@@ -60,7 +60,7 @@ describe.each(['lvmthin', 'zfspool'])('the reserve on %s storage', (type) => {
     expect(check(800, 800)).toBeUndefined();
   });
 
-  it('blocks a replica that would use reserved space, and the message mentions the relevant policy option', () => {
+  it('blocks a replica that would use reserved space', () => {
     expect(check(800, 801)).toMatchObject({
       code: 'NO_SPACE',
       message: expect.stringContaining('reservePercent'),
@@ -94,7 +94,7 @@ describe('a thin disk of 200 GiB', () => {
     expect(fits(101)).toBeUndefined();
   });
 
-  it('is accepted on a smaller pool despite unknown disk usage only if the overcommit factor is high enough', () => {
+  it('fits in a smaller pool if the overcommit factor is high enough', () => {
     const pools = { size: 200, sourcePool: { total: 1000, used: 500 }, targetPool: { total: 100, used: 0 } };
     expect(plan(pools).reason?.code).toBe('NO_SPACE');
     expect(plan(pools).reason?.message).toContain('overcommit');
@@ -149,7 +149,7 @@ describe('the storage space ledger', () => {
     bytes: fc.nat(400),
   });
 
-  it('never reserves more than the overcommit limit on thin storage or the free space on thick storage', () => {
+  it('never reserves more space than a storage allows', () => {
     const storages = [
       storage('pve1/thin', { type: 'lvmthin', total: 300, available: 200 }),
       storage('pve1/thick', { type: 'lvm', total: 300, available: 200 }),

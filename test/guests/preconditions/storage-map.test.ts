@@ -4,7 +4,7 @@ import { storage } from '../../features/replication/plan/support/observed.ts';
 
 const names = (storages: readonly { name: string }[]) => storages.map(({ name }) => name);
 
-it('the storage map sorts usable storages by free space and then by name, listing storages with unknown free space last', () => {
+it('the storage map sorts usable storages by free space', () => {
   const map = createStorageMap([
     storage('pve1/unknown', { available: undefined }),
     storage('pve1/small', { available: 1 }),
@@ -21,7 +21,7 @@ it('the storage map sorts usable storages by free space and then by name, listin
   expect(names(map.usable('pve1', 'lxc'))).toEqual(common);
 });
 
-it('the storage map finds a storage by node and name, and reports whether a storage is visible on any node', () => {
+it('the storage map finds a storage by node and name', () => {
   const map = createStorageMap([storage('pve1/b'), storage('pve1/a'), storage('pve2/c')]);
   expect(map.find('pve1', 'a')?.name).toBe('a');
   expect(map.find('pve2', 'a')).toBeUndefined();

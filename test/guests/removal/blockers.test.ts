@@ -41,7 +41,7 @@ describe('findDeletionBlocker', () => {
     expect(blocker?.message).toMatch(pattern);
   });
 
-  it('always blocks the deletion of a guest that is protected, is managed by HA, or has replication jobs or linked clones', () => {
+  it('always blocks the deletion of a guest that has a permanent blocker', () => {
     const facts = fc.record({
       isProtected: fc.boolean(),
       haManaged: fc.boolean(),

@@ -17,7 +17,7 @@ const marker: Marker = {
   token: 'k3J_9-x',
 };
 
-it('a transfer marker identifies both the guest on the target cluster and the temporary clone on the source cluster', () => {
+it('a transfer marker identifies the copied guest in both clusters', () => {
   const line = formatMarker(marker);
   expect(line).toContain(' from=north to=south via=105 at=1766290000 token=');
   expect(parseMarker(line, 700)).toEqual(marker);
@@ -34,7 +34,7 @@ const arrival = (vmid: number, at: number) =>
     marker: { ...marker, vmid, passage: { from: 'north', to: 'south', via: 105, at } },
   });
 
-it('resolveLineage treats older transferred copies and their replicas as replicas of the newest transferred copy', () => {
+it('resolveLineage treats the newest transferred copy as the original of older copies', () => {
   const replica = template({
     vmid: 702,
     name: 't9000-replica',

@@ -45,7 +45,7 @@ describe('resolveLineage', () => {
     expect(lineages.get(100)).toEqual({ role: 'original', marked: false });
   });
 
-  it('treats a replica as an original if its source reference is missing or points to the replica itself', () => {
+  it('treats a replica without a valid source as an original', () => {
     const lineages = resolve(row(100, { isReplica: true, sourceVmid: 100 }), row(101, { isReplica: true }));
     expect([...lineages.values()].map(({ role }) => role)).toEqual(['original', 'original']);
   });

@@ -44,7 +44,7 @@ describe('without a signing key', () => {
     expect(isMarkerProven({ ...claim, vmid: 101 }, { steps })).toBe(false);
   });
 
-  it('a marker that was trusted on first use is rejected if it is edited or copied to another guest', () => {
+  it('a marker that was trusted on first use is rejected after tampering', () => {
     const evidence = { steps: [], pin: hashClaim(claim) };
     expect(isMarkerProven(claim, evidence)).toBe(true);
     expect(isMarkerProven({ ...claim, marker: { ...marker, source: 9001 } }, evidence)).toBe(false);

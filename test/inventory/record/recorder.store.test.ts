@@ -160,7 +160,7 @@ describe('recordObservation', () => {
     expect((await changes()).slice(2)).toEqual(['MOVED 100', 'RENAMED 100', 'REBUILT 100']);
   });
 
-  it('marks a deleted template as missing only once and reuses the same row if the template reappears', async () => {
+  it('reuses the existing row if a missing template reappears', async () => {
     await scan();
     const before = await row(100);
     const [first] = cluster.guests.splice(0, 1);
@@ -221,7 +221,7 @@ describe('recordObservation', () => {
     expect(await row(300)).toMatchObject({ isReplica: false, sourceVmid: null });
   });
 
-  it('marks a replica as outdated if its source is rebuilt, and as orphaned if its source is deleted', async () => {
+  it('updates the state of a replica when its source changes', async () => {
     const generation = (await scan()).observation.templates[0]?.details?.generation ?? '';
     cluster.guests.push(replica(201, 'pve2', { generation }));
     await scan();
@@ -363,7 +363,7 @@ describe('recordObservation, given an incomplete or stale scan', () => {
 describe('the first scan after a legacy import', () => {
   const legacy = { clusterIp: host, imported: true, lastVerifiedAt: new Date('2030-01-01') };
 
-  it('matches imported rows to the cluster by host address and marks duplicate rows as missing', async () => {
+  it('matches imported rows to the cluster by host address', async () => {
     await store.prisma.template.createMany({
       data: [
         { ...legacy, vmid: 100, name: 'debian', node: 'pve3' },

@@ -52,7 +52,7 @@ describe('a replica', () => {
     });
   });
 
-  it('has its new node and its OUTDATED state recorded even if that node is offline', () => {
+  it('can be marked as OUTDATED even if its node is offline', () => {
     const stored = { isReplica: true, sourceVmid: 100, sourceGeneration: 'f'.repeat(16), node: 'pve3' };
     const row = templateRow({ id: 2, vmid: 101, ...stored });
     const { updates } = reconcile([original, { ...replica(), seen: false }], [row]);
@@ -230,7 +230,7 @@ describe('a template row', () => {
     },
   );
 
-  it('is marked as missing only once, with reopenedAt left unset for duplicate rows', () => {
+  it('is marked as missing only once', () => {
     const markGone = (row: Partial<TemplateRow>) =>
       reconcile([], [templateRow(row)], { gone: [100] }).updates[0]?.columns;
     const missing = { state: 'MISSING', missingSince: new Date(now) };

@@ -47,7 +47,7 @@ describe('the visibility check with a non-empty guest list', () => {
     );
   });
 
-  it('reports the storages as hidden if the storage list is empty and the account does not have Datastore.Audit', () => {
+  it('treats an empty storage list as hidden if Datastore.Audit is not granted', () => {
     const seen = { guests: [{ ...guest, tags: [] }], storages: [] };
     expect(computeVisibility(seen, {}, 'lab').storagesHidden).toMatchObject({ code: 'NO_STORAGES_VISIBLE' });
     expect(computeVisibility(seen, all, 'lab')).toEqual({});

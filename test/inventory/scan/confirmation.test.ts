@@ -45,7 +45,7 @@ describe('confirmObservation', () => {
     ]);
   });
 
-  it('lists guests only on the requested nodes and rereads the source configurations', async () => {
+  it('lists guests only on the requested nodes', async () => {
     await confirm(['pve2', 'pve3']);
     expect(cluster.takeCalls()).toEqual([
       '/nodes/pve1/qemu/100/config',
@@ -80,7 +80,7 @@ describe('confirmObservation', () => {
     expect(seen.templates).toMatchObject([{ name: 'renamed', seen: true }]);
   });
 
-  it('adds templates that have reappeared to the scan result and leaves unreadable templates unverified', async () => {
+  it('includes templates that have reappeared since the scan', async () => {
     const { client, clock } = cluster;
     cluster.guests = [];
     const known = [{ vmid: 200 }, { vmid: 201 }, { vmid: 202 }];
@@ -105,7 +105,7 @@ describe('confirmObservation', () => {
     expect((await confirm([], { before })).templates[0]?.details?.generation).not.toBe(first);
   });
 
-  it('keeps the templates of an unreachable node and marks the observation incomplete', async () => {
+  it('keeps the templates of an unreachable node', async () => {
     cluster.guests.push(fakeTemplate(201, 'pve2'));
     const before = () => void cluster.faults.set('/nodes/pve2', 'NODE_UNREACHABLE');
     const seen = await confirm(['pve2'], { before });

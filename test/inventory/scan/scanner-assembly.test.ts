@@ -132,7 +132,7 @@ it('a scan keeps the last known state of templates on offline nodes', () => {
   ]);
 });
 
-it('a scan reports GUEST_LIST_INCOMPLETE if known templates are absent from the guest list but their VMIDs are still in use', () => {
+it('a scan reports GUEST_LIST_INCOMPLETE if the guest list omits existing templates', () => {
   const found = assemble({ unconfirmed: [7, 9], free: [12, 11] });
   expect(found).toMatchObject({
     complete: false,

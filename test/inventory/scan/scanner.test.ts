@@ -107,7 +107,7 @@ describe('observeCluster', () => {
     expect(cluster.takeCalls()).toHaveLength(7);
   });
 
-  it('rereads the Proxmox version of a node after an outage, after a failed request and every hour', async () => {
+  it('rereads the Proxmox version of a node after an outage', async () => {
     const scanVersions = async () => {
       const { nodes } = await observe(100, 101);
       const requested = cluster.takeCalls().filter((path) => versions.includes(path));
@@ -182,7 +182,7 @@ describe('an incomplete scan', () => {
     expect(seen.templates).toHaveLength(2);
   });
 
-  it('keeps the templates of an offline node whether or not Proxmox still reports statistics', async () => {
+  it('keeps the templates of an offline node', async () => {
     await observe();
     cluster.nodes[0] = { name: 'pve1', online: false };
     for (const stale of [undefined, { template: undefined, name: undefined, status: 'unknown' }]) {
@@ -255,7 +255,7 @@ describe('an incomplete scan', () => {
 });
 
 describe('the scanner', () => {
-  it('reports a tracked template as deleted if its VMID is free, and caches that result', async () => {
+  it('reports a tracked template as deleted if its VMID is free', async () => {
     await observe();
     cluster.guests.splice(0, 1);
     cluster.takeCalls();
@@ -279,7 +279,7 @@ describe('the scanner', () => {
     expect(await observe(100, 101)).toMatchObject({ gone: [100], complete: true });
   });
 
-  it("reports a replica's source template as deleted if no guest has the source VMID from the lineage marker", async () => {
+  it("reports a replica's source template as deleted if the source VMID is free", async () => {
     const marker = {
       kind: 'replica',
       vmid: 101,

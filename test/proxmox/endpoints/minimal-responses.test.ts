@@ -180,7 +180,7 @@ it.each([
   [{ type: 'storage', ...position }, [0, 0, 0]],
   [{ type: 'sdn', storage: 's', vmid: 1, ...position }, [0, 0, 0]],
 ])(
-  'the resource list parser includes a cluster resource only if its identifying fields are present: %j',
+  'a cluster resource is parsed only if its identifying fields are present (resource: %j)',
   async (row, counts) => {
     const body = JSON.stringify({ data: [row] });
     const { client } = createTestClient(async () => ({ status: 200, reason: 'OK', body }));

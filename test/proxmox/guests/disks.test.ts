@@ -130,7 +130,7 @@ test('parseDisk never throws on arbitrary input', () => {
   fc.assert(fc.property(fc.string(), (value) => void parseDisk('scsi0', value)));
 });
 
-test('parseSize converts a size such as 4M to bytes and returns undefined for invalid input', () => {
+test('parseSize converts a size such as 4M to bytes', () => {
   expect(['1', '528K', '4M', '1.5G', '2T', '', 'G', '-1G', '1X', undefined].map(parseSize)).toEqual([
     1,
     528 * 2 ** 10,

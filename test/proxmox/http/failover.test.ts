@@ -70,14 +70,14 @@ async function respond(
   return { status: 200, reason: 'OK', body: name };
 }
 
-test('the failover transport sends all requests to the first configured node while that node is healthy', async () => {
+test('the failover transport uses the first configured node while that node is healthy', async () => {
   const { requests, send } = createNodes({});
   await send(get);
   await send(get);
   expect(requests).toEqual(['pve1 status', 'pve1', 'pve1']);
 });
 
-test('the failover transport fails over from an unreachable node and keeps using the fallback node', async () => {
+test('the failover transport switches to a fallback node if a node is unreachable', async () => {
   const { requests, send, failure } = createNodes({ pve1: 'refuses' });
   expect((await send(get)).body).toBe('pve2');
   await send(get);
@@ -86,7 +86,7 @@ test('the failover transport fails over from an unreachable node and keeps using
   expect((await send(get)).body).toBe('pve1');
 });
 
-test('the failover transport rechecks a failed node every minute and switches back when that node has quorum', async () => {
+test('the failover transport switches back to a recovered node once that node has quorum', async () => {
   const { takeRequests, send, failure, clock } = createNodes({ pve1: 'refuses' });
   await send(get);
   failure.set('pve1', 'partitioned');
@@ -104,7 +104,7 @@ test('the failover transport rechecks a failed node every minute and switches ba
   expect(takeRequests()).toEqual(['pve1 status', 'pve2 status', 'pve1', 'pve1']);
 });
 
-test('the failover transport checks the quorum of a fallback node before first use and again after ten seconds', async () => {
+test('the failover transport checks that a fallback node has quorum before using it', async () => {
   const { takeRequests, send, failure, clock } = createNodes({ pve1: 'refuses', pve2: 'partitioned' });
   expect((await send(get)).body).toBe('pve3');
   expect(takeRequests()).toEqual(['pve1 status', 'pve2 status', 'pve3 status', 'pve3']);
@@ -114,12 +114,12 @@ test('the failover transport checks the quorum of a fallback node before first u
   expect((await send(get)).body).toBe('pve2');
 });
 
-test('the failover transport sends even the first read request to a fallback node if the preferred node has no quorum', async () => {
+test('the first read request fails over if the preferred node has no quorum', async () => {
   const { send } = createNodes({ pve1: 'partitioned' });
   expect((await send(get)).body).toBe('pve2');
 });
 
-test('the failover transport fails over to the next node if a cluster status response reports no quorum', async () => {
+test('the failover transport switches nodes if the cluster status reports no quorum', async () => {
   const { takeRequests, send, failure } = createNodes({ pve1: 'partitioned' });
   expect((await send(status)).body).toContain('pve2');
   expect((await send(get)).body).toBe('pve2');
@@ -128,14 +128,14 @@ test('the failover transport fails over to the next node if a cluster status res
   expect((await send(status)).body).toMatch(/"quorate":0/);
 });
 
-test('the failover transport resends a write request to the next node if the first node responds with a "no quorum" error', async () => {
+test('a write request is resent to the next node after a "no quorum" error', async () => {
   const { send, failure } = createNodes({ pve1: 'partitioned', pve2: 'refuses' });
   expect((await send(post)).body).toBe('pve3');
   failure.set('pve3', 'partitioned');
   expect((await send(post)).reason).toContain('no quorum');
 });
 
-test('after a proxy failure, the client retries a read request once on another node but does not retry a write request', async () => {
+test('only read requests are retried on another node after a proxy failure', async () => {
   const { takeRequests, send, failure } = createNodes({ pve1: 'cut off' });
   expect((await send(get)).body).toBe('pve2');
   expect((await send(post)).status).toBe(595);
@@ -150,7 +150,7 @@ test('after a proxy failure, the client retries a read request once on another n
   ]);
 });
 
-test('while all nodes are unreachable, each request tries the first node and one fallback node in round-robin order', async () => {
+test('requests rotate through the fallback nodes while all nodes are unreachable', async () => {
   const { takeRequests, send, failure, clock } = createNodes({
     pve1: 'refuses',
     pve2: 'refuses',
@@ -177,7 +177,7 @@ test('the client does not fail over to another node if the beforeSending hook th
 });
 
 test.each(['breaks', 'hangs'] as const)(
-  'if the connection to a node %s, a read or login request fails over and later requests are not delayed',
+  'a read request fails over if the connection to a node %s',
   async (failure) => {
     for (const request of [get, login]) {
       const { takeRequests, send, clock } = createNodes({ pve1: failure });
@@ -212,7 +212,7 @@ test('the connection error lists every node if no node is reachable', async () =
 });
 
 test.each([get, status, login, post])(
-  'the request $method $path is sent to another node if the cluster file system is down on the first node',
+  "the request $method $path fails over if a node's cluster file system is down",
   async (request) => {
     const { send, takeRequests } = createNodes({ pve1: 'no pmxcfs' });
     expect((await send(request)).body).toContain('pve2');
@@ -222,7 +222,7 @@ test.each([get, status, login, post])(
   },
 );
 
-test('the failover transport keeps using a node that only relays a file system error from another node', async () => {
+test('a file system error relayed from another node does not trigger a failover', async () => {
   const { send, failure } = createNodes({});
   await send(get);
   failure.set('pve1', 'no pmxcfs');
@@ -231,7 +231,7 @@ test('the failover transport keeps using a node that only relays a file system e
   expect((await send(get)).body).toBe('pve1');
 });
 
-test('after a gateway error, read requests fail over to another node but write requests do not', async () => {
+test('only read requests fail over after a gateway error', async () => {
   expect((await createNodes({ pve1: 'gateway' }).send(get)).body).toBe('pve2');
   expect((await createNodes({ pve1: 'gateway' }).send(post)).status).toBe(524);
 });

@@ -17,7 +17,7 @@ describe('encodeForm', () => {
     );
   });
 
-  test('encodes booleans as 1 and 0, joins arrays and omits undefined values', () => {
+  test('encodes non-string values in the format that Proxmox expects', () => {
     expect(encodeForm({ full: true, online: false, delete: ['a', 'b'], target: undefined, newid: 101 })).toBe(
       'full=1&online=0&delete=a%2Cb&newid=101',
     );
@@ -113,7 +113,7 @@ test('redact() masks secrets in both plain and percent-encoded form', () => {
   );
 });
 
-test('the retry delay starts at 0.5 s and doubles up to a maximum of 10 s, with jitter', () => {
+test('the retry delay doubles up to a maximum of 10 seconds', () => {
   expect([1, 2, 3, 4, 5, 6, 50].map((tried) => computeRetryDelay(tried, () => 0.5))).toEqual([
     500, 1_000, 2_000, 4_000, 8_000, 10_000, 10_000,
   ]);

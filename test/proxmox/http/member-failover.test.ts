@@ -50,12 +50,12 @@ test('the Proxmox client fails over to a discovered node whose certificate is si
   expect(await loseFirst()).toBe('pve2');
 });
 
-test('the Proxmox client trusts a discovered node whose fingerprint was reported by a node with a pinned certificate', async () => {
+test('the Proxmox client trusts fingerprints reported by a node with a pinned certificate', async () => {
   await open([], ({ fingerprint }) => ({ mode: 'fingerprint', sha256: fingerprint }));
   expect(await loseFirst({ fingerprints: true })).toBe('pve2');
 });
 
-test('the Proxmox client skips node discovery if a node advertises an address other than its configured address', async () => {
+test("node discovery is skipped if a node's advertised address differs from its configured address", async () => {
   await open(['127.0.0.21'], ({ ca }) => ({ mode: 'ca', ca }));
   await expect(loseFirst()).rejects.toMatchObject({ code: 'UNREACHABLE' });
 });

@@ -9,7 +9,7 @@ import {
 } from '../../../src/proxmox/http/response.ts';
 
 it.each([',', '{', '['])(
-  'each "%s" character in a JSON response counts toward the limit of four million JSON values',
+  'each "%s" character in a response counts toward the limit on JSON values',
   (begin) => {
     const most = begin.repeat(responseLimits.values);
     expect(checkValueLimit(`${most}"""]]]}}}`)).toBeUndefined();
@@ -53,7 +53,7 @@ it.each([
   ['gzip', Buffer.from(text), 'BROKEN', 'cannot be decompressed'],
   ['gzip', gzipSync(Buffer.alloc(responseLimits.bytes + 1)), 'RESPONSE_TOO_LARGE', '48 MiB'],
 ])(
-  'decodeBody rejects a %s-encoded response body that is unsupported, corrupt or too large (case %#)',
+  'decodeBody rejects an unusable body with the encoding %s (case %#)',
   async (encoding, body, code, message) => {
     await expect(decodeBody(body, encoding)).rejects.toMatchObject({
       code,

@@ -84,7 +84,7 @@ describe('waitForTask', () => {
     expect(result.outcome).toBe('ok');
   });
 
-  test('keeps polling through temporary node outages and reports each outage once', async () => {
+  test('keeps polling through temporary node outages', async () => {
     const silent = Array<TransportResponse>(30).fill(nodeDown);
     const reasons: string[] = [];
     const onUnreachable = (reason: string) => void reasons.push(reason);

@@ -17,7 +17,7 @@ test.each([
   expect(createProgressReader().read(line)).toEqual(expected);
 });
 
-test('the progress reader uses the disk size in the task log to compute the progress of a migration', () => {
+test('migration progress is computed from the disk size in the task log', () => {
   expect(readLog(recordedMigration())).toEqual([
     { transferred: 567283712, total: GiB, percent: 52.83 },
     { transferred: GiB, total: GiB, percent: 100 },
@@ -25,7 +25,7 @@ test('the progress reader uses the disk size in the task log to compute the prog
   ]);
 });
 
-test('if a migration log does not state the disk size, the progress reader reports no total until the copy finishes', () => {
+test('the progress reader reports no total while a disk of unknown size is migrating', () => {
   const log = [
     '567283712 bytes (567 MB) copied, 3 s',
     '1+0 records in',
@@ -35,7 +35,7 @@ test('if a migration log does not state the disk size, the progress reader repor
   expect(readLog(log)).toEqual([{ transferred: 567283712 }, { transferred: GiB, total: GiB, percent: 100 }]);
 });
 
-test('the progress reader computes the progress of a ZFS migration from the size estimate in the task log', () => {
+test('the progress of a ZFS migration is computed from the logged size estimate', () => {
   const log = [
     'full send of rpool/data/vm-100-disk-0@__migration__ estimated size is 2.00G',
     'total estimated size is 2.00G',

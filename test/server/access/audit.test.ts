@@ -74,7 +74,7 @@ it('the audit log records token creation and revocation but omits the token secr
   expect(JSON.stringify(rows)).not.toMatch(/thub_/);
 });
 
-it('the audit log records denied requests and merges identical denials into one entry', async () => {
+it('the audit log merges identical denied requests into one entry', async () => {
   const hub = await start();
   const viewer = await createToken(hub, 'VIEWER');
   for (let time = 0; time < 5; time += 1) await fetch(`${hub.url}/api/templates?x=secret`);
@@ -107,7 +107,7 @@ it('the audit log records denied requests and merges identical denials into one 
   expect(await rows()).toHaveLength(4);
 });
 
-it('the audit log records up to 100 distinct denials per minute and counts the rest in one entry', async () => {
+it('the audit log records at most 100 denials individually per minute', async () => {
   const hub = await start();
   for (let path = 0; path < 150; path += 1) await fetch(`${hub.url}/${path}`);
   const counts = async () => (await readRows(hub)).map(({ count }) => count);
@@ -139,7 +139,7 @@ it('the server writes each audit event to both the database and the server log',
   ]);
 });
 
-it('the server does not run a mutation if the audit event for that mutation cannot be written', async () => {
+it('the server does not run a mutation if writing the audit event fails', async () => {
   const hub = await start();
   await hub.store.prisma.$executeRawUnsafe('DROP TABLE audit_events');
   const scan = 'mutation { replicate(input: { clusterId: "cluster1" }) { run { id } } }';
@@ -148,7 +148,7 @@ it('the server does not run a mutation if the audit event for that mutation cann
   expect(await hub.store.prisma.replicationRun.count()).toBe(0);
 });
 
-it('two callers who send the same idempotency key get separate runs, and the audit log records the unmodified key', async () => {
+it('two callers who send the same idempotency key get separate runs', async () => {
   const hub = await start();
   const [first, second] = [await createToken(hub, 'OPERATOR'), await createToken(hub, 'OPERATOR')];
   const replicate =

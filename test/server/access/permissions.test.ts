@@ -194,7 +194,7 @@ describe('an operator', () => {
     expect(await mutate(field, ({ ownerId }) => ownerId ?? null)).toEqual([stubErrorCode]);
   });
 
-  test('can register a template for a class without an owner, but cannot delete that class', async () => {
+  test('cannot delete a class that has no owner', async () => {
     expect(await mutate('registerClassTemplate', () => null)).toEqual([stubErrorCode]);
     expect(await mutate('deleteClass', () => null)).toEqual(['FORBIDDEN']);
   });

@@ -23,7 +23,7 @@ afterAll(async () => {
   await server.stop();
 });
 
-it('the server enforces the scope and revocation of a token that another process wrote to PostgreSQL', async () => {
+it('the server rejects a token after another process revokes it in PostgreSQL', async () => {
   const tokens = createTokenService({ store: other, clock: systemClock });
   const expiresAt = new Date(Date.now() + 60_000);
   const input = { name: 'ci', role: 'OPERATOR', clusterIds: ['cluster2'], expiresAt } as const;

@@ -27,7 +27,7 @@ async function readSession(token: string, { url }: StartedHub = hub) {
 const admin = { groups: ['hub-admins'], clusters: '*' };
 
 describe('OIDC bearer authentication', () => {
-  it("accepts a token from the issuer and reads the role and clusters from the token's claims", async () => {
+  it("reads the caller's permissions from the token's claims", async () => {
     const token = await issuer.obtain({ groups: ['hub operators'], clusters: ['cluster2'] });
     expect(await readSession(token)).toEqual({
       status: 200,
@@ -57,7 +57,7 @@ describe('OIDC bearer authentication', () => {
     ['no role', { clusters: '*' }, /"groups" claim maps to a role/],
     ['unmapped groups', { groups: ['Hub-Admins'], clusters: '*' }, /maps to a role/],
     ['no cluster', { groups: 'staff' }, /"clusters" claim lists no clusters/],
-  ])('denies a token with %s and records the user in the audit log', async (name, claims, message) => {
+  ])('denies access to a token with %s', async (name, claims, message) => {
     const { status, body } = await readSession(await issuer.sign({ ...claims, sub: name }));
     expect([status, body]).toEqual([403, { error: expect.stringMatching(message) }]);
     const row = () => hub.store.prisma.auditEvent.findFirst({ where: { actor: name } });
@@ -162,7 +162,7 @@ describe('JWT verification', () => {
   });
 });
 
-it('the server accepts the new signing key and rejects the old key after the OIDC issuer rotates its keys', async () => {
+it('the server accepts only the new signing key after an OIDC key rotation', async () => {
   const own = await startIssuer();
   const other = await startHub({ settings: { apiToken, signOn: createOidcConfig(own) }, empty: true });
   expect((await readSession(await own.sign(admin), other)).status).toBe(200);
@@ -180,7 +180,7 @@ it('the server accepts the new signing key and rejects the old key after the OID
   await own.close();
 });
 
-it('during an OIDC issuer outage, the server logs a single warning and still accepts API tokens', async () => {
+it('the server still accepts API tokens while the OIDC issuer is down', async () => {
   const gone = await startIssuer();
   await gone.close();
   const lines: string[] = [];

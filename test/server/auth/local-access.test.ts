@@ -38,7 +38,7 @@ it('the server rejects forwarded requests without a token, even if the response 
       expect(await readStatuses(hub, { [name]: value }), name).toEqual([403, 403, 403]);
 });
 
-it('the server responds successfully only to health probes if TRUST_PROXY is set and no API token exists yet', async () => {
+it('with TRUST_PROXY set, the server serves only health probes until an API token exists', async () => {
   const hub = await startHub({ settings: { trustProxy: ['127.0.0.1'] }, empty: true });
   onTestFinished(() => hub.close());
   expect(await readStatuses(hub)).toEqual([403, 403, 403]);

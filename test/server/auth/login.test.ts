@@ -56,7 +56,7 @@ describe('browser sign-in', () => {
     expect(await readSession(browser)).toEqual({ name: 'ada.l (ada)', role: 'ADMIN', clusterIds: null });
   });
 
-  it('sets an HttpOnly session cookie and omits the Secure attribute over plain HTTP', async () => {
+  it('sets an HttpOnly session cookie', async () => {
     const { browser } = await signIn();
     const line = browser.set.find((cookie) => cookie.startsWith('template-hub-session='));
     expect(line).toMatch(/; Max-Age=43200; Path=\/; HttpOnly; SameSite=Lax$/);
@@ -71,7 +71,7 @@ describe('browser sign-in', () => {
     expect((await browser.send(`${hub.url}/metrics`)).status).toBe(403);
   });
 
-  it('denies a user without a role and records the user in the audit log', async () => {
+  it('denies access to a user without a role', async () => {
     const { browser, end } = await signIn('eve');
     expect([end.status, end.text]).toEqual([403, expect.stringContaining('maps to a role')]);
     expect(await readSession(browser)).toBe(401);
@@ -152,7 +152,7 @@ describe('OIDC login', () => {
 });
 
 describe('a server behind a TLS-terminating proxy', () => {
-  it('sets Secure host-only cookies and uses the proxy host in the redirect URI', async () => {
+  it('sets the Secure attribute on cookies', async () => {
     const settings = { apiToken, signOn: createOidcConfig(issuer), trustProxy: ['127.0.0.1'] };
     const other = await startHub({ settings, empty: true });
     const proxied = { 'x-forwarded-proto': 'https', 'x-forwarded-host': 'hub.example.org' };

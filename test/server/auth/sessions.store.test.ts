@@ -41,7 +41,7 @@ it('logging out invalidates the session on every server, including servers that 
     expect([await readStatus(hub, revoked), await readStatus(hub, valid)]).toEqual([401, 200]);
 });
 
-it('concurrent logouts of a session create a single revocation record, which is preserved when the database is copied', async () => {
+it('concurrent logouts of a session create a single revocation record', async () => {
   const [source, target] = [await start(), await start()];
   const cookie = await login(source);
   await Promise.all([logout(source, cookie), logout(source, cookie)]);

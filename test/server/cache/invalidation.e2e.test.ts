@@ -34,7 +34,7 @@ async function countHits(registry: Registry): Promise<number> {
   return Number(/response_cache_lookups_total\{outcome="hit"\} (\d+)/.exec(text)?.[1] ?? 0);
 }
 
-test('a database write invalidates cached responses immediately on the writing server and within a second on other servers', async () => {
+test('a database write invalidates cached responses on all servers within a second', async () => {
   const [writer] = hubs;
   if (writer === undefined) throw new Error('no hub');
   const { template, server } = writer.store.prisma;

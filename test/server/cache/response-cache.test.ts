@@ -56,7 +56,7 @@ test('the server sends no ETag with an error response', async () => {
   expect(response.headers.get('etag')).toBeNull();
 });
 
-test('a response is returned but not cached if the cache was cleared while the response was being computed', async () => {
+test('a response is not cached if the cache is cleared during the request', async () => {
   const versions = { get: () => 1 };
   const cache = createResponseCache({
     revision: { current: () => versions },

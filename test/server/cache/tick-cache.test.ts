@@ -18,7 +18,7 @@ test('the tick cache computes its value once for all requests in the same event 
   expect(current()).toBe(2);
 });
 
-test('the tick cache recomputes its value for a new request if the value was cached outside request handling', async () => {
+test('the tick cache does not reuse a value that was computed outside a request', async () => {
   const { current, onRequest } = count();
   onRequest();
   // Continue in the check phase, after the requests of this tick.

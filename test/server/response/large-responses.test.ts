@@ -66,7 +66,7 @@ test('the server handles other requests while streaming a large template list', 
   expect(new Set(watched.ticks).size).toBe(12);
 });
 
-test('the server reads only the first page of a large list when it handles a HEAD request', async () => {
+test('a HEAD request for a large list loads only the first page', async () => {
   const watched = watchPages();
   const response = await fetch(`${hub.url}/api/templates?cluster_id=short`, { method: 'HEAD' });
   await fetch(`${hub.url}/livez`);

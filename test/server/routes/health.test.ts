@@ -13,7 +13,7 @@ async function get(hub: StartedHub, path: string) {
   return { status: response.status, body: await response.json() };
 }
 
-it('/livez and /readyz return a minimal response without authentication, but /health and /metrics require a token', async () => {
+it('/livez and /readyz do not require authentication', async () => {
   const apiToken = 'a-token-of-thirty-two-characters';
   const hub = await startHub({ settings: { apiToken } });
   hubs.push(hub);
@@ -23,7 +23,7 @@ it('/livez and /readyz return a minimal response without authentication, but /he
   expect((await get(hub, '/metrics')).status).toBe(401);
 });
 
-it('/health reports a degraded status and the affected cluster if a cluster is unreachable', async () => {
+it('/health reports a degraded status if a cluster is unreachable', async () => {
   const hub = await startHub({ services: { replicator: new FakeReplicator() } });
   hubs.push(hub);
   const statusSince = new Date('2026-01-01T00:00:00.000Z');
@@ -53,7 +53,7 @@ it('/health reports a degraded status and the affected cluster if a cluster is u
   });
 });
 
-it('/readyz reports "degraded" if the database schema is newer than the server, and "unavailable" if migrations are missing', async () => {
+it('/readyz reports a version mismatch between the database schema and the server', async () => {
   const hub = await startHub({ empty: true });
   hubs.push(hub);
   const execute = (sql: string) => hub.store.prisma.$executeRawUnsafe(sql);

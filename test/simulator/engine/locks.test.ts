@@ -24,7 +24,7 @@ describe('the simulated lock manager', () => {
     expect(clock.sleeping).toBe(0);
   });
 
-  test('returns undefined to a waiter that times out, and grants the lock to the next waiter', async () => {
+  test('returns undefined if a lock request times out', async () => {
     const clock = new ManualClock();
     const locks = new LockTable(clock);
     const holder = await locks.acquire('a', { timeout: 0 });

@@ -10,7 +10,7 @@ afterEach(async () => {
   laboratory = undefined;
 });
 
-test('the link audit reports a locked leftover guest until the recommended cleanup command is run', async () => {
+test('the link audit reports a leftover guest until the guest is cleaned up', async () => {
   laboratory = await openSites();
   const { simulator, store } = laboratory;
   const { control } = simulator;

@@ -99,7 +99,7 @@ describe('the connection error message', () => {
     expect((await hub('scan')).stderr).toContain('hub cluster pin lab');
   });
 
-  it('suggests --replace for a fingerprint mismatch and prints both fingerprints in the same format', async () => {
+  it('suggests --replace if the certificate does not match the pinned fingerprint', async () => {
     configure({ host: `[::1]:${port}`, fingerprint: 'ab'.repeat(32) });
     const { stderr } = await hub('scan');
     expect(stderr).toContain('hub cluster pin lab --replace');

@@ -26,7 +26,7 @@ beforeAll(async () => {
 
 afterAll(() => temp.remove());
 
-it('`hub cluster list` shows each status and marks the nodes of an unreachable cluster as unknown', async () => {
+it('`hub cluster list` shows the status of each cluster', async () => {
   const { stdout } = await runHubInProcess(['cluster', 'list'], temp);
   expect(stdout).toMatch(/^away .* 2 unknown .* unreachable/m);
   expect(stdout).toMatch(/^half .* 2\/2 online .* degraded/m);

@@ -51,7 +51,7 @@ const readAll = (url: string) =>
     steps: await prisma.replicationStep.findMany({ orderBy: { id: 'asc' } }),
   }));
 
-it('`hub db copy` copies all rows from SQLite to PostgreSQL and back, and advances the ID sequences', async () => {
+it('`hub db copy` copies all rows from SQLite to PostgreSQL and back', async () => {
   const result = await copy(first, target);
   expect(result).toMatchObject({ code: 0, stderr: '' });
   expect(result.stdout).toMatch(/^Copied and verified \d+ rows in \d+ tables\.\n/);
@@ -101,7 +101,7 @@ it('`hub db copy` fails while the source database is in use', async () => {
 });
 
 it.each(['SQLite', 'PostgreSQL'])(
-  '`hub db copy` rolls back its changes if another client connects to the source %s database during the copy',
+  '`hub db copy` rolls back if another client connects to the source database (%s)',
   async (kind) => {
     const source = kind === 'SQLite' ? first : target;
     const slow = await postgres.createDatabase(`slow${kind}`);
@@ -151,7 +151,7 @@ async function connectPostgres(url: string): Promise<() => Promise<void>> {
   return () => client.end();
 }
 
-it('`hub db copy` copies tables larger than one batch, including tables with composite keys', async () => {
+it('`hub db copy` copies tables that are larger than one batch', async () => {
   const large = `file:${join(temp.folder, 'large.db')}`;
   const numbers = Array.from({ length: 600 }, (_, index) => index);
   await withStore(large, async ({ prisma }) => {

@@ -17,7 +17,7 @@ function demo(...args: string[]) {
 
 describe('hub demo --exit-when-settled', { timeout: 120_000 }, () => {
   it.each([[[]], [['--forget-database']]])(
-    'creates every replica and clones nothing after a restart (options: %j)',
+    'creates each replica only once across restarts (options: %j)',
     async (args) => {
       const { code, stdout } = await demo('--exit-when-settled', '--json', ...args);
       expect(code).toBe(0);
@@ -51,7 +51,7 @@ describe('hub demo --exit-when-settled', { timeout: 120_000 }, () => {
 });
 
 describe('hub demo', { timeout: 120_000 }, () => {
-  it('prints its URL, runs until stopped and reuses its state on the next start', async () => {
+  it('reuses its state after a restart', async () => {
     const first = startHub(['demo', '--port', '0'], { folder: temp.folder });
     const [, url] = await first.waitFor(/GraphiQL +(http:\S+)\/graphql/);
     expect(await first.waitFor(/All .* \((\d+) clones created\)/)).toMatchObject({ 1: '14' });

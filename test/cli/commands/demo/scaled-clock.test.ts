@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { createScaledClock } from '../../../../src/cli/commands/demo/scaled-clock.ts';
 import { ManualClock } from '../../../../src/lib/manual-clock.ts';
 
-it('a scaled clock advances faster and sleeps for less time than its base clock', async () => {
+it('a scaled clock runs faster than its base clock', async () => {
   const clock = new ManualClock(1000);
   const fast = createScaledClock(clock, 20);
   let isAwake = false;

@@ -27,7 +27,7 @@ function hub(...args: string[]) {
 }
 
 describe('hub replicate', { timeout: 60_000 }, () => {
-  it('pauses and resumes replication, and prints the resume command after pausing', async () => {
+  it('pauses and resumes replication', async () => {
     const paused = await hub('replicate', 'pause', 'lab');
     expect(paused).toMatchObject({ code: 0, stderr: '' });
     expect(paused.stdout).toMatch(/^Paused replication on lab.*\n.*hub replicate resume lab\n$/);
@@ -65,13 +65,13 @@ describe('hub replicate policy', { timeout: 90_000 }, () => {
       expect(print(policyFields)).toMatch(new RegExp(`\\b${key}\\b`));
   });
 
-  it('shows where each policy is defined and which settings differ from the defaults', async () => {
+  it('shows where each policy is defined', async () => {
     const { code, stdout } = await hub('replicate', 'policy');
     expect(code).toBe(0);
     expect(stdout).toBe('lab: default policy\nwest: from the clusters file\n  mode: ON_DEMAND\n');
   });
 
-  it('applies key=value changes to the current policy, and can reset the policy', async () => {
+  it('applies key=value changes to the current policy', async () => {
     const nameless = await hub('replicate', 'policy', 'set', 'outdated=keep');
     expect(nameless.stderr).toContain('policy set <cluster> outdated=keep');
     const rules = ['outdated=keep', 'limits.perCluster=2', 'storage.pve2=nvme', 'overcommit=3'];
@@ -129,7 +129,7 @@ describe('hub replicate policy', { timeout: 90_000 }, () => {
 });
 
 describe('hub webhook', { timeout: 90_000 }, () => {
-  it('creates, tests, disables and deletes a webhook, showing its secret only once', async () => {
+  it('manages a webhook from creation to deletion', async () => {
     const events: string[] = [];
     const receiver = createServer((request, response) => {
       events.push(String(request.headers['x-template-hub-event']));
@@ -178,7 +178,7 @@ describe('hub webhook', { timeout: 90_000 }, () => {
     }
   });
 
-  it('creates a notification webhook without printing its URL path or a signing secret', async () => {
+  it('does not print the URL path of a new notification webhook', async () => {
     const { stdout } = await hub('webhook', 'create', 'https://chat.invalid/T0/key', '--format', 'slack');
     expect(stdout).toMatch(/chat\.invalid\/\*{3} +slack/);
     expect(stdout).not.toContain('whsec_');

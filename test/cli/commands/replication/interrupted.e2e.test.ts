@@ -30,7 +30,7 @@ describe('hub replicate run', { timeout: 120_000 }, () => {
     ['SIGINT', 130],
     ['SIGTERM', 143],
   ] as const)(
-    'handles %s by reporting that the run will continue and exiting with code %i',
+    'responds to %s by exiting with code %i without cancelling the run',
     async (signal, expected) => {
       expect(await runHubInProcess(['replicate', 'pause', 'lab', '--server', url], temp)).toMatchObject({
         code: 0,

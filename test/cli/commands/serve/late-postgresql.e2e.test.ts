@@ -35,7 +35,7 @@ const waitingPattern = /"port":(\d+).*"msg":"(.*) Waiting for the database\."/;
 const longTimeout = { timeout: 60_000 };
 
 describe('hub serve', longTimeout, () => {
-  it('reports that it is not ready until PostgreSQL is available, then starts serving', async () => {
+  it('becomes ready only after PostgreSQL is available', async () => {
     const server = startHub(['serve'], { folder: temp.folder, environment });
     const [, port, reason] = await server.waitFor(waitingPattern);
     expect(reason).toMatch(

@@ -23,7 +23,7 @@ afterAll(async () => {
 });
 
 it(
-  'the server logs each outage and recovery of the standby database once and never logs the password',
+  'the server logs each outage of the standby database once',
   { timeout: 60_000 },
   async () => {
     const server = startHub(['serve'], { folder: temp.folder, environment });

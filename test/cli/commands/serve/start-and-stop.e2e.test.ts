@@ -141,7 +141,7 @@ const shutdownTimedOut = /Shutdown timed out/;
 
 describe('SIGTERM', { timeout: 120_000 }, () => {
   it.each(launchers)(
-    'sent to %s stops the server and ends open subscriptions cleanly',
+    'stops the server gracefully when sent to %s',
     async (_name, command, args) => {
       const started = start(command, args);
       const url = await started.waitFor(listening);
@@ -213,7 +213,7 @@ describe('signal handling', { timeout: 120_000 }, () => {
     expect((await fetch(`${url}/health`)).status).toBe(200);
   });
 
-  it('SIGHUP reloads clusters and certificates, logs the changes and ignores an invalid file', async () => {
+  it('SIGHUP reloads the clusters file and the certificates', async () => {
     const entry = { id: 'lab', name: 'Lab', host: '127.0.0.1:1', user: 'root@pam', password: 'first-5ecret' };
     const write = (content: unknown) =>
       writeFileSync(join(temp.folder, 'clusters.json'), JSON.stringify(content));

@@ -18,7 +18,7 @@ const change: ChangeRow = {
   template: null,
 };
 
-test('the changes page reads the template history filter from URL parameters and ignores invalid values', () => {
+test('the changes page reads its filter from URL parameters', () => {
   const nothing = { kinds: null, clusterId: null, vmid: null, since: null };
   expect(readChangeFilter({ kind: 'constructor', vmid: '-3', since: 'visit' }, undefined)).toEqual(nothing);
   expect(readChangeFilter({ kind: 'MOVED', cluster: 'lab', vmid: '9000', since: 'visit' }, 0)).toEqual({

@@ -3,7 +3,7 @@ import { advanceVisit, parseVisit, serializeVisit } from '../../../../src/dashbo
 
 const minute = 60_000;
 
-test('a dashboard visit counts as the first visit if the stored visit time is missing or invalid', () => {
+test('the dashboard assumes a first visit if no valid visit time is stored', () => {
   expect(advanceVisit(parseVisit(null), 5)).toEqual({ at: 5 });
   expect(parseVisit('nonsense')).toBeUndefined();
 });

@@ -14,7 +14,7 @@ const beta = createCluster(
 );
 
 describe('describeCoverage', () => {
-  test('reports a healthy state if every cluster is online and every template is on all required nodes', () => {
+  test('reports a healthy state if all clusters are online and fully replicated', () => {
     const counts = countIn('lab', ['PRESENT', 12], ['SHARED', 3], ['EXCLUDED', 4]);
     expect(describeCoverage({ counts, clusters: [lab] })).toEqual({
       sentence: 'All 15 placements are covered.',
@@ -49,20 +49,20 @@ describe('the coverage summary', () => {
   const counts = [...countIn('lab', ['PRESENT', 8]), ...countIn('beta', ['PRESENT', 5], ['BLOCKED', 2])];
   const input = { counts, clusters: [lab, beta] };
 
-  test('reports an offline node as the reason why copies are blocked if there is no other cause', () => {
+  test('attributes blocked copies to an offline node if there is no other cause', () => {
     const { sentence } = describeCoverage({ ...input, blockerCodes: new Set(['NODE_OFFLINE']) });
     expect(sentence).toBe('13 of 15 placements are covered; 2 are blocked: beta3 is offline.');
   });
 
   test.each([[undefined], [new Set(['NODE_OFFLINE', 'STORAGE_FULL'])]])(
-    'does not report an offline node as the reason why copies are blocked if other causes are possible',
+    'does not attribute blocked copies to an offline node if other causes are possible',
     (blockerCodes) => {
       const { sentence } = describeCoverage({ ...input, blockerCodes });
       expect(sentence).toBe('13 of 15 placements are covered; 2 are blocked; beta3 is offline.');
     },
   );
 
-  test('reports an unreachable cluster, rather than its offline nodes, as the reason why replica states are unknown', () => {
+  test('explains that replica states are unknown because the cluster is unreachable', () => {
     const unreachable = createCluster({ clusterId: 'far', status: 'UNREACHABLE' }, { far1: 'OFFLINE' });
     const placements = [
       ...countIn('lab', ['PRESENT', 1], ['IN_PROGRESS', 1]),
@@ -78,7 +78,7 @@ test('describeCoverage does not report that replication is complete if there are
   expect(describeCoverage({ counts: [], clusters: [lab] }).sentence).toBe('No templates found yet.');
 });
 
-test('describeCoverage shows the number of offline nodes instead of their names if there are more than three', () => {
+test('describeCoverage shows only a count if more than three nodes are offline', () => {
   const nodes = { a1: 'OFFLINE', a2: 'OFFLINE', a3: 'OFFLINE', a4: 'OFFLINE' } as const;
   const cluster = createCluster({ status: 'DEGRADED' }, nodes);
   const counts = countIn('lab', ['PRESENT', 1]);

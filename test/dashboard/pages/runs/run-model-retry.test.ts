@@ -5,7 +5,7 @@ import { createRun, createStep } from '../../support/rows.ts';
 
 const isOperator = (role: string) => role === 'OPERATOR';
 
-test('canRetry returns true only if the run finished with failed steps and the user has the required role', () => {
+test('canRetry allows an authorized user to retry a finished run with failed steps', () => {
   const finished = { status: 'FINISHED', steps: [createStep({ phase: 'FAILED' })] } as const;
   expect(canRetry({ ...finished, kind: 'REPLICATION' }, isOperator)).toBe(true);
   expect(canRetry({ ...finished, kind: 'REMOVAL' }, isOperator)).toBe(false);

@@ -3,7 +3,7 @@ import { arrangeLanes } from '../../../../src/dashboard/pages/runs/timeline.tsx'
 
 const at = (seconds: number) => new Date(seconds * 1000).toISOString();
 
-test('the run timeline arranges steps in one lane per node, with overlapping steps on separate lines', () => {
+test('the run timeline arranges steps in one lane per node', () => {
   const steps = [
     { targetNode: 'lab10', startedAt: at(0), finishedAt: at(50) },
     { targetNode: 'lab2', startedAt: at(20), finishedAt: null },
@@ -31,7 +31,7 @@ test('the run timeline arranges steps in one lane per node, with overlapping ste
   ]);
 });
 
-test('the run timeline clamps a step to the end of the timeline if the step starts after the displayed time range', () => {
+test('the run timeline keeps every step within the displayed time range', () => {
   const steps = [{ targetNode: 'lab1', startedAt: at(11), finishedAt: null }];
   const [lane] = arrangeLanes(steps, { from: 0, to: 10_000 });
   expect(lane?.segments).toMatchObject([{ start: 100, length: 0 }]);

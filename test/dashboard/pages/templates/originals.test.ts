@@ -25,7 +25,7 @@ test('patchOriginals preserves the object identity of unchanged placements when 
   expect(patched?.rows[1]).toBe(still);
 });
 
-test('patchOriginals requests a refetch when an original template is added, but not for removals or unrelated events', () => {
+test('patchOriginals requests a refetch when an original template is added', () => {
   const other = createStep({ databaseId: 7, percent: 40 });
   expect(patchOriginals(cached, createActivity({ steps: [other] }))).toBe(cached);
   const replica = { ...createOriginal({ vmid: 9100 }), isReplica: true };

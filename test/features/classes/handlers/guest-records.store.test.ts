@@ -55,7 +55,7 @@ describe('class VM tracking', () => {
     ['CLASS_STUDENT', 'STUDENT', 200],
     ['CLASS_TEACHER', 'TEACHER', null],
   ] as const)(
-    'records the VM created by a %s step with role %s and base template VMID %s',
+    'records the VM that a %s step created',
     async (kind, role, baseVmid) => {
       await recordClassMachine(store.prisma, await addStep({ kind }), now);
       expect(await machines()).toMatchObject([
@@ -64,7 +64,7 @@ describe('class VM tracking', () => {
     },
   );
 
-  it('deletes the record of a VM only if the removal step specifies both a class and a VMID', async () => {
+  it('deletes a VM record only if the removal step fully identifies the VM', async () => {
     await recordClassMachine(store.prisma, await addStep({}), now);
     const removal = await addStep({ kind: 'REMOVE' });
     await deleteGuestRecords(store.prisma, { ...removal, classId: null });
@@ -74,7 +74,7 @@ describe('class VM tracking', () => {
     expect(await machines()).toEqual([]);
   });
 
-  it('reports a VM as manually attached to a class only if Template Hub does not manage the VM', async () => {
+  it('reports only unmanaged VMs as manually attached', async () => {
     const step = await addStep({ kind: 'REMOVE' });
     await recordClassMachine(store.prisma, await addStep({}), now);
     expect(await isAttached(store.prisma, step)).toBe(false);
@@ -85,7 +85,7 @@ describe('class VM tracking', () => {
   });
 });
 
-it('recordClassBase clears stale records of the same VMID, and increments the class generation if the original template changed', async () => {
+it('recordClassBase increments the generation of a class when its original template changes', async () => {
   const generation = async () =>
     (await store.prisma.class.findUniqueOrThrow({ where: { id: classId } })).generation;
   await recordClassMachine(store.prisma, await addStep({}), now);

@@ -71,7 +71,7 @@ describe('toClassStepSpecs', () => {
     });
   });
 
-  it('creates student VMs as linked clones of the planned base template, with the requested snapshot and start options', () => {
+  it('creates student VMs as linked clones of the planned base template', () => {
     const bases = new Map(
       findCreateSpec(specs, 'CLASS_BASE').map(({ token, targetNode }) => [token, targetNode]),
     );
@@ -96,7 +96,7 @@ describe('toClassStepSpecs', () => {
       expect(spec.recipe.remove).toEqual(['onboot', 'startup']);
   });
 
-  it('clones directly to the target node on shared storage, and omits the node name from the storage key', () => {
+  it('clones directly to the target node if the storage is shared', () => {
     const shared = toSpecs(planDeployment(shareStorage(facts), { students: 4, teacher: true }));
     const students = findCreateSpec(shared, 'CLASS_STUDENT');
     expect(students.every(({ recipe }) => recipe.storages?.join() === 'ceph')).toBe(true);
@@ -105,7 +105,7 @@ describe('toClassStepSpecs', () => {
     ).not.toContain(false);
   });
 
-  it('produces valid, uniquely identified steps, each of which depends only on earlier steps', () => {
+  it('produces steps that depend only on earlier steps', () => {
     const before = new Set<string>();
     for (const { token, recipe, kind } of specs) {
       if (kind !== 'REMOVE') expect(cloneOptionsSchema.safeParse(recipe).success).toBe(true);
@@ -116,7 +116,7 @@ describe('toClassStepSpecs', () => {
     }
   });
 
-  it('orders the steps of a reset so that the old VM is removed before the new VM is created', () => {
+  it('removes the old VM before creating its replacement during a reset', () => {
     const reset = toSpecs(planReset(applyPlan(facts, plan), { numbers: [1], refreshBase: false }));
     const [student] = findCreateSpec(reset, 'CLASS_STUDENT');
     const removal = reset.find(({ kind }) => kind === 'REMOVE');

@@ -8,7 +8,7 @@ afterEach(() => classroom.close());
 describe.each(['data', 'thin', 'nas'] as const)(
   'deploying a class of 30 students to 3 nodes with originals on %s',
   (storage) => {
-    it('creates a teacher VM, base templates and 30 linked clones spread evenly across the nodes', async () => {
+    it('spreads 30 linked clones evenly across the nodes', async () => {
       classroom = await openClassroom({ storage });
       const { classes, store } = classroom;
       const created = await classroom.drive(

@@ -64,7 +64,7 @@ describe('registerClassTemplate', () => {
     expect(row).toMatchObject({ isClassTemplate: true, classId: id, sourceVmid: original });
   });
 
-  it('registers a base template that is used to clone student VMs and is kept when the class is deleted', async () => {
+  it('makes the registered template the clone source for student VMs', async () => {
     const { id } = await open();
     await register(id, { writeMarker: true });
     await classroom.finish(classroom.classes.deployClass({ classId: id, students: 4, trigger: 'COMMAND' }));
@@ -144,7 +144,7 @@ describe('registerClassTemplate', () => {
     await expect(register(other.id)).rejects.toMatchObject({ code: 'BELONGS_TO_ANOTHER_CLASS' });
   });
 
-  it('registers a template in offline mode, whereas deleteClass fails with OFFLINE', async () => {
+  it('registers a template in offline mode', async () => {
     const { id } = await open();
     const { store, clock } = classroom;
     const offline = createClassService({

@@ -57,7 +57,7 @@ async function overtake(
 const reset = () =>
   classroom.finish(classroom.classes.resetStudent({ classId, numbers: [2], trigger: 'MUTATION' }));
 
-it('submitting a request updates the class state, and repeating the request returns the same run', async () => {
+it('repeating a class request returns the same run', async () => {
   const params = { classId, trigger: 'MUTATION', idempotencyKey: 'one' } as const;
   const request = await classroom.drive(classroom.classes.addStudents({ ...params, count: 1 }));
   expect((await readClass()).state).toBe('DEPLOYING');
@@ -68,7 +68,7 @@ it('submitting a request updates the class state, and repeating the request retu
   expect((await readClass()).state).toBe('DELETING');
 });
 
-it('students can be added to an empty class, and VMs whose creation failed are reported as incomplete', async () => {
+it('a student VM is reported as incomplete if its creation failed', async () => {
   const input = { name: 'Unix', clusterId, sourceVmid: original, students: 0, teacherMachine: false };
   const empty = await classroom.drive(classroom.classes.createClass(input));
   await classroom.finish(classroom.classes.addStudents({ classId: empty.id, count: 2, trigger: 'MUTATION' }));

@@ -31,7 +31,7 @@ describe('planBases on local storage', () => {
     });
   });
 
-  it('reuses existing base templates, preferring those cloned from the current generation of the original', () => {
+  it('prefers to reuse base templates that are up to date', () => {
     const bases = [base(1, 'pve1', 'old'), base(2, 'pve1'), base(3, 'pve2', 'old')];
     expect(plan(createClassFacts({ bases }), ['pve1', 'pve2', 'pve3'])).toEqual({
       chosen: { pve1: 2, pve2: 3, pve3: 'base-pve3' },

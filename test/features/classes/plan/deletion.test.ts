@@ -55,7 +55,7 @@ describe('planDeletion', () => {
     expect(plan.keep).toEqual([]);
   });
 
-  it('makes the removal of a base template wait only for the removal of student VMs that may depend on it', () => {
+  it('delays removing a base template only for VMs that may depend on it', () => {
     const others = [
       createGuest({ vmid: 303 }),
       createGuest({ vmid: 304, baseVmid: 201 }),
@@ -84,7 +84,7 @@ describe('planDeletion', () => {
     expect(plan).toMatchObject({ remove: [], keep: [{ vmid: 301, reason: 'NO_LONGER_MANAGED' }] });
   });
 
-  it('attempts to remove a guest that could not be inspected, but not a deleted or unmanaged guest', () => {
+  it('attempts to remove a guest that could not be inspected', () => {
     const guests = [
       createGuest({ vmid: 301, status: 'UNSEEN' }),
       createGuest({ vmid: 302, status: 'OTHER' }),

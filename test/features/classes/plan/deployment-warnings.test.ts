@@ -73,7 +73,7 @@ it.each([
   ['lvm', undefined, 0],
   ['lvmthin', 'first', 0],
 ])(
-  'listWarnings warns only if a snapshot is requested on storage without snapshot support (storage: %s, snapshot: %s)',
+  'listWarnings warns only if a requested snapshot is unsupported (storage: %s, snapshot: %s)',
   (type, snapshot, count) => {
     const { spec, source } = createClassFacts();
     const nodes = [createNodeFacts('pve1', { storages: [createStorageFacts({ type })] })];
@@ -88,7 +88,7 @@ it.each([
   [generation, 'BASE', 0],
   [undefined, 'BASE', 0],
 ] as const)(
-  'listWarnings warns only if a new base template would differ from an existing base template (existing generation: %s, new guest: %s)',
+  'listWarnings warns only if base templates would differ (existing generation: %s, new guest: %s)',
   (sourceGeneration, role, count) => {
     const bases = [{ vmid: 10_001, node: 'pve1', name: 'base', sourceGeneration, removable: true }];
     const warnings = warn(createClassFacts({ bases }), [guest(role, 'pve1')]);

@@ -46,7 +46,7 @@ describe('planDeployment for 30 students on 3 nodes', () => {
     expect(() => planIn(needed - 1)).toThrow(`needs ${needed} VMIDs`);
   });
 
-  it('creates a base template on each node and clones the student VMs from it if the storage is local', () => {
+  it('creates a base template on each node if the storage is local', () => {
     const plan = planDeployment(createClassFacts(), complete);
     expect(plan.create.map(({ role }) => role)).toEqual([
       ...Array.from({ length: 3 }, () => 'BASE'),
@@ -64,7 +64,7 @@ describe('planDeployment for 30 students on 3 nodes', () => {
     expect(plan.warnings).toEqual([]);
   });
 
-  it('creates one base template and clones student VMs directly to the target nodes if the storage is shared', () => {
+  it('creates a single base template if the storage is shared', () => {
     const plan = planDeployment(shareStorage(createClassFacts()), complete);
     expect(plan.create.filter(({ role }) => role === 'BASE')).toMatchObject([
       { node: 'pve1', transfer: 'SAME_NODE', full: true },
@@ -95,7 +95,7 @@ describe('teacher VM placement', () => {
     return plan.create.find(({ role }) => role === 'TEACHER')?.node;
   };
 
-  it('prefers the node that has the original template, followed by the node with the most free memory', () => {
+  it('prefers the node that has the original template', () => {
     const unknown = createNodeFacts('pve2', { freeMemory: undefined });
     const [small, large] = [createNodeFacts('pve3', { freeMemory: gib }), createNodeFacts('pve4')];
     expect(place(small, large, createNodeFacts('pve1'))).toBe('pve1');
@@ -105,7 +105,7 @@ describe('teacher VM placement', () => {
   });
 });
 
-it('planDeployment clones new student VMs from the existing base templates even if the original template was rebuilt', () => {
+it('planDeployment reuses existing base templates even if the original template was rebuilt', () => {
   const before = applyPlan(
     createClassFacts(),
     planDeployment(createClassFacts(), { students: 3, teacher: false }),
@@ -189,7 +189,7 @@ describe('planDeployment validation', () => {
 });
 
 describe('planDeployment', () => {
-  it('places the teacher VM on the node with the most free memory if the source node is offline', () => {
+  it("chooses the teacher's node by free memory if the source node is offline", () => {
     const nodes = [
       createNodeFacts('pve1', { online: false }),
       createNodeFacts('pve2', { freeMemory: undefined }),
@@ -247,7 +247,7 @@ describe('planDeployment', () => {
     );
   });
 
-  it('plans each student VM as a linked clone of a base template on the same node or on shared storage', () => {
+  it('clones each student VM from a base template that its node can access', () => {
     fc.assert(
       fc.property(clusters, fc.nat(40), (facts, students) => {
         const { create } = planDeployment(facts, { students, teacher: true });
@@ -263,7 +263,7 @@ describe('planDeployment', () => {
     );
   });
 
-  it('distributes student VMs so that the VM counts of any two nodes differ by at most one', () => {
+  it('distributes student VMs evenly across the nodes', () => {
     fc.assert(
       fc.property(clusters, fc.integer({ min: 6, max: 60 }), (facts, students) => {
         const counts = countByNode(planDeployment(facts, { students, teacher: false }));
@@ -273,7 +273,7 @@ describe('planDeployment', () => {
     );
   });
 
-  it('warns if memory is low, disk space is low or the original template was rebuilt', () => {
+  it('warns about deployment risks such as low memory', () => {
     const tight = [createStorageFacts({ available: gib, total: 1.5 * gib })];
     const facts = createClassFacts({
       nodes: [createNodeFacts('pve1', { freeMemory: gib, storages: tight })],

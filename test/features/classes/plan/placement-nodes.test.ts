@@ -70,14 +70,14 @@ describe('findUsableNodes', () => {
       );
   });
 
-  it('accepts a node that is not a valid migration target if the template is on shared storage', () => {
+  it('does not require a node to accept migrations if the storage is shared', () => {
     const facts = shareStorage(createClassFacts());
     const nodes = facts.nodes.map((item) => ({ ...item, migrationBlocker: 'a device' }));
     expect(find({ ...facts, nodes })).toEqual(['pve1', 'pve2', 'pve3']);
   });
 });
 
-it('findUsableNodes throws a descriptive error if a requested node does not exist or no node is usable', () => {
+it('findUsableNodes throws a descriptive error if no node is usable', () => {
   expect(() => find(createClassFacts({ spec: { ...spec, nodes: ['pve9'] } }))).toThrow(
     'node pve9 does not exist',
   );
@@ -85,7 +85,7 @@ it('findUsableNodes throws a descriptive error if a requested node does not exis
   expect(() => find(createClassFacts({ nodes }))).toThrow(/node pve1 is not online; node pve2 is not online/);
 });
 
-it('if the original template was deleted, findUsableNodes returns only nodes that can access a class base template', () => {
+it('findUsableNodes requires access to a base template if the original was deleted', () => {
   const gone = { source: { ...source, gone: true }, bases: [base] };
   expect(find(createClassFacts(gone))).toEqual(['pve2']);
   const bases = [base, { ...base, vmid: 10_002, node: 'pve3' }];

@@ -60,7 +60,7 @@ describe('placeStudents', () => {
     );
   });
 
-  it('keeps the student counts of the nodes within one of each other if there is enough memory', () => {
+  it('distributes students evenly if the nodes have enough memory', () => {
     fc.assert(
       fc.property(capacities, fc.nat(60), fc.nat(8), (inputs, wanted, size) => {
         const memory = size * gib;

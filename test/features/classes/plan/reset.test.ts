@@ -14,7 +14,7 @@ function rebuild(facts: ClassFacts): ClassFacts {
 }
 
 describe('planReset', () => {
-  it('removes the old VM, then clones a VM with the same VMID, node and base template', () => {
+  it('replaces the old VM with a clone that has the same VMID', () => {
     const facts = deploy();
     const old = facts.students.find(({ number }) => number === 2);
     const plan = planReset(facts, { numbers: [2], refreshBase: false });
@@ -31,7 +31,7 @@ describe('planReset', () => {
     expect(plan.remove).toMatchObject([{ vmid: old?.vmid, after: [] }]);
   });
 
-  it('recreates student VMs from the rebuilt original and removes the old base template once no VM uses it', () => {
+  it('recreates student VMs from the rebuilt original template', () => {
     let facts = rebuild(deploy(3, createClassFacts({ nodes: [createNodeFacts('pve1')] })));
     const [oldBase] = facts.bases;
     for (const number of [1, 2, 3]) {
@@ -93,7 +93,7 @@ describe('planReset', () => {
     );
   });
 
-  it('rejects a reset if the student does not exist or the VM is not managed by Template Hub', () => {
+  it('rejects a reset if the student has no managed VM', () => {
     const facts = deploy();
     expect(() => planReset(facts, { numbers: [99], refreshBase: false })).toThrow(/no VM for student 99/);
     const attached = facts.students.map((student) => ({ ...student, managed: false }));

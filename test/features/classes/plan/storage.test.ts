@@ -72,7 +72,7 @@ describe('computeStorageCapabilities', () => {
     expect(found).toMatchObject({ copyToTarget: false, linkToTarget: false });
   });
 
-  it('allows linked clones but not full clones to other nodes if a local ISO image must be ejected', () => {
+  it('disallows full clones to other nodes if a local ISO image must be ejected', () => {
     const found = compute(
       createCase([
         ['DISK', 'nas'],

@@ -91,7 +91,7 @@ describe('checkStorages', () => {
     ]);
   });
 
-  it('fails if a node has no storage for disk images, and suggests a fix that preserves the other content types', () => {
+  it('fails if a node has no storage for disk images', () => {
     const definitions = [
       storage('one', 'dir', { nodes: ['pve1'] }),
       storage('off', 'dir', { disabled: true }),

@@ -12,7 +12,7 @@ test('the link check passes if no transfers are blocked', () => {
   ]);
 });
 
-test('the link check reports endpoint errors, link errors and blocked transfers without duplicates', () => {
+test('the link check reports each problem once', () => {
   const endpoints = [{ address: '10.0.0.1:8006', error: 'The token lacks privileges' }];
   const stuck = { state: 'BLOCKED', reason: 'There is no storage data' };
   const checks = checkLinks([{ ...open, endpoints, lines: [stuck, stuck] }]);

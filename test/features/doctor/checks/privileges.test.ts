@@ -63,7 +63,7 @@ describe('listRequirements', () => {
     );
   });
 
-  it('requires guest privileges only on the originals and the replica pool if the policy specifies a pool', () => {
+  it('requires guest privileges on the replica pool if the policy specifies a pool', () => {
     const pooled = listRequirements({ ...demand, pool: 'copies', templates: [{ vmid: 9000 }] });
     const guests = pooled.filter(({ optional, path }) => !optional && /^\/(vms|pool)/.test(path));
     expect(guests).toMatchObject([
@@ -82,7 +82,7 @@ describe('checkPrivileges', () => {
     ]);
   });
 
-  it('reports a missing privilege and suggests grant commands for the token and, if necessary, its user', () => {
+  it('suggests commands that grant a missing privilege', () => {
     const lacking = without('SDN.Use');
     const [check, ...others] = runCheck(lacking, lacking);
     expect(others).toEqual([]);
@@ -111,13 +111,13 @@ describe('checkPrivileges', () => {
     );
   });
 
-  it('suggests granting the role on the highest path where the token has fewer privileges than its user', () => {
+  it('suggests a grant on the highest ACL path where the token is missing privileges', () => {
     const effective = new Map([...without(), ['/sdn/zones', { '/sdn/zones': {} }], [zone, { [zone]: {} }]]);
     const commands = runCheck(effective, without())[0]?.commands;
     expect(commands).toContain("pveum acl modify /sdn/zones -token 'hub@pve!main' -role TemplateHub");
   });
 
-  it('suggests granting the role only to the user if both the user and the token lack the privilege', () => {
+  it('suggests a grant only for the user if the user also lacks the privilege', () => {
     const lacking = new Map([...without(), [zone, { [zone]: {} }]]);
     const commands = runCheck(lacking, lacking)[0]?.commands?.join();
     expect(commands).toContain('-user');
@@ -136,7 +136,7 @@ describe('checkPrivileges', () => {
     );
   });
 
-  it("warns if the user's privileges cannot be read, and suggests commands that revoke nothing", () => {
+  it("warns if the user's privileges cannot be read", () => {
     const checks = runCheck(hold([]));
     expect(checks.at(-1)).toMatchObject({
       level: 'warn',

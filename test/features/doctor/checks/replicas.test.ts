@@ -17,7 +17,7 @@ function impossible(
   return { ...place, status: 'BLOCKED', reason: { code, message } };
 }
 
-it('checkPlacements reports each blocker and warning once, unless another check covers the problem', () => {
+it('checkPlacements reports each problem at most once', () => {
   const warning = { code: 'BRIDGE_MISSING', message: 'no bridge' } as const;
   const checks = checkPlacements([
     place,
@@ -35,7 +35,7 @@ it('checkPlacements reports each blocker and warning once, unless another check 
   expect(checkPlacements([place])).toMatchObject([{ level: 'ok' }]);
 });
 
-it('doctor truncates a long list of findings and refers the user to the replication plan', () => {
+it('doctor truncates a long list of findings', () => {
   const many = Array.from({ length: 14 }, (_, index) => impossible('NO_STORAGE', `no storage ${index}`));
   const checks = checkPlacements(many);
   expect(checks).toHaveLength(11);

@@ -6,7 +6,7 @@ import { cloneLinked } from '../../replication/support/clone-linked.ts';
 import { createLaboratory } from '../../replication/support/laboratory.ts';
 import { buildWorld } from '../../replication/support/small-world.ts';
 
-test('retiring a version removes its replicas but keeps its originals and any replicas that have linked clones', async () => {
+test('retiring a version removes only its unused replicas', async () => {
   // Originals template-9000, -9001 and -9002, one on each of three nodes.
   const laboratory = await createLaboratory({ world: buildWorld({ nodes: 3, local: 3, shared: 0 }) });
   try {

@@ -6,7 +6,7 @@ import { buildTemplate, buildWorld, machine } from '../../replication/support/sm
 
 const hour = 60 * 60_000;
 
-test('the list of guests cloned from a revoked version is recorded after a scan and refreshed hourly', async () => {
+test('the list of clones of a revoked version is refreshed hourly', async () => {
   const meta = 'creation-qemu=9.0.2,ctime=1730000000';
   const storage = { storage: 'data', bytes: 2 ** 20 };
   const template = buildTemplate(9100, 'pve1', storage);

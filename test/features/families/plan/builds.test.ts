@@ -47,7 +47,7 @@ test('each cluster can have its own build of a version', () => {
   expect(listMembers([original(1), original(2, { clusterId: 'edge' })])).toEqual([1, 2]);
 });
 
-test('a different build in another cluster is not added to a version that has already been promoted', () => {
+test('a promoted version does not accept a different build from another cluster', () => {
   expect(listMembers([original(1), original(2, { clusterId: 'edge' })], { accepted: ['build-1'] })).toEqual([
     1,
   ]);
@@ -57,7 +57,7 @@ test('a cross-cluster copy no longer belongs to a version after the original tem
   expect(listMembers([original(1, { clusterId: 'edge', sourceClusterId: 'lab' }), original(2)])).toEqual([2]);
 });
 
-test('if one scan discovers a template and its clone with the same version number, neither is assigned to that version', () => {
+test('two templates with the same version number stay unassigned if discovered in one scan', () => {
   expect(listMembers([original(1), original(2, { name: 'debian-1-team', ctime: 1 })])).toEqual([]);
 });
 

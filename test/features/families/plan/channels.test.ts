@@ -53,7 +53,7 @@ describe('validateChannelMove', () => {
   const validate = (change: Partial<VersionFacts>, { channel = 'stable', force = false } = {}) =>
     validateChannelMove({ channel, version: { ...ready, ...change }, force, now: today })?.code;
 
-  it('rejects unusable versions and requires force for versions that are not READY', () => {
+  it('rejects moving a channel to an unusable version', () => {
     expect(validate({})).toBeUndefined();
     expect(validate({}, { channel: 'latest' })).toBe('CHANNEL_READ_ONLY');
     expect(validate({ readySince: null })).toBe('VERSION_NOT_READY');

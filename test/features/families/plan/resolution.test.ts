@@ -12,7 +12,7 @@ test('a version with a scheduled revocation can still be looked up until the rev
   expect(resolveTemplate(request, facts, 1000)).toMatchObject({ instance: null, reasonCode: 'REVOKED' });
 });
 
-test('a channel lookup stays within the requested cluster and prefers the original template to its replicas', () => {
+test('a channel lookup prefers the original template to its replicas', () => {
   const original = { ...instance, id: 2, vmid: 200, isReplica: false };
   const foreign = { ...original, id: 3, clusterId: 'office' };
   const both = { ...facts, instances: [instance, original, foreign] };

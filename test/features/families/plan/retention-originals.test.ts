@@ -15,7 +15,7 @@ const since = new Date(today - 40 * day);
 const original = { id: 1, name: 'x-1', generation: 'a' };
 
 describe('findOriginalsToRemove', () => {
-  it('selects a retired version only if no channel points to it and its family enables removeOriginals', () => {
+  it('selects a retired version only if its family enables removeOriginals', () => {
     const setting = fc.record({ removeOriginals: fc.boolean(), isPointedTo: fc.boolean(), keep: fc.nat(3) });
     fc.assert(
       fc.property(families, originals, fc.infiniteStream(setting), (specs, inputs, settings) => {

@@ -27,7 +27,7 @@ function describeVersion(name: string, age: number, change: Partial<VersionFacts
 }
 
 describe('retention', () => {
-  it('never retires a version that a channel points to or that is within the count or age limit', () => {
+  it('never retires a version that a channel points to', () => {
     fc.assert(
       fc.property(order, keep, versions, fc.infiniteStream(fc.boolean()), (by, limits, facts, coins) => {
         const pointedTo = new Set(facts.flatMap(({ name }) => (coins.next().value ? [name] : [])));
@@ -49,7 +49,7 @@ describe('retention', () => {
     );
   });
 
-  it('keeps versions within the count limit or the age limit, and does not count revoked versions', () => {
+  it('keeps versions that are within the count or age limit', () => {
     const facts = [
       describeVersion('5', 1),
       describeVersion('4', 8, { revokedFrom: new Date(today) }),

@@ -17,7 +17,7 @@ const family = fc.record({
   ),
 });
 
-test('a version has one tag for each channel that points to it, and no channel tags once it is revoked', () => {
+test('a version has one tag for each channel that points to it', () => {
   fc.assert(
     fc.property(family, ({ versions, channels }) => {
       const { own, byVersion } = computeChannelTags({ versions, channels }, now);

@@ -41,7 +41,7 @@ describe('computeDesiredTags', () => {
     ]);
   });
 
-  it('resets the tags of a replica to those of its original, keeping manual tags, when the tag policy is removed', () => {
+  it("restores the original's tags on a replica when the tag policy is removed", () => {
     const last = { byPolicy: ['copy'], channels: [] };
     expect(compute({ tags: ['copy', 'mine'], last, originalTags: ['old'] })).toEqual({
       tags: ['mine', 'old'],

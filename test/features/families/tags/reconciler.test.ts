@@ -121,7 +121,7 @@ describe('the channel tag reconciler', { timeout: 90_000 }, () => {
     await service.save({ family });
   });
 
-  it('updates channel tags after promotions, revocations and rollbacks, and makes no redundant writes', async () => {
+  it('updates the tags when a channel moves to another version', async () => {
     await promote('9000');
     await reconcile();
     expect(await readTags()).toEqual(everywhere('channel-stable;linux;old', 'channel-latest'));
@@ -148,7 +148,7 @@ describe('the channel tag reconciler', { timeout: 90_000 }, () => {
     expect(await readTags()).toEqual(everywhere('channel-latest;channel-stable;linux;old', revoked));
   });
 
-  it('restores manually edited channel tags without changing other tags or marking replicas as outdated', async () => {
+  it('restores channel tags that were edited manually', async () => {
     await promote('9000');
     await reconcile();
     await configure(9000, { tags: 'channel-other;mine' });
@@ -182,7 +182,7 @@ describe('the channel tag reconciler', { timeout: 90_000 }, () => {
     expect(await readTags()).toEqual(everywhere('linux;old', ''));
   });
 
-  it('retries the tag update of a locked template with backoff, without delaying other templates', async () => {
+  it('retries tagging a locked template without delaying other templates', async () => {
     await configure(9000, { lock: 'backup' });
     await promote('9000');
     await reconcile();
@@ -302,7 +302,7 @@ describe('the replica tag reconciler', { timeout: 90_000 }, () => {
     expect(changes).toEqual([]);
   });
 
-  it('keeps the tags of existing replicas in sync with the original while preserving manual edits', async () => {
+  it('keeps the tags of existing replicas in sync with the original template', async () => {
     const copies = async () => {
       const { '9000 on pve2': first, '9000 on pve3': second, '9001 on pve1': other } = await readTags();
       return [first, second, other];

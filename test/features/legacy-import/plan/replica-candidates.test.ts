@@ -30,7 +30,7 @@ describe('formatLegacyReplicaName', () => {
 });
 
 describe('findReplicaCandidates', () => {
-  it('finds the original of replicas that lack the replica flag or were cloned from other replicas', () => {
+  it('finds the original template of an incorrectly recorded replica', () => {
     const found = findReplicaCandidates([
       template(100, 'x'),
       template(201, 'x-replica-pve2', { node: 'pve2', isReplica: true, sourceVmid: 100 }),

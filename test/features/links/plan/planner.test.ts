@@ -109,7 +109,7 @@ describe('the transfer planner', () => {
     expect(plan([original, transferred, replica]).steps.map(({ sourceVmid }) => sourceVmid)).toEqual([9000]);
   });
 
-  it('chooses the node with the most free space and maps storages and bridges', () => {
+  it('chooses the node with the most free space', () => {
     const config = { scsi0: 'local:9000/a.raw,size=10G', net0: 'virtio=AA,bridge=vmbr0' };
     const roomy = observe({
       clusterId: 'south',
@@ -192,7 +192,7 @@ describe('planLink', () => {
     ).toHaveLength(1);
   });
 
-  it('does not retry a rejected transfer just because Proxmox lists the privileges in a different order', () => {
+  it('does not retry a rejected transfer if only the order of privileges changed', () => {
     const [first, second] = [
       { '/a': { x: true, y: true }, '/b': {} },
       { '/b': {}, '/a': { y: true, x: true } },

@@ -34,7 +34,7 @@ function untracked(node: string, generation = '0123456789abcdef'): UntrackedClon
   return { guest: { ...guest, marker, address: { ...guest.address, node } } };
 }
 
-test('a step reuses a clone that is missing from the database if the clone is on its target or source node', () => {
+test('a step reuses an existing clone that is missing from the database', () => {
   const steps = [planned('pve2'), planned('pve3')];
   const onTarget = assignUntrackedClones(steps, [untracked('pve3')]);
   expect(onTarget.adopted.map(({ step }) => step.targetNode)).toEqual(['pve3']);
@@ -44,7 +44,7 @@ test('a step reuses a clone that is missing from the database if the clone is on
   ).toEqual(['pve2']);
 });
 
-test('an untracked clone is not reused if it is outdated, is a duplicate or is on an unrelated node', () => {
+test('a step does not reuse an untracked clone that is unsuitable', () => {
   const steps = [planned('pve2')];
   const untrackedClones = [
     untracked('pve1', 'ffffffffffffffff'),

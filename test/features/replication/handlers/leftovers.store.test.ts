@@ -39,14 +39,14 @@ beforeEach(async () => {
 
 const guests = () => laboratory.simulator.state().clusters[0]?.guests ?? [];
 
-test('after the policy is corrected, the next run removes the guest left by a failed copy and creates the replica', async () => {
+test('a failed copy is replaced after the policy is corrected', async () => {
   await laboratory.settle(laboratory.boot({ policy: { storage: { pve2: 'new' } } }));
   const copies = guests().filter(({ name }) => name === 'template-9000-replica');
   expect(copies).toMatchObject([{ node: 'pve2', template: true }]);
   expect(copies[0]?.config['scsi0']).toMatch(/^new:/);
 });
 
-test('an explicit retry creates the replica even if the VMID of the failed copy now belongs to an inaccessible guest', async () => {
+test("a retry succeeds even if an inaccessible guest has taken the failed copy's VMID", async () => {
   await control({ do: 'remove-guest', cluster: clusterId, vmid: 100 });
   await control({ do: 'add-guest', cluster: clusterId, guest: { vmid: 100, node: 'pve1', name: 'payroll' } });
   await control({

@@ -22,7 +22,7 @@ function planWith(status: PlannedPlacementStatus): Plan {
   };
 }
 
-test('reopenStep keeps a failed step and prevents a new copy if the guest is not visible to the Proxmox account', () => {
+test('reopenStep prevents a new copy if the cloned guest is not visible', () => {
   expect(
     reopenStep({ step: failed, inspection: { state: 'hidden' } }, { runId: 2, plan: planWith('EXCLUDED') }),
   ).toMatchObject({
@@ -39,7 +39,7 @@ test('reopenStep releases the VMID of a failed step if the cloned guest no longe
   });
 });
 
-test('reopenStep keeps a failed step and prevents a new copy if the node is unreachable', () => {
+test('reopenStep prevents a new copy if the node is unreachable', () => {
   expect(
     reopenStep({ step: failed, inspection: undefined }, { runId: 2, plan: planWith('PLANNED') }),
   ).toMatchObject({
@@ -48,7 +48,7 @@ test('reopenStep keeps a failed step and prevents a new copy if the node is unre
   });
 });
 
-test('reopenStep marks a failed step as done if the guest was converted to a template despite the failure', () => {
+test('reopenStep marks a failed step as done if its guest became a template', () => {
   const inspection = buildPresentGuest({ template: '1' });
   expect(reopenStep({ step: failed, inspection }, { runId: 2, plan: planWith('PRESENT') })).toMatchObject({
     change: { phase: 'DONE' },

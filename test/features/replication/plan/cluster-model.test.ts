@@ -10,7 +10,7 @@ describe('multiple rows with the same VMID', () => {
     row(201, { name: 'late' }),
   ];
 
-  it('are merged into one template, preferring the row that has a source VMID regardless of row order', () => {
+  it('are merged into one template regardless of their order', () => {
     const shuffled = fc.shuffledSubarray(rows, { minLength: 3 });
     fc.assert(
       fc.property(shuffled, (some) => {
@@ -41,7 +41,7 @@ it.each([
   },
 );
 
-it('the cluster model keeps a template that a scan did not find, unless it is marked as missing or known to be deleted', () => {
+it('the cluster model keeps a template that is merely absent from a scan', () => {
   const rows = [row(201), row(202, { state: 'MISSING' }), row(203), row(204, { state: 'ORPHANED' })];
   const model = buildClusterModel(input({ ...cluster(), gone: [203] }, { rows }));
   expect(model.sources.map(({ vmid, seen }) => [vmid, seen])).toEqual([

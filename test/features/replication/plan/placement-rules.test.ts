@@ -79,7 +79,7 @@ describe('a template on shared storage', () => {
   });
 });
 
-it('replication of an unreadable template is blocked with a reason that includes the node name, if known', () => {
+it('replication of an unreadable template is blocked', () => {
   const rows = [row(100, { node: null }), row(101, { node: 'pve1' })];
   const observation = observe({ nodes: [node('pve1'), node('pve2')] });
   const { placements } = planReplication(input(observation, { rows, policy: { sharedStorage: 'skip' } }));
@@ -99,7 +99,7 @@ it('the plan reports why a cluster is unreachable if the cause is known', () => 
   ]);
 });
 
-it('replication of a template is blocked if either the guest list or the template configuration shows a lock', () => {
+it('replication of a locked template is blocked', () => {
   const source = template({ vmid: 100, node: 'pve1' });
   const details = source.details && { ...source.details, lock: 'clone' };
   expect(place({ more: { lock: 'backup' } })).toBe('SOURCE_LOCKED');

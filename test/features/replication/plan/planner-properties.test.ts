@@ -34,7 +34,7 @@ describe('planReplication', () => {
     });
   });
 
-  it('plans at most one step per placement, and none for placements that are Copying or Synced', () => {
+  it('plans at most one step per placement', () => {
     check((planned) => {
       const plan = planReplication(planned);
       const pairs = plan.steps.map(pairOf);
@@ -46,7 +46,7 @@ describe('planReplication', () => {
     });
   });
 
-  it('returns one placement per source and node, and sets a copy method only on placements that have a step', () => {
+  it('returns exactly one placement for each template on each node', () => {
     check((planned) => {
       const plan = planReplication(planned);
       const pairs = plan.placements.map(({ sourceVmid, node }) => `${sourceVmid}/${node}`);
@@ -97,7 +97,7 @@ describe('planReplication', () => {
     });
   });
 
-  it('removes an original only if it is pending removal, is not blocked and has no copies', () => {
+  it('never removes an original that still has copies', () => {
     const removalState = fc.record({
       isBlocked: fc.boolean(),
       isRenamed: fc.boolean(),

@@ -241,7 +241,7 @@ describe('the replication policy', () => {
     expect([...chosen].sort()).toEqual(vmids);
   });
 
-  it('can exclude nodes and templates, with the reason for each exclusion shown in the plan', () => {
+  it('can exclude both nodes and templates', () => {
     const policy = { nodes: { exclude: ['*3'] }, templates: { exclude: { vmids: [101] } } };
     expect(placements(input(observation, { policy }))).toEqual([
       '100@pve1 PRESENT',
@@ -379,7 +379,7 @@ describe('a source that was temporarily converted to a VM', () => {
     row(201, { isReplica: true, sourceVmid: 100, node: 'pve2', copiedAt }),
   ];
 
-  it('is copied again if its replica was created before the conversion, even if the generation is unchanged', () => {
+  it('is copied again if its replica predates the conversion', () => {
     const planOf = (copiedAt: Date) => placements(input(cluster(source, copy), { rows: rows(copiedAt) }));
     expect(planOf(new Date(9))).toContain('100@pve2 OUTDATED LOCAL_MIGRATE');
     expect(planOf(new Date(11))).toContain('100@pve2 PRESENT');
@@ -448,7 +448,7 @@ describe('an original whose version was retired', () => {
   });
 });
 
-it('an original that is pending removal is removed only if its node is online and it has no replicas', () => {
+it('an original is not removed while it still has replicas', () => {
   const source = template({ vmid: 100, node: 'pve1' });
   const about = { generation: 'a', family: 'x', version: '1', tags: '', removeAfter: new Date(0) };
   const pendingRemovals = [{ ...about, vmid: 100, name: 't100' }];

@@ -40,7 +40,7 @@ function retries(now: PlanInput, past = buildRejection(buildInput())): boolean {
 }
 
 describe('a rejected copy', () => {
-  it('is not retried while nothing has changed, and the plan reports the cause and the retry command', () => {
+  it('is not retried if nothing has changed', () => {
     const plan = planReplication({ ...buildInput(), rejections: [buildRejection(buildInput())] });
     expect(plan.steps).toEqual([]);
     const [, placement] = plan.placements;
@@ -66,7 +66,7 @@ describe('a rejected copy', () => {
     expect(retries(buildInput({ facts }))).toBe(true);
   });
 
-  it('is not retried if only irrelevant details change or information is missing', () => {
+  it('is not retried if only irrelevant details change', () => {
     const { storages, ...observation } = cluster(original());
     const fuller = storages.map((item) => ({ ...item, available: 700 * gibibyte }));
     expect(retries(buildInput({}, { ...observation, storages: fuller }))).toBe(false);

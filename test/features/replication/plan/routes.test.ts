@@ -69,7 +69,7 @@ describe('a template on shared storage', () => {
     });
   });
 
-  it('is cloned to local storage on the source node and then migrated if the target storage is local', () => {
+  it('requires a migration if the target storage is local', () => {
     const { step } = plan([san('pve1'), san('pve2'), local('pve1'), thin('pve2')], source(onSan), {
       storage: { pve2: 'thin' },
     });
@@ -83,7 +83,7 @@ describe('a template on shared storage', () => {
 });
 
 describe('a template on local storage', () => {
-  it('is cloned and then migrated to the storage that has the same ID on the target node', () => {
+  it('is migrated to the storage with the same ID on the target node', () => {
     const { step } = plan([local('pve1'), local('pve2')], source(onLocal));
     expect(step).toMatchObject({
       method: 'LOCAL_MIGRATE',
@@ -314,7 +314,7 @@ describe('a planned copy', () => {
     expect(step).toMatchObject({ method: 'SHARED_TARGET', prepare: { detach: [], remove: [] } });
   });
 
-  it('is cloned from a replica to avoid a migration but records the original as its source', () => {
+  it('is cloned from a replica if that avoids a migration', () => {
     const original = template({ vmid: 100, node: 'pve1' });
     const generation = original.details?.generation ?? '';
     const replica = template({ vmid: 201, node: 'pve2', config: onSan, marker: { generation } });

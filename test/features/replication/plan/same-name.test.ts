@@ -24,7 +24,7 @@ describe('originals with the same name', () => {
     expect(warning?.message).toMatch(/100 on pve1, 101 on pve2.*sameName: merge/);
   });
 
-  it('count as one template if sameName is "merge", so only nodes without a template of that name get a replica', () => {
+  it('count as one template if sameName is "merge"', () => {
     const { steps, placements } = plan({ sameName: 'merge' });
     expect(steps).toEqual(['100→pve3']);
     const unwanted = placements.filter(({ reason }) => reason?.code === 'SAME_NAME');
@@ -41,7 +41,7 @@ describe('originals with the same name', () => {
     expect(plan({ sameName: 'merge' }, [...byHand, base]).steps).toEqual(['100→pve3']);
   });
 
-  it('still count as one template while a node that hosts one of the originals is offline', () => {
+  it('stay merged while one of their nodes is offline', () => {
     const replica = template({ vmid: 102, node: 'pve3', name: 'copy', marker: { source: 100 } });
     const seen = cluster(...byHand, replica);
     const off = {

@@ -14,7 +14,7 @@ test.each([
   ['local', ['pve1', 'pve2']],
   ['san', ['pve1']],
 ])(
-  'a replica whose ISO (on storage %s) was ejected is used as a clone source only if the new copy would also omit the ISO',
+  'a replica is not cloned if it is missing a required ISO (storage: %s)',
   (storage, nodes) => {
     const original = template({
       vmid: 100,
@@ -35,7 +35,7 @@ test.each([
   [125, ['pve1', 'pve2']],
   [115, ['pve1']],
 ])(
-  'a node with %i GiB free is used as a clone source only if it has enough unreserved space for a replica and a temporary clone',
+  'a node needs enough space to be a clone source (free space: %i GiB)',
   (free, nodes) => {
     const observation = cluster(template({ vmid: 100, node: 'pve1' }));
     const storages = observation.storages.map((storage) =>

@@ -58,7 +58,7 @@ describe('a host device', () => {
     expect(plan({ config: { ...onLocal, [key]: value } }).step).toBeDefined();
   });
 
-  it('that prevents only migration does not block the copy of a template on shared storage, but causes a warning', () => {
+  it('causes only a warning if the copy needs no migration', () => {
     const { step, warnings } = plan({ config: { ...onSan, serial0: '/dev/ttyS0' }, storages: san });
     expect(step?.method).toBe('SHARED_TARGET');
     expect(warnings).toContain('HOST_DEVICE');
@@ -102,7 +102,7 @@ describe('a mapped device', () => {
     });
   });
 
-  it('that has no mapping on the target node causes only a warning if no migration is needed', () => {
+  it('needs no mapping on the target node if the copy needs no migration', () => {
     const shared = { ...onSan, hostpci0: 'mapping=gpu' };
     const { step, warnings } = plan({ config: shared, storages: san, facts: mappings('pve1') });
     expect(step?.method).toBe('SHARED_TARGET');
@@ -112,7 +112,7 @@ describe('a mapped device', () => {
 
 describe('a CD drive', () => {
   it.each(['cdrom', '/dev/sr0'])(
-    'that is passed through from the host requires the Sys.Console privilege and is emptied in the copy (%s)',
+    'requires Sys.Console if it is passed through from the host (%s)',
     (drive) => {
       const config = { ...onLocal, sata0: `${drive},media=cdrom` };
       expect(plan({ config, facts: grant('/', 'Sys.Audit') }).reason?.code).toBe('PRIVILEGE_MISSING');
@@ -122,7 +122,7 @@ describe('a CD drive', () => {
     },
   );
 
-  it('is ejected with a warning if it contains a local ISO image, but causes no warning if it is empty', () => {
+  it('is ejected with a warning if it contains a local ISO image', () => {
     const iso = plan({ config: { ...onLocal, ide2: 'local:iso/debian.iso,media=cdrom' } });
     expect(iso.step?.prepare.detach).toEqual(['ide2']);
     expect(iso.warnings).toEqual(['ISO_EJECTED']);
@@ -152,7 +152,7 @@ describe('the check for resources that a guest needs to start', () => {
   });
 
   it.each(['hookscript', 'cicustom'])(
-    'keeps the %s option and warns only if the referenced file is known to be missing',
+    'warns if the file for the %s option is missing',
     (key) => {
       const volume = 'local:snippets/a.yaml';
       const config = { ...onLocal, [key]: key === 'cicustom' ? `user=${volume}` : volume };

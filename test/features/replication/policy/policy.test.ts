@@ -44,7 +44,7 @@ describe('replicationPolicySchema', () => {
     expect(replicationPolicySchema.parse({ vmidRange }).vmidRange).toEqual(vmidRange);
   });
 
-  it('returns an identical policy when a parsed policy is serialized to JSON and parsed again', () => {
+  it('preserves a policy across a JSON round trip', () => {
     const policy = replicationPolicySchema.parse({
       templates: { include: { tags: ['gold'] } },
       vmidRange: { first: 900, last: 999 },

@@ -16,7 +16,7 @@ function findIssues(tags: object): string[] {
 }
 
 describe('the replica tag policy', () => {
-  it('is unset by default, and copies the tags of the original template if set to an empty object', () => {
+  it('copies the tags of the original if set to an empty object', () => {
     expect(validatePolicy({}).tags).toBeUndefined();
     expect(validatePolicy({ tags: {} }).tags).toEqual({ copy: true, add: [], remove: [] });
   });

@@ -58,7 +58,7 @@ describe.each(['sqlite', 'postgresql'] as const)('the GraphQL API on %s', (provi
     await server?.stop();
   });
 
-  test('needs at most two pages to return the placements of all templates on all nodes, including active steps', async () => {
+  test('returns all placements in at most two pages', async () => {
     const found: Original[] = [];
     let after: string | null = null;
     for (let request = 0; request < 2; request += 1) {
@@ -96,7 +96,7 @@ describe.each(['sqlite', 'postgresql'] as const)('the GraphQL API on %s', (provi
     });
   });
 
-  test('returns no placements for a missing original, and one placement for each orphaned replica', async () => {
+  test('returns one placement for each orphaned replica', async () => {
     const gone = { clusterId: 'lab1', vmid: 9001 };
     const { prisma } = hub.store;
     await prisma.template.updateMany({ where: gone, data: { state: 'MISSING' } });

@@ -153,7 +153,7 @@ test('a dry run returns the replication plan without storing the new policy', as
   expect(await hub.store.prisma.replicationPolicy.count()).toBe(0);
 });
 
-test('setReplicationPolicy rejects an invalid policy and reports the field path of every error', async () => {
+test('setReplicationPolicy reports every invalid field of a policy', async () => {
   const { data, errors } = await change(
     {},
     {
@@ -194,7 +194,7 @@ test('setReplicationPolicy rejects an invalid policy and reports the field path 
   expect(await hub.store.prisma.replicationPolicy.count()).toBe(0);
 });
 
-test('setReplicationPolicy returns the original result and does not store the policy again if the idempotency key is reused', async () => {
+test('setReplicationPolicy stores a policy only once per idempotency key', async () => {
   const idempotencyKey = 'ticket-4711';
   const first = await change({ idempotencyKey }, { mode: 'ON_DEMAND' });
   await hub.query(reset, { clusterId });

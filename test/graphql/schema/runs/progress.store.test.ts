@@ -65,7 +65,7 @@ async function addCopying(): Promise<number> {
   return run.id;
 }
 
-test('the API reports the progress of a run, and omits the transfer rate once progress updates stop', async () => {
+test('the API reports the progress of a run', async () => {
   const id = await addCopying();
   const figures = {
     percent: 25,

@@ -74,7 +74,7 @@ async function addOriginal(vmid: number) {
   return hub.store.prisma.template.create({ data: { name: `original ${vmid}`, vmid, ...location } });
 }
 
-test('the activity subscription starts with the current cursor, then emits one event for each database write', async () => {
+test('the activity subscription emits one event for each database write', async () => {
   const { prisma } = hub.store;
   const stream = watchActivity();
   const first = await readNext(stream);
@@ -177,7 +177,7 @@ test('a cluster-restricted subscriber receives no activity from other clusters',
   await stream.return();
 });
 
-test('a change to a family is reported only to subscribers who can access an original template in that family', async () => {
+test('family changes are sent only to subscribers who can access the family', async () => {
   const { prisma } = hub.store;
   const tokens = createTokenService({ store: hub.store, clock: systemClock });
   const expiresAt = new Date(Date.now() + 60_000);

@@ -104,7 +104,7 @@ test('the API reports the server version, schedule and settings without revealin
   expect(nextRunAt.getTime() - now.getTime()).toBeLessThanOrEqual(86_400_000);
 });
 
-test('diagnoseCluster runs the doctor checks and reports an unreachable cluster as a finding', async () => {
+test('diagnoseCluster reports an unreachable cluster as a finding', async () => {
   const send = await boot({});
   const diagnose = (id: string) =>
     send(`mutation { diagnoseCluster(input: { clusterId: "${id}" }) {
@@ -138,7 +138,7 @@ test('diagnoseCluster runs the doctor checks and reports an unreachable cluster 
   });
 });
 
-test('the API reports the certificate expiry and node versions of a cluster, and the user who paused replication', async () => {
+test('the API reports when the certificate of a cluster expires', async () => {
   const clusterId = simulator.addresses[0]?.cluster ?? '';
   const read = `{ cluster(clusterId: "${clusterId}") { pausedAt pausedBy certificateExpiresAt nodes { version } } }`;
   const change = (name: string) =>
@@ -174,7 +174,7 @@ test('a server in offline mode rejects diagnoseCluster and reports no schedule',
   expect(await send(query)).toMatchObject({ data: { server: { mode: 'OFFLINE', ...nothing } } });
 });
 
-test('only hub administrators can read the server settings, but every caller can query `viewer`', async () => {
+test('only hub administrators can read the server settings', async () => {
   const send = await boot({ OFFLINE: 'true' });
   const expiresAt = new Date(Date.now() + 60_000);
   const createToken = async (name: string, role: 'ADMIN' | 'OPERATOR', clusterIds?: string[]) => {

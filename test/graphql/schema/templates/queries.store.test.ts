@@ -81,7 +81,7 @@ test.each([
   ],
   ['stats(clusterId: "lab") { totalTemplates }', 'CLUSTER_NOT_FOUND', /available: cluster1, cluster2/],
 ])(
-  'the API rejects the unknown cluster or node in the query %s and suggests valid names',
+  'the API suggests valid names for the unknown name in the query %s',
   async (field, code, message) => {
     const { data, errors } = await hub.query(`{ ${field} }`);
     expect(data ?? {}).not.toHaveProperty('nearestTemplate.vmid');
@@ -89,7 +89,7 @@ test.each([
   },
 );
 
-test('nodeDistribution lists the copies of a template, and nearestTemplate finds the copy on a given node', async () => {
+test('nodeDistribution lists the copies of a template', async () => {
   const { data } = await hub.query(`{
     nodeDistribution(vmid: 111) { templateName clusterId otherClusters nodes { node vmid isOriginal } }
     none: nodeDistribution(vmid: 201) { templateName }

@@ -123,7 +123,7 @@ test.each([
   expect(await list()).toEqual([]);
 });
 
-test('createWebhook creates one webhook per idempotency key and rejects reuse of the key with different input', async () => {
+test('createWebhook creates only one webhook per idempotency key', async () => {
   const first = await create({ idempotencyKey: 'one' });
   expect(await create({ idempotencyKey: 'one' })).toEqual(first);
   expect(await list()).toHaveLength(1);
@@ -237,7 +237,7 @@ test('createWebhook rejects a 90 kB idempotency key without creating a webhook',
   expect(await list()).toEqual([]);
 });
 
-test('the API returns the events that a webhook subscribes to and the event that caused each delivery', async () => {
+test('the API returns the event that caused each webhook delivery', async () => {
   const id = await createId({ kinds: ['MOVED'], events: ['RUN_FAILED'] });
   const { prisma } = hub.store;
   const at = new Date('2026-01-01T00:00:00.000Z');
@@ -265,7 +265,7 @@ test('the API returns the events that a webhook subscribes to and the event that
   expect((await update({ id, events: [], kinds: [] })).webhook).toMatchObject({ kinds: [] });
 });
 
-test('the changes and templates that webhook deliveries refer to are loaded in batches, not once per delivery', async () => {
+test('the API loads the related records of webhook deliveries in batches', async () => {
   await createId();
   const { prisma } = hub.store;
   const templates = await prisma.template.findMany({ take: 20, orderBy: { id: 'asc' } });
