@@ -44,14 +44,11 @@ describe('the cluster entry parser', () => {
     [{ host: 'pve1:443' }, 'pve1', 443],
     [{ host: 'pve1', port: 443 }, 'pve1', 443],
     [{ host: 'pve1:443', port: '443' }, 'pve1', 443],
-  ])(
-    'parses %j identically for loadConfig and loadStoreConfig',
-    (entry, host, port) => {
-      write([{ id: 'lab', token, ...entry }]);
-      expect(load().clusters).toMatchObject([{ host, port }]);
-      expect(loadStoreConfig({ environment: {}, folder }).clusters).toMatchObject([{ host, port }]);
-    },
-  );
+  ])('parses %j identically for loadConfig and loadStoreConfig', (entry, host, port) => {
+    write([{ id: 'lab', token, ...entry }]);
+    expect(load().clusters).toMatchObject([{ host, port }]);
+    expect(loadStoreConfig({ environment: {}, folder }).clusters).toMatchObject([{ host, port }]);
+  });
 
   it('uses the first host in a list as the primary and the rest as fallbacks', () => {
     const alternatives = [

@@ -14,14 +14,11 @@ test.each<[string, Partial<Config>]>([
   ['SECRET_KEY', { secretKeys: [new Secret('a new token')] }],
   ['DATABASE_URL', { databaseUrl: 'postgresql://hub:hunter2@db/hub' }],
   ['DATABASE_READ_URL', { databaseReadUrl: 'postgresql://hub:hunter2@standby/hub' }],
-])(
-  'a configuration reload reports that changing %s requires a restart',
-  (name, change) => {
-    const expected = `${name}: restart required to apply the change`;
-    expect(describeRestartRequired(config, { ...config, ...change })).toEqual([expected]);
-    expect(describeRestartRequired({ ...config, ...change }, config)).toEqual([expected]);
-  },
-);
+])('a configuration reload reports that changing %s requires a restart', (name, change) => {
+  const expected = `${name}: restart required to apply the change`;
+  expect(describeRestartRequired(config, { ...config, ...change })).toEqual([expected]);
+  expect(describeRestartRequired({ ...config, ...change }, config)).toEqual([expected]);
+});
 
 test('a configuration change requires no restart if it affects only reloadable settings', () => {
   const renewed = { ...config, certificate: { ...certificate, cert: 'a renewed certificate' } };

@@ -192,16 +192,13 @@ describe('the example proxy configuration', () => {
   it.each([
     ['Caddyfile', `reverse_proxy 127.0.0.1:${port}`, 'flush_interval -1'],
     ['nginx.conf', `proxy_pass http://127.0.0.1:${port};`, 'proxy_buffering off;'],
-  ])(
-    'disables response buffering in %s',
-    (name, target, unbuffered) => {
-      const text = read(name);
-      const lines = text.split('\n').map((line) => line.trim());
-      expect(lines.some((line) => line.startsWith(target))).toBe(true);
-      expect(lines).toContain(unbuffered);
-      expect(text.match(/\{/g)).toHaveLength(text.match(/\}/g)?.length ?? 0);
-      const [, proxy = ''] = /TRUST_PROXY=(\S+)/.exec(text) ?? [];
-      expectSettings({ TRUST_PROXY: proxy });
-    },
-  );
+  ])('disables response buffering in %s', (name, target, unbuffered) => {
+    const text = read(name);
+    const lines = text.split('\n').map((line) => line.trim());
+    expect(lines.some((line) => line.startsWith(target))).toBe(true);
+    expect(lines).toContain(unbuffered);
+    expect(text.match(/\{/g)).toHaveLength(text.match(/\}/g)?.length ?? 0);
+    const [, proxy = ''] = /TRUST_PROXY=(\S+)/.exec(text) ?? [];
+    expectSettings({ TRUST_PROXY: proxy });
+  });
 });

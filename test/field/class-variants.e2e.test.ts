@@ -113,34 +113,31 @@ describe.each(kinds)('class cleanup (guest type: $kind)', { timeout: 120_000 }, 
   it.each([
     ['VM.PowerMgmt', all.replace(' VM.PowerMgmt', '')],
     ['VM.Allocate', all.replace(' VM.Allocate', '')],
-  ])(
-    'removes a guest only after the %s privilege is granted',
-    async (privilege, rest) => {
-      const old = await openClass('prot', kind);
-      await change(old);
-      await restrict(old, rest);
-      const kept = new RegExp(`^  keep +${old} Rust-1 on pve\\d: FORBIDDEN: .*${privilege}`, 'm');
-      expect((await field.hub('class', 'delete', '1', '--dry-run')).stdout).toMatch(kept);
-      expect((await field.hub('class', 'delete', '1', '--yes')).code).toBe(1);
-      expect(stops()).toBe(0);
-      expect(find('Rust-1')).toMatchObject([{ vmid: old, running: true }]);
-      expect(await show()).toMatchObject({
-        state: 'DEGRADED',
-        pendingRemovals: [{ role: 'BASE' }, { vmid: old, reasonCode: 'FORBIDDEN' }],
-      });
-      expect((await field.hub('doctor')).stdout).toMatch(
-        new RegExp(
-          `^!  leftovers +${old} Rust-1 on pve\\d \\(student 1 of class 1\\) is pending removal: FORBIDDEN`,
-          'm',
-        ),
-      );
-      await allow(old);
-      expect((await field.hub('replicate', 'run')).code).toBe(0);
-      expect(find('Rust-1')).not.toContainEqual(expect.objectContaining({ vmid: old }));
-      expect(await show()).toMatchObject({ state: 'DELETED', pendingRemovals: [] });
-      expect((await field.hub('doctor')).stdout).not.toContain('leftovers');
-    },
-  );
+  ])('removes a guest only after the %s privilege is granted', async (privilege, rest) => {
+    const old = await openClass('prot', kind);
+    await change(old);
+    await restrict(old, rest);
+    const kept = new RegExp(`^  keep +${old} Rust-1 on pve\\d: FORBIDDEN: .*${privilege}`, 'm');
+    expect((await field.hub('class', 'delete', '1', '--dry-run')).stdout).toMatch(kept);
+    expect((await field.hub('class', 'delete', '1', '--yes')).code).toBe(1);
+    expect(stops()).toBe(0);
+    expect(find('Rust-1')).toMatchObject([{ vmid: old, running: true }]);
+    expect(await show()).toMatchObject({
+      state: 'DEGRADED',
+      pendingRemovals: [{ role: 'BASE' }, { vmid: old, reasonCode: 'FORBIDDEN' }],
+    });
+    expect((await field.hub('doctor')).stdout).toMatch(
+      new RegExp(
+        `^!  leftovers +${old} Rust-1 on pve\\d \\(student 1 of class 1\\) is pending removal: FORBIDDEN`,
+        'm',
+      ),
+    );
+    await allow(old);
+    expect((await field.hub('replicate', 'run')).code).toBe(0);
+    expect(find('Rust-1')).not.toContainEqual(expect.objectContaining({ vmid: old }));
+    expect(await show()).toMatchObject({ state: 'DELETED', pendingRemovals: [] });
+    expect((await field.hub('doctor')).stdout).not.toContain('leftovers');
+  });
 
   it('keeps tracking a guest even if the Proxmox account has no VM.Audit privilege on it', async () => {
     const old = await openClass('prot', kind);

@@ -116,22 +116,19 @@ describe('a change to the original', () => {
   test.for([
     { repair: 'in place', config: { ciuser: 'new' }, isSameGuest: true },
     { repair: 'with a new transfer', config: { serial0: 'socket' }, isSameGuest: false },
-  ])(
-    'is applied to a cross-cluster copy (updated $repair)',
-    async ({ config, isSameGuest }) => {
-      const field = await openReplicated('link', { links: [labToEdge] });
-      await field.run();
-      const before = await field.served('edge1');
-      const count = field.guests('edge').length;
-      await field.set(9000, Object.fromEntries(Object.entries(config)));
-      await field.run();
-      await field.run();
-      for (const node of ['edge1', 'edge2'])
-        expect(field.config(await field.served(node), 'edge')).toMatchObject(config);
-      expect((await field.served('edge1')) === before).toBe(isSameGuest);
-      expect(field.guests('edge')).toHaveLength(count);
-    },
-  );
+  ])('is applied to a cross-cluster copy (updated $repair)', async ({ config, isSameGuest }) => {
+    const field = await openReplicated('link', { links: [labToEdge] });
+    await field.run();
+    const before = await field.served('edge1');
+    const count = field.guests('edge').length;
+    await field.set(9000, Object.fromEntries(Object.entries(config)));
+    await field.run();
+    await field.run();
+    for (const node of ['edge1', 'edge2'])
+      expect(field.config(await field.served(node), 'edge')).toMatchObject(config);
+    expect((await field.served('edge1')) === before).toBe(isSameGuest);
+    expect(field.guests('edge')).toHaveLength(count);
+  });
 
   test('is reported if it affects tags that the policy does not synchronize', async () => {
     const field = await openReplicated('one');

@@ -43,22 +43,19 @@ describe('an account that cannot see any guests', { timeout: 60_000 }, () => {
     ['n: a token without privileges', (cluster: WorldCluster) => cluster],
     ['n2: a token with Sys.Audit only', grantToken({ path: '/', role: 'PVEAuditorOfNothing' })],
     ['a token with privileges on an empty pool only', grantToken({ path: '/pool/hub', role: 'TemplateHub' })],
-  ])(
-    'causes the replication commands to fail (%s)',
-    async (what, change) => {
-      const role = { id: 'PVEAuditorOfNothing', privileges: ['Sys.Audit'] };
-      const lab = await open('n', {
-        change: (cluster) => change({ ...cluster, roles: [...cluster.roles, role] }),
-      });
-      const { scan, plan, run, clusters, codes } = await tryAll(lab);
-      expect(codes).toEqual([1, 1, 1]);
-      for (const { stdout, stderr } of [scan, plan, run]) expect(stdout + stderr).toMatch(noGuestsVisible);
-      expect(plan.stdout).not.toContain('everything is synced');
-      const hasSystem = what.startsWith('n2');
-      expect(plan.stderr.includes('Sys.Audit on /')).toBe(!hasSystem);
-      expect(clusters).toMatchObject([{ lastErrorCode: 'NO_GUESTS_VISIBLE', templateCount: 0 }]);
-    },
-  );
+  ])('causes the replication commands to fail (%s)', async (what, change) => {
+    const role = { id: 'PVEAuditorOfNothing', privileges: ['Sys.Audit'] };
+    const lab = await open('n', {
+      change: (cluster) => change({ ...cluster, roles: [...cluster.roles, role] }),
+    });
+    const { scan, plan, run, clusters, codes } = await tryAll(lab);
+    expect(codes).toEqual([1, 1, 1]);
+    for (const { stdout, stderr } of [scan, plan, run]) expect(stdout + stderr).toMatch(noGuestsVisible);
+    expect(plan.stdout).not.toContain('everything is synced');
+    const hasSystem = what.startsWith('n2');
+    expect(plan.stderr.includes('Sys.Audit on /')).toBe(!hasSystem);
+    expect(clusters).toMatchObject([{ lastErrorCode: 'NO_GUESTS_VISIBLE', templateCount: 0 }]);
+  });
 
   it('causes the scan, plan and run commands to exit with code 1 (fixture "n2")', async () => {
     const { codes } = await tryAll(await open('n2'));

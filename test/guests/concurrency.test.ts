@@ -73,14 +73,11 @@ describe('selectFullClones', () => {
       [copy('pve5', 'pve6'), copy('pve7', 'pve8'), copy('pve9', 'pve4')],
       false,
     ],
-  ])(
-    'respects the concurrency limits when %s',
-    (_, running, isSelected) => {
-      const some = { perSource: 2, perTarget: 2, perStorage: 2, perCluster: 3 };
-      const ready = [copy('pve1', 'pve2')];
-      expect(selectFullClones({ ready, running, limits: some })).toEqual(isSelected ? ready : []);
-    },
-  );
+  ])('respects the concurrency limits when %s', (_, running, isSelected) => {
+    const some = { perSource: 2, perTarget: 2, perStorage: 2, perCluster: 3 };
+    const ready = [copy('pve1', 'pve2')];
+    expect(selectFullClones({ ready, running, limits: some })).toEqual(isSelected ? ready : []);
+  });
 
   it.each<[string, Partial<Schedulable>, Partial<Schedulable>, boolean]>([
     [

@@ -57,17 +57,14 @@ describe('a client with a failing connection', () => {
   test.each([
     ['before the response', cut],
     ['during the response', cutInside],
-  ])(
-    'reports the outcome of a write as unknown if the connection drops %s',
-    async (_when, fault) => {
-      const { server, client } = await open(fault);
-      expect(await failure(clone(client))).toMatchObject({
-        code: 'OUTCOME_UNKNOWN',
-        retryable: 'unknown-outcome',
-      });
-      expect(server.seen).toHaveLength(1);
-    },
-  );
+  ])('reports the outcome of a write as unknown if the connection drops %s', async (_when, fault) => {
+    const { server, client } = await open(fault);
+    expect(await failure(clone(client))).toMatchObject({
+      code: 'OUTCOME_UNKNOWN',
+      retryable: 'unknown-outcome',
+    });
+    expect(server.seen).toHaveLength(1);
+  });
 
   test('fails a read request once its retries are exhausted', async () => {
     const { server, client } = await open(cut);

@@ -50,30 +50,26 @@ async function measure(path: string): Promise<number> {
   return performance.now() - started;
 }
 
-it(
-  'the server keeps serving reads while the database is locked',
-  { timeout: 60_000 },
-  async () => {
-    const { released } = await lock();
-    const document =
-      'mutation ($input: CreateWebhookInput!) { createWebhook(input: $input) { webhook { databaseId } } }';
-    const input = { url: 'https://hooks.example.org/', secret: 'a secret of the tests' };
-    let finished = false;
-    const writes = Promise.all([
-      hub.query(document, { input }),
-      hub.store.prisma.lease.create({ data: { name: 'x', owner: 'test', expiresAt: new Date(0) } }),
-    ]).finally(() => (finished = true));
-    const times: number[] = [];
-    for (let round = 0; round < 40; round += 1) {
-      for (const path of ['/livez', '/readyz', '/api/templates?limit=5']) times.push(await measure(path));
-      expect(finished).toBe(false);
-      await delay(250);
-    }
-    expect(Math.max(...times)).toBeLessThan(2000);
-    await released;
-    expect(await writes).toMatchObject([
-      { data: { createWebhook: { webhook: { databaseId: 1 } } } },
-      { name: 'x' },
-    ]);
-  },
-);
+it('the server keeps serving reads while the database is locked', { timeout: 60_000 }, async () => {
+  const { released } = await lock();
+  const document =
+    'mutation ($input: CreateWebhookInput!) { createWebhook(input: $input) { webhook { databaseId } } }';
+  const input = { url: 'https://hooks.example.org/', secret: 'a secret of the tests' };
+  let finished = false;
+  const writes = Promise.all([
+    hub.query(document, { input }),
+    hub.store.prisma.lease.create({ data: { name: 'x', owner: 'test', expiresAt: new Date(0) } }),
+  ]).finally(() => (finished = true));
+  const times: number[] = [];
+  for (let round = 0; round < 40; round += 1) {
+    for (const path of ['/livez', '/readyz', '/api/templates?limit=5']) times.push(await measure(path));
+    expect(finished).toBe(false);
+    await delay(250);
+  }
+  expect(Math.max(...times)).toBeLessThan(2000);
+  await released;
+  expect(await writes).toMatchObject([
+    { data: { createWebhook: { webhook: { databaseId: 1 } } } },
+    { name: 'x' },
+  ]);
+});

@@ -114,63 +114,55 @@ describe('a server that reads from a standby database', () => {
     await executeOnStandby('SELECT pg_reload_conf()');
   });
 
-  it(
-    'falls back to the primary while WAL replay is paused',
-    { timeout: 60_000 },
-    async () => {
-      await executeOnStandby('SELECT pg_wal_replay_pause()');
-      const number = await incrementVmid(hub);
-      const reads = await watchReads(async () => {
-        for (let round = 0; round < 20; round += 1) {
-          expect(await readVmid(documents[round % 2])).toBe(number);
-          await delay(50);
-        }
-      });
-      expect(reads.onStandby).toBe(0);
-      await expect.poll(() => statuses.at(-1)).toMatch(/more than 5 s behind/);
-      expect(await readHealth()).toMatchObject({
-        status: 'degraded',
-        reason: expect.stringContaining('DATABASE_READ_URL'),
-      });
-      await executeOnStandby('SELECT pg_wal_replay_resume()');
-      await expect.poll(() => statuses.at(-1)).toBeUndefined();
-      expect(await readHealth()).toMatchObject({ status: 'ok' });
-    },
-  );
+  it('falls back to the primary while WAL replay is paused', { timeout: 60_000 }, async () => {
+    await executeOnStandby('SELECT pg_wal_replay_pause()');
+    const number = await incrementVmid(hub);
+    const reads = await watchReads(async () => {
+      for (let round = 0; round < 20; round += 1) {
+        expect(await readVmid(documents[round % 2])).toBe(number);
+        await delay(50);
+      }
+    });
+    expect(reads.onStandby).toBe(0);
+    await expect.poll(() => statuses.at(-1)).toMatch(/more than 5 s behind/);
+    expect(await readHealth()).toMatchObject({
+      status: 'degraded',
+      reason: expect.stringContaining('DATABASE_READ_URL'),
+    });
+    await executeOnStandby('SELECT pg_wal_replay_resume()');
+    await expect.poll(() => statuses.at(-1)).toBeUndefined();
+    expect(await readHealth()).toMatchObject({ status: 'ok' });
+  });
 
-  it(
-    'resumes reading from the standby after an outage',
-    { timeout: 60_000 },
-    async () => {
-      const before = statuses.length;
-      const stop = new AbortController();
-      let completed = 0;
-      const reading = [0, 1, 2, 3].map(async (reader) => {
-        while (!stop.signal.aborted) {
-          await incrementVmid(other);
-          await readVmid(documents[reader % 2]);
-          completed += 1;
-        }
-      });
-      await expect.poll(() => completed).toBeGreaterThan(10);
-      const resume = await standby.pause();
-      await expect.poll(() => statuses.length).toBeGreaterThan(before);
-      const completedAtFailure = completed;
-      await expect.poll(() => completed).toBeGreaterThan(completedAtFailure + 50);
-      expect(statuses.slice(before)).toEqual([expect.stringMatching(/is unreachable[^]*DATABASE_READ_URL/)]);
-      await resume();
-      await expect.poll(() => statuses.length).toBe(before + 2);
-      stop.abort();
-      await Promise.all(reading);
-      // Each attempt writes first, so that the response cache cannot serve the read.
-      await vi.waitFor(async () => {
-        const number = await incrementVmid(other);
-        await delay(500);
-        const reads = await watchReads(async () => expect(await readVmid(documents[1])).toBe(number));
-        expect(reads).toEqual({ onStandby: 1, onPrimary: 0 });
-      }, 30_000);
-    },
-  );
+  it('resumes reading from the standby after an outage', { timeout: 60_000 }, async () => {
+    const before = statuses.length;
+    const stop = new AbortController();
+    let completed = 0;
+    const reading = [0, 1, 2, 3].map(async (reader) => {
+      while (!stop.signal.aborted) {
+        await incrementVmid(other);
+        await readVmid(documents[reader % 2]);
+        completed += 1;
+      }
+    });
+    await expect.poll(() => completed).toBeGreaterThan(10);
+    const resume = await standby.pause();
+    await expect.poll(() => statuses.length).toBeGreaterThan(before);
+    const completedAtFailure = completed;
+    await expect.poll(() => completed).toBeGreaterThan(completedAtFailure + 50);
+    expect(statuses.slice(before)).toEqual([expect.stringMatching(/is unreachable[^]*DATABASE_READ_URL/)]);
+    await resume();
+    await expect.poll(() => statuses.length).toBe(before + 2);
+    stop.abort();
+    await Promise.all(reading);
+    // Each attempt writes first, so that the response cache cannot serve the read.
+    await vi.waitFor(async () => {
+      const number = await incrementVmid(other);
+      await delay(500);
+      const reads = await watchReads(async () => expect(await readVmid(documents[1])).toBe(number));
+      expect(reads).toEqual({ onStandby: 1, onPrimary: 0 });
+    }, 30_000);
+  });
 
   it('enforces the access restrictions of the caller when reading from the standby', async () => {
     const { prisma } = preferStandby(createScopedStore(hub.store, { clusters: ['lab'], hub: false }));

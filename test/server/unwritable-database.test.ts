@@ -25,26 +25,23 @@ const input = { url: `https://hooks.example.org/${'x'.repeat(1500)}`, secret: 'a
 it.each([
   ['full', 'PRAGMA max_page_count = 1', 'PRAGMA max_page_count = 1000000'],
   ['read-only', 'PRAGMA query_only = 1', 'PRAGMA query_only = 0'],
-])(
-  'the server keeps serving reads while the database is %s',
-  async (state, begin, end) => {
-    hub = await startHub({
-      databaseUrl: `file:${join(folder, `${state}.db`)}`,
-      createServices: (store) => ({
-        webhooks: createWebhookService({ store, clock: systemClock, send: sendToLoopback }),
-      }),
-    });
-    await hub.store.prisma.$queryRawUnsafe(begin);
-    let errors: unknown;
-    for (let tries = 0; tries < 20 && errors === undefined; tries += 1)
-      ({ errors } = await hub.query(create, { input }));
-    expect(errors).toMatchObject([{ extensions: { code: 'INTERNAL_SERVER_ERROR' } }]);
-    expect(JSON.stringify(errors)).not.toMatch(/ at |prisma|node_modules/i);
-    expect(await read('/readyz')).toEqual({ status: 200, text: '{"status":"degraded"}' });
-    expect(await read('/health')).toMatchObject({ text: expect.stringContaining('not writable') });
-    expect(await read('/api/templates?limit=3')).toMatchObject({ status: 200 });
-    await hub.store.prisma.$queryRawUnsafe(end);
-    expect(await read('/readyz')).toEqual({ status: 200, text: '{"status":"ok"}' });
-    expect(await hub.query(create, { input })).toMatchObject({ data: { createWebhook: { webhook: {} } } });
-  },
-);
+])('the server keeps serving reads while the database is %s', async (state, begin, end) => {
+  hub = await startHub({
+    databaseUrl: `file:${join(folder, `${state}.db`)}`,
+    createServices: (store) => ({
+      webhooks: createWebhookService({ store, clock: systemClock, send: sendToLoopback }),
+    }),
+  });
+  await hub.store.prisma.$queryRawUnsafe(begin);
+  let errors: unknown;
+  for (let tries = 0; tries < 20 && errors === undefined; tries += 1)
+    ({ errors } = await hub.query(create, { input }));
+  expect(errors).toMatchObject([{ extensions: { code: 'INTERNAL_SERVER_ERROR' } }]);
+  expect(JSON.stringify(errors)).not.toMatch(/ at |prisma|node_modules/i);
+  expect(await read('/readyz')).toEqual({ status: 200, text: '{"status":"degraded"}' });
+  expect(await read('/health')).toMatchObject({ text: expect.stringContaining('not writable') });
+  expect(await read('/api/templates?limit=3')).toMatchObject({ status: 200 });
+  await hub.store.prisma.$queryRawUnsafe(end);
+  expect(await read('/readyz')).toEqual({ status: 200, text: '{"status":"ok"}' });
+  expect(await hub.query(create, { input })).toMatchObject({ data: { createWebhook: { webhook: {} } } });
+});

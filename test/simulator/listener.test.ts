@@ -43,14 +43,11 @@ describe('the simulator', () => {
     ['classroom', ['classroom']],
     ['two-sites', ['north', 'south']],
     ['32-nodes', ['large']],
-  ])(
-    'serves the clusters defined in the built-in world "%s"',
-    async (name, clusters) => {
-      started = await startSimulator({ world: await readWorld(findWorld(name)) });
-      expect(started.addresses.map((address) => address.cluster)).toEqual(clusters);
-      expect(started.simulator.state().clusters.every((cluster) => cluster.guests.length > 0)).toBe(true);
-    },
-  );
+  ])('serves the clusters defined in the built-in world "%s"', async (name, clusters) => {
+    started = await startSimulator({ world: await readWorld(findWorld(name)) });
+    expect(started.addresses.map((address) => address.cluster)).toEqual(clusters);
+    expect(started.simulator.state().clusters.every((cluster) => cluster.guests.length > 0)).toBe(true);
+  });
 
   test.each(fieldWorlds)(
     'gives each node a separate address when loading the world file %s',

@@ -228,24 +228,19 @@ describe('remote migration with a restricted target token', () => {
     'SDN.Use',
   ];
 
-  test.each(needed)(
-    'fails if the %s privilege is missing',
-    async (missing) => {
-      await sites.clone(9000, 700);
-      const role = { id: 'TemplateLink', privileges: needed.filter((privilege) => privilege !== missing) };
-      await sites.control({ do: 'set-role', cluster: 'south', role });
-      const response = await sites.call('POST', send, { body: sites.parameters() });
-      const output =
-        response.status === 200
-          ? (await sites.finish(String(response.data))).log.join('\n')
-          : response.reason;
-      expect(output).toMatch(
-        new RegExp(`403 Permission check failed \\(/.*, ${missing.replaceAll('.', String.raw`\.`)}\\)`),
-      );
-      expect([sites.guest('south', 700), sites.volumes('south', 700)]).toEqual([undefined, []]);
-      expect(sites.guest('north', 700)?.lock).toBeUndefined();
-    },
-  );
+  test.each(needed)('fails if the %s privilege is missing', async (missing) => {
+    await sites.clone(9000, 700);
+    const role = { id: 'TemplateLink', privileges: needed.filter((privilege) => privilege !== missing) };
+    await sites.control({ do: 'set-role', cluster: 'south', role });
+    const response = await sites.call('POST', send, { body: sites.parameters() });
+    const output =
+      response.status === 200 ? (await sites.finish(String(response.data))).log.join('\n') : response.reason;
+    expect(output).toMatch(
+      new RegExp(`403 Permission check failed \\(/.*, ${missing.replaceAll('.', String.raw`\.`)}\\)`),
+    );
+    expect([sites.guest('south', 700), sites.volumes('south', 700)]).toEqual([undefined, []]);
+    expect(sites.guest('north', 700)?.lock).toBeUndefined();
+  });
 
   test('succeeds if the token has only the minimum required privileges', async () => {
     await sites.clone(9000, 700);

@@ -56,17 +56,14 @@ describe('openStore on SQLite', () => {
     ['a text file', 'file:./text.txt', 'DATABASE_PATH', 'not a SQLite database'],
     ['a path through a file', 'file:./text.txt/hub.db', 'DATABASE_PATH', 'not a directory'],
     ['another program’s database', 'file:./lab_portal.db', 'DATABASE_UNRECOGNIZED', 'hub import <file>'],
-  ])(
-    'fails with an explanation if the URL points to %s',
-    async (_name, url, code, reason) => {
-      const path = join(folder, url.slice('file:./'.length));
-      expect(await fail(url)).toMatchObject({
-        code,
-        message: expect.stringMatching(new RegExp(`^The database ${path} cannot be opened: .*\n`)),
-      });
-      expect(await fail(url)).toMatchObject({ message: expect.stringContaining(reason) });
-    },
-  );
+  ])('fails with an explanation if the URL points to %s', async (_name, url, code, reason) => {
+    const path = join(folder, url.slice('file:./'.length));
+    expect(await fail(url)).toMatchObject({
+      code,
+      message: expect.stringMatching(new RegExp(`^The database ${path} cannot be opened: .*\n`)),
+    });
+    expect(await fail(url)).toMatchObject({ message: expect.stringContaining(reason) });
+  });
 
   it.each([
     ['with similar tables', 'lab_portal.db'],

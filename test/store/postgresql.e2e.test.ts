@@ -171,15 +171,12 @@ describe('a store on PostgreSQL', () => {
     ['?statement_timeout=120000', 135_000],
     ['?statement_timeout=1000&idle_in_transaction_session_timeout=20000', 35_000],
     ['?statement_timeout=0', 0],
-  ])(
-    'sets the socket timeout higher than the server-side timeouts (URL suffix "%s")',
-    (suffix, timeout) => {
-      const { stream } = createClientConfig(`postgresql://hub@127.0.0.1/hub${suffix}`);
-      const socket = stream?.();
-      expect(socket).toHaveProperty('timeout', timeout);
-      socket?.destroy();
-    },
-  );
+  ])('sets the socket timeout higher than the server-side timeouts (URL suffix "%s")', (suffix, timeout) => {
+    const { stream } = createClientConfig(`postgresql://hub@127.0.0.1/hub${suffix}`);
+    const socket = stream?.();
+    expect(socket).toHaveProperty('timeout', timeout);
+    socket?.destroy();
+  });
 
   it('does not crash if PostgreSQL terminates a checked-out connection that has no error listener', async () => {
     const pool = new pg.Pool(createPoolConfig(await server.createDatabase('unheard')));

@@ -21,111 +21,99 @@ function listAncestry(span: ReceivedSpan): string[] {
   return parent ? [...listAncestry(parent), span.name] : [span.name];
 }
 
-it(
-  'the tracing span of a Proxmox request is nested under the span of its run',
-  longTimeout,
-  async () => {
-    const environment = { OTEL_EXPORTER_OTLP_ENDPOINT: receiver.url, OTEL_SERVICE_NAME: 'my-hub' };
-    const { code, stderr } = await runHub(['demo', '--exit-when-settled', '--port', '0'], {
-      folder: temp.folder,
-      environment,
+it('the tracing span of a Proxmox request is nested under the span of its run', longTimeout, async () => {
+  const environment = { OTEL_EXPORTER_OTLP_ENDPOINT: receiver.url, OTEL_SERVICE_NAME: 'my-hub' };
+  const { code, stderr } = await runHub(['demo', '--exit-when-settled', '--port', '0'], {
+    folder: temp.folder,
+    environment,
+  });
+  expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
+  const clones = receiver.spans.filter(({ name }) => name === 'POST /nodes/{node}/qemu/{vmid}/clone');
+  expect(clones.length).toBeGreaterThan(0);
+  for (const clone of clones) {
+    const [run, step] = listAncestry(clone);
+    expect([run, step]).toEqual(['run REPLICATION', expect.stringMatching(/^step /)]);
+    expect(clone.attributes).toMatchObject({
+      'template_hub.run': expect.any(Number),
+      'template_hub.step': expect.any(Number),
+      'template_hub.cluster': expect.any(String),
+      'template_hub.vmid': expect.any(Number),
+      'template_hub.upid': expect.stringMatching(/^UPID:.*:qmclone:/),
     });
-    expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
-    const clones = receiver.spans.filter(({ name }) => name === 'POST /nodes/{node}/qemu/{vmid}/clone');
-    expect(clones.length).toBeGreaterThan(0);
-    for (const clone of clones) {
-      const [run, step] = listAncestry(clone);
-      expect([run, step]).toEqual(['run REPLICATION', expect.stringMatching(/^step /)]);
-      expect(clone.attributes).toMatchObject({
-        'template_hub.run': expect.any(Number),
-        'template_hub.step': expect.any(Number),
-        'template_hub.cluster': expect.any(String),
-        'template_hub.vmid': expect.any(Number),
-        'template_hub.upid': expect.stringMatching(/^UPID:.*:qmclone:/),
-      });
-      const upid = clone.attributes['template_hub.upid'];
-      const [task] = receiver.spans.filter(
-        (span) => span.name === 'task' && span.attributes['template_hub.upid'] === upid,
-      );
-      if (!task) throw new Error(`No task span found for ${upid}`);
-      expect(receiver.findParent(task)?.spanId).toBe(receiver.findParent(clone)?.spanId);
-      const polls = receiver.spans.filter((span) => receiver.findParent(span)?.spanId === task.spanId);
-      expect(polls.map(({ name }) => name)).toContain('GET /nodes/{node}/tasks/{upid}/status');
-      for (const { attributes } of polls) expect(attributes['template_hub.upid']).toBe(upid);
-    }
-    expect(receiver.text()).toContain('my-hub');
-    expect(receiver.text()).not.toMatch(/password|PVEAuthCookie|PVE:root@pam:|CSRF/i);
-  },
-);
+    const upid = clone.attributes['template_hub.upid'];
+    const [task] = receiver.spans.filter(
+      (span) => span.name === 'task' && span.attributes['template_hub.upid'] === upid,
+    );
+    if (!task) throw new Error(`No task span found for ${upid}`);
+    expect(receiver.findParent(task)?.spanId).toBe(receiver.findParent(clone)?.spanId);
+    const polls = receiver.spans.filter((span) => receiver.findParent(span)?.spanId === task.spanId);
+    expect(polls.map(({ name }) => name)).toContain('GET /nodes/{node}/tasks/{upid}/status');
+    for (const { attributes } of polls) expect(attributes['template_hub.upid']).toBe(upid);
+  }
+  expect(receiver.text()).toContain('my-hub');
+  expect(receiver.text()).not.toMatch(/password|PVEAuthCookie|PVE:root@pam:|CSRF/i);
+});
 
-it(
-  "the server adds its spans to the client's trace",
-  longTimeout,
-  async () => {
-    const apiToken = 'a-token-that-no-trace-may-ever-tell';
-    await runHubInProcess(['import', findSample('lab_portal')], { folder: temp.folder });
-    const environment = {
-      OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: `${receiver.url}/v1/traces`,
-      OFFLINE: 'true',
-      PORT: '0',
-      LOG_FORMAT: 'json',
-      API_TOKEN: apiToken,
-    };
-    const server = startHub(['serve'], { folder: temp.folder, environment });
-    const [, url = ''] = await server.waitFor(/"url":"([^"]+)"/);
-    const traceId = 'abcdef0123456789abcdef0123456789';
-    const headers = {
-      traceparent: `00-${traceId}-0123456789abcdef-01`,
-      authorization: `Bearer ${apiToken}`,
-      'content-type': 'application/json',
-    };
-    const query = '{ templates(filter: { name: { contains: "a-name-that-is-asked-for" } }) { totalCount } }';
-    const body = JSON.stringify({ query });
-    await (await fetch(`${url}/graphql`, { method: 'POST', headers, body })).text();
-    for (let count = 0; count < 3; count += 1)
-      await (await fetch(`${url}/api/templates/by-name/another-name?x=1`, { headers })).text();
-    await (await fetch(`${url}/livez`, { headers })).text();
-    await (await fetch(`${url}/api/templates`, { headers: { traceparent: headers.traceparent } })).text();
-    server.kill();
-    expect(await server.ended).toMatchObject({ code: 0 });
-    const found = receiver.spans.filter((span) => span.traceId === traceId);
-    const summaries = found.map(({ name, parentSpanId, attributes }) => [
-      name,
-      parentSpanId,
-      attributes['template_hub.route_class'],
-      attributes['http.response.status_code'],
-    ]);
-    const byName = ['GET /api/templates/by-name/:name', '0123456789abcdef', 'rest', 200];
-    expect(summaries).toEqual([
-      ['POST /graphql', '0123456789abcdef', 'graphql', 200],
-      byName,
-      byName,
-      byName,
-      ['GET /api/templates', '0123456789abcdef', 'rest', 401],
-    ]);
-    expect(receiver.text()).not.toMatch(new RegExp(`${apiToken}|a-name-that-is-asked-for|another-name`));
-  },
-);
+it("the server adds its spans to the client's trace", longTimeout, async () => {
+  const apiToken = 'a-token-that-no-trace-may-ever-tell';
+  await runHubInProcess(['import', findSample('lab_portal')], { folder: temp.folder });
+  const environment = {
+    OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: `${receiver.url}/v1/traces`,
+    OFFLINE: 'true',
+    PORT: '0',
+    LOG_FORMAT: 'json',
+    API_TOKEN: apiToken,
+  };
+  const server = startHub(['serve'], { folder: temp.folder, environment });
+  const [, url = ''] = await server.waitFor(/"url":"([^"]+)"/);
+  const traceId = 'abcdef0123456789abcdef0123456789';
+  const headers = {
+    traceparent: `00-${traceId}-0123456789abcdef-01`,
+    authorization: `Bearer ${apiToken}`,
+    'content-type': 'application/json',
+  };
+  const query = '{ templates(filter: { name: { contains: "a-name-that-is-asked-for" } }) { totalCount } }';
+  const body = JSON.stringify({ query });
+  await (await fetch(`${url}/graphql`, { method: 'POST', headers, body })).text();
+  for (let count = 0; count < 3; count += 1)
+    await (await fetch(`${url}/api/templates/by-name/another-name?x=1`, { headers })).text();
+  await (await fetch(`${url}/livez`, { headers })).text();
+  await (await fetch(`${url}/api/templates`, { headers: { traceparent: headers.traceparent } })).text();
+  server.kill();
+  expect(await server.ended).toMatchObject({ code: 0 });
+  const found = receiver.spans.filter((span) => span.traceId === traceId);
+  const summaries = found.map(({ name, parentSpanId, attributes }) => [
+    name,
+    parentSpanId,
+    attributes['template_hub.route_class'],
+    attributes['http.response.status_code'],
+  ]);
+  const byName = ['GET /api/templates/by-name/:name', '0123456789abcdef', 'rest', 200];
+  expect(summaries).toEqual([
+    ['POST /graphql', '0123456789abcdef', 'graphql', 200],
+    byName,
+    byName,
+    byName,
+    ['GET /api/templates', '0123456789abcdef', 'rest', 401],
+  ]);
+  expect(receiver.text()).not.toMatch(new RegExp(`${apiToken}|a-name-that-is-asked-for|another-name`));
+});
 
-it(
-  'the server logs only once that the trace collector is unreachable',
-  longTimeout,
-  async () => {
-    const environment = {
-      OTEL_EXPORTER_OTLP_ENDPOINT: 'http://127.0.0.1:9',
-      OTEL_BSP_SCHEDULE_DELAY: '100',
-      OFFLINE: 'true',
-      PORT: '0',
-      LOG_FORMAT: 'json',
-    };
-    const server = startHub(['serve'], { folder: temp.folder, environment });
-    const [, url = ''] = await server.waitFor(/"url":"([^"]+)"/);
-    await (await fetch(`${url}/api/templates`)).text();
-    await server.waitFor(/Trace export failed/);
-    await (await fetch(`${url}/api/templates`)).text();
-    server.kill();
-    const { code, stdout } = await server.ended;
-    expect(code).toBe(0);
-    expect(stdout.match(/Trace export failed/g)).toHaveLength(1);
-  },
-);
+it('the server logs only once that the trace collector is unreachable', longTimeout, async () => {
+  const environment = {
+    OTEL_EXPORTER_OTLP_ENDPOINT: 'http://127.0.0.1:9',
+    OTEL_BSP_SCHEDULE_DELAY: '100',
+    OFFLINE: 'true',
+    PORT: '0',
+    LOG_FORMAT: 'json',
+  };
+  const server = startHub(['serve'], { folder: temp.folder, environment });
+  const [, url = ''] = await server.waitFor(/"url":"([^"]+)"/);
+  await (await fetch(`${url}/api/templates`)).text();
+  await server.waitFor(/Trace export failed/);
+  await (await fetch(`${url}/api/templates`)).text();
+  server.kill();
+  const { code, stdout } = await server.ended;
+  expect(code).toBe(0);
+  expect(stdout.match(/Trace export failed/g)).toHaveLength(1);
+});

@@ -10,25 +10,19 @@ test.each([
   ' pässwörd with 🔑 ',
   'whsec_but not base64!',
   'whsec_AAAAAAAAAAB=',
-])(
-  'the plain secret %j is used as a UTF-8 key to sign webhook requests',
-  async (secret) => {
-    const headers = await captureHeaders({ id: '1', event: 'TEST', body: '{}' }, secret, Date.now());
-    const verifier = new Webhook(`whsec_${Buffer.from(secret).toString('base64')}`);
-    expect(() => verifier.verify('{}', headers)).not.toThrow();
-  },
-);
+])('the plain secret %j is used as a UTF-8 key to sign webhook requests', async (secret) => {
+  const headers = await captureHeaders({ id: '1', event: 'TEST', body: '{}' }, secret, Date.now());
+  const verifier = new Webhook(`whsec_${Buffer.from(secret).toString('base64')}`);
+  expect(() => verifier.verify('{}', headers)).not.toThrow();
+});
 
 test.each([
   [`whsec_${'A'.repeat(32)}`, true],
   [`whsec_${'A'.repeat(28)}`, false],
   [`whsec_${'-'.repeat(32)}`, false],
-])(
-  'a whsec_ webhook secret must contain a valid key (secret: %s, accepted: %s)',
-  (secret, isValid) => {
-    expect(createWebhookSchema.safeParse({ url: 'https://example.org/', secret }).success).toBe(isValid);
-  },
-);
+])('a whsec_ webhook secret must contain a valid key (secret: %s, accepted: %s)', (secret, isValid) => {
+  expect(createWebhookSchema.safeParse({ url: 'https://example.org/', secret }).success).toBe(isValid);
+});
 
 test('a webhook signature becomes invalid if the secret, the body or the delivery ID changes', async () => {
   const text = fc.string({ unit: 'grapheme', minLength: 1 });

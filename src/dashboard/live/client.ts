@@ -1,4 +1,3 @@
-import { OperationTypeNode } from '@0no-co/graphql.web';
 import { Client, createRequest, fetchExchange, type AnyVariables, type CombinedError } from '@urql/core';
 import type { TadaDocumentNode } from 'gql.tada';
 
@@ -26,9 +25,9 @@ export async function send<Data, Variables extends AnyVariables>(
 ): Promise<Data> {
   // A unique key prevents urql from reusing a request in flight, whose response may predate a change.
   const request = { ...createRequest<Data, Variables>(document, variables), key: ++requestCount };
-  const isMutation = document.definitions.some(
-    (node) => 'operation' in node && node.operation === OperationTypeNode.MUTATION,
-  );
+  const isMutation = document.definitions
+    .flatMap((node): string[] => ('operation' in node ? [node.operation] : []))
+    .includes('mutation');
   const { data, error } = await (
     isMutation ? client.executeMutation(request) : client.executeQuery(request)
   ).toPromise();

@@ -69,19 +69,16 @@ async function openClass({ type, key, storage, config }: (typeof sources)[number
 }
 
 describe('a reset', () => {
-  it.each(sources)(
-    'preserves the identity of a $type guest on $storage',
-    async (source) => {
-      const { simulator, vmid, identify, find, reset } = await openClass(source);
-      const before = [1, 2].map(identify);
-      for (const description of ['first attempt', 'second attempt']) {
-        await simulator.control({ do: 'set-guest', vmid, running: true, config: { description } });
-        expect((await reset(1, 2)).outcome).toBe('SUCCEEDED');
-        expect([1, 2].map(identify)).toEqual(before);
-        expect(find(1)?.config['description']).not.toContain(description);
-      }
-    },
-  );
+  it.each(sources)('preserves the identity of a $type guest on $storage', async (source) => {
+    const { simulator, vmid, identify, find, reset } = await openClass(source);
+    const before = [1, 2].map(identify);
+    for (const description of ['first attempt', 'second attempt']) {
+      await simulator.control({ do: 'set-guest', vmid, running: true, config: { description } });
+      expect((await reset(1, 2)).outcome).toBe('SUCCEEDED');
+      expect([1, 2].map(identify)).toEqual(before);
+      expect(find(1)?.config['description']).not.toContain(description);
+    }
+  });
 
   it('keeps a pool membership that was added by hand', async () => {
     const { simulator, vmid, reset, drive, client } = await openClass();

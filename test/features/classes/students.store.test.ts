@@ -45,16 +45,13 @@ describe('a roster', () => {
     ['an unknown Proxmox user', 'Anna,anna@pve\nBen,bne@pve', {}, 'roster'],
     ['too few VMs', 'Anna\nBen', { students: 1 }, 'students'],
     ['two sources', 'Anna', { source: 'debian@stable' }, 'source'],
-  ])(
-    'is rejected if the request specifies %s',
-    async (_title, roster, change, field) => {
-      await expect(create(roster, { name: 'invalid', ...change })).rejects.toMatchObject({
-        code: 'INVALID_INPUT',
-        field: [field],
-      });
-      expect(await room.store.prisma.class.count({ where: { name: 'invalid' } })).toBe(0);
-    },
-  );
+  ])('is rejected if the request specifies %s', async (_title, roster, change, field) => {
+    await expect(create(roster, { name: 'invalid', ...change })).rejects.toMatchObject({
+      code: 'INVALID_INPUT',
+      field: [field],
+    });
+    expect(await room.store.prisma.class.count({ where: { name: 'invalid' } })).toBe(0);
+  });
 
   it('gives each VM a unique host name', async () => {
     const { classId } = await deploy('Zoë\nZoe\n李明');

@@ -184,46 +184,42 @@ describe('running the commands that doctor suggests', () => {
     expect(await followAll(lab, { pool: 'hub' })).toEqual([]);
   });
 
-  it(
-    'grants the missing privileges for randomly generated ACLs',
-    { timeout: 180_000 },
-    async () => {
-      const roles = [
-        'TemplateHub',
-        'PVEAuditor',
-        'PVEVMUser',
-        'PVEDatastoreUser',
-        'Administrator',
-        'PVEPoolUser',
-      ];
-      const entry = fc.record({
-        path: fc.constantFrom(
-          '/',
-          '/vms',
-          '/vms/9000',
-          '/storage',
-          '/storage/local',
-          '/sdn/zones',
-          '/pool/hub',
-        ),
-        role: fc.constantFrom(...roles),
-        propagate: fc.boolean(),
-        who: fc.constantFrom('user', 'token', 'group', 'john'),
-      });
-      await fc.assert(
-        fc.asyncProperty(fc.array(entry, { maxLength: 6 }), async (entries) => {
-          const acl = entries.map(({ who: identity, ...rest }): Acl => {
-            if (identity === 'token') return { ...rest, id: tokenId, type: 'token' };
-            if (identity === 'group') return { ...rest, id: 'admins', type: 'group' };
-            return { ...rest, id: identity === 'john' ? 'john@pve' : user };
-          });
-          const lab = new Lab(buildCluster({ roles: [readmeRole], acl }));
-          expect(await followAll(lab)).toEqual([]);
-        }),
-        { numRuns: propertyRuns(25) },
-      );
-    },
-  );
+  it('grants the missing privileges for randomly generated ACLs', { timeout: 180_000 }, async () => {
+    const roles = [
+      'TemplateHub',
+      'PVEAuditor',
+      'PVEVMUser',
+      'PVEDatastoreUser',
+      'Administrator',
+      'PVEPoolUser',
+    ];
+    const entry = fc.record({
+      path: fc.constantFrom(
+        '/',
+        '/vms',
+        '/vms/9000',
+        '/storage',
+        '/storage/local',
+        '/sdn/zones',
+        '/pool/hub',
+      ),
+      role: fc.constantFrom(...roles),
+      propagate: fc.boolean(),
+      who: fc.constantFrom('user', 'token', 'group', 'john'),
+    });
+    await fc.assert(
+      fc.asyncProperty(fc.array(entry, { maxLength: 6 }), async (entries) => {
+        const acl = entries.map(({ who: identity, ...rest }): Acl => {
+          if (identity === 'token') return { ...rest, id: tokenId, type: 'token' };
+          if (identity === 'group') return { ...rest, id: 'admins', type: 'group' };
+          return { ...rest, id: identity === 'john' ? 'john@pve' : user };
+        });
+        const lab = new Lab(buildCluster({ roles: [readmeRole], acl }));
+        expect(await followAll(lab)).toEqual([]);
+      }),
+      { numRuns: propertyRuns(25) },
+    );
+  });
 });
 
 describe('a malformed Proxmox response to one doctor check', () => {

@@ -39,21 +39,18 @@ test.each([
     'template-9000',
   ],
   ['a pattern that RE2 rejects', { pattern: 'template-(?<version>.{1,2000})' }, 'RE2'],
-])(
-  'no versions are retired from a stored family that has %s',
-  async (_title, version, reported) => {
-    const { lab, run, prisma } = await openWithRetiredVersion();
-    await prisma.family.updateMany({ data: { spec: JSON.stringify({ ...family, version }) } });
-    await recordConfiguredFamilies(lab, { families: [] });
-    await run();
-    expect(await prisma.replicationStep.count({ where: { kind: 'REMOVE' } })).toBe(0);
-    expect(await prisma.pendingOriginalRemoval.count()).toBe(0);
-    expect((await listVisibleFamilies(lab.store))[0]?.warnings[0]).toContain(reported);
+])('no versions are retired from a stored family that has %s', async (_title, version, reported) => {
+  const { lab, run, prisma } = await openWithRetiredVersion();
+  await prisma.family.updateMany({ data: { spec: JSON.stringify({ ...family, version }) } });
+  await recordConfiguredFamilies(lab, { families: [] });
+  await run();
+  expect(await prisma.replicationStep.count({ where: { kind: 'REMOVE' } })).toBe(0);
+  expect(await prisma.pendingOriginalRemoval.count()).toBe(0);
+  expect((await listVisibleFamilies(lab.store))[0]?.warnings[0]).toContain(reported);
 
-    await createFamilyService(lab).save({ family });
-    expect((await listVisibleFamilies(lab.store))[0]?.warnings).toEqual([]);
-  },
-);
+  await createFamilyService(lab).save({ family });
+  expect((await listVisibleFamilies(lab.store))[0]?.warnings).toEqual([]);
+});
 
 test('a replica is kept if its retired original is renamed to an invalid version', async () => {
   const { lab, run, prisma } = await openWithRetiredVersion();

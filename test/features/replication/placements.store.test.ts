@@ -192,17 +192,14 @@ test('queued requests for specific placements are merged into one run', async ()
 test.each([
   ['a template', { vmid: 9001, node: 'pve2' }, 'TEMPLATE_NOT_FOUND', ['placements', '1', 'vmid']],
   ['a node', { vmid: 9000, node: 'pve9' }, 'NODE_NOT_FOUND', ['placements', '1', 'node']],
-])(
-  'a placement is rejected if it refers to %s that does not exist',
-  async (_name, wrong, code, field) => {
-    await boot({ mode: 'ON_DEMAND' });
-    const placements = [{ vmid: 9000, node: 'pve2' }, wrong];
-    for (const dryRun of [true, false])
-      expect(await query(replicate, { input: { clusterId, placements, dryRun } })).toMatchObject({
-        replicate: { run: null, userErrors: [{ code, field: ['input', ...field] }] },
-      });
-  },
-);
+])('a placement is rejected if it refers to %s that does not exist', async (_name, wrong, code, field) => {
+  await boot({ mode: 'ON_DEMAND' });
+  const placements = [{ vmid: 9000, node: 'pve2' }, wrong];
+  for (const dryRun of [true, false])
+    expect(await query(replicate, { input: { clusterId, placements, dryRun } })).toMatchObject({
+      replicate: { run: null, userErrors: [{ code, field: ['input', ...field] }] },
+    });
+});
 
 test('a request for specific placements requires a valid cluster ID', async () => {
   await boot({ mode: 'ON_DEMAND' });

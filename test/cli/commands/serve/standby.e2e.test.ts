@@ -22,28 +22,24 @@ afterAll(async () => {
   temp.remove();
 });
 
-it(
-  'the server logs each outage of the standby database once',
-  { timeout: 60_000 },
-  async () => {
-    const server = startHub(['serve'], { folder: temp.folder, environment });
-    const [, url] = await server.waitFor(/"url":"([^"]+)"/);
-    await server.waitFor(/Reading from the standby database"/);
-    expect((await fetch(`${url}/api/templates`)).status).toBe(200);
-    const resume = await standby.pause();
-    await server.waitFor(/is unreachable.*Standby is unavailable; reading from DATABASE_URL"/);
-    expect((await fetch(`${url}/api/templates?limit=7`)).status).toBe(200);
-    expect(await (await fetch(`${url}/readyz`)).json()).toEqual({ status: 'degraded' });
-    await resume();
-    await expect.poll(async () => (await fetch(`${url}/readyz`)).json()).toEqual({ status: 'ok' });
-    server.kill();
-    const { code, stdout, stderr } = await server.ended;
-    expect(code).toBe(0);
-    expect(stdout.match(/Reading from the standby database"/g)).toHaveLength(2);
-    expect(stdout.match(/Standby is unavailable/g)).toHaveLength(1);
-    expect(stdout + stderr).not.toMatch(/hunter2|node_modules/);
-  },
-);
+it('the server logs each outage of the standby database once', { timeout: 60_000 }, async () => {
+  const server = startHub(['serve'], { folder: temp.folder, environment });
+  const [, url] = await server.waitFor(/"url":"([^"]+)"/);
+  await server.waitFor(/Reading from the standby database"/);
+  expect((await fetch(`${url}/api/templates`)).status).toBe(200);
+  const resume = await standby.pause();
+  await server.waitFor(/is unreachable.*Standby is unavailable; reading from DATABASE_URL"/);
+  expect((await fetch(`${url}/api/templates?limit=7`)).status).toBe(200);
+  expect(await (await fetch(`${url}/readyz`)).json()).toEqual({ status: 'degraded' });
+  await resume();
+  await expect.poll(async () => (await fetch(`${url}/readyz`)).json()).toEqual({ status: 'ok' });
+  server.kill();
+  const { code, stdout, stderr } = await server.ended;
+  expect(code).toBe(0);
+  expect(stdout.match(/Reading from the standby database"/g)).toHaveLength(2);
+  expect(stdout.match(/Standby is unavailable/g)).toHaveLength(1);
+  expect(stdout + stderr).not.toMatch(/hunter2|node_modules/);
+});
 
 it('the server rejects DATABASE_READ_URL if the database is SQLite', async () => {
   const withSqlite = { ...environment, DATABASE_URL: 'file:./hub.db' };

@@ -140,22 +140,19 @@ const launchers: readonly (readonly [string, string, readonly string[]])[] = [
 const shutdownTimedOut = /Shutdown timed out/;
 
 describe('SIGTERM', { timeout: 120_000 }, () => {
-  it.each(launchers)(
-    'stops the server gracefully when sent to %s',
-    async (_name, command, args) => {
-      const started = start(command, args);
-      const url = await started.waitFor(listening);
-      const server = findServer(started);
-      expect(server.args).toEqual(expect.arrayContaining(flags));
-      const { whole } = await subscribe(url);
-      started.child.kill('SIGTERM');
-      while (await isListening(url)) await delay(5);
-      expect(await whole).toMatch(/event: complete\n(?:data:.*\n)?\n$/);
-      await started.ended;
-      await waitUntilGone(server.pid);
-      expect(started.written()).not.toMatch(shutdownTimedOut);
-    },
-  );
+  it.each(launchers)('stops the server gracefully when sent to %s', async (_name, command, args) => {
+    const started = start(command, args);
+    const url = await started.waitFor(listening);
+    const server = findServer(started);
+    expect(server.args).toEqual(expect.arrayContaining(flags));
+    const { whole } = await subscribe(url);
+    started.child.kill('SIGTERM');
+    while (await isListening(url)) await delay(5);
+    expect(await whole).toMatch(/event: complete\n(?:data:.*\n)?\n$/);
+    await started.ended;
+    await waitUntilGone(server.pid);
+    expect(started.written()).not.toMatch(shutdownTimedOut);
+  });
 
   it('shuts down the demo gracefully while a copy is in progress', async () => {
     const args = ['demo', '--port', '0', '--data-dir', join(temp.folder, 'demo')];

@@ -54,15 +54,10 @@ describe('class VM tracking', () => {
   it.each([
     ['CLASS_STUDENT', 'STUDENT', 200],
     ['CLASS_TEACHER', 'TEACHER', null],
-  ] as const)(
-    'records the VM that a %s step created',
-    async (kind, role, baseVmid) => {
-      await recordClassMachine(store.prisma, await addStep({ kind }), now);
-      expect(await machines()).toMatchObject([
-        { role, baseVmid, vmid: 300, state: 'PRESENT', managed: true },
-      ]);
-    },
-  );
+  ] as const)('records the VM that a %s step created', async (kind, role, baseVmid) => {
+    await recordClassMachine(store.prisma, await addStep({ kind }), now);
+    expect(await machines()).toMatchObject([{ role, baseVmid, vmid: 300, state: 'PRESENT', managed: true }]);
+  });
 
   it('deletes a VM record only if the removal step fully identifies the VM', async () => {
     await recordClassMachine(store.prisma, await addStep({}), now);

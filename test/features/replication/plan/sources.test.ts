@@ -13,34 +13,28 @@ function listSourceNodes(observation: ClusterObservation) {
 test.each([
   ['local', ['pve1', 'pve2']],
   ['san', ['pve1']],
-])(
-  'a replica is not cloned if it is missing a required ISO (storage: %s)',
-  (storage, nodes) => {
-    const original = template({
-      vmid: 100,
-      node: 'pve1',
-      config: { scsi0: 'local:100/base-100-disk-0.raw,size=10G', ide2: `${storage}:iso/a.iso,media=cdrom` },
-    });
-    const replica = template({
-      vmid: 201,
-      node: 'pve2',
-      config: { scsi0: 'local:201/base-201-disk-0.raw,size=10G', ide2: 'none,media=cdrom' },
-      marker: { generation: original.details?.generation },
-    });
-    expect(listSourceNodes(cluster(original, replica))).toEqual(nodes);
-  },
-);
+])('a replica is not cloned if it is missing a required ISO (storage: %s)', (storage, nodes) => {
+  const original = template({
+    vmid: 100,
+    node: 'pve1',
+    config: { scsi0: 'local:100/base-100-disk-0.raw,size=10G', ide2: `${storage}:iso/a.iso,media=cdrom` },
+  });
+  const replica = template({
+    vmid: 201,
+    node: 'pve2',
+    config: { scsi0: 'local:201/base-201-disk-0.raw,size=10G', ide2: 'none,media=cdrom' },
+    marker: { generation: original.details?.generation },
+  });
+  expect(listSourceNodes(cluster(original, replica))).toEqual(nodes);
+});
 
 test.each([
   [125, ['pve1', 'pve2']],
   [115, ['pve1']],
-])(
-  'a node needs enough space to be a clone source (free space: %i GiB)',
-  (free, nodes) => {
-    const observation = cluster(template({ vmid: 100, node: 'pve1' }));
-    const storages = observation.storages.map((storage) =>
-      storage.node === 'pve2' ? { ...storage, available: free * gibibyte } : storage,
-    );
-    expect(listSourceNodes({ ...observation, storages })).toEqual(nodes);
-  },
-);
+])('a node needs enough space to be a clone source (free space: %i GiB)', (free, nodes) => {
+  const observation = cluster(template({ vmid: 100, node: 'pve1' }));
+  const storages = observation.storages.map((storage) =>
+    storage.node === 'pve2' ? { ...storage, available: free * gibibyte } : storage,
+  );
+  expect(listSourceNodes({ ...observation, storages })).toEqual(nodes);
+});

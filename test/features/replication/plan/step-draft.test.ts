@@ -151,19 +151,16 @@ describe('the check for resources that a guest needs to start', () => {
     ]);
   });
 
-  it.each(['hookscript', 'cicustom'])(
-    'warns if the file for the %s option is missing',
-    (key) => {
-      const volume = 'local:snippets/a.yaml';
-      const config = { ...onLocal, [key]: key === 'cicustom' ? `user=${volume}` : volume };
-      const files = (...names: string[]) => ({ files: new Map([['pve2/local', new Set(names)]]) });
-      const missing = plan({ config, facts: files('local:snippets/b.yaml') });
-      expect(missing.step?.prepare.remove).toEqual([]);
-      expect(missing.warnings).toEqual(['SNIPPET_MISSING']);
-      expect(plan({ config, facts: files(volume) }).warnings).toEqual([]);
-      expect(plan({ config }).warnings).toEqual([]);
-    },
-  );
+  it.each(['hookscript', 'cicustom'])('warns if the file for the %s option is missing', (key) => {
+    const volume = 'local:snippets/a.yaml';
+    const config = { ...onLocal, [key]: key === 'cicustom' ? `user=${volume}` : volume };
+    const files = (...names: string[]) => ({ files: new Map([['pve2/local', new Set(names)]]) });
+    const missing = plan({ config, facts: files('local:snippets/b.yaml') });
+    expect(missing.step?.prepare.remove).toEqual([]);
+    expect(missing.warnings).toEqual(['SNIPPET_MISSING']);
+    expect(plan({ config, facts: files(volume) }).warnings).toEqual([]);
+    expect(plan({ config }).warnings).toEqual([]);
+  });
 
   it('removes a hook script that is missing on the target node if the Proxmox account is root', () => {
     const config = { ...onLocal, hookscript: 'local:snippets/hook.pl' };

@@ -80,14 +80,11 @@ test.each([
     /did you mean "cluster1"/,
   ],
   ['stats(clusterId: "lab") { totalTemplates }', 'CLUSTER_NOT_FOUND', /available: cluster1, cluster2/],
-])(
-  'the API suggests valid names for the unknown name in the query %s',
-  async (field, code, message) => {
-    const { data, errors } = await hub.query(`{ ${field} }`);
-    expect(data ?? {}).not.toHaveProperty('nearestTemplate.vmid');
-    expect(errors).toMatchObject([{ message: expect.stringMatching(message), extensions: { code } }]);
-  },
-);
+])('the API suggests valid names for the unknown name in the query %s', async (field, code, message) => {
+  const { data, errors } = await hub.query(`{ ${field} }`);
+  expect(data ?? {}).not.toHaveProperty('nearestTemplate.vmid');
+  expect(errors).toMatchObject([{ message: expect.stringMatching(message), extensions: { code } }]);
+});
 
 test('nodeDistribution lists the copies of a template', async () => {
   const { data } = await hub.query(`{
