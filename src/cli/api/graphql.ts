@@ -22,12 +22,17 @@ export const graphql: initGraphQLTada<Setup> = initGraphQLTada<Setup>();
 const bigIntFields = new Set([
   'availableBytes',
   'bytes',
+  'bytesCopied',
   'bytesDone',
   'bytesTotal',
+  'classBytes',
   'diskBytes',
   'memoryBytes',
   'memoryTotal',
   'memoryUsed',
+  'originalBytes',
+  'plannedBytes',
+  'replicaBytes',
   'totalBytes',
 ]);
 
