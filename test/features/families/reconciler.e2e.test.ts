@@ -233,7 +233,7 @@ describe.each(['sqlite', 'postgresql'])('family reconciliation on %s', (provider
     await service.save({ family });
     const move = { family: 'ubuntu', channel: 'stable', version: '1', actor };
     const cases = [
-      [() => service.promote(move), 'VERSION_NOT_READY', /force option to move stable/],
+      [() => service.promote(move), 'VERSION_NOT_READY', /force option to move channel stable/],
       [() => service.promote({ ...move, channel: 'latest' }), 'CHANNEL_READ_ONLY', /automatically/],
       [() => service.promote({ ...move, channel: 'a b' }), 'INVALID_INPUT', /The channel name must/],
       [() => service.promote({ ...move, family: 'ubunto' }), 'FAMILY_NOT_FOUND', /did you mean "ubuntu"/],
