@@ -117,6 +117,7 @@ function readMembers({ body, address }: TransportResponse): readonly Member[] {
   if (!rows.some(({ local, ip }) => local && ip !== undefined && ip === address)) return [];
   return rows
     .flatMap(({ name, ip }) => (name === undefined || ip === undefined ? [] : [{ name, ip }]))
+    .toSorted((a, b) => a.name.localeCompare(b.name))
     .slice(0, maxMembers);
 }
 
