@@ -5,10 +5,16 @@ import type { Build } from './world.ts';
 export class Ledger {
   /** Existing originals. */
   builds: Build[] = [];
+  /** Every build, including those whose original was removed. */
+  readonly allBuilds: Build[] = [];
+  /** Builds whose promotion was requested and not rejected. */
+  promoted = new Set<Build>();
   /** Other user-owned guests, as `cluster/vmid`. */
   readonly machines = new Set<string>();
   /** Versions that `stable` may point to: the last acknowledged promotion and any requested since. */
   stable = new Set<string>();
+  /** The value of `stable` at the start of the week. */
+  previousStable = new Set<string>();
   /** Versions whose revocation was requested. A killed server may have applied it without responding. */
   readonly revocationRequested = new Set<string>();
   /** Versions whose revocation was acknowledged. */
@@ -42,6 +48,16 @@ export class Ledger {
   isUnseen({ clusterId, vmid }: Pick<Build, 'clusterId' | 'vmid'>, node?: string): boolean {
     const change = this.#unseen.get(`${clusterId}/${vmid}`);
     return change !== undefined && (!change.isListed || node === undefined || node === change.node);
+  }
+
+  /** Returns whether the original of a build exists, or no scan has observed its removal yet. */
+  isCurrent(build: Build): boolean {
+    return this.builds.includes(build) || this.isUnseen(build);
+  }
+
+  /** Returns whether `stable` certainly points to a version, which then accepts no other builds. */
+  isPinned(version: string): boolean {
+    return this.stable.size === 1 && this.stable.has(version);
   }
 
   /** Records that a permitted removal of an original has started. */

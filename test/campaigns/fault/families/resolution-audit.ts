@@ -4,11 +4,10 @@ import {
   type Resolution,
 } from '../../../../src/features/families/plan/resolution.ts';
 import { readResolutionFacts } from '../../../../src/features/families/resolution-query.ts';
-import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
-import type { SimulatorState } from '../../../../src/simulator/state.ts';
 import type { Laboratory } from '../../../features/replication/support/laboratory.ts';
+import { listGuests, type Guest } from '../people/world.ts';
 import type { Ledger } from './ledger.ts';
-import { clusters, family } from './world.ts';
+import { clusters, family, type Build } from './world.ts';
 
 interface ResolutionSample {
   readonly channel: string;
@@ -42,15 +41,25 @@ export class ResolutionAuditor {
     return this.#checking;
   }
 
-  /** Lists resolutions that fail although the version exists in the cluster. */
+  /** Lists resolutions that fail although the cluster has the original or the node has a promoted replica. */
   async findMissing(channels: readonly string[]): Promise<string[]> {
     const samples = await this.#resolve(channels);
+    const { allBuilds, builds, promoted } = this.#ledger;
+    const templates = this.#listTemplates();
+    const isAvailable = (build: Build, { channel, node }: ResolutionSample) => {
+      if (!this.#needsPromotion(channel, build)) return builds.includes(build);
+      const isOnNode = templates.some((item) => item.node === node && item.image === build.stamp);
+      return promoted.has(build) && (builds.includes(build) || isOnNode);
+    };
     return samples
       .filter(({ resolution }) => resolution.instance === null && resolution.reasonCode !== 'REVOKED')
-      .filter(({ resolution, clusterId }) =>
-        this.#ledger.builds.some(
-          (item) => item.clusterId === clusterId && item.version === resolution.version,
-        ),
+      .filter((sample) =>
+        allBuilds
+          .filter(
+            ({ clusterId, version }) =>
+              clusterId === sample.clusterId && version === sample.resolution.version,
+          )
+          .some((build) => isAvailable(build, sample)),
       )
       .map((item) => `${describe(item)}: ${item.resolution.reason}`);
   }
@@ -65,9 +74,10 @@ export class ResolutionAuditor {
     this.#guests = guests.join();
     if (!(await this.#hasChanged(store)) && isSame) return;
     for (const location of this.#ledger.findDeleted(before)) this.deleted.add(location);
+    const templates = this.#listTemplates();
     const versions = new Set(this.#ledger.builds.map(({ version }) => version));
     const samples = await this.#resolve(['latest', 'stable', ...versions]);
-    const states = [before, simulator.state()];
+    const states = [templates, this.#listTemplates()];
     for (const item of samples) {
       this.queried += 1;
       const violation = this.#evaluate(item, states);
@@ -75,14 +85,18 @@ export class ResolutionAuditor {
     }
   }
 
-  /** Returns whether templates may have changed in the database since the last call. */
+  #listTemplates(): Guest[] {
+    return listGuests(this.#laboratory.simulator).filter(({ template }) => template);
+  }
+
+  /** Returns whether templates or families may have changed in the database since the last call. */
   async #hasChanged({ changes }: Laboratory['store']): Promise<boolean> {
     const after = this.#until;
     const until = await changes.findEnd(after);
     this.#until = until;
     if (after === until) return false;
     const changed = after === undefined ? undefined : await changes.read({ after, until, limit: 1000 });
-    return changed?.some(({ kind }) => kind === 'Template') !== false;
+    return changed?.some(({ kind }) => kind === 'Template' || kind === 'Family') !== false;
   }
 
   /** Resolves the channels on every node, with one database read per channel. */
@@ -109,7 +123,7 @@ export class ResolutionAuditor {
    */
   #evaluate(
     { channel, clusterId, node, resolution }: ResolutionSample,
-    states: readonly SimulatorState[],
+    states: readonly (readonly Guest[])[],
   ): string | undefined {
     const { instance, version } = resolution;
     if (instance === null || version === null) return undefined;
@@ -117,26 +131,37 @@ export class ResolutionAuditor {
     if (this.#ledger.revoked.has(version)) return `${version} was revoked`;
     if (instance.clusterId !== clusterId || instance.node !== node)
       return 'the template is on a different cluster or node';
-    const violations = states.map((state) => this.#findViolation(instance, version, state));
+    const violations = states.map((state) => this.#findViolation(instance, { channel, version }, state));
     return violations.includes(undefined) ? undefined : violations[0];
   }
 
+  /** Identifies the served build by its disk content, regardless of VMIDs, settings and lineage markers. */
   #findViolation(
     { clusterId, vmid, node }: VersionInstance,
-    version: string,
-    state: SimulatorState,
+    { channel, version }: { channel: string; version: string },
+    templates: readonly Guest[],
   ): string | undefined {
-    if (this.#ledger.isUnseen({ clusterId, vmid }, node)) return undefined;
-    const guest = state.clusters
-      .find(({ id }) => id === clusterId)
-      ?.guests.find((item) => item.vmid === vmid && item.node === node && item.template);
+    const ledger = this.#ledger;
+    if (ledger.isUnseen({ clusterId, vmid }, node)) return undefined;
+    const guest = templates.find(
+      (item) => item.clusterId === clusterId && item.vmid === vmid && item.node === node,
+    );
     if (!guest) return `template ${vmid} does not exist`;
-    const source = parseMarker(guest.config['description'], vmid)?.source ?? vmid;
-    if (this.#ledger.isUnseen({ clusterId, vmid: source })) return undefined;
-    const build = this.#ledger.builds.find((item) => item.clusterId === clusterId && item.vmid === source);
-    const stamp = guest.config['ciuser'];
-    if (build?.version === version && build.stamp === stamp) return undefined;
-    return `template ${vmid} contains ${stamp}, but its source ${source} is ${build?.stamp} of version ${build?.version}`;
+    const build = ledger.allBuilds.find(({ stamp }) => stamp === guest.image);
+    if (!build) return `template ${vmid} has no complete disk`;
+    const content = `template ${vmid} contains ${build.stamp}`;
+    if (build.version !== version) return `${content} of version ${build.version}`;
+    if (guest.config['ciuser'] !== build.stamp) return `${content}, but has the settings of another build`;
+    const isPromoted = ledger.promoted.has(build);
+    if (this.#needsPromotion(channel, build))
+      return isPromoted ? undefined : `${content}, which was never promoted`;
+    // After `stable` moves, its previous version keeps the promoted build until the next reconciliation.
+    const mayBePinned = isPromoted && (ledger.stable.has(version) || ledger.previousStable.has(version));
+    return mayBePinned || ledger.isCurrent(build) ? undefined : `${content}, whose original was removed`;
+  }
+
+  #needsPromotion(channel: string, { version }: Build): boolean {
+    return channel === 'stable' || this.#ledger.isPinned(version);
   }
 }
 

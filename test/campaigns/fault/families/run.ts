@@ -110,6 +110,7 @@ export async function runFamilies({
     for (week = 1; week <= weeks; week += 1) {
       // A removal that a killed server started may have finished by now.
       await inspect();
+      ledger.previousStable = new Set(ledger.stable);
       await users.act(week);
       const first = await runServer(killAt[week - 1]);
       servers.push(first);

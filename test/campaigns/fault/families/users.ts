@@ -79,6 +79,7 @@ export class SimulatedUsers {
     const created = { ...build, node: this.#pick(nodes), stamp: `build-${this.#stamps}` };
     await simulator.control(writeBuild(created, now()));
     ledger.builds.push(created);
+    ledger.allBuilds.push(created);
     ledger.change(created);
     this.history.push(`${created.stamp}: ${build.version} as ${build.clusterId}/${build.vmid}`);
   }

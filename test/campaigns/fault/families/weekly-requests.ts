@@ -1,7 +1,8 @@
 import { ClassError } from '../../../../src/features/classes/errors.ts';
 import { createClassService, type ClassService } from '../../../../src/features/classes/service.ts';
 import { FamilyError } from '../../../../src/features/families/errors.ts';
-import { createFamilyService } from '../../../../src/features/families/service.ts';
+import { reconcileFamilies } from '../../../../src/features/families/reconciler.ts';
+import { createFamilyService, type FamilyService } from '../../../../src/features/families/service.ts';
 import type { Random } from '../../../../src/lib/clock.ts';
 import { silentLogger, type LabServer } from '../../../features/replication/support/laboratory.ts';
 import type { Ledger } from './ledger.ts';
@@ -19,7 +20,7 @@ const className = 'Linux';
 /** Submits the user requests of one week. They can be repeated if the server is killed before it responds. */
 export async function submitWeeklyRequests(server: LabServer, context: WeeklyContext): Promise<void> {
   const { week } = context;
-  if (week === 1) await createFamilyService(server).save({ family });
+  if (week === 1) await createService(server).save({ family });
   if (week % 2 === 0) await promoteNewest(server, context);
   if (revocations.has(week)) await revokeStable(server, context);
   if (week === 3 || week === 9) await changeClass(server, context);
@@ -27,20 +28,29 @@ export async function submitWeeklyRequests(server: LabServer, context: WeeklyCon
   for (const { id } of clusters) await server.replicator.approveRemovals({ clusterId: id, confirm: id });
 }
 
+/** Creates a family service that reconciles after each change, as the application does. */
+function createService(server: LabServer): FamilyService {
+  return createFamilyService(server, () => reconcileFamilies(server));
+}
+
 async function promoteNewest(server: LabServer, { ledger }: WeeklyContext): Promise<void> {
   const version = ledger.builds.findLast((item) => !ledger.revoked.has(item.version))?.version;
   if (version === undefined) return;
-  const before = [...ledger.stable];
-  ledger.stable.add(version);
+  const { stable, promoted } = ledger;
+  const builds = ledger.allBuilds.filter((build) => build.version === version && ledger.isCurrent(build));
+  // Repeating a promotion without `force` accepts no new build.
+  if (!stable.has(version)) ledger.promoted = new Set([...promoted, ...builds]);
+  ledger.stable = new Set([...stable, version]);
   const isDone = await tryRequest(() =>
-    createFamilyService(server).promote({ family: family.name, version, channel: 'stable', actor: 'anna' }),
+    createService(server).promote({ family: family.name, version, channel: 'stable', actor: 'anna' }),
   );
-  ledger.stable = new Set(isDone ? [version] : [...before, version]);
+  ledger.stable = isDone ? new Set([version]) : stable;
+  if (!isDone) ledger.promoted = promoted;
 }
 
 /** Revokes the current `stable` version and rolls the channel back. */
 async function revokeStable(server: LabServer, { ledger }: WeeklyContext): Promise<void> {
-  const service = createFamilyService(server);
+  const service = createService(server);
   const { versionId } =
     (await server.store.prisma.familyChannel.findFirst({ where: { name: 'stable' } })) ?? {};
   const version = await server.store.prisma.familyVersion.findFirst({ where: { id: versionId ?? 0 } });
@@ -54,11 +64,13 @@ async function revokeStable(server: LabServer, { ledger }: WeeklyContext): Promi
     });
     ledger.revoked.add(version.name);
   }
-  for (const { version: existing } of ledger.builds) ledger.stable.add(existing);
-  await tryRequest(async () => {
+  const { stable, promoted } = ledger;
+  ledger.stable = new Set([...promoted].map((build) => build.version));
+  const isDone = await tryRequest(async () => {
     const { to } = await service.rollback({ family: family.name, channel: 'stable', actor: 'anna' });
     ledger.stable = new Set([to]);
   });
+  if (!isDone) ledger.stable = stable;
 }
 
 /** Deploys a class in week 3 and deletes it in a later week. */

@@ -39,7 +39,7 @@ export interface Build {
   readonly vmid: number;
   readonly node: string;
   readonly version: string;
-  /** Unique build ID. It is stored in the guest configuration, so copies inherit it. */
+  /** Unique build ID. It labels the disk content in the simulator, and only complete copies inherit it. */
   readonly stamp: string;
 }
 
@@ -56,9 +56,10 @@ export function writeBuild({ clusterId, vmid, node, version, stamp }: Build, at:
     smbios1: `uuid=${uuid}`,
     meta: `creation-qemu=9.0.2,ctime=${Math.floor(at / 1000)}`,
   };
+  const disks = template.disks?.map((disk) => ({ ...disk, image: stamp }));
   return {
     do: 'add-guest',
     cluster: clusterId,
-    guest: { ...template, name: `debian-${version}`, config },
+    guest: { ...template, name: `debian-${version}`, config, disks },
   };
 }
