@@ -156,6 +156,19 @@ describe('a promoted build', { timeout: 60_000 }, () => {
     await changeFamily(scenario, 'promote', 'debian', '1.0.0', 'stable', '--force');
     expect(await resolveOnBothNodes(scenario, 'debian@stable')).toEqual([9000, 101]);
   });
+
+  test('is not replaced by a rebuild when the channel is rolled back', async () => {
+    const scenario = await openPromoted();
+    await scenario.delete(9000);
+    await scenario.add(9000, 'debian-1.0.0');
+    await scenario.add(9001, 'debian-2.0.0');
+    await scenario.run();
+    await changeFamily(scenario, 'promote', 'debian', '2.0.0', 'stable');
+    await scenario.run();
+    expect(await scenario.resolve('debian@1.0.0', 'pve1')).toBe(9000);
+    expect(await scenario.hub('family', 'rollback', 'debian', 'stable')).toMatchObject({ code: 1 });
+    expect(await scenario.resolve('debian@stable', 'pve1')).toBe(9001);
+  });
 });
 
 describe('an unrelated template that reuses a VMID', { timeout: 60_000 }, () => {

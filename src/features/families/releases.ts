@@ -3,6 +3,7 @@ import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { describeBlockers, readVersionBlockers } from './coverage.ts';
 import { FamilyError } from './errors.ts';
+import { hasUnpromotedBuild } from './plan/builds.ts';
 import { findPreviousVersion, latestChannel, validateChannelMove } from './plan/channels.ts';
 import { computeVersionState, type VersionFacts } from './plan/versions.ts';
 import { reconcileFamilies } from './reconciler.ts';
@@ -124,10 +125,11 @@ export async function removeChannel(
       throw new FamilyError('CHANNEL_READ_ONLY', message, ['channel']);
     }
     if (dryRun) return;
-    const fromVersion = family.versions.find((version) => version.id === versionId)?.name;
+    const { name: fromVersion, builds: fromBuilds } =
+      family.versions.find((version) => version.id === versionId) ?? {};
     await database.familyChannel.delete({ where: { id } });
     await database.channelMove.create({
-      data: { familyId: family.id, channel, at, actor, fromVersion, reason },
+      data: { familyId: family.id, channel, at, actor, fromVersion, fromBuilds, reason },
     });
     const message = `${family.name}@${channel} was removed by ${actor}${reason ? `: ${reason}` : ''}`;
     await database.hubEvent.create({
@@ -139,7 +141,7 @@ export async function removeChannel(
 }
 
 /**
- * Moves a channel back to its previous usable version.
+ * Moves a channel back to its previous usable version, skipping versions that were rebuilt since.
  *
  * @throws {FamilyError} `FAMILY_NOT_FOUND`, `CHANNEL_NOT_FOUND`, `CHANNEL_READ_ONLY` or
  * `NOTHING_TO_ROLL_BACK`
@@ -157,7 +159,8 @@ export function rollbackChannel(
       where: { familyId: family.id, channel },
       orderBy: { id: 'asc' },
     });
-    const facts = await readVersionFacts(database, family.versions);
+    const unchanged = family.versions.filter((version) => !hasUnpromotedBuild(version, moves));
+    const facts = await readVersionFacts(database, unchanged);
     const versions = new Map(facts.map((version) => [version.name, version]));
     const previous = findPreviousVersion(moves, (name) => {
       const version = versions.get(name);
@@ -165,7 +168,7 @@ export function rollbackChannel(
     });
     const target = previous === undefined ? undefined : versions.get(previous);
     if (!target) {
-      const message = `Cannot roll back ${family.name}@${channel}: it has no usable previous version.`;
+      const message = `Cannot roll back ${family.name}@${channel}: it has no usable previous version. Revoked, deleted and rebuilt versions are skipped. Promote a version instead.`;
       throw new FamilyError('NOTHING_TO_ROLL_BACK', message, ['channel']);
     }
     const rejection = validateChannelMove({ channel, version: target, force: true, now });
@@ -200,7 +203,8 @@ async function moveChannel(
   { to, now }: { to: { id: number; name: string }; now: number },
 ): Promise<ChannelMoveResult> {
   const before = family.channels.find(({ name }) => name === channel);
-  const from = family.versions.find(({ id }) => id === before?.versionId)?.name ?? null;
+  const { name: from = null, builds: fromBuilds } =
+    family.versions.find(({ id }) => id === before?.versionId) ?? {};
   const moved = { family: family.name, channel, from, to: to.name };
   if (dryRun || before?.versionId === to.id) return moved;
   const at = new Date(now);
@@ -213,7 +217,7 @@ async function moveChannel(
   });
   const { from: fromVersion, to: toVersion } = moved;
   await database.channelMove.create({
-    data: { familyId: family.id, channel, at, actor, fromVersion, toVersion, reason },
+    data: { familyId: family.id, channel, at, actor, fromVersion, fromBuilds, toVersion, reason },
   });
   const message = `${family.name}@${channel} was moved to ${toVersion} by ${actor}${reason ? `: ${reason}` : ''}`;
   await database.hubEvent.create({

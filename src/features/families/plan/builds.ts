@@ -9,6 +9,7 @@ import {
   isSource,
   listClaims,
   listKnownVersions,
+  parseVersionBuilds,
   type BuildClaim,
   type BuildFamily,
   type BuildInput,
@@ -180,6 +181,21 @@ function describeConflicts(
   return [
     `Conflicting claim to version ${version}: ${list(losers)} will not be served or retired, because ${reason}. Give each build its own version${alternative}`,
   ];
+}
+
+/**
+ * Returns whether a version has accepted another build since a channel last pointed to it. Returns false if
+ * the history has no record of the builds.
+ *
+ * @param moves - The channel's history, oldest first.
+ */
+export function hasUnpromotedBuild(
+  version: { readonly name: string; readonly builds: string },
+  moves: readonly { readonly fromVersion: string | null; readonly fromBuilds: string | null }[],
+): boolean {
+  const builds = moves.findLast(({ fromVersion }) => fromVersion === version.name)?.fromBuilds ?? '{}';
+  const promoted = parseVersionBuilds({ builds }).accepted;
+  return promoted.length > 0 && parseVersionBuilds(version).accepted.some((id) => !promoted.includes(id));
 }
 
 /** Formats an original for messages, such as `debian-12 (9000 in lab)`. */
