@@ -1,4 +1,5 @@
 import {
+  checkClassRetry,
   classBaseStepHandler,
   classStudentStepHandler,
   classTeacherStepHandler,
@@ -112,7 +113,7 @@ function createJobHandlers(runtime: ReplicationRuntime, links: LinkContext): Job
   // A replication run can remove guests that belong to a class, so it must also update class states.
   const onFinished: RunHandler['onFinished'] = (database, run) =>
     finishClassRun(database, run, new Date(runtime.clock.now()));
-  const classRun: RunHandler = { pausable: false, onFinished };
+  const classRun: RunHandler = { pausable: false, checkRetry: checkClassRetry, onFinished };
   return {
     steps: {
       REPLICA: replicaStepHandler,

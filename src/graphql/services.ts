@@ -1,12 +1,14 @@
 import { canManage, hasRole, isHubAdmin, type Caller } from '../access/caller.ts';
 import type { TokenService } from '../access/token-service.ts';
-import { findClass, type ClassService } from '../features/classes/index.ts';
+import { findClass, type ClassService, type CreateClassInput } from '../features/classes/index.ts';
 import type { Doctor } from '../features/doctor/index.ts';
 import type { FamilyService } from '../features/families/index.ts';
 import type { Link, LinkKey, LinkService } from '../features/links/index.ts';
 import type { Replicator } from '../features/replication/index.ts';
 import { getRun, JobError } from '../jobs/index.ts';
 import { describeUnknownCluster } from '../lib/suggestions.ts';
+import { includesTrustedLocation } from '../lib/trust.ts';
+import { readTrustRule } from '../store/clusters.ts';
 import type { Store } from '../store/store.ts';
 import type { WebhookService } from '../webhooks/service.ts';
 import { RequestError } from './errors.ts';
@@ -95,8 +97,8 @@ function guardReplicator(inner: ReplicationService, guard: AccessGuard): Replica
     plan: async (request) => inner.plan({ ...request, clusterId: guard.resolveCluster(request.clusterId) }),
     adoptTemplate: async (request) =>
       inner.adoptTemplate({ ...request, clusterId: guard.requireCluster(request.clusterId) }),
-    cancel: async (runId) => inner.cancel(await guard.requireCancellableRun(runId)),
-    retry: async (runId, trigger) => inner.retry(await guard.requireRetryableRun(runId), trigger),
+    cancel: async (runId) => inner.cancel(await guard.requireManagedRun(runId)),
+    retry: async (runId, trigger) => inner.retry(await guard.requireManagedRun(runId), trigger),
     pause: async (clusterId, by) => inner.pause(guard.requireCluster(clusterId), by),
     resume: async (clusterId) => inner.resume(guard.requireCluster(clusterId)),
     setPolicy: async (change) =>
@@ -137,10 +139,8 @@ function guardClasses(inner: ClassService, caller: Caller, guard: AccessGuard): 
     classId: await guard.requireClass(input.classId),
   });
   return {
-    createClass: async (input) =>
-      inner.createClass({ ...input, clusterId: guard.requireCluster(input.clusterId) }),
-    previewClass: async (input) =>
-      inner.previewClass({ ...input, clusterId: guard.requireCluster(input.clusterId) }),
+    createClass: async (input) => inner.createClass(await guard.requireClassLocation(input)),
+    previewClass: async (input) => inner.previewClass(await guard.requireClassLocation(input)),
     // This needs no guard: it is used only for classes already read within the caller's access scope.
     readStatus: (classId) => inner.readStatus(classId),
     updateClass: async (input) => {
@@ -162,10 +162,7 @@ function guardClasses(inner: ClassService, caller: Caller, guard: AccessGuard): 
         classId: await guard.requireClass(input.classId, { allowUnowned: true }),
         clusterId: guard.requireCluster(input.clusterId),
       }),
-    attachMachine: async (input) => {
-      await guard.requireAttachableGuest(await requireClass(input));
-      return inner.attachMachine(input);
-    },
+    attachMachine: async (input) => inner.attachMachine(await requireClass(input)),
   };
 }
 
@@ -184,17 +181,15 @@ export interface AccessGuard {
   /** Checks that the caller can access the run. @throws {JobError} `RUN_NOT_FOUND` */
   readonly requireRun: (runId: number) => Promise<number>;
   /**
-   * Checks that the caller can access the run. For a class run, the caller must also be allowed to manage the
-   * class.
+   * Checks that the caller may cancel or retry the run. A class run requires permission to manage the class,
+   * and a removal run requires the ADMIN role.
    */
-  readonly requireCancellableRun: (runId: number) => Promise<number>;
-  /** Checks that the caller may retry the run. Retrying a removal requires the ADMIN role. */
-  readonly requireRetryableRun: (runId: number) => Promise<number>;
+  readonly requireManagedRun: (runId: number) => Promise<number>;
   /**
-   * If the guest is pending removal from a class, checks that the caller may manage that class. Attaching the
-   * guest would cancel the removal.
+   * Checks that the caller may use the cluster, pool and VMIDs of a new class. Trusted pools and VMIDs require
+   * the ADMIN role, because a class VM that is converted to a template there can become a trusted original.
    */
-  readonly requireAttachableGuest: (guest: { classId: number; vmid: number }) => Promise<void>;
+  readonly requireClassLocation: (input: CreateClassInput) => Promise<CreateClassInput>;
   /** Checks that the caller may manage the class. Throws `CLASS_NOT_FOUND` or `FORBIDDEN`. */
   readonly requireClass: (classId: number, options?: { allowUnowned: boolean }) => Promise<number>;
 }
@@ -215,11 +210,6 @@ function createAccessGuard({ caller, store }: { caller: Caller; store: Store }):
       `Class "${row.name}" ${ownership}. Operators can change only their own classes; an administrator can assign the class to you.`,
     );
   };
-  const findManagedRun = async (runId: number) => {
-    const run = await getRun({ store }, runId);
-    if (run.classId !== null) await requireClass(run.classId);
-    return run;
-  };
   return {
     requireCluster,
     resolveCluster: (clusterId) => {
@@ -230,18 +220,19 @@ function createAccessGuard({ caller, store }: { caller: Caller; store: Store }):
       throw clusterNotFound(`Specify one of these clusters: ${clusters.join(', ')}.`);
     },
     requireRun: async (runId) => (await getRun({ store }, runId)).id,
-    requireCancellableRun: async (runId) => (await findManagedRun(runId)).id,
-    requireRetryableRun: async (runId) => {
-      const { id, kind } = await findManagedRun(runId);
+    requireManagedRun: async (runId) => {
+      const { id, kind, classId } = await getRun({ store }, runId);
+      if (classId !== null) await requireClass(classId);
       if (kind !== 'REMOVAL' || hasRole(caller, 'ADMIN')) return id;
-      throw new RequestError('FORBIDDEN', 'Only an administrator can retry a run that removes guests.');
+      throw new RequestError('FORBIDDEN', 'Only an administrator can cancel or retry a removal run.');
     },
-    requireAttachableGuest: async ({ classId, vmid }) => {
-      const { clusterId } = await findClass(store.prisma, classId);
-      const other = await store.prisma.class.findFirst({
-        where: { clusterId, leftoverGuests: { some: { vmid } } },
-      });
-      if (other !== null) await requireClass(other.id);
+    requireClassLocation: async (input) => {
+      const rule = await readTrustRule(store.prisma, requireCluster(input.clusterId));
+      if (hasRole(caller, 'ADMIN') || !rule || !includesTrustedLocation(rule, input)) return input;
+      throw new RequestError(
+        'FORBIDDEN',
+        'Only an administrator can create a class in a pool or VMID range that holds trusted templates. Choose another pool or range.',
+      );
     },
     requireClass,
   };

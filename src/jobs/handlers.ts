@@ -86,6 +86,8 @@ export interface RunHandler {
   followUp?(context: RunContext, run: RunRow): Promise<number>;
   /** Queues a retry of the run. If this method is omitted, failed and cancelled steps move to a new run. */
   retry?(run: RunRow, trigger: ManualTrigger): Promise<RunRow>;
+  /** Throws if the run's steps must not move to a new run. Returns the new run's idempotency key, if any. */
+  checkRetry?(database: Database, run: RunRow): Promise<string | undefined>;
   /** Called inside the transaction that marks the run as finished. Must be idempotent. */
   onFinished?(database: Database, run: RunRow): Promise<void>;
 }

@@ -4,6 +4,7 @@ import type { StepChange } from './journal.ts';
 import type { ManualTrigger, RunRow, StepRow } from './rows.ts';
 import { announceRuns, getRun, type JobRuntime } from './runtime.ts';
 import { updateRollbackState } from './step-state.ts';
+import { runIdempotent } from './submission.ts';
 
 /**
  * Requests cancellation and returns without waiting. The run's worker stops the Proxmox tasks, deletes
@@ -29,7 +30,7 @@ export async function cancelRun(engine: JobRuntime, runId: number): Promise<RunR
  * the FAILED and CANCELLED steps move to the new run. Each step keeps its token, because lineage markers and
  * dependent steps refer to that token.
  *
- * @throws {JobError} `RUN_NOT_FOUND`, `RUN_NOT_FINISHED`, `NOTHING_TO_RETRY`
+ * @throws {JobError} `RUN_NOT_FOUND`, `RUN_NOT_FINISHED`, `NOTHING_TO_RETRY`, `IDEMPOTENCY_CONFLICT`
  */
 export async function retryRun(engine: Engine, runId: number, trigger: ManualTrigger): Promise<RunRow> {
   const run = await getRun(engine, runId);
@@ -47,7 +48,8 @@ export async function retryRun(engine: Engine, runId: number, trigger: ManualTri
 
 async function repeatSteps(engine: Engine, run: RunRow, trigger: ManualTrigger): Promise<RunRow> {
   const { id, kind, clusterId, classId, request } = run;
-  const newRun = await engine.store.transaction(async (database) => {
+  const key = await engine.handlers.runs[kind].checkRetry?.(engine.store.prisma, run);
+  const [newId = 0] = await runIdempotent(engine, { key, mutation: 'retry', input: id }, async (database) => {
     const steps = await database.replicationStep.findMany({
       where: { runId: id, phase: { in: ['FAILED', 'CANCELLED'] } },
     });
@@ -60,8 +62,9 @@ async function repeatSteps(engine: Engine, run: RunRow, trigger: ManualTrigger):
       const change = { runId: created.id, ...resetStep(step, engine.handlers.steps[step.kind]) };
       await database.replicationStep.update({ where: { id: step.id }, data: change });
     }
-    return created;
+    return [created.id];
   });
+  const newRun = await getRun(engine, newId);
   announceRuns(engine, [newRun]);
   return newRun;
 }

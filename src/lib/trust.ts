@@ -30,6 +30,18 @@ export function isTrusted(
   );
 }
 
+/** Returns whether a requested pool, or any VMID of a requested range, is trusted. */
+export function includesTrustedLocation(
+  rule: TrustRule,
+  { pool, vmids }: { pool?: string; vmids?: { first: number; last: number } },
+): boolean {
+  return (
+    (pool !== undefined && matchesAnyGlob(rule.pools, pool.trim())) ||
+    (vmids !== undefined &&
+      rule.vmidRanges.some(({ first, last }) => first <= vmids.last && vmids.first <= last))
+  );
+}
+
 /**
  * Returns the reason why a family cannot use `removeOriginals`, or undefined if every cluster that the family
  * covers has a trust rule. Without a rule, any guest owner could add versions that displace the real ones.

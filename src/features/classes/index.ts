@@ -16,10 +16,11 @@ export {
 } from './handlers/class-steps.ts';
 export { deleteGuestRecords, isAttached } from './handlers/guest-records.ts';
 export { saveStudentIdentity } from './handlers/student-phases.ts';
+export type { CreateClassInput } from './input.ts';
 export type { ClassStatus } from './live-status.ts';
 export { parseClassSettings } from './model.ts';
 export type { PowerResult } from './operations/power.ts';
-export type { ClassResult } from './operations/submission.ts';
+export { checkClassRetry, type ClassResult } from './operations/submission.ts';
 export type {
   ClassPlan,
   IncompleteGuest,

@@ -108,10 +108,7 @@ export function locateMachines(
     const readHost = async (host: Omit<GuestAddress, 'vmid'>) => {
       for (const { vmid, name, status } of await listGuests(client, host, { signal })) {
         const machine = machines.find((row) => row.vmid === vmid);
-        if (
-          machine &&
-          (machine.name === name || (await isCreatedGuest(store.prisma, client, machine, signal)))
-        )
+        if (machine && (machine.name === name || (await isCreatedGuest(store, client, machine, signal))))
           located.set(machine.id, { address: { ...host, vmid }, isRunning: status === 'running' });
       }
     };

@@ -1,4 +1,4 @@
-import { isVmidFree, inspectVmid } from '../../guests/index.ts';
+import { isVmidFree, inspectProvenVmid, inspectVmid } from '../../guests/index.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listClusterResources, type GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
@@ -98,16 +98,16 @@ export async function isSameGuest(
 
 /** Returns whether a row's VMID is known to belong to a guest created for the class, even after a rename. */
 export async function isCreatedGuest(
-  database: Pick<Database, 'replicationStep'>,
+  store: Store,
   client: ProxmoxClient,
   { classId, vmid, managed }: MachineRow,
   signal?: AbortSignal,
 ): Promise<boolean> {
   if (vmid === null || !managed) return false;
-  const guest = await inspectVmid(client, vmid, signal);
+  const guest = await inspectProvenVmid({ store, client, signal }, vmid);
   // Registering a template also writes the class's marker.
   if (guest.state !== 'present' || guest.marker?.kind === 'class-base') return false;
-  return guest.marker?.classId === classId || matchesCreatedGuest(database, classId, guest);
+  return guest.marker?.classId === classId || matchesCreatedGuest(store.prisma, classId, guest);
 }
 
 /** Returns the student guests that the database records as existing. */

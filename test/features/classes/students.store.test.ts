@@ -5,6 +5,7 @@ import { formatRoster } from '../../../src/features/classes/roster.ts';
 import { createFamilyReconciler } from '../../../src/features/families/index.ts';
 import { readClassFailures } from '../../../src/features/status/class-failures.ts';
 import { guardServices } from '../../../src/graphql/services.ts';
+import { formatMarker, unknownGeneration } from '../../../src/inventory/lineage/marker.ts';
 import { listAcl } from '../../../src/proxmox/endpoints/access.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
 import { clusterId, createGuestInput, original, unmanagedVmid } from './support/class-world.ts';
@@ -232,14 +233,42 @@ describe('a guest outside the class', () => {
     ).rejects.toMatchObject({ code: 'NOT_MANAGED' });
   });
 
-  it("cannot be attached by an operator while another owner's class is removing it", async () => {
+  it('is neither started nor shared if its notes contain a forged class marker', async () => {
     const { classId, first: vmid } = await deploy('Anna');
-    await configure(vmid, { protection: '1' });
-    await room.finish(room.classes.removeStudents({ classId, trigger, numbers: [1] }));
-    const { id } = await create('Ben', { ownerId: 'token:7' });
-    const caller = { name: 'eve', role: 'OPERATOR', clusters: null, tokenId: 7 } as const;
+    await replace(vmid, { name: 'go-Anna' });
+    const lineage = { source: original, generation: unknownGeneration, token: '0123456789abcdef' };
+    const description = formatMarker({ kind: 'student', vmid, classId, ...lineage });
+    await configure(vmid, { description });
+    expect(await power({ classId, action: 'START' })).toEqual(['FAILED']);
+    await expect(
+      room.drive(room.classes.updateStudent({ classId, number: 1, proxmoxUser: 'ben@pve' })),
+    ).rejects.toMatchObject({ code: 'NOT_MANAGED' });
+  });
+});
+
+describe('in a cluster with a trust rule', () => {
+  const trusted = { first: 9000, last: 49_999 };
+  const setTrust = (trust: string | null) => room.store.prisma.cluster.updateMany({ data: { trust } });
+  beforeAll(() => setTrust(JSON.stringify({ pools: ['gold*'], vmidRanges: [trusted] })));
+  afterAll(() => setTrust(null));
+
+  async function createAs(role: 'OPERATOR' | 'ADMIN', change: Partial<CreateClassInput>) {
+    const caller = { name: 'eve', role, clusters: [clusterId] };
     const { classes } = guardServices({ classes: room.classes }, { caller, store: room.store });
-    const attach = async () => classes?.attachMachine({ classId: id, vmid });
-    await expect(room.drive(attach())).rejects.toThrow('only their own classes');
+    return (
+      classes && room.drive(classes.createClass({ name: 'go', clusterId, sourceVmid: original, ...change }))
+    );
+  }
+
+  it.each([{ pool: 'golden' }, { pool: ' golden ' }, { vmids: { first: 49_990, last: 49_999 } }])(
+    'only an administrator can create a class in the trusted location %j',
+    async (change) => {
+      await expect(createAs('OPERATOR', change)).rejects.toThrow('Only an administrator');
+      expect(await createAs('ADMIN', change)).toMatchObject({ state: 'DRAFT' });
+    },
+  );
+
+  it('an operator can use another pool and gets VMIDs outside the trusted ranges', async () => {
+    expect((await createAs('OPERATOR', { pool: 'students' }))?.vmidFirst).toBeGreaterThan(trusted.last);
   });
 });

@@ -204,13 +204,13 @@ it('the server sends a Basic challenge to browsers and a Bearer challenge to oth
   expect(await challenge('application/json')).toBe('Bearer realm="Template Hub"');
 });
 
-it('a user with the operator role cannot retry a run that removes replicas', async () => {
+it.each(['cancel', 'retry'])('an operator cannot %s a run that removes replicas', async (action) => {
   const hub = await start({ createServices: createStubServices });
   const data = { clusterId: 'cluster1', trigger: 'TIMER', kind: 'REMOVAL', status: 'FINISHED' } as const;
   const { id } = await hub.store.prisma.replicationRun.create({ data });
-  const retry = `mutation { retryReplicationRun(input: { runId: ${id} }) { userErrors { code } } }`;
+  const document = `mutation { ${action}ReplicationRun(input: { runId: ${id} }) { userErrors { code } } }`;
   const { errors, data: response } = await hub.query(
-    retry,
+    document,
     {},
     bearer((await issueToken(hub, 'OPERATOR')).text),
   );

@@ -47,8 +47,10 @@ export function patchRun(
   return updates.size > 0 ? undefined : { replicationRun: { ...run, ...newest, steps } };
 }
 
-/** The kinds of run that remove guests. Retrying such a run requires the `ADMIN` role. */
-const removalKinds: readonly RunRow['kind'][] = ['REMOVAL', 'CLASS_DELETE'];
+/** Returns the role that is required to cancel or retry a run. */
+export function getControlRole({ kind }: Pick<RunRow, 'kind'>): 'OPERATOR' | 'ADMIN' {
+  return kind === 'REMOVAL' ? 'ADMIN' : 'OPERATOR';
+}
 
 /** Counts the failed and cancelled steps. */
 export function countRetryableSteps(steps: readonly Pick<StepRow, 'phase'>[]): number {
@@ -61,7 +63,7 @@ export function canRetry(
   hasRole: (role: 'OPERATOR' | 'ADMIN') => boolean,
 ): boolean {
   const isRetryable = run.status === 'FINISHED' && countRetryableSteps(run.steps) > 0;
-  return isRetryable && hasRole(removalKinds.includes(run.kind) ? 'ADMIN' : 'OPERATOR');
+  return isRetryable && hasRole(getControlRole(run));
 }
 
 const phaseRanks: Partial<Record<StepRow['phase'], number>> = {

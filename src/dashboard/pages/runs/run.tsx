@@ -23,6 +23,7 @@ import {
   groupFailures,
   canRetry,
   countRetryableSteps,
+  getControlRole,
   patchRun,
   runDocument,
   type RunView,
@@ -205,7 +206,7 @@ function RunActions({ run }: { run: RunView }) {
   const isActive = run.status !== 'FINISHED';
   return (
     <div class="actions">
-      {isActive && run.cancelRequestedAt === null && canActAs('OPERATOR') && (
+      {isActive && run.cancelRequestedAt === null && canActAs(getControlRole(run)) && (
         <button type="button" class="danger" onClick={() => setDialog('cancel')}>
           {texts.cancel}
         </button>

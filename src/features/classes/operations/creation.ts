@@ -1,6 +1,7 @@
 import type { z } from 'zod';
 import { didYouMean } from '../../../lib/suggestions.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
+import { readTrustRule } from '../../../store/clusters.ts';
 import type { Database } from '../../../store/database.ts';
 import { lookUpTemplate } from '../../families/index.ts';
 import { getRetryingClient, type ClassContext } from '../context.ts';
@@ -68,7 +69,7 @@ async function prepareClassRow(context: ClassContext, parsed: ParsedInput) {
   await assertNodesExist(context.store.prisma, parsed);
   const { guests } = await listClusterResources(client, { type: 'vm' });
   const taken = new Set(guests.map(({ vmid }) => vmid));
-  return async (database: Pick<Database, 'class' | 'node'>) => ({
+  return async (database: Database) => ({
     ...toRow(parsed, await findRange(database, parsed, taken)),
     sourceName: source.name,
     sourceBuildId: source.buildId,
@@ -114,7 +115,7 @@ function toRow(input: ParsedInput, { first, last }: VmidRange) {
 
 /** Chooses the VMID range for a new class. Throws `VMID_RANGE_TAKEN` if the range is unavailable. */
 async function findRange(
-  database: Pick<Database, 'class' | 'node'>,
+  database: Database,
   { clusterId, vmids, students, nodes }: ParsedInput,
   taken: ReadonlySet<number>,
 ): Promise<VmidRange> {
@@ -125,7 +126,11 @@ async function findRange(
     throw new ClassError('VMID_RANGE_TAKEN', message, { field: ['vmids'] });
   }
   const nodeCount = nodes.length || (await database.node.count({ where: { clusterId } }));
-  const range = vmids ?? chooseRange({ size: computeRangeSize(students, nodeCount), taken, ranges: others });
+  const trusted = (await readTrustRule(database, clusterId))?.vmidRanges ?? [];
+  const choose = (ranges: VmidRange[]) =>
+    chooseRange({ size: computeRangeSize(students, nodeCount), taken, ranges });
+  // Trusted VMIDs are meant for originals, so they are used only if the trust rule leaves no others.
+  const range = vmids ?? choose([...others, ...trusted]) ?? choose(others);
   if (range !== undefined) return range;
   throw new ClassError(
     'VMID_RANGE_TAKEN',

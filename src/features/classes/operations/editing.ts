@@ -121,7 +121,7 @@ async function findAclPath(
   const { vmid } = student;
   if (vmid === null || (await isVmidFree(client, vmid))) return undefined;
   const prefix = `Cannot change the permissions of guest ${vmid}`;
-  if (!(await isCreatedGuest(store.prisma, client, student)))
+  if (!(await isCreatedGuest(store, client, student)))
     throw new ClassError(
       'NOT_MANAGED',
       `${prefix} because the guest was not created for this class. Change the permissions in Proxmox.`,

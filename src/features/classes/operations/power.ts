@@ -5,7 +5,7 @@ import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { shutDownGuest, startGuest, stopGuest } from '../../../proxmox/endpoints/guest-tasks.ts';
 import { isProxmoxError, type ProxmoxError } from '../../../proxmox/errors.ts';
 import { waitForTask } from '../../../proxmox/tasks/polling.ts';
-import type { Database } from '../../../store/database.ts';
+import type { Store } from '../../../store/store.ts';
 import { findLiveClass, getRetryingClient, type ClassContext } from '../context.ts';
 import { parseClassInput, setPowerSchema, type SetPowerInput } from '../input.ts';
 import { ifAvailable, locateMachines, type LocatedMachine } from '../live-status.ts';
@@ -42,7 +42,9 @@ export async function setPower(context: ClassContext, input: SetPowerInput): Pro
   const limiter = createLimiter(requestConcurrency);
   const results = await Promise.all(
     machines.map((machine) =>
-      limiter.run(() => startTask({ prisma, client }, request, machine, located.get(machine.id))),
+      limiter.run(() =>
+        startTask({ store: context.store, client }, request, machine, located.get(machine.id)),
+      ),
     ),
   );
   return withDeadline(context.clock, taskWaitMs, (signal) =>
@@ -60,20 +62,19 @@ function selectMachines(machines: readonly MachineRow[], { numbers, teacher }: P
 }
 
 async function startTask(
-  { prisma, client }: { prisma: Database; client: ProxmoxClient },
+  { store, client }: { store: Store; client: ProxmoxClient },
   { action }: PowerRequest,
   machine: MachineRow,
   guest: LocatedMachine | undefined,
 ): Promise<PowerResult> {
   const fail = (message: string): PowerResult => ({ machine, outcome: 'FAILED', message });
   if (machine.vmid === null) return fail('The VM has not been created. Deploy the class first.');
-  // Any guest can be attached, so this would let an operator stop every guest in the cluster.
   if (!machine.managed) return fail('Template Hub did not create this VM. Start or stop it in Proxmox.');
   if (!guest) return fail('The VM no longer exists, or its node is unreachable. Check the VM in Proxmox.');
   if (guest.isRunning === (action === 'START')) return { machine, outcome: 'UNCHANGED' };
   try {
     // The guest was located by its VMID and name, and another guest can reuse both.
-    if (!(await isCreatedGuest(prisma, client, machine)))
+    if (!(await isCreatedGuest(store, client, machine)))
       return fail(`VMID ${machine.vmid} now belongs to another guest. Check the VM in Proxmox.`);
     return { machine, outcome: 'PENDING', upid: await endpoints[action](client, guest.address) };
   } catch (error) {

@@ -1,7 +1,7 @@
 import { findConfirmationError } from '../../../guests/index.ts';
 import { createToken, JobError, type RunKind, type RunRow, type RunTrigger } from '../../../jobs/index.ts';
 import type { Database } from '../../../store/database.ts';
-import { findClass, type ClassContext } from '../context.ts';
+import { findClass, findLiveClass, type ClassContext } from '../context.ts';
 import { ClassError } from '../errors.ts';
 import { toClassStepSpecs } from '../handlers/step-specs.ts';
 import { recordRemovalBlockers } from '../leftover-guests.ts';
@@ -124,7 +124,7 @@ async function submitPlan(
       clusterId: classRow.clusterId,
       trigger,
       classId: classRow.id,
-      idempotencyKey: `class-${classRow.id}-after-${lastRunId}`,
+      idempotencyKey: formatNextRunKey(classRow, lastRunId),
       request: { ...request, idempotencyKey, token: createToken(context.random) },
       steps: toClassStepSpecs(classRow, plan, () => createToken(context.random)),
       rollBack: plan.rollBack.map(({ stepId }) => stepId),
@@ -138,6 +138,28 @@ async function submitPlan(
       throw createBusyError(classRow, error);
     throw error;
   }
+}
+
+function formatNextRunKey({ id }: ClassRow, lastRunId: number): string {
+  return `class-${id}-after-${lastRunId}`;
+}
+
+/**
+ * Checks that a class run can be retried. Only the latest run qualifies, because a later run may have created
+ * or removed the same guests.
+ *
+ * @returns The idempotency key of the class's next run, which excludes concurrent requests (see `submitPlan`).
+ * @throws {ClassError} `CLASS_BUSY` or `CLASS_DELETED`
+ * @throws {JobError} `NOTHING_TO_RETRY`
+ */
+export async function checkClassRetry(database: Database, run: RunRow): Promise<string | undefined> {
+  if (run.classId === null) return undefined;
+  const classRow = await findClass(database, run.classId);
+  const lastRunId = await findLastRun(database, classRow);
+  if (run.kind !== 'CLASS_DELETE') await findLiveClass(database, classRow.id);
+  if (lastRunId === run.id) return formatNextRunKey(classRow, lastRunId);
+  const message = `Cannot retry run ${run.id}: class "${classRow.name}" has a later run (${lastRunId}). Repeat the operation on the class instead.`;
+  throw new JobError('NOTHING_TO_RETRY', message);
 }
 
 /**

@@ -283,6 +283,8 @@ const AttachClassMachinePayload = definePayload<ClassMachine>('AttachClassMachin
 builder.mutationField('attachClassMachine', (t) =>
   t.field({
     type: AttachClassMachinePayload,
+    // Attaching reveals the status and IP address of any guest, and cancels its pending removal.
+    authScopes: { admin: true },
     args: inputArgument(AttachClassMachineInput, 'The VM to attach.'),
     description: 'Adds an externally created VM to a class. `deleteClass` does not remove such VMs.',
     resolve: (_parent, { input }, context) =>

@@ -128,3 +128,36 @@ it('an empty class cannot be deleted while another request is deploying it', asy
   expect(rejected).toMatchObject({ code: 'CLASS_BUSY' });
   expect((await readClass()).state).toBe('READY');
 });
+
+async function cancelAddition(): Promise<number> {
+  const { classes, replicator } = classroom;
+  const request = await classroom.drive(classes.addStudents({ classId, count: 1, trigger: 'MUTATION' }));
+  await classroom.drive(replicator.cancel(request.run?.id ?? 0));
+  return (await classroom.finish(Promise.resolve(request))).id;
+}
+
+const retry = (runId: number) => classroom.drive(classroom.replicator.retry(runId, 'MUTATION'));
+
+it('a run cannot be retried during or after a later run of its class', async () => {
+  const runId = await cancelAddition();
+  const request = await classroom.drive(classroom.classes.deployClass({ classId, trigger: 'MUTATION' }));
+  await expect(retry(runId)).rejects.toMatchObject({ code: 'CLASS_BUSY' });
+  await classroom.finish(Promise.resolve(request));
+  await expect(retry(runId)).rejects.toMatchObject({ code: 'NOTHING_TO_RETRY' });
+});
+
+it('a run cannot be retried after its class was deleted', async () => {
+  const runId = await cancelAddition();
+  await classroom.store.prisma.class.updateMany({ data: { state: 'DELETED' } });
+  await expect(retry(runId)).rejects.toMatchObject({ code: 'CLASS_DELETED' });
+});
+
+it('a request is rejected if a retry started while the request was being planned', async () => {
+  const runId = await cancelAddition();
+  const rejected = await overtake(
+    (classes) => classes.deleteClass({ classId, confirm: 'Linux', trigger: 'MUTATION' }),
+    async () => classroom.drive(classroom.replicator.finished((await retry(runId)).id)),
+  );
+  expect(rejected).toMatchObject({ code: 'CLASS_BUSY' });
+  expect((await readClass()).state).toBe('READY');
+});
