@@ -1,4 +1,4 @@
-import type { ObjectFieldsShape } from '@pothos/core';
+import type { InterfaceRef, ObjectFieldsShape } from '@pothos/core';
 import { AccessError } from '../../access/errors.ts';
 import { ClassError, RosterError } from '../../features/classes/index.ts';
 import { FamilyError } from '../../features/families/index.ts';
@@ -86,7 +86,7 @@ const UserErrorCodeRef = builder.enumType('UserErrorCode', {
   values: Object.fromEntries(Object.entries(codes).map(([code, description]) => [code, { description }])),
 });
 
-const UserError = builder.objectRef<UserErrorShape>('UserError').implement({
+export const UserError = builder.objectRef<UserErrorShape>('UserError').implement({
   description: 'An error that the client can correct.',
   fields: (t) => ({
     code: t.expose('code', { type: UserErrorCodeRef, description: 'Machine-readable error code.' }),
@@ -119,6 +119,7 @@ interface PayloadOptions<Result> {
   /** Description of the payload type. If omitted, a description is generated from the type name. */
   readonly description?: string;
   readonly fields: ObjectFieldsShape<typeof builder.$inferSchemaTypes, MutationResult<Result>>;
+  readonly interfaces?: InterfaceRef<typeof builder.$inferSchemaTypes, MutationResult<Result>>[];
   /** Custom description for the `userErrors` field. */
   readonly errorsDescription?: string;
 }
@@ -129,11 +130,11 @@ interface PayloadOptions<Result> {
  */
 export function definePayload<Result>(
   name: string,
-  { description, fields, errorsDescription }: PayloadOptions<Result>,
+  { description, fields, interfaces = [], errorsDescription }: PayloadOptions<Result>,
 ) {
   const ref = builder.objectRef<MutationResult<Result>>(name);
   const mutation = name.charAt(0).toLowerCase() + name.slice(1).replace(/Payload$/, '');
-  builder.objectType(ref, { description: description ?? `Result of \`${mutation}\`.`, fields });
+  builder.objectType(ref, { description: description ?? `Result of \`${mutation}\`.`, fields, interfaces });
   builder.objectField(ref, 'userErrors', (t) =>
     t.field({
       type: [UserError],

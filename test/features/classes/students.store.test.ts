@@ -253,7 +253,7 @@ describe('in a cluster with a trust rule', () => {
   afterAll(() => setTrust(null));
 
   async function createAs(role: 'OPERATOR' | 'ADMIN', change: Partial<CreateClassInput>) {
-    const caller = { name: 'eve', role, clusters: [clusterId] };
+    const caller = { name: 'eve', role, clusters: [clusterId], tokenId: 7 };
     const { classes } = guardServices({ classes: room.classes }, { caller, store: room.store });
     return (
       classes && room.drive(classes.createClass({ name: 'go', clusterId, sourceVmid: original, ...change }))

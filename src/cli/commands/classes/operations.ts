@@ -21,122 +21,83 @@ interface OperationOptions extends ApiOptions {
   readonly timeout?: number;
 }
 
-const deployDocument = graphql(
+const classRunFields = graphql(
   `
-    mutation ($input: DeployClassInput!) {
-      payload: deployClass(input: $input) {
-        class {
-          ...ClassFields
-        }
-        plan {
-          ...ClassPlanFields
-        }
-        run {
-          ...RunFields
-        }
-        userErrors {
-          code
-          message
-        }
+    fragment ClassRunFields on ClassRunPayload {
+      class {
+        ...ClassFields
+      }
+      plan {
+        ...ClassPlanFields
+      }
+      run {
+        ...RunFields
+      }
+      userErrors {
+        code
+        message
       }
     }
   `,
   [classFields, classPlanFields, runFields],
+);
+
+const deployDocument = graphql(
+  `
+    mutation ($input: DeployClassInput!) {
+      payload: deployClass(input: $input) {
+        ...ClassRunFields
+      }
+    }
+  `,
+  [classRunFields],
 );
 
 const addDocument = graphql(
   `
     mutation ($input: AddStudentsInput!) {
       payload: addStudents(input: $input) {
-        class {
-          ...ClassFields
-        }
-        plan {
-          ...ClassPlanFields
-        }
-        run {
-          ...RunFields
-        }
-        userErrors {
-          code
-          message
-        }
+        ...ClassRunFields
       }
     }
   `,
-  [classFields, classPlanFields, runFields],
+  [classRunFields],
 );
 
 const resetDocument = graphql(
   `
     mutation ($input: ResetStudentInput!) {
       payload: resetStudent(input: $input) {
-        class {
-          ...ClassFields
-        }
-        plan {
-          ...ClassPlanFields
-        }
-        run {
-          ...RunFields
-        }
-        userErrors {
-          code
-          message
-        }
+        ...ClassRunFields
       }
     }
   `,
-  [classFields, classPlanFields, runFields],
+  [classRunFields],
 );
 
 const deleteDocument = graphql(
   `
     mutation ($input: DeleteClassInput!) {
       payload: deleteClass(input: $input) {
-        class {
-          ...ClassFields
-        }
-        plan {
-          ...ClassPlanFields
-        }
-        run {
-          ...RunFields
-        }
-        userErrors {
-          code
-          message
-        }
+        ...ClassRunFields
       }
     }
   `,
-  [classFields, classPlanFields, runFields],
+  [classRunFields],
 );
 
 const removeDocument = graphql(
   `
     mutation ($input: RemoveStudentsInput!) {
       payload: removeStudents(input: $input) {
-        class {
-          ...ClassFields
-        }
-        plan {
-          ...ClassPlanFields
-        }
-        run {
-          ...RunFields
-        }
-        userErrors {
-          code
-          message
-        }
+        ...ClassRunFields
       }
     }
   `,
-  [classFields, classPlanFields, runFields],
+  [classRunFields],
 );
 
-type OperationPayload = ResultOf<typeof deployDocument>['payload'];
+type OperationPayload = ResultOf<typeof classRunFields>;
 
 interface ClassOperation {
   /** Name or ID of the class. */

@@ -115,82 +115,65 @@ export const classPlanFields = graphql(`
 
 export type ClassPlan = FragmentOf<typeof classPlanFields>;
 
-const fragments = [classPlanFields, userErrorFields] as const;
+const classRunFields = graphql(
+  `
+    fragment ClassRunFields on ClassRunPayload {
+      plan {
+        ...ClassPlan
+      }
+      run {
+        databaseId
+      }
+      userErrors {
+        ...UserErrors
+      }
+    }
+  `,
+  [classPlanFields, userErrorFields],
+);
 
 export const deployDocument = graphql(
   `
     mutation Deploy($input: DeployClassInput!) {
       result: deployClass(input: $input) {
-        plan {
-          ...ClassPlan
-        }
-        run {
-          databaseId
-        }
-        userErrors {
-          ...UserErrors
-        }
+        ...ClassRunFields
       }
     }
   `,
-  fragments,
+  [classRunFields],
 );
 
 export const addDocument = graphql(
   `
     mutation AddStudents($input: AddStudentsInput!) {
       result: addStudents(input: $input) {
-        plan {
-          ...ClassPlan
-        }
-        run {
-          databaseId
-        }
-        userErrors {
-          ...UserErrors
-        }
+        ...ClassRunFields
       }
     }
   `,
-  fragments,
+  [classRunFields],
 );
 
 export const resetDocument = graphql(
   `
     mutation ResetStudents($input: ResetStudentInput!) {
       result: resetStudent(input: $input) {
-        plan {
-          ...ClassPlan
-        }
-        run {
-          databaseId
-        }
-        userErrors {
-          ...UserErrors
-        }
+        ...ClassRunFields
       }
     }
   `,
-  fragments,
+  [classRunFields],
 );
 
 export const deleteDocument = graphql(
   `
     mutation DeleteClass($input: DeleteClassInput!) {
       result: deleteClass(input: $input) {
-        plan {
-          ...ClassPlan
-        }
-        run {
-          databaseId
-        }
-        userErrors {
-          ...UserErrors
-        }
+        ...ClassRunFields
       }
     }
   `,
-  fragments,
+  [classRunFields],
 );
 
 export const createClassDocument = graphql(
@@ -216,19 +199,11 @@ export const removeDocument = graphql(
   `
     mutation RemoveStudents($input: RemoveStudentsInput!) {
       result: removeStudents(input: $input) {
-        plan {
-          ...ClassPlan
-        }
-        run {
-          databaseId
-        }
-        userErrors {
-          ...UserErrors
-        }
+        ...ClassRunFields
       }
     }
   `,
-  fragments,
+  [classRunFields],
 );
 
 export const updateClassDocument = graphql(

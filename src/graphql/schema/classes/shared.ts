@@ -2,9 +2,9 @@ import type { InputFieldBuilder } from '@pothos/core';
 import type { ClassResult } from '../../../features/classes/index.ts';
 import type { GraphqlContext } from '../../context.ts';
 import { parseIdArguments } from '../../ids.ts';
-import type { builder } from '../builder.ts';
+import { builder } from '../builder.ts';
 import { dropNulls, idempotencyKeyDescription } from '../inputs.ts';
-import { definePayload, MutationError } from '../payloads.ts';
+import { definePayload, MutationError, UserError, type MutationResult } from '../payloads.ts';
 import { ReplicationRunRef } from '../runs/types.ts';
 import { ClassPlanRef } from './plan.ts';
 import { ClassRef } from './types.ts';
@@ -48,29 +48,36 @@ export function readRunInput<Input extends ClassKey>(input: Input, { trigger }: 
   return { ...readClassInput(input), trigger };
 }
 
+const ClassRunPayload = builder.interfaceRef<MutationResult<ClassResult>>('ClassRunPayload').implement({
+  description: 'Result of a mutation that creates or removes the guests of a class.',
+  fields: (t) => ({
+    class: t.field({
+      type: ClassRef,
+      nullable: true,
+      description: 'The current state of the class. Null on error.',
+      resolve: ({ result }) => result?.class,
+    }),
+    plan: t.field({
+      type: ClassPlanRef,
+      nullable: true,
+      description: 'The planned changes. Null on error.',
+      resolve: ({ result }) => result?.plan,
+    }),
+    run: t.field({
+      type: ReplicationRunRef,
+      nullable: true,
+      description:
+        'The run that applies the planned changes to the class. Null in a dry run or if no changes are needed.',
+      resolve: ({ result }) => result?.run,
+    }),
+    userErrors: t.expose('userErrors', {
+      type: [UserError],
+      description: 'Errors the client can correct. Empty on success.',
+    }),
+  }),
+});
+
 /** Defines the payload of a mutation that returns a class, a plan and a run. */
 export function defineClassPayload(name: string) {
-  return definePayload<ClassResult>(name, {
-    fields: (t) => ({
-      class: t.field({
-        type: ClassRef,
-        nullable: true,
-        description: 'The current state of the class. Null on error.',
-        resolve: ({ result }) => result?.class,
-      }),
-      plan: t.field({
-        type: ClassPlanRef,
-        nullable: true,
-        description: 'The planned changes. Null on error.',
-        resolve: ({ result }) => result?.plan,
-      }),
-      run: t.field({
-        type: ReplicationRunRef,
-        nullable: true,
-        description:
-          'The run that applies the planned changes to the class. Null in a dry run or if no changes are needed.',
-        resolve: ({ result }) => result?.run,
-      }),
-    }),
-  });
+  return definePayload<ClassResult>(name, { interfaces: [ClassRunPayload], fields: () => ({}) });
 }
