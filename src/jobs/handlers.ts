@@ -82,7 +82,7 @@ export interface RunHandler {
   readonly pausable: boolean;
   /** Creates a run's steps in one transaction. Not needed if runs are submitted with their steps. */
   plan?(context: RunContext, run: RunRow): Promise<PlanFailure | undefined>;
-  /** Adds follow-up steps after earlier steps have completed. Returns the number of steps added. */
+  /** Adds follow-up steps if a step has succeeded or lost a node. Returns the number of steps added. */
   followUp?(context: RunContext, run: RunRow): Promise<number>;
   /** Queues a retry of the run. If this method is omitted, failed and cancelled steps move to a new run. */
   retry?(run: RunRow, trigger: ManualTrigger): Promise<RunRow>;

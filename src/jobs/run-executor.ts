@@ -88,7 +88,8 @@ async function followUp(context: RunContext, run: RunRow, cancelled: AbortSignal
   if (handler.followUp === undefined) return true;
   for (let round = 0; round < maxFollowUps && !cancelled.aborted; round += 1) {
     const steps = await readSteps(context, run);
-    if (!steps.some(({ phase }) => phase === 'DONE')) return true;
+    if (!steps.some(({ phase, errorCode }) => phase === 'DONE' || errorCode === 'NODE_UNREACHABLE'))
+      return true;
     if ((await handler.followUp(context, run)) === 0) return true;
     if (!(await executeSteps(context, run, cancelled))) return false;
   }

@@ -3,7 +3,7 @@ import { getCluster, type EngineCluster } from '../../jobs/index.ts';
 import { isRequested } from './plan/placement-rules.ts';
 import type { PlannedPlacement, PlanRequest } from './plan/types.ts';
 import type { ReplicationPolicy } from './policy/policy.ts';
-import { describeRemovals, partitionRemovals } from './removals.ts';
+import { describeRemovals, partitionPlannedRemovals } from './removals.ts';
 import { validateRequest } from './requests.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import { scanAndPlan, type ClusterPlan } from './scan.ts';
@@ -42,7 +42,7 @@ async function toPreview(
     isRequested(request, { source: { vmid }, node }),
   );
   const lines = requested.map((placement) => toLine(placement, { plan, observation, clusterId }));
-  const { remove, keep } = await partitionRemovals({ client }, [...removals, ...laterRemovals]);
+  const { remove, keep } = await partitionPlannedRemovals({ client }, [...removals, ...laterRemovals]);
   return {
     clusterId,
     lines: observation.reachable ? lines : [],

@@ -26,6 +26,8 @@ export interface PartitionedRemovals<Candidate> {
 /**
  * Determines which guests can be removed and which are blocked, without changing anything. Omits guests that
  * no longer exist.
+ *
+ * @throws {ProxmoxError} If a check fails for a reason other than an unreachable node.
  */
 export async function partitionRemovals<Candidate extends RemovalCandidate>(
   access: { client: ProxmoxClient; signal?: AbortSignal },
@@ -36,6 +38,29 @@ export async function partitionRemovals<Candidate extends RemovalCandidate>(
     const result = await checkCandidate(access, candidate);
     if (result === 'REMOVABLE') sorted.remove.push(candidate);
     else if (result !== 'GONE') sorted.keep.push({ ...candidate, reason: result });
+  }
+  return sorted;
+}
+
+/**
+ * Partitions the removals of a plan. A guest whose check fails is kept and reported, so that the rest of the
+ * plan can proceed.
+ */
+export async function partitionPlannedRemovals<Candidate extends RemovalCandidate>(
+  access: { client: ProxmoxClient; signal?: AbortSignal },
+  candidates: readonly Candidate[],
+): Promise<PartitionedRemovals<Candidate>> {
+  const sorted: PartitionedRemovals<Candidate> = { remove: [], keep: [] };
+  for (const candidate of candidates) {
+    try {
+      const { remove, keep } = await partitionRemovals(access, [candidate]);
+      sorted.remove.push(...remove);
+      sorted.keep.push(...keep);
+    } catch (error) {
+      if (!isProxmoxError(error)) throw error;
+      const message = `Cannot check whether guest ${candidate.vmid} is safe to remove, so the next run will check again: ${error.message}`;
+      sorted.keep.push({ ...candidate, reason: { code: 'CHECK_FAILED', message } });
+    }
   }
   return sorted;
 }

@@ -241,7 +241,7 @@ export interface Replicator {
 
 /** The reason a removal is deferred. */
 export interface KeepReason {
-  code: OriginalBlocker['code'] | DeferralReason['code'] | 'NODE_UNREACHABLE';
+  code: OriginalBlocker['code'] | DeferralReason['code'] | 'NODE_UNREACHABLE' | 'CHECK_FAILED';
   message: string;
 }
 

@@ -160,6 +160,18 @@ describe('attaching a guest', () => {
     expect(guestExists(old)).toBe(true);
   });
 
+  it('is not required to keep a VM whose removal check fails', async () => {
+    const old = await deleteProtected();
+    await protect(old, '0');
+    const fault = { kind: 'broken-json', path: `/qemu/${old}/status/current` } as const;
+    await classroom.simulator.control({ do: 'fault-on', fault });
+    await runReplication();
+    expect(guestExists(old)).toBe(true);
+    expect(await classroom.store.prisma.leftoverGuest.findFirst({ where: { vmid: old } })).toMatchObject({
+      reasonCode: 'CHECK_FAILED',
+    });
+  });
+
   it('is not required to keep a protected VM when its class is deleted', async () => {
     const old = await deleteProtected();
     const { plan } = await classroom.drive(

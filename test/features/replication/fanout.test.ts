@@ -1,15 +1,16 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { estimateRunEnd, type StepRow } from '../../../src/jobs/index.ts';
 import type { Simulator } from '../../../src/simulator/simulator.ts';
-import { createLaboratory } from './support/laboratory.ts';
+import { workloads } from '../../campaigns/fault/sources/workloads.ts';
+import { createLaboratory, type LaboratoryOptions } from './support/laboratory.ts';
 import { buildStep } from './support/rows.ts';
 import { buildWorld } from './support/small-world.ts';
 
 type ControlStep = Parameters<Simulator['control']>[0];
 
 /** Opens a cluster with original 9000 on pve1. The first replica gets VMID 100 on pve2. */
-async function open(nodes: number) {
-  const lab = await createLaboratory({ world: buildWorld({ nodes, shared: 0 }) });
+async function open(nodes: number, options: Partial<LaboratoryOptions> = {}) {
+  const lab = await createLaboratory({ world: buildWorld({ nodes, shared: 0 }), ...options });
   onTestFinished(() => lab.close());
   const control = (step: ControlStep) => lab.drive(lab.simulator.control(step));
   /** Runs replication, applies `change` once a step matches `when`, and returns the run's copy steps. */
@@ -58,6 +59,35 @@ test('completed replicas are used as sources for further clones', async () => {
   ]);
 });
 
+test('completed container replicas are used as sources for further clones', async () => {
+  const disks = [{ key: 'rootfs', storage: 'data', size: 2 ** 30, data: 2 ** 28 }];
+  const config = { net0: 'name=eth0,bridge=vmbr0,hwaddr=BC:24:11:00:00:01,ip=dhcp,type=veth' };
+  const world = buildWorld({
+    nodes: 4,
+    local: 0,
+    shared: 0,
+    foreign: [{ vmid: 9000, type: 'lxc', node: 'pve1', name: 'alpine', template: true, config, disks }],
+  });
+  for (const storage of world.clusters[0]?.storages ?? []) storage.content = ['rootdir'];
+  const lab = await open(4, { world });
+  expect(listRoutes(await lab.run())).toEqual(['pve1>pve2 DONE', 'pve1>pve3 DONE', 'pve2>pve4 DONE']);
+  expect(await lab.store.prisma.template.count({ where: { sourceVmid: 9000, integrity: 'VERIFIED' } })).toBe(
+    3,
+  );
+});
+
+test('replicas of a link copy are used as sources after a single transfer', async () => {
+  const lab = await open(5, await workloads.links.prepare());
+  await lab.run();
+  // Unlike the application, the laboratory does not queue a run in the target cluster after a transfer.
+  await lab.run();
+  const [transfer, ...copies] = await lab.store.prisma.replicationStep.findMany({ orderBy: { id: 'asc' } });
+  expect(transfer).toMatchObject({ kind: 'TRANSFER', phase: 'DONE' });
+  const copy = { kind: 'REPLICA', clusterId: 'south', phase: 'DONE', sourceVmid: transfer?.remoteVmid };
+  expect(copies).toMatchObject([copy, copy, copy, copy]);
+  expect(copies.map(({ cloneSourceVmid }) => cloneSourceVmid)).toContain(copies[0]?.vmid);
+});
+
 const changes: [string, ControlStep][] = [
   ['edited', { do: 'set-guest', vmid: 100, config: { memory: '64' } }],
   ['replaced', { do: 'set-guest', vmid: 100, config: { meta: 'ctime=1730000000' } }],
@@ -98,17 +128,48 @@ test("a replica is used as the clone source while the original's node is offline
   ]);
 });
 
-test('a clone left on an offline source node does not block replication to the target node', async () => {
+test('the same run uses another source if the source node goes offline during a copy', async () => {
   const lab = await open(4);
-  await lab.run({
+  const steps = await lab.run({
     when: ({ phase, cloneSourceVmid }) => phase === 'MIGRATING' && cloneSourceVmid === 100,
     change: { do: 'fault-on', fault: { kind: 'node-off', node: 'pve2' } },
   });
-  expect(listRoutes(await lab.run())).toEqual(['pve1>pve4 DONE']);
+  expect(listRoutes(steps).slice(2)).toEqual(['pve2>pve4 FAILED', 'pve1>pve4 DONE']);
+  expect(await lab.run()).toEqual([]);
 
   await lab.control({ do: 'fault-off' });
   expect(listRoutes(await lab.run())).toEqual(['pve2>pve4 CANCELLED']);
   expect(lab.simulator.state().clusters[0]?.guests).toHaveLength(5);
+});
+
+test("a replica takes over if the original's node goes offline during the only copy of a run", async () => {
+  const lab = await open(3);
+  await lab.run({ policy: withoutLastNode });
+  const steps = await lab.run({
+    when: ({ phase, upid }) => phase === 'CLONING' && upid !== null,
+    change: { do: 'fault-on', fault: { kind: 'node-off', node: 'pve1' } },
+  });
+  expect(listRoutes(steps)).toEqual(['pve1>pve3 FAILED', 'pve2>pve3 DONE']);
+});
+
+test('a replaced replica is kept and reported while a possible linked clone cannot be read', async () => {
+  let isUnreadable = true;
+  const lab = await open(2, {
+    spoil: (transport) => (request) =>
+      isUnreadable && request.path.includes('/qemu/200/config')
+        ? Promise.resolve({ status: 500, reason: 'VM is locked (backup)', body: '' })
+        : transport(request),
+  });
+  await lab.run();
+  await lab.control({ do: 'set-guest', vmid: 9000, config: { meta: 'ctime=1730000000' } });
+  expect(listRoutes(await lab.run())).toEqual(['pve1>pve2 DONE']);
+  expect(await lab.drive(lab.boot().replicator.plan({}))).toMatchObject([
+    { remove: [], keep: [{ vmid: 100, reasonCode: 'CHECK_FAILED' }] },
+  ]);
+
+  isUnreadable = false;
+  await lab.run();
+  expect(await lab.store.prisma.template.count({ where: { vmid: 100 } })).toBe(0);
 });
 
 test('the time estimate for a run assumes that new replicas become clone sources', async () => {

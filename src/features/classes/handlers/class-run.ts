@@ -1,5 +1,6 @@
 import type { RemoveStepSpec } from '../../../guests/index.ts';
 import { createToken, type RunRow, type StepRow } from '../../../jobs/index.ts';
+import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { Database } from '../../../store/database.ts';
 import type { PlannerContext } from '../../replication/index.ts';
 import { releaseBases } from '../bases.ts';
@@ -8,6 +9,7 @@ import {
   deleteLeftoverRecord,
   inspectPendingRemovals,
   markForRemoval,
+  readPendingRemovals,
   recordRemovalBlocker,
   recordRemovalBlockers,
   toPendingRemoval,
@@ -41,7 +43,17 @@ async function planClassRemovals(
   classRow: ClassRow,
   now: Date,
 ): Promise<RemoveStepSpec[]> {
-  const guests = await inspectPendingRemovals(store, createRetryingClient(client), classRow.id);
+  const guests = await inspectPendingRemovals(store, createRetryingClient(client), classRow.id).catch(
+    async (error: unknown) => {
+      // A failed check must not prevent the rest of the replication run.
+      if (!isProxmoxError(error)) throw error;
+      const message = `Cannot check whether the guest is safe to remove, so the next run will check again: ${error.message}`;
+      const pending = await readPendingRemovals(store.prisma, classRow.id);
+      const keep = pending.map(({ vmid }) => ({ vmid, reason: 'CHECK_FAILED', message }));
+      await recordRemovalBlockers(store, clusterId, { keep, now });
+      return [];
+    },
+  );
   const kinds = await store.prisma.leftoverGuest.findMany({
     where: { classId: classRow.id },
     select: { kind: true },

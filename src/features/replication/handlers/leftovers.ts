@@ -60,6 +60,35 @@ export async function findLeftoverSteps({
   );
 }
 
+/** Returns the names of the nodes that the cluster reports as offline. */
+export function listOfflineNodes({ nodes }: ClusterObservation): ReadonlySet<string | null> {
+  return new Set(nodes.filter(({ state }) => state === 'OFFLINE').map(({ name }) => name));
+}
+
+/**
+ * Selects the planned copies whose attempts in this run all failed on source nodes that are now offline. Each
+ * copy needs a new step, because the failed step tracks its incomplete clone until the node returns. A clone
+ * that is still reachable is left for the next run to resume or roll back.
+ */
+export async function findInterruptedCopies(
+  context: ReplicationRunContext,
+  runId: number,
+  { plan, observation }: { plan: Plan; observation: ClusterObservation },
+): Promise<PlannedStep[]> {
+  const offline = listOfflineNodes(observation);
+  if (offline.size === 0 || plan.steps.length === 0) return [];
+  const hasLostSource = (step: StepRow) => step.phase === 'FAILED' && offline.has(step.cloneSourceNode);
+  const steps = await context.engine.store.prisma.replicationStep.findMany({ where: { runId } });
+  const reachable = (await findLeftoverSteps(context)).filter(
+    ({ inspection }) => inspection !== undefined && inspection.state !== 'absent',
+  );
+  return plan.steps.filter((planned) => {
+    const attempts = steps.filter((step) => isSamePlacement(planned, step));
+    const hasClone = reachable.some(({ step }) => isSamePlacement(planned, step));
+    return attempts.length > 0 && attempts.every(hasLostSource) && !hasClone;
+  });
+}
+
 /**
  * Finds incomplete replicas that no step tracks. They appear if the database was lost, or if Proxmox executed
  * a request after it had timed out. Inspects only guests that are unnamed or named like a replica.

@@ -20,7 +20,7 @@ import {
 import { chunk } from '../../../store/chunk.ts';
 import { coversCluster, listPlanFindings, savePlanFindings, toRemovalFinding } from '../findings.ts';
 import type { Plan, PlannedRemoval, PlanRequest } from '../plan/types.ts';
-import { partitionRemovals } from '../removals.ts';
+import { partitionPlannedRemovals } from '../removals.ts';
 import { retryReplication, storedRequestSchema } from '../requests.ts';
 import type {
   PlannedStepSpec,
@@ -31,21 +31,23 @@ import type {
 import { savePlanDecisions, scanAndPlan, type ClusterPlan } from '../scan.ts';
 import {
   assignUntrackedClones,
+  findInterruptedCopies,
   findLeftoverSteps,
   findUntrackedClones,
   isSamePlacement,
+  listOfflineNodes,
   reopenStep,
   type Reopening,
   type UntrackedClone,
 } from './leftovers.ts';
 import { toReplicaStepSpec } from './replica-step.ts';
 
-/** Creates the handler that plans REPLICATION runs and removes replaced replicas afterwards. */
+/** Creates the handler that plans REPLICATION runs and their follow-up steps. */
 export function createReplicationRunHandler(engine: ReplicationRuntime): RunHandler {
   return {
     pausable: true,
     plan: (context, run) => planRun({ ...context, engine }, run),
-    followUp: (context, run) => planReplacedRemovals({ ...context, engine }, run),
+    followUp: (context, run) => planFollowUp({ ...context, engine }, run),
     retry: (run, trigger) => retryReplication(engine, run, trigger),
   };
 }
@@ -75,9 +77,7 @@ async function planRun(context: ReplicationRunContext, run: RunRow): Promise<Pla
   await signProvenMarkers({ ...engine, client, cache: cluster.cache, signal }, scan.observation);
   const leftovers = await findLeftoverSteps(context);
   const request = readManualRequest(run);
-  const offline = new Set(
-    scan.observation.nodes.filter(({ state }) => state === 'OFFLINE').map(({ name }) => name),
-  );
+  const offline = listOfflineNodes(scan.observation);
   const reopened = leftovers.map((leftover) =>
     reopenStep(leftover, { runId: run.id, plan: scan.plan, request, offline }),
   );
@@ -123,21 +123,29 @@ function logPlan(
   );
 }
 
-/** Adds steps to remove the replicas that this run has replaced. Returns the number of steps added. */
-async function planReplacedRemovals(context: ReplicationRunContext, run: RunRow): Promise<number> {
+/**
+ * Adds steps that repeat the copies whose source node went offline, and steps that remove the replicas that this
+ * run has replaced. Returns the number of steps added.
+ */
+async function planFollowUp(context: ReplicationRunContext, run: RunRow): Promise<number> {
   const scan = await loadRunPlan(context, run);
   const removals = await planRemovalSteps(
     context,
     scan.plan.removals.filter(({ cause }) => cause === 'REPLACED'),
   );
+  const copies = await findInterruptedCopies(context, run.id, scan);
+  const specs = [
+    ...copies.map((step) => toReplicaStepSpec(step, scan.policy, createToken(context.engine.random))),
+    ...removals.steps,
+  ];
   await writePlannedRun(context, run, {
     plan: scan.plan,
     reopened: [],
-    specs: removals.steps,
+    specs,
     contributions: [removals],
     isComplete: false,
   });
-  return removals.steps.length;
+  return specs.length;
 }
 
 function loadRunPlan(
@@ -204,7 +212,7 @@ async function planRemovalSteps(
   { engine, cluster, signal }: ReplicationRunContext,
   removals: readonly PlannedRemoval[],
 ): Promise<PlannerResult> {
-  const { remove, keep } = await partitionRemovals({ client: cluster.client, signal }, removals);
+  const { remove, keep } = await partitionPlannedRemovals({ client: cluster.client, signal }, removals);
   for (const { vmid, cause, reason } of keep)
     engine.logger.info(
       { clusterId: cluster.id, vmid, cause, code: reason.code },
