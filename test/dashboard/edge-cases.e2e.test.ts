@@ -58,6 +58,17 @@ describe('the dashboard with large clusters and unusual names', { timeout: 120_0
     await page.locator('.matrix tbody tr').first().waitFor();
   });
 
+  test('paginates a long table in natural order and returns to the first page when filtering', async () => {
+    await go('/clusters/wide');
+    const nodes = page.getByRole('table', { name: 'Storages' }).locator('[data-name=Node]');
+    const names = Array.from({ length: 70 }, (_, index) => `pve${index + 1}`);
+    await expect.poll(() => nodes.allInnerTexts()).toEqual(names.slice(0, 50));
+    await page.getByLabel('Pagination of Storages').getByRole('button', { name: 'Next' }).click();
+    await expect.poll(() => nodes.allInnerTexts()).toEqual(names.slice(50));
+    await page.getByLabel('Filter Storages').fill('pve');
+    await expect.poll(() => nodes.allInnerTexts()).toEqual(names.slice(0, 50));
+  });
+
   test('shows a not-found page for malformed URLs', async () => {
     for (const path of ['/clusters/100%25', '/templates/a%2Fb/1e99', '/runs/constructor', '/classes/-1']) {
       await go(path);

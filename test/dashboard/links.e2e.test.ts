@@ -8,7 +8,7 @@ import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
 describe('links in the dashboard', { timeout: 60_000 }, () => {
   let dashboard: Dashboard;
   beforeAll(async () => {
-    const link = northToSouth();
+    const link = northToSouth({ endpoints: [{ host: '127.0.0.1', port: 1 }] });
     dashboard = await openDashboard({
       world: worldSchema.parse(await readSites()),
       config: {
@@ -26,7 +26,7 @@ describe('links in the dashboard', { timeout: 60_000 }, () => {
     await page.goto(`${dashboard.url}/clusters/north`);
     await row.getByRole('button', { name: 'Preview transfers' }).click();
     const sheet = page.getByRole('dialog', { name: /north.* → .*south/i });
-    // The simulator's certificate does not match the link's pinned fingerprint.
+    // No server listens on the link's endpoint.
     await expect
       .poll(() => sheet.innerText(), { timeout: 12_000 })
       .toContain('Cannot connect to cluster south');

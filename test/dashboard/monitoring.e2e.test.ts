@@ -20,7 +20,7 @@ describe('template matrix', { timeout: 120_000 }, () => {
     const seen = new Map<string, number[]>();
     const isSettled = async () => {
       for (const label of await page.locator('.cell.state-IN_PROGRESS').evaluateAll(readLabels)) {
-        const [, placement = '', percent] = /^(.*): .*?(\d+) percent$/.exec(label) ?? [];
+        const [, placement = '', percent] = /^(.*): .*?(\d+) %$/.exec(label) ?? [];
         seen.set(placement, [...(seen.get(placement) ?? []), Number(percent)]);
       }
       return page.locator('.cell.state-PRESENT').count();

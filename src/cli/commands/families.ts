@@ -166,6 +166,10 @@ export const familyDocument = graphql(
             vmid
             clusterId
             node
+            placements {
+              node
+              status
+            }
           }
         }
       }
@@ -185,13 +189,17 @@ function describeFamilies(families: readonly Omit<FamilyView, 'versions'>[]): Bl
   return [createTable(['family', 'channels'], rows)];
 }
 
+function isCopying({ placements }: FamilyView['versions'][number]['originals'][number]): boolean {
+  return placements.some(({ status }) => status === 'IN_PROGRESS');
+}
+
 /** Formats a table of a family's versions and their channels, newest version first. */
 function describeFamilyDetails({ channels, versions, warnings }: FamilyView): Block[] {
   if (versions.length === 0) return ['This family has no versions yet.', ...warnings];
   const rows = versions.map(({ name, state, readySince, revokedReason, originals }) => [
     name,
     // A version is also REPLICATING while it waits for the next run.
-    (state === 'REPLICATING' ? 'pending' : formatEnum(state)) +
+    (state === 'REPLICATING' && !originals.some(isCopying) ? 'pending' : formatEnum(state)) +
       (revokedReason === null ? '' : `: ${revokedReason}`),
     toDateCell(readySince),
     channels.flatMap((channel) => (channel.version === name ? channel.name : [])).join(', '),

@@ -92,10 +92,11 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
   }, inputs);
 
   const confirmName = result && nameToConfirm?.(result.plan);
+  const hasChanges = result && hasWork?.(result.plan);
   const isReady =
     phase === 'planned' &&
     result !== undefined &&
-    (hasWork?.(result.plan) ?? result.userErrors.length === 0) &&
+    (hasChanges ?? result.userErrors.length === 0) &&
     (confirmName === undefined || typed === confirmName);
   const action = (
     <button
@@ -109,7 +110,7 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
   );
   return (
     <Sheet title={title} onClose={onClose} actions={action}>
-      <DataLossWarning text={warning} />
+      {hasChanges !== false && <DataLossWarning text={warning} />}
       {children}
       <div aria-live="polite">
         {phase === 'planning' && <p class="loading">{texts.planning}</p>}

@@ -9,7 +9,7 @@ export function ChangeLine({ change }: { change: ChangeRow }) {
     <>
       {path ? <a href={path}>{name}</a> : name} {texts.sentences[change.kind](change)}{' '}
       <small>
-        {[vmid, clusterId, detail].filter(Boolean).join(', ')}
+        · {[`VMID ${vmid}`, clusterId, detail].filter(Boolean).join(', ')}
         {runId !== null && (
           <>
             , <a href={`/runs/${runId}`}>{texts.run(runId)}</a>

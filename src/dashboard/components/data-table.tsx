@@ -11,6 +11,11 @@ import { ArrowDown, ArrowUp, ChevronsUpDown } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { tableTexts as texts } from '../texts/common.ts';
+import { compareNames } from './format.ts';
+import { Pager, usePagination } from './pager.tsx';
+
+/** Maximum number of rows rendered at once. Lists that the server paginates must not use larger pages. */
+const pageSize = 50;
 
 export interface Column<Row> {
   /** Column header. Must be unique within the table. */
@@ -55,11 +60,11 @@ interface DataTableProps<Row> {
   };
 }
 
-/** Renders a table with sorting, filtering and selection. On phones, each row is a title above its details. */
+/** Renders a sortable, filterable and paginated table. On phones, each row is a title above its details. */
 export function DataTable<Row>(props: DataTableProps<Row>) {
   const { label, columns, hasFilter, toolbar, empty, selection } = props;
   const table = useTable(props);
-  const { rows } = table.getRowModel();
+  const { rows, page, pagination } = usePage(table);
   if (props.rows.length === 0 && empty) return <>{empty}</>;
   return (
     <div class="data-table">
@@ -112,8 +117,22 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
           {texts.noResults}
         </p>
       )}
+      {page.totalCount > pageSize && <Pager label={label} page={page} pagination={pagination} />}
     </div>
   );
+}
+
+/** Returns the current page of the sorted and filtered rows. The cursor is a row offset. */
+function usePage<Row>(table: Table<Row>) {
+  const { rows } = table.getRowModel();
+  const { sorting, globalFilter } = table.getState();
+  const pagination = usePagination(JSON.stringify([sorting, globalFilter]));
+  // A live update can remove all rows of the current page.
+  const lastStart = Math.max(0, Math.ceil(rows.length / pageSize) - 1) * pageSize;
+  const start = Math.min(Number(pagination.after), lastStart);
+  const end = start + pageSize;
+  const pageInfo = { hasNextPage: end < rows.length, endCursor: String(end) };
+  return { rows: rows.slice(start, end), page: { totalCount: rows.length, pageInfo }, pagination };
 }
 
 /** Connects a TanStack table to the component's state and props. */
@@ -164,8 +183,6 @@ function useTable<Row>({
   return table;
 }
 
-const collator = new Intl.Collator('en', { numeric: true });
-
 function defineColumn<Row>({ name, value }: Column<Row>): ColumnDef<Row> {
   if (!value) return { id: name };
   return {
@@ -175,7 +192,7 @@ function defineColumn<Row>({ name, value }: Column<Row>): ColumnDef<Row> {
     sortingFn: (first, second) => {
       const [left, right] = [value(first.original), value(second.original)];
       if (typeof left === 'number' && typeof right === 'number') return left - right;
-      return collator.compare(String(left), String(right));
+      return compareNames(String(left), String(right));
     },
   };
 }

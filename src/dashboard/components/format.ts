@@ -18,6 +18,9 @@ const units = [
   ['second', 1],
 ] as const;
 
+/** Compares names in natural order, so that pve2 sorts before pve10. */
+export const compareNames = new Intl.Collator('en', { numeric: true }).compare;
+
 export function formatNumber(value: number): string {
   return integerFormat.format(value);
 }

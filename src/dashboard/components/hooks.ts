@@ -32,15 +32,17 @@ export function usePageTitle(title: string): void {
 }
 
 /**
- * Returns how many items of a long list to render. The count doubles after each frame, so the first items
- * appear immediately and the page stays responsive.
+ * Returns how many items of a long list to render. The count doubles after each frame, by at most 100 items, so
+ * the first items appear immediately and the page stays responsive.
  */
 export function useIncrementalCount(total: number, first: number): number {
   const [count, setCount] = useState(first);
   useEffect(() => {
     if (count >= total) return undefined;
     let timer: ReturnType<typeof setTimeout>;
-    const frame = requestAnimationFrame(() => (timer = setTimeout(() => setCount(2 * count))));
+    const frame = requestAnimationFrame(
+      () => (timer = setTimeout(() => setCount(count + Math.min(count, 100)))),
+    );
     return () => {
       cancelAnimationFrame(frame);
       clearTimeout(timer);

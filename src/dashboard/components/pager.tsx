@@ -30,11 +30,11 @@ export function usePagination(listKey: string): Pagination {
   };
 }
 
-/** Renders the total count and the Previous and Next buttons. */
-export function Pager({ page, pagination }: { page: Page; pagination: Pagination }) {
+/** Renders the total count and the Previous and Next buttons. `label` names the list for screen readers. */
+export function Pager({ label, page, pagination }: { label?: string; page: Page; pagination: Pagination }) {
   const { totalCount, pageInfo } = page;
   return (
-    <nav class="pager" aria-label={texts.label}>
+    <nav class="pager" aria-label={texts.label(label)}>
       {texts.total(totalCount)}
       {!pagination.isFirst && (
         <button type="button" onClick={pagination.back}>

@@ -19,7 +19,7 @@ export const copyTexts = { copy: 'Copy', copied: 'Copied' };
 export const notFoundTexts = { title: 'Page not found', back: 'Go to the overview' };
 
 export const pagerTexts = {
-  label: 'Pagination',
+  label: (list?: string) => (list ? `Pagination of ${list}` : 'Pagination'),
   total: (count: number) => `${formatNumber(count)} total`,
   back: 'Previous',
   next: 'Next',

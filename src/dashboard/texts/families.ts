@@ -3,9 +3,10 @@ import type { RulesForm } from '../pages/families/family-form.ts';
 import { pluralize } from './common.ts';
 
 export const versionStateLabels: Readonly<
-  Record<Version['state'], readonly [label: string, variant: string]>
+  Record<Version['state'] | 'PENDING', readonly [label: string, variant: string]>
 > = {
-  REPLICATING: ['Pending', 'busy'],
+  PENDING: ['Pending', ''],
+  REPLICATING: ['Replicating', 'busy'],
   READY: ['Ready', 'good'],
   RETIRED: ['Retired', ''],
   REVOKED: ['Revoked', 'bad'],
@@ -67,7 +68,7 @@ export const familyTexts = {
   original: (vmid: number, clusterId: string | null) => `${vmid} in ${clusterId}`,
   clones: (count: number) => `Clones (${count})`,
   clone: (vmid: number, name: string, node: string) => `${name} (${vmid} on ${node})`,
-  blockers: (count: number) => `Waiting for (${count})`,
+  blockers: (count: number) => `Waiting for ${pluralize(count, 'target')}`,
   blocker: ({ clusterId, node, reason }: Version['blockers'][number]) =>
     `${node === null ? clusterId : `${node} in ${clusterId}`}: ${reason}`,
   moves: 'Channel history',

@@ -48,6 +48,7 @@ export const coverageTexts = {
 
 export const overviewTexts = {
   title: 'Overview',
+  replicating: 'Replicating',
   statuses: { good: 'Healthy', busy: 'Pending', warn: 'Warnings', bad: 'Errors' },
   figures: 'Key figures',
   coverage: 'Coverage',

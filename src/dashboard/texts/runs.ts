@@ -32,7 +32,7 @@ export const runsTexts = {
   replicate: 'Choose templates to replicate',
   clear: 'Clear filters',
   finished: 'History',
-  none: 'No finished runs yet.',
+  none: 'No finished runs yet',
   noResults: 'No runs match the filters.',
   columns: {
     run: 'Run',
@@ -48,6 +48,8 @@ export const runsTexts = {
 
 export const runTexts = {
   title: (kind: string, run: number) => `${kind}, run ${run}`,
+  attempts: (count: number) => pluralize(count, 'failed attempt'),
+  moreErrors: (count: number) => pluralize(count, 'more error'),
   quarter: (percent: number) => `${percent} percent`,
   missing: 'Run not found',
   all: 'All runs',
@@ -71,7 +73,6 @@ export const runTexts = {
     guest: 'Guest',
     node: 'Node',
     state: 'State',
-    attempts: 'Failed attempts',
   },
   kinds: {
     REPLICA: 'replica',

@@ -39,7 +39,7 @@ export const templatesTexts = {
   more: (shown: number, total: number) =>
     `Showing ${shown} of ${total} templates. Use the List view to see all of them.`,
   placement: (name: string, node: string, state: string) => `${name} on ${node}: ${state}`,
-  percent: (phase: string, percent: number) => `${phase}, ${Math.floor(percent)} percent`,
+  percent: (phase: string, percent: number) => `${phase}, ${Math.floor(percent)} %`,
   legend: 'Legend',
   figures: (covered: number, required: number) => `${covered} of ${required}`,
 };

@@ -157,6 +157,7 @@ function Nodes({ nodes }: Pick<ClusterView, 'nodes'>) {
     <DataTable
       label={names.title}
       rows={nodes}
+      sort={{ column: names.name }}
       getKey={({ id }) => id}
       columns={[
         { name: names.name, value: ({ name }) => name },
@@ -204,6 +205,7 @@ function Storages({ storages }: Pick<ClusterView, 'storages'>) {
     <DataTable
       label={names.title}
       rows={rows}
+      sort={{ column: names.node }}
       getKey={({ node, name }) => `${node} ${name}`}
       hasFilter={rows.length > 10}
       empty={<p>{texts.noStorages}</p>}

@@ -7,6 +7,7 @@ import {
   type FieldBinding,
 } from '../../actions/fields.tsx';
 import { parseList } from '../../actions/input-parsers.ts';
+import { compareNames } from '../../components/format.ts';
 import { Card } from '../../components/page.tsx';
 import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
@@ -28,7 +29,7 @@ const zones = Intl.supportedValuesOf('timeZone');
 export function PolicyFields({ cluster, isPausedByPolicy, form, change }: PolicyFieldsProps) {
   const bind = bindForm(form, change, policyFieldTexts);
   const merge = (values: Partial<PolicyForm>) => change({ ...form, ...values });
-  const nodes = cluster.nodes.map(({ name }) => name);
+  const nodes = cluster.nodes.map(({ name }) => name).sort(compareNames);
   return (
     <>
       <Card title={texts.groups.scope}>

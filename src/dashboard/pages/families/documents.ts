@@ -11,6 +11,11 @@ export const familiesDocument = graphql(`
       versions {
         name
         state
+        originals {
+          placements {
+            status
+          }
+        }
       }
       channels {
         name

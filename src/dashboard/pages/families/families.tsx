@@ -73,7 +73,7 @@ const columns: readonly Column<ResultOf<typeof familiesDocument>['families'][num
     render: ({ versions: [newest] }) =>
       newest && (
         <div class="tags">
-          {newest.name} <VersionTag state={newest.state} />
+          {newest.name} <VersionTag version={newest} />
         </div>
       ),
   },

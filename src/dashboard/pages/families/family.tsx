@@ -147,7 +147,7 @@ function ChannelCard({ family, channel, start }: ChannelCardProps) {
     <Card
       title={`${family.name}@${subject}`}
       class="channel"
-      actions={version && <VersionTag state={version.state} />}
+      actions={version && <VersionTag version={version} />}
     >
       <strong class="channel-version">{channel.version ?? texts.noVersion}</strong>
       <span>{version && describeCoverage(version)}</span>

@@ -1,6 +1,7 @@
 import { DataTable, type Column } from '../../components/data-table.tsx';
 import { EmptyState } from '../../components/page.tsx';
 import { Age } from '../../components/time.tsx';
+import type { Placement } from '../../live/fragments.ts';
 import { canActAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { familyTexts as texts, versionStateLabels } from '../../texts/families.ts';
@@ -72,10 +73,11 @@ export function VersionTable({ family: { versions, channels }, start }: VersionT
   );
 }
 
-function VersionState({ version: { state, revokedReason, clones, blockers } }: { version: Version }) {
+function VersionState({ version }: { version: Version }) {
+  const { revokedReason, clones, blockers } = version;
   return (
     <>
-      <VersionTag state={state} /> {revokedReason}
+      <VersionTag version={version} /> {revokedReason}
       {blockers.length > 0 && (
         <details>
           <summary>{texts.blockers(blockers.length)}</summary>
@@ -138,7 +140,15 @@ function VersionButtons({ version: { name, state }, start }: VersionButtonsProps
   );
 }
 
-export function VersionTag({ state }: Pick<Version, 'state'>) {
-  const [label, variant] = versionStateLabels[state];
+interface VersionProgress extends Pick<Version, 'state'> {
+  readonly originals: readonly { readonly placements: readonly Pick<Placement, 'status'>[] }[];
+}
+
+export function VersionTag({ version: { state, originals } }: { version: VersionProgress }) {
+  // A version is also REPLICATING while it waits for the next run.
+  const isCopying = originals.some(({ placements }) =>
+    placements.some(({ status }) => status === 'IN_PROGRESS'),
+  );
+  const [label, variant] = versionStateLabels[state === 'REPLICATING' && !isCopying ? 'PENDING' : state];
   return <span class={`tag ${variant}`}>{label}</span>;
 }

@@ -44,11 +44,16 @@ export function Summary({ clusters, counts, problems }: SummaryProps) {
   const isHealthy = coverage.isHealthy && problems.length === 0;
   const hasErrors = problems.some(({ severity }) => severity === 'ERROR');
   const hasWarnings = problems.some(({ severity }) => severity === 'WARNING');
+  const isCopying = counts.some((item) => item.status === 'IN_PROGRESS' && item.count > 0);
   const status = isHealthy ? 'good' : hasErrors ? 'bad' : hasWarnings ? 'warn' : 'busy';
   return (
     <PageHeader
       title={texts.title}
-      badges={<span class={`tag ${status}`}>{texts.statuses[status]}</span>}
+      badges={
+        <span class={`tag ${status}`}>
+          {status === 'busy' && isCopying ? texts.replicating : texts.statuses[status]}
+        </span>
+      }
       description={coverage.isHealthy && !isHealthy ? problemTexts.count(problems.length) : coverage.sentence}
     />
   );

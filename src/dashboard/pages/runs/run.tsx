@@ -84,20 +84,29 @@ function RunDetails({ run }: { run: RunView }) {
   );
 }
 
+const maxVisibleErrors = 3;
+
 /** Shows the error of the run, and each distinct error of its steps once. */
 function Failures({ run: { errorMessage, steps } }: { run: RunView }) {
   const isRunError =
     errorMessage !== null &&
     steps.every((step) => step.phase !== 'FAILED' || step.errorMessage !== errorMessage);
+  const notices = groupFailures(steps).map((group) => (
+    <div key={group[0]?.id} class="notice bad">
+      <strong>{texts.failedSteps(group.map(({ name }) => name))}</strong>
+      <Advice message={group[0]?.errorMessage ?? ''} />
+    </div>
+  ));
   return (
     <>
       {isRunError && <p class="notice bad">{errorMessage}</p>}
-      {groupFailures(steps).map((group) => (
-        <div key={group[0]?.id} class="notice bad">
-          <strong>{texts.failedSteps(group.map(({ name }) => name))}</strong>
-          <Advice message={group[0]?.errorMessage ?? ''} />
-        </div>
-      ))}
+      {notices.slice(0, maxVisibleErrors)}
+      {notices.length > maxVisibleErrors && (
+        <details class="above">
+          <summary>{texts.moreErrors(notices.length - maxVisibleErrors)}</summary>
+          {notices.slice(maxVisibleErrors)}
+        </details>
+      )}
     </>
   );
 }
@@ -119,7 +128,7 @@ function RunFacts({ run }: { run: RunView }) {
   const viewer = session.state.value.data?.viewer;
   const mayReadAudit = viewer?.role === 'ADMIN' && viewer.clusterIds === null;
   return (
-    <dl class="facts">
+    <dl class="facts run-facts">
       <Fact name={texts.cluster}>
         <a href={`/clusters/${encodeURIComponent(run.clusterId)}`}>{names[run.clusterId] ?? run.clusterId}</a>
       </Fact>

@@ -137,10 +137,10 @@ export function RunTable({ runs }: { runs: readonly RunRow[] }) {
           name: columns.run,
           value: ({ databaseId }) => databaseId,
           render: ({ kind, databaseId }) => (
-            <span>
+            <>
               <a href={`/runs/${databaseId}`}>{runKindLabels[kind]}</a>{' '}
               <small>{texts.number(databaseId)}</small>
-            </span>
+            </>
           ),
         },
         { name: columns.outcome, value: ({ outcome }) => outcome, render: (run) => <RunState run={run} /> },

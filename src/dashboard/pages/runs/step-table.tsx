@@ -97,7 +97,6 @@ export function StepTable({ steps }: { steps: readonly StepRow[] }) {
           ),
         },
         { name: columns.state, value: rankStep, render: (step) => <StepState step={step} /> },
-        { name: columns.attempts, value: ({ attempts }) => attempts, isNumeric: true, isMinor: true },
         durationColumn,
       ]}
     />
@@ -124,6 +123,7 @@ const StepState = memo(function StepState({ step }: { step: StepRow }) {
           <TransferStats {...step} />
         </>
       )}
+      {attempts > 0 && <small>{texts.attempts(attempts)}</small>}
       <StepError step={step} />
       {upid !== null && (
         <details>

@@ -1,11 +1,16 @@
 import { scaleUtc } from 'd3-scale';
 import { Legend } from '../../components/chart.tsx';
-import { formatDuration } from '../../components/format.ts';
+import { compareNames, formatDuration } from '../../components/format.ts';
+import { useIncrementalCount } from '../../components/hooks.ts';
+import { memo } from '../../components/memo.tsx';
 import { Card } from '../../components/page.tsx';
 import { now } from '../../live/connection.ts';
 import type { RunRow, StepRow } from '../../live/fragments.ts';
 import { timelineTexts as texts } from '../../texts/runs.ts';
 import { phaseLabels } from '../../texts/states.ts';
+
+/** The length of the shortest bar that has room for a name, as a percentage of the timeline's length. */
+const minLabelledLength = 4;
 
 interface StepTimelineProps {
   readonly run: Pick<RunRow, 'startedAt' | 'finishedAt'>;
@@ -14,29 +19,40 @@ interface StepTimelineProps {
 
 /** Renders a Gantt chart of the steps with one lane per node. Each bar has an accessible label. */
 export function StepTimeline({ run: { startedAt, finishedAt }, steps }: StepTimelineProps) {
-  if (startedAt === null || steps.every((step) => step.startedAt === null)) return null;
+  const started = steps.filter((step) => step.startedAt !== null);
+  const shown = useIncrementalCount(started.length, 50);
+  if (startedAt === null || started.length === 0) return null;
   const from = Date.parse(startedAt);
   const to = finishedAt === null ? now.value : Date.parse(finishedAt);
+  const span = finishedAt === null ? roundUpSpan(to - from) : to - from;
   return (
     <Card
       title={texts.title}
       actions={<Legend items={Object.entries(texts.legend).map(([color, label]) => ({ color, label }))} />}
     >
       <ul class="strip">
-        {arrangeLanes(steps, { from, to }).map(({ node, lines, segments }) => (
+        {arrangeLanes(started.slice(0, shown), { from, to, span }).map(({ node, lines, segments }) => (
           <li key={node}>
             <span>{node}</span>
             <ul style={{ blockSize: `${lines * 1.5}rem` }}>
               {segments.map((segment) => (
-                <SegmentBar key={segment.step.id} segment={segment} from={from} to={to} />
+                <SegmentBar key={segment.step.id} {...segment} span={span} />
               ))}
             </ul>
           </li>
         ))}
-        <TimeAxis duration={to - from} />
+        <TimeAxis duration={span} />
       </ul>
     </Card>
   );
+}
+
+/**
+ * Returns the axis length of an active run, in milliseconds. The axis grows by a quarter at a time, so that the
+ * bars of finished steps do not move every second.
+ */
+function roundUpSpan(elapsed: number): number {
+  return 1.25 ** Math.ceil(Math.log(Math.max(10_000, elapsed)) / Math.log(1.25));
 }
 
 /** Renders the time since the start of the run. `duration` is in milliseconds. */
@@ -59,16 +75,14 @@ function TimeAxis({ duration }: { duration: number }) {
   );
 }
 
-function SegmentBar({ segment, from, to }: { segment: Segment<StepRow>; from: number; to: number }) {
-  const { step, start, length, line } = segment;
-  const { name, phase, startedAt, finishedAt } = step;
-  const begin = startedAt === null ? from : Date.parse(startedAt);
-  const end = finishedAt === null ? to : Date.parse(finishedAt);
+const SegmentBar = memo(function SegmentBar(props: Segment<StepRow> & { span: number }) {
+  const { step, start, length, line, span } = props;
+  const { name, phase } = step;
   const summary = texts.step(
     name,
     phaseLabels[phase],
-    formatDuration(begin - from),
-    formatDuration(end - begin),
+    formatDuration((start * span) / 100),
+    formatDuration((length * span) / 100),
   );
   const position = {
     insetInlineStart: `${start}%`,
@@ -77,11 +91,11 @@ function SegmentBar({ segment, from, to }: { segment: Segment<StepRow>; from: nu
   };
   return (
     <li class={getPhaseClass(phase)} style={position} title={summary}>
-      <span aria-hidden="true">{name}</span>
+      {length >= minLabelledLength && <span aria-hidden="true">{name}</span>}
       <span class="hidden">{summary}</span>
     </li>
   );
-}
+});
 
 function getPhaseClass(phase: StepRow['phase']): string {
   if (phase === 'DONE') return 'good';
@@ -109,18 +123,21 @@ export interface Lane<Step> {
 
 type TimedStep = Pick<StepRow, 'targetNode' | 'startedAt' | 'finishedAt'>;
 
-/** Arranges the steps that have started into one lane per node. `from` and `to` are epoch milliseconds. */
+/**
+ * Arranges the steps that have started into one lane per node. `from` and `to` are epoch milliseconds, and
+ * `span` is the axis length in milliseconds.
+ */
 export function arrangeLanes<Step extends TimedStep>(
   steps: readonly Step[],
-  { from, to }: { from: number; to: number },
+  { from, to, span = to - from }: { from: number; to: number; span?: number },
 ): Lane<Step>[] {
-  const all = Math.max(1, to - from);
+  const all = Math.max(1, span);
   const started = steps
     .flatMap((step) => (step.startedAt === null ? [] : [{ step, begin: Date.parse(step.startedAt) }]))
     .sort((a, b) => a.begin - b.begin);
   const nodes = Map.groupBy(started, ({ step }) => step.targetNode);
   return [...nodes]
-    .sort(([a], [b]) => a.localeCompare(b, undefined, { numeric: true }))
+    .sort(([a], [b]) => compareNames(a, b))
     .map(([node, group]) => {
       /** The end time of the last step in each row of the timeline lane. */
       const ends: number[] = [];

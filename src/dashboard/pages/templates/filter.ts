@@ -1,3 +1,4 @@
+import { compareNames } from '../../components/format.ts';
 import type { DisplayState } from '../../components/state-icon.tsx';
 import type { Placement, TemplateRow } from '../../live/fragments.ts';
 
@@ -63,5 +64,5 @@ export function countChoices(
       if (value !== null) counts.set(value, (counts.get(value) ?? 0) + 1);
     }
   }
-  return [...counts].sort(([a], [b]) => a.localeCompare(b));
+  return [...counts].sort(([a], [b]) => compareNames(a, b));
 }

@@ -1,4 +1,5 @@
 import { ArrowRightLeft, Box, Copy, GraduationCap } from 'lucide-preact';
+import { compareNames } from '../../components/format.ts';
 import { Card } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { collectPages, send } from '../../live/client.ts';
@@ -64,9 +65,7 @@ export function Lineage({ template }: { template: LineageRow & { buildId: string
 
 function renderBranch(branch: Branch, currentId: string, clusterNames: Readonly<Record<string, string>>) {
   const { clusterId, vmid, template, classes, linkCopies } = branch;
-  const replicas = branch.replicas.toSorted((a, b) =>
-    (a.node ?? '').localeCompare(b.node ?? '', 'en', { numeric: true }),
-  );
+  const replicas = branch.replicas.toSorted((a, b) => compareNames(a.node ?? '', b.node ?? ''));
   const renderLink = (row: LineageRow, label: string | null) => (
     <a
       key={row.id}

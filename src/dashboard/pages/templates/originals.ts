@@ -1,3 +1,4 @@
+import { compareNames } from '../../components/format.ts';
 import type { Activity } from '../../live/activity.ts';
 import { send } from '../../live/client.ts';
 import { templateFields, type TemplateRow } from '../../live/fragments.ts';
@@ -65,11 +66,8 @@ function isEqual(before: object, updated: object): boolean {
   return JSON.stringify(before) === JSON.stringify(updated);
 }
 
-/** Compares names in natural order, so that pve2 sorts before pve10. */
-const collator = new Intl.Collator(undefined, { numeric: true });
-
 export function sortPlacements(row: TemplateRow): TemplateRow {
-  return { ...row, placements: row.placements.toSorted((a, b) => collator.compare(a.node, b.node)) };
+  return { ...row, placements: row.placements.toSorted((a, b) => compareNames(a.node, b.node)) };
 }
 
 const originalsDocument = graphql(

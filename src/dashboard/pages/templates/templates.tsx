@@ -1,6 +1,7 @@
 import { useCallback, useState } from 'preact/hooks';
 import { useSearchParams } from '../../components/hooks.ts';
-import { EmptyState, PageHeader } from '../../components/page.tsx';
+import { useRenderCache } from '../../components/memo.tsx';
+import { Card, EmptyState, PageHeader } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { StateIcon, type DisplayState } from '../../components/state-icon.tsx';
 import type { TemplateRow } from '../../live/fragments.ts';
@@ -13,6 +14,8 @@ import {
   countChoices,
   filterNames,
   getDisplayState,
+  isCovered,
+  isRequired,
   matches,
   type Filter,
   type FilterName,
@@ -198,6 +201,11 @@ function FacetSelect({ name, labels, choices, filter, change }: FacetSelectProps
 function ByNode({ rows }: { rows: readonly TemplateRow[] }) {
   const placements = rows.flatMap((row) => row.placements.map((placement) => ({ row, placement })));
   const clusterNames = useClusterNames();
+  const renderCached = useRenderCache();
+  const formatCoverage = (group: typeof placements) => {
+    const required = group.map(({ placement }) => placement).filter(isRequired);
+    return texts.figures(required.filter(isCovered).length, required.length);
+  };
   const nodes = Map.groupBy(
     placements,
     ({ row, placement }) => `${clusterNames[row.clusterId ?? ''] ?? row.clusterId} / ${placement.node}`,
@@ -205,18 +213,19 @@ function ByNode({ rows }: { rows: readonly TemplateRow[] }) {
   return (
     <div class="cards">
       {[...nodes].map(([name, group]) => (
-        <section key={name} class="card">
-          <h2>{name}</h2>
+        <Card key={name} title={name} actions={<small>{formatCoverage(group)}</small>}>
           <ul class="lines node-templates">
-            {group.map(({ row, placement }) => (
-              <li key={row.id}>
-                <StateIcon state={getDisplayState(placement)} />{' '}
-                <a href={`/templates/${encodeURIComponent(row.clusterId ?? '')}/${row.vmid}`}>{row.name}</a>{' '}
-                <small>{describePlacement(placement)}</small>
-              </li>
-            ))}
+            {group.map(({ row, placement }) =>
+              renderCached(placement, row.name, () => (
+                <li key={row.id}>
+                  <StateIcon state={getDisplayState(placement)} />{' '}
+                  <a href={`/templates/${encodeURIComponent(row.clusterId ?? '')}/${row.vmid}`}>{row.name}</a>{' '}
+                  <small>{describePlacement(placement)}</small>
+                </li>
+              )),
+            )}
           </ul>
-        </section>
+        </Card>
       ))}
     </div>
   );
