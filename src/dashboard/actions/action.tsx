@@ -76,10 +76,15 @@ export type UserError = ResultOf<typeof userErrorFields>;
 /** An error message and the path of the input field it refers to. */
 export type FieldError = Pick<UserError, 'field' | 'message'>;
 
+/** Scrolls to the errors in a long dialog, whose submit button is visible at any scroll position. */
+function revealInDialog(element: HTMLElement | null): void {
+  if (element?.closest('dialog')) element.scrollIntoView({ block: 'nearest' });
+}
+
 export function UserErrors({ errors }: { errors: readonly FieldError[] }) {
   if (errors.length === 0) return null;
   return (
-    <ul class="notice bad" role="alert">
+    <ul class="notice bad" role="alert" ref={revealInDialog}>
       {errors.map(({ message, field }) => (
         <li key={`${field?.join('.')} ${message}`}>{message}</li>
       ))}
