@@ -1,4 +1,4 @@
-import { isTransient, type StepContext, type StepRow } from '../jobs/index.ts';
+import { finalPhases, isTransient, type StepContext, type StepRow } from '../jobs/index.ts';
 import { listStorageContent } from '../proxmox/endpoints/storages.ts';
 import { isProxmoxError } from '../proxmox/errors.ts';
 import { inspectVmid, type PresentGuest, type GuestInspection } from './inspection.ts';
@@ -83,6 +83,47 @@ export function addVolumeAdvice<State extends { advice?: string }>(
   return { ...state, advice: addAdvice(state.advice, text) };
 }
 
+/** Matches a command from `addVolumeAdvice`, in a message or in JSON. Captures the volume and the node. */
+const volumeCommand = /run \\?"pvesm free ([^"\\]+)\\?" on ([\w-]+)/g;
+
+/**
+ * Removes obsolete `pvesm free` commands from finished steps before `step` reuses a VMID. The new guest's
+ * volumes get the names of the deleted volumes, so the commands would destroy that guest's disks.
+ *
+ * @throws {ProxmoxError} If such commands exist and the step's storages cannot be listed.
+ */
+export async function withdrawVolumeAdvice(context: StepContext, step: StepRow): Promise<void> {
+  const vmid = requireVmid(step);
+  const infix = `-${vmid}-`;
+  const where = {
+    clusterId: step.clusterId,
+    // The commands of a transfer may refer to the other cluster.
+    remoteClusterId: null,
+    phase: { in: [...finalPhases] },
+    AND: ['pvesm free', infix].map((contains) => ({ errorMessage: { contains } })),
+  };
+  if ((await context.store.prisma.replicationStep.count({ where })) === 0) return;
+  const existing = await listVolumes(context, step, vmid);
+  const locations = listLocations(step);
+  const withdraw = (command: string, volume: string, node: string): string => {
+    const isOnNode = (other: { node: string; shared: boolean }) => other.shared || other.node === node;
+    const isDeleted =
+      volume.includes(infix) &&
+      locations.some((location) => isOnNode(location) && volume.startsWith(`${location.storage}:`)) &&
+      !existing.some((other) => isOnNode(other) && other.volume === volume);
+    return isDeleted ? `skip the already deleted volume of VMID ${vmid} on ${node}` : command;
+  };
+  await context.journal.transaction(async ({ replicationStep }) => {
+    for (const { id, errorMessage, parameters } of await replicationStep.findMany({ where })) {
+      const data = {
+        errorMessage: errorMessage?.replaceAll(volumeCommand, withdraw),
+        parameters: parameters.replaceAll(volumeCommand, withdraw),
+      };
+      await replicationStep.update({ where: { id }, data });
+    }
+  });
+}
+
 /** Appends `text` to the warnings that a step reports to the user, unless the text is already included. */
 export function addAdvice(advice: string | undefined, text: string): string {
   if (advice === undefined) return text;
@@ -102,14 +143,17 @@ async function listVolumes(
   vmid: number,
 ): Promise<(UnreferencedVolume & { shared: boolean })[]> {
   const content = step.guestKind === 'LXC' ? 'rootdir' : 'images';
-  const locations = readCloneState(step).recipe.storages.map((key) => parseStorageKey(key, step));
   const lists = await Promise.all(
-    locations.map(async ({ node, storage, shared }) => {
+    listLocations(step).map(async ({ node, storage, shared }) => {
       const volumes = await listStorageContent(client, { node, storage }, { content, vmid, signal });
       return volumes.filter((entry) => entry.vmid === vmid).map(({ volume }) => ({ node, volume, shared }));
     }),
   );
   return lists.flat();
+}
+
+function listLocations(step: StepRow): StorageLocation[] {
+  return readCloneState(step).recipe.storages.map((key) => parseStorageKey(key, step));
 }
 
 /** Parses a key created by `getStorageKey`. */

@@ -109,13 +109,14 @@ function toClassSpec(classRow: DeployableClass): ClassSpec {
 async function readBaseFacts(database: Database, classRow: DeployableClass): Promise<BaseFacts[]> {
   const rows = await readBases(database, classRow);
   const managedVmids = await findManagedBaseVmids(database, classRow.id);
-  return rows.map(({ vmid, node, name, generation, sourceGeneration }) => ({
+  return rows.map(({ vmid, node, name, generation, sourceGeneration, integrity }) => ({
     vmid,
     node,
     name,
     generation: generation ?? undefined,
     sourceGeneration: sourceGeneration ?? undefined,
     removable: managedVmids.has(vmid),
+    damaged: integrity === 'DISK_MISSING',
   }));
 }
 

@@ -46,13 +46,31 @@ interface IdentityCheck extends Pick<Store, 'prisma'> {
 
 /**
  * Returns whether the row's VMID now belongs to a different guest. Queries Proxmox only if the guest was
- * missing or two rows share the VMID.
+ * missing, two rows share the VMID, or an unfinished reset may have deleted the guest.
  */
 async function isVmidReused({ prisma, client, row, isShared, byVmid }: IdentityCheck): Promise<boolean> {
   const { clusterId, vmid, state, managed } = row;
   if (clusterId === null || vmid === null || !byVmid.has(vmid)) return false;
   const needsCheck = isShared || (managed && state === 'MISSING');
-  return needsCheck && !(await isSameGuest(prisma, client, { ...row, vmid }));
+  if (needsCheck) return !(await isSameGuest(prisma, client, { ...row, vmid }));
+  return managed && row.savedIdentity !== null && isReplaced(prisma, client, { ...row, vmid });
+}
+
+/** Returns whether a readable, unlocked guest that the class did not create has the row's VMID. */
+async function isReplaced(
+  database: Pick<Database, 'replicationStep'>,
+  client: ProxmoxClient,
+  { classId, vmid }: Machine,
+): Promise<boolean> {
+  try {
+    const guest = await inspectVmid(client, vmid);
+    // While Proxmox deletes a guest, the configuration contains only a lock.
+    if (guest.state !== 'present' || guest.config.lock !== undefined) return false;
+    return guest.marker?.classId !== classId && !(await matchesCreatedGuest(database, classId, guest));
+  } catch (error) {
+    if (isProxmoxError(error)) return false;
+    throw error;
+  }
 }
 
 async function findChange(

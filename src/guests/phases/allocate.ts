@@ -12,7 +12,12 @@ import { getNextId } from '../../proxmox/endpoints/cluster.ts';
 import type { Database } from '../../store/database.ts';
 import { isVmidFree } from '../inspection.ts';
 import { formatCloneState, readCloneState, type CloneState } from '../step-state.ts';
-import { findConflictingVolumes, addVolumeAdvice, type UnreferencedVolume } from '../volumes.ts';
+import {
+  findConflictingVolumes,
+  addVolumeAdvice,
+  withdrawVolumeAdvice,
+  type UnreferencedVolume,
+} from '../volumes.ts';
 
 /**
  * Handles the PLANNED phase: looks up the source guest if another step created it, claims a VMID and records
@@ -22,6 +27,7 @@ export async function allocatePhase(context: StepContext, step: StepRow): Promis
   await assertPredecessorsDone(context, step);
   const source = await resolveSource(context, step);
   const claimed = step.vmid === null ? await claimVmid(context, { ...step, ...source }) : {};
+  await withdrawVolumeAdvice(context, { ...step, ...source, ...claimed });
   return context.journal.writeStep(step, {
     ...source,
     ...claimed,

@@ -1,5 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { listRolePrivileges } from '../../../src/features/doctor/checks/privilege-requirements.ts';
+import { formatCloneState, readCloneState } from '../../../src/guests/step-state.ts';
+import { addVolumeAdvice } from '../../../src/guests/volumes.ts';
 import { listClusterResources } from '../../../src/proxmox/endpoints/cluster-resources.ts';
 import { clusterId, user } from './support/class-world.ts';
 import { openClassroom } from './support/classroom.ts';
@@ -100,6 +102,62 @@ describe('a reset', () => {
     expect(await store.prisma.class.findMany()).toMatchObject([{ state: 'DEGRADED' }]);
     await simulator.control({ do: 'fault-off' });
     await deploy();
+    expect(identify(1)).toEqual(before);
+  });
+
+  it('replaces a base template whose disk is missing', async () => {
+    const { simulator, store, guests, vmid, identify, reset } = await openClass();
+    const before = identify(1);
+    const { baseVmid, node } = await store.prisma.classMachine.findFirstOrThrow({ where: { vmid } });
+    const name = `base-${baseVmid}-disk-0`;
+    await simulator.control({ do: 'remove-volume', storage: 'thin', name, node: node ?? '' });
+    expect((await reset(1)).outcome).toBe('SUCCEEDED');
+    expect(identify(1)).toEqual(before);
+    expect(guests().map((guest) => guest.vmid)).not.toContain(baseVmid);
+  });
+
+  it('withdraws the cleanup commands that would delete a disk of the new guest', async () => {
+    const { store, vmid, find, reset } = await openClass();
+    const stale = { node: find(1)?.node ?? '', volume: `thin:vm-${vmid}-disk-0` };
+    const others = [
+      { ...stale, node: `${stale.node}0` },
+      { ...stale, volume: `thin:vm-${vmid}0-disk-0` },
+    ];
+    const step = await store.prisma.replicationStep.findFirstOrThrow();
+    const where = { id: step.id };
+    const state = addVolumeAdvice(readCloneState(step), [stale, ...others]);
+    const data = { errorMessage: state.advice, parameters: formatCloneState(state) };
+    await store.prisma.replicationStep.update({ where, data });
+    await reset(1);
+    const updated = await store.prisma.replicationStep.findUniqueOrThrow({ where });
+    expect(updated.errorMessage?.match(/pvesm free \S+ on \w+/g)).toEqual(
+      others.map(({ node, volume }) => `pvesm free ${volume}" on ${node}`),
+    );
+    expect(readCloneState(updated).advice).toBe(updated.errorMessage);
+  });
+
+  it('is completed by the next deployment if the VMID was taken before the deletion was recorded', async () => {
+    const { simulator, vmid, identify, reset, deploy, guests } = await openClass();
+    const { net0 } = identify(1);
+    const fault = { kind: 'task-fails', type: 'qmdestroy', message: 'out of luck' } as const;
+    await simulator.control({ do: 'fault-on', fault });
+    await reset(1);
+    await simulator.control({ do: 'remove-guest', vmid });
+    await simulator.control({ do: 'add-guest', guest: { vmid, node: 'pve1', name: 'unrelated' } });
+    await deploy();
+    expect(identify(1)).toMatchObject({ net0, acl: [{ id: 'anna@pve' }] });
+    expect(guests()).toContainEqual(expect.objectContaining({ vmid, name: 'unrelated' }));
+  });
+
+  it('can be repeated after it failed to delete a guest whose notes were edited', async () => {
+    const { simulator, vmid, identify, reset } = await openClass();
+    const before = identify(1);
+    await simulator.control({ do: 'set-guest', vmid, config: { description: 'my notes' } });
+    const fault = { kind: 'task-fails', type: 'qmdestroy', message: 'out of luck' } as const;
+    await simulator.control({ do: 'fault-on', fault });
+    await reset(1);
+    await simulator.control({ do: 'fault-off' });
+    expect((await reset(1)).outcome).toBe('SUCCEEDED');
     expect(identify(1)).toEqual(before);
   });
 

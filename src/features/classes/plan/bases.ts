@@ -32,7 +32,7 @@ export interface BaseRequest {
 export function planBases(facts: ClassFacts, { nodes, capabilities, refresh }: BaseRequest): BasePlan {
   const online = new Set(facts.nodes.filter((node) => node.online).map(({ name }) => name));
   const eligible = facts.bases.filter(
-    (base) => online.has(base.node) && (!refresh || isCurrentBase(facts, base)),
+    (base) => online.has(base.node) && !base.damaged && (!refresh || isCurrentBase(facts, base)),
   );
   const choices = new Map<string, BaseChoice>();
   const planned = new Map<string, PlannedGuest>();

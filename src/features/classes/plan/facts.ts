@@ -91,6 +91,8 @@ export interface BaseFacts extends SourceTemplate {
   sourceGeneration?: string;
   /** Whether the base template may be removed, which requires that Template Hub created it for the class. */
   removable: boolean;
+  /** Whether a disk of the base template is missing, so that it cannot be cloned. */
+  damaged?: boolean;
 }
 
 /** An existing student guest. */

@@ -65,9 +65,9 @@ export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
   };
 }
 
-/** Returns the outdated base templates that Template Hub is allowed to remove. */
+/** Returns the outdated or damaged base templates that Template Hub is allowed to remove. */
 export function findOlderBases(facts: ClassFacts): BaseFacts[] {
-  return facts.bases.filter((base) => base.removable && !isCurrentBase(facts, base));
+  return facts.bases.filter((base) => base.removable && (base.damaged || !isCurrentBase(facts, base)));
 }
 
 function getInspection(

@@ -1,10 +1,14 @@
+import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
 import type { SimulatorRequest, SimulatorResponse } from '../../../../src/simulator/simulator.ts';
 import type { SimulatorState } from '../../../../src/simulator/state.ts';
+import type { Store } from '../../../../src/store/store.ts';
 
 /** A full clone and its outcome. */
 interface Copy {
   readonly source: number;
   readonly vmid: number;
+  /** Token of the step that requested the clone. */
+  readonly token: string | undefined;
   /** Data size of the source. */
   readonly bytes: number;
   /** Number of cluster changes before the copy started. */
@@ -62,9 +66,18 @@ export class CopyTracker {
     for (const copy of this.#copies) if (copy.state === 'running') copy.isExcused = true;
   }
 
-  /** Bytes wasted on repeating rejected copies. */
-  get repeated(): number {
-    const rejected = this.#copies.filter(({ state, isExcused }) => state === 'abandoned' && !isExcused);
+  /** Returns the bytes wasted on repeating rejected copies. */
+  async countRepeated({ prisma }: Store): Promise<number> {
+    // A class VM never becomes a template, so requests cannot distinguish its later deletion from a rollback.
+    const steps = await prisma.replicationStep.findMany({
+      where: { kind: { in: ['CLASS_TEACHER', 'CLASS_STUDENT'] }, phase: 'DONE' },
+    });
+    const delivered = new Set(
+      steps.map(({ token }) => this.#copies.findLast((copy) => copy.token === token)),
+    );
+    const rejected = this.#copies.filter(
+      (copy) => copy.state === 'abandoned' && !copy.isExcused && !delivered.has(copy),
+    );
     const groups = Map.groupBy(rejected, ({ source, target, epoch }) => `${source} ${target} ${epoch}`);
     return [...groups.values()].flatMap((group) => group.slice(1)).reduce((sum, { bytes }) => sum + bytes, 0);
   }
@@ -76,7 +89,8 @@ export class CopyTracker {
     const bytes = volumes.reduce((sum, { data }) => sum + data, 0);
     const vmid = Number(form.get('newid'));
     const target = form.get('target') ?? '';
-    const copy = { source, vmid, bytes, target, epoch: this.#epoch };
+    const token = parseMarker(form.get('description') ?? undefined, vmid)?.token;
+    const copy = { source, vmid, token, bytes, target, epoch: this.#epoch };
     this.#copies.push({ ...copy, isExcused: false, state: 'running' });
   }
 

@@ -103,10 +103,11 @@ export async function runInProcess(options: FaultRun): Promise<FaultRunResult> {
     }
     await laboratory.drive(last.replicator.stop());
     const killedAt = servers.map(({ life }) => (life.killed ? (life.points.at(-1) ?? '') : 'not killed'));
+    const repeated = await tracker.countRepeated(laboratory.store);
     return {
       violations,
-      clean: isClean(violations) && tracker.repeated === 0,
-      repeated: tracker.repeated,
+      clean: isClean(violations) && repeated === 0,
+      repeated,
       notes: interference.history,
       passes,
       killedAt,

@@ -114,7 +114,7 @@ export async function runProcess({
     const ended = once(last, 'exit');
     last.send('stop');
     await ended;
-    const { repeated } = tracker;
+    const repeated = await tracker.countRepeated(store);
     const clean = isClean(violations) && repeated === 0;
     const details = { killedAt: [killedAt], notes: interference.history, points: [], faults: new Map() };
     return { violations, clean, repeated, passes, ...details };
