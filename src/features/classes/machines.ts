@@ -24,10 +24,15 @@ export async function syncMachines(
   const byVmid = new Map(guests.map((guest) => [guest.vmid, guest]));
   const rows = await readMachines(prisma, classId);
   const owners = Map.groupBy(rows, ({ vmid }) => vmid);
+  const failedRemovals = await prisma.replicationStep.findMany({
+    where: { classId, kind: 'REMOVE', phase: 'FAILED' },
+    select: { vmid: true },
+  });
   for (const row of rows) {
     const { id, vmid, state } = row;
     const isShared = (owners.get(vmid)?.length ?? 0) > 1;
-    const change = (await isVmidReused({ prisma, client, row, isShared, byVmid }))
+    const hasFailedRemoval = failedRemovals.some((step) => step.vmid === vmid);
+    const change = (await isVmidReused({ prisma, client, row, isShared, hasFailedRemoval, byVmid }))
       ? { state: 'MISSING' as const, vmid: null, reservedVmid: null }
       : await findChange(client, row, byVmid);
     // The condition avoids overwriting a concurrent update by a run.
@@ -41,19 +46,27 @@ interface IdentityCheck extends Pick<Store, 'prisma'> {
   row: MachineRow;
   /** Whether another guest record in the same class has the same VMID. */
   isShared: boolean;
+  hasFailedRemoval: boolean;
   byVmid: ReadonlyMap<number, GuestResource>;
 }
 
 /**
  * Returns whether the row's VMID now belongs to a different guest. Queries Proxmox only if the guest was
- * missing, two rows share the VMID, or an unfinished reset may have deleted the guest.
+ * missing, two rows share the VMID, or a failed removal may have deleted the guest.
  */
-async function isVmidReused({ prisma, client, row, isShared, byVmid }: IdentityCheck): Promise<boolean> {
+async function isVmidReused({
+  prisma,
+  client,
+  row,
+  isShared,
+  hasFailedRemoval,
+  byVmid,
+}: IdentityCheck): Promise<boolean> {
   const { clusterId, vmid, state, managed } = row;
   if (clusterId === null || vmid === null || !byVmid.has(vmid)) return false;
   const needsCheck = isShared || (managed && state === 'MISSING');
   if (needsCheck) return !(await isSameGuest(prisma, client, { ...row, vmid }));
-  return managed && row.savedIdentity !== null && isReplaced(prisma, client, { ...row, vmid });
+  return managed && hasFailedRemoval && isReplaced(prisma, client, { ...row, vmid });
 }
 
 /** Returns whether a readable, unlocked guest that the class did not create has the row's VMID. */

@@ -284,6 +284,31 @@ describe('deleteClass', () => {
     expect(classroom.guests().some(({ vmid }) => vmid === first?.vmid)).toBe(true);
   });
 
+  it('can be completed after another guest took a VMID during the run', async () => {
+    const { simulator } = classroom;
+    const found = await open('Linux', 1);
+    const vmid = (await listStudents(found))[0]?.vmid ?? 0;
+    await simulator.control({
+      do: 'fault-on',
+      fault: {
+        kind: 'refuse',
+        method: 'DELETE',
+        path: `/qemu/${vmid}`,
+        status: 500,
+        reason: 'unexpected error',
+      },
+    });
+    const queued = await classroom.drive(remove(found));
+    await simulator.control({ do: 'remove-guest', vmid });
+    await simulator.control({ do: 'add-guest', guest: { vmid, node: 'pve1', name: 'unrelated' } });
+    await simulator.control({ do: 'fault-off' });
+    await classroom.finish(Promise.resolve(queued));
+    expect(await readState(found)).toBe('DEGRADED');
+    await classroom.finish(remove(found));
+    expect(await readState(found)).toBe('DELETED');
+    expect(classroom.guests()).toContainEqual(expect.objectContaining({ vmid, name: 'unrelated' }));
+  });
+
   it('deletes an empty class without starting a run', async () => {
     const created = await classroom.drive(
       classroom.classes.createClass({ name: 'Empty', clusterId, sourceVmid: original }),
