@@ -59,8 +59,7 @@ async function deliver(
   const { id, webhookId, attempts, webhook } = delivery;
   const message = await readMessage(context, delivery);
   if (message === undefined) {
-    const lastError =
-      'The webhook was not sent because the template change or event to deliver no longer exists in the database.';
+    const lastError = 'The delivery was not sent because its event has been deleted from the database.';
     const data = { failedAt: new Date(clock.now()), lastError };
     await store.prisma.webhookDelivery.updateMany({ where: { id, deliveredAt: null }, data });
     return;

@@ -69,5 +69,5 @@ test('the CLI sorts templates by VMID and template changes by time', async () =>
 test('`hub doctor` explains that the SQLite database will be created later if it does not exist yet', async () => {
   const field = await openScenario('three');
   field.loseDatabase();
-  expect((await field.hub('doctor')).stdout).toContain('created on first start');
+  expect((await field.hub('doctor')).stdout).toContain('created on first use');
 });

@@ -219,7 +219,7 @@ describe('the simulator', () => {
   });
 
   test.for(rows.map((row) => [row.note, row] as const))(
-    'the simulator matches the response of Proxmox VE 8.4.21 to the request "%s"',
+    'matches the response of Proxmox VE 8.4.21 to the request "%s"',
     ([, row]) => {
       expect(comparable(responses.get(row) ?? row.real)).toEqual(comparable(row.real));
       expect(responses.get(row)).toBeDefined();

@@ -34,7 +34,7 @@ describe('the simulator', () => {
     tpmstate0: 'local:1,version=v2.0',
   };
 
-  test('EFI disks and TPM state disks have a fixed size', async () => {
+  test('creates EFI disks and TPM state disks with a fixed size', async () => {
     const lab = createLab();
     const { log } = await create(lab, drives);
     expect(log.filter((line) => line.includes('successfully created'))).toEqual([
@@ -53,7 +53,7 @@ describe('the simulator', () => {
     });
   });
 
-  test('a new EFI disk has a default size of 128 KiB', async () => {
+  test('gives a new EFI disk a default size of 128 KiB', async () => {
     const lab = createLab();
     await create(lab, { efidisk0: 'local:1' });
     expect(lab.guest(150)?.config['efidisk0']).toBe('local:150/vm-150-disk-0.raw,size=128K');
@@ -64,7 +64,7 @@ describe('the simulator', () => {
     ['zfspool', '1M'],
     ['rbd', '1M'],
   ] as const)(
-    'the size of an EFI disk is rounded up to the allocation unit of %s storage',
+    'rounds the size of an EFI disk up to the allocation unit of %s storage',
     async (type, size) => {
       const lab = createLab(type);
       await create(lab, { efidisk0: 'local:1,efitype=4m' });
@@ -74,7 +74,7 @@ describe('the simulator', () => {
 });
 
 describe('the simulator', () => {
-  test('the size of a new disk is rounded up to whole KiB', async () => {
+  test('rounds the size of a new disk up to a whole number of KiB', async () => {
     const lab = createLab();
     await create(lab, { scsi0: 'local:0.0156,ssd=1,format=qcow2,discard=on' });
     expect(lab.guest(150)?.config['scsi0']).toBe(
@@ -82,7 +82,7 @@ describe('the simulator', () => {
     );
   });
 
-  test('the cloud-init ISO is generated when the VM starts, not when the VM is created', async () => {
+  test('generates the cloud-init ISO when the VM starts, not when the VM is created', async () => {
     const lab = createLab();
     const created = await create(lab, { ide2: 'local:cloudinit', ciuser: 'x' });
     expect(created.log).toContain(
@@ -93,13 +93,13 @@ describe('the simulator', () => {
     expect(started.log).toEqual(['generating cloud-init ISO', 'TASK OK']);
   });
 
-  test('the simulator rejects adding a second cloud-init drive to a VM', async () => {
+  test('rejects adding a second cloud-init drive to a VM', async () => {
     const lab = createLab();
     const { exit } = await create(lab, { ide0: 'local:cloudinit', ide2: 'local:cloudinit' });
     expect(exit).toBe("unable to create VM 150 - ide2 - cloud-init drive is already attached at 'ide0'");
   });
 
-  test('attaching an ISO image records the image size', async () => {
+  test('records the size of an ISO image when it is attached', async () => {
     const lab = createLab();
     await create(lab, { ide2: 'local:iso/x.iso,media=cdrom' });
     expect(lab.guest(150)?.config['ide2']).toBe('local:iso/x.iso,media=cdrom,size=400K');

@@ -69,7 +69,7 @@ describe('openStore on SQLite', () => {
     ['with similar tables', 'lab_portal.db'],
     ['with unrelated tables', 'recipes.db'],
     ['with its own Prisma migrations', 'prisma.db'],
-  ])('does not modify a database %s that belongs to another application', async (_name, name) => {
+  ])("does not modify another application's database %s", async (_name, name) => {
     const read = () => readdirSync(folder).map((file) => [file, readBytes(join(folder, file))]);
     createForeignDatabase(join(folder, 'recipes.db'), 'CREATE TABLE recipes (id INTEGER)');
     createForeignDatabase(

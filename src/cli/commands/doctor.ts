@@ -97,7 +97,7 @@ async function checkDatabaseState(
     const [reason = ''] = error.message.split('\n');
     const isSqlite = loadSettings(context, options).databaseUrl.startsWith('file:');
     const isPending = error.code === 'DATABASE_MISSING' && isSqlite;
-    const message = isPending ? 'The database will be created on first start.' : reason;
+    const message = isPending ? 'the database will be created on first use' : reason;
     return () => [{ level: isPending ? 'ok' : 'fail', subject: 'database', message }];
   }
 }

@@ -113,7 +113,8 @@ function describeNotes(title: string, notes: readonly ImportNote[]): string[] {
 function describeCandidates(candidates: readonly ReplicaCandidate[]): string[] {
   if (candidates.length === 0) return [];
   return [
-    'Copies with legacy names (never replicated; adopt or remove them):',
+    'These templates are named like legacy replicas but have no recorded original, so they will not be replicated.',
+    'Adopt them with "hub template adopt", or delete them in Proxmox:',
     ...candidates.map(
       (candidate) =>
         `  ${candidate.vmid} on ${candidate.node ?? 'unknown'} of ${candidate.clusterIp ?? 'unknown'}: ${candidate.chain.join(' ← ')}`,

@@ -51,7 +51,10 @@ export const unknownGeneration = '0'.repeat(16);
 /** The token used in the lineage marker of an existing template that was registered as a class base. */
 export const registeredToken = 'registered';
 
-/** The token in the marker of a legacy replica. That marker records lineage but does not allow removal. */
+/**
+ * The token used in the lineage marker of a replica that the legacy application created. Such a marker identifies
+ * the replica's original, but does not authorize Template Hub to delete the replica.
+ */
 export const legacyToken = 'legacy';
 
 /** Proxmox's limit for guest descriptions, in characters. */

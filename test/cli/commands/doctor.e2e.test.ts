@@ -101,9 +101,9 @@ describe('hub doctor with a stored policy', () => {
     expect((await run('replicate', 'policy', 'set', 'lab', 'vmidRange={first: 100, last: 103}')).code).toBe(
       0,
     );
-    expect((await run('doctor')).stdout).toMatch(/^. {2}vmids +.*VMIDs 100 to 103/m);
+    expect((await run('doctor')).stdout).toMatch(/^. {2}vmids +.*VMIDs in the range 100-103/m);
     expect((await run('replicate', 'policy', 'reset', 'lab')).code).toBe(0);
-    expect((await run('doctor')).stdout).not.toMatch(/VMIDs 100 to 103/);
+    expect((await run('doctor')).stdout).not.toMatch(/VMIDs in the range 100-103/);
   });
 });
 

@@ -84,7 +84,7 @@ describe('a scan that finds an untracked guest with a lineage marker', () => {
     expect(await readLeftovers(lab)).toMatchObject([{ vmid, state: 'UNKNOWN' }]);
   });
 
-  it('reports the guest without changing it if its lineage marker matches no known step', async () => {
+  it('reports the guest but leaves it unchanged if this server has no record of creating it', async () => {
     const { lab, classId } = await openClass();
     const vmid = 10_050;
     const lineage = { vmid, source: 10_000, generation: '0'.repeat(16), classId, token: 'of-another-hub' };

@@ -118,14 +118,14 @@ export interface VmidRange {
 export function checkVmids(range: VmidRange, taken: readonly number[]): DoctorCheck {
   const used = taken.filter((vmid) => vmid >= range.first && vmid <= range.last).length;
   const size = range.last - range.first + 1;
-  const label = `VMIDs ${range.first} to ${range.last}`;
+  const label = `the range ${range.first}-${range.last}`;
   if (size < 1 || used >= size) {
-    const message = `${label} are all in use: widen vmidRange in the clusters file, or the datacenter's next-id range`;
+    const message = `all VMIDs in ${label} are in use: widen vmidRange in the clusters file, or the datacenter's next-id range`;
     return { level: 'fail', subject: 'vmids', message };
   }
   if (size - used < 50)
-    return { level: 'warn', subject: 'vmids', message: `only ${size - used} of ${label} are free` };
-  return { level: 'ok', subject: 'vmids', message: `${size - used} of ${label} are free` };
+    return { level: 'warn', subject: 'vmids', message: `only ${size - used} VMIDs in ${label} are free` };
+  return { level: 'ok', subject: 'vmids', message: `${size - used} VMIDs in ${label} are free` };
 }
 
 const clusterOptionsSchema = z.looseObject({ 'next-id': z.unknown() });

@@ -224,12 +224,10 @@ function canAdopt({ guest }: UntrackedClone, step: PlannedStep): boolean {
   return sameSource && isOnRoute && address.kind === step.guestKind;
 }
 
-/**
- * A failed or cancelled step from an earlier run, and the changes to its database row that resume the step,
- * roll it back or finalize it.
- */
+/** Describes how to recover a step that failed or was cancelled in an earlier run. */
 export interface Reopening {
   step: StepRow;
+  /** The update to the step's database row. It resumes, rolls back or finalizes the step. */
   change: StepChange;
   /** Whether the reopened step replaces the newly planned step for the same template and node. */
   active: boolean;

@@ -16,8 +16,10 @@ export interface DecisionChanges {
 const nodeStateCodes: ReadonlySet<ReasonCode> = new Set(['NODE_OFFLINE', 'NODE_UNKNOWN']);
 
 /**
- * Compares the stored placement decisions with a new plan. Nothing changes if the cluster could not be read.
- * A stored blocker is kept if the planner stopped before checking that placement's storage.
+ * Returns the rows to insert and delete so that the stored placement decisions match a new plan.
+ *
+ * Returns no changes if the cluster could not be read. If the plan did not evaluate a placement, for example
+ * because its node is offline, the stored reason why that placement is blocked is kept.
  */
 export function diffPlacementDecisions(stored: readonly PlacementDecision[], plan: Plan): DecisionChanges {
   if (plan.blocker !== undefined && plan.blocker.code !== 'PAUSED') return { toInsert: [], toDelete: [] };

@@ -114,9 +114,9 @@ describe('checkStorages', () => {
 
 describe('checkVmids', () => {
   it.each([
-    [{ first: 100, last: 199 }, [100, 101, 500], 'ok', '98 of VMIDs 100 to 199 are free'],
-    [{ first: 100, last: 149 }, [100], 'warn', 'only 49 of VMIDs 100 to 149 are free'],
-    [{ first: 100, last: 101 }, [100, 101], 'fail', /^VMIDs 100 to 101 are all in use/],
+    [{ first: 100, last: 199 }, [100, 101, 500], 'ok', '98 VMIDs in the range 100-199 are free'],
+    [{ first: 100, last: 149 }, [100], 'warn', 'only 49 VMIDs in the range 100-149 are free'],
+    [{ first: 100, last: 101 }, [100, 101], 'fail', /^all VMIDs in the range 100-101 are in use/],
   ])(
     'checks the VMID range %j when VMIDs %j are in use (expected status: %s)',
     (range, taken, level, message) => {
