@@ -47,7 +47,7 @@ export {
   findStartBlockers,
   lacksGuestPrivilege,
 } from './preconditions/blockers.ts';
-export { digestContent, type InheritedContent } from './preconditions/content.ts';
+export { digestContent, selectSubstitutes, type InheritedContent } from './preconditions/content.ts';
 export {
   describeDependentCopies,
   findDependentBlocker,

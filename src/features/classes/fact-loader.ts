@@ -160,8 +160,10 @@ async function readNodeFacts(
   database: Database,
   client: ProxmoxClient,
   { clusterId, pool, vmidFirst: first, vmidLast: last }: DeployableClass,
-  { vmid, node: sourceNode, kind, guest }: SourceFacts,
+  source: SourceFacts,
 ): Promise<Pick<ClassFacts, 'nodes' | 'lacksStartPrivilege'> & Pick<SourceFacts, 'cloneBlocker'>> {
+  const { kind, guest } = source;
+  const { vmid, node: sourceNode } = source.substitute ?? source;
   const rows = await readNodes(database, clusterId, kind);
   const nodes = rows.filter(({ online }) => online).map(({ name }) => name);
   const storages = await readStorages(database, clusterId);

@@ -1,4 +1,5 @@
-import { fingerprintGeneration, isCopiedDisk } from '../../inventory/lineage/generation.ts';
+import { selectSubstitutes } from '../../guests/index.ts';
+import { fingerprintGeneration, isCopiedDisk, isReopenedSince } from '../../inventory/lineage/generation.ts';
 import { readSettings } from '../../inventory/settings.ts';
 import { fromRowKind } from '../../inventory/template-rows.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
@@ -82,14 +83,56 @@ async function findSourceProblem(
   return revoked > 0 ? 'The template version was revoked' : undefined;
 }
 
-/** Reads an original template's details from Proxmox. Throws the same errors as `findUsableOriginal`. */
+/**
+ * Reads an original template's details from Proxmox, or from a replica if the original's node is offline. Throws
+ * the same errors as `findUsableOriginal`.
+ */
 export async function readSource(
-  database: Pick<Database, 'template'>,
+  database: Pick<Database, 'template' | 'node'>,
   client: ProxmoxClient,
   address: OriginalAddress,
 ): Promise<SourceFacts> {
-  const facts = await describeTemplate(client, await findUsableOriginal(database, address));
-  return { ...facts, replicas: await findReplicas(database, address, facts.generation) };
+  const original = await findUsableOriginal(database, address);
+  const substituted = await readSubstitute(database, client, { ...original, ...address });
+  if (substituted) return substituted;
+  const facts = await describeTemplate(client, original);
+  const replicas = await findReplicas(database, address, facts.generation);
+  return { ...facts, replicas: replicas.map((row) => toReplica(row, facts.generation)) };
+}
+
+/** Describes the last scanned build of an original on an offline node, if an intact replica of it is online. */
+async function readSubstitute(
+  database: Pick<Database, 'template' | 'node'>,
+  client: ProxmoxClient,
+  original: PlacedRow & OriginalAddress,
+): Promise<SourceFacts | undefined> {
+  const { clusterId, vmid, node, name, generation } = original;
+  const nodes = await database.node.findMany({ where: { clusterId } });
+  const states = new Map(nodes.map((item) => [item.name, item.state]));
+  if (states.get(node) !== 'OFFLINE' || generation === null) return undefined;
+  const rows = (await findReplicas(database, original, generation))
+    .filter((row) => states.get(row.node) === 'ONLINE' && row.passwordChangedAt === null)
+    // A template that was temporarily a regular guest may have been modified.
+    .filter((row) => !isReopenedSince(original, row) && !isReopenedSince(row, row));
+  const candidates = await Promise.all(
+    rows.map(async (row) => {
+      const { options, disks, description = '' } = await getGuestConfig(client, toAddress(row));
+      return { row, details: { settings: readSettings(options), disks, description } };
+    }),
+  );
+  const intact = selectSubstitutes(candidates, ({ details }) => details).map(({ row }) => row);
+  const [first] = intact;
+  if (first === undefined) return undefined;
+  const replicas = intact.map((row) => toReplica(row, generation));
+  return {
+    ...(await describeTemplate(client, first)),
+    vmid,
+    node,
+    name,
+    generation,
+    replicas,
+    substitute: replicas[0],
+  };
 }
 
 /** Reads a base template to use in place of an original that no longer exists. */
@@ -100,12 +143,20 @@ export async function readFallbackSource(client: ProxmoxClient, base: PlacedRow)
 
 type PlacedRow = TemplateRow & { node: string };
 
+function toAddress({ kind, node, vmid }: PlacedRow) {
+  return { kind: fromRowKind(kind), node, vmid };
+}
+
+function toReplica({ vmid, node, storageNames }: PlacedRow, generation: string) {
+  return { vmid, node, generation, storageNames };
+}
+
 async function describeTemplate(
   client: ProxmoxClient,
   row: PlacedRow,
 ): Promise<SourceFacts & { generation: string }> {
-  const kind = fromRowKind(row.kind);
-  const guest = { kind, node: row.node, vmid: row.vmid };
+  const guest = toAddress(row);
+  const { kind } = guest;
   const config = await getGuestConfig(client, guest);
   const { has } = await getFeature(client, guest, { feature: 'clone' });
   const copied = config.disks.filter(isCopiedDisk);
@@ -144,7 +195,7 @@ async function findReplicas(
   database: Pick<Database, 'template'>,
   { clusterId, vmid }: OriginalAddress,
   generation: string,
-): Promise<SourceFacts['replicas']> {
+): Promise<PlacedRow[]> {
   const rows = await database.template.findMany({
     where: {
       clusterId,
@@ -157,7 +208,5 @@ async function findReplicas(
     },
     orderBy: { vmid: 'asc' },
   });
-  return rows.flatMap((row) =>
-    row.node === null ? [] : [{ vmid: row.vmid, node: row.node, generation, storageNames: row.storageNames }],
-  );
+  return rows.flatMap((row) => (row.node === null ? [] : [{ ...row, node: row.node }]));
 }

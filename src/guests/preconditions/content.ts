@@ -1,5 +1,6 @@
+import { omittedScriptNote } from '../../inventory/drift.ts';
 import type { TemplateDetails } from '../../inventory/observation.ts';
-import { digestSettings } from '../../inventory/settings.ts';
+import { digestSettings, readBaselineNote } from '../../inventory/settings.ts';
 
 /** The parts of a template's configuration that its clones inherit. */
 export type InheritedContent = Pick<TemplateDetails, 'settings' | 'disks' | 'onboot'>;
@@ -26,4 +27,26 @@ export function digestContent(
     ([key]) => !remove.includes(key),
   );
   return digestSettings(Object.fromEntries([...kept, ...media]));
+}
+
+type SubstituteDetails = Pick<TemplateDetails, 'settings' | 'disks' | 'description'>;
+
+/**
+ * Selects the verified replicas that can replace an original that cannot be read, the most complete first. A
+ * replica qualifies if it still has the settings that it got from the original, including the hook script.
+ */
+export function selectSubstitutes<Replica>(
+  replicas: readonly Replica[],
+  getDetails: (replica: Replica) => SubstituteDetails,
+): Replica[] {
+  const countMedia = (replica: Replica) =>
+    getDetails(replica).disks.filter(({ cdrom, storage }) => cdrom && storage !== undefined).length;
+  return replicas
+    .filter((replica) => {
+      const { description, settings } = getDetails(replica);
+      return (
+        readBaselineNote(description) === digestSettings(settings) && !description.includes(omittedScriptNote)
+      );
+    })
+    .sort((a, b) => countMedia(b) - countMedia(a));
 }

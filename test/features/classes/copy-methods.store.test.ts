@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import type { CreateClassInput } from '../../../src/features/classes/input.ts';
+import type { GuestState } from '../../../src/simulator/state.ts';
 import { clusterId, original } from './support/class-world.ts';
 import { openClassroom, type Classroom } from './support/classroom.ts';
 
@@ -68,6 +69,52 @@ describe('class base creation', () => {
       where: { classId: id, role: 'STUDENT' },
     });
     expect(listVolumes(student?.vmid ?? null)).toEqual([`thin:vm-${student?.vmid}-disk-0`]);
+  });
+});
+
+describe("a class whose original's node is offline", () => {
+  /** Replicates the original to pve2 and pve3, applies `change`, and powers off pve1. */
+  async function openOffline(change: (replicas: readonly GuestState[]) => Promise<unknown> = async () => {}) {
+    classroom = await openClassroom({ nodes: 4 });
+    const { drive, replicator, simulator, clock } = classroom;
+    const [run] = await drive(replicator.request({ trigger: 'COMMAND', nodes: ['pve2', 'pve3'] }));
+    await drive(replicator.finished(run?.id ?? 0));
+    await change(classroom.guests().filter(({ vmid }) => vmid !== original));
+    await drive(replicator.scan(clusterId));
+    await simulator.control({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve1' } });
+    await drive(clock.sleep(60_000));
+  }
+
+  const edit = (vmid = 0) => classroom.simulator.control({ do: 'set-guest', vmid, config: { memory: '64' } });
+
+  function listFullClones() {
+    return classroom.store.prisma.replicationStep.findMany({
+      where: { kind: { in: ['CLASS_BASE', 'CLASS_TEACHER'] } },
+      orderBy: [{ targetNode: 'asc' }, { id: 'asc' }],
+    });
+  }
+
+  it('is cloned from the replicas', async () => {
+    await openOffline();
+    await deploy({});
+    const step = { sourceVmid: original, phase: 'DONE', attempts: 0 };
+    expect(await listFullClones()).toMatchObject([
+      { ...step, kind: 'CLASS_BASE', targetNode: 'pve2', cloneSourceNode: 'pve2' },
+      { ...step, kind: 'CLASS_TEACHER', targetNode: 'pve2', cloneSourceNode: 'pve2' },
+      { ...step, kind: 'CLASS_BASE', targetNode: 'pve3', cloneSourceNode: 'pve3' },
+      { ...step, kind: 'CLASS_BASE', targetNode: 'pve4', method: 'LOCAL_MIGRATE' },
+    ]);
+  });
+
+  it('is not cloned from an edited replica', async () => {
+    await openOffline((replicas) => edit(replicas.find(({ node }) => node === 'pve2')?.vmid));
+    await deploy({ nodes: ['pve2'], teacherMachine: false });
+    expect(await listFullClones()).toMatchObject([{ targetNode: 'pve2', cloneSourceNode: 'pve3' }]);
+  });
+
+  it("is rejected if no replica has the original's last known settings", async () => {
+    await openOffline(() => edit(original));
+    await expect(deploy({})).rejects.toMatchObject({ code: 'PROXMOX_FAILURE' });
   });
 });
 

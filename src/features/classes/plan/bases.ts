@@ -107,5 +107,5 @@ export function planCopy(source: SourceFacts, capabilities: StorageCapabilities,
   if (source.node === node) return { transfer: 'SAME_NODE' };
   const localReplica = source.replicas.find((replica) => replica.node === node);
   if (localReplica !== undefined) return { transfer: 'SAME_NODE', copy: localReplica };
-  return { transfer: capabilities.copyToTarget ? 'TARGET' : 'MIGRATE' };
+  return { transfer: capabilities.copyToTarget ? 'TARGET' : 'MIGRATE', copy: source.substitute };
 }

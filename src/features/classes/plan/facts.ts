@@ -54,6 +54,11 @@ export interface SourceFacts extends SourceTemplate {
   memory: number;
   /** The up-to-date replicas of the original template. Storage names are separated by commas. */
   replicas: readonly (SourceTemplate & { storageNames?: string | null })[];
+  /**
+   * The replica that is cloned instead of the original, whose node is offline. If set, the drives and the
+   * content are those of this replica.
+   */
+  substitute?: SourceTemplate;
   content?: InheritedContent;
   /** Whether the original template was deleted. If so, the other fields describe a base template. */
   gone: boolean;

@@ -4,14 +4,15 @@ import type { AlternativeSource, PlannedGuest } from './types.ts';
 
 /**
  * Adds the other templates that each guest can be cloned from. A clone of a local replica falls back to the
- * original. A base template that must be migrated can also come from a replica or from another new base.
+ * original or its substitute. A base template that must be migrated can also come from a replica or from
+ * another new base.
  */
 export function addAlternatives(
   facts: ClassFacts,
   capabilities: StorageCapabilities,
   create: readonly PlannedGuest[],
 ): PlannedGuest[] {
-  const { vmid, node } = facts.source;
+  const { vmid, node } = facts.source.substitute ?? facts.source;
   const original: AlternativeSource = {
     vmid,
     node,
@@ -23,9 +24,12 @@ export function addAlternatives(
       !('reason' in reserveSpace(facts, create, holder.node)),
   );
   return create.map((guest) => {
-    if (guest.copy) return { ...guest, alternatives: [original] };
-    if (guest.role !== 'BASE' || guest.transfer !== 'MIGRATE') return guest;
-    return { ...guest, alternatives: holders.filter((holder) => holder.node !== guest.node) };
+    if (guest.role === 'BASE' && guest.transfer === 'MIGRATE') {
+      const others = holders.filter((holder) => holder.node !== guest.node && holder.vmid !== vmid);
+      return { ...guest, alternatives: others };
+    }
+    if (!guest.copy) return guest;
+    return { ...guest, alternatives: guest.copy.vmid === vmid ? [] : [original] };
   });
 }
 

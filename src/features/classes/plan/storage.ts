@@ -81,7 +81,7 @@ export function findNodeBlocker(node: NodeFacts, capabilities: StorageCapabiliti
  * @throws {ClassError} `NO_SPACE`
  */
 export function checkSpace(facts: ClassFacts, create: readonly PlannedGuest[]): string[] {
-  const result = reserveSpace(facts, create, facts.source.node);
+  const result = reserveSpace(facts, create, (facts.source.substitute ?? facts.source).node);
   if ('reason' in result) throw new ClassError('NO_SPACE', `${result.reason.message}.`);
   return result.warnings.map(({ message }) => `${message}.`);
 }
@@ -105,7 +105,7 @@ export function reserveSpace(
       disks.map(({ storage, size = 0 }) => ({
         key: getKey(node, spec.storage ?? storage),
         bytes: size,
-        from: getKey(source.node, storage),
+        from: getKey((source.substitute ?? source).node, storage),
         target: key,
       })),
     );

@@ -4,15 +4,15 @@ import {
   groupSources,
   isFileStorage,
   resolveCopySource,
+  selectSubstitutes,
   type CopyPreparation,
   type CopySource,
   type PlannedSource,
   type SourceRoute,
   type SpaceLedger,
 } from '../../../guests/index.ts';
-import { listDifferences, omittedScriptNote } from '../../../inventory/drift.ts';
+import { listDifferences } from '../../../inventory/drift.ts';
 import { isReopenedSince } from '../../../inventory/lineage/generation.ts';
-import { digestSettings, readBaselineNote } from '../../../inventory/settings.ts';
 import { formatOwnTags } from '../policy/replica-tags.ts';
 import { findNodeExclusion } from '../policy/selection.ts';
 import {
@@ -48,16 +48,7 @@ export function listSubstitutes(source: PlanTemplate, context: PlanContext): Obs
   if (observed || integrity !== 'VERIFIED' || !row?.generation) return [];
   if (!context.model.nodes.some(({ name, state }) => name === node && state === 'OFFLINE')) return [];
   if (row.onSharedStorage && context.input.policy.sharedStorage === 'skip') return [];
-  return listIntactReplicas(source, row.generation, context)
-    .filter(
-      ({ seen: { details } }) => readBaselineNote(details.description) === digestSettings(details.settings),
-    )
-    .filter(({ seen }) => !seen.details.description.includes(omittedScriptNote))
-    .sort((a, b) => countMedia(b) - countMedia(a));
-}
-
-function countMedia({ seen }: ObservedPlanTemplate): number {
-  return seen.details.disks.filter(({ cdrom, storage }) => cdrom && storage !== undefined).length;
+  return selectSubstitutes(listIntactReplicas(source, row.generation, context), ({ seen }) => seen.details);
 }
 
 function listIntactReplicas(
