@@ -17,6 +17,16 @@ test.each([
   120_000,
 );
 
+test('the campaign loses, edits and deletes a replica while that replica is cloned', async () => {
+  const lines: string[] = [];
+  const sequence = ['disrupt-source:4', 'disrupt-source:5', 'disrupt-source:6'];
+  const report = await executeSequence(sequence, (line) => lines.push(line));
+  expect(report).toEqual({ violations: [], converged: true });
+  // The action does nothing if no replica becomes a source.
+  const changes = lines.flatMap((line) => /(\w+) the source \d+ on pve/.exec(line)?.[1] ?? []);
+  expect(changes).toEqual(['lose', 'edit', 'delete']);
+}, 120_000);
+
 test('minimizing a failing test scenario keeps only the actions that cause the failure', async () => {
   const shrunk = await shrinkSequence(['build', 'revoke', 'run', 'wait', 'rename', 'scan'], (candidate) =>
     Promise.resolve(candidate.includes('revoke') && candidate.includes('rename')),

@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest';
+import { assert, expect, test } from 'vitest';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
+import { omittedScriptNote } from '../../../../src/inventory/drift.ts';
 import type { ClusterObservation } from '../../../../src/inventory/observation.ts';
 import { cluster, gibibyte, input, template } from './support/observed.ts';
 
@@ -26,6 +27,27 @@ test.each([
     marker: { generation: original.details?.generation },
   });
   expect(listSourceNodes(cluster(original, replica))).toEqual(nodes);
+});
+
+test('a replica is not cloned if it lost a hook script that the new copy can keep', () => {
+  const original = template({
+    vmid: 100,
+    node: 'pve1',
+    config: { scsi0: 'local:100/base-100-disk-0.raw,size=10G', hookscript: 'san:snippets/hook.sh' },
+  });
+  const { details, ...replica } = template({
+    vmid: 201,
+    node: 'pve2',
+    config: { scsi0: 'local:201/base-201-disk-0.raw,size=10G' },
+    marker: { generation: original.details?.generation },
+  });
+  assert(details);
+  const observation = cluster(original, {
+    ...replica,
+    details: { ...details, description: omittedScriptNote },
+  });
+  expect(planReplication(input(observation)).steps).toMatchObject([{ targetNode: 'pve3' }]);
+  expect(listSourceNodes(observation)).toEqual(['pve1']);
 });
 
 test.each([

@@ -2,8 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import {
   defaultPolicy,
+  getDefaultClusterLimit,
   replicationPolicySchema,
 } from '../../../../src/features/replication/policy/policy.ts';
+
+it('derives the default cluster limit from the node count', () => {
+  expect([1, 6, 7, 32].map(getDefaultClusterLimit)).toEqual([3, 3, 4, 16]);
+});
 
 describe('replicationPolicySchema', () => {
   it('defaults to replicating every template to every node', () => {
