@@ -172,6 +172,19 @@ describe('a promoted build', { timeout: 60_000 }, () => {
 });
 
 describe('an unrelated template that reuses a VMID', { timeout: 60_000 }, () => {
+  test("does not receive the replicas of the VMID's previous template", async () => {
+    const scenario = await openReplicated('low-id', { families: [familyOf('rocky', { channels: 'tags' })] });
+    await scenario.delete(100);
+    await scenario.add(100, 'rocky-9.5', { node: 'pve3' });
+    await scenario.run();
+    const served = await scenario.resolve('rocky@latest', 'pve2');
+    const guests = scenario.guests().filter(({ node }) => node === 'pve2');
+    expect(guests.map(({ vmid, name, config }) => [name, vmid === served, config['tags']])).toEqual([
+      ['debian-1.0.0-replica', false, undefined],
+      ['rocky-9.5-replica', true, 'channel-latest'],
+    ]);
+  });
+
   test('is not deployed for a class that was created from the previous template', async () => {
     const scenario = await openScenario('one');
     await scenario.hub('scan');

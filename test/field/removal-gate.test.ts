@@ -5,6 +5,7 @@ import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
 
 const day = 24 * 60 * 60 * 1000;
 const keepOne = (overrides: object = {}) => [familyOf('debian', { keep: { versions: 1 }, ...overrides })];
+const trust = { vmidRanges: [{ first: 9000, last: 9999 }] };
 const pendingSchema = z.array(z.object({ reasonCode: z.string().nullable() }));
 
 async function open(world: string, options: FieldOptions) {
@@ -102,7 +103,7 @@ test('orphan removal keeps the replicas of a promoted build', async () => {
 
 test('pending removals require approval after the database is restored', async () => {
   const field = await open('one', { families: keepOne({ removeOriginals: true }) });
-  field.configure({ trust: { vmidRanges: [{ first: 9000, last: 9999 }] } });
+  field.configure({ trust });
   await field.run();
   await field.release();
   expect(await field.reasons()).toEqual(['IN_GRACE_PERIOD']);
@@ -115,8 +116,51 @@ test('pending removals require approval after the database is restored', async (
   await field.run();
   expect(await field.reasons()).toEqual(['IN_GRACE_PERIOD']);
   await field.advance(31 * day);
-  await field.run();
+  expect((await field.run()).stdout).toMatch(/^removed .*\(9000\).*retired/m);
   expect(field.countOld()).toBe(0);
+});
+
+test('a lost database neither removes the stable version nor revives a revoked cross-cluster copy', async () => {
+  const rules = { channels: 'tags', removeOriginals: true, graceDays: 1 };
+  const field = await open('link', { families: [familyOf('debian', rules)], links: [labToEdge] });
+  field.configure({ trust });
+  await field.release();
+  await field.hub('family', 'promote', 'debian', '1.0.0', 'stable');
+  await field.hub('family', 'revoke', 'debian', '1.1.0', '--reason', 'Broken');
+  const stable = await field.resolve('debian@stable', 'edge2');
+  expect(stable).not.toBeNull();
+
+  field.loseDatabase();
+  field.configure({ trust }, { families: keepOne(rules) });
+  await field.run();
+  await field.advance(2 * day);
+  await field.run();
+  expect([field.countOld(), field.countOld('edge')]).toEqual([1, 2]);
+  expect(await field.resolve('debian@stable', 'edge2')).toBe(stable);
+  expect(await field.resolve('debian@latest', 'edge2')).toBe(stable);
+  expect(await field.resolve('debian@1.1.0', 'edge1')).toBeNull();
+});
+
+test("an administrator's revocation removes the version's cross-cluster copy", async () => {
+  const field = await open('link', {
+    families: [familyOf('debian', { keep: { versions: 2 } })],
+    links: [labToEdge],
+  });
+  await field.release();
+  expect(field.countOld('edge')).toBe(2);
+  await field.hub('family', 'revoke', 'debian', '1.0.0', '--reason', 'Broken');
+  await field.runTwice();
+  expect([field.countOld(), field.countOld('edge')]).toEqual([1, 0]);
+});
+
+test('templates that displace all versions at once remove no replicas without approval', async () => {
+  const field = await open('one', { families: [familyOf('debian', { keep: { versions: 3 } })] });
+  for (const minor of [1, 2]) await field.add(9000 + minor, `debian-1.${minor}.0`);
+  await field.run();
+  for (const minor of [0, 1, 2]) await field.add(500 + minor, `debian-99.${minor}.0`);
+  await field.runTwice();
+  expect(await field.reasons()).toEqual(['MANY_BUILDS', 'MANY_BUILDS', 'MANY_BUILDS']);
+  expect(field.guests()).toHaveLength(12);
 });
 
 test("a warning is reported if a family's most recent build is retired while an older build is kept", async () => {

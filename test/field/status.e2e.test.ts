@@ -1,5 +1,7 @@
 /** Tests that every command reports what is blocked, lost or left out. */
-import { describe, expect, it } from 'vitest';
+import { cpSync } from 'node:fs';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { createTempFolder, runHubInProcess } from '../cli/support.ts';
 import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
 
 const including = (...items: object[]) =>
@@ -59,6 +61,34 @@ describe('status reporting', { timeout: 120_000 }, () => {
     expect(await lab.run()).toMatchObject({ stdout: lost });
     expect(await lab.hub('doctor')).toMatchObject({ code: 1, stdout: lost });
     expect(await lab.hub('status')).toMatchObject({ code: 1, stdout: lost });
+  });
+
+  it('reports the extra replica that a second installation created', async () => {
+    const lab = await openScenario('one');
+    const other = { ...createTempFolder(), clock: lab.clock };
+    onTestFinished(() => other.remove());
+    cpSync(lab.folder, other.folder, { recursive: true });
+    await runHubInProcess(['scan'], other);
+    await lab.run();
+    await runHubInProcess(['replicate', 'run'], other);
+
+    // The other installation signs its markers with another key.
+    expect(await lab.hubJson('replicate', 'run')).toMatchObject([
+      { problems: [{ kind: 'UNVERIFIED', vmid: 101 }] },
+    ]);
+    await lab.hub('template', 'adopt', '101');
+    expect(await lab.hubJson('replicate', 'run')).toMatchObject([
+      { problems: [{ kind: 'DUPLICATED', vmid: 101 }] },
+    ]);
+    expect((await lab.hub('doctor')).stdout).toContain('hub replicate remove 101');
+  });
+
+  it('fails `hub doctor` while the disk of a replica is missing', async () => {
+    const lab = await openScenario('one');
+    await lab.run();
+    await lab.apply({ do: 'remove-volume', storage: 'local-lvm', node: 'pve2', name: 'base-100-disk-0' });
+    await lab.hub('scan');
+    expect(await lab.hub('doctor')).toMatchObject({ code: 1, stdout: expect.stringContaining('scsi0') });
   });
 
   it('does not show a cluster as synced if the cluster has no quorum', async () => {

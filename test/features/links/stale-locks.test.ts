@@ -14,6 +14,10 @@ test('a guest left behind by a failed transfer is reported', async () => {
     expect(others).toEqual([]);
     await open.drive(server.replicator.scan());
     expect(await reported()).toEqual([vmid]);
+    // The partial disk is not in the guest's configuration, so a plain `qm destroy` would leave it behind.
+    expect(await open.store.prisma.leftoverGuest.findFirst()).toMatchObject({
+      reason: expect.stringContaining(`qm destroy ${vmid} --purge --destroy-unreferenced-disks 1`),
+    });
 
     await open.drive(open.simulator.control({ do: 'remove-guest', cluster: 'south', vmid }));
     const guest = { vmid, node: 'south1', name: 'restored', config: { lock: 'create' } };

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createScaledClock } from '../../../src/cli/commands/demo/scaled-clock.ts';
 import { simulatedClusterConfigs } from '../../../src/cli/commands/demo/simulated-config.ts';
-import { systemClock } from '../../../src/lib/clock.ts';
+import { systemClock, type Clock } from '../../../src/lib/clock.ts';
 import { startSimulator, type Simulator, type SimulatorAddress } from '../../../src/simulator/simulator.ts';
 import type { ClusterState } from '../../../src/simulator/state.ts';
 import { readWorld, type World, type WorldCluster } from '../../../src/simulator/world/schema.ts';
@@ -16,6 +16,8 @@ export interface Field {
   readonly addresses: readonly SimulatorAddress[];
   /** The folder that contains the clusters file and the database. */
   readonly folder: string;
+  /** The clock that CLI commands use. */
+  readonly clock: Clock;
   /** Returns the simulator state of the first cluster. */
   state(): ClusterState;
   /** Runs a CLI command to completion on the simulator's clock. */
@@ -83,6 +85,7 @@ export async function openField(name: string, options: FieldOptions = {}): Promi
     simulator,
     addresses,
     folder: place.folder,
+    clock: here,
     state: () => simulator.state().clusters[0] ?? fail(),
     hub,
     configure,

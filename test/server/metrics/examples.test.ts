@@ -147,6 +147,7 @@ it.each([
   ['template_hub_recent_failed_runs{cluster="cluster1",outcome="FAILED"}', 0],
   ['template_hub_recent_failed_runs{cluster="cluster3",outcome="PARTIAL"}', 1],
   ['template_hub_leases', 0],
+  ['template_hub_problems{cluster="cluster2",kind="UNAVAILABLE",severity="ERROR"}', 1],
   ['template_hub_placements{cluster="cluster3",state="PRESENT"}', 1],
   ['template_hub_placements{cluster="cluster3",state="OUTDATED"}', 1],
   ['template_hub_placements{cluster="cluster3",state="FAILED"}', 1],
