@@ -73,13 +73,19 @@ export async function readVersionBlockers(
 
 const maxDescribedBlockers = 3;
 
-/** Formats the first few blockers as sentences, and counts the others. */
+/** Formats the first few blockers as one sentence per cluster and reason, and counts the others. */
 export function describeBlockers(blockers: readonly VersionBlocker[]): string[] {
-  const sentences = blockers.slice(0, maxDescribedBlockers).map(({ clusterId, node, reason }) => {
-    const location = node === null ? `Cluster ${clusterId}` : `Node ${node} in cluster ${clusterId}`;
-    return `${location}: ${reason.replace(/\.$/, '')}.`;
+  const described = blockers.slice(0, maxDescribedBlockers);
+  const groups = Map.groupBy(
+    described,
+    ({ clusterId, reason }) => `${clusterId}: ${reason.replace(/\.$/, '')}.`,
+  );
+  const sentences = [...groups].map(([text, group]) => {
+    const nodes = group.flatMap(({ node }) => node ?? []);
+    if (nodes.length === 0) return `Cluster ${text}`;
+    return `${nodes.length === 1 ? 'Node' : 'Nodes'} ${nodes.join(', ')} in cluster ${text}`;
   });
-  const omitted = blockers.length - sentences.length;
+  const omitted = blockers.length - described.length;
   return omitted > 0 ? [...sentences, `Other affected locations: ${omitted}.`] : sentences;
 }
 
