@@ -22,7 +22,7 @@ export interface Caller {
 export const bootstrapAdmin: Caller = { name: 'API_TOKEN', role: 'ADMIN', clusters: null, tokenId: null };
 
 /** The identity given to all clients if the server listens only on loopback and authentication is off. */
-export const localAdmin: Caller = { name: 'anyone', role: 'ADMIN', clusters: null, tokenId: null };
+export const localAdmin: Caller = { name: 'anonymous', role: 'ADMIN', clusters: null, tokenId: null };
 
 /** The identity used by the server itself and by CLI commands that open the database directly. */
 export const systemCaller: Caller = { name: 'command line', role: 'ADMIN', clusters: null, tokenId: null };
