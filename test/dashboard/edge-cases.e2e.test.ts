@@ -124,6 +124,42 @@ describe('a template matrix that is taller than the viewport', { timeout: 60_000
   });
 });
 
+describe('the dashboard during the first replication of 16 nodes', { timeout: 60_000 }, () => {
+  const names = ['debian-9', 'debian-10', longName];
+  let dashboard: Dashboard;
+  let page: Page;
+  beforeAll(async () => {
+    // The copies are too large to finish during the tests.
+    const disk = { storage: 'data', bytes: 2 ** 38 };
+    const guests = names.map((name, index) => ({ ...buildTemplate(9000 + index, 'pve1', disk), name }));
+    const world = worldSchema.parse({ clusters: [{ ...buildCluster('prod', 'Production', 16), guests }] });
+    dashboard = await openDashboard({ world, speed: 10 });
+    page = await dashboard.open('/templates', { viewport: { width: 1400, height: 900 } });
+  });
+  afterAll(() => dashboard.close());
+
+  const slow = { timeout: 30_000 };
+
+  test('shows the whole matrix in natural order', async () => {
+    await expect.poll(() => page.locator('.matrix tbody a').allInnerTexts(), slow).toEqual(names);
+    const scroller = page.locator('.cluster-matrix > .scroll');
+    expect(await scroller.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
+  });
+
+  test('charts the data that the active run has copied', async () => {
+    await page.getByRole('link', { name: 'Overview' }).click();
+    await page.getByRole('img', { name: /^Data copied.*In progress [1-9]/ }).waitFor();
+    expect(await page.locator('.timeline li').first().innerText()).toContain('Production');
+  });
+
+  test('links a queued run to the run that it waits for', async () => {
+    const { classes } = dashboard.hub().services;
+    await classes?.createClass({ name: 'Linux', clusterId: 'prod', sourceVmid: 9000, students: 1 });
+    await classes?.deployClass({ classId: 1, trigger: 'COMMAND' });
+    expect(await page.locator('main .notice a').getAttribute('href')).toBe('/runs/1');
+  });
+});
+
 describe('the dashboard of an empty or offline server', { timeout: 60_000 }, () => {
   test('shows setup instructions if no clusters are configured', async () => {
     const dashboard = await openDashboard({ config: { clusters: [] } });

@@ -1,3 +1,4 @@
+import { activeRuns } from '../live/active-runs.ts';
 import { now } from '../live/connection.ts';
 import type { RunRow } from '../live/fragments.ts';
 import { useClusterNames } from '../live/use-clusters.ts';
@@ -52,7 +53,11 @@ export function RunProgress({ run }: { run: RunRow }) {
       {cancelRequestedAt !== null && <p class="notice warn">{texts.cancelling}</p>}
       {waitingFor && (
         <div class="notice">
-          <Advice message={waitingFor.message} />
+          {waitingFor.reason === 'OTHER_RUN' ? (
+            <QueueNotice clusterId={clusterId} />
+          ) : (
+            <Advice message={waitingFor.message} />
+          )}
           {waitingFor.until !== null && (
             <p>
               {texts.resumes} <Age at={waitingFor.until} />
@@ -61,6 +66,19 @@ export function RunProgress({ run }: { run: RunRow }) {
         </div>
       )}
     </>
+  );
+}
+
+/** Explains a queued run with a link, because the server's message refers to a CLI command. */
+function QueueNotice({ clusterId }: Pick<RunRow, 'clusterId'>) {
+  const running = activeRuns.state.value.data?.find(
+    (run) => run.clusterId === clusterId && run.status === 'RUNNING',
+  );
+  return (
+    <p>
+      {texts.queued}{' '}
+      {running && <a href={`/runs/${running.databaseId}`}>{texts.viewRun(running.databaseId)}</a>}
+    </p>
   );
 }
 

@@ -117,8 +117,9 @@ export const chartTexts = {
   period: 'Period',
   periods: { day: '24 h', week: '7 d', month: '30 d' },
   copied: 'Data copied',
+  inProgress: 'In progress',
   runs: 'Finished runs',
-  figures: { bytesCopied: 'Total', succeeded: 'Succeeded', failed: 'Failed', cancelled: 'Cancelled' },
+  figures: { bytesCopied: 'Finished', succeeded: 'Succeeded', failed: 'Failed', cancelled: 'Cancelled' },
 };
 
 export const firstStepsTexts = {

@@ -19,6 +19,8 @@ export const runProgressTexts = {
   where: (clusterId: string, run: number) => `${clusterId}, run ${run}`,
   steps: formatSteps,
   cancelling: 'Cancelling the run and deleting partially created guests.',
+  queued: 'This run is queued, because a cluster executes one run at a time.',
+  viewRun: (run: number) => `View run ${run}`,
   resumes: 'Resumes',
 };
 

@@ -162,7 +162,9 @@ function Timeline({ changes }: { changes: readonly ChangeRow[] }) {
             isMinor: true,
             render: ({ detail, runId }) => (
               <>
-                {detail} {runId !== null && <a href={`/runs/${runId}`}>{texts.run(runId)}</a>}
+                {runId !== null && <a href={`/runs/${runId}`}>{texts.run(runId)}</a>}
+                {runId !== null && detail !== null && ' · '}
+                {detail}
               </>
             ),
           },

@@ -1,8 +1,10 @@
 import { useState } from 'preact/hooks';
+import { compareNames } from '../../components/format.ts';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Snippet } from '../../components/snippet.tsx';
 import { useQuery } from '../../live/queries.ts';
 import { toAbsoluteUrl } from '../../live/urls.ts';
+import { useClusterNames } from '../../live/use-clusters.ts';
 import { resolveTexts as texts } from '../../texts/families.ts';
 import { resolveDocument, familyRefreshOptions, type Family } from './documents.ts';
 
@@ -17,8 +19,9 @@ export function TemplateResolver({ family: { name: family, channels, versions } 
   );
   const [channel, setChannel] = useState('latest');
   const [selected, setSelected] = useState('');
-  const [first] = targets.keys();
-  const target = targets.get(selected) ?? targets.get(first ?? '');
+  const clusterNames = useClusterNames();
+  const keys = [...targets.keys()].sort(compareNames);
+  const target = targets.get(selected) ?? targets.get(keys[0] ?? '');
   if (!target) return null;
   return (
     <section class="card">
@@ -33,7 +36,8 @@ export function TemplateResolver({ family: { name: family, channels, versions } 
         <Select
           label={texts.node}
           value={`${target.clusterId}/${target.node}`}
-          choices={[...targets.keys()].sort()}
+          choices={keys}
+          format={(key) => key.replace(/^[^/]*/, (clusterId) => clusterNames[clusterId] ?? clusterId)}
           change={setSelected}
         />
       </div>
@@ -46,16 +50,19 @@ interface SelectProps {
   readonly label: string;
   readonly value: string;
   readonly choices: readonly string[];
+  format?(choice: string): string;
   change(value: string): void;
 }
 
-function Select({ label, value, choices, change }: SelectProps) {
+function Select({ label, value, choices, format, change }: SelectProps) {
   return (
     <label>
       {label}
       <select value={value} onChange={({ currentTarget }) => change(currentTarget.value)}>
         {choices.map((choice) => (
-          <option key={choice}>{choice}</option>
+          <option key={choice} value={choice}>
+            {format?.(choice) ?? choice}
+          </option>
         ))}
       </select>
     </label>

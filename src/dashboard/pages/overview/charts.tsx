@@ -6,6 +6,7 @@ import { formatBytes, formatNumber } from '../../components/format.ts';
 import { Card } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { ViewSwitcher } from '../../components/selectors.tsx';
+import { activeRuns } from '../../live/active-runs.ts';
 import { now } from '../../live/connection.ts';
 import { ignoreRunProgress } from '../../live/patch-runs.ts';
 import { useQuery } from '../../live/queries.ts';
@@ -79,6 +80,13 @@ export function ThroughputCard() {
   const [period, setPeriod] = useState<Period>('day');
   const { starts, result } = useRunHistory(period);
   const labels = starts.map((start) => (period === 'day' ? hourFormat : dayFormat).format(start));
+  // The history contains only finished runs, and a first replication can take hours.
+  const activeBytes = sum(activeRuns.state.value.data?.map(({ bytesDone }) => bytesDone) ?? []);
+  const activeSeries = {
+    label: texts.inProgress,
+    color: 'busy',
+    values: starts.map((start) => (start === starts.at(-1) ? activeBytes : 0)),
+  };
   const change = (view: string) => {
     if (isOption(texts.periods, view)) setPeriod(view);
   };
@@ -99,7 +107,7 @@ export function ThroughputCard() {
               <BarChart
                 title={texts.copied}
                 labels={labels}
-                series={[toSeries('bytesCopied', 'busy')]}
+                series={[toSeries('bytesCopied', 'good'), activeSeries]}
                 unit={2 ** 30}
                 format={formatBytes}
               />

@@ -258,7 +258,10 @@ const MatrixRow = memo(function MatrixRow(props: MatrixRowProps) {
             aria-label={texts.select(name)}
           />
         )}
-        <a href={`/templates/${encodeURIComponent(clusterId ?? '')}/${vmid}`}>{name}</a> <small>{vmid}</small>
+        <a href={`/templates/${encodeURIComponent(clusterId ?? '')}/${vmid}`} title={name}>
+          {name}
+        </a>{' '}
+        <small>{vmid}</small>
       </th>
       <td class="detail detail-size">{diskBytes !== null && formatBytes(diskBytes)}</td>
       <td class="detail detail-os" title={os}>

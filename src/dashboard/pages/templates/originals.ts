@@ -94,7 +94,7 @@ const originalsDocument = graphql(
 );
 
 /** Maximum number of original templates loaded for the matrix and the overview. */
-const maxOriginals = 1000;
+export const maxOriginals = 1000;
 
 /** Number of rows in the first request. About one screenful keeps the initial render fast. */
 const firstPageSize = 30;
@@ -116,6 +116,7 @@ async function fetchOriginals(onPartial: (part: Originals) => void): Promise<Ori
       : { after, first: firstPageSize };
     const { templates } = await send(originalsDocument, variables);
     rows.push(...templates.nodes.map(sortPlacements));
+    rows.sort((a, b) => compareNames(a.name, b.name));
     const cached = { rows, total: templates.totalCount };
     if (!templates.pageInfo.hasNextPage || rows.length >= maxOriginals) return cached;
     onPartial({ ...cached, rows: [...rows] });

@@ -232,9 +232,17 @@ function History({ changes }: { changes: TemplateData['templateChanges']['nodes'
       <ul class="lines">
         {changes.map(({ id, at, kind, node, detail, runId }) => (
           <li key={id}>
-            {changeLabels[kind]} {node !== null && texts.on(node)} <Age at={at} />{' '}
-            {runId !== null && <a href={`/runs/${runId}`}>{texts.run(runId)}</a>}
-            {detail !== null && <small> {detail}</small>}
+            {changeLabels[kind]} {node !== null && texts.on(node)}{' '}
+            <small>
+              · <Age at={at} />
+              {detail !== null && ` · ${detail}`}
+              {runId !== null && (
+                <>
+                  {' · '}
+                  <a href={`/runs/${runId}`}>{texts.run(runId)}</a>
+                </>
+              )}
+            </small>
           </li>
         ))}
       </ul>

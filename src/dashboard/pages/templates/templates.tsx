@@ -21,7 +21,7 @@ import {
   type FilterName,
 } from './filter.ts';
 import { Matrix } from './matrix.tsx';
-import { originalsQuery, type Originals } from './originals.ts';
+import { maxOriginals, originalsQuery, type Originals } from './originals.ts';
 import { describePlacement } from './placements.tsx';
 import { RemoveSheet, ReplicateSheet } from './replica-sheets.tsx';
 import { NoTemplates, TemplateList } from './template-list.tsx';
@@ -79,7 +79,7 @@ function Placements({ originals, view, filter, change }: PlacementsProps) {
   return (
     <>
       <Filters rows={originals.rows} filter={filter} change={change} />
-      {originals.rows.length < originals.total && (
+      {originals.rows.length >= maxOriginals && originals.rows.length < originals.total && (
         <p class="notice">{texts.more(originals.rows.length, originals.total)}</p>
       )}
       {shown.length === 0 && (
