@@ -25,19 +25,21 @@ interface BarChartProps {
   /** The label of each bar. */
   readonly labels: readonly string[];
   readonly series: readonly (LegendItem & { readonly values: readonly number[] })[];
-  /** Axis ticks are whole multiples of this value. */
-  readonly unit?: number;
+  /** Axis ticks are whole multiples of the largest unit that the tallest bar reaches. In ascending order. */
+  readonly units?: readonly [number, ...number[]];
   format(value: number): string;
 }
 
 /** Renders stacked vertical bars. Values are available as tooltips and as the chart's accessible name. */
-export function BarChart({ title, labels, series, unit = 1, format }: BarChartProps) {
+export function BarChart({ title, labels, series, units = [1], format }: BarChartProps) {
   const bars = labels.map((label, index) => {
     const parts = series.map((item) => ({ ...item, value: item.values[index] ?? 0 }));
     const text = `${label}: ${parts.map((part) => `${part.label} ${format(part.value)}`).join(', ')}`;
     return { parts, text, total: parts.reduce((total, { value }) => total + value, 0) };
   });
-  const scale = scaleLinear([0, Math.max(2, ...bars.map(({ total }) => total / unit))], [0, 100]).nice(2);
+  const tallest = Math.max(0, ...bars.map(({ total }) => total));
+  const unit = units.findLast((size) => size <= tallest) ?? units[0];
+  const scale = scaleLinear([0, Math.max(2, tallest / unit)], [0, 100]).nice(2);
   const description = [title, ...bars.filter(({ total }) => total > 0).map(({ text }) => text)].join('. ');
   return (
     <figure class="chart">

@@ -108,7 +108,7 @@ export function ThroughputCard() {
                 title={texts.copied}
                 labels={labels}
                 series={[toSeries('bytesCopied', 'good'), activeSeries]}
-                unit={2 ** 30}
+                units={[2 ** 30, 2 ** 40]}
                 format={formatBytes}
               />
               <BarChart
