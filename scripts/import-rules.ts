@@ -16,6 +16,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   server: ['rest', 'graphql', 'features/status', 'access', 'config', 'store', ...base],
   rest: ['graphql', ...base],
   graphql: services,
+  'features/builds': ['features/doctor', 'features/families', 'features/replication', ...engine],
   'features/classes': ['features/doctor', 'features/families', 'features/replication', ...engine],
   'features/families': ['features/replication', ...engine],
   'features/removals': ['features/families', 'features/replication', ...engine],

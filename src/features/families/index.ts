@@ -27,6 +27,7 @@ export { latestChannel } from './plan/channels.ts';
 export { parseVersionBuilds } from './plan/claims.ts';
 export { computeRemovalDate, fingerprintRules } from './plan/retention.ts';
 export { compareVersions, computeVersionState, isRevoked } from './plan/versions.ts';
+export { imagePresetNames, imagePresets, type ImagePreset, type ImagePresetName } from './presets.ts';
 export { createFamilyReconciler, recoverRevocations } from './reconciler.ts';
 export type { ChannelMoveResult, RevocationResult } from './releases.ts';
 export { loadFamilyLookup } from './repository.ts';
@@ -37,6 +38,7 @@ export {
   type ResolutionFact,
 } from './resolution-query.ts';
 export { createFamilyService, type FamilyService } from './service.ts';
+export { findImageFormat, imageSourceSchema, type ImageSource } from './source.ts';
 export { parseStoredFamily, familySchema } from './spec.ts';
 export { createTagReconciler } from './tags/reconciler.ts';
 export {
