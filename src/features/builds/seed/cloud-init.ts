@@ -1,0 +1,195 @@
+// NoCloud seeds for the two boots of a build. Proxmox reports only whether a guest runs, so a guest signals success by
+// powering itself off. After a failure it keeps running and prints the reason on its console.
+// The scripts need only a POSIX shell, GNU coreutils and the Python interpreter that cloud-init itself needs.
+import { stringify } from 'yaml';
+import { z } from 'zod';
+import { HubError } from '../../../lib/hub-error.ts';
+import { createIso } from './iso.ts';
+
+/** Exists in the guest from the start of a customization until its cleanup has finished. */
+const INCOMPLETE_MARKER = '/var/lib/template-hub-customization-incomplete';
+/** Prefix of the files that hold the number of the running `bootcmd` or `runcmd` entry, and finally "done". */
+const PROGRESS_PREFIX = '/run/template-hub-';
+
+/** An entry is a shell script or an argument list. cloud-init skips null entries. */
+const commandsSchema = z.array(z.union([z.string(), z.array(z.unknown()), z.null()])).nullish();
+/** The keys that are merged with generated values. cloud-init validates all other keys in the guest. */
+const mergedKeysSchema = z.object({
+  bootcmd: commandsSchema,
+  runcmd: commandsSchema,
+  packages: z.array(z.unknown()).nullish(),
+});
+
+/**
+ * Exits with the errors of all cloud-init stages, if any. Since 23.4, cloud-init also lists log messages by level as
+ * "recoverable errors". Warnings and deprecations are ignored, because unmodified images produce them.
+ *
+ * @see https://docs.cloud-init.io/en/latest/explanation/failure_states.html
+ */
+const CHECK_STATUS = `python3 -I - <<'PYTHON'
+import json, sys
+status = json.load(open("/run/cloud-init/status.json"))["v1"]
+errors = []
+for name in ("init-local", "init", "modules-config", "modules-final"):
+    stage = status.get(name) or {}
+    logged = stage.get("recoverable_errors") or {}
+    found = stage.get("errors", []) + logged.get("ERROR", []) + logged.get("CRITICAL", [])
+    if not stage.get("finished") and (stage.get("start") or name != "init-local"):
+        found.append("The stage did not finish.")
+    errors += ["cloud-init stage %s: %s" % (name, error) for error in found]
+errors = errors or json.load(open("/run/cloud-init/result.json"))["v1"]["errors"]
+sys.exit("\\n".join(map(str, errors)) if errors else 0)
+PYTHON`;
+
+const CHECK_COMMANDS = `for list in bootcmd runcmd; do
+  entry=$(cat ${PROGRESS_PREFIX}$list 2>/dev/null) || { echo "The $list commands did not run."; failed=1; continue; }
+  [ "$entry" = done ] || { echo "Entry $entry of $list failed or ended the script."; failed=1; }
+done`;
+
+const CHECK_CUSTOMIZATION = `if [ -e ${INCOMPLETE_MARKER} ]; then
+  echo "The customization of this image did not run to its end."
+  exit 1
+fi`;
+
+/**
+ * Removes the identity of the build guest and every copy of the user data.
+ *
+ * - systemd saves a random seed when its service stops, so the service is stopped first.
+ * - `cloud-init clean` is not used: it also deletes /var/lib/cloud/scripts, which a customization may have filled, and
+ *   it leaves the user data readable in free disk blocks.
+ * - The machine ID is emptied in place, which keeps its SELinux label. If it were missing or "uninitialized", systemd
+ *   would enable all preset units again and could prompt for settings on the console.
+ *
+ * @see https://systemd.io/BUILDING_IMAGES/
+ */
+const CLEAN_UP = `if systemctl --quiet is-active systemd-random-seed.service; then
+  systemctl stop systemd-random-seed.service
+fi
+rm -f /var/lib/systemd/random-seed /var/lib/systemd/credential.secret /etc/ssh/ssh_host_*
+journalctl --relinquish-var || true
+for path in /var/lib/cloud/* /var/log/cloud-init* /var/log/journal/*; do
+  case $path in */cloud/scripts | */cloud/seed) continue ;; esac
+  [ ! -e "$path" ] || find "$path" -type f -exec shred --iterations=0 --zero {} +
+  rm -rf "$path"
+done
+[ -L /var/lib/dbus/machine-id ] || rm -f /var/lib/dbus/machine-id
+truncate --size=0 /etc/machine-id
+sync
+fstrim --all || true
+rm ${INCOMPLETE_MARKER}`;
+
+/**
+ * Creates the seed ISO that customizes an image. If cloud-init reports no error and every `bootcmd` and `runcmd` entry
+ * succeeds, the guest removes its machine ID, SSH host keys, random seed and cloud-init state, and powers itself off.
+ *
+ * @param input.instanceId - cloud-init instance ID. Use a different one for each boot.
+ * @param input.packages - Installed in addition to the packages in `cloudConfig`.
+ * @param input.cloudConfig - The user's cloud-config. Its `power_state` and `package_reboot_if_required` are ignored.
+ *   The ISO contains it in clear text.
+ * @throws {HubError} `INVALID_CLOUD_CONFIG` if `bootcmd`, `runcmd` or `packages` is not a valid list.
+ */
+export function createCustomizationSeed(input: {
+  instanceId: string;
+  packages: readonly string[];
+  cloudConfig?: Readonly<Record<string, unknown>> | undefined;
+}): Uint8Array {
+  const parsed = mergedKeysSchema.safeParse(input.cloudConfig ?? {});
+  if (!parsed.success) {
+    const paths = parsed.error.issues.map((issue) => issue.path.join('.')).join(', ');
+    throw new HubError(
+      'INVALID_CLOUD_CONFIG',
+      `Cannot use the cloud-config: it has invalid values at ${paths}. Write packages, bootcmd and runcmd as lists, and quote commands that contain a colon.`,
+      { cause: parsed.error },
+    );
+  }
+  const packages = [...new Set([...input.packages, ...(parsed.data.packages ?? [])])];
+  return createSeed(input.instanceId, {
+    ...input.cloudConfig,
+    // The cloud-init schema rejects an empty list.
+    packages: packages.length > 0 ? packages : undefined,
+    // cloud-init forgets the errors of the previous boot. The guest is about to power off anyway.
+    package_reboot_if_required: false,
+    bootcmd: [
+      `touch ${INCOMPLETE_MARKER} && sync || exit 1`,
+      ...stopAtFirstFailure('bootcmd', parsed.data.bootcmd),
+    ],
+    runcmd: stopAtFirstFailure('runcmd', parsed.data.runcmd),
+    power_state: powerOffAfter('customization', CLEAN_UP),
+  });
+}
+
+/**
+ * Creates the seed ISO for a boot test, which needs no Internet access. The guest powers itself off if cloud-init runs
+ * all stages without an error and the image has no incomplete customization.
+ *
+ * @param input.instanceId - cloud-init instance ID. Use a different one for each boot.
+ */
+export function createBootTestSeed(input: { instanceId: string }): Uint8Array {
+  return createSeed(input.instanceId, {
+    // An image can enable these in its own configuration.
+    package_update: false,
+    package_upgrade: false,
+    bootcmd: stopAtFirstFailure('bootcmd', []),
+    runcmd: stopAtFirstFailure('runcmd', []),
+    power_state: powerOffAfter('boot test', CHECK_CUSTOMIZATION),
+  });
+}
+
+/**
+ * Makes a command list fail at its first failing entry. cloud-init joins the entries into one script and sees only the
+ * exit status of the last one. `set -e` alone is not enough: it ignores a failure of `a` in `a && b`, and an entry can
+ * turn it off. `eval` keeps variables and the working directory, and turns an incomplete entry into a syntax error.
+ */
+function stopAtFirstFailure(list: 'bootcmd' | 'runcmd', entries: z.infer<typeof commandsSchema>): unknown[] {
+  const record = (progress: number | 'done'): string => `echo ${progress} >${PROGRESS_PREFIX}${list}`;
+  const commands = (entries ?? []).flatMap((entry, index) =>
+    entry === null
+      ? []
+      : [record(index + 1), typeof entry === 'string' ? ['eval', entry] : entry, 'test $? -eq 0 || exit 1'],
+  );
+  return ['set -e', ...commands, record('done')];
+}
+
+/**
+ * Returns a `power_state` that powers off only if cloud-init, the command lists and then `finalScript` succeed.
+ * cloud-init evaluates the condition in a child process after it has exited, so its status files are complete.
+ *
+ * @see https://docs.cloud-init.io/en/latest/reference/modules.html#power-state-change
+ */
+function powerOffAfter(activity: string, finalScript: string): Record<string, unknown> {
+  // `set -e` has no effect in a function whose status is tested, so the status is read from `$?` afterwards.
+  const condition = `finish() {
+set -e
+failed=0
+${CHECK_COMMANDS}
+${CHECK_STATUS}
+[ $failed -eq 0 ]
+${finalScript}
+}
+reason=$(finish 2>&1)
+[ $? -ne 0 ] || exit 0
+printf '\\nTemplate Hub: the ${activity} failed.\\n%s\\n' "$reason" >/dev/console
+exit 1
+`;
+  // `timeout` is the number of seconds to wait for cloud-init to exit. The default of 30 is short on a busy node.
+  return { mode: 'poweroff', timeout: 600, condition };
+}
+
+/** @see https://docs.cloud-init.io/en/latest/reference/datasources/nocloud.html */
+function createSeed(instanceId: string, cloudConfig: Record<string, unknown>): Uint8Array {
+  return createIso('cidata', [
+    { name: 'meta-data', content: Buffer.from(toYaml({ 'instance-id': instanceId })) },
+    { name: 'user-data', content: Buffer.from(`#cloud-config\n${toYaml(cloudConfig)}`) },
+  ]);
+}
+
+/** cloud-init reads YAML 1.1, in which unquoted strings such as `no`, `0644` and `12:30` are not strings. */
+function toYaml(value: unknown): string {
+  return stringify(value, {
+    version: '1.1',
+    defaultKeyType: 'PLAIN',
+    defaultStringType: 'QUOTE_DOUBLE',
+    doubleQuotedAsJSON: true,
+    aliasDuplicateObjects: false,
+  });
+}
