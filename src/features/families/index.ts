@@ -38,7 +38,7 @@ export {
   type ResolutionFact,
 } from './resolution-query.ts';
 export { createFamilyService, type FamilyService } from './service.ts';
-export { findImageFormat, imageSourceSchema, type ImageSource } from './source.ts';
+export { findImageFormat, imageSourceSchema, isRemoteHttp, type ImageSource } from './source.ts';
 export { parseStoredFamily, familySchema } from './spec.ts';
 export { createTagReconciler } from './tags/reconciler.ts';
 export {

@@ -35,7 +35,7 @@ function validateUrl(text: string): string | undefined {
 }
 
 /** Returns whether responses from the URL could be forged in transit. */
-function isRemoteHttp(text: string | undefined): boolean {
+export function isRemoteHttp(text: string | undefined): boolean {
   const url = URL.parse(text ?? '');
   if (url?.protocol !== 'http:') return false;
   return url.hostname !== 'localhost' && !isLoopbackAddress(url.hostname.replaceAll(/[[\]]/g, ''));
