@@ -109,6 +109,7 @@ export function createCustomizationSeed(input: {
     packages: packages.length > 0 ? packages : undefined,
     // cloud-init forgets the errors of the previous boot. The guest is about to power off anyway.
     package_reboot_if_required: false,
+    apt_reboot_if_required: undefined,
     bootcmd: [
       `touch ${INCOMPLETE_MARKER} && sync || exit 1`,
       ...stopAtFirstFailure('bootcmd', parsed.data.bootcmd),
