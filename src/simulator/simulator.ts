@@ -3,6 +3,7 @@ import { describeUnknownCluster } from '../lib/suggestions.ts';
 import { accessHandlers } from './api/access.ts';
 import type { Handlers } from './api/call.ts';
 import { clusterHandlers, mappingHandlers } from './api/cluster.ts';
+import { createFileHandlers } from './api/files.ts';
 import { createLxcHandlers } from './api/lxc.ts';
 import { networkHandlers } from './api/networks.ts';
 import { nodeHandlers } from './api/node.ts';
@@ -20,9 +21,10 @@ import { withConnectionFaults } from './http/connection-faults.ts';
 import type { SimulatorBackend } from './http/control-routes.ts';
 import { serveRequest, type Server } from './http/dispatch.ts';
 import { listenAll, type ListenOptions, type SimulatorAddress } from './http/listener.ts';
-import type { SimulatorRequest, SimulatorResponse } from './http/message.ts';
+import type { RawRequest, SimulatorRequest, SimulatorResponse } from './http/message.ts';
 import { Network } from './remote/network.ts';
 import { describeCluster } from './state.ts';
+import { type Download, downloadFromLoopback } from './web.ts';
 import { buildCluster } from './world/builder.ts';
 import { worldSchema, type WorldInput } from './world/schema.ts';
 import { snapshotCluster } from './world/snapshot.ts';
@@ -38,6 +40,8 @@ export interface SimulatorOptions {
   readonly random: Random;
   /** Called for each request that produced a response. */
   readonly onRequest?: (request: SimulatorRequest, response: SimulatorResponse) => void;
+  /** Answers the downloads of nodes. By default, loopback URLs are fetched and all other hosts are unknown. */
+  readonly download?: Download;
 }
 
 /** Simulates the API of one or more Proxmox VE clusters. */
@@ -52,15 +56,16 @@ export interface Simulator extends SimulatorBackend {
  *
  * @throws {ZodError} If the world is invalid.
  */
-export function createSimulator({ world, clock, random, onRequest }: SimulatorOptions): Simulator {
+export function createSimulator(options: SimulatorOptions): Simulator {
+  const { world, clock, random, onRequest, download = downloadFromLoopback } = options;
   const clusters = worldSchema
     .parse(world)
     .clusters.map((definition) => buildCluster(definition, { clock, random }));
   const network = new Network(clusters, respond);
-  const servers = new Map(clusters.map((cluster) => [cluster.id, createServer(cluster, network)]));
+  const servers = new Map(clusters.map((cluster) => [cluster.id, createServer(cluster, network, download)]));
   const closers: (() => Promise<void>)[] = [];
 
-  async function handle(request: SimulatorRequest): Promise<SimulatorResponse> {
+  async function handle(request: RawRequest): Promise<SimulatorResponse> {
     const captured = captureBody(request);
     const response = await respond(captured.request);
     onRequest?.({ ...request, body: captured.body() }, response);
@@ -68,7 +73,7 @@ export function createSimulator({ world, clock, random, onRequest }: SimulatorOp
   }
 
   /** Serves a request without calling `onRequest`. Cross-cluster requests use this directly. */
-  async function respond(request: SimulatorRequest): Promise<SimulatorResponse> {
+  async function respond(request: RawRequest): Promise<SimulatorResponse> {
     const server = servers.get(request.cluster ?? clusters[0]?.id ?? '');
     if (!server) throw new ControlError(describeUnknownCluster(request.cluster ?? '', [...servers.keys()]));
     const { cluster } = server;
@@ -81,8 +86,8 @@ export function createSimulator({ world, clock, random, onRequest }: SimulatorOp
     control: (step) => runStep({ clusters, clock }, controlStepSchema.parse(step)),
     state: () => ({ clusters: clusters.map(describeCluster) }),
     snapshot: () => ({ clusters: clusters.map(snapshotCluster) }),
-    listen: async (options = {}) => {
-      const listening = await listenAll(simulator, clusters, options);
+    listen: async (address = {}) => {
+      const listening = await listenAll(simulator, clusters, address);
       network.open(listening.addresses);
       closers.push(listening.close);
       return listening.addresses;
@@ -95,17 +100,20 @@ export function createSimulator({ world, clock, random, onRequest }: SimulatorOp
 }
 
 /** Wraps a request to capture its body when it is read. */
-function captureBody(request: SimulatorRequest): {
-  readonly request: SimulatorRequest;
+function captureBody(request: RawRequest): {
+  readonly request: RawRequest;
   body(): string | undefined;
 } {
   let { body } = request;
   const { receive } = request;
   const listening = receive && { receive: async () => (body = await receive()) };
-  return { request: { ...request, ...listening }, body: () => body };
+  return {
+    request: { ...request, ...listening },
+    body: () => (typeof body === 'object' ? new TextDecoder().decode(body) : body),
+  };
 }
 
-function createServer(cluster: Cluster, network: Network): Server {
+function createServer(cluster: Cluster, network: Network, download: Download): Server {
   const router = new Router(cluster.behaviour.schema);
   const options = (id: string) => router.find('PUT', id.split('/'))?.endpoint.parameters ?? {};
   const handlers: Handlers = {
@@ -114,6 +122,7 @@ function createServer(cluster: Cluster, network: Network): Server {
     ...createQemuHandlers(options('nodes/n/qemu/100/config')),
     ...createLxcHandlers(options('nodes/n/lxc/100/config')),
     ...storageHandlers,
+    ...createFileHandlers(download),
     ...taskHandlers,
     ...poolHandlers,
     ...accessHandlers,
@@ -129,6 +138,7 @@ export interface StartOptions extends ListenOptions {
   readonly clock?: Clock;
   readonly random?: Random;
   readonly onRequest?: SimulatorOptions['onRequest'];
+  readonly download?: Download;
 }
 
 export interface StartedSimulator {
@@ -139,8 +149,8 @@ export interface StartedSimulator {
 
 /** Builds a simulator and serves it over HTTPS. */
 export async function startSimulator(options: StartOptions): Promise<StartedSimulator> {
-  const { world, clock = systemClock, random = Math.random, onRequest } = options;
-  const simulator = createSimulator({ world, clock, random, ...(onRequest ? { onRequest } : {}) });
+  const { world, clock = systemClock, random = Math.random, onRequest, download } = options;
+  const simulator = createSimulator({ world, clock, random, onRequest, download });
   const addresses = await simulator.listen({ host: options.host ?? '127.0.0.1', port: options.port ?? 0 });
   return { simulator, addresses, close: () => simulator.close() };
 }

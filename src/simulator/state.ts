@@ -39,7 +39,11 @@ export interface VolumeState {
   readonly vmid: number | undefined;
   readonly size: number;
   readonly data: number;
+  /** `images` or `rootdir` for a guest's volume, and `import`, `iso` or `vztmpl` for a file. */
+  readonly content: string;
   readonly image?: string;
+  /** Set if the disk, or the disk that it was copied from, was booted with a cloud-init seed. */
+  readonly seeded?: 'started' | 'finished';
   readonly parent: string | undefined;
 }
 
@@ -73,7 +77,9 @@ export function describeCluster(cluster: Cluster): ClusterState {
       vmid: volume.vmid,
       size: volume.size,
       data: volume.data,
+      content: volume.content,
       image: volume.image,
+      seeded: volume.system?.seeded,
       parent: volume.parent,
     })),
     tasks: [...cluster.tasks.running(), ...cluster.tasks.finished()].map((task) => ({

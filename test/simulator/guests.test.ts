@@ -227,8 +227,8 @@ describe('the VM configuration API', () => {
   test('updates the boot order when devices are added or removed', async () => {
     const lab = new Lab();
     await put(lab, { ide2: 'none,media=cdrom', net0: 'virtio,bridge=vmbr0', ide0: 'local:cloudinit' });
-    expect(read(lab)).toBe('order=scsi0;ide2');
-    await put(lab, { ide2: 'none,media=cdrom', delete: 'scsi0' });
+    expect(read(lab)).toBe('order=scsi0;ide2;ide0');
+    await put(lab, { ide2: 'none,media=cdrom', delete: 'scsi0,ide0' });
     expect(read(lab)).toBe('order=ide2');
     await put(lab, { delete: 'ide2' });
     expect(read(lab)).toBe(' ');

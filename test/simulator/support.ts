@@ -4,6 +4,7 @@ import type { ControlStepInput } from '../../src/simulator/control/schema.ts';
 import { drive } from '../../src/simulator/drive.ts';
 import type { FaultInput } from '../../src/simulator/faults.ts';
 import { createSimulator, type Simulator, type SimulatorResponse } from '../../src/simulator/simulator.ts';
+import type { Download } from '../../src/simulator/web.ts';
 import type { WorldInput } from '../../src/simulator/world/schema.ts';
 
 type ClusterInput = WorldInput['clusters'][number];
@@ -78,11 +79,12 @@ export class Lab {
   readonly clock = new ManualClock();
   readonly simulator: Simulator;
 
-  constructor(cluster: ClusterInput = createCluster()) {
+  constructor(cluster: ClusterInput = createCluster(), download?: Download) {
     this.simulator = createSimulator({
       world: { clusters: [cluster] },
       clock: this.clock,
       random: seededRandom(),
+      download,
     });
   }
 
@@ -165,6 +167,20 @@ export function readReply(raw: SimulatorResponse): Reply {
   const isJson = raw.headers.some(([name, value]) => name === 'Content-Type' && value.includes('json'));
   const { data, errors, message } = envelope.parse(isJson ? JSON.parse(raw.body) : { data: null });
   return { status: raw.status, reason: raw.reason, data, errors, message, raw };
+}
+
+/** Encodes the parts of an upload as `multipart/form-data`, in the given order. */
+export function encodeUpload(
+  parts: readonly { name: string; filename?: string; value: string | Uint8Array }[],
+): { contentType: string; body: Buffer } {
+  const boundary = 'simulator-boundary';
+  const encoded = parts.flatMap(({ name, filename, value }) => {
+    const file = filename === undefined ? '' : `; filename="${filename}"`;
+    return [`--${boundary}\r\nContent-Disposition: form-data; name="${name}"${file}\r\n\r\n`, value, '\r\n'];
+  });
+  const pieces = [...encoded, `--${boundary}--\r\n`];
+  const body = Buffer.concat(pieces.map((piece) => (typeof piece === 'string' ? Buffer.from(piece) : piece)));
+  return { contentType: `multipart/form-data; boundary=${boundary}`, body };
 }
 
 /** Returns a deterministic random number generator. */

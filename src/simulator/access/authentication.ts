@@ -1,11 +1,11 @@
 import { parseToken } from '../../lib/account.ts';
 import type { Cluster } from '../engine/cluster.ts';
 import { HttpError } from '../errors.ts';
-import type { SimulatorRequest } from '../http/message.ts';
+import type { RawRequest } from '../http/message.ts';
 import type { Identity } from './permissions.ts';
 
 /** Authenticates a request by ticket or API token. Throws a 401 with an empty body on failure. */
-export function authenticate(cluster: Cluster, request: SimulatorRequest): Identity {
+export function authenticate(cluster: Cluster, request: RawRequest): Identity {
   const header = request.headers?.['authorization'];
   const ticket = findTicket(request.headers?.['cookie']) ?? /^PVEAuthCookie=(.+)$/.exec(header ?? '')?.[1];
   if (ticket !== undefined) return checkTicket(cluster, decodeOnce(ticket), request);
@@ -19,7 +19,7 @@ function findTicket(cookie: string | undefined): string | undefined {
   return match?.[1];
 }
 
-function checkTicket(cluster: Cluster, ticket: string, request: SimulatorRequest): Identity {
+function checkTicket(cluster: Cluster, ticket: string, request: RawRequest): Identity {
   const now = cluster.nowSeconds();
   const user = cluster.tickets.checkTicket(ticket, now);
   if (user === undefined) throw authenticationError(cluster, 'permission denied - invalid PVE ticket');

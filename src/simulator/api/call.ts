@@ -3,7 +3,8 @@ import type { Cluster } from '../engine/cluster.ts';
 import type { Guest } from '../engine/guests.ts';
 import { splitList } from '../engine/property-string.ts';
 import { startTask } from '../engine/start-task.ts';
-import { createSilentWorker, type Worker } from '../engine/tasks.ts';
+import { createSilentWorker, isSuccess, type Worker } from '../engine/tasks.ts';
+import { serverError } from '../errors.ts';
 import type { CloneRequest } from '../guests/clone-plan.ts';
 import { requireGuest } from '../guests/guest-lock.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
@@ -17,6 +18,8 @@ export interface ApiCall {
   /** The node that received the request. */
   readonly contacted: string;
   readonly parameters: Parameters;
+  /** The file of a multipart request. */
+  readonly upload?: Buffer | undefined;
 }
 
 export type Handler = (call: ApiCall) => unknown;
@@ -37,6 +40,22 @@ export async function forkWorker(
     run: (worker: Worker) => run({ cluster, worker, node }),
   });
   return task.upid;
+}
+
+/** Waits up to `seconds` for a task. Returns null if it succeeded, and its UPID if it is still running. */
+export async function waitForTask(
+  { cluster }: ApiCall,
+  upid: string,
+  { seconds = 0, prefix }: { readonly seconds: number | undefined; readonly prefix: string },
+): Promise<string | null> {
+  const task = cluster.tasks.find(upid);
+  if (!task || seconds === 0) return upid;
+  const end = new AbortController();
+  await Promise.race([task.ended, cluster.clock.sleep(seconds * 1000, end.signal)]);
+  end.abort();
+  if (task.endedAt === undefined) return upid;
+  if (!isSuccess(task.exitStatus)) throw serverError(`${prefix}${task.exitStatus}`);
+  return null;
 }
 
 /** Creates the context for an operation that runs in the request handler instead of a task. */

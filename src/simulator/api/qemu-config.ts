@@ -1,6 +1,5 @@
 import type { Guest } from '../engine/guests.ts';
-import { isSuccess } from '../engine/tasks.ts';
-import { serverError, parameterError } from '../errors.ts';
+import { parameterError } from '../errors.ts';
 import { type ConfigChange, describeChange, readChange } from '../guests/config-change.ts';
 import { applyChange, checkChangePrivileges, checkUnchanged } from '../guests/config-update.ts';
 import { checkDriveAccess } from '../guests/drives.ts';
@@ -8,7 +7,7 @@ import { requireGuest, withGuestLock } from '../guests/guest-lock.ts';
 import { requireRootForOption } from '../guests/privileges.ts';
 import { checkSshKeys } from '../guests/ssh-keys.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
-import { type ApiCall, forkWorker, createRequestContext } from './call.ts';
+import { type ApiCall, forkWorker, createRequestContext, waitForTask } from './call.ts';
 import type { Endpoint } from './schema.ts';
 import { findRule } from './validation.ts';
 
@@ -39,15 +38,8 @@ export async function updateNow(call: ApiCall, options: Options): Promise<null> 
 export async function updateAsync(call: ApiCall, options: Options): Promise<string | null> {
   const { guest, change } = prepare(call, options);
   const upid = await forkUpdate(call, guest, change);
-  const task = call.cluster.tasks.find(upid);
-  const delay = call.parameters.integer('background_delay') ?? 0;
-  if (!task || delay === 0) return upid;
-  const end = new AbortController();
-  await Promise.race([task.ended, call.cluster.clock.sleep(delay * 1000, end.signal)]);
-  end.abort();
-  if (task.endedAt === undefined) return upid;
-  if (!isSuccess(task.exitStatus)) throw serverError(`failed to update VM ${guest.vmid}: ${task.exitStatus}`);
-  return null;
+  const seconds = call.parameters.integer('background_delay');
+  return waitForTask(call, upid, { seconds, prefix: `failed to update VM ${guest.vmid}: ` });
 }
 
 /** Starts a `qmconfig` task. Versions older than Proxmox VE 9.2 acquire the VM's file lock first. */

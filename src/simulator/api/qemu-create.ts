@@ -7,7 +7,7 @@ import { removeGuest } from '../guests/destroy.ts';
 import { attachDrive, checkDriveAccess } from '../guests/drives.ts';
 import { withGuestLock } from '../guests/guest-lock.ts';
 import { renewMac } from '../guests/identity.ts';
-import { setRunning } from '../guests/power.ts';
+import { runGuest } from '../guests/power.ts';
 import {
   checkDevicePrivileges,
   checkSerialPrivileges,
@@ -17,7 +17,7 @@ import {
   requirePrivilege,
 } from '../guests/privileges.ts';
 import { checkSshKeys } from '../guests/ssh-keys.ts';
-import { freeVolume, listGuestVolumes } from '../storage/allocation.ts';
+import { cleanUp, listGuestVolumes } from '../storage/allocation.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
 import { type ApiCall, forkWorker } from './call.ts';
 
@@ -52,9 +52,15 @@ export async function createVm(call: ApiCall): Promise<string> {
     const kind = taken.type === 'qemu' ? 'VM' : 'CT';
     throw serverError(`unable to create VM ${vmid} - ${kind} ${vmid} already exists on node '${taken.node}'`);
   }
-  return forkWorker(call, { type: 'qmcreate', id: vmid }, (work) =>
-    run(work, { vmid, options, pool, start: parameters.flag('start') ?? false }),
-  );
+  return forkWorker(call, { type: 'qmcreate', id: vmid }, async (work) => {
+    // Proxmox VE 9 checks tags in the task, where privileges on the pool do not apply yet.
+    const checksTags = cluster.behaviour.major >= 9 && options.has('tags');
+    if (checksTags && !cluster.permissions.has(identity, `/vms/${vmid}`, 'VM.Config.Options'))
+      throw serverError(
+        `unable to create VM ${vmid} - 403 Permission check failed (/vms/${vmid}, VM.Config.Options)`,
+      );
+    await run(work, { vmid, options, pool, start: parameters.flag('start') ?? false });
+  });
 }
 
 /** Checks the privileges for each option. Privileges on the target pool apply to the new VM. */
@@ -98,16 +104,15 @@ async function run(call: StorageCall, { vmid, options, pool, start }: Creation):
       cluster.guests.replaceConfig(guest, await composeConfig(call, guest, options));
     } catch (error) {
       if (error instanceof WorkerKilled) throw error;
-      for (const storage of cluster.storages.values()) {
-        for (const volume of listGuestVolumes(cluster, storage, vmid)) await freeVolume(call, volume);
-      }
+      for (const storage of cluster.storages.values())
+        await cleanUp(call, listGuestVolumes(cluster, storage, vmid));
       removeGuest(cluster, guest);
       throw serverError(`unable to create VM ${vmid} - ${describeError(error)}`);
     }
     if (pool !== undefined) cluster.pools.get(pool)?.guests.add(vmid);
     if (!start) return;
     call.worker.log('Execute autostart');
-    setRunning(cluster, guest, true);
+    void runGuest(cluster, guest);
   });
 }
 

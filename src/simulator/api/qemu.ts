@@ -121,6 +121,7 @@ async function resize(call: ApiCall): Promise<string | null> {
     disk: parameters.require('disk'),
     size: parameters.require('size'),
     digest: parameters.text('digest'),
+    identity: call.identity,
   };
   if (cluster.behaviour.major >= 8) {
     return forkWorker(call, { type: 'resize', id: guest.vmid }, (work) => resizeDisk(work, guest, request));

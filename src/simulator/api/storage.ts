@@ -2,11 +2,12 @@ import { createHash } from 'node:crypto';
 import type { Storage } from '../engine/cluster.ts';
 import { describeVolume, type Volume } from '../engine/volumes.ts';
 import { serverError, parameterError, permissionError } from '../errors.ts';
-import { isActive, isUsable, measureSpace, requireActive } from '../storage/access.ts';
+import { describePath, isActive, isUsable, measureSpace, requireActive } from '../storage/access.ts';
 import { freeVolume } from '../storage/allocation.ts';
 import { findKind } from '../storage/kinds.ts';
+import { readFileFormat } from '../storage/volume-names.ts';
 import { isBaseInUse } from '../storage/volumes.ts';
-import { type ApiCall, forkWorker, type Handlers } from './call.ts';
+import { type ApiCall, forkWorker, type Handlers, waitForTask } from './call.ts';
 
 const base = '/nodes/{node}/storage';
 
@@ -150,21 +151,20 @@ function isVisible({ cluster, identity }: ApiCall, storage: Storage, volume: Vol
 function describeContent(storage: Storage, volume: Volume): object {
   const { layout, links } = findKind(storage.type);
   const isFile = layout === 'file';
+  const { format, size, content, createdAt: ctime } = volume;
+  const row = { volid: describeVolume(volume), format, size, content, ctime };
+  if (readFileFormat(volume.name) !== undefined) return row;
   const parent = isFile && volume.parent !== undefined ? `../${volume.parent}` : `${volume.parent}@__base__`;
   const parentField = volume.parent === undefined ? (isFile ? { parent: null } : {}) : { parent };
   return {
-    volid: describeVolume(volume),
-    format: volume.format,
-    size: volume.size,
-    content: volume.content,
+    ...row,
     ...(volume.vmid === undefined ? {} : { vmid: volume.vmid }),
     ...(isFile ? { used: volume.data } : {}),
     ...(links === 'plain' || links === 'none' ? {} : parentField),
-    ctime: volume.createdAt,
   };
 }
 
-async function deleteVolume(call: ApiCall): Promise<string> {
+async function deleteVolume(call: ApiCall): Promise<string | null> {
   const { cluster, identity, node, parameters } = call;
   const storage = requireActive(cluster, parameters.require('storage'), node);
   const name = parameters.require('volume').replace(new RegExp(`^${storage.id}:`), '');
@@ -172,12 +172,20 @@ async function deleteVolume(call: ApiCall): Promise<string> {
   if (!hasAny({ cluster, identity }, storage.id, ['Datastore.Allocate'])) {
     throw permissionError(`/storage/${storage.id}, Datastore.Allocate`);
   }
-  if (!volume) throw serverError(`volume '${storage.id}:${name}' does not exist`);
-  return forkWorker(call, { type: 'imgdel', id: `${storage.id}@${node}` }, async (work) => {
-    if (isBaseInUse({ cluster }, volume)) {
-      throw serverError(`base volume '${describeVolume(volume)}' is still in use by linked clones`);
-    }
-    await freeVolume(work, volume);
-    work.worker.log(`Removed volume '${describeVolume(volume)}'`);
+  const volid = `${storage.id}:${name}`;
+  if (!volume && readFileFormat(name) === undefined) {
+    const isFile = /^(?:import|iso|vztmpl)\//.test(name);
+    throw serverError(
+      isFile ? `unable to parse directory volume name '${name}'` : `volume '${volid}' does not exist`,
+    );
+  }
+  const id = volume?.vmid === undefined ? storage.id : `${volume.vmid}@${storage.id}`;
+  const upid = await forkWorker(call, { type: 'imgdel', id }, async (work) => {
+    if (volume && isBaseInUse({ cluster }, volume))
+      throw serverError(`base volume '${volid}' is still in use by linked clones`);
+    if (volume) await freeVolume(work, volume);
+    else work.worker.log(`disk image '${describePath(storage, name)}' does not exist`);
+    work.worker.log(`Removed volume '${volid}'`);
   });
+  return waitForTask(call, upid, { seconds: parameters.integer('delay'), prefix: '' });
 }

@@ -1,6 +1,7 @@
 /** Defines the Proxmox endpoints that the bundled API schema omits, such as user management. */
 
 import { z } from 'zod';
+import { checksumAlgorithms } from '../images.ts';
 import { haStateSchema } from '../world/schema.ts';
 
 interface SchemaEndpoint {
@@ -31,6 +32,7 @@ export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown
     ...listIndexes(),
     createVm(bundled),
     resizeDisk(bundled),
+    ...listFileEndpoints(),
     ...listLxcPower(),
     ...listSnapshots(),
     ...listGuestInterfaces(),
@@ -186,6 +188,39 @@ function resizeDisk(bundled: readonly SchemaEndpoint[]): object {
     },
     proxied,
   );
+}
+
+function listFileEndpoints(): object[] {
+  const base = 'POST /nodes/{node}/storage/{storage}';
+  const store = ['perm', '/storage/{storage}', ['Datastore.AllocateTemplate']];
+  const connect = [
+    'or',
+    ['perm', '/', ['Sys.Audit', 'Sys.Modify']],
+    ['perm', '/nodes/{node}', ['Sys.AccessNetwork']],
+  ];
+  const source = { node, url: { ...requiredText, pattern: 'https?://.*' }, 'verify-certificates': flag };
+  const file = {
+    node,
+    storage: { in: 'path', type: 'string', format: 'pve-storage-id' },
+    content: {
+      ...requiredText,
+      enum: ['iso', 'vztmpl', 'import'],
+      was: { '7.4': { enum: ['iso', 'vztmpl'] } },
+    },
+    filename: { ...requiredText, maxLength: 255 },
+    checksum: { ...text, requires: 'checksum-algorithm' },
+    'checksum-algorithm': { ...text, enum: checksumAlgorithms, requires: 'checksum' },
+  };
+  return [
+    define('GET /nodes/{node}/query-url-metadata', { check: connect }, source, proxied),
+    define(
+      `${base}/download-url`,
+      { check: ['and', store, connect] },
+      { ...file, ...source, compression: text },
+      proxied,
+    ),
+    define(`${base}/upload`, { check: store }, file),
+  ];
 }
 
 function listLxcPower(): object[] {

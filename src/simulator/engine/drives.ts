@@ -72,6 +72,11 @@ export function listBootDrives(config: ReadonlyMap<string, string>): Drive[] {
   });
 }
 
+/** Lists the devices of a `boot` option such as `order=scsi0;net0`. */
+export function readBootOrder(boot: string): string[] {
+  return /order=([^,]+)/.exec(boot)?.[1]?.split(';') ?? [];
+}
+
 /** Lists a guest's attached drives and its detached (`unusedN`) volumes. */
 export function listConfigVolumes(config: ReadonlyMap<string, string>): Drive[] {
   const unused = [...config]

@@ -1,3 +1,4 @@
+import type { WorldVolume } from '../world/schema.ts';
 import { parseVolumeId } from './drives.ts';
 
 export interface Volume {
@@ -16,6 +17,8 @@ export interface Volume {
   readonly inheritsData?: boolean;
   /** A label for the data on the volume. Complete copies inherit it, and the Proxmox API never reveals it. */
   image?: string;
+  system?: WorldVolume['system'];
+  readonly file?: WorldVolume['file'];
   /** The name of the base volume, if this is a linked clone. */
   readonly parent: string | undefined;
   /** The time at which the volume was created, in epoch seconds. */
@@ -63,6 +66,11 @@ export class VolumeRegistry {
   listChildren(base: Volume): Volume[] {
     return this.listOn(base.storage, base.node).filter((volume) => volume.parent === base.name);
   }
+}
+
+/** Gives a complete copy the contents of its source. */
+export function inheritContents(copy: Volume, { image, system }: Volume): void {
+  Object.assign(copy, { image, system });
 }
 
 export function describeVolume(volume: Pick<Volume, 'storage' | 'name'>): string {

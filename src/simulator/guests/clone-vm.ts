@@ -169,8 +169,8 @@ async function copyDrive(call: StorageCall, source: Volume, clone: DriveClone): 
     ...(method === 'cloudinit' ? { suffix: 'cloudinit' } : {}),
   });
   clone.created.push(target);
-  if (method === 'cloudinit') return target;
   if (cluster.behaviour.logsCloneIds) worker.log(`allocated target volume '${describeVolume(target)}'`);
+  if (method === 'cloudinit') return target;
   const images: ImageCopy = { source, target, limit: findLimit(call, request), snapshot: request.snapname };
   if (mirrors) await mirrors.copy({ ...images, drive: drive.key });
   else if (isEfiDisk(drive)) copyFirmware(call, images);

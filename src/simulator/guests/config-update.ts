@@ -5,6 +5,7 @@ import {
   isDriveKey,
   listBootDrives,
   parseDrive,
+  readBootOrder,
   type Drive,
 } from '../engine/drives.ts';
 import { describeConfigPath, digestGuest, requireUnprotected, type Guest } from '../engine/guests.ts';
@@ -56,7 +57,7 @@ export async function applyChange(call: StorageCall, guest: Guest, change: Confi
   checkValues(cluster, guest, change);
   const values = new Map<string, string>();
   for (const [key, value] of change.set) values.set(key, await prepareValue(call, guest, { key, value }));
-  const boot = chooseBootOrder(guest, change);
+  const boot = chooseBootOrder(cluster, guest, change);
   if (boot !== undefined) values.set('boot', boot);
   for (const key of [...change.remove, ...listReplaced(guest, values)]) await detachDrive(call, guest, key);
   cluster.guests.change(guest, () => {
@@ -169,16 +170,22 @@ export function composeBootOrder(config: ReadonlyMap<string, string>): string {
  * Returns the boot order with deleted devices removed and new CD-ROM drives appended, or undefined if no
  * adjustment is needed. Throws if an explicit order names a missing device.
  */
-function chooseBootOrder({ config }: Guest, { set, remove }: ConfigChange): string | undefined {
+function chooseBootOrder(
+  { random }: Cluster,
+  { config }: Guest,
+  { set, remove }: ConfigChange,
+): string | undefined {
   const requested = set.get('boot');
   if (requested !== undefined) {
-    const missing = readOrder(requested).find(
+    const missing = readBootOrder(requested).find(
       (key) => (!config.has(key) && !set.has(key)) || remove.includes(key),
     );
     if (missing !== undefined) throw serverError(`invalid bootorder: device '${missing}' does not exist'`);
-    return undefined;
+    // Proxmox applies parameters in random order, so a new CD-ROM drive may restore the old order.
+    const addsCdrom = [...set].some(([key, value]) => !config.has(key) && isNewCdrom(key, value));
+    if (!addsCdrom || random() < 0.5) return undefined;
   }
-  const before = readOrder(config.get('boot') ?? '');
+  const before = readBootOrder(config.get('boot') ?? '');
   if (before.length === 0 || remove.includes('boot')) return undefined;
   const retained = before.filter((key) => !remove.includes(key));
   const added = [...set].flatMap(([key, value]) =>
@@ -191,11 +198,7 @@ function chooseBootOrder({ config }: Guest, { set, remove }: ConfigChange): stri
 function isNewCdrom(key: string, value: string): boolean {
   if (!isDriveKey(key)) return false;
   const drive = parseDrive(key, value);
-  return isCdrom(drive) && !isCloudinit(drive);
-}
-
-function readOrder(boot: string): string[] {
-  return /order=([^,]+)/.exec(boot)?.[1]?.split(';') ?? [];
+  return drive.volume.endsWith(':cloudinit') || (isCdrom(drive) && !isCloudinit(drive));
 }
 
 function formatOrder(keys: readonly string[]): string {

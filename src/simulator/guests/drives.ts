@@ -1,3 +1,4 @@
+import type { Identity } from '../access/permissions.ts';
 import type { Storage } from '../engine/cluster.ts';
 import {
   changeDrive,
@@ -25,6 +26,7 @@ import type { StorageCall } from '../storage/storage-lock.ts';
 import { parseVolumeName } from '../storage/volume-names.ts';
 import { convertToBase, growVolume } from '../storage/volumes.ts';
 import { formatSize, parseSize } from '../world/schema.ts';
+import { checkImport, importDisk } from './disk-import.ts';
 import { requireUnlocked, withGuestLock } from './guest-lock.ts';
 import {
   type GuestAccess,
@@ -44,6 +46,13 @@ export async function attachDrive(call: StorageCall, guest: Guest, drive: Drive)
   if (!id) return formatDrive(changeDrive(drive, drive.volume, { size: undefined }));
   const storage = requireUsable(call.cluster, id.storage, call.node).id;
   if (id.name === 'cloudinit') return attachCloudinit(call, guest, { drive, storage });
+  const source = drive.options.get('import-from');
+  if (source !== undefined) {
+    const format = drive.options.get('format');
+    const volume = await importDisk(call, { source, storage, vmid: guest.vmid, format });
+    const options = { 'import-from': undefined, size: formatSize(volume.size) };
+    return finishAttach(call, volume, changeDrive(drive, '', options));
+  }
   if (isNewDisk(id)) {
     return attachDisk(call, guest, { drive, storage, gibibytes: Number(id.name) });
   }
@@ -136,6 +145,7 @@ export function checkDriveAccess(access: GuestAccess, options: ReadonlyMap<strin
     if (!id || id.name === 'cloudinit') continue;
     if (!isCdrom(drive) && isNewDisk(id)) checkNewDisk(access, id);
     else checkVolume(access, drive, id);
+    checkImport(access, drive);
   }
 }
 
@@ -185,6 +195,7 @@ export interface Resize {
   readonly disk: string;
   readonly size: string;
   readonly digest: string | undefined;
+  readonly identity: Identity;
 }
 
 /** Enlarges a guest's disk. Throws if the requested size is smaller than the current size. */
@@ -196,6 +207,9 @@ export async function resizeDisk(call: StorageCall, guest: Guest, resize: Resize
     }
     requireUnlocked(guest);
     const { drive, volume } = findDisk(call, guest, resize.disk);
+    const path = `/storage/${volume.storage}`;
+    if (!cluster.permissions.has(resize.identity, path, 'Datastore.AllocateSpace'))
+      throw serverError(`403 Permission check failed (${path}, Datastore.AllocateSpace)`);
     const requested = parseSize(resize.size.replace(/^\+/, '')) ?? 0;
     const total = resize.size.startsWith('+') ? volume.size + requested : requested;
     if (total < volume.size) throw serverError('shrinking disks is not supported');

@@ -2,7 +2,7 @@ import { describeError } from '../../lib/hub-error.ts';
 import type { Cluster } from '../engine/cluster.ts';
 import { changeDrive, formatDrive } from '../engine/drives.ts';
 import { describeConfigPath, type Guest } from '../engine/guests.ts';
-import { describeVolume, type Volume } from '../engine/volumes.ts';
+import { describeVolume, inheritContents, type Volume } from '../engine/volumes.ts';
 import { serverError, WorkerKilled } from '../errors.ts';
 import { allocateVolume, cleanUp, freeVolume } from '../storage/allocation.ts';
 import { measureData } from '../storage/copy.ts';
@@ -110,7 +110,7 @@ async function copyAll(
     copies.push({ local, copy });
     await sendImage(call, { local, target: migration.target, log });
     copy.data = measureData(call.cluster, volume);
-    copy.image = volume.image;
+    inheritContents(copy, volume);
     log.write(`successfully imported '${describeVolume(copy)}'`);
     log.write(`volume '${describeVolume(volume)}' is '${describeVolume(copy)}' on the target`);
   }

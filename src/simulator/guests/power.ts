@@ -11,6 +11,7 @@ import { requireVolume } from '../storage/volumes.ts';
 import { applyPending } from './config-change.ts';
 import { requireUnlocked, withGuestLock } from './guest-lock.ts';
 import { type HostDevice, hasMapping, listHostDevices } from './host-devices.ts';
+import { applySeed } from './seed-boot.ts';
 
 const startTime = 300;
 /** Milliseconds that a guest OS needs to shut down. */
@@ -29,8 +30,14 @@ export async function startGuest(call: StorageCall, guest: Guest): Promise<void>
     if (listDrives(guest.config).some(isCloudinit)) call.worker.log('generating cloud-init ISO');
     checkStart(call, guest);
     await call.worker.sleep(startTime);
-    setRunning(call.cluster, guest, true);
+    void runGuest(call.cluster, guest);
   });
+}
+
+/** Powers a guest on. If a cloud-init seed says so, the guest later powers itself off without a task. */
+export async function runGuest(cluster: Cluster, guest: Guest): Promise<void> {
+  setRunning(cluster, guest, true);
+  if (await applySeed(cluster, guest)) setRunning(cluster, guest, false);
 }
 
 /** Stops a guest without a graceful shutdown. Does nothing if the guest is already stopped. */
@@ -95,7 +102,9 @@ function checkSnippets(call: StorageCall, { config }: Guest): void {
   const files = parseProperties(config.get('cicustom') ?? '', '');
   for (const key of ['network', 'user', 'meta', 'vendor']) {
     const volume = files.get(key);
-    if (volume !== undefined) requireVolume(call, volume);
+    if (volume === undefined) continue;
+    requireVolume(call, volume);
+    if (!volume.includes(':snippets/')) throw serverError(`${volume} is not in the snippets directory`);
   }
 }
 

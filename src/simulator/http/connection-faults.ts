@@ -2,7 +2,7 @@ import { RE2JS } from 're2js';
 import type { Cluster } from '../engine/cluster.ts';
 import { ApiError, ConnectionDropped } from '../errors.ts';
 import { wrapApiError } from './envelope.ts';
-import type { SimulatorRequest, SimulatorResponse } from './message.ts';
+import type { RawRequest, SimulatorResponse } from './message.ts';
 
 interface Pattern {
   readonly method?: string | undefined;
@@ -13,7 +13,7 @@ interface Pattern {
 /** Serves a request, applying any injected connection or HTTP faults that match the request. */
 export async function withConnectionFaults(
   cluster: Cluster,
-  request: SimulatorRequest,
+  request: RawRequest,
   contacted: string,
   serve: () => Promise<SimulatorResponse>,
 ): Promise<SimulatorResponse> {

@@ -5,12 +5,12 @@ import { ControlError } from '../errors.ts';
 import type { SimulatorState } from '../state.ts';
 import type { World } from '../world/schema.ts';
 import { receiveBody } from './decode.ts';
-import type { SimulatorRequest, SimulatorResponse } from './message.ts';
+import type { RawRequest, SimulatorResponse } from './message.ts';
 
 /** Handles the `/simulator/*` routes. Returns undefined for any other request. */
 export async function handleControlRequest(
   simulator: SimulatorBackend,
-  request: SimulatorRequest,
+  request: RawRequest,
 ): Promise<SimulatorResponse | undefined> {
   switch (`${request.method} ${request.path}`) {
     case 'GET /simulator/state':
@@ -18,7 +18,7 @@ export async function handleControlRequest(
     case 'GET /simulator/snapshot':
       return compose(200, 'OK', simulator.snapshot());
     case 'POST /simulator/control':
-      return runControl(simulator, (await receiveBody(request)) ?? '');
+      return runControl(simulator, (await receiveBody(request)).toString());
     default:
       return undefined;
   }
@@ -52,7 +52,7 @@ export interface SimulatorBackend {
    *
    * @throws {ConnectionDropped} If a real connection would be refused or reset.
    */
-  handle(request: SimulatorRequest): Promise<SimulatorResponse>;
+  handle(request: RawRequest): Promise<SimulatorResponse>;
   /** Executes a control step, which changes state without going through the Proxmox API. */
   control(step: ControlStepInput): Promise<ControlReport>;
   /** Returns the simulator's current internal state. */

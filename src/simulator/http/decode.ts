@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { RawParameters, RawValue } from '../api/call.ts';
 import type { Behaviour } from '../behaviour.ts';
 import { ApiError, HttpError } from '../errors.ts';
-import type { SimulatorRequest } from './message.ts';
+import type { RawRequest } from './message.ts';
 
 const methods = ['GET', 'POST', 'PUT', 'DELETE'];
 const formType = 'application/x-www-form-urlencoded';
@@ -36,7 +36,7 @@ export function parseAddress(target: string): Address | undefined {
 }
 
 /** Rejects any Transfer-Encoding, including chunked. */
-export function checkTransfer({ headers }: SimulatorRequest): void {
+export function checkTransfer({ headers }: RawRequest): void {
   const encoding = headers?.['transfer-encoding'];
   if (encoding === undefined || encoding === '') return;
   const isChunked = encoding.toLowerCase() === 'chunked';
@@ -47,7 +47,7 @@ export function checkTransfer({ headers }: SimulatorRequest): void {
 }
 
 /** Validates the method, size and content type of a request body before it is read. */
-export function checkBody(request: SimulatorRequest, behaviour: Behaviour): void {
+export function checkBody(request: RawRequest, behaviour: Behaviour): void {
   const { method, headers } = request;
   const length = measureBody(request);
   if (length === 0) return;
@@ -63,25 +63,28 @@ export function checkBody(request: SimulatorRequest, behaviour: Behaviour): void
   }
 }
 
-function measureBody({ body, headers }: SimulatorRequest): number {
+function measureBody({ body, headers }: RawRequest): number {
   return body === undefined ? Number(headers?.['content-length'] ?? 0) || 0 : Buffer.byteLength(body);
 }
 
 /** Returns the request body, reading it from the socket if necessary. */
-export async function receiveBody({ body, receive }: SimulatorRequest): Promise<string | undefined> {
-  return body ?? (await receive?.());
+export async function receiveBody({ body, receive }: RawRequest): Promise<Buffer> {
+  const received = body ?? (await receive?.()) ?? '';
+  return typeof received === 'string'
+    ? Buffer.from(received)
+    : Buffer.from(received.buffer, received.byteOffset, received.length);
 }
 
 /** Merges body and query parameters. Query parameters take precedence. */
 export async function readParameters(
-  request: SimulatorRequest,
+  request: RawRequest,
   address: Address,
   behaviour: Behaviour,
 ): Promise<RawParameters> {
-  const body = await receiveBody(request);
+  const body = (await receiveBody(request)).toString();
   const { headers } = request;
   const values = new Map<string, RawValue>();
-  if (body !== undefined && body !== '') {
+  if (body !== '') {
     const isJson = readType(headers?.['content-type'] ?? '') === 'application/json';
     for (const [name, value] of isJson ? readJson(body, behaviour) : readForm(new URLSearchParams(body))) {
       values.set(name, value);

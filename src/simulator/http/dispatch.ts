@@ -16,9 +16,11 @@ import {
   checkTransfer,
   parseAddress,
   readParameters,
+  receiveBody,
 } from './decode.ts';
 import { type Format, wrapHttpError, wrapApiError, wrapResult } from './envelope.ts';
-import type { SimulatorRequest, SimulatorResponse } from './message.ts';
+import type { RawRequest, SimulatorResponse } from './message.ts';
+import { parseUpload, readBoundary } from './multipart.ts';
 
 /** Minimum delay of a 401 response, in milliseconds. */
 const unauthorizedTime = 3000;
@@ -49,7 +51,7 @@ export interface Server {
 /** Handles a request received by the node `contacted`. Does not apply connection faults. */
 export async function serveRequest(
   server: Server,
-  request: SimulatorRequest,
+  request: RawRequest,
   contacted: string,
 ): Promise<SimulatorResponse> {
   const { cluster } = server;
@@ -91,7 +93,7 @@ function wrapError(cluster: Cluster, error: unknown, format: Format): SimulatorR
 }
 
 interface Incoming {
-  readonly request: SimulatorRequest;
+  readonly request: RawRequest;
   readonly address: Address | undefined;
   readonly contacted: string;
 }
@@ -106,6 +108,12 @@ async function handleRequest(server: Server, { request, address, contacted }: In
   const route = router.find(request.method, segments);
   const isOpen = route?.endpoint.permissions?.user === 'world';
   const identity = isOpen ? { user: '' } : authenticate(cluster, request);
+  const boundary = readBoundary(request.headers?.['content-type']);
+  if (route?.endpoint.path.endsWith('/upload') && boundary !== undefined) {
+    checkUploadPermissions(cluster, route, identity);
+    const { fields, file } = parseUpload(await receiveBody(request), boundary);
+    return execute(server, { route, identity, sent: mergePath(route, fields), contacted, upload: file });
+  }
   checkBody(request, cluster.behaviour);
   if (format !== 'json' && format !== 'extjs') {
     const text = `no formatter for uri ${address.path}, ${format}`;
@@ -118,8 +126,17 @@ async function handleRequest(server: Server, { request, address, contacted }: In
   return execute(server, { route, identity, sent: mergePath(route, sent), contacted });
 }
 
+/** Checks privileges before the file is read. The refusal comes from the HTTP layer and has no body. */
+function checkUploadPermissions(cluster: Cluster, { endpoint, path }: Route, identity: Identity): void {
+  try {
+    checkPermissions(endpoint, { cluster, identity, sent: path });
+  } catch (error) {
+    throw error instanceof ApiError ? new HttpError(error.status, error.message) : error;
+  }
+}
+
 /** Rejects paths outside the API, because the simulator serves no static files. */
-function rejectFileRequest({ behaviour }: Cluster, request: SimulatorRequest): never {
+function rejectFileRequest({ behaviour }: Cluster, request: RawRequest): never {
   checkBody(request, behaviour);
   const text = `no such file '${request.path.split('?')[0]}'`;
   throw new HttpError(behaviour.brokenJson.status, text, `${text}\n`);
@@ -143,11 +160,12 @@ interface AuthorizedCall {
   readonly identity: Identity;
   readonly sent: RawParameters;
   readonly contacted: string;
+  readonly upload?: Buffer;
 }
 
 async function execute(
   server: Server,
-  { route, identity, sent, contacted }: AuthorizedCall,
+  { route, identity, sent, contacted, upload }: AuthorizedCall,
 ): Promise<unknown> {
   const { cluster } = server;
   const { endpoint } = route;
@@ -162,7 +180,7 @@ async function execute(
   }
   return forwardCall({ cluster, endpoint, node, contacted, isLocal }, () => {
     const parameters = checkParameters(endpoint, sent, cluster.behaviour);
-    const call: ApiCall = { cluster, identity, node, contacted, parameters };
+    const call: ApiCall = { cluster, identity, node, contacted, parameters, upload };
     const result = server.handlers[endpoint.id]?.(call);
     return Array.isArray(result) && unorderedLists.has(endpoint.id) ? cluster.order.shuffle(result) : result;
   });

@@ -1,5 +1,5 @@
 /** An HTTP request to the simulator, received over a socket or through a direct function call. */
-export interface SimulatorRequest {
+export interface RawRequest {
   /** The ID of the cluster that receives the request. Defaults to the first simulated cluster. */
   readonly cluster?: string | undefined;
   /** The node that receives the request. Defaults to the first running node. */
@@ -9,9 +9,14 @@ export interface SimulatorRequest {
   readonly path: string;
   /** The request headers, keyed by lowercase name. */
   readonly headers?: Readonly<Record<string, string | undefined>>;
-  readonly body?: string | undefined;
+  readonly body?: string | Uint8Array | undefined;
   /** Reads the body from the socket if it has not been received yet. */
-  readonly receive?: (() => Promise<string>) | undefined;
+  readonly receive?: (() => Promise<Uint8Array>) | undefined;
+}
+
+/** A request with a text body. Observers receive the body of an upload decoded as UTF-8. */
+export interface SimulatorRequest extends RawRequest {
+  readonly body?: string | undefined;
 }
 
 export interface SimulatorResponse {

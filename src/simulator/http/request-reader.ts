@@ -80,7 +80,7 @@ export class IncomingBody {
   readonly #reader: ByteReader;
   readonly #socket: Socket;
   readonly #length: number;
-  #received: Promise<string> | undefined;
+  #received: Promise<Buffer> | undefined;
 
   constructor(reader: ByteReader, socket: Socket, { headers }: RequestHead) {
     this.#reader = reader;
@@ -88,17 +88,17 @@ export class IncomingBody {
     this.#length = Number(headers['content-length'] ?? 0) || 0;
   }
 
-  receive(): Promise<string> {
+  receive(): Promise<Buffer> {
     this.#received ??= this.#read();
     return this.#received;
   }
 
-  async #read(): Promise<string> {
+  async #read(): Promise<Buffer> {
     this.#socket.setTimeout(bodyTimeoutMs);
     const bytes = await this.#reader.read(this.#length);
     if (!bytes) throw new ConnectionDropped('ECONNRESET');
     this.#socket.setTimeout(0);
-    return bytes.toString('utf8');
+    return bytes;
   }
 }
 

@@ -1,7 +1,7 @@
 import { describeError } from '../../lib/hub-error.ts';
 import type { Cluster, Storage } from '../engine/cluster.ts';
 import type { Channel } from '../engine/transfers.ts';
-import { describeVolume, type Volume } from '../engine/volumes.ts';
+import { describeVolume, inheritContents, type Volume } from '../engine/volumes.ts';
 import { ApiError, serverError, TunnelClosed, WorkerStopped } from '../errors.ts';
 import { measureStream } from '../guests/image-transfer.ts';
 import type { MigrationLog } from '../guests/migration-log.ts';
@@ -82,7 +82,7 @@ async function receive(
     });
     const { bytes, seconds } = await sendStream(call, transfer, { connection, copy });
     copy.data = measureData(call.cluster, volume);
-    copy.image = volume.image;
+    inheritContents(copy, volume);
     lines.push(...describeTotals(bytes, { seconds, block: 65_536, isPiecewise: true }));
     return { copy, lines };
   } catch (error) {

@@ -54,10 +54,19 @@ export function measureSpace(cluster: Cluster, storage: Storage, node: string): 
   return { total: storage.total, used, available: Math.max(0, storage.total - used - storage.reserved) };
 }
 
+const contentFolders: Readonly<Record<string, string>> = {
+  import: 'import',
+  iso: 'template/iso',
+  vztmpl: 'template/cache',
+};
+
 /** Returns the path of a volume as it appears in commands and logs. */
 export function describePath(storage: Storage, name: string): string {
   const file = name.split('/').at(-1) ?? name;
   const vmid = name.split('/').at(-2);
+  const folder = contentFolders[vmid ?? ''];
+  if (folder !== undefined)
+    return `${storage.path ?? (storage.type === 'dir' ? '/var/lib/vz' : `/mnt/pve/${storage.id}`)}/${folder}/${file}`;
   switch (storage.type) {
     case 'lvm':
     case 'lvmthin':

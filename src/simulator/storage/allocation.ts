@@ -50,6 +50,7 @@ export async function linkVolume(call: StorageCall, base: Volume, vmid: number):
     const volume = {
       ...createVolume(cluster, storage, spec),
       image: base.image,
+      system: base.system,
       inheritsData: base.data > 0,
     };
     cluster.volumes.add(volume);

@@ -1,7 +1,7 @@
 import type { Cluster, Storage } from '../engine/cluster.ts';
 import type { Worker } from '../engine/tasks.ts';
 import type { Channel } from '../engine/transfers.ts';
-import type { Volume } from '../engine/volumes.ts';
+import { inheritContents, type Volume } from '../engine/volumes.ts';
 import { serverError, WorkerStopped } from '../errors.ts';
 import { describePath, measureSpace, requireActive } from './access.ts';
 import type { StorageCall } from './storage-lock.ts';
@@ -38,8 +38,9 @@ export async function copyImage(call: StorageCall, copy: ImageCopy): Promise<voi
   try {
     await copyChunks(call, { copy, data, free, channels });
   } catch (error) {
+    const interruption = copy.source.content === 'import' ? 'received interrupt' : 'interrupted by signal';
     if (error instanceof WorkerStopped)
-      throw serverError(`copy failed: command '${command}' failed: interrupted by signal`);
+      throw serverError(`copy failed: command '${command}' failed: ${interruption}`);
     if (error instanceof DiskFull)
       throw failCopy(worker, command, { at: error.at, reason: 'No space left on device' });
     throw error;
@@ -47,7 +48,7 @@ export async function copyImage(call: StorageCall, copy: ImageCopy): Promise<voi
     done();
   }
   copy.target.data = data;
-  copy.target.image = copy.source.image;
+  inheritContents(copy.target, copy.source);
 }
 
 /** Copies an EFI disk instantly, without logging progress. */
@@ -64,7 +65,7 @@ export function copyFirmware(call: StorageCall, { source, target }: ImageCopy): 
     throw serverError(`command '${command}' failed: exit code 1`);
   }
   target.data = measureData(cluster, source);
-  target.image = source.image;
+  inheritContents(target, source);
 }
 
 /** Returns the injected `copy-fails` fault for the node that runs the operation, if such a fault exists. */
@@ -158,7 +159,7 @@ function renderBytes(bytes: number): string {
 function describeCommand({ copy, from, to }: { copy: ImageCopy; from: Storage; to: Storage }): string {
   const limit = copy.limit === undefined ? '' : ` -r ${Math.round(copy.limit / 1024)}K`;
   const snapshot = copy.snapshot === undefined ? '' : ` -l snapshot.name=${copy.snapshot}`;
-  const zeroed = to.type === 'lvm' ? '' : 'zeroinit:';
+  const zeroed = to.type === 'lvm' || copy.source.content === 'import' ? '' : 'zeroinit:';
   const paths = `${describePath(from, copy.source.name)} ${zeroed}${describePath(to, copy.target.name)}`;
   return `/usr/bin/qemu-img convert -p -n${limit}${snapshot} -f ${copy.source.format} -O ${copy.target.format} ${paths}`;
 }
@@ -191,7 +192,7 @@ export async function copyTree(call: StorageCall, { source, target, limit }: Ima
     done();
   }
   target.data = data;
-  target.image = source.image;
+  inheritContents(target, source);
   worker.log(`Number of files: 20,000 (reg: 15,000, dir: 2,000, link: 3,000)`);
   worker.log(`Total transferred file size: ${data} bytes`);
 }

@@ -1,5 +1,6 @@
 import { describeError } from '../../lib/hub-error.ts';
 import type { Channel } from '../engine/transfers.ts';
+import { inheritContents } from '../engine/volumes.ts';
 import { serverError, WorkerKilled } from '../errors.ts';
 import { measureSpace, requireActive } from './access.ts';
 import { describeChannels, describeProgress, findCopyFault, type ImageCopy, measureData } from './copy.ts';
@@ -40,7 +41,7 @@ export class MirrorJobs {
       throw serverError(`block job (mirror) error: ${describeError(error)}`);
     }
     mirror.target.data = measureData(this.#call.cluster, mirror.source);
-    mirror.target.image = mirror.source.image;
+    inheritContents(mirror.target, mirror.source);
     this.#log(`all 'mirror' jobs are ready`);
   }
 

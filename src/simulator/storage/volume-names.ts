@@ -20,6 +20,14 @@ export function parseVolumeName(type: StorageType, name: string): VolumeName | u
   return findKind(type).layout === 'file' ? parseFile(name) : parseBlock(name);
 }
 
+/** Returns the format of a file such as `iso/seed.iso`, or undefined if its content type forbids the extension. */
+export function readFileFormat(name: string): string | undefined {
+  if (/^iso\/[^/]+\.(?:iso|img)$/i.test(name)) return 'iso';
+  const archive = /^vztmpl\/[^/]+\.tar(?:\.(gz|xz|zst|bz2))?$/i.exec(name);
+  if (archive) return `t${archive[1] ?? 'ar'}`;
+  return /^import\/[^/]+\.(qcow2|raw|vmdk|ova)$/.exec(name)?.[1];
+}
+
 /** The parts of a new volume name. `suffix` follows the VMID, for example `disk-0` or `cloudinit`. */
 export interface NewName {
   readonly vmid: number;

@@ -147,6 +147,8 @@ export const guestSchema = z.object({
   count: z.int().positive().optional(),
 });
 
+export const bootBehaviorSchema = z.enum(['boots', 'hangs', 'cloud-init-error']);
+
 /** A storage volume. Volumes for a guest's `disks` are created automatically. */
 export const volumeSchema = z.object({
   storage: z.string(),
@@ -161,6 +163,24 @@ export const volumeSchema = z.object({
   data: bytesSchema.default(0),
   /** A label that represents the simulated disk contents. Copies inherit the label. */
   image: z.string().optional(),
+  /** The operating system of a cloud image. Copies inherit it. */
+  system: z
+    .object({
+      behavior: bootBehaviorSchema,
+      /** Set if the disk was booted with a seed: `finished` if the guest powered itself off after the last boot. */
+      seeded: z.enum(['started', 'finished']).optional(),
+    })
+    .optional(),
+  /** The properties of a downloaded or uploaded file. */
+  file: z
+    .object({
+      /** Hexadecimal checksums by algorithm. */
+      checksums: z.record(z.string(), z.string()),
+      virtualSize: bytesSchema.optional(),
+      /** What a guest does with the file, if it is a cloud-init seed. */
+      seed: z.enum(['powers-off', 'keeps-running']).optional(),
+    })
+    .optional(),
   /** The name of the base volume, if this is a linked clone. */
   parent: z.string().optional(),
   createdAt: z.int().default(0),

@@ -20,7 +20,7 @@ interface Sent {
   readonly method: string;
   readonly path: string;
   readonly headers: Readonly<Record<string, string | undefined>>;
-  readonly body?: string;
+  readonly body?: string | Uint8Array;
   /** Epoch milliseconds. */
   readonly at: number;
 }

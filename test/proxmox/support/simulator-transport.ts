@@ -8,7 +8,7 @@ export interface RequestHandler {
     method: string;
     path: string;
     headers?: Readonly<Record<string, string>>;
-    body?: string;
+    body?: string | Uint8Array;
   }): Promise<{ status: number; reason: string; body: string }>;
 }
 

@@ -1,9 +1,6 @@
 import { ManualClock } from '../../../../src/lib/manual-clock.ts';
-import {
-  createSimulator,
-  type Simulator,
-  type SimulatorRequest,
-} from '../../../../src/simulator/simulator.ts';
+import type { RawRequest } from '../../../../src/simulator/http/message.ts';
+import { createSimulator, type Simulator } from '../../../../src/simulator/simulator.ts';
 import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
 import { outageMs, SourceDisruptor, type Disruption } from '../sources/disruption.ts';
@@ -200,7 +197,7 @@ export class Session {
   }
 
   /** Forwards a request from Template Hub to the simulator, and checks it if it deletes a guest. */
-  #handle(request: SimulatorRequest): ReturnType<Simulator['handle']> {
+  #handle(request: RawRequest): ReturnType<Simulator['handle']> {
     if (request.method === 'DELETE') {
       const { guests, model } = this;
       const target = Number(/\/qemu\/(\d+)(?:\?|$)/.exec(request.path)?.[1]);
@@ -214,6 +211,6 @@ export class Session {
       }
     }
     const send = () => this.simulator.handle(request);
-    return this.#disruptor?.intercept(request, send) ?? send();
+    return this.#disruptor?.intercept({ ...request, body: request.body?.toString() }, send) ?? send();
   }
 }
