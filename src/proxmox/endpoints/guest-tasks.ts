@@ -1,6 +1,6 @@
 import type { ProxmoxClient } from '../client.ts';
 import { guestPath, type GuestAddress } from '../guests/address.ts';
-import type { CallOptions, Parameters } from '../http/call.ts';
+import { buildPath, type CallOptions, type Parameters } from '../http/call.ts';
 import { upidSchema } from '../tasks/upid.ts';
 
 /** Parameters of a clone request. Proxmox applies its own default to each omitted parameter. */
@@ -34,6 +34,44 @@ export interface MigrateParameters {
   withLocalDisks?: boolean;
   /** Whether to stop a running container and restart it on the target node. */
   restart?: boolean;
+}
+
+/**
+ * Starts creating a VM with the given options, and returns the UPID. Import disks afterwards: if an import
+ * during creation is killed, the VM keeps a lock that only root can clear.
+ */
+export function createVm(
+  client: ProxmoxClient,
+  { node, vmid }: Pick<GuestAddress, 'node' | 'vmid'>,
+  { set, ...options }: CallOptions & { set: Parameters },
+): Promise<string> {
+  return startTask(client, buildPath('nodes', node, 'qemu'), { vmid, ...set }, options);
+}
+
+/** Starts copying an image volume to a new disk of a VM, and returns the UPID. Every call creates another disk. */
+export function importDisk(
+  client: ProxmoxClient,
+  guest: GuestAddress,
+  { drive, storage, volume, ...options }: CallOptions & { drive: string; storage: string; volume: string },
+): Promise<string> {
+  const parameters = { [drive]: `${storage}:0,import-from=${volume},discard=on` };
+  return startTask(client, guestPath(guest, 'config'), parameters, options);
+}
+
+/** Starts growing a VM's disk to `gib` GiB, and returns the UPID. */
+export function resizeDisk(
+  client: ProxmoxClient,
+  guest: GuestAddress,
+  { drive, gib, ...options }: CallOptions & { drive: string; gib: number },
+): Promise<string> {
+  const parameters = { disk: drive, size: `${gib}G` };
+  return client.call({
+    method: 'PUT',
+    path: guestPath(guest, 'resize'),
+    parameters,
+    schema: upidSchema,
+    ...options,
+  });
 }
 
 /** Starts cloning a guest on its current node. Returns the task's UPID, which contains the source VMID. */

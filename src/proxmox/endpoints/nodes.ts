@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
 import { buildPath, get, type CallOptions } from '../http/call.ts';
-import { listOf, maybe, sortedListOf, text } from '../lenient-schemas.ts';
+import { listOf, maybe, number, sortedListOf, text } from '../lenient-schemas.ts';
 
 export interface Version {
   /** The full version, such as `9.2.11`. */
@@ -21,6 +21,16 @@ export function getVersion(client: ProxmoxClient, options?: CallOptions): Promis
 /** Fetches a specific node's Proxmox VE version. */
 export function getNodeVersion(client: ProxmoxClient, node: string, options?: CallOptions): Promise<Version> {
   return client.call(get(buildPath('nodes', node, 'version'), versionResponse, options));
+}
+
+/** Fetches the time since a node booted, in seconds. Requires Sys.Audit. */
+export async function getNodeUptime(
+  client: ProxmoxClient,
+  node: string,
+  options?: CallOptions,
+): Promise<number> {
+  return (await client.call(get(buildPath('nodes', node, 'status'), z.object({ uptime: number }), options)))
+    .uptime;
 }
 
 const bridgesResponse = sortedListOf(

@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
 import { buildPath, get, type CallOptions } from '../http/call.ts';
@@ -11,6 +12,7 @@ import {
   sortedNames,
   text,
 } from '../lenient-schemas.ts';
+import { upidSchema } from '../tasks/upid.ts';
 
 /** A storage's cluster-wide configuration. */
 export interface StorageDefinition {
@@ -21,6 +23,12 @@ export interface StorageDefinition {
   disabled: boolean;
   /** Nodes to which the storage is restricted; undefined means all nodes. */
   nodes?: string[];
+}
+
+/** A storage as one node accesses it. */
+export interface StorageAddress {
+  node: string;
+  storage: string;
 }
 
 export interface StorageVolume {
@@ -71,7 +79,7 @@ const volume = z
  */
 export function listStorageContent(
   client: ProxmoxClient,
-  { node, storage }: { node: string; storage: string },
+  { node, storage }: StorageAddress,
   { content, vmid, ...options }: CallOptions & { content?: string; vmid?: number } = {},
 ): Promise<StorageVolume[]> {
   const path = buildPath('nodes', node, 'storage', storage, 'content');
@@ -84,4 +92,64 @@ export function listStorageDefinitions(
   options?: CallOptions,
 ): Promise<StorageDefinition[]> {
   return client.call(get('/storage', definitionsResponse, options));
+}
+
+export interface ImageDownload {
+  url: string;
+  /** The name on the storage. Its extension determines the image format. */
+  filename: string;
+  /** The expected digest, such as `sha256:<hex>`. */
+  digest: string;
+}
+
+/**
+ * Makes a node download a disk image and check its digest, and returns the UPID. The task succeeds without a
+ * download if the file exists with that digest. Requires Proxmox VE 8.4.
+ */
+export function downloadImage(
+  client: ProxmoxClient,
+  { node, storage }: StorageAddress,
+  { url, filename, digest, ...options }: CallOptions & ImageDownload,
+): Promise<string> {
+  const [algorithm, checksum] = digest.split(':');
+  const parameters = { content: 'import', url, filename, 'checksum-algorithm': algorithm, checksum };
+  const path = buildPath('nodes', node, 'storage', storage, 'download-url');
+  return client.call({ method: 'POST', path, parameters, schema: upidSchema, ...options });
+}
+
+/** Returns the size in bytes that a URL reports to a HEAD request from the node. Requires Sys.AccessNetwork. */
+export async function getUrlSize(
+  client: ProxmoxClient,
+  node: string,
+  { url, ...options }: CallOptions & { url: string },
+): Promise<number | undefined> {
+  const path = buildPath('nodes', node, 'query-url-metadata');
+  const response = z.object({ size: maybe(number) });
+  return (await client.call(get(path, response, { parameters: { url }, ...options }))).size;
+}
+
+/** Uploads an ISO file, replacing any file of the same name, and returns the UPID. */
+export function uploadIso(
+  client: ProxmoxClient,
+  { node, storage }: StorageAddress,
+  { filename, bytes, ...options }: CallOptions & { filename: string; bytes: Uint8Array },
+): Promise<string> {
+  return client.call({
+    method: 'POST',
+    path: buildPath('nodes', node, 'storage', storage, 'upload'),
+    parameters: { content: 'iso', 'checksum-algorithm': 'sha256', checksum: hash('sha256', bytes) },
+    file: new File([new Uint8Array(bytes)], filename),
+    schema: upidSchema,
+    ...options,
+  });
+}
+
+/** Starts deleting a volume, and returns the UPID. Deleting an image or an ISO requires Datastore.Allocate. */
+export function deleteVolume(
+  client: ProxmoxClient,
+  { node, storage, volume: id }: StorageAddress & { volume: string },
+  options?: CallOptions,
+): Promise<string> {
+  const path = buildPath('nodes', node, 'storage', storage, 'content', id);
+  return client.call({ method: 'DELETE', path, schema: upidSchema, ...options });
 }

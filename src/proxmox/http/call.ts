@@ -21,6 +21,8 @@ export interface Call<Result> extends CallOptions {
   /** The request path below `/api2/json`, with a leading slash. Use `buildPath` for variable segments. */
   path: string;
   parameters?: Parameters;
+  /** A file to send after the parameters, as `multipart/form-data`. */
+  file?: File;
   /** Parameter values to redact from errors. */
   secrets?: readonly string[];
   /** Validates and normalizes the response's `data` field. */
@@ -70,4 +72,20 @@ function encodeValue(value: NonNullable<ParameterValue>): string {
   if (typeof value === 'boolean') return value ? '1' : '0';
   if (typeof value === 'object') return value.join(',');
   return String(value);
+}
+
+/**
+ * Encodes an upload as `multipart/form-data`. Proxmox requires the parameters in a fixed order, followed by the
+ * file in a part named `filename`, and rejects a chunked body.
+ */
+export async function encodeUpload(
+  parameters: Parameters,
+  file: File,
+): Promise<{ type: string; body: Uint8Array }> {
+  const form = new FormData();
+  for (const [key, value] of Object.entries(parameters))
+    if (value !== undefined) form.append(key, encodeValue(value));
+  form.append('filename', file);
+  const encoded = new Response(form);
+  return { type: encoded.headers.get('content-type') ?? '', body: await encoded.bytes() };
 }

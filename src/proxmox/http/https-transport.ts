@@ -64,7 +64,8 @@ function createHostTransport(options: TrustedAgentOptions): HttpsTransport {
     responseType: 'buffer',
   });
 
-  async function transport({ method, path, headers, body, signal }: TransportRequest) {
+  async function transport({ method, path, headers, upload, body: form, signal }: TransportRequest) {
+    const body = upload ?? form;
     const excess = new AbortController();
     const either = signal ? AbortSignal.any([signal, excess.signal]) : excess.signal;
     try {

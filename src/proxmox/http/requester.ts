@@ -19,7 +19,7 @@ import {
 } from '../errors.ts';
 import type { Authorization } from '../session.ts';
 import { isUpid } from '../tasks/upid.ts';
-import { encodeForm, type Call } from './call.ts';
+import { encodeForm, encodeUpload, type Call } from './call.ts';
 import { checkRowLimit, checkValueLimit, parseEnvelope, parseErrorBody, truncate } from './response.ts';
 import { parseRetryAfter } from './retry.ts';
 import {
@@ -94,7 +94,7 @@ export class Requester {
   async #exchange(call: Call<unknown>, headers: Authorization['headers'], secrets: readonly string[]) {
     const { clock, transport, timeouts, limiters, logger, clusterId } = this.#options;
     const { method, path, signal, timeoutMs: ms = timeouts.responseMs } = call;
-    const request = buildRequest(call, headers);
+    const request = call.file ? await buildUpload(call, call.file, headers) : buildRequest(call, headers);
     const exchange = () =>
       withTimeout({ clock, ms, signal }, async (limit) => {
         call.beforeSending?.();
@@ -205,6 +205,16 @@ function buildRequest(call: Call<unknown>, authorization: Authorization['headers
     'content-length': String(Buffer.byteLength(form)),
   };
   return { method, path: `/api2/json${path}`, headers, body: form };
+}
+
+async function buildUpload(
+  { method, path, parameters = {} }: Call<unknown>,
+  file: File,
+  authorization: Authorization['headers'],
+): Promise<TransportRequest> {
+  const { type, body } = await encodeUpload(parameters, file);
+  const headers = { ...authorization, 'content-type': type, 'content-length': String(body.length) };
+  return { method, path: `/api2/json${path}`, headers, upload: body };
 }
 
 function throughLimiters<Result>(

@@ -11,6 +11,8 @@ export interface TransportRequest {
   headers: Readonly<Record<string, string>>;
   /** The form-encoded body of a POST or PUT request. */
   body?: string;
+  /** The multipart body of an upload, which is sent instead of `body`. */
+  upload?: Uint8Array;
   signal?: AbortSignal;
   /** Called before each attempt to send the request to a node. Throwing cancels the request. */
   beforeSending?: () => void;
