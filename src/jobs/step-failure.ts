@@ -13,27 +13,8 @@ import type { StepRow } from './rows.ts';
  */
 export type FailureAction = 'retry' | 'restart' | 'new-vmid' | 'roll-back' | 'give-up' | 'leave';
 
-/** Failures detected by Template Hub rather than reported by Proxmox. */
-export type OwnFailureCode =
-  | 'STALE_LOCK'
-  | 'INCOMPLETE_COPY'
-  | 'SOURCE_GONE'
-  | 'SOURCE_CHANGED'
-  | 'NOT_MANAGED'
-  | 'HAS_LINKED_CLONES'
-  | 'CLONES_UNKNOWN'
-  | 'STILL_WANTED'
-  | 'HAS_REPLICAS'
-  | 'USED_BY_CLASS'
-  | 'BEING_COPIED'
-  | 'GUEST_VANISHED'
-  | 'NO_EFFECT'
-  | 'MARKER_LOST'
-  | 'SOURCE_STEP_FAILED'
-  | 'PREDECESSOR_FAILED'
-  | 'INTERNAL';
-
-export type StepFailureCode = OwnFailureCode | ProxmoxErrorCode;
+/** A `ProxmoxErrorCode`, or a code that a step handler defines, such as `STALE_LOCK`. */
+export type StepFailureCode = Uppercase<string>;
 
 export interface FailureReason<Code = StepFailureCode> {
   code: Code;
