@@ -1,4 +1,5 @@
 import { revealConnection, type ClusterConfig, type Config, type LinkConfig } from '../config/config.ts';
+import type { BuildService, Downloader } from '../features/builds/index.ts';
 import { createClassService, type ClassService } from '../features/classes/index.ts';
 import { createDoctor, type Doctor } from '../features/doctor/index.ts';
 import { createFamilyReconciler, createTagReconciler } from '../features/families/index.ts';
@@ -40,6 +41,8 @@ export interface ClusterServicesOptions {
   readonly leaseMs?: number;
   /** Creates the Proxmox clients. Defaults to clients that use HTTPS. */
   readonly createClient?: typeof createProxmoxClient;
+  /** Fetches checksum files and keys from the publishers of cloud images. Defaults to HTTP requests. */
+  readonly download?: Downloader;
   /** Called after each Proxmox request. */
   observe(call: ObservedCall): void;
   readonly healthLog: HealthLog;
@@ -61,6 +64,7 @@ export interface ClusterServices {
   /** Scans all clusters and waits until the template versions reflect the result. */
   refreshFamilies(): Promise<void>;
   readonly links: LinkService | undefined;
+  readonly builds: BuildService | undefined;
   start(): Promise<void>;
   /** Stops the services gracefully. Unfinished Proxmox operations resume on the next start. */
   stop(): Promise<void>;
@@ -83,6 +87,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
           ...(options.leaseMs !== undefined && { leaseMs: options.leaseMs }),
         },
         createClient: options.createClient,
+        download: options.download,
         runAtStart: config.replicateAtStart,
         links: (config.links ?? []).map(toLink),
       });
@@ -117,6 +122,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
       else await tags?.flush();
     },
     links: jobs?.links,
+    builds: jobs?.builds,
     classes: createClassService({ ...dependencies, replicator }),
     doctor:
       jobs &&
@@ -125,6 +131,7 @@ export function createClusterServices(options: ClusterServicesOptions): ClusterS
         clusters: config.clusters,
         guard: (client) => duplicates.guard(client),
         findPolicy: async (id) => (await jobs.replicator.readPolicies([id])).get(id)?.policy,
+        diagnoseBuilds: (clusterId) => jobs.builds.diagnose(clusterId),
         diagnoseLinks: (clusterId) => diagnoseLinks(jobs.links, clusterId),
       }),
     start: async () => {

@@ -1,4 +1,11 @@
 import {
+  buildStepHandler,
+  createBuildJobs,
+  createDownloader,
+  type BuildService,
+  type Downloader,
+} from '../features/builds/index.ts';
+import {
   checkClassRetry,
   classBaseStepHandler,
   classStudentStepHandler,
@@ -59,14 +66,17 @@ export interface JobServicesOptions
   extends ReplicatorOptions, Partial<Pick<LinksOptions, 'links' | 'connect'>> {
   /** Creates the clients for link targets, unless `connect` is set. */
   readonly createClient?: typeof createProxmoxClient;
+  /** Fetches checksum files and keys from the publishers of cloud images. Defaults to HTTP requests. */
+  readonly download?: Downloader;
   /** Additional scan listeners, which are called after the built-in listeners. */
   readonly scanListeners?: ReplicationHooks['scanListeners'];
 }
 
-/** Creates the replicator and the link service. No job runs until the replicator starts. */
+/** Creates the replicator, the link service and the build service. No job runs until the replicator starts. */
 export function createJobServices(options: JobServicesOptions): {
   replicator: Replicator;
   links: LinkService;
+  builds: BuildService;
 } {
   const {
     store,
@@ -74,6 +84,7 @@ export function createJobServices(options: JobServicesOptions): {
     links = [],
     connect = createLinkClientFactory(options),
     scanListeners = [],
+    download = createDownloader(),
   } = options;
   const now = () => new Date(clock.now());
   const families = { loadFamilyLookup: (clusterId: string) => loadFamilyLookup(store.prisma, clusterId) };
@@ -84,13 +95,15 @@ export function createJobServices(options: JobServicesOptions): {
     connect,
     readPolicy: (clusterId) => readPolicy(runtime, clusterId),
   });
-  const runtime = createReplicationRuntime(options, {
+  const runtime: ReplicationRuntime = createReplicationRuntime(options, {
     ...families,
     recoverRevocations: (clusterId) => recoverRevocations(options, clusterId),
     listOriginalRemovals: (clusterId) => listOriginalRemovals(options, clusterId),
     gateRemovals: (clusterId, removals) => gateRemovals(options, clusterId, removals),
     approveRemovals: (request) => approveRemovals(store, request),
+    runTimers: (clusterId) => builds.runTimers(clusterId),
     scanListeners: [
+      (scan) => builds.onScan(scan),
       (scan) => recordRecovery(scan, now()),
       (scan) => reconcileUntrackedGuests(scan, now(), options.random),
       createRevokedCloneTracker({ clock }),
@@ -102,14 +115,20 @@ export function createJobServices(options: JobServicesOptions): {
       (input) => planTransferSteps(linkContext, input),
     ],
   });
-  return {
-    replicator: createReplicator(runtime, createJobHandlers(runtime, linkContext)),
-    links: createLinkService(linkContext),
-  };
+  const builds = createBuildJobs({ engine: runtime, download, submit: (run) => replicator.submit(run) });
+  const replicator: Replicator = createReplicator(
+    runtime,
+    createJobHandlers(runtime, linkContext, builds.runHandler),
+  );
+  return { replicator, links: createLinkService(linkContext), builds: builds.service };
 }
 
 /** Creates a handler for each job kind. To add a kind, extend the Prisma enum and register a handler here. */
-function createJobHandlers(runtime: ReplicationRuntime, links: LinkContext): JobHandlers {
+function createJobHandlers(
+  runtime: ReplicationRuntime,
+  links: LinkContext,
+  buildRun: RunHandler,
+): JobHandlers {
   // A replication run can remove guests that belong to a class, so it must also update class states.
   const onFinished: RunHandler['onFinished'] = (database, run) =>
     finishClassRun(database, run, new Date(runtime.clock.now()));
@@ -119,6 +138,7 @@ function createJobHandlers(runtime: ReplicationRuntime, links: LinkContext): Job
       REPLICA: replicaStepHandler,
       TRANSFER: createTransferStepHandler(links),
       UPDATE: createUpdateStepHandler(createRemoteCopyAccess(links)),
+      BUILD: buildStepHandler,
       CLASS_BASE: classBaseStepHandler,
       CLASS_TEACHER: classTeacherStepHandler,
       CLASS_STUDENT: classStudentStepHandler,
@@ -136,6 +156,7 @@ function createJobHandlers(runtime: ReplicationRuntime, links: LinkContext): Job
     runs: {
       REPLICATION: { ...createReplicationRunHandler(runtime), onFinished },
       REMOVAL: removalRunHandler,
+      BUILD: buildRun,
       CLASS_DEPLOY: classRun,
       CLASS_STUDENTS: classRun,
       CLASS_RESET: classRun,

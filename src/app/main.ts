@@ -82,27 +82,7 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
       onTemplate: () => sender.wake(),
     }),
   );
-  const services = {
-    get replicator() {
-      return clusters.current().replicator;
-    },
-    get classes() {
-      return clusters.current().classes;
-    },
-    get doctor() {
-      return clusters.current().doctor;
-    },
-    get links() {
-      return clusters.current().links;
-    },
-    families: createFamilyService(
-      dependencies,
-      () => clusters.current().reconcileFamilies(),
-      () => clusters.current().refreshFamilies(),
-    ),
-    webhooks,
-    tokens: createTokenService(dependencies),
-  };
+  const services = createServices(dependencies, clusters.current, webhooks);
   const settings = readSettings(config);
   const server = createHubServer({ settings, store, services, logger, clock, registry, tracing });
   return {
@@ -267,3 +247,35 @@ function readSettings(config: Config): ServerSettings {
 
 const proxyWarning =
   'TRUST_PROXY or PUBLIC_URL is set but no token exists, so all API requests are denied. Run "hub token create <name> --role admin" or set API_TOKEN.';
+
+/** Exposes the cluster services through getters, because a configuration reload replaces them. */
+function createServices(
+  dependencies: { store: Store; clock: Clock },
+  current: () => ClusterServices,
+  webhooks: Services['webhooks'],
+): Services {
+  return {
+    get replicator() {
+      return current().replicator;
+    },
+    get classes() {
+      return current().classes;
+    },
+    get doctor() {
+      return current().doctor;
+    },
+    get links() {
+      return current().links;
+    },
+    get builds() {
+      return current().builds;
+    },
+    families: createFamilyService(
+      dependencies,
+      () => current().reconcileFamilies(),
+      () => current().refreshFamilies(),
+    ),
+    webhooks,
+    tokens: createTokenService(dependencies),
+  };
+}

@@ -12,6 +12,7 @@ const withRemovalScope = z.object({
   originals: z.object({ clusters: z.array(z.string()).optional() }),
 });
 const withClusters = z.object({ originals: z.object({ clusters: z.array(z.string().trim()) }) });
+const withSource = z.object({ source: z.object({ cluster: z.string().trim() }) });
 
 interface FamiliesContext {
   readonly file: string;
@@ -37,10 +38,10 @@ export function readFamilies({ file, schema, clusters, issues }: FamiliesContext
     const scope = withRemovalScope.safeParse(family).data;
     const missingTrust = scope && findMissingTrust(scope, clusters);
     if (missingTrust) issues.push({ where: locate('removeOriginals'), message: missingTrust });
-    for (const id of withClusters.safeParse(family).data?.originals.clusters ?? []) {
+    for (const [key, id] of listClusterReferences(family)) {
       if (clusterIds === undefined || clusterIds.includes(id)) continue;
       const message = `"${id}" is not a configured cluster${didYouMean(id, clusterIds)}`;
-      issues.push({ where: locate('originals.clusters'), message });
+      issues.push({ where: locate(key), message });
     }
     const { name } = withName.safeParse(family).data ?? {};
     if (name === undefined) continue;
@@ -48,4 +49,14 @@ export function readFamilies({ file, schema, clusters, issues }: FamiliesContext
     names.add(name);
   }
   return families;
+}
+
+/** Lists the cluster IDs that a family definition names, each with the key that holds it. */
+function listClusterReferences(family: unknown): (readonly [key: string, id: string])[] {
+  const ids = withClusters.safeParse(family).data?.originals.clusters ?? [];
+  const source = withSource.safeParse(family).data?.source;
+  return [
+    ...ids.map((id) => ['originals.clusters', id] as const),
+    ...(source ? [['source.cluster', source.cluster] as const] : []),
+  ];
 }

@@ -1,5 +1,6 @@
 import { canManage, hasRole, isHubAdmin, type Caller } from '../access/caller.ts';
 import type { TokenService } from '../access/token-service.ts';
+import type { BuildService } from '../features/builds/index.ts';
 import { findClass, type ClassService, type CreateClassInput } from '../features/classes/index.ts';
 import type { Doctor } from '../features/doctor/index.ts';
 import type { FamilyService } from '../features/families/index.ts';
@@ -42,6 +43,7 @@ export interface Services {
   readonly doctor?: Doctor;
   readonly links?: LinkService;
   readonly families?: FamilyService;
+  readonly builds?: BuildService;
   readonly webhooks?: WebhookService;
   readonly tokens?: TokenService;
 }
@@ -76,6 +78,10 @@ export function guardServices(services: Services, access: { caller: Caller; stor
             doctor.diagnose(guard.requireCluster(clusterId), access.store),
         }
       );
+    },
+    // Like the family mutations, the build mutations require access to all clusters.
+    get builds() {
+      return services.builds;
     },
     families,
     webhooks,

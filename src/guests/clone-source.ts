@@ -186,12 +186,11 @@ export function withResult(step: StepRow, template: Guest): string {
 }
 
 function toMarkerKind(kind: StepKind): MarkerKind {
-  const kinds = {
-    REPLICA: 'replica',
+  const kinds: Partial<Record<StepKind, MarkerKind>> = {
     TRANSFER: 'arrival',
     CLASS_BASE: 'class-base',
     CLASS_TEACHER: 'teacher',
     CLASS_STUDENT: 'student',
-  } as const;
-  return kind === 'REMOVE' || kind === 'UPDATE' ? 'replica' : kinds[kind];
+  };
+  return kinds[kind] ?? 'replica';
 }

@@ -37,8 +37,13 @@ export { clonePhase } from './phases/clone.ts';
 export { configurePhase } from './phases/configure.ts';
 export { convertPhase } from './phases/convert.ts';
 export { migratePhase } from './phases/migrate.ts';
-export { completeStep, createRegisterPhase, recordCreatedTemplate } from './phases/register.ts';
-export { rollbackPhase } from './phases/rollback.ts';
+export {
+  completeStep,
+  createRegisterPhase,
+  recordCreatedOriginal,
+  recordCreatedTemplate,
+} from './phases/register.ts';
+export { finishRollback, rollbackPhase } from './phases/rollback.ts';
 export { startPhase } from './phases/start.ts';
 export {
   findHostBlocker,
@@ -76,6 +81,7 @@ export {
   createStorageMap,
   getStorageKey,
   isFileStorage,
+  isThinStorage,
   supportsLinkedClones,
   type StorageMap,
 } from './preconditions/storage.ts';
@@ -103,7 +109,9 @@ export {
   type StepSpec,
 } from './step-spec.ts';
 export {
+  cloneOptionsSchema,
   formatCloneState,
+  formatInitialState,
   readCloneState,
   readFailureCode,
   readRemoveOptions,
@@ -119,9 +127,10 @@ export {
   describeTaskFailure,
   failWithoutEffect,
   findRunningTasks,
+  hasCloned,
   isRetryableTask,
   isSuccess,
   readTaskHistory,
 } from './tasks.ts';
 export { createUpdateStepHandler, readRejectedUpdates, type RemoteCopyAccess } from './update-step.ts';
-export { addVolumeAdvice, findLeftoverVolumes } from './volumes.ts';
+export { addAdvice, addVolumeAdvice, findLeftoverVolumes, findUnreferencedVolumes } from './volumes.ts';

@@ -56,6 +56,12 @@ const taskNames: readonly (readonly [string, string])[] = [
   ['snapshot', 'snapshot'],
   ['start', 'start'],
   ['stop', 'stop'],
+  ['download', 'download'],
+  ['imgcopy', 'upload'],
+  ['imgdel', 'file deletion'],
+  ['create', 'creation of the VM'],
+  ['config', 'configuration change'],
+  ['resize', 'disk resize'],
 ];
 
 /** Maximum length of a failure reason in an error message. `detail` keeps the full text. */
@@ -156,10 +162,12 @@ export async function hasRunningTask(
 
 const destroyTypes: ReadonlySet<string> = new Set(['qmdestroy', 'vzdestroy']);
 
-/** When a guest was started and when it was converted to a template, as unsorted Unix times in seconds. */
+/** When a guest was started, stopped and converted to a template, as unsorted Unix times in seconds. */
 export interface TaskHistory {
   starts: readonly number[];
   conversions: readonly number[];
+  /** Attempts to stop, reset or suspend the guest, successful or not. A guest that powers itself off has none. */
+  stops: readonly number[];
 }
 
 /**
@@ -182,7 +190,12 @@ export async function readTaskHistory(
   const done = tasks.filter((task) => task.startTime > removedAt && hasSucceeded(task));
   const timesOf = (...types: string[]) =>
     done.filter(({ type }) => types.includes(type)).map(({ startTime }) => startTime);
-  return { starts: timesOf('qmstart', 'vzstart'), conversions: timesOf('qmtemplate', 'vztemplate') };
+  const stops = tasks
+    .filter(
+      ({ type, startTime }) => startTime > removedAt && /(?:stop|shutdown|reset|reboot|suspend)$/.test(type),
+    )
+    .map(({ startTime }) => startTime);
+  return { starts: timesOf('qmstart', 'vzstart'), conversions: timesOf('qmtemplate', 'vztemplate'), stops };
 }
 
 function hasSucceeded({ exitStatus }: TaskRow): boolean {

@@ -45,14 +45,15 @@ export function includesTrustedLocation(
 /**
  * Returns the reason why a family cannot use `removeOriginals`, or undefined if every cluster that the family
  * covers has a trust rule. Without a rule, any guest owner could add versions that displace the real ones.
+ * A family with a source needs no rule, because only its own builds can join it.
  */
 export function findMissingTrust(
-  family: { removeOriginals?: boolean; originals: { clusters?: readonly string[] } },
+  family: { removeOriginals?: boolean; source?: unknown; originals: { clusters?: readonly string[] } },
   clusters: readonly { id: string; trust?: unknown }[],
 ): string | undefined {
   const ids = clusters
     .filter(({ id, trust }) => !trust && (family.originals.clusters?.includes(id) ?? true))
     .map(({ id }) => id);
-  if (!family.removeOriginals || ids.length === 0) return undefined;
+  if (!family.removeOriginals || family.source || ids.length === 0) return undefined;
   return `requires a "trust" rule in each of the family's clusters, so that other users' templates cannot displace yours; add "trust": {"pools": ["templates"]} or a similar rule to: ${ids.join(', ')}`;
 }

@@ -31,6 +31,7 @@ const run: RunRow = {
   outcome: 'SUCCEEDED',
   request: '{}',
   classId: null,
+  family: null,
   idempotencyKey: null,
   stepsTotal: 0,
   stepsDone: 0,

@@ -66,6 +66,7 @@ function createEngine({ store, clients, clock }: LabServer, random: Random, step
         CLASS_TEACHER: step,
         CLASS_STUDENT: step,
         REMOVE: step,
+        BUILD: step,
       },
       runs: {
         REPLICATION: run,
@@ -74,6 +75,7 @@ function createEngine({ store, clients, clock }: LabServer, random: Random, step
         CLASS_STUDENTS: run,
         CLASS_RESET: run,
         CLASS_DELETE: run,
+        BUILD: run,
       },
     },
     scheduler: {

@@ -84,6 +84,7 @@ export const runTexts = {
     CLASS_TEACHER: 'teacher VM',
     CLASS_STUDENT: 'student VM',
     TRANSFER: 'cross-cluster transfer',
+    BUILD: 'image build',
   },
   method: (source: string | null, target: string) =>
     source === null || source === target ? target : `${source} → ${target}`,

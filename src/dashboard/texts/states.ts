@@ -17,6 +17,10 @@ export const placementLabels: Readonly<Record<PlacementStatus | 'ORIGINAL', stri
 
 export const phaseLabels: Readonly<Record<StepRow['phase'], string>> = {
   PLANNED: 'Planned',
+  DOWNLOADING: 'Downloading',
+  IMPORTING: 'Importing',
+  CUSTOMIZING: 'Customizing',
+  TESTING: 'Testing',
   CLONING: 'Cloning',
   PREPARING: 'Preparing',
   MIGRATING: 'Migrating',
@@ -41,6 +45,7 @@ export const copyMethodLabels: Readonly<Record<string, string>> = {
   LINKED_CLONE: 'Linked clone',
   REMOVE: 'Removal',
   UPDATE: 'Update settings in place',
+  IMPORT: 'Import of a cloud image',
 };
 
 /** Display names for VM `ostype` codes, matching the Proxmox web UI. Container OS types are not listed. */
@@ -60,6 +65,7 @@ export const runKindLabels: Readonly<Record<RunRow['kind'], string>> = {
   CLASS_STUDENTS: 'Class expansion',
   CLASS_RESET: 'Student VM reset',
   CLASS_DELETE: 'Class deletion',
+  BUILD: 'Image build',
 };
 
 export const outcomeLabels: Readonly<Record<NonNullable<RunRow['outcome']>, string>> = {

@@ -6,6 +6,7 @@
  */
 
 export { checkLinks } from './checks/links.ts';
+export type { PrivilegeRequirement } from './checks/privilege-requirements.ts';
 export { buildAccountCommands, readGrantCommands } from './checks/privileges.ts';
 export { planInitialRun, scanForDoctor } from './checks/replicas.ts';
 export { checkProblems } from './checks/problems.ts';

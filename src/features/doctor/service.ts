@@ -32,6 +32,8 @@ export interface DoctorOptions {
   findPolicy(clusterId: string): Promise<ReplicationPolicy | undefined>;
   /** Checks the outgoing links of a cluster. */
   diagnoseLinks(clusterId: string): Promise<readonly LinkDiagnosis[]>;
+  /** Checks the preconditions of the cloud image builds in a cluster. */
+  diagnoseBuilds(clusterId: string): Promise<readonly DoctorCheck[]>;
   readonly clock: Clock;
   readonly random: Random;
 }
@@ -74,5 +76,5 @@ async function runDiagnosis(cluster: ClusterConfig, options: DoctorOptions): Pro
     diagnoseCluster(cluster, client, policy),
   );
   const links = await options.diagnoseLinks(id);
-  return { checks, links };
+  return { checks: [...checks, ...(await options.diagnoseBuilds(id))], links };
 }

@@ -9,7 +9,13 @@ import { compareVersions, isValidVersion } from './plan/versions.ts';
 import { reconcileFamilies } from './reconciler.ts';
 import type { FamilyContext } from './releases.ts';
 import { canJoinFamily, findFamily, lockFamilies, readFamilies, readOriginals } from './repository.ts';
-import { familySchema, validateVersionPattern, type FamilySpec } from './spec.ts';
+import {
+  familySchema,
+  formatFamily,
+  restoreCloudConfig,
+  validateVersionPattern,
+  type FamilySpec,
+} from './spec.ts';
 import { writeMembers } from './state-writer.ts';
 
 /** An original template that belongs to a template family. */
@@ -47,7 +53,7 @@ export async function saveFamily(
   { family, dryRun = false }: FamilyChange,
 ): Promise<SavedFamily> {
   const { store } = context;
-  const spec = parseSpec(family);
+  const spec = await parseFamily(store.prisma, family);
   const { name } = spec;
   const stored = await readFamilies(store.prisma);
   const before = stored.find((candidate) => candidate.name === name);
@@ -57,7 +63,6 @@ export async function saveFamily(
       `Family ${name} is defined in the clusters file. Edit that file to change it.`,
       ['family'],
     );
-  await validateClusters(store.prisma, spec);
   const specs = stored.map((candidate) => (candidate === before ? spec : candidate.spec));
   const originals = (await readOriginals(store.prisma)).filter(canJoinFamily);
   const members = listMembers(spec, before ? specs : [...specs, spec], originals);
@@ -65,7 +70,7 @@ export async function saveFamily(
   await store.transaction(async (database) => {
     await lockFamilies(database);
     // A dormant family came from the clusters file. Once overwritten, it is managed through the API.
-    const data = { spec: JSON.stringify(spec), place: apiFamilyPosition, fromFile: false, dormant: false };
+    const data = { spec: formatFamily(spec), place: apiFamilyPosition, fromFile: false, dormant: false };
     await database.family.upsert({ where: { name }, create: { name, ...data }, update: data });
   });
   await reconcileFamilies(context);
@@ -98,6 +103,24 @@ export async function removeFamily(
   return { name };
 }
 
+/**
+ * Validates a family definition from an API request.
+ *
+ * @throws {FamilyError} `INVALID_INPUT`
+ */
+export async function parseFamily(
+  database: Pick<Database, 'cluster' | 'family'>,
+  family: unknown,
+): Promise<FamilySpec> {
+  const parsed = parseSpec(family);
+  await validateClusters(database, parsed);
+  const [stored] = await readFamilies(database, [parsed.name]);
+  const spec = restoreCloudConfig(parsed, stored?.spec);
+  if (spec) return spec;
+  const message = `source.cloudConfig: is a placeholder, but family ${parsed.name} has no stored cloud-config. Enter the complete cloud-config`;
+  throw new FamilyError('INVALID_INPUT', message, ['family', 'source', 'cloudConfig']);
+}
+
 function parseSpec(family: unknown): FamilySpec {
   const parsed = familySchema.safeParse(family);
   if (parsed.success) return parsed.data;
@@ -116,6 +139,10 @@ async function validateClusters({ cluster }: Pick<Database, 'cluster'>, spec: Fa
   if (unknown !== undefined) {
     const message = `originals.clusters: ${describeUnknownCluster(unknown, ids)}`;
     throw new FamilyError('INVALID_INPUT', message, ['family', 'originals', 'clusters']);
+  }
+  if (spec.source && !ids.includes(spec.source.cluster)) {
+    const message = `source.cluster: ${describeUnknownCluster(spec.source.cluster, ids)}`;
+    throw new FamilyError('INVALID_INPUT', message, ['family', 'source', 'cluster']);
   }
   const reason = findMissingTrust(spec, clusters);
   if (reason)
@@ -157,7 +184,7 @@ export async function recordConfiguredFamilies(
 ): Promise<void> {
   const { store } = context;
   const specs = families.map((family) => familySchema.parse(family));
-  const configured = specs.map((spec) => ({ name: spec.name, spec: JSON.stringify(spec) }));
+  const configured = specs.map((spec) => ({ name: spec.name, spec: formatFamily(spec) }));
   const ownNames = new Set(configured.map(({ name }) => name));
   const stored = await store.prisma.family.findMany({
     where: { fromFile: true, dormant: false },

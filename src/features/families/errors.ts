@@ -4,6 +4,7 @@ import type { MoveRejection } from './plan/channels.ts';
 export type FamilyErrorCode =
   | MoveRejection['code']
   | 'CHANNEL_NOT_FOUND'
+  | 'FAMILY_HAS_NO_SOURCE'
   | 'FAMILY_READ_ONLY'
   | 'FAMILY_NOT_FOUND'
   | 'INVALID_INPUT'

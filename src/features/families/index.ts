@@ -7,7 +7,7 @@
  */
 
 export { readVersionBlockers, type VersionBlocker } from './coverage.ts';
-export { recordConfiguredFamilies, type FamilyMember, type SavedFamily } from './definitions.ts';
+export { parseFamily, recordConfiguredFamilies, type FamilyMember, type SavedFamily } from './definitions.ts';
 export { FamilyError } from './errors.ts';
 export {
   auditOriginalFailure,
@@ -28,9 +28,9 @@ export { parseVersionBuilds } from './plan/claims.ts';
 export { computeRemovalDate, fingerprintRules } from './plan/retention.ts';
 export { compareVersions, computeVersionState, isRevoked } from './plan/versions.ts';
 export { imagePresetNames, imagePresets, type ImagePreset, type ImagePresetName } from './presets.ts';
-export { createFamilyReconciler, recoverRevocations } from './reconciler.ts';
+export { createFamilyReconciler, reconcileFamilies, recoverRevocations } from './reconciler.ts';
 export type { ChannelMoveResult, RevocationResult } from './releases.ts';
-export { loadFamilyLookup } from './repository.ts';
+export { findFamily, loadFamilyLookup, readFamilies } from './repository.ts';
 export {
   collectResolutionFacts,
   parseResolutionFact,
@@ -39,7 +39,7 @@ export {
 } from './resolution-query.ts';
 export { createFamilyService, type FamilyService } from './service.ts';
 export { findImageFormat, imageSourceSchema, isRemoteHttp, type ImageSource } from './source.ts';
-export { parseStoredFamily, familySchema } from './spec.ts';
+export { familySchema, formatFamily, hideCloudConfig, parseStoredFamily, type FamilySpec } from './spec.ts';
 export { createTagReconciler } from './tags/reconciler.ts';
 export {
   listVisibleChannelMoves,

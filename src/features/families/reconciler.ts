@@ -199,7 +199,7 @@ function isEmptyDiff({
 async function computeDiff(
   database: Pick<
     Database,
-    'cluster' | 'family' | 'template' | 'placementDecision' | 'pendingOriginalRemoval'
+    'cluster' | 'family' | 'imageBuild' | 'template' | 'placementDecision' | 'pendingOriginalRemoval'
   >,
   coverage: Coverage,
   { now, replacing }: { now: number; replacing: number | undefined },
@@ -213,10 +213,13 @@ async function computeDiff(
     where: { trust: { not: null } },
     select: { id: true },
   });
-  // An original is never removed by family rules that no longer match it, or from a cluster without a trust rule.
+  // An original is never removed by family rules that no longer match it, or from a cluster without a trust rule
+  // unless Template Hub built it.
   const members = Map.groupBy(
     assigned.filter(
-      ({ heldAs, original }) => !heldAs && withTrustRule.some(({ id }) => id === original.clusterId),
+      ({ heldAs, family, original }) =>
+        !heldAs &&
+        (original.builtAs?.family === family || withTrustRule.some(({ id }) => id === original.clusterId)),
     ),
     ({ family }) => family,
   );

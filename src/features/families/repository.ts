@@ -74,7 +74,7 @@ export function canJoinFamily({ integrity }: StoredOriginal): boolean {
 
 /** Reads the originals that still exist in any configured cluster. */
 export async function readOriginals(
-  database: Pick<Database, 'template' | 'placementDecision'>,
+  database: Pick<Database, 'template' | 'placementDecision' | 'imageBuild'>,
 ): Promise<StoredOriginal[]> {
   const rows = await database.template.findMany({
     where: {
@@ -106,6 +106,11 @@ export async function readOriginals(
     select: { clusterId: true, sourceVmid: true },
   });
   const merged = new Set(decisions.map(({ clusterId, sourceVmid }) => `${clusterId} ${sourceVmid}`));
+  const builds = await database.imageBuild.findMany({
+    where: { buildId: { not: null } },
+    select: { buildId: true, family: true, version: true },
+  });
+  const built = new Map(builds.map(({ buildId, ...builtAs }) => [buildId, builtAs]));
   return rows.flatMap(({ tags, pool, clusterId, builtAt, createdAt, ...row }) =>
     clusterId === null
       ? []
@@ -117,6 +122,7 @@ export async function readOriginals(
             pool: pool ?? undefined,
             builtAt: builtAt ?? createdAt,
             ctime: builtAt?.getTime() ?? null,
+            builtAs: built.get(row.buildId),
             isMerged: merged.has(`${clusterId} ${row.vmid}`),
           },
         ],

@@ -96,6 +96,8 @@ const optionsSchema = z.strictObject({
   /** Minimum memory in MiB. 0 disables the balloon device. */
   balloon: z.int().min(0).optional(),
   numa: z.boolean().optional(),
+  /** Whether to use hardware virtualization. Turn it off on nodes that are VMs without nested virtualization. */
+  kvm: z.boolean().optional(),
   machine: line.optional(),
   vga: line.optional(),
   /** Whether Proxmox uses the guest agent, or a Proxmox value such as `1,fstrim_cloned_disks=1`. */

@@ -2,6 +2,7 @@ import { RE2JS, RE2JSSyntaxException } from 're2js';
 import { z } from 'zod';
 import { vmidSchema } from '../../lib/vmid.ts';
 import { isVersionOrder } from './plan/versions.ts';
+import { imageSourceSchema } from './source.ts';
 
 /** Maximum length of a name or tag from which a version is extracted. */
 const maxTextLength = 255;
@@ -70,9 +71,10 @@ const versionSchema = z
   })
   .transform((version) => (version.from === 'CREATED' ? { ...version, order: 'DATE' as const } : version));
 
-/** A family definition, as used in the clusters file and the API. */
-export const familySchema = z.strictObject({
+const definitionSchema = z.strictObject({
   name: familyName,
+  /** The cloud image from which Template Hub builds the family's versions. Replaces `originals` and `version`. */
+  source: imageSourceSchema.optional(),
   /** Selects originals by name, tag, pool or VMID. `clusters` limits the selection to those clusters. */
   originals: z
     .strictObject({
@@ -85,11 +87,14 @@ export const familySchema = z.strictObject({
     .refine(
       ({ names, tags, pools, vmids }) => names.length + tags.length + pools.length + vmids.length > 0,
       'must select originals by "names", "tags", "pools" or "vmids"',
-    ),
-  version: versionSchema.superRefine(({ pattern }, context) => {
-    const message = pattern === undefined ? undefined : validateVersionPattern(pattern);
-    if (message !== undefined) context.addIssue({ code: 'custom', path: ['pattern'], message });
-  }),
+    )
+    .optional(),
+  version: versionSchema
+    .superRefine(({ pattern }, context) => {
+      const message = pattern === undefined ? undefined : validateVersionPattern(pattern);
+      if (message !== undefined) context.addIssue({ code: 'custom', path: ['pattern'], message });
+    })
+    .optional(),
   /** The number of minutes that a version must be READY before the `latest` channel points to it. */
   latestAfterMinutes: z.int().min(0).max(525_600).default(0),
   /** Controls how channels appear in Proxmox. `tags` adds a tag to the templates of each channel. */
@@ -106,19 +111,82 @@ export const familySchema = z.strictObject({
       days: z.int().min(1).max(36_500).optional(),
     })
     .default({}),
-  /** Whether to permanently remove the originals of retired versions once nothing depends on them. */
-  removeOriginals: z.boolean().default(false),
+  /**
+   * Whether to permanently remove the originals of retired versions once nothing depends on them. Defaults to
+   * true only with a `source`, because Template Hub has then built those originals.
+   */
+  removeOriginals: z.boolean().optional(),
   /** Days between scheduling an original for removal and removing it. */
   graceDays: z.int().min(1).max(36_500).default(30),
 });
+
+type Definition = z.output<typeof definitionSchema>;
+
+function checkSelection(family: Definition, context: z.RefinementCtx): void {
+  for (const key of ['originals', 'version'] as const) {
+    if ((family[key] === undefined) !== (family.source === undefined)) continue;
+    const message = family.source
+      ? 'cannot be combined with "source", because Template Hub then builds and numbers the versions itself'
+      : 'is required, unless the family has a "source"';
+    context.addIssue({ code: 'custom', path: [key], message });
+  }
+}
+
+/** A family with a source selects no template by name, because any guest owner can choose a name. */
+function applyDefaults({
+  name,
+  source,
+  originals,
+  version,
+  removeOriginals,
+  graceDays,
+  ...rest
+}: Definition) {
+  return {
+    name,
+    ...(source && { source }),
+    originals: originals ?? { names: [], tags: [], pools: [], vmids: [] },
+    version: version ?? { from: 'NAME' as const, pattern: '(?<version>.+)', order: 'DATE' },
+    ...rest,
+    removeOriginals: removeOriginals ?? source !== undefined,
+    graceDays,
+  };
+}
+
+/** A family definition, as used in the clusters file and the API. */
+export const familySchema = definitionSchema.superRefine(checkSelection).transform(applyDefaults);
 
 export type FamilySpec = z.output<typeof familySchema>;
 /** A family definition before defaults are applied. */
 export type FamilyInput = z.input<typeof familySchema>;
 
-const storedFamilySchema = familySchema.extend({ version: versionSchema });
+const storedFamilySchema = definitionSchema
+  .extend({ version: versionSchema.optional() })
+  .transform(applyDefaults);
 
 /** Parses the JSON of a stored family. An invalid pattern is accepted, so that the family can be shown and corrected. */
 export function parseStoredFamily(json: string): FamilySpec {
   return storedFamilySchema.parse(JSON.parse(json));
+}
+
+/** Serializes a family as JSON that `familySchema` accepts. */
+export function formatFamily(spec: FamilySpec): string {
+  return JSON.stringify(spec.source ? { ...spec, originals: undefined, version: undefined } : spec);
+}
+
+/** Stands for the stored `cloudConfig`, which may contain secrets, in definitions that the API returns. */
+const hiddenCloudConfig = { redacted: true };
+
+/** Replaces a family's `cloudConfig` with a placeholder. */
+export function hideCloudConfig(spec: FamilySpec): FamilySpec {
+  const { source } = spec;
+  return source?.cloudConfig ? { ...spec, source: { ...source, cloudConfig: hiddenCloudConfig } } : spec;
+}
+
+/** Replaces the placeholder from `hideCloudConfig` with the stored value. Returns undefined if there is none. */
+export function restoreCloudConfig(spec: FamilySpec, stored: FamilySpec | undefined): FamilySpec | undefined {
+  const { source } = spec;
+  if (!source?.cloudConfig || !('redacted' in source.cloudConfig)) return spec;
+  const cloudConfig = stored?.source?.cloudConfig;
+  return cloudConfig && { ...spec, source: { ...source, cloudConfig } };
 }

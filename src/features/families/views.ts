@@ -21,7 +21,8 @@ export interface FamilyView extends Pick<Family, 'id' | 'name' | 'fromFile'> {
   readonly channels: readonly ChannelView[];
 }
 
-export type VersionView = FamilyVersion & VersionFacts & { readonly clones: readonly VersionClone[] };
+export type VersionView = FamilyVersion &
+  VersionFacts & { readonly family: string; readonly clones: readonly VersionClone[] };
 
 /** A store restricted to the caller's access scope. */
 type ScopedStore = Pick<Store, 'prisma' | 'scope'>;
@@ -108,7 +109,11 @@ export async function listVisibleVersions(
     },
   });
   return rows
-    .map(({ templates, ...version }) => ({ ...version, hasOriginal: templates.length > 0 }))
+    .map(({ templates, ...version }) => ({
+      ...version,
+      family: spec.name,
+      hasOriginal: templates.length > 0,
+    }))
     .sort((a, b) => compareVersions(spec.version.order, b.name, a.name));
 }
 

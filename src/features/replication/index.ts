@@ -56,7 +56,7 @@ export {
   revocationTagPrefix,
   type ReplicaTags,
 } from './policy/replica-tags.ts';
-export { matchesSelector, type SelectableTemplate } from './policy/selection.ts';
+export { findNodeExclusion, matchesSelector, type SelectableTemplate } from './policy/selection.ts';
 export { findNextRunTime, findQuietEnd } from './policy/timing.ts';
 export { InvalidPolicyError, validatePolicy, type PolicyIssue } from './policy/validation.ts';
 export { readRunWaits, type RunWait } from './run-waits.ts';
@@ -71,7 +71,8 @@ export {
   type ReplicationRuntime,
   type ReplicatorOptions,
 } from './runtime.ts';
-export { readRetired, readRevoked } from './scan.ts';
+export { queueReplication } from './requests.ts';
+export { readRetired, readRevoked, scanOnce } from './scan.ts';
 export { createReplicator } from './service.ts';
 export type {
   ApprovalRequest,

@@ -39,6 +39,8 @@ export interface ReplicationHooks {
   readonly scanListeners: readonly ((scan: RecordedScan) => Promise<void>)[];
   /** Functions that add extra steps to each replication run. */
   readonly planners: readonly ((input: PlannerContext) => Promise<PlannerResult>)[];
+  /** Queues the periodic work of other features. Returns the next due time in epoch milliseconds, or Infinity. */
+  runTimers(clusterId: string): Promise<number>;
   /**
    * Loads the family membership of templates, which determines whether one template may replace another
    * template's copies.

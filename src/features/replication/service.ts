@@ -71,7 +71,8 @@ function createScheduler(engine: ReplicationRuntime): ClusterScheduler {
         getDefaultClusterLimit(await engine.store.prisma.node.count({ where: { clusterId } }));
       return { ...limits, perCluster };
     },
-    runTimers: (cluster, signal) => runTimers(engine, cluster, signal),
+    runTimers: async (cluster, signal) =>
+      Math.min(await runTimers(engine, cluster, signal), await engine.hooks.runTimers(cluster.id)),
     onPolicyChanged: (context) => refreshPlan({ ...context, engine }),
   };
 }

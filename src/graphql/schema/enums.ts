@@ -85,6 +85,9 @@ export const RunKind = builder.enumType(stored.RunKind, {
     CLASS_STUDENTS: { description: 'Changes the number of student VMs in a class.' },
     CLASS_RESET: { description: 'Recreates student VMs.' },
     CLASS_DELETE: { description: 'Removes the VMs of a class.' },
+    BUILD: {
+      description: 'Checks the source of a family for a new cloud image, and builds a template from it.',
+    },
   },
 });
 
@@ -133,6 +136,7 @@ export const StepKind = builder.enumType(stored.StepKind, {
     REMOVE: { description: 'Removes a guest that Template Hub created.' },
     UPDATE: { description: 'Applies the current settings of the original template to an existing copy.' },
     TRANSFER: { description: 'Copies a template to another cluster.' },
+    BUILD: { description: 'Builds a template from a cloud image.' },
   },
 });
 
@@ -141,10 +145,14 @@ export const StepPhase = builder.enumType(stored.StepPhase, {
   description: 'Execution phase of a step.',
   values: {
     PLANNED: { description: 'The step has not started.' },
+    DOWNLOADING: { description: 'Proxmox is downloading a cloud image and checking its digest.' },
+    IMPORTING: { description: 'Proxmox is importing the cloud image into a new VM.' },
+    CUSTOMIZING: { description: 'The VM is running cloud-init to apply packages and a cloud-config.' },
+    TESTING: { description: 'A throwaway clone of the VM is booting.' },
     CLONING: { description: 'Proxmox is cloning the source guest.' },
     PREPARING: { description: 'The guest is being configured.' },
     MIGRATING: { description: 'The clone is migrating to its target node.' },
-    CONVERTING: { description: 'The clone is being converted to a template.' },
+    CONVERTING: { description: 'The guest is being converted to a template.' },
     REGISTERING: { description: 'The result of the step is being recorded in the database.' },
     STARTING: { description: 'The guest is starting.' },
     REMOVING: { description: 'The guest is being removed.' },

@@ -8,6 +8,7 @@ import './classes/students.ts';
 import './classes/types.ts';
 import './clusters/mutations.ts';
 import './clusters/types.ts';
+import './families/builds.ts';
 import './families/mutations.ts';
 import './families/resolution.ts';
 import './families/types.ts';

@@ -26,6 +26,7 @@ const codes = {
   CLUSTER_UNREACHABLE: 'The cluster is unreachable.',
   CONFIRMATION_NEEDED:
     'The operation would remove many guests, so it must be confirmed with the `confirm` input field.',
+  FAMILY_HAS_NO_SOURCE: 'The family does not name a cloud image as its source.',
   FAMILY_READ_ONLY: 'The family is defined in the clusters file and must be edited there.',
   FAMILY_NOT_FOUND: 'The family does not exist.',
   GUEST_NOT_FOUND: 'There is no guest with that VMID.',

@@ -4,6 +4,7 @@ import {
   startedColumns,
   StepFailure,
   type StepContext,
+  type StepPhase,
   type StepRow,
 } from '../../jobs/index.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
@@ -22,8 +23,14 @@ import {
 /**
  * Handles the PLANNED phase: looks up the source guest if another step created it, claims a VMID and records
  * the intent to clone. A restarted step keeps its VMID.
+ *
+ * @param phase - The next phase, for a step that does not create its guest by cloning.
  */
-export async function allocatePhase(context: StepContext, step: StepRow): Promise<StepRow> {
+export async function allocatePhase(
+  context: StepContext,
+  step: StepRow,
+  phase: StepPhase = 'CLONING',
+): Promise<StepRow> {
   await assertPredecessorsDone(context, step);
   const source = await resolveSource(context, step);
   const claimed = step.vmid === null ? await claimVmid(context, { ...step, ...source }) : {};
@@ -31,7 +38,7 @@ export async function allocatePhase(context: StepContext, step: StepRow): Promis
   return context.journal.writeStep(step, {
     ...source,
     ...claimed,
-    phase: 'CLONING',
+    phase,
     upid: null,
     ...startedColumns(context, step),
   });
@@ -169,7 +176,7 @@ export async function pickVmid(client: ProxmoxClient, choice: VmidChoice): Promi
   for (let vmid = first; vmid <= last; vmid += 1) {
     if (!taken.has(vmid) && (await isVmidFree(client, vmid, signal))) return vmid;
   }
-  const message = `No VMID is free between ${first} and ${last}. Widen the policy's vmidRange.`;
+  const message = `No VMID is free between ${first} and ${last}. Widen the configured vmidRange.`;
   throw new StepFailure('give-up', { code: 'NO_FREE_VMID', message });
 }
 

@@ -1,6 +1,6 @@
 import { freshCopyColumns } from '../../inventory/drift.ts';
 import { readCopiedBuildId } from '../../inventory/lineage/builds.ts';
-import { readClusterAddress } from '../../inventory/template-rows.ts';
+import { readClusterAddress, type TemplateRow } from '../../inventory/template-rows.ts';
 import type { PhaseHandler, StepContext, StepRow } from '../../jobs/index.ts';
 import type { Database } from '../../store/database.ts';
 import { clonesCopy } from '../clone-source.ts';
@@ -54,11 +54,54 @@ export interface CreatedTemplate {
   readonly detail?: string;
 }
 
-/** Saves a newly created template in the database, so that clients can find it before the next scan. */
+/** Saves a newly created copy in the database, so that clients can find it before the next scan. */
 export async function recordCreatedTemplate(
   database: Database,
   step: StepRow,
   { now, isClassTemplate, detail }: CreatedTemplate,
+): Promise<void> {
+  const { sourceVmid, sourceNode, sourceGeneration } = step;
+  const lineage = {
+    isReplica: true,
+    isClassTemplate: isClassTemplate ?? false,
+    sourceVmid,
+    sourceNode,
+    sourceGeneration,
+    buildId: await readCopiedBuildId(database, step),
+    copiedAt: (await readCopyTime(database, step)) ?? now,
+  };
+  await saveTemplate(database, step, { lineage, now, kind: 'REPLICATED', detail });
+}
+
+/** Saves a newly built original, so that the next scan reads it even if Proxmox's resource list is stale. */
+export function recordCreatedOriginal(
+  database: Database,
+  step: StepRow,
+  { now, detail, buildId }: Omit<CreatedTemplate, 'isClassTemplate'> & { readonly buildId: string },
+): Promise<void> {
+  const source = { sourceVmid: null, sourceNode: null, sourceGeneration: null, copiedAt: null };
+  const lineage = { isReplica: false, isClassTemplate: false, ...source, buildId };
+  return saveTemplate(database, step, { lineage, now, kind: 'DISCOVERED', detail });
+}
+
+interface SavedTemplate extends Pick<CreatedTemplate, 'now' | 'detail'> {
+  readonly kind: 'REPLICATED' | 'DISCOVERED';
+  readonly lineage: Pick<
+    TemplateRow,
+    | 'isReplica'
+    | 'isClassTemplate'
+    | 'sourceVmid'
+    | 'sourceNode'
+    | 'sourceGeneration'
+    | 'buildId'
+    | 'copiedAt'
+  >;
+}
+
+async function saveTemplate(
+  database: Database,
+  step: StepRow,
+  { lineage, now, kind, detail }: SavedTemplate,
 ): Promise<void> {
   const vmid = requireVmid(step);
   const { clusterId, classId, runId, name, targetNode: node } = step;
@@ -67,13 +110,8 @@ export async function recordCreatedTemplate(
     node,
     kind: step.guestKind,
     state: 'PRESENT',
-    isReplica: true,
-    sourceVmid: step.sourceVmid,
-    sourceNode: step.sourceNode,
-    sourceGeneration: step.sourceGeneration,
-    isClassTemplate: isClassTemplate ?? false,
     classId,
-    buildId: await readCopiedBuildId(database, step),
+    ...lineage,
     // Clear values left by an earlier guest with this VMID. The next scan fills them in.
     generation: null,
     versionId: null,
@@ -82,7 +120,6 @@ export async function recordCreatedTemplate(
     lastVerifiedAt: now,
     missingSince: null,
     reopenedAt: null,
-    copiedAt: (await readCopyTime(database, step)) ?? now,
   } as const;
   const known = await database.template.findFirst({ where: { clusterId, vmid }, orderBy: { id: 'asc' } });
   const template = known
@@ -91,7 +128,7 @@ export async function recordCreatedTemplate(
         data: { ...data, vmid, clusterId, clusterIp: await readClusterAddress(database, clusterId) },
       });
   const change = { at: now, templateId: template.id, clusterId, vmid, name, node, runId } as const;
-  await database.templateChange.create({ data: { ...change, kind: 'REPLICATED', detail } });
+  await database.templateChange.create({ data: { ...change, kind, detail } });
 }
 
 /** Returns when the data was read from the original. A copy of a copy is as old as its source. */

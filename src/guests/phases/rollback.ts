@@ -100,7 +100,7 @@ async function awaitLock(context: StepContext, step: StepRow): Promise<void> {
 }
 
 /** Restarts, fails or cancels the step once the rollback has no guest left to delete. */
-function finishRollback(context: StepContext, step: StepRow, state: CloneState): Promise<StepRow> {
+export function finishRollback(context: StepContext, step: StepRow, state: CloneState): Promise<StepRow> {
   const { settings, clock, random, journal } = context;
   const reset = { vmid: null, upid: null, bytesDone: 0n, attempts: 0 };
   const now = clock.now();

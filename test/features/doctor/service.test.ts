@@ -33,6 +33,7 @@ test('doctor shows only links to clusters that the caller may access', async () 
     clusters: [{ ...north, password: new Secret('test-password'), tls: { mode: 'insecure' } }],
     guard: (client) => client,
     findPolicy: async () => undefined,
+    diagnoseBuilds: async () => [],
     diagnoseLinks: async () =>
       ['south', 'west'].map((toClusterId) => {
         const endpoints = [{ address: `entry.${toClusterId}.example:8006`, error: 'No response' }];

@@ -26,6 +26,7 @@ export const queries: Readonly<Record<string, RequestBuilder<string>>> = {
   cluster: ({ clusterId }) =>
     `{ cluster(clusterId: "${clusterId}") { clusterId nodes { name } storages { name } } }`,
   clusters: () => '{ clusters(includeRemoved: true) { clusterId nodes { name } storages { name } } }',
+  imagePresets: () => '{ imagePresets { name } }',
   families: () =>
     '{ families { name channels { name version } versions { name originals { name clusterId } clones { name clusterId } } } }',
   family: ({ clusterId }) =>
@@ -100,6 +101,8 @@ export const mutations: Readonly<Record<string, RequestBuilder<Record<string, un
   revokeToken: () => ({ id: '1' }),
   rollbackChannel: () => ({ family: 'x', channel: 'stable' }),
   rotateToken: () => ({ id: '1' }),
+  buildFamily: () => ({ family: 'debian' }),
+  checkFamilySource: () => ({ family: 'debian' }),
   saveFamily: () => ({ rules: '{}' }),
   scanCluster: ({ clusterId }) => ({ clusterId }),
   setClassPower: ({ classId }) => ({ classId, action: 'START' }),

@@ -45,6 +45,7 @@ export function createStubServices(): Services {
     },
     doctor: { diagnose: reach },
     links: { list: async () => [], plan: reach, reset: reach, set: reach, preview: reach },
+    builds: { build: reach, check: reach, diagnose: reach },
     families: {
       promote: reach,
       remove: reach,

@@ -37,7 +37,7 @@ export function readVersionDate(version: string | null): Date | null {
  */
 export function findDowngrade(
   release: ImageRelease,
-  built: readonly ImageRelease[],
+  built: readonly Omit<ImageRelease, 'format'>[],
 ): { code: 'IMAGE_OLDER' | 'IMAGE_CHANGED'; message: string } | undefined {
   const series = built.filter(({ origin }) => origin === release.origin);
   const current = series.at(-1);

@@ -8,6 +8,8 @@ export interface Original extends SelectableTemplate {
   readonly clusterId: string;
   /** The template's creation time in Proxmox or, if unavailable, the time when a scan first found it. */
   readonly builtAt: Date;
+  /** The family and version for which Template Hub built the template from a cloud image, if it did. */
+  readonly builtAs?: { readonly family: string; readonly version: string };
 }
 
 /** The family and version to which an original template is assigned. */
@@ -46,7 +48,10 @@ export function createAssigner(
   const find = createClaimFinder(
     families.map((family, priority) => ({ family, priority, readVersion: createReader(family.version) })),
   );
+  const withSource = new Set(families.flatMap(({ name, source }) => (source ? name : [])));
   return (original) => {
+    const { builtAs } = original;
+    if (builtAs && withSource.has(builtAs.family)) return { original, ...builtAs, others: [] };
     const [first, ...others] = find(original);
     if (first === undefined) return undefined;
     const version = first.readVersion(original);

@@ -311,7 +311,8 @@ builder.mutationFields((t) => ({
   }),
 }));
 
-function readJson(text: string): unknown {
+/** Parses the `rules` input field. @throws {MutationError} `INVALID_INPUT` */
+export function readJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {

@@ -1,6 +1,8 @@
 import type { ChannelMove, VersionClone } from '../../../../prisma/generated/sqlite/client.ts';
 import {
   computeVersionState,
+  formatFamily,
+  hideCloudConfig,
   listVisibleChannelMoves,
   listVisibleFamilies,
   listVisibleVersions,
@@ -66,7 +68,7 @@ const VersionBlockerRef = builder.objectRef<VersionBlocker>('VersionBlocker').im
   }),
 });
 
-const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').implement({
+export const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').implement({
   description:
     'A version of a template family, including the original templates of that version in all clusters.',
   fields: (t) => ({
@@ -193,9 +195,11 @@ export const FamilyRef = builder.objectRef<FamilyView>('Family').implement({
     }),
     rules: t.string({
       description:
-        'The rules that determine which templates belong to the family and which versions are kept, as JSON in the format of the clusters file. The `originals` key is omitted unless the caller has access to all clusters.',
+        'The rules that determine which templates belong to the family and which versions are kept, as JSON in the format of the clusters file. The `originals` and `source` keys are omitted unless the caller has access to all clusters. `source.cloudConfig` is replaced by a placeholder, for which `saveFamily` keeps the stored value.',
       resolve: ({ spec }, _args, { store }) =>
-        JSON.stringify(store.scope?.clusters ? { ...spec, originals: undefined } : spec),
+        store.scope?.clusters
+          ? JSON.stringify({ ...spec, originals: undefined, source: undefined })
+          : formatFamily(hideCloudConfig(spec)),
     }),
     warnings: t.exposeStringList('warnings', {
       description:

@@ -21,7 +21,7 @@ export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
   extensions: { model: 'ReplicationRun' },
   nullable: true,
   description:
-    'A background job on one cluster that replicates templates, or creates or removes the guests of a class.',
+    'A background job on one cluster that replicates or builds templates, or creates or removes the guests of a class.',
   id: {
     field: 'id',
     description:
@@ -43,6 +43,10 @@ export const ReplicationRunRef = builder.prismaNode('ReplicationRun', {
       description: 'Result of the run. Null until it finishes.',
     }),
     clusterId: t.exposeString('clusterId', { description: 'Cluster ID, as defined in the clusters file.' }),
+    family: t.exposeString('family', {
+      nullable: true,
+      description: 'Name of the family whose source the run checks. Null for other runs.',
+    }),
     stepsTotal: t.exposeInt('stepsTotal', { description: 'Total number of steps in the run.' }),
     stepsDone: t.exposeInt('stepsDone', { description: 'Number of completed steps.' }),
     stepsFailed: t.exposeInt('stepsFailed', { description: 'Number of permanently failed steps.' }),

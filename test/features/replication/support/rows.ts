@@ -64,6 +64,7 @@ export function buildRun(overrides: Partial<RunRow> = {}): RunRow {
     outcome: null,
     request: '{}',
     classId: null,
+    family: null,
     idempotencyKey: null,
     stepsTotal: 0,
     stepsDone: 0,

@@ -1,0 +1,115 @@
+/** Determines what a build of a family would do now. Both BUILD runs and `checkFamilySource` use this. */
+import type { ClusterObservation } from '../../inventory/observation.ts';
+import { getCluster, type Lease } from '../../jobs/index.ts';
+import type { Database } from '../../store/database.ts';
+import type { ImageSource } from '../families/index.ts';
+import { readPolicy, scanOnce, type ReplicationRuntime } from '../replication/index.ts';
+import { discoverRelease } from './discovery/discover.ts';
+import type { Downloader } from './discovery/download.ts';
+import { DiscoveryError } from './discovery/errors.ts';
+import type { ImageRelease } from './discovery/release.ts';
+import { decideBuild, type BuildDecision, type DecisionInput, type PastBuild } from './plan/decision.ts';
+import { createRecipe, hashSettings } from './plan/recipe.ts';
+import { checkPreconditions, type Preflight } from './preflight.ts';
+
+export interface BuildContext {
+  readonly engine: ReplicationRuntime;
+  readonly download: Downloader;
+}
+
+export interface CheckRequest extends Pick<DecisionInput, 'force' | 'retry'> {
+  readonly family: string;
+  readonly source: ImageSource;
+  readonly lease?: Lease;
+  readonly signal?: AbortSignal;
+}
+
+export interface SourceCheck extends Preflight {
+  readonly family: string;
+  /** The newest published image. Undefined if it could not be found or verified. */
+  readonly release: ImageRelease | undefined;
+  /** BLOCKED includes failures of discovery and, if a build is needed, of the preconditions. */
+  readonly decision: BuildDecision;
+  readonly observation: ClusterObservation;
+}
+
+/**
+ * Discovers and verifies the newest image, compares it with the earlier builds and checks the preconditions.
+ * Changes nothing in Proxmox.
+ *
+ * @throws {JobError} `CLUSTER_NOT_FOUND`
+ * @throws {ProxmoxError}
+ */
+export async function checkSource(context: BuildContext, request: CheckRequest): Promise<SourceCheck> {
+  const { engine } = context;
+  const { family, source, lease, signal } = request;
+  const cluster = getCluster(engine, source.cluster);
+  const found = await discover(context, request);
+  const release = found instanceof DiscoveryError ? undefined : found;
+  // The scan restores builds that the database has lost, and notices deleted templates.
+  const { observation } = await scanOnce({ engine, cluster, lease, signal });
+  const policy = await readPolicy(engine, cluster.id);
+  const preflight = await checkPreconditions({
+    client: cluster.client,
+    family,
+    source,
+    policy,
+    observation,
+    url: release?.url,
+    signal,
+  });
+  const result = { ...preflight, family, release, observation };
+  if (found instanceof DiscoveryError)
+    return { ...result, decision: { action: 'BLOCKED', code: found.code, message: found.message } };
+
+  const builds = await readPastBuilds(engine.store.prisma, family, observation);
+  const recipeHash = hashSettings(createRecipe(source));
+  const decision = decideBuild({ ...request, release: found, recipeHash, clusterId: cluster.id, builds });
+  const failures = preflight.checks.filter(({ level }) => level === 'fail');
+  const [first] = failures;
+  if (decision.action !== 'BUILD' || first === undefined) return { ...result, decision };
+  const message = failures
+    .map(({ message: text, commands = [] }) =>
+      commands.length === 0 ? text : [`${text}. Run on a Proxmox node:`, ...commands].join('\n'),
+    )
+    .join('\n');
+  return { ...result, decision: { action: 'BLOCKED', code: first.code, message } };
+}
+
+async function discover(
+  { engine, download }: BuildContext,
+  { source, signal }: CheckRequest,
+): Promise<ImageRelease | DiscoveryError> {
+  try {
+    return await discoverRelease(source, { download, now: new Date(engine.clock.now()), signal });
+  } catch (error) {
+    if (error instanceof DiscoveryError) return error;
+    throw error;
+  }
+}
+
+async function readPastBuilds(
+  database: Database,
+  family: string,
+  { complete }: ClusterObservation,
+): Promise<PastBuild[]> {
+  const builds = await database.imageBuild.findMany({
+    where: { family },
+    omit: { plan: true, progress: true },
+  });
+  const originals = await database.template.findMany({
+    where: { buildId: { not: null }, isReplica: false, sourceClusterId: null, state: { not: 'MISSING' } },
+    select: { buildId: true },
+  });
+  const revoked = await database.familyVersion.findMany({
+    where: { family: { name: family }, revokedFrom: { not: null } },
+    select: { name: true },
+  });
+  return builds.map((build) => ({
+    ...build,
+    isLost:
+      complete &&
+      !originals.some(({ buildId }) => buildId === build.buildId) &&
+      !revoked.some(({ name }) => name === build.version),
+  }));
+}

@@ -1,0 +1,331 @@
+/** The phases of a BUILD step. The guest becomes a template only after its boot test, so nothing untested is served. */
+import {
+  addAdvice,
+  addVolumeAdvice,
+  allocatePhase,
+  awaitUnlock,
+  cloneStepTraits,
+  completeStep,
+  findUnreferencedVolumes,
+  finishRollback,
+  hasCloned,
+  inspectVmid,
+  isVmidFree,
+  pickVmid,
+  readCloneState,
+  readReservedVmids,
+  recordCreatedOriginal,
+  requireVmid,
+  type PresentGuest,
+} from '../../../guests/index.ts';
+import { fingerprintGeneration } from '../../../inventory/lineage/generation.ts';
+import { StepFailure, type PhaseHandler, type StepHandler, type StepRow } from '../../../jobs/index.ts';
+import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
+import {
+  cloneGuest,
+  convertToTemplate,
+  createVm,
+  importDisk,
+  resizeDisk,
+} from '../../../proxmox/endpoints/guest-tasks.ts';
+import { stopTask } from '../../../proxmox/endpoints/tasks.ts';
+import { isProxmoxError } from '../../../proxmox/errors.ts';
+import { parseUpid } from '../../../proxmox/tasks/upid.ts';
+import { needsCustomization } from '../plan/recipe.ts';
+import { formatProvenance, hasProvenance } from '../provenance.ts';
+import { createBootTestSeed, createCustomizationSeed } from '../seed/cloud-init.ts';
+import {
+  bootWithSeed,
+  cloudInitDrive,
+  describeUnfinished,
+  findBuildGuest,
+  formatOwnerLine,
+  removeBuildGuest,
+  setBootOrder,
+  systemDrive,
+  wasStartedManually,
+} from './guests.ts';
+import { advanceTo, awaitOwnTasks, loadJob, runTask, saveState, type BuildJob } from './job.ts';
+import { removeStagingFiles, stageImage } from './staging.ts';
+
+export const buildStepHandler: StepHandler = {
+  phases: {
+    PLANNED: async (context, step) => {
+      // A step returns to this phase only if it has no guests.
+      await saveState(await loadJob(context, step), {});
+      return allocatePhase(context, step, 'DOWNLOADING');
+    },
+    DOWNLOADING: whenIdle(download),
+    IMPORTING: whenIdle(createAndImport),
+    PREPARING: whenIdle(configure),
+    CUSTOMIZING: whenIdle(customize),
+    TESTING: whenIdle(testBoot),
+    CONVERTING: whenIdle(convert),
+    REGISTERING: whenIdle(register),
+    ROLLING_BACK: async (context, step) => rollBack(await loadJob(context, step)),
+  },
+  uninterruptible: ['CONVERTING', 'REGISTERING'],
+  createsGuest: true,
+  concurrencyGroup:
+    () =>
+    ({ ready }) =>
+      ready,
+  restart: cloneStepTraits.restart,
+  isDetached: ({ phase }) => phase === 'DOWNLOADING' || phase === 'CUSTOMIZING' || phase === 'TESTING',
+};
+
+/** Runs a phase once the tasks of an earlier attempt have ended. */
+function whenIdle(phase: (job: BuildJob) => Promise<StepRow>): PhaseHandler {
+  return async (context, step) => {
+    const job = await loadJob(context, step);
+    await awaitOwnTasks(job);
+    return phase(job);
+  };
+}
+
+async function download(job: BuildJob): Promise<StepRow> {
+  await stageImage(job);
+  return advanceTo(job, 'IMPORTING');
+}
+
+async function createAndImport(job: BuildJob): Promise<StepRow> {
+  const { client, plan, signal } = job;
+  const { address, config } = (await findBuildGuest(job, 'vm')) ?? (await createEmptyVm(job));
+  if (!(systemDrive in config.options)) {
+    const volume = `${plan.importStorage}:import/${plan.imageFile}`;
+    const request = { drive: systemDrive, storage: plan.diskStorage, volume, signal };
+    // An interrupted import can leave a partial volume, which only the rollback reports.
+    await runTask(job, await importDisk(client, address, request), 'roll-back');
+  }
+  return advanceTo(job, 'PREPARING');
+}
+
+async function createEmptyVm(job: BuildJob): Promise<PresentGuest> {
+  const { client, step, signal } = job;
+  const vmid = requireVmid(step);
+  if (!(await isVmidFree(client, vmid, signal)))
+    throw new StepFailure('new-vmid', {
+      code: 'VMID_TAKEN',
+      message: `Another guest took VMID ${vmid} before the build could use it.`,
+    });
+  await saveState(job, { vm: { vmid } });
+  const set = {
+    name: step.name,
+    description: describeUnfinished(job, vmid),
+    pool: readCloneState(step).recipe.pool,
+  };
+  await retryIfTaken(async () =>
+    runTask(job, await createVm(client, { node: step.targetNode, vmid }, { set, signal })),
+  );
+  return requireVm(job);
+}
+
+/** A VMID that has just been taken may belong to another user or to an earlier request, so the phase must inspect it. */
+async function retryIfTaken(create: () => Promise<void>): Promise<void> {
+  try {
+    await create();
+  } catch (error) {
+    if (!(error instanceof StepFailure || isProxmoxError(error)) || error.code !== 'VMID_TAKEN') throw error;
+    throw new StepFailure('retry', { code: error.code, message: error.message }, error);
+  }
+}
+
+/** Returns the VM that is being built, or starts over if a user has deleted, replaced or started it. */
+async function requireVm(job: BuildJob): Promise<PresentGuest> {
+  const vmid = requireVmid(job.step);
+  const guest = await findBuildGuest(job, 'vm');
+  if (guest === undefined)
+    throw new StepFailure('roll-back', {
+      code: 'GUEST_VANISHED',
+      message: `VM ${vmid} was deleted outside Template Hub during the build.`,
+    });
+  const isConversionExpected = job.step.phase === 'CONVERTING' || job.step.phase === 'REGISTERING';
+  if ((guest.config.template && !isConversionExpected) || (await wasStartedManually(job, 'vm', guest)))
+    throw new StepFailure('roll-back', {
+      code: 'NOT_MANAGED',
+      message: `VM ${vmid} was started or converted outside Template Hub during the build.`,
+    });
+  return guest;
+}
+
+async function configure(job: BuildJob): Promise<StepRow> {
+  const { client, signal } = job;
+  const { recipe } = job.plan;
+  const guest = await requireVm(job);
+  const { address, config } = guest;
+  // If a delayed request has repeated the import, the first disk is unused.
+  const remove = config.disks.flatMap(({ drive, unused }) => (unused ? drive : []));
+  await updateGuestConfig(client, address, { set: recipe.options, remove, signal });
+  await setBootOrder(job, guest);
+  const size = config.disks.find(({ drive }) => drive === systemDrive)?.size ?? 0;
+  if (size < recipe.diskGiB * 1024 ** 3)
+    await runTask(
+      job,
+      await resizeDisk(client, address, { drive: systemDrive, gib: recipe.diskGiB, signal }),
+    );
+  const afterCustomization = recipe.bootTest ? 'TESTING' : 'CONVERTING';
+  return advanceTo(job, needsCustomization(recipe) ? 'CUSTOMIZING' : afterCustomization);
+}
+
+async function customize(job: BuildJob): Promise<StepRow> {
+  const { client, signal, build } = job;
+  const { recipe, timeoutMinutes } = job.plan;
+  const guest = await requireVm(job);
+  const seed = createCustomizationSeed({ ...recipe, instanceId: `${build.token}-build` });
+  const message = `Customization did not succeed within ${timeoutMinutes} minutes: the VM did not boot, or cloud-init reported an error. Check source.packages, source.cloudConfig and the VM's network access. The VM's console shows the cause during a build.`;
+  await bootWithSeed(job, { role: 'vm', guest, seed, timeout: { code: 'CUSTOMIZATION_FAILED', message } });
+  await updateGuestConfig(client, guest.address, { remove: [cloudInitDrive], signal });
+  return advanceTo(job, recipe.bootTest ? 'TESTING' : 'CONVERTING');
+}
+
+async function testBoot(job: BuildJob): Promise<StepRow> {
+  if (!job.state.hasPassedTest) {
+    const guest = (await findBuildGuest(job, 'clone')) ?? (await createTestClone(job));
+    const seed = createBootTestSeed({ instanceId: `${job.build.token}-test` });
+    const message = `The boot test did not succeed within ${job.plan.timeoutMinutes} minutes: the clone did not boot, or cloud-init reported an error. Check the image and source.options. The clone's console shows the cause during a build.`;
+    await bootWithSeed(job, { role: 'clone', guest, seed, timeout: { code: 'BOOT_TEST_FAILED', message } });
+    await saveState(job, { ...job.state, hasPassedTest: true });
+  }
+  await removeBuildGuest(job, 'clone');
+  return advanceTo(job, 'CONVERTING');
+}
+
+/** Creates a full clone, because only a template has linked clones. */
+async function createTestClone(job: BuildJob): Promise<PresentGuest> {
+  const { client, store, step, signal, state } = job;
+  await assertNoStaleClone(job);
+  const { address } = await requireVm(job);
+  const { vmids: range, pool } = readCloneState(step).recipe;
+  // Reusing the VMID ensures that a delayed earlier request and this request cannot both create a clone.
+  const newid =
+    state.clone && (await isVmidFree(client, state.clone.vmid, signal))
+      ? state.clone.vmid
+      : await pickVmid(client, {
+          range,
+          claimed: await readReservedVmids(store.prisma, step.clusterId),
+          signal,
+        });
+  await saveState(job, { ...job.state, clone: { vmid: newid } });
+  const request = {
+    newid,
+    name: `${step.name}-test`,
+    description: describeUnfinished(job, newid),
+    full: true,
+    pool,
+    signal,
+  };
+  await retryIfTaken(async () => runTask(job, await cloneGuest(client, address, request)));
+  const clone = await findBuildGuest(job, 'clone');
+  if (clone) return clone;
+  throw new StepFailure('retry', {
+    code: 'GUEST_VANISHED',
+    message: `The test clone ${newid} does not exist, although its clone task succeeded.`,
+  });
+}
+
+/** @throws {StepFailure} `STALE_LOCK` if a killed clone task has left a locked placeholder, which only root can remove. */
+async function assertNoStaleClone(job: BuildJob): Promise<void> {
+  const { client, step, signal, state } = job;
+  if (state.clone === undefined || state.clone.identity !== undefined) return;
+  const { vmid } = state.clone;
+  const guest = await inspectVmid(client, vmid, signal);
+  const cloneStep = { ...step, vmid, cloneSourceVmid: step.vmid, cloneSourceNode: step.targetNode };
+  if (guest.state !== 'present' || !guest.stub || !(await hasCloned(job, cloneStep))) return;
+  await awaitUnlock(job, cloneStep, {
+    types: ['qmclone'],
+    nodes: [step.targetNode],
+    vmid: requireVmid(step),
+  });
+}
+
+async function convert(job: BuildJob): Promise<StepRow> {
+  const { client, plan, signal, store } = job;
+  const guest = await requireVm(job);
+  const { address, config } = guest;
+  if (!config.template) {
+    if (!config.disks.some(({ cloudinit }) => cloudinit))
+      await updateGuestConfig(client, address, {
+        set: { [cloudInitDrive]: `${plan.diskStorage}:cloudinit` },
+        signal,
+      });
+    await setBootOrder(job, guest);
+  }
+  // Proxmox sets the template flag first, so an interrupted conversion must be completed for the disk.
+  if (!config.disks.some(({ base }) => base)) {
+    const upid = await convertToTemplate(client, address, {
+      disk: config.template ? systemDrive : undefined,
+      signal,
+    });
+    if (upid !== null) await runTask(job, upid);
+  }
+  const template = await requireVm(job);
+  if (!template.config.template)
+    throw new StepFailure('retry', {
+      code: 'NO_EFFECT',
+      message: `VM ${address.vmid} is not a template after its conversion.`,
+    });
+  const provenance = formatProvenance(store.vault, { ...job.build, ...describeResult(job, template) });
+  const description = `${provenance}\n${formatOwnerLine(job, address.vmid)}`;
+  await updateGuestConfig(client, address, { set: { description }, signal });
+  return advanceTo(job, 'REGISTERING');
+}
+
+function describeResult({ plan }: BuildJob, { address, config }: PresentGuest) {
+  const bootTest = plan.recipe.bootTest ? 'PASSED' : 'SKIPPED';
+  return { buildId: fingerprintGeneration(address.kind, config), bootTest } as const;
+}
+
+async function register(job: BuildJob): Promise<StepRow> {
+  const { step, build } = job;
+  const leftovers = await removeStagingFiles(job);
+  const template = await findBuildGuest(job, 'vm');
+  const result = describeResult(job, template ?? (await requireVm(job)));
+  return completeStep(job, step, {
+    advice: readCloneState(step).advice,
+    warnings: leftovers === undefined ? [] : [{ code: 'STAGING_FILES_LEFT', message: leftovers }],
+    write: async (database, done, now) => {
+      const { errorCode, errorMessage } = done;
+      const data = { ...result, state: 'SUCCEEDED', finishedAt: now, errorCode, errorMessage } as const;
+      await database.imageBuild.update({ where: { id: build.id }, data });
+      await recordCreatedOriginal(database, done, {
+        now,
+        buildId: result.buildId,
+        detail: `built from ${build.url}`,
+      });
+    },
+  });
+}
+
+/** Removes the build's guests and staging files. A VM that a user has started is kept, and so is a finished template. */
+async function rollBack(job: BuildJob): Promise<StepRow> {
+  await stopDownload(job);
+  await awaitOwnTasks(job);
+  await removeBuildGuest(job, 'clone');
+  const guest = await findBuildGuest(job, 'vm');
+  // A restored database can resume a step that had finished, and its template may be in use.
+  if (guest?.config.template && hasProvenance(guest.config.description)) return advanceTo(job, 'REGISTERING');
+  const isKept = guest !== undefined && (await wasStartedManually(job, 'vm', guest));
+  if (!isKept) await removeBuildGuest(job, 'vm');
+  const warnings = [
+    isKept
+      ? `VM ${guest.address.vmid} was started manually, so it may contain user data and was kept. Delete it if it is not needed.`
+      : undefined,
+    await removeStagingFiles(job),
+  ];
+  await assertNoStaleClone(job);
+  const state = addVolumeAdvice(readCloneState(job.step), await findUnreferencedVolumes(job, job.step));
+  const advice = warnings
+    .filter((warning) => warning !== undefined)
+    .reduce<string | undefined>(addAdvice, state.advice);
+  return finishRollback(job, job.step, { ...state, advice });
+}
+
+/** The other tasks of a build are short, so they are allowed to finish. */
+async function stopDownload({ client, step: { upid }, signal }: BuildJob): Promise<void> {
+  if (upid === null || parseUpid(upid).type !== 'download') return;
+  try {
+    await stopTask(client, upid, { signal });
+  } catch (error) {
+    if (!isProxmoxError(error, 'TASK_NOT_FOUND', 'FORBIDDEN')) throw error;
+  }
+}

@@ -1,0 +1,149 @@
+/** Identifies, boots and deletes the two guests of a build: the VM that becomes the template, and its test clone. */
+import {
+  beginDeletion,
+  inspectVmid,
+  describeHidden,
+  readTaskHistory,
+  type PresentGuest,
+} from '../../../guests/index.ts';
+import { fingerprintIdentity } from '../../../inventory/lineage/generation.ts';
+import { StepFailure, type FailureReason } from '../../../jobs/index.ts';
+import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
+import { startGuest } from '../../../proxmox/endpoints/guest-tasks.ts';
+import { getGuestStatus } from '../../../proxmox/endpoints/guests.ts';
+import { getNodeUptime } from '../../../proxmox/endpoints/nodes.ts';
+import { runTask, saveState, type BuildJob } from './job.ts';
+import { stageSeed } from './staging.ts';
+
+export type GuestRole = 'vm' | 'clone';
+
+export const systemDrive = 'scsi0';
+/** Holds the seed during a build, and the Proxmox cloud-init drive afterwards. A guest must not have both. */
+export const cloudInitDrive = 'scsi1';
+
+/** Returns the line in a guest's notes that marks it as created by this build. Clones inherit notes, so it names the VMID. */
+export function formatOwnerLine({ build }: BuildJob, vmid: number): string {
+  return `template-hub-build: token=${build.token} vmid=${vmid}`;
+}
+
+/** Returns the notes of a guest that the build is working on. */
+export function describeUnfinished(job: BuildJob, vmid: number): string {
+  const { family, version } = job.build;
+  return `Template Hub is using this VM to build ${family} ${version} and may delete it. Do not start or change it.\n\n${formatOwnerLine(job, vmid)}`;
+}
+
+/**
+ * Returns the build's guest, or undefined if its VMID is free or belongs to another guest. The notes identify
+ * the guest only once. After that, its recorded identity does, because anyone who can read the notes can copy them.
+ *
+ * @throws {StepFailure} `FORBIDDEN` if the guest cannot be read.
+ */
+export async function findBuildGuest(job: BuildJob, role: GuestRole): Promise<PresentGuest | undefined> {
+  const record = job.state[role];
+  if (record === undefined) return undefined;
+  const guest = await inspectVmid(job.client, record.vmid, job.signal);
+  if (guest.state === 'hidden') throw new StepFailure('retry', describeHidden(record.vmid));
+  if (guest.state === 'absent') return undefined;
+  const identity = fingerprintIdentity(guest.config.options);
+  if (record.identity !== undefined) return record.identity === identity ? guest : undefined;
+  if (!guest.config.description?.split(/\r?\n/).includes(formatOwnerLine(job, record.vmid))) return undefined;
+  await saveState(job, { ...job.state, [role]: { ...record, identity } });
+  return guest;
+}
+
+function readHistory({ client, signal }: BuildJob, { address, config }: PresentGuest) {
+  return readTaskHistory(client, address, { since: config.createdAt, signal });
+}
+
+/** Returns whether a user has started the guest, so that its disk may differ from the image and the recipe. */
+export async function wasStartedManually(
+  job: BuildJob,
+  role: GuestRole,
+  guest: PresentGuest,
+): Promise<boolean> {
+  const ownStarts = job.state[role]?.startedAt === undefined ? 0 : 1;
+  return (await readHistory(job, guest)).starts.length > ownStarts;
+}
+
+export interface SeededBoot {
+  readonly role: GuestRole;
+  readonly guest: PresentGuest;
+  /** A NoCloud ISO that powers the guest off only if cloud-init succeeds. */
+  readonly seed: Uint8Array;
+  /** The error to report if the guest is still running at the time limit. */
+  readonly timeout: FailureReason;
+}
+
+const bootPollMs = 5000;
+
+/**
+ * Boots a guest once with a seed, and waits until the guest powers itself off. If the guest has already been
+ * started, as after a crash, only waits.
+ *
+ * @throws {StepFailure} `timeout`, or `BOOT_INTERRUPTED` if anything else stopped the guest.
+ */
+export async function bootWithSeed(job: BuildJob, { role, guest, seed, timeout }: SeededBoot): Promise<void> {
+  const { client, clock, signal, plan } = job;
+  const { address } = guest;
+  if ((await readHistory(job, guest)).starts.length === 0) {
+    const set = { [cloudInitDrive]: `${await stageSeed(job, seed)},media=cdrom` };
+    await updateGuestConfig(client, address, { set, signal });
+    await setBootOrder(job, guest);
+    await saveState(job, { ...job.state, [role]: { ...job.state[role], startedAt: clock.now() } });
+    await runTask(job, await startGuest(client, address, { signal }));
+  }
+  // If a user started the guest first, the check below reports it.
+  const { startedAt = clock.now() } = job.state[role] ?? {};
+  while ((await getGuestStatus(client, address, { signal })).status === 'running') {
+    if (clock.now() > startedAt + plan.timeoutMinutes * 60_000) throw new StepFailure('give-up', timeout);
+    await clock.sleep(bootPollMs, signal);
+  }
+  const cause = await findInterruption(job, { role, guest, startedAt });
+  if (cause === undefined) return;
+  const message = `The boot of VM ${address.vmid} proves nothing, because ${cause}.`;
+  throw new StepFailure('roll-back', { code: 'BOOT_INTERRUPTED', message });
+}
+
+/** A stopped guest proves success only if it powered itself off, which Proxmox does not report directly. */
+async function findInterruption(
+  job: BuildJob,
+  { role, guest, startedAt }: Pick<SeededBoot, 'role' | 'guest'> & { startedAt: number },
+): Promise<string | undefined> {
+  const { client, clock, signal } = job;
+  const { node } = guest.address;
+  const elapsedMs = clock.now() - startedAt;
+  const { starts, stops } = await readHistory(job, guest);
+  if (job.state[role]?.startedAt === undefined || starts.length !== 1 || stops.length > 0)
+    return 'the VM was started, stopped or reset outside Template Hub';
+  if (((await getNodeUptime(client, node, { signal })) + 1) * 1000 < elapsedMs)
+    return `node ${node} was restarted`;
+  return (await findBuildGuest(job, role)) ? undefined : 'the VM was replaced';
+}
+
+/** Must be a separate request after a CD drive is added, because Proxmox appends new drives in random order. */
+export function setBootOrder({ client, signal }: BuildJob, { address }: PresentGuest): Promise<void> {
+  return updateGuestConfig(client, address, { set: { boot: `order=${systemDrive}` }, signal });
+}
+
+/**
+ * Stops and deletes a guest of the build, if it exists.
+ *
+ * @throws {StepFailure} The errors of `beginDeletion`, or `NO_EFFECT`.
+ */
+export async function removeBuildGuest(job: BuildJob, role: GuestRole): Promise<void> {
+  for (let tasks = 0; ; tasks += 1) {
+    const guest = await findBuildGuest(job, role);
+    if (guest === undefined) return;
+    // One task stops the guest, and another deletes it.
+    if (tasks === 2) {
+      const message = `Guest ${guest.address.vmid} still exists after an attempt to remove it.`;
+      throw new StepFailure('retry', { code: 'NO_EFFECT', message });
+    }
+    const { upid } = await beginDeletion(
+      job,
+      { ...job.step, upid: null },
+      { guest, stop: true, halfMade: false },
+    );
+    if (upid !== null) await runTask(job, upid);
+  }
+}

@@ -1,0 +1,106 @@
+/** The stored state of a BUILD step, and the task handling that all of its phases share. */
+import { z } from 'zod';
+import type { ImageBuild } from '../../../../prisma/generated/sqlite/client.ts';
+import { awaitTask, describeTaskFailure, isRetryableTask, isSuccess } from '../../../guests/index.ts';
+import {
+  StepFailure,
+  type FailureAction,
+  type StepContext,
+  type StepPhase,
+  type StepRow,
+} from '../../../jobs/index.ts';
+import { listNodeTasks } from '../../../proxmox/endpoints/tasks.ts';
+import { recipeSchema } from '../plan/recipe.ts';
+
+const planSchema = z.object({
+  recipe: recipeSchema,
+  /** The file name of the image on the import storage. */
+  imageFile: z.string(),
+  importStorage: z.string(),
+  /** Omitted if the build boots no guest. */
+  seedStorage: z.string().optional(),
+  diskStorage: z.string(),
+  /** The time limit for each boot. */
+  timeoutMinutes: z.int(),
+});
+
+/** The instructions for a build, fixed when the run is planned. */
+export type BuildPlan = z.output<typeof planSchema>;
+
+const guestSchema = z.object({
+  vmid: z.int(),
+  /** Distinguishes the guest from a later guest with the same VMID (see `fingerprintIdentity`). */
+  identity: z.string().optional(),
+  /** When the step decided to start the guest, in epoch milliseconds. */
+  startedAt: z.number().optional(),
+});
+
+export type GuestRecord = z.output<typeof guestSchema>;
+
+const progressSchema = z.object({
+  /** The VM that becomes the template. */
+  vm: guestSchema.optional(),
+  /** The throwaway clone for the boot test. */
+  clone: guestSchema.optional(),
+  hasPassedTest: z.boolean().optional(),
+});
+
+export type BuildProgress = z.output<typeof progressSchema>;
+
+/** A BUILD step during one call of a phase handler. */
+export interface BuildJob extends StepContext {
+  readonly step: StepRow;
+  readonly build: ImageBuild;
+  readonly plan: BuildPlan;
+  /** Updated by `saveState`. */
+  state: BuildProgress;
+}
+
+export async function loadJob(context: StepContext, step: StepRow): Promise<BuildJob> {
+  const build = await context.store.prisma.imageBuild.findUniqueOrThrow({ where: { token: step.token } });
+  const plan = planSchema.parse(JSON.parse(build.plan));
+  return { ...context, step, build, plan, state: progressSchema.parse(JSON.parse(build.progress)) };
+}
+
+export async function saveState(job: BuildJob, state: BuildProgress): Promise<void> {
+  const data = { progress: JSON.stringify(state) };
+  await job.journal.transaction(({ imageBuild }) => imageBuild.update({ where: { id: job.build.id }, data }));
+  job.state = state;
+}
+
+export function advanceTo({ journal, step }: BuildJob, phase: StepPhase): Promise<StepRow> {
+  return journal.writeStep(step, { phase, upid: null, attempts: 0 });
+}
+
+/**
+ * Records the UPID of a task that has just been started, and waits for the task.
+ *
+ * @param onTransient - How to recover if repeating the task may succeed.
+ * @throws {StepFailure} If the task fails or its outcome is unknown.
+ */
+export async function runTask(
+  job: BuildJob,
+  upid: string,
+  onTransient: FailureAction = 'retry',
+): Promise<void> {
+  const result = await awaitTask(job, await job.journal.writeStep(job.step, { upid }), upid);
+  if (!isSuccess(result))
+    throw new StepFailure(isRetryableTask(result) ? onTransient : 'give-up', describeTaskFailure(result));
+}
+
+/**
+ * Waits for the step's tasks, including a task whose UPID was lost in a crash. A phase can then inspect
+ * Proxmox and do whatever is missing.
+ */
+export async function awaitOwnTasks(job: BuildJob): Promise<void> {
+  const { client, clock, settings, signal, step, plan, state } = job;
+  if (step.upid !== null) await awaitTask(job, step, step.upid);
+  const ids = [plan.imageFile, String(state.vm?.vmid), String(state.clone?.vmid)];
+  for (;;) {
+    const tasks = await listNodeTasks(client, step.targetNode, { source: 'active', signal });
+    // An open console is a task, too, but changes nothing.
+    if (!tasks.some(({ running, id = '', type }) => running && ids.includes(id) && !type.endsWith('proxy')))
+      return;
+    await clock.sleep(settings.guestPollMs, signal);
+  }
+}

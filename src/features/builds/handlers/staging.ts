@@ -1,0 +1,140 @@
+import { isLastAttempt, StepFailure, toFailure } from '../../../jobs/index.ts';
+import type { ProxmoxClient } from '../../../proxmox/client.ts';
+import {
+  deleteVolume,
+  downloadImage,
+  listStorageContent,
+  uploadIso,
+} from '../../../proxmox/endpoints/storages.ts';
+import { isProxmoxError } from '../../../proxmox/errors.ts';
+import type { ImageRelease } from '../discovery/release.ts';
+/** The files that a build stores in Proxmox temporarily: the downloaded image and the cloud-init seed. */
+import { needsCustomization } from '../plan/recipe.ts';
+import { createBootTestSeed } from '../seed/cloud-init.ts';
+import { runTask, type BuildJob, type BuildPlan } from './job.ts';
+
+/** The name includes part of the digest, because Proxmox rejects a download over a file with another digest. */
+export function nameImageFile(
+  family: string,
+  { digest, format }: Pick<ImageRelease, 'digest' | 'format'>,
+): string {
+  return `template-hub-${family}-${digest.slice(-12)}.${format}`;
+}
+
+/** All builds of a family use one name, so that seeds do not accumulate if they cannot be deleted. */
+function nameSeedFile(family: string): string {
+  return `template-hub-${family}-seed.iso`;
+}
+
+/**
+ * Makes Proxmox download the image and check its digest.
+ *
+ * @throws {StepFailure} `DIGEST_MISMATCH`, `IMAGE_NOT_FOUND`, `STORAGE_FULL`, or another task error.
+ */
+export async function stageImage(job: BuildJob): Promise<void> {
+  const { client, step, plan, signal, build } = job;
+  const { url, digest } = build;
+  const location = { node: step.targetNode, storage: plan.importStorage };
+  try {
+    await runTask(
+      job,
+      await downloadImage(client, location, { url, digest, filename: plan.imageFile, signal }),
+    );
+  } catch (error) {
+    throw error instanceof StepFailure ? explainDownloadFailure(error, job) : error;
+  }
+}
+
+function explainDownloadFailure(error: StepFailure, { build: { url, digest }, plan }: BuildJob): StepFailure {
+  const giveUp = (code: Uppercase<string>, message: string) =>
+    new StepFailure('give-up', { code, message, detail: error.detail }, error);
+  if (error.code === 'DIGEST_MISMATCH')
+    return giveUp(
+      error.code,
+      `The image at ${url} does not have the expected digest ${digest}. The file was altered, or was replaced after its checksum was read. Check the mirror, then build again.`,
+    );
+  if (error.code === 'STORAGE_FULL')
+    return giveUp(
+      error.code,
+      `Storage ${plan.importStorage} has no space for the image. Free some space or set source.importStorage.`,
+    );
+  // Only the task log shows the HTTP status.
+  if (!/ERROR 404/.test(error.detail ?? '')) return error;
+  return giveUp(
+    'IMAGE_NOT_FOUND',
+    `The image at ${url} does not exist (HTTP 404). The mirror may be updating. Check the URL, or build again later.`,
+  );
+}
+
+/** Uploads a seed and returns its volume ID. */
+export async function stageSeed(job: BuildJob, bytes: Uint8Array): Promise<string> {
+  const { client, step, plan, signal } = job;
+  const { seedStorage: storage = plan.importStorage } = plan;
+  const filename = nameSeedFile(job.build.family);
+  await runTask(
+    job,
+    await uploadIso(client, { node: step.targetNode, storage }, { filename, bytes, signal }),
+  );
+  return `${storage}:iso/${filename}`;
+}
+
+interface StagingLocation extends Pick<BuildPlan, 'importStorage' | 'seedStorage'> {
+  readonly family: string;
+  readonly node: string;
+}
+
+interface StagingFile {
+  readonly node: string;
+  readonly storage: string;
+  readonly volume: string;
+}
+
+/** Lists a family's staging files, including those of earlier builds. */
+export async function listStagingFiles(
+  { client, signal }: { client: ProxmoxClient; signal?: AbortSignal },
+  { family, node, importStorage, seedStorage }: StagingLocation,
+): Promise<StagingFile[]> {
+  const list = async (storage: string, content: string) => {
+    const volumes = await listStorageContent(client, { node, storage }, { content, signal });
+    return volumes.map(({ volume }) => ({ node, storage, volume }));
+  };
+  const files = [
+    ...(await list(importStorage, 'import')),
+    ...(seedStorage ? await list(seedStorage, 'iso') : []),
+  ];
+  return files.filter(
+    ({ volume }) => /\/template-hub-(.+)-(?:seed\.iso|[\da-f]{12}\.\w+)$/.exec(volume)?.[1] === family,
+  );
+}
+
+/**
+ * Deletes the family's staging files. A permanent error does not fail the build.
+ *
+ * @returns A warning if files may remain.
+ */
+export async function removeStagingFiles(job: BuildJob): Promise<string | undefined> {
+  const { client, step, plan, signal, build } = job;
+  const node = step.targetNode;
+  const remaining: string[] = [];
+  try {
+    for (const file of await listStagingFiles(job, { ...plan, family: build.family, node })) {
+      try {
+        await runTask(job, await deleteVolume(client, file, { signal }));
+      } catch (error) {
+        if (!isProxmoxError(error, 'FORBIDDEN')) throw error;
+        remaining.push(`pvesm free ${file.volume}`);
+        // The user's cloud-config may contain secrets, and overwriting a file needs no further privilege.
+        if (file.volume.endsWith('.iso') && needsCustomization(plan.recipe))
+          await stageSeed(job, createBootTestSeed({ instanceId: build.token }));
+      }
+    }
+  } catch (error) {
+    const failure = isProxmoxError(error) ? toFailure(error) : error;
+    if (!(failure instanceof StepFailure)) throw error;
+    if (failure.action === 'retry' && !isLastAttempt(job, step, { failure, attempts: step.attempts + 1 }))
+      throw error;
+    return `Staging files may remain on node ${node}; the next build deletes them. ${failure.message}`;
+  }
+  if (remaining.length === 0) return undefined;
+  return `Staging files were kept because the Proxmox account lacks Datastore.Allocate. To delete them, run on ${node}: ${remaining.join(' && ')}`;
+}

@@ -1,0 +1,14 @@
+/**
+ * Builds the versions of a family from the cloud image that its `source` names. A BUILD run finds and verifies
+ * the newest image (`discovery/`), decides whether and where to build it (`plan/`, `preflight.ts`), and executes
+ * one step that imports, customizes, tests and converts a VM (`handlers/`, `seed/`). The result is an ordinary
+ * original, so replication, links, channels and retention apply unchanged.
+ */
+
+export type { SourceCheck } from './check.ts';
+export { createDownloader, type Downloader } from './discovery/download.ts';
+export type { ImageRelease } from './discovery/release.ts';
+export { buildStepHandler } from './handlers/build-step.ts';
+export type { BuildCheck } from './plan/placement.ts';
+export { createBuildJobs, type BuildService } from './service.ts';
+export { listBuilds, readSourceStatus, type BuildView, type SourceStatus } from './views.ts';

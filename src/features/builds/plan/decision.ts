@@ -1,0 +1,110 @@
+/** Decides whether a discovered image must be built, what its version is called, and when it is stale. */
+import type { ImageBuild } from '../../../../prisma/generated/sqlite/client.ts';
+import { compareVersions, imagePresets, type ImageSource } from '../../families/index.ts';
+import { findDowngrade, type ImageRelease } from '../discovery/release.ts';
+
+/** An earlier build of the family. */
+export interface PastBuild extends Omit<ImageBuild, 'plan' | 'progress'> {
+  /** Whether the build succeeded, but its original is known to be gone and its version was not revoked. */
+  readonly isLost: boolean;
+}
+
+export interface DecisionInput {
+  readonly release: ImageRelease;
+  readonly recipeHash: string;
+  readonly clusterId: string;
+  readonly builds: readonly PastBuild[];
+  /** Whether to build even if the input is unchanged or has failed before. An older image is never built. */
+  readonly force?: boolean;
+  /** Whether to build an input that has failed before. */
+  readonly retry?: boolean;
+}
+
+export type BuildDecision =
+  | { readonly action: 'BUILD' }
+  | { readonly action: 'UP_TO_DATE'; readonly version: string }
+  | { readonly action: 'BLOCKED'; readonly code: string; readonly message: string };
+
+/** The failures that the image or the recipe causes. Other failures may clear up before the next check. */
+const inputFailures: readonly unknown[] = ['CUSTOMIZATION_FAILED', 'BOOT_TEST_FAILED'];
+
+export function decideBuild({
+  release,
+  recipeHash,
+  clusterId,
+  force,
+  retry,
+  ...input
+}: DecisionInput): BuildDecision {
+  const builds = sortBuilds(input.builds);
+  const active = builds.find((build) => build.state === 'BUILDING' && build.clusterId === clusterId);
+  if (active) {
+    const message = `Run ${active.runId} is still building version ${active.version}. Wait for that run or cancel it.`;
+    return { action: 'BLOCKED', code: 'BUILD_IN_PROGRESS', message };
+  }
+  const succeeded = builds.filter(({ state }) => state === 'SUCCEEDED');
+  const downgrade = findDowngrade(release, succeeded);
+  if (downgrade) return { action: 'BLOCKED', ...downgrade };
+  if (force) return { action: 'BUILD' };
+
+  const hasSameInput = (build: PastBuild) =>
+    build.digest === release.digest && build.recipeHash === recipeHash;
+  const current = succeeded.at(-1);
+  if (current && hasSameInput(current) && !current.isLost)
+    return { action: 'UP_TO_DATE', version: current.version };
+  const failed = builds
+    .slice(current ? builds.indexOf(current) : 0)
+    .findLast((build) => hasSameInput(build) && inputFailures.includes(build.errorCode));
+  if (failed === undefined || retry) return { action: 'BUILD' };
+  const message = `Version ${failed.version} failed with the same image and settings: ${failed.errorMessage} To try again anyway, run: hub family build ${failed.family} --force`;
+  return { action: 'BLOCKED', code: 'PREVIOUSLY_FAILED', message };
+}
+
+/** Sorts builds by version, oldest first. IDs do not show the order of builds that were recovered from notes. */
+export function sortBuilds<Build extends Pick<ImageBuild, 'version'>>(builds: readonly Build[]): Build[] {
+  return builds.toSorted((a, b) => compareVersions('DATE', a.version, b.version));
+}
+
+const versionFormat = /^(\d{8})\.(\d{1,6})$/;
+
+/**
+ * Names the next version `YYYYMMDD.N` after the UTC day of the build. The publisher's version is not enough,
+ * because a changed recipe also needs a new version.
+ *
+ * @param used - The family's existing versions. The result sorts after them even if the clock was set back.
+ * @param isTaken - Whether a guest already has the name that a version would get.
+ */
+export function nameVersion(
+  now: Date,
+  used: readonly string[],
+  isTaken: (version: string) => boolean,
+): string {
+  const today = now.toISOString().slice(0, 10).replaceAll('-', '');
+  const newest = [`${today}.0`, ...used.filter((version) => versionFormat.test(version))].reduce((a, b) =>
+    compareVersions('DATE', a, b) < 0 ? b : a,
+  );
+  const [day, last] = newest.split('.');
+  let number = Number(last) + 1;
+  while (isTaken(`${day}.${number}`)) number += 1;
+  return `${day}.${number}`;
+}
+
+const dayMs = 86_400_000;
+const defaultStaleAfterDays = 90;
+
+/**
+ * Returns when the image of a build was published and when it becomes stale. If the publisher gives no date,
+ * the first build of the same image counts, so that a changed recipe does not make an old image look new.
+ */
+export function dateImage(
+  source: ImageSource,
+  build: Pick<ImageBuild, 'digest' | 'publishedAt' | 'startedAt'>,
+  builds: readonly Pick<ImageBuild, 'digest' | 'startedAt'>[],
+): { publishedAt: Date; staleAt: Date } {
+  const starts = [build, ...builds].filter(({ digest }) => digest === build.digest);
+  const publishedAt =
+    build.publishedAt ?? new Date(Math.min(...starts.map(({ startedAt }) => startedAt.getTime())));
+  const preset = source.image && imagePresets[source.image];
+  const days = source.staleAfterDays ?? preset?.staleAfterDays ?? defaultStaleAfterDays;
+  return { publishedAt, staleAt: new Date(publishedAt.getTime() + days * dayMs) };
+}

@@ -1,0 +1,219 @@
+/** Chooses the node, storages, pool and VMIDs of a build, and lists the privileges that the build needs. */
+import {
+  createSpaceLedger,
+  createStorageMap,
+  getStorageKey,
+  isThinStorage,
+  supportsLinkedClones,
+} from '../../../guests/index.ts';
+import {
+  listOnlineNodes,
+  type ClusterObservation,
+  type ObservedStorage,
+} from '../../../inventory/observation.ts';
+import { isTrusted, type TrustRule } from '../../../lib/trust.ts';
+import type { DoctorCheck, PrivilegeRequirement } from '../../doctor/index.ts';
+import type { ImageSource } from '../../families/index.ts';
+import { findNodeExclusion, type ReplicationPolicy } from '../../replication/index.ts';
+import { needsCustomization } from './recipe.ts';
+
+/** The result of checking a precondition. A check with the level `fail` prevents the build. */
+export interface BuildCheck extends Omit<DoctorCheck, 'subject'> {
+  readonly code: string;
+}
+
+export interface BuildPlacement {
+  readonly node: string;
+  /** The storage for the template's disks. */
+  readonly disks: ObservedStorage;
+  /** The storage for the downloaded image. */
+  readonly imports: ObservedStorage;
+  /** The storage for the cloud-init seed. Undefined if the build boots no guest. */
+  readonly seeds: ObservedStorage | undefined;
+  readonly pool: string | undefined;
+  readonly vmids: ReplicationPolicy['vmidRange'];
+}
+
+export interface PlacementInput {
+  readonly source: ImageSource;
+  readonly policy: ReplicationPolicy;
+  readonly observation: Pick<ClusterObservation, 'nodes' | 'storages' | 'trust'>;
+  /** The size of the image file in bytes, if known. */
+  readonly imageBytes?: number;
+}
+
+type PlacementResult = { placement: BuildPlacement } | { failure: BuildCheck };
+
+function fail(code: string, message: string, commands?: string[]): { failure: BuildCheck } {
+  return { failure: { level: 'fail', code, message, commands } };
+}
+
+/** Returns a placement on the first suitable node or, if no node is suitable, the problem of the first node. */
+export function placeBuild(input: PlacementInput): PlacementResult {
+  const { source, policy, observation } = input;
+  const online = listOnlineNodes(observation);
+  const nodes = online.filter((node) =>
+    source.node ? node === source.node : !findNodeExclusion(policy, node),
+  );
+  const results = nodes.map((node) => placeOnNode(node, input));
+  const problem = source.node
+    ? `Node ${source.node} does not exist or is not online`
+    : 'The replication policy includes no online node';
+  return (
+    results.find((result) => 'placement' in result) ??
+    results[0] ??
+    fail('NODE_UNAVAILABLE', `${problem}. Set source.node to an online node: ${online.join(', ')}`)
+  );
+}
+
+/** The storage types that can hold `import` content. */
+const importTypes: ReadonlySet<string> = new Set(['dir', 'nfs', 'cifs', 'cephfs', 'btrfs']);
+
+function placeOnNode(node: string, input: PlacementInput): PlacementResult {
+  const { source, policy, observation } = input;
+  const storages = createStorageMap(observation.storages);
+  const wanted = source.storage ?? policy.storage[node] ?? policy.storage['*'];
+  const usable = storages.usable(node, 'qemu').filter(({ name }) => name === (wanted ?? name));
+  const disks = usable.find(({ type }) => supportsLinkedClones(type)) ?? usable[0];
+  if (disks === undefined)
+    return fail(
+      'STORAGE_UNAVAILABLE',
+      `Node ${node} has no active storage ${wanted ? `named ${wanted} ` : ''}that accepts VM disks. Correct source.storage, and check that the account has Datastore.Audit on the storage`,
+    );
+
+  const files = storages
+    .all(node)
+    .filter(({ active, type }) => active && importTypes.has(type))
+    .toSorted(
+      (a, b) =>
+        Number(isStagingOnly(b)) - Number(isStagingOnly(a)) || (b.available ?? 0) - (a.available ?? 0),
+    );
+  const candidates = files.filter(({ name }) => name === (source.importStorage ?? name));
+  const imports = candidates.find(({ content }) => content.includes('import'));
+  if (imports === undefined) return describeMissingContent(node, 'import', candidates[0], source);
+  const boots = source.bootTest || needsCustomization(source);
+  const seeds = boots ? [imports, ...files].find(({ content }) => content.includes('iso')) : undefined;
+  if (boots && seeds === undefined) return describeMissingContent(node, 'iso', imports, source);
+
+  const location = chooseLocation(source, policy, observation.trust);
+  if (location === undefined)
+    return fail(
+      'SOURCE_UNTRUSTED',
+      "The template would be outside the cluster's trust rule, so it could not be replicated. Set source.pool or source.vmidRange to a trusted pool or VMID range",
+    );
+  const placement = { node, disks, imports, seeds, ...location };
+  return checkSpace(placement, input) ?? { placement };
+}
+
+/** Returns whether a storage holds only staging files, so that Datastore.Allocate on it endangers no disk or backup. */
+export function isStagingOnly({ content }: Pick<ObservedStorage, 'content'>): boolean {
+  return content.every((type) => type === 'import' || type === 'iso');
+}
+
+function describeMissingContent(
+  node: string,
+  type: 'import' | 'iso',
+  candidate: ObservedStorage | undefined,
+  { importStorage }: ImageSource,
+): PlacementResult {
+  const name = importStorage ?? 'template-hub';
+  const command = candidate
+    ? `pvesm set ${candidate.name} --content ${[...candidate.content, type].join(',')}`
+    : `pvesm add dir ${name} --path /var/lib/${name} --content import,iso`;
+  const subject = importStorage ? `no active file-based storage named ${importStorage}` : 'no active storage';
+  const purpose = type === 'import' ? 'the downloaded image' : 'the cloud-init seed';
+  return fail(
+    'IMPORT_STORAGE_MISSING',
+    `Node ${node} has ${subject} with the content type "${type}", which is needed for ${purpose}`,
+    [command],
+  );
+}
+
+type Location = Pick<BuildPlacement, 'pool' | 'vmids'>;
+
+/** Uses the source's pool and VMIDs, then those of the policy, and then a location that the trust rule names. */
+function chooseLocation(
+  source: ImageSource,
+  policy: ReplicationPolicy,
+  trust: TrustRule | undefined,
+): Location | undefined {
+  const preferred = { pool: source.pool ?? policy.pool, vmids: source.vmidRange ?? policy.vmidRange };
+  const pools = source.pool ? [] : (trust?.pools.filter((pool) => !/[*?]/.test(pool)) ?? []);
+  const ranges = source.vmidRange ? [] : (trust?.vmidRanges ?? []);
+  const candidates = [
+    preferred,
+    ...ranges.map((vmids) => ({ ...preferred, vmids })),
+    ...pools.map((pool) => ({ ...preferred, pool })),
+  ];
+  return candidates.find(
+    ({ pool, vmids }) =>
+      isTrusted(trust, { vmid: 0, pool }) ||
+      trust?.vmidRanges.some(({ first, last }) => vmids && first <= vmids.first && vmids.last <= last),
+  );
+}
+
+const gib = 1024 ** 3;
+/** The approximate factor by which the compressed clusters of a published image grow on import. */
+const expansion = 3;
+
+function checkSpace(
+  { node, disks, imports }: BuildPlacement,
+  input: PlacementInput,
+): PlacementResult | undefined {
+  const { source, policy, observation, imageBytes = gib } = input;
+  const virtualBytes = source.diskGiB * gib;
+  const diskBytes = isThinStorage(disks.type) ? imageBytes * expansion : Math.max(virtualBytes, imageBytes);
+  const use = (storage: ObservedStorage, bytes: number) => ({
+    key: getStorageKey(storage),
+    bytes,
+    from: '',
+    target: node,
+  });
+  const permanent = [use(imports, imageBytes), use(disks, diskBytes * (source.bootTest ? 2 : 1))];
+  // These are estimates of written data, so the policy's overcommit factor does not apply.
+  const storages = observation.storages.map((storage) => ({ ...storage, type: 'thick' }));
+  const result = createSpaceLedger(storages, policy).reserve({ permanent, temporary: [] });
+  return 'reason' in result ? fail(result.reason.code, result.reason.message) : undefined;
+}
+
+/** Returns whether a version can import disk images by URL, which Proxmox VE 8.4 introduced. */
+export function supportsImport(version: string): boolean {
+  const [major = 0, minor = 0] = version.split('.').map((part) => Number.parseInt(part, 10));
+  return major > 8 || (major === 8 && minor >= 4);
+}
+
+/** Lists the privileges that a build needs. Only the privilege to delete staging files is optional. */
+export function listBuildRequirements({
+  node,
+  disks,
+  imports,
+  seeds,
+  pool,
+}: BuildPlacement): PrivilegeRequirement[] {
+  const config = ['CPU', 'Memory', 'Network', 'HWType', 'Options', 'Disk', 'CDROM', 'Cloudinit'];
+  const guest = ['VM.Allocate', 'VM.Audit', 'VM.Clone', ...config.map((name) => `VM.Config.${name}`)];
+  const staging = [...new Set([imports.name, seeds?.name ?? imports.name])];
+  const require = (path: string, privileges: string[], purpose: string) => ({
+    path,
+    privileges,
+    purpose,
+    below: path === '/vms',
+  });
+  return [
+    require(pool === undefined ? '/vms' : `/pool/${pool}`, seeds
+      ? [...guest, 'VM.PowerMgmt']
+      : guest, 'creating and testing the VM'),
+    require(`/nodes/${node}`, [
+      'Sys.AccessNetwork',
+      'Sys.Audit',
+    ], 'downloading the image and monitoring the node'),
+    require(`/storage/${disks.name}`, ['Datastore.AllocateSpace'], 'importing the disk'),
+    ...staging.flatMap((name) => [
+      require(`/storage/${name}`, ['Datastore.AllocateTemplate'], 'storing staging files'),
+      {
+        ...require(`/storage/${name}`, ['Datastore.Allocate'], 'deleting staging files after a build'),
+        optional: true,
+      },
+    ]),
+  ];
+}

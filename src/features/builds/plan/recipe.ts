@@ -1,0 +1,64 @@
+/** The settings that determine the content of a built template, apart from the image. */
+import { hash } from 'node:crypto';
+import { z } from 'zod';
+import { compareStrings } from '../../../lib/compare.ts';
+import { imagePresets, type ImageSource } from '../../families/index.ts';
+
+const optionValues = z.record(z.string(), z.union([z.string(), z.number(), z.boolean()]));
+
+export const recipeSchema = z.object({
+  /** Proxmox VM options, encoded as the API expects them. */
+  options: optionValues,
+  diskGiB: z.int(),
+  packages: z.array(z.string()),
+  cloudConfig: z.record(z.string(), z.unknown()).optional(),
+  bootTest: z.boolean(),
+});
+
+export type Recipe = z.output<typeof recipeSchema>;
+
+/** Applies the defaults that let a cloud image boot, and then the source's overrides. */
+export function createRecipe(source: ImageSource): Recipe {
+  const { image, diskGiB, packages, cloudConfig, bootTest } = source;
+  const { sshkeys, ...overrides } = source.options;
+  const preset = image && imagePresets[image];
+  const options = {
+    ostype: 'l26',
+    // The API's default, kvm64, cannot boot the RHEL family.
+    cpu: preset?.cpu ?? 'x86-64-v2-AES',
+    cores: 2,
+    memory: 2048,
+    // Debian can miss IDE drives, so the seed and the cloud-init drive use SCSI, too.
+    scsihw: 'virtio-scsi-single',
+    net0: 'virtio,bridge=vmbr0',
+    // Without a serial port, Debian and Ubuntu panic on the first boot after a disk resize.
+    serial0: 'socket',
+    vga: 'serial0',
+    // Clients wait for an agent that is enabled but not installed.
+    agent: preset?.hasGuestAgent === true || packages.includes('qemu-guest-agent'),
+    ipconfig0: 'ip=dhcp',
+    // By default, every clone would upgrade its packages and so differ from the tested version.
+    ciupgrade: false,
+    ...overrides,
+    ...(sshkeys && { sshkeys: encodeURIComponent([sshkeys].flat().join('\n')) }),
+  };
+  return { options, diskGiB, packages, cloudConfig, bootTest };
+}
+
+/** Returns whether the VM must be booted to apply packages or a cloud-config. */
+export function needsCustomization({
+  packages,
+  cloudConfig = {},
+}: Pick<Recipe, 'packages' | 'cloudConfig'>): boolean {
+  return packages.length > 0 || Object.keys(cloudConfig).length > 0;
+}
+
+/** Hashes a recipe or a source to 16 hexadecimal digits. The order of object keys does not matter. */
+export function hashSettings(settings: Recipe | ImageSource): string {
+  const json = JSON.stringify(settings, (_key, value: unknown) =>
+    typeof value === 'object' && value !== null && !Array.isArray(value)
+      ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => compareStrings(a, b)))
+      : value,
+  );
+  return hash('sha256', json).slice(0, 16);
+}

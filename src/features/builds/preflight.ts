@@ -1,0 +1,177 @@
+/** Checks whether a cluster can build a family's image, without changing anything. */
+import type { ClusterObservation } from '../../inventory/observation.ts';
+import type { ProxmoxClient } from '../../proxmox/client.ts';
+import { getPermissions, listPools } from '../../proxmox/endpoints/access.ts';
+import { getNodeVersion, listBridges } from '../../proxmox/endpoints/nodes.ts';
+import { getUrlSize } from '../../proxmox/endpoints/storages.ts';
+import { isProxmoxError } from '../../proxmox/errors.ts';
+import { readGrantCommands, type PrivilegeRequirement } from '../doctor/index.ts';
+import type { ImageSource } from '../families/index.ts';
+import type { ReplicationPolicy } from '../replication/index.ts';
+import { listStagingFiles } from './handlers/staging.ts';
+import {
+  isStagingOnly,
+  listBuildRequirements,
+  placeBuild,
+  supportsImport,
+  type BuildCheck,
+  type BuildPlacement,
+} from './plan/placement.ts';
+import { createRecipe } from './plan/recipe.ts';
+
+export interface PreflightInput {
+  readonly client: ProxmoxClient;
+  readonly family: string;
+  readonly source: ImageSource;
+  readonly policy: ReplicationPolicy;
+  /** A scan of the source's cluster. */
+  readonly observation: ClusterObservation;
+  /** The image's URL, if it has been discovered. Without it, the space check assumes a typical size. */
+  readonly url?: string;
+  readonly signal?: AbortSignal;
+}
+
+export interface Preflight {
+  /** The problems that were found. Empty if there are none. */
+  readonly checks: readonly BuildCheck[];
+  /** Where the build would run. Undefined if any check failed. */
+  readonly placement?: BuildPlacement;
+}
+
+/**
+ * Checks the Proxmox VE version, storages, space, privileges, pool and bridge for a build.
+ *
+ * @throws {ProxmoxError}
+ */
+export async function checkPreconditions(input: PreflightInput): Promise<Preflight> {
+  const blocker = findClusterBlocker(input.observation);
+  if (blocker) return { checks: [{ level: 'fail', ...blocker }] };
+  const result = placeBuild({ ...input, imageBytes: await readImageSize(input) });
+  const placement = 'placement' in result ? result.placement : undefined;
+  const { client, observation, signal } = input;
+  const version = placement
+    ? (await getNodeVersion(client, placement.node, { signal })).version
+    : observation.version;
+  // The commands that fix other problems would not work on an old version.
+  if (version !== undefined && !supportsImport(version)) {
+    const message = `Proxmox VE ${version} cannot import cloud images. Upgrade to 8.4 or newer`;
+    return { checks: [{ level: 'fail', code: 'VERSION_UNSUPPORTED', message }] };
+  }
+  if ('failure' in result) return { checks: [result.failure] };
+  const checks = await checkPlacement(input, result.placement);
+  return { checks, placement: checks.some(({ level }) => level === 'fail') ? undefined : placement };
+}
+
+function findClusterBlocker({ reachable, failure, guestsHidden, quorate }: ClusterObservation) {
+  if (!reachable) return failure ?? { code: 'UNREACHABLE', message: 'The cluster is unreachable' };
+  const noQuorum = { code: 'NO_QUORUM', message: 'The cluster has no quorum and cannot accept changes' };
+  return guestsHidden ?? (quorate === false ? noQuorum : undefined);
+}
+
+/** Failures are ignored: some mirrors reject HEAD requests, and the download reports any real problem. */
+async function readImageSize({ client, url, signal, ...input }: PreflightInput): Promise<number | undefined> {
+  const draft = placeBuild({ ...input, imageBytes: 0 });
+  if (url === undefined || !('placement' in draft)) return undefined;
+  try {
+    return await getUrlSize(client, draft.placement.node, { url, signal });
+  } catch (error) {
+    if (isProxmoxError(error)) return undefined;
+    throw error;
+  }
+}
+
+async function checkPlacement(input: PreflightInput, placement: BuildPlacement): Promise<BuildCheck[]> {
+  const checks: BuildCheck[] = [];
+  for (const requirement of listBuildRequirements(placement))
+    checks.push(...(await checkPrivileges(input, requirement, placement)));
+  return [
+    ...checks,
+    ...(await checkPool(input, placement)),
+    ...(await checkBridge(input, placement)),
+    ...(await checkStagingFiles(input, placement)),
+  ];
+}
+
+async function checkPrivileges(
+  { client, signal }: PreflightInput,
+  requirement: PrivilegeRequirement,
+  { imports, seeds = imports }: BuildPlacement,
+): Promise<BuildCheck[]> {
+  const { path, purpose, optional } = requirement;
+  const held = await readHeld(client, path, signal);
+  const missing = requirement.privileges.filter((privilege) => !held.has(privilege));
+  if (missing.length === 0) return [];
+  const message = `The Proxmox account lacks ${missing.join(', ')} on ${path}, which is needed for ${purpose}`;
+  const storage = optional ? [imports, seeds].find(({ name }) => path === `/storage/${name}`) : undefined;
+  if (storage && !isStagingOnly(storage)) {
+    const advice = `That privilege would also allow deleting everything else on ${storage.name}. Delete the files manually, or set source.importStorage to a storage that holds only "import" and "iso" content`;
+    return [{ level: 'warn', code: 'PRIVILEGE_MISSING', message: `${message}. ${advice}` }];
+  }
+  const commands = await readGrantCommands(client, requirement);
+  return [{ level: optional ? 'warn' : 'fail', code: 'PRIVILEGE_MISSING', message, commands }];
+}
+
+/** An unused VMID, for reading the privileges that the account inherits on new guests. */
+const newGuestPath = '/vms/999999999';
+
+async function readHeld(client: ProxmoxClient, path: string, signal?: AbortSignal): Promise<Set<string>> {
+  // A guest in a pool has the privileges of both paths.
+  const paths = path.startsWith('/pool/') ? [path, newGuestPath] : [path === '/vms' ? newGuestPath : path];
+  const held = await Promise.all(
+    paths.map(async (item) =>
+      Object.keys((await getPermissions(client, { path: item, signal }))[item] ?? {}),
+    ),
+  );
+  return new Set(held.flat());
+}
+
+async function checkPool(
+  { client, signal }: PreflightInput,
+  { pool }: BuildPlacement,
+): Promise<BuildCheck[]> {
+  // Without Pool.Audit, the list omits existing pools.
+  if (pool === undefined || !(await readHeld(client, `/pool/${pool}`, signal)).has('Pool.Audit')) return [];
+  if ((await listPools(client, { signal })).some(({ id }) => id === pool)) return [];
+  return [
+    {
+      level: 'fail',
+      code: 'POOL_NOT_FOUND',
+      message: `Pool ${pool} does not exist`,
+      commands: [`pveum pool add ${pool}`],
+    },
+  ];
+}
+
+async function checkBridge(
+  { client, source, signal }: PreflightInput,
+  { node }: BuildPlacement,
+): Promise<BuildCheck[]> {
+  const bridge = /bridge=([^,]+)/.exec(String(createRecipe(source).options['net0']))?.[1];
+  const bridges = await listBridges(client, node, { signal });
+  if (bridge === undefined || bridges.includes(bridge)) return [];
+  const message = `Bridge ${bridge} does not exist on node ${node}, or the account lacks SDN.Use on it. Grant that privilege, or set source.options.net0, for example to "virtio,bridge=${bridges[0] ?? 'vmbr1'}"`;
+  return [{ level: 'fail', code: 'BRIDGE_MISSING', message }];
+}
+
+async function checkStagingFiles(
+  input: PreflightInput,
+  { node, imports, seeds }: BuildPlacement,
+): Promise<BuildCheck[]> {
+  const { family } = input;
+  const files = await listStagingFiles(input, {
+    family,
+    node,
+    importStorage: imports.name,
+    seedStorage: seeds?.name,
+  });
+  if (files.length === 0) return [];
+  const message = `Staging files of family ${family} remain on node ${node}. Unless a build is in progress, they can be deleted there`;
+  return [
+    {
+      level: 'warn',
+      code: 'STAGING_FILES_LEFT',
+      message,
+      commands: files.map(({ volume }) => `pvesm free ${volume}`),
+    },
+  ];
+}

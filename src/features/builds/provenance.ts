@@ -1,0 +1,76 @@
+/**
+ * Stores the provenance of a built template in its notes. The record is signed, so that a scan can restore it
+ * after the database is lost, and no guest owner can forge it. It names the build ID, so a clone that inherits
+ * the notes does not become a version.
+ */
+import { z } from 'zod';
+import { BootTestResult, ImageVerification } from '../../../prisma/generated/sqlite/enums.ts';
+import type { Vault } from '../../lib/vault.ts';
+import type { RecordedScan } from '../replication/index.ts';
+
+const date = z.coerce.date();
+const provenanceSchema = z.object({
+  token: z.string(),
+  family: z.string(),
+  version: z.string(),
+  clusterId: z.string(),
+  origin: z.string(),
+  url: z.string(),
+  digest: z.string(),
+  upstreamVersion: z.string().nullable(),
+  publishedAt: date.nullable(),
+  verification: z.enum(ImageVerification),
+  keyFingerprint: z.string().nullable(),
+  signedAt: date.nullable(),
+  recipeHash: z.string(),
+  bootTest: z.enum(BootTestResult),
+  buildId: z.string(),
+  startedAt: date,
+});
+
+type Provenance = z.output<typeof provenanceSchema>;
+
+const recordLine = /^template-hub-image: v1 ([\w-]+)(?: sig=([\da-f]{32}))?\s*$/m;
+const signingPurpose = 'image provenance';
+
+/** Returns notes that describe a build to a reader, followed by the record. Without a secret key, the record is unsigned. */
+export function formatProvenance(vault: Vault, build: Provenance): string {
+  const record = Buffer.from(JSON.stringify(provenanceSchema.parse(build))).toString('base64url');
+  const signature = vault.createSigner(signingPurpose).sign(record);
+  return [
+    `Template Hub built ${build.family} ${build.version} from ${build.url} (${build.digest}).`,
+    `template-hub-image: v1 ${record}${signature ? ` sig=${signature}` : ''}`,
+  ].join('\n\n');
+}
+
+/** Returns whether notes contain a provenance record. Does not verify the record. */
+export function hasProvenance(description = ''): boolean {
+  return recordLine.test(description);
+}
+
+/** Restores the builds that have a valid record in a template's notes but no row. Returns whether there were any. */
+export async function recoverBuilds({
+  store,
+  observation,
+}: Pick<RecordedScan, 'store' | 'observation'>): Promise<boolean> {
+  const signer = store.vault.createSigner(signingPurpose);
+  const builds = new Map<string, Provenance>();
+  for (const { details } of observation.templates) {
+    const [, record, signature] = recordLine.exec(details?.description ?? '') ?? [];
+    if (record === undefined || signature === undefined || !signer.verify(record, signature)) continue;
+    const build = provenanceSchema.parse(JSON.parse(Buffer.from(record, 'base64url').toString()));
+    builds.set(build.token, build);
+  }
+  if (builds.size === 0) return false;
+  const stored = await store.prisma.imageBuild.findMany({
+    where: { token: { in: [...builds.keys()] } },
+    select: { token: true },
+  });
+  for (const { token } of stored) builds.delete(token);
+  for (const [token, build] of builds) {
+    const create = { ...build, state: 'SUCCEEDED', finishedAt: build.startedAt } as const;
+    // The scan of another cluster may find a link copy of the same build concurrently.
+    await store.transaction(({ imageBuild }) => imageBuild.upsert({ where: { token }, create, update: {} }));
+  }
+  return builds.size > 0;
+}

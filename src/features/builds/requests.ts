@@ -1,0 +1,102 @@
+/** Queues BUILD runs, on request and on each source's schedule. */
+import { z } from 'zod';
+import { announceRuns, getCluster, type RunRow, type RunTrigger } from '../../jobs/index.ts';
+import type { Database } from '../../store/database.ts';
+import { readFamilies, type ImageSource } from '../families/index.ts';
+import { findNextRunTime, readPolicy, type ReplicationRuntime } from '../replication/index.ts';
+import { hashSettings } from './plan/recipe.ts';
+
+const requestSchema = z.object({
+  /** The hash of the source when the run was queued. A changed source is checked again immediately. */
+  sourceHash: z.string().optional(),
+  force: z.boolean().default(false),
+  retry: z.boolean().default(false),
+});
+
+/** Parses the `request` column of a BUILD run. */
+export function parseBuildRequest({ request }: Pick<RunRow, 'request'>): z.output<typeof requestSchema> {
+  return requestSchema.parse(JSON.parse(request));
+}
+
+export interface BuildRequest {
+  readonly family: string;
+  readonly source: ImageSource;
+  readonly trigger: RunTrigger;
+  readonly force?: boolean;
+  readonly retry?: boolean;
+}
+
+function findLastRun(
+  database: Database,
+  { family, source }: Pick<BuildRequest, 'family' | 'source'>,
+): Promise<RunRow | null> {
+  return database.replicationRun.findFirst({
+    where: { family, clusterId: source.cluster },
+    orderBy: { id: 'desc' },
+  });
+}
+
+/**
+ * Queues a BUILD run. If the family already has an unfinished run, returns that run instead.
+ *
+ * @throws {JobError} `CLUSTER_NOT_FOUND`
+ */
+export async function queueBuild(engine: ReplicationRuntime, request: BuildRequest): Promise<RunRow> {
+  const { family, source, trigger, force = false, retry = false } = request;
+  const { id: clusterId } = getCluster(engine, source.cluster);
+  const run = await engine.store.transaction(async (database) => {
+    const last = await findLastRun(database, request);
+    const data = { request: JSON.stringify({ sourceHash: hashSettings(source), force, retry }) };
+    if (last === null || last.status === 'FINISHED' || last.cancelRequestedAt !== null) {
+      const createdAt = new Date(engine.clock.now());
+      return database.replicationRun.create({
+        data: { ...data, kind: 'BUILD', family, clusterId, trigger, createdAt },
+      });
+    }
+    if (force || retry)
+      await database.replicationRun.updateMany({ where: { id: last.id, startedAt: null }, data });
+    return last;
+  });
+  announceRuns(engine, [run]);
+  return run;
+}
+
+const defaultIntervalMs = 86_400_000;
+
+/** Lists the sources that a cluster builds. */
+export async function listSources(
+  database: Database,
+  clusterId: string,
+): Promise<Pick<BuildRequest, 'family' | 'source'>[]> {
+  // This runs every minute for every cluster, so it avoids loading the versions of other families.
+  const rows = await database.family.findMany({
+    where: { spec: { contains: '"source":' } },
+    select: { name: true },
+  });
+  const families =
+    rows.length === 0
+      ? []
+      : await readFamilies(
+          database,
+          rows.map(({ name }) => name),
+        );
+  return families.flatMap(({ name: family, spec: { source } }) =>
+    source?.cluster === clusterId ? { family, source } : [],
+  );
+}
+
+/** Returns when a source must be checked next, in epoch milliseconds, or Infinity while a check is unfinished. */
+export async function findNextCheck(
+  engine: ReplicationRuntime,
+  request: Pick<BuildRequest, 'family' | 'source'>,
+): Promise<number> {
+  const { source } = request;
+  const now = engine.clock.now();
+  const last = await findLastRun(engine.store.prisma, request);
+  if (last !== null && last.status !== 'FINISHED') return Infinity;
+  if (last === null || parseBuildRequest(last).sourceHash !== hashSettings(source)) return now;
+  const { timezone } = await readPolicy(engine, source.cluster);
+  // Counting from the end keeps a slow or long-paused run from being followed by another immediately.
+  const timing = { lastStartedAt: last.finishedAt?.getTime(), now, intervalMs: defaultIntervalMs };
+  return findNextRunTime({ schedule: source.schedule, timezone }, timing) ?? Infinity;
+}

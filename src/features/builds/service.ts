@@ -1,0 +1,171 @@
+import {
+  getCluster,
+  JobError,
+  type ManualTrigger,
+  type RunHandler,
+  type RunRow,
+  type RunTrigger,
+} from '../../jobs/index.ts';
+import { isProxmoxError } from '../../proxmox/errors.ts';
+import type { DoctorCheck } from '../doctor/index.ts';
+import {
+  FamilyError,
+  findFamily,
+  parseFamily,
+  reconcileFamilies,
+  type FamilySpec,
+} from '../families/index.ts';
+import { readPolicy, scanOnce, type RecordedScan, type Replicator } from '../replication/index.ts';
+import { checkSource, type BuildContext, type SourceCheck } from './check.ts';
+import { createBuildRunHandler } from './handlers/build-run.ts';
+import { checkPreconditions } from './preflight.ts';
+import { recoverBuilds } from './provenance.ts';
+import { findNextCheck, listSources, queueBuild, type BuildRequest } from './requests.ts';
+
+/** Builds templates from the cloud images that families name as their source. */
+export interface BuildService {
+  /**
+   * Queues a run that builds the family's newest image, unless the image and the settings are unchanged.
+   *
+   * @throws {FamilyError} `FAMILY_NOT_FOUND`, `FAMILY_HAS_NO_SOURCE`
+   * @throws {JobError} `CLUSTER_NOT_FOUND`
+   */
+  build(request: { family: string; trigger: ManualTrigger; force?: boolean }): Promise<RunRow>;
+  /**
+   * Reports what `build` would do for a stored family, or for an unsaved definition.
+   *
+   * @throws {FamilyError} `FAMILY_NOT_FOUND`, `FAMILY_HAS_NO_SOURCE`, `INVALID_INPUT`
+   * @throws {JobError} `CLUSTER_NOT_FOUND`, `PROXMOX_FAILURE`
+   */
+  check(request: { family: string } | { definition: unknown }): Promise<SourceCheck>;
+  /** Checks the preconditions of every source that a cluster builds, without contacting the publishers. */
+  diagnose(clusterId: string): Promise<DoctorCheck[]>;
+}
+
+/** The connections between builds and the job engine. */
+export interface BuildJobs {
+  readonly service: BuildService;
+  readonly runHandler: RunHandler;
+  /** Queues the checks that are due. Returns the next due time in epoch milliseconds, or Infinity. */
+  runTimers(clusterId: string): Promise<number>;
+  /** Restores the builds that are recorded in template notes but missing from the database. */
+  onScan(scan: RecordedScan): Promise<void>;
+}
+
+export interface BuildOptions extends BuildContext {
+  readonly submit: Replicator['submit'];
+}
+
+export function createBuildJobs(options: BuildOptions): BuildJobs {
+  const { engine } = options;
+  const { prisma } = engine.store;
+  const readSource = async (family: string) => requireSource((await findFamily(prisma, family)).spec);
+  const queue = async (request: BuildRequest) => {
+    await queueCleanup(options, request.source.cluster, request.trigger);
+    return queueBuild(engine, request);
+  };
+  return {
+    service: {
+      build: async (request) => queue({ ...request, ...(await readSource(request.family)) }),
+      check: async (request) =>
+        check(
+          options,
+          'family' in request
+            ? await readSource(request.family)
+            : requireSource(await parseFamily(prisma, request.definition)),
+        ),
+      diagnose: (clusterId) => diagnose(options, clusterId),
+    },
+    runHandler: createBuildRunHandler(options, async ({ id, family, clusterId }, trigger) => {
+      const run =
+        family === null
+          ? await queueCleanup(options, clusterId, trigger)
+          : await queue({ ...(await readSource(family)), trigger, retry: true });
+      if (run) return run;
+      throw new JobError(
+        'NOTHING_TO_RETRY',
+        `The guests that run ${id} could not remove have been handled by a later run.`,
+      );
+    }),
+    runTimers: async (clusterId) => {
+      // CLI commands turn off both kinds of automatic replication, and must not start builds either.
+      if (!engine.runAtStart && engine.intervals.runMs === 0) return Infinity;
+      let next = Infinity;
+      for (const request of await listSources(prisma, clusterId)) {
+        const dueAt = await findNextCheck(engine, request);
+        if (dueAt <= engine.clock.now()) await queue({ ...request, trigger: 'TIMER' });
+        else next = Math.min(next, dueAt);
+      }
+      return next;
+    },
+    onScan: async (scan) => {
+      if (await recoverBuilds(scan)) await reconcileFamilies(engine);
+    },
+  };
+}
+
+function requireSource({ name: family, source }: FamilySpec): Pick<BuildRequest, 'family' | 'source'> {
+  if (source) return { family, source };
+  const message = `Family ${family} has no source, so Template Hub does not build its templates. To create a family with a source, run: hub family add`;
+  throw new FamilyError('FAMILY_HAS_NO_SOURCE', message, ['family']);
+}
+
+/** Queues a run that removes the guests of builds whose rollback failed, for example while their node was offline. */
+async function queueCleanup(
+  { engine, submit }: BuildOptions,
+  clusterId: string,
+  trigger: RunTrigger,
+): Promise<RunRow | undefined> {
+  const steps = await engine.store.prisma.replicationStep.findMany({
+    where: { clusterId, kind: 'BUILD', phase: 'FAILED', vmid: { not: null }, run: { status: 'FINISHED' } },
+    select: { id: true },
+  });
+  if (steps.length === 0) return undefined;
+  return submit({ kind: 'BUILD', clusterId, trigger, steps: [], rollBack: steps.map(({ id }) => id) });
+}
+
+async function check(
+  context: BuildContext,
+  request: Pick<BuildRequest, 'family' | 'source'>,
+): Promise<SourceCheck> {
+  try {
+    return await checkSource(context, request);
+  } catch (error) {
+    if (!isProxmoxError(error)) throw error;
+    throw new JobError('PROXMOX_FAILURE', `Cannot check family ${request.family}: ${error.message}`, {
+      cause: error,
+    });
+  }
+}
+
+async function diagnose({ engine }: BuildContext, clusterId: string): Promise<DoctorCheck[]> {
+  const sources = await listSources(engine.store.prisma, clusterId);
+  if (sources.length === 0) return [];
+  const cluster = getCluster(engine, clusterId);
+  const { observation } = await scanOnce({ engine, cluster });
+  const policy = await readPolicy(engine, clusterId);
+  const results: DoctorCheck[] = [];
+  for (const { family, source } of sources) {
+    const report = ({ level, message, commands }: Omit<DoctorCheck, 'subject'>) =>
+      results.push({ level, subject: 'builds', message: `${family}: ${message}`, commands });
+    try {
+      const { checks, placement } = await checkPreconditions({
+        client: cluster.client,
+        family,
+        source,
+        policy,
+        observation,
+      });
+      if (placement)
+        report({
+          level: 'ok',
+          message: `can be built on node ${placement.node} and storage ${placement.disks.name}`,
+        });
+      for (const item of checks) report(item);
+    } catch (error) {
+      if (!isProxmoxError(error)) throw error;
+      report({ level: 'fail', message: `cannot run this check: ${error.message}` });
+    }
+  }
+  return results;
+}

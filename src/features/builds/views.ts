@@ -1,0 +1,59 @@
+/** Reads builds and the state of a family's source, within the store's access scope. */
+import type { ImageBuild } from '../../../prisma/generated/sqlite/client.ts';
+import type { RunRow } from '../../jobs/index.ts';
+import type { Store } from '../../store/store.ts';
+import { latestChannel, type FamilySpec } from '../families/index.ts';
+import { dateImage, sortBuilds } from './plan/decision.ts';
+
+/** A build without the step's internal state, which may contain the user's cloud-config. */
+export type BuildView = Omit<ImageBuild, 'plan' | 'progress'>;
+
+/** Lists a family's builds, newest first. */
+export async function listBuilds({ prisma }: Pick<Store, 'prisma'>, family: string): Promise<BuildView[]> {
+  const builds = await prisma.imageBuild.findMany({
+    where: { family },
+    omit: { plan: true, progress: true },
+  });
+  return sortBuilds(builds).toReversed();
+}
+
+export interface SourceStatus {
+  readonly family: string;
+  readonly clusterId: string;
+  /** The preset's name, or the URL of the image or of the checksum file. */
+  readonly image: string;
+  /** The most recent run that checked the source. It may be unfinished. */
+  readonly lastRun: RunRow | null;
+  /** When the image of the version that `latest` points to was published. Null if there is no such version. */
+  readonly publishedAt: Date | null;
+  /** When that image becomes, or became, stale. */
+  readonly staleAt: Date | null;
+}
+
+/** Returns the state of a family's source, or undefined if it has none or the caller cannot access its cluster. */
+export async function readSourceStatus(
+  store: Pick<Store, 'prisma' | 'scope'>,
+  { name: family, source }: FamilySpec,
+): Promise<SourceStatus | undefined> {
+  const { prisma, scope } = store;
+  if (source === undefined || scope?.clusters?.includes(source.cluster) === false) return undefined;
+  const clusterId = source.cluster;
+  const lastRun = await prisma.replicationRun.findFirst({
+    where: { family, clusterId },
+    orderBy: { id: 'desc' },
+  });
+  const latest = await prisma.familyVersion.findFirst({
+    where: { family: { name: family }, channels: { some: { name: latestChannel } } },
+    select: { name: true },
+  });
+  const builds = (await listBuilds(store, family)).filter(({ state }) => state === 'SUCCEEDED');
+  const current = builds.find(({ version }) => version === latest?.name);
+  const dates = current ? dateImage(source, current, builds) : { publishedAt: null, staleAt: null };
+  return {
+    family,
+    clusterId,
+    image: source.image ?? source.url ?? source.checksums ?? '',
+    lastRun,
+    ...dates,
+  };
+}

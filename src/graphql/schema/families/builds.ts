@@ -1,0 +1,354 @@
+import * as stored from '../../../../prisma/generated/sqlite/enums.ts';
+import {
+  listBuilds,
+  readSourceStatus,
+  type BuildCheck,
+  type BuildView,
+  type ImageRelease,
+  type SourceCheck,
+  type SourceStatus,
+} from '../../../features/builds/index.ts';
+import { imagePresetNames, imagePresets } from '../../../features/families/index.ts';
+import type { RunRow } from '../../../jobs/index.ts';
+import { readTimeUncached } from '../../context.ts';
+import { alsoReads } from '../../sql/table-dependencies.ts';
+import { builder } from '../builder.ts';
+import { StepPhase } from '../enums.ts';
+import { inputArgument } from '../inputs.ts';
+import { definePayload, MutationError, requireService, runMutation } from '../payloads.ts';
+import { readJson } from './mutations.ts';
+import { FamilyRef, FamilyVersionRef } from './types.ts';
+
+const ImageVerification = builder.enumType(stored.ImageVerification, {
+  name: 'ImageVerification',
+  description:
+    'How the digest of a cloud image was obtained. Proxmox checks every download against that digest.',
+  values: {
+    SIGNATURE: {
+      description: 'The digest comes from a checksum file that was signed with the pinned OpenPGP key.',
+    },
+    CHECKSUM: { description: 'The digest comes from a checksum file that the publisher does not sign.' },
+    PINNED_DIGEST: { description: "The digest comes from the family's definition." },
+  },
+});
+
+const ImageBuildState = builder.enumType(stored.ImageBuildState, {
+  name: 'ImageBuildState',
+  description: 'State of a build.',
+  values: {
+    BUILDING: { description: 'The build is in progress.' },
+    SUCCEEDED: { description: 'The build created a template, which is a version of the family.' },
+    FAILED: { description: 'The build failed and created no version.' },
+    CANCELLED: { description: 'The build was cancelled and created no version.' },
+  },
+});
+
+const BootTestResult = builder.enumType(stored.BootTestResult, {
+  name: 'BootTestResult',
+  description: 'Result of booting a throwaway clone of a build.',
+  values: {
+    PASSED: { description: 'The clone booted and cloud-init finished without errors.' },
+    FAILED: { description: 'The clone did not signal success within the time limit.' },
+    SKIPPED: { description: "The boot test is turned off in the family's source." },
+  },
+});
+
+const CloudImageRef = builder.objectRef<Omit<ImageRelease, 'format'>>('CloudImage').implement({
+  description: 'A published cloud image, and how it was verified.',
+  fields: (t) => ({
+    url: t.exposeString('url', { description: 'URL from which Proxmox downloads the image.' }),
+    digest: t.exposeString('digest', {
+      description: 'Algorithm and digest of the image, such as `sha256:…`.',
+    }),
+    upstreamVersion: t.exposeString('upstreamVersion', {
+      nullable: true,
+      description: "The publisher's version. Null if the file name has none.",
+    }),
+    publishedAt: t.expose('publishedAt', {
+      type: 'DateTime',
+      nullable: true,
+      description: 'When the image was published, if known.',
+    }),
+    verification: t.expose('verification', {
+      type: ImageVerification,
+      description: 'How the digest was obtained.',
+    }),
+    keyFingerprint: t.exposeString('keyFingerprint', {
+      nullable: true,
+      description: 'Fingerprint of the OpenPGP key that signed the digest, if any.',
+    }),
+  }),
+});
+
+const ImageBuildRef = builder.objectRef<BuildView>('ImageBuild').implement({
+  description: 'An attempt to build a version of a family from a cloud image.',
+  fields: (t) => ({
+    version: t.exposeString('version', { description: 'Name of the version that the build creates.' }),
+    state: t.expose('state', { type: ImageBuildState, description: 'State of the build.' }),
+    phase: t.field({
+      type: StepPhase,
+      nullable: true,
+      extensions: alsoReads('ReplicationStep/still'),
+      description: 'The current phase of the build. Null unless the state is BUILDING.',
+      resolve: async ({ state, token }, _args, { prisma }) =>
+        state === 'BUILDING' ? (await prisma.replicationStep.findFirst({ where: { token } }))?.phase : null,
+    }),
+    clusterId: t.exposeString('clusterId', { description: 'ID of the cluster that executes the build.' }),
+    runId: t.exposeInt('runId', {
+      nullable: true,
+      description: 'Database ID of the run. Null if the run is no longer in the history.',
+    }),
+    image: t.field({
+      type: CloudImageRef,
+      description: 'The image that the build imports.',
+      resolve: (build) => build,
+    }),
+    recipeHash: t.exposeString('recipeHash', {
+      description: 'Hash of the VM options, disk size, packages, cloud-config and boot test setting.',
+    }),
+    bootTest: t.expose('bootTest', {
+      type: BootTestResult,
+      nullable: true,
+      description: 'Result of the boot test. Null if the build is unfinished or failed for another reason.',
+    }),
+    errorCode: t.exposeString('errorCode', {
+      nullable: true,
+      description: 'Code of the error or, if the build succeeded, of a warning.',
+    }),
+    errorMessage: t.exposeString('errorMessage', {
+      nullable: true,
+      description: 'The reason why the build failed or, if it succeeded, a warning.',
+    }),
+    startedAt: t.expose('startedAt', { type: 'DateTime', description: 'When the build started.' }),
+    finishedAt: t.expose('finishedAt', {
+      type: 'DateTime',
+      nullable: true,
+      description: 'When the build finished.',
+    }),
+  }),
+});
+
+const FamilySourceRef = builder.objectRef<SourceStatus>('FamilySource').implement({
+  description: 'The cloud image from which the versions of a family are built.',
+  fields: (t) => ({
+    image: t.exposeString('image', {
+      description: 'Name of the preset, or the URL of the image or of its checksum file.',
+    }),
+    clusterId: t.exposeString('clusterId', { description: 'ID of the cluster that builds the templates.' }),
+    lastRun: t.prismaField({
+      type: 'ReplicationRun',
+      nullable: true,
+      description:
+        'The most recent run that checked for a new image. A run that finds no new image succeeds without steps.',
+      resolve: (query, { lastRun }, _args, { prisma }) =>
+        lastRun && prisma.replicationRun.findFirst({ ...query, where: { id: lastRun.id } }),
+    }),
+    publishedAt: t.expose('publishedAt', {
+      type: 'DateTime',
+      nullable: true,
+      description:
+        'When the image of the `latest` version was published or, if that is unknown, first built. Null if there is no such version.',
+    }),
+    isStale: t.boolean({
+      description: 'Whether the image of the `latest` version is older than `staleAfterDays`.',
+      resolve: ({ staleAt }, _args, context) =>
+        staleAt !== null && staleAt.getTime() <= readTimeUncached(context),
+    }),
+  }),
+});
+
+const maxListedBuilds = 20;
+
+builder.objectFields(FamilyRef, (t) => ({
+  source: t.field({
+    type: FamilySourceRef,
+    nullable: true,
+    complexity: 4,
+    extensions: alsoReads('ImageBuild', 'ReplicationRun/still'),
+    description:
+      "The family's cloud image. Null if the family has no source, or if the caller cannot access the cluster that builds it.",
+    resolve: ({ spec }, _args, { store }) => readSourceStatus(store, spec),
+  }),
+  builds: t.field({
+    type: [ImageBuildRef],
+    complexity: { field: 2, multiplier: maxListedBuilds },
+    extensions: alsoReads('ImageBuild'),
+    description: `The last ${maxListedBuilds} builds of the family, newest first.`,
+    resolve: async ({ name }, _args, { store }) => (await listBuilds(store, name)).slice(0, maxListedBuilds),
+  }),
+}));
+
+builder.objectField(FamilyVersionRef, 'provenance', (t) =>
+  t.field({
+    type: ImageBuildRef,
+    nullable: true,
+    extensions: alsoReads('ImageBuild'),
+    description:
+      'The build that created the version. Null if Template Hub did not build the version, or if the caller cannot access the cluster that built it.',
+    resolve: ({ family, name: version }, _args, { prisma }) =>
+      prisma.imageBuild.findFirst({ where: { family, version, state: 'SUCCEEDED' } }),
+  }),
+);
+
+const ImagePresetRef = builder.objectRef<{ name: string; title: string }>('ImagePreset').implement({
+  description: 'A distribution that a family can name as `source.image`.',
+  fields: (t) => ({
+    name: t.exposeString('name', { description: 'Value for `source.image`, such as `debian-13`.' }),
+    title: t.exposeString('title', { description: 'Display name, such as `Debian 13`.' }),
+  }),
+});
+
+builder.queryField('imagePresets', (t) =>
+  t.field({
+    type: [ImagePresetRef],
+    extensions: alsoReads(),
+    description: 'Lists the distributions that a family can name as its source.',
+    resolve: () => imagePresetNames.map((name) => ({ name, title: imagePresets[name].title })),
+  }),
+);
+
+const BuildCheckRef = builder.objectRef<BuildCheck>('BuildPrecondition').implement({
+  description: 'A problem in the cluster that affects a build.',
+  fields: (t) => ({
+    code: t.exposeString('code', { description: 'Machine-readable cause, such as `PRIVILEGE_MISSING`.' }),
+    isBlocking: t.boolean({
+      description: 'Whether the problem prevents the build.',
+      resolve: ({ level }) => level === 'fail',
+    }),
+    message: t.exposeString('message', { description: 'Description of the problem.' }),
+    commands: t.stringList({
+      description: 'Commands that fix the problem. Run them on a Proxmox node.',
+      resolve: ({ commands = [] }) => commands,
+    }),
+  }),
+});
+
+const BuildAction = builder.enumType('BuildAction', {
+  description: 'What `buildFamily` would do now.',
+  values: {
+    BUILD: { description: 'A new version would be built.' },
+    UP_TO_DATE: { description: 'The newest version already has this image and these settings.' },
+    BLOCKED: { description: 'The run would fail without building anything.' },
+  } as const,
+});
+
+const SourceCheckRef = builder.objectRef<SourceCheck>('FamilySourceCheck').implement({
+  description: "The newest image of a family's source, and the plan for building it.",
+  fields: (t) => ({
+    image: t.expose('release', {
+      type: CloudImageRef,
+      nullable: true,
+      description: 'The newest image. Null if it could not be found or verified.',
+    }),
+    action: t.field({
+      type: BuildAction,
+      description: 'What a build request would do.',
+      resolve: ({ decision }) => decision.action,
+    }),
+    version: t.string({
+      nullable: true,
+      description: 'The version that is up to date. Null for other actions.',
+      resolve: ({ decision }) => ('version' in decision ? decision.version : null),
+    }),
+    reasonCode: t.string({
+      nullable: true,
+      description: 'Machine-readable reason why the build is blocked, if it is.',
+      resolve: ({ decision }) => ('code' in decision ? decision.code : null),
+    }),
+    reason: t.string({
+      nullable: true,
+      description: 'The reason why the build is blocked, if it is.',
+      resolve: ({ decision }) => ('message' in decision ? decision.message : null),
+    }),
+    node: t.string({
+      nullable: true,
+      description: 'The node that would build the template. Null if a precondition is not met.',
+      resolve: ({ placement }) => placement?.node,
+    }),
+    storage: t.string({
+      nullable: true,
+      description: "The storage for the template's disks. Null if a precondition is not met.",
+      resolve: ({ placement }) => placement?.disks.name,
+    }),
+    importStorage: t.string({
+      nullable: true,
+      description: 'The storage for the downloaded image. Null if a precondition is not met.',
+      resolve: ({ placement }) => placement?.imports.name,
+    }),
+    preconditions: t.expose('checks', {
+      type: [BuildCheckRef],
+      description: 'Problems with the version, storages, space or privileges of the cluster.',
+    }),
+  }),
+});
+
+const BuildFamilyInput = builder.inputType('BuildFamilyInput', {
+  description: 'Input for `buildFamily`.',
+  fields: (t) => ({
+    family: t.string({ required: true, description: 'Name of the family.' }),
+    force: t.boolean({
+      description:
+        'Whether to build even if the image and settings are unchanged or have failed before. An older image is never built. Default false.',
+    }),
+  }),
+});
+
+const BuildFamilyPayload = definePayload<RunRow>('BuildFamilyPayload', {
+  fields: (t) => ({
+    run: t.prismaField({
+      type: 'ReplicationRun',
+      nullable: true,
+      description: 'The queued run, or the unfinished run that the family already had. Null on error.',
+      resolve: (query, { result }, _args, { prisma }) =>
+        result && prisma.replicationRun.findFirst({ ...query, where: { id: result.id } }),
+    }),
+  }),
+});
+
+const CheckSourceInput = builder.inputType('CheckFamilySourceInput', {
+  description: 'Input for `checkFamilySource`. Exactly one field is required.',
+  fields: (t) => ({
+    family: t.string({ description: 'Name of a stored family.' }),
+    rules: t.string({
+      description: 'A family definition as JSON, in the format of the clusters file. It is not saved.',
+    }),
+  }),
+});
+
+const CheckSourcePayload = definePayload<SourceCheck>('CheckFamilySourcePayload', {
+  fields: (t) => ({
+    check: t.expose('result', {
+      type: SourceCheckRef,
+      nullable: true,
+      description: 'Result of the check. Null on error.',
+    }),
+  }),
+});
+
+builder.mutationFields((t) => ({
+  buildFamily: t.field({
+    authScopes: { hubOperator: true },
+    type: BuildFamilyPayload,
+    args: inputArgument(BuildFamilyInput, 'The family to build.'),
+    description:
+      "Queues a run that checks the family's source and builds a new version if the image or the settings have changed.",
+    resolve: (_parent, { input: { family, force } }, context) =>
+      runMutation(async () =>
+        requireService(context, 'builds').build({ family, force: force ?? false, trigger: context.trigger }),
+      ),
+  }),
+  checkFamilySource: t.field({
+    authScopes: { hubAdmin: true },
+    type: CheckSourcePayload,
+    args: inputArgument(CheckSourceInput, 'The source to check.'),
+    description:
+      'Finds and verifies the newest image of a source, and checks that the cluster can build it. Builds nothing.',
+    resolve: (_parent, { input: { family, rules } }, context) =>
+      runMutation(async () => {
+        const builds = requireService(context, 'builds');
+        if (family && !rules) return builds.check({ family });
+        if (rules && !family) return builds.check({ definition: readJson(rules) });
+        throw new MutationError('INVALID_INPUT', 'Specify either "family" or "rules".', ['input']);
+      }),
+  }),
+}));
