@@ -20,7 +20,8 @@ export function createSimulatorTransport(
   simulator: RequestHandler,
   { cluster, node }: { cluster?: string; node?: string } = {},
 ): Transport {
-  return async ({ method, path, headers, body, signal }) => {
+  return async ({ method, path, headers, upload, body: form, signal }) => {
+    const body = upload ?? form;
     signal?.throwIfAborted();
     try {
       const response = await simulator.handle({ cluster, node, method, path, headers, body });
