@@ -187,3 +187,14 @@ it('a boot order that is sent together with a new CD-ROM drive is sometimes lost
   }
   expect(orders).toEqual(new Set(['order=scsi0', 'order=net0;scsi1']));
 });
+
+it.each([
+  ['8.4.21', true],
+  ['9.2.11', false],
+])('on Proxmox VE %s, whether pool privileges allow tags at creation is %s', async (version, isAllowed) => {
+  const acl = [{ path: '/pool/builds', id: 'low@pve', role: 'PVEVMAdmin' }];
+  const lab = new Lab(createCluster({ version, acl, pools: [{ id: 'builds' }] }));
+  const headers = await lab.login('low@pve', 'low-secret');
+  await lab.run('POST', `${node}/qemu`, { headers, body: { vmid: '700', pool: 'builds', tags: 'base' } });
+  expect(lab.guest(700) !== undefined).toBe(isAllowed);
+});

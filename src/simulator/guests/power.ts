@@ -27,7 +27,7 @@ export async function startGuest(call: StorageCall, guest: Guest): Promise<void>
     }
     requireUnlocked(guest);
     if (guest.running) throw serverError(`${isVm ? 'VM' : 'CT'} ${guest.vmid} already running`);
-    if (listDrives(guest.config).some(isCloudinit)) call.worker.log('generating cloud-init ISO');
+    if (listDrives(guest.config).some(isCloudinit)) generateCloudinit(call, guest);
     checkStart(call, guest);
     await call.worker.sleep(startTime);
     void runGuest(call.cluster, guest);
@@ -86,7 +86,6 @@ function hasSystem(cluster: Cluster, guest: Guest): boolean {
 /** Throws if a resource needed to start the guest is missing. Checks run in the same order as in Proxmox. */
 function checkStart(call: StorageCall, guest: Guest): void {
   if (guest.type === 'lxc') return checkContainerStart(call, guest);
-  checkSnippets(call, guest);
   checkHookScript(call, guest);
   checkMachine(call.cluster, guest);
   for (const device of listHostDevices(guest.config)) checkDevice(call, device);
@@ -96,9 +95,8 @@ function checkStart(call: StorageCall, guest: Guest): void {
   connectNics(call, guest);
 }
 
-/** Throws if a custom cloud-init snippet that the guest uses is missing. */
-function checkSnippets(call: StorageCall, { config }: Guest): void {
-  if (!listDrives(config).some(isCloudinit)) return;
+/** Generates the cloud-init drive's content. Throws if a custom snippet is missing or is not a snippet. */
+function generateCloudinit(call: StorageCall, { config }: Guest): void {
   const files = parseProperties(config.get('cicustom') ?? '', '');
   for (const key of ['network', 'user', 'meta', 'vendor']) {
     const volume = files.get(key);
@@ -106,6 +104,7 @@ function checkSnippets(call: StorageCall, { config }: Guest): void {
     requireVolume(call, volume);
     if (!volume.includes(':snippets/')) throw serverError(`${volume} is not in the snippets directory`);
   }
+  call.worker.log('generating cloud-init ISO');
 }
 
 function checkHookScript({ cluster, node }: StorageCall, { vmid, config }: Guest): void {

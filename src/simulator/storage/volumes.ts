@@ -70,7 +70,8 @@ export function growVolume({ cluster, worker }: StorageCall, { volume, size, run
     const path = describePath(storage, volume.name);
     if (reason !== undefined) {
       worker.log(`qemu-img: Could not open '${path}': Could not open '${path}': ${reason}`);
-      const command = `/usr/bin/qemu-img resize -f ${volume.format} ${path} ${size}`;
+      const preallocates = volume.format === 'qcow2' && cluster.behaviour.major >= 9;
+      const command = `/usr/bin/qemu-img resize ${preallocates ? `'--preallocation=metadata' ` : ''}-f ${volume.format} ${path} ${size}`;
       throw serverError(`command '${command}' failed: exit code 1`);
     }
     worker.log('Image resized.');

@@ -14,6 +14,16 @@ const requestSchema = z.object({
   path: z.string().startsWith('/'),
   headers: z.record(z.string(), z.string()),
   body: z.string().nullable(),
+  /** The parts of an upload, in order. A file part names a fixture instead of holding its content. */
+  multipart: z
+    .array(
+      z.union([
+        z.object({ name: z.string(), filename: z.string(), fixture: z.string() }),
+        z.object({ name: z.string(), value: z.string() }),
+      ]),
+    )
+    .optional(),
+  chunked: z.boolean().optional(),
 });
 
 const responseSchema = z.object({

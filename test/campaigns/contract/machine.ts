@@ -11,6 +11,7 @@ import type {
   WorldUser,
 } from '../../../src/simulator/world/schema.ts';
 import type { ComparableResponse } from './compare.ts';
+import { serveRecordedFiles, useStandIns } from './image-files.ts';
 import type { Json } from './json.ts';
 import type { RecordedRequest } from './line-formats.ts';
 
@@ -35,7 +36,7 @@ export interface Sent {
 /** Creates a deterministic simulator for a replay. */
 export function startMachine(options: MachineOptions): Machine {
   const clock = new ManualClock(options.start);
-  const simulator = createSimulator({ world: options.world, clock, random: seededRandom(1) });
+  const simulator = createSimulator({ world: options.world, clock, random: seededRandom(1), download: serveRecordedFiles });
   return new Machine(simulator, clock, options.addresses);
 }
 
@@ -135,7 +136,8 @@ export class Machine {
   }
 
   async #handle(request: RecordedRequest, address: string): Promise<ComparableResponse> {
-    const headers = Object.entries(request.headers).map(([name, value]) => [name.toLowerCase(), value]);
+    const sent = useStandIns(request);
+    const headers = Object.entries(sent.headers).map(([name, value]) => [name.toLowerCase(), value]);
     const { id: cluster, nodes } = this.#clusterAt(address);
     try {
       const response = await this.#simulator.handle({
@@ -145,7 +147,7 @@ export class Machine {
         method: request.method,
         path: request.path,
         headers: Object.fromEntries(headers),
-        body: request.body ?? undefined,
+        body: sent.body,
       });
       return parseResponse(response);
     } catch (error) {

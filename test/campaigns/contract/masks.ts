@@ -11,10 +11,12 @@ const ROOTS = 'var|mnt|etc|usr|run|dev|tmp|root|home|opt|rpool|srv';
 
 /** Applied in order, most specific first. */
 const MASKS: readonly Mask[] = [
+  // The dots, padding and units in a progress line of wget depend on the transfer rate.
+  { pattern: /^ *\d+K [ .]*\d+% .*$/g, placeholder: '<progress>' },
   { pattern: /UPID:[^:\s]+:[0-9A-Fa-f]{8}:[0-9A-Fa-f]{8,9}:[0-9A-Fa-f]{8}:/g, placeholder: 'UPID:<id>:' },
   { pattern: /\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b/gi, placeholder: '<uuid>' },
   { pattern: /\b[0-9a-f]{2}(?::[0-9a-f]{2}){5,}\b/gi, placeholder: '<mac>' },
-  { pattern: /\b[0-9a-f]{40}\b/gi, placeholder: '<digest>' },
+  { pattern: /\b[0-9a-f]{32,128}\b/gi, placeholder: '<digest>' },
   { pattern: /\b\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d\b/g, placeholder: '<time>' },
   { pattern: /\b\d\d:\d\d:\d\d\b/g, placeholder: '<time>' },
   { pattern: new RegExp(`(?<![\\w/])/(?:${ROOTS})(?:/[\\w.+@%-]+)+`, 'g'), placeholder: '<path>' },

@@ -10,7 +10,7 @@ import { findBursts } from './timeline.ts';
 import { buildWorld, guessSetup } from './world.ts';
 
 /** The part of a replay plan that setups determine. */
-export type SeriesPlan = Pick<ReplayPlan, 'series' | 'steps' | 'world' | 'addresses'>;
+export type SeriesPlan = Pick<ReplayPlan, 'series' | 'steps' | 'world' | 'addresses' | 'onlySupported'>;
 
 /** Plans a series from the first setup of its version that lists it, or infers a plan if none does. */
 export function planSeries(series: Series, catalog: SetupCatalog): SeriesPlan {

@@ -18,6 +18,8 @@ export interface ReplayPlan {
   readonly steps: PositionedSteps;
   readonly world: World;
   readonly addresses: Readonly<Record<string, string>>;
+  /** Treats every endpoint that `scope.ts` does not list as outside, even if the simulator implements it. */
+  readonly onlySupported?: boolean;
   /** Compares values as well; see `BodyOptions.values`. */
   readonly values?: boolean;
   /** Called when a setup step fails. */
@@ -134,7 +136,7 @@ class Replay {
   #evaluate(exchange: Exchange, response: ComparableResponse): void {
     const { translation } = this.#context;
     const recorded = readRecorded(exchange.response);
-    if (isOutside(exchange, response)) {
+    if (this.#plan.onlySupported ? !isSupported(exchange.request) : isOutside(exchange, response)) {
       const upid = announcedUpid(recorded.body);
       if (upid !== undefined) this.#outside.add(upid);
       return this.#skip(exchange);

@@ -1,9 +1,10 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ExchangeResult } from './difference.ts';
+import { planImageSeries, usesImages } from './image-plan.ts';
 import { planMultiCluster } from './multi-cluster.ts';
-import { planSeries } from './plan.ts';
-import { type Exchange, readRecording, type UnreadLine } from './recording.ts';
+import { planSeries, type SeriesPlan } from './plan.ts';
+import { type Exchange, readRecording, type Series, type UnreadLine } from './recording.ts';
 import { isRemote } from './remote-endpoint.ts';
 import { replaySeries } from './replay.ts';
 import { SetupCatalog } from './setup-catalog.ts';
@@ -37,11 +38,16 @@ export async function runContract(options: ContractOptions): Promise<ContractRun
   const catalog = new SetupCatalog([...provided, ...(await readOwnSetups())]);
   const isWanted = ({ pve }: Exchange): boolean => options.pve === undefined || pve === options.pve;
   const wanted = recorded.filter((series) => series.exchanges.some(isWanted));
+  const isImageRecording = recorded.some(usesImages);
+  const plan = (series: Series): SeriesPlan => {
+    if (series.exchanges.some(({ request }) => isRemote(request))) return planMultiCluster(series, catalog);
+    const isProvided = provided.some((setup) => Object.hasOwn(setup.series, series.name));
+    return isImageRecording && !isProvided ? planImageSeries(series) : planSeries(series, catalog);
+  };
   const results: ExchangeResult[] = [];
   for (const series of wanted) {
     const warn = (message: string) => options.warn?.(`${series.name}: ${message}`);
-    const plan = series.exchanges.some(({ request }) => isRemote(request)) ? planMultiCluster : planSeries;
-    const replayed = await replaySeries({ ...plan(series, catalog), values: options.values, warn });
+    const replayed = await replaySeries({ ...plan(series), values: options.values, warn });
     results.push(...replayed.filter(({ exchange }) => isWanted(exchange)));
   }
   return { results, unread };

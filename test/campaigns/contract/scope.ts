@@ -28,6 +28,10 @@ const SUPPORTED: readonly string[] = [
   'GET /nodes/*/storage',
   'GET /nodes/*/storage/*/status',
   'GET /nodes/*/storage/*/content',
+  'DELETE /nodes/*/storage/*/content/*',
+  'POST /nodes/*/storage/*/download-url',
+  'POST /nodes/*/storage/*/upload',
+  'GET /nodes/*/query-url-metadata',
   'GET /nodes/*/tasks',
   'GET|DELETE /nodes/*/tasks/*',
   'GET /nodes/*/tasks/*/status',
@@ -43,6 +47,8 @@ const SUPPORTED: readonly string[] = [
   'GET /nodes/*/qemu/*/status/current',
   'POST /nodes/*/qemu/*/status/start',
   'POST /nodes/*/qemu/*/status/stop',
+  'POST /nodes/*/qemu/*/status/shutdown',
+  'PUT /nodes/*/qemu/*/resize',
   'GET /nodes/*/qemu/*/feature',
 ];
 
@@ -52,7 +58,9 @@ const PATTERNS = SUPPORTED.map((entry) => {
 });
 
 export function isSupported(request: Pick<RecordedRequest, 'method' | 'path'>): boolean {
-  const [, ...segments] = split((request.path.split('?')[0] ?? '').replace(/^\/api2/, ''));
+  // A volume ID counts as one segment, although it may contain slashes.
+  const path = (request.path.split('?')[0] ?? '').replace(/\/content\/.+/, '/content/volume');
+  const [, ...segments] = split(path.replace(/^\/api2/, ''));
   return PATTERNS.some(
     (pattern) =>
       pattern.methods.includes(request.method) &&

@@ -74,7 +74,7 @@ export class Translation {
       this.#translateText(value),
     ]);
     const translated: RecordedRequest = {
-      method: request.method,
+      ...request,
       path: this.#translateText(this.#translateGuests(request.path)),
       headers: Object.fromEntries(headers),
       body,
