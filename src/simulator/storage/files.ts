@@ -60,7 +60,9 @@ export async function downloadFile(call: StorageCall, target: FileTarget, source
   if (issue?.startsWith('qemu-img'))
     worker.log(`command '/usr/bin/qemu-img info '--output=json' ${temporary} -f qcow2' failed: exit code 1`);
   if (issue?.startsWith(`command 'tar`))
-    worker.log('tar: This does not look like a tar archive\ntar: Exiting with failure status due to previous errors');
+    worker.log(
+      'tar: This does not look like a tar archive\ntar: Exiting with failure status due to previous errors',
+    );
   if (issue !== undefined) throw serverError(`failed to verify file: ${issue}`);
   storeFile(call, target, { bytes, size });
   worker.log(`download of '${url}' to '${path}' finished`);

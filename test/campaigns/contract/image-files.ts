@@ -47,7 +47,10 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
 };
 
 /** The starts of the recorded SHA-256 checksums that are also sent with other files, to provoke a mismatch. */
-const CHECKSUM_OWNERS: Readonly<Record<string, string>> = { '769ae4d4': 'small.qcow2', e1fdb1fb: 'other.qcow2' };
+const CHECKSUM_OWNERS: Readonly<Record<string, string>> = {
+  '769ae4d4': 'small.qcow2',
+  e1fdb1fb: 'other.qcow2',
+};
 
 /** Answers like the recorded web server `images.test`, without using the network. */
 export const serveRecordedFiles: Download = async (url, { method, verifyCertificates }) => {
@@ -64,7 +67,12 @@ export const serveRecordedFiles: Download = async (url, { method, verifyCertific
   const size = FILES[name]?.[0];
   if (size === undefined) return { status: 404, reason: 'File not found', body };
   const type = CONTENT_TYPES[name.split('.').at(-1) ?? ''] ?? 'application/octet-stream';
-  return { status: 200, size, body: readStandIn(name), contentType: pathname.startsWith('/slow/') ? undefined : type };
+  return {
+    status: 200,
+    size,
+    body: readStandIn(name),
+    contentType: pathname.startsWith('/slow/') ? undefined : type,
+  };
 };
 
 /** Returns the headers and body to send, with the stand-ins and their checksums in place of the recorded files. */

@@ -53,7 +53,13 @@ function buildImageWorld(version: string): World {
       storages: [
         { id: 'local', type: 'dir', path: '/var/lib/vz', content: local },
         { id: 'fast', type: 'dir', path: '/mnt/fast', content: ['images', 'rootdir'] },
-        { id: 'shared', type: 'dir', path: '/mnt/shared', shared: true, content: ['images', 'iso', 'backup', 'import'] },
+        {
+          id: 'shared',
+          type: 'dir',
+          path: '/mnt/shared',
+          shared: true,
+          content: ['images', 'iso', 'backup', 'import'],
+        },
       ],
       users: [{ id: 'root@pam' }, { id: BUILDER }],
       tokens: [

@@ -36,7 +36,12 @@ export interface Sent {
 /** Creates a deterministic simulator for a replay. */
 export function startMachine(options: MachineOptions): Machine {
   const clock = new ManualClock(options.start);
-  const simulator = createSimulator({ world: options.world, clock, random: seededRandom(1), download: serveRecordedFiles });
+  const simulator = createSimulator({
+    world: options.world,
+    clock,
+    random: seededRandom(1),
+    download: serveRecordedFiles,
+  });
   return new Machine(simulator, clock, options.addresses);
 }
 

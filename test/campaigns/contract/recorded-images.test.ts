@@ -49,7 +49,9 @@ describe('simulator contract for cloud images', () => {
   it('a series with an unknown name starts from the same state', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'contract-'));
     onTestFinished(() => rm(folder, { recursive: true }));
-    const lines = (await readFile(file, 'utf8')).split('\n').filter((line) => line.includes('"import-interrupted-pve8"'));
+    const lines = (await readFile(file, 'utf8'))
+      .split('\n')
+      .filter((line) => line.includes('"import-interrupted-pve8"'));
     const part = join(folder, 'part.jsonl');
     await writeFile(part, lines.join('\n').replaceAll('"import-interrupted-pve8"', '"unknown"'));
     expect(formatSummary(await runContract({ file: part }))).toEqual([

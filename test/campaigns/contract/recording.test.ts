@@ -125,7 +125,9 @@ describe('isSupported', () => {
     ['GET', '/api2/json/nodes/pve1/qemu/', true],
     ['POST', '/api2/extjs/nodes/pve1/qemu/9000/clone', true],
     ['GET', '/api2/json', true],
-    ['PUT', '/api2/json/nodes/pve1/qemu/102/resize', false],
+    ['PUT', '/api2/json/nodes/pve1/qemu/102/resize', true],
+    ['DELETE', '/api2/json/nodes/pve1/storage/local/content/local:iso/seed.iso', true],
+    ['PUT', '/api2/json/nodes/pve1/qemu/102/cloudinit', false],
     ['POST', '/api2/json/nodes/pve1/qemu/102/snapshot', false],
     ['POST', '/api2/json/cluster/resources', false],
   ])('given the request %s %s, returns %s', (method, path, supported) => {

@@ -239,7 +239,7 @@ describe('replaySeries', () => {
   });
 
   it('counts requests to unsupported endpoints as out of scope', async () => {
-    const resize = { method: 'PUT', path: '/api2/json/nodes/pve1/qemu/102/resize' };
+    const resize = { method: 'PUT', path: '/api2/json/nodes/pve1/qemu/102/cloudinit' };
     const plan = createPlan([
       { request: resize, data: recordedUpid(1) },
       { request: statusOf(recordedUpid(1)), data: {} },
