@@ -239,9 +239,9 @@ describe('replaySeries', () => {
   });
 
   it('counts requests to unsupported endpoints as out of scope', async () => {
-    const resize = { method: 'PUT', path: '/api2/json/nodes/pve1/qemu/102/cloudinit' };
+    const regenerate = { method: 'PUT', path: '/api2/json/nodes/pve1/qemu/102/cloudinit' };
     const plan = createPlan([
-      { request: resize, data: recordedUpid(1) },
+      { request: regenerate, data: recordedUpid(1) },
       { request: statusOf(recordedUpid(1)), data: {} },
       { request: {}, data: {} },
     ]);
