@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createJobServices } from '../../../../src/app/job-services.ts';
+import type { BuildService } from '../../../../src/features/builds/index.ts';
 import type { Link } from '../../../../src/features/links/link.ts';
 import type { LinkService } from '../../../../src/features/links/service.ts';
 import type { ReplicationHooks, ReplicatorOptions } from '../../../../src/features/replication/runtime.ts';
@@ -20,6 +21,7 @@ import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
 import { openStore, type Store } from '../../../../src/store/store.ts';
 import { createSimulatorTransport } from '../../../proxmox/support/simulator-transport.ts';
 import { createTestDatabase, secretKeys } from '../../../support/database.ts';
+import type { Mirror } from '../../builds/support/mirror.ts';
 import { driveUntil } from './drive-until.ts';
 import { Life, type KillPoint, type Stall } from './life.ts';
 import { createRandom } from './random.ts';
@@ -42,6 +44,8 @@ export interface LaboratoryOptions {
   scanListeners?: (clock: Clock) => ReplicationHooks['scanListeners'];
   /** Links between the simulated clusters. Endpoints are node IP addresses. */
   links?: readonly Link[];
+  /** Serves cloud images to the simulator, and checksum files to the servers. */
+  mirror?: Pick<Mirror, 'download' | 'fetch'>;
 }
 
 export interface LabServer {
@@ -50,6 +54,7 @@ export interface LabServer {
   store: Store;
   clients: ReadonlyMap<string, ProxmoxClient>;
   links?: LinkService;
+  builds?: BuildService;
   /** Sleeps never resolve once the server is killed. */
   clock: Clock;
 }
@@ -80,7 +85,7 @@ export async function createLaboratory(options: LaboratoryOptions): Promise<Labo
   const clock = new ManualClock();
   const { onRequest } = options;
   const clusterIds = world.clusters.map(({ id }) => id);
-  const simulator = createSimulator({ world, clock, random, ...(onRequest ? { onRequest } : {}) });
+  const simulator = createSimulator({ world, clock, random, onRequest, download: options.mirror?.fetch });
   const folder = mkdtempSync(join(tmpdir(), 'template-hub-lab-'));
   const lives: Life[] = [];
   const laboratory: Laboratory = {
@@ -122,6 +127,7 @@ export async function createLaboratory(options: LaboratoryOptions): Promise<Labo
         intervals: { runMs: 0, ...intervals },
         links: options.links,
         connect: connectLink,
+        download: options.mirror?.download,
         scanListeners: options.scanListeners?.(serverClock),
       });
       const server = { ...services, life, store, clients, clock: serverClock };
