@@ -21,7 +21,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/families': ['features/replication', ...engine],
   'features/removals': ['features/families', 'features/replication', ...engine],
   'features/links': ['features/replication', ...engine],
-  'features/status': ['features/replication', ...engine],
+  'features/status': ['features/families', 'features/replication', ...engine],
   'features/doctor': ['features/status', 'features/replication', 'config', ...engine],
   'features/legacy-import': ['inventory', 'config', 'store', 'lib'],
   'features/replication': engine,

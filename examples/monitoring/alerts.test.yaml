@@ -173,6 +173,41 @@ tests:
             exp_annotations:
               summary: Cluster lab has 3 failed placements. Run hub replicate plan
 
+  - name: An image becomes stale
+    interval: 1m
+    input_series:
+      - series: template_hub_family_image_age_seconds{cluster="lab",family="debian-13"}
+        values: 7775700+60x10
+      - series: template_hub_family_image_stale{cluster="lab",family="debian-13"}
+        values: 0x4 1x5
+      - series: template_hub_family_image_age_seconds{cluster="lab",family="rocky-9"}
+        values: 9000000+60x10
+      - series: template_hub_family_image_stale{cluster="lab",family="rocky-9"}
+        values: 0x10
+    alert_rule_test:
+      - { alertname: TemplateHubImageStale, eval_time: 4m, exp_alerts: [] }
+      - alertname: TemplateHubImageStale
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: { severity: warning, family: debian-13 }
+            exp_annotations:
+              summary: The image of family debian-13 is 90d 0h 0m 0s old. Run hub family check debian-13
+
+  - name: A build fails and a later build succeeds
+    interval: 1m
+    input_series:
+      - series: template_hub_family_build_failed{cluster="lab",family="debian-13"}
+        values: 0x4 1x4 0x4
+    alert_rule_test:
+      - { alertname: TemplateHubBuildFailed, eval_time: 4m, exp_alerts: [] }
+      - alertname: TemplateHubBuildFailed
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: { severity: warning, family: debian-13 }
+            exp_annotations:
+              summary: The last check or build of family debian-13 failed. Run hub status
+      - { alertname: TemplateHubBuildFailed, eval_time: 12m, exp_alerts: [] }
+
   - name: Webhook deliveries accumulate
     interval: 1m
     input_series:

@@ -62,6 +62,16 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: Cluster {{ $labels.cluster }} has {{ $value }} failed placements. Run hub replicate plan
+      - alert: TemplateHubImageStale
+        expr: max by (family) (template_hub_family_image_age_seconds and template_hub_family_image_stale == 1)
+        labels: { severity: warning }
+        annotations:
+          summary: The image of family {{ $labels.family }} is {{ $value | humanizeDuration }} old. Run hub family check {{ $labels.family }}
+      - alert: TemplateHubBuildFailed
+        expr: max by (family) (template_hub_family_build_failed) == 1
+        labels: { severity: warning }
+        annotations:
+          summary: The last check or build of family {{ $labels.family }} failed. Run hub status
       - alert: TemplateHubWebhookBacklog
         expr: template_hub_webhook_deliveries{state="pending"} > 100
         for: 30m

@@ -66,10 +66,21 @@ export class HealthLog {
     });
   }
 
-  #onRun({ id, clusterId, status, outcome, errorCode }: RunRow): void {
+  #onRun({ id, kind, clusterId, family, status, outcome, errorCode }: RunRow): void {
     if (status !== 'FINISHED' || outcome === 'CANCELLED') return;
     if (outcome === 'FAILED' && clusterErrorCodes.has(errorCode ?? '')) return;
     const code = outcome === 'SUCCEEDED' ? undefined : (errorCode ?? outcome ?? 'FAILED');
+    if (kind === 'BUILD') {
+      // A successful check proves nothing about replication or other families, so each family is tracked separately.
+      const subject =
+        family === null ? 'The cleanup of failed builds' : `The check or build of family ${family}`;
+      const messages = {
+        text: `${subject} failed in run ${id}`,
+        recoveryMessage: `${subject} succeeded again`,
+      };
+      this.#logTransition(this.#runs, { clusterId, code, ...messages }, `${clusterId}/${family ?? ''}`);
+      return;
+    }
     const text = `Run ${id} failed or partially failed`;
     this.#logTransition(this.#runs, {
       clusterId,
@@ -82,17 +93,18 @@ export class HealthLog {
   #logTransition(
     failures: Map<string, ActiveFailure>,
     { clusterId, code, reason, text, recoveryMessage }: HealthReport,
+    key = clusterId,
   ): void {
-    const previous = failures.get(clusterId);
+    const previous = failures.get(key);
     if (previous?.code === code) return;
     const now = this.#clock.now();
     if (code === undefined) {
-      failures.delete(clusterId);
+      failures.delete(key);
       const seconds = previous ? Math.round((now - previous.since) / 1000) : 0;
       this.#logger.info({ clusterId, code: previous?.code, seconds }, recoveryMessage);
       return;
     }
-    failures.set(clusterId, { code, since: previous?.since ?? now });
+    failures.set(key, { code, since: previous?.since ?? now });
     this.#logger.warn({ clusterId, code, reason }, text);
   }
 }

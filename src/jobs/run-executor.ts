@@ -115,12 +115,12 @@ async function finish(context: RunContext, run: RunRow, failure?: PlanFailure): 
     // Write the event last: webhook queueing locks the change table before the event table.
     await writeEvent(database, row, finishedAt);
   });
-  const { id: runId, clusterId, stepsDone, stepsTotal } = finished;
+  const { id: runId, kind, clusterId, stepsDone, stepsTotal } = finished;
   // Clients may be waiting for this run on another server.
   await engine.store.notifications.send(clusterLeaseName(clusterId));
   engine.logger.info(
-    { runId, clusterId, outcome, stepsDone, stepsTotal, ...reason },
-    'Template replication finished',
+    { runId, kind, clusterId, outcome, stepsDone, stepsTotal, ...reason },
+    kind === 'REPLICATION' ? 'Template replication finished' : 'Run finished',
   );
   return finished;
 }
@@ -128,8 +128,8 @@ async function finish(context: RunContext, run: RunRow, failure?: PlanFailure): 
 async function writeEvent(database: Database, run: RunRow, at: Date): Promise<void> {
   const kind = findRunEvent(run);
   if (kind === undefined) return;
-  const { id: runId, clusterId, outcome, errorCode: code, errorMessage: message } = run;
-  await database.hubEvent.create({ data: { at, kind, clusterId, runId, outcome, code, message } });
+  const { id: runId, clusterId, family, outcome, errorCode: code, errorMessage: message } = run;
+  await database.hubEvent.create({ data: { at, kind, clusterId, runId, family, outcome, code, message } });
 }
 
 /** Derives a run's outcome from its steps. A run without steps succeeds unless it was cancelled. */

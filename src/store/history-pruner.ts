@@ -116,12 +116,15 @@ async function findPrunableRuns(database: Database, clusterId: string, cutoff: D
   const clusterIds = new Set([clusterId, ...steps.flatMap((step) => step.remoteClusterId ?? [])]);
   const guests = await readRecordedGuests(database, [...clusterIds]);
   const needed = new Set(selectNeededSteps(steps, guests).map(({ runId }) => runId));
-  // Keep the latest replication run, because the next scheduled run is calculated from it.
-  const latest = await database.replicationRun.aggregate({
-    where: { clusterId, kind: 'REPLICATION' },
+  // Keep the latest replication run and the latest build run of each family, because schedules count from them.
+  const latest = await database.replicationRun.groupBy({
+    by: ['family'],
+    where: { clusterId, OR: [{ kind: 'REPLICATION' }, { family: { not: null } }] },
     _max: { id: true },
   });
-  return expired.map(({ id }) => id).filter((id) => !needed.has(id) && id !== latest._max.id);
+  return expired
+    .map(({ id }) => id)
+    .filter((id) => !needed.has(id) && !latest.some(({ _max }) => _max.id === id));
 }
 
 /** Returns the keys of all recorded guests, including templates that are currently missing from Proxmox. */

@@ -67,9 +67,10 @@ function describeCluster({ kind, clusterId, message }: HubEvent, phrase: string)
   };
 }
 
-function describeRun({ kind, runId, clusterId, message }: HubEvent, phrase: string): Notification {
+function describeRun({ kind, runId, clusterId, family, message }: HubEvent, phrase: string): Notification {
+  const subject = family === null ? `Run ${runId}` : `Build run ${runId} of family ${family}`;
   return {
-    text: toSentence(`Run ${runId} in cluster ${clusterId} ${phrase}`, message),
+    text: toSentence(`${subject} in cluster ${clusterId} ${phrase}`, message),
     page: `runs/${runId}`,
     isUrgent: kind === 'RUN_FAILED',
   };

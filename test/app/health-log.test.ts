@@ -83,6 +83,19 @@ describe('HealthLog', () => {
     ]);
   });
 
+  it('tracks the builds of each family separately from replication', () => {
+    const build = { ...run, kind: 'BUILD', family: 'debian' } as const;
+    events.emit('run', { ...run, outcome: 'FAILED' });
+    events.emit('run', { ...build, outcome: 'FAILED' });
+    events.emit('run', { ...build, family: 'rocky' });
+    events.emit('run', build);
+    expect(logged).toEqual([
+      expect.stringMatching(/^warn .* Run 7 /),
+      expect.stringMatching(/^warn .* family debian /),
+      expect.stringMatching(/^info .* family debian /),
+    ]);
+  });
+
   it('logs one warning for repeated run failures and one message on recovery', () => {
     events.emit('run', { ...run, status: 'RUNNING', outcome: null });
     events.emit('run', { ...run, outcome: 'PARTIAL' });

@@ -85,6 +85,18 @@ it('pruning deletes expired runs and their steps but keeps the latest replicatio
   expect(await store.prisma.replicationStep.count()).toBe(0);
 });
 
+it('pruning keeps the latest build run of each family', async () => {
+  await addRun({ kind: 'BUILD', family: 'debian' });
+  const kept = [
+    await addRun({ kind: 'REPLICATION' }),
+    await addRun({ kind: 'BUILD', family: 'debian' }),
+    await addRun({ kind: 'BUILD', family: 'rocky' }),
+  ];
+  await addRun({ kind: 'BUILD' });
+  await prune();
+  expect(await readRuns()).toEqual(kept);
+});
+
 it('pruning keeps a run that still has a guest to clean up', async () => {
   await addTemplate(203);
   await addStep({ phase: 'FAILED' });

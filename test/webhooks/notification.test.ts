@@ -42,6 +42,23 @@ test.each([
   },
 );
 
+test('a notification of a failed build names the family and the reason', async () => {
+  await outbox.service.create({ url: receiver.url, secret, format: 'NTFY' });
+  const run = {
+    clusterId: 'lab',
+    runId: 42,
+    family: 'debian-13',
+    outcome: 'FAILED',
+    message: 'No boot',
+  } as const;
+  await outbox.store.prisma.hubEvent.create({
+    data: { at: new Date(outbox.clock.now()), kind: 'RUN_FAILED', ...run },
+  });
+  expect((await deliver())?.body).toBe(
+    `Build run 42 of family debian-13 in cluster lab failed: No boot.\n${link}`,
+  );
+});
+
 test('a notification truncates a long description of a template change but still includes the link', async () => {
   await outbox.service.create({ url: receiver.url, secret, format: 'NTFY' });
   await outbox.addChanges({ kind: 'MOVED', fromNode: 'pve2', detail: 'x'.repeat(5000) });

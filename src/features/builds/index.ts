@@ -11,4 +11,3 @@ export type { ImageRelease } from './discovery/release.ts';
 export { buildStepHandler } from './handlers/build-step.ts';
 export type { BuildCheck } from './plan/placement.ts';
 export { createBuildJobs, type BuildService } from './service.ts';
-export { listBuilds, readSourceStatus, type BuildView, type SourceStatus } from './views.ts';

@@ -51,7 +51,8 @@ export function createDoctor(options: DoctorOptions): Doctor {
       const visibleLinks = links.filter(
         ({ toClusterId }) => store.scope?.clusters?.includes(toClusterId) ?? true,
       );
-      return [...checks, ...checkLinks(visibleLinks), ...checkProblems(await listProblems(store, clusterId))];
+      const problems = await listProblems(store, options.clock, clusterId);
+      return [...checks, ...checkLinks(visibleLinks), ...checkProblems(problems)];
     },
   };
 }

@@ -39,6 +39,13 @@ export {
 } from './resolution-query.ts';
 export { createFamilyService, type FamilyService } from './service.ts';
 export { findImageFormat, imageSourceSchema, isRemoteHttp, type ImageSource } from './source.ts';
+export {
+  listBuilds,
+  readSourceStatus,
+  sortBuilds,
+  type BuildView,
+  type SourceStatus,
+} from './source-status.ts';
 export { familySchema, formatFamily, hideCloudConfig, parseStoredFamily, type FamilySpec } from './spec.ts';
 export { createTagReconciler } from './tags/reconciler.ts';
 export {

@@ -148,10 +148,10 @@ function findDeadServer({ run, worker, now }: RunWaitFacts): RunWait | undefined
   return { reason: 'NO_SERVER', since: worker?.expiresAt || undefined, message };
 }
 
-/** Detects a replication run that is delayed by a pause or by quiet hours. Other runs are unaffected. */
+/** Detects a replication or build run that is delayed by a pause or by quiet hours. Other runs are unaffected. */
 function findPause({ run, pause, policy, now }: RunWaitFacts): RunWait | undefined {
   const { clusterId } = run;
-  if (run.kind !== 'REPLICATION') return undefined;
+  if (run.kind !== 'REPLICATION' && run.kind !== 'BUILD') return undefined;
   if (pause !== undefined) {
     const since = pause.since === undefined ? '' : ` since ${describeTime(pause.since)}`;
     const message = `Replication of ${clusterId} has been paused${since}. To resume it, run: hub replicate resume ${clusterId}`;
@@ -164,7 +164,7 @@ function findPause({ run, pause, policy, now }: RunWaitFacts): RunWait | undefin
   if (policy === undefined || !inQuietHours(policy, now)) return undefined;
   const until = findQuietEnd(policy, now);
   const end = until === undefined ? 'indefinitely' : `until ${describeTime(until, policy.timezone)}`;
-  const message = `Cluster ${clusterId} is in quiet hours ${end}, so no new copies will start`;
+  const message = `Cluster ${clusterId} is in quiet hours ${end}, so no new ${run.kind === 'BUILD' ? 'builds' : 'copies'} will start`;
   return { reason: 'QUIET_HOURS', since: findQuietStart(policy, now), until, message };
 }
 

@@ -3,6 +3,7 @@
  * use this summary. It is derived from the database, so it reflects the last scan and run and never calls Proxmox.
  */
 
+export { readSourceHealth, type SourceHealth } from './builds.ts';
 export { readClassFailures, type ClassFailure } from './class-failures.ts';
 export type { Problem } from './problem.ts';
 export { listProblems, problemModels } from './summary.ts';

@@ -1,3 +1,4 @@
+import type { Clock } from '../../lib/clock.ts';
 import type { Store } from '../../store/store.ts';
 
 /** The default severity of each kind of problem. */
@@ -35,7 +36,11 @@ export interface Problem {
 }
 
 /** Reads one group of problems for the given clusters, within the store's access scope. */
-export type ProblemSource = (store: Store, clusterIds: string[]) => Promise<Problem[]>;
+export type ProblemSource = (
+  store: Store,
+  clusterIds: string[],
+  clock: Pick<Clock, 'now'>,
+) => Promise<Problem[]>;
 
 /** Creates a problem at the cluster, node and VMID of `location`, which is usually a database row. */
 export function createProblem(

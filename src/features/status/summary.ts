@@ -1,5 +1,7 @@
+import type { Clock } from '../../lib/clock.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import type { Store } from '../../store/store.ts';
+import { readBuildLeftovers, readSourceProblems } from './builds.ts';
 import {
   readClassProblems,
   readClusterProblems,
@@ -27,6 +29,8 @@ const sources: readonly ProblemSource[] = [
   readLostOriginals,
   readDivergedOriginals,
   readFamilyProblems,
+  readSourceProblems,
+  readBuildLeftovers,
   readTagFailures,
   readLinkTagDifferences,
   readFailedRuns,
@@ -43,6 +47,7 @@ export const problemModels = [
   'Family',
   'FamilyChannel',
   'FamilyVersion',
+  'ImageBuild',
   'LeftoverGuest',
   'Node',
   'PendingRemoval',
@@ -58,16 +63,21 @@ const severityRanks = { ERROR: 0, WARNING: 1, INFO: 2 };
 /**
  * Lists the problems of the configured clusters in the store's access scope, most severe first.
  *
+ * @param clock - Read only if the result depends on the time, so callers can cache all other results.
  * @param clusterId - Omits the problems of other clusters.
  */
-export async function listProblems(store: Store, clusterId?: string): Promise<Problem[]> {
+export async function listProblems(
+  store: Store,
+  clock: Pick<Clock, 'now'>,
+  clusterId?: string,
+): Promise<Problem[]> {
   const clusters = await store.prisma.cluster.findMany({
     where: { id: clusterId, configured: true },
     select: { id: true },
   });
   if (clusters.length === 0) return [];
   const clusterIds = clusters.map(({ id }) => id);
-  const problems = await Promise.all(sources.map((read) => read(store, clusterIds)));
+  const problems = await Promise.all(sources.map((read) => read(store, clusterIds, clock)));
   return problems.flat().sort(compareProblems);
 }
 

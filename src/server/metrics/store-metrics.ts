@@ -1,5 +1,6 @@
 import { Gauge, type Registry } from 'prom-client';
 import type { ClusterStatus } from '../../../prisma/generated/sqlite/enums.ts';
+import type { SourceHealth } from '../../features/status/index.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { Store } from '../../store/store.ts';
 import type { Logger } from '../../telemetry/logger.ts';
@@ -78,6 +79,17 @@ function perCluster(
     });
 }
 
+/** Produces one metric sample per family with a source, skipping families for which the value is unknown. */
+function perSource(read: (source: SourceHealth) => number | undefined): StoreGauge['read'] {
+  return ({ sources }) =>
+    sources.flatMap((source) => {
+      const value = read(source);
+      return value === undefined
+        ? []
+        : [{ labels: { cluster: source.clusterId, family: source.family }, value }];
+    });
+}
+
 /**
  * Returns the duration of the last successful scan, or undefined if a later scan is running or has failed.
  */
@@ -143,6 +155,24 @@ const storeGauges: readonly StoreGauge[] = [
     help: 'The longest time, in seconds, that any currently outdated replica has been out of date.',
     labels: ['cluster'],
     read: ({ lags }) => lags,
+  },
+  {
+    name: 'family_image_age_seconds',
+    help: 'Seconds since the cloud image of the latest version of the family was published.',
+    labels: ['cluster', 'family'],
+    read: perSource(({ image }) => image && image.ageMs / 1000),
+  },
+  {
+    name: 'family_image_stale',
+    help: 'Whether the cloud image of the latest version of the family is older than staleAfterDays (1) or not (0).',
+    labels: ['cluster', 'family'],
+    read: perSource(({ image }) => image && Number(image.isStale)),
+  },
+  {
+    name: 'family_build_failed',
+    help: 'Whether the last check or build of the family failed (1) or not (0).',
+    labels: ['cluster', 'family'],
+    read: perSource(({ failedRun }) => Number(failedRun !== undefined)),
   },
   {
     name: 'runs',

@@ -1,5 +1,10 @@
 import type { ClusterStatus } from '../../../prisma/generated/sqlite/enums.ts';
-import { listProblems, problemModels } from '../../features/status/index.ts';
+import {
+  listProblems,
+  problemModels,
+  readSourceHealth,
+  type SourceHealth,
+} from '../../features/status/index.ts';
 import { resolveAggregate } from '../../graphql/sql/aggregates.ts';
 import { placementCounts } from '../../graphql/sql/reads/placement-counts.ts';
 import type { Clock } from '../../lib/clock.ts';
@@ -26,6 +31,7 @@ export interface StoreStatistics {
   readonly webhooks: readonly MetricSample[];
   /** For each cluster, the longest time that a replica has been outdated, in seconds (0 if none is). */
   readonly lags: readonly MetricSample[];
+  readonly sources: readonly SourceHealth[];
 }
 
 export interface ClusterScanState {
@@ -40,9 +46,10 @@ export interface ClusterScanState {
 
 /** Reads aggregate statistics from the database as of `now` (epoch milliseconds). */
 export async function readStoreStatistics(
-  { prisma }: Store,
+  store: Store,
   now: number,
 ): Promise<Omit<StoreStatistics, keyof StatusCounts>> {
+  const { prisma } = store;
   const counted = { _count: { _all: true as const } };
   const [clusters, templates, runs, steps, copied, leases, waiting, failed, outdated] = await Promise.all([
     readClusterScanStates(prisma),
@@ -61,6 +68,11 @@ export async function readStoreStatistics(
   return {
     clusters,
     recentFailures: await countRecentFailures(prisma, clusters, now),
+    sources: await readSourceHealth(
+      store,
+      clusters.map(({ id }) => id),
+      { now: () => now },
+    ),
     lags: clusters.map(({ id }) => ({
       labels: { cluster: id },
       value: replicaLagSeconds(outdated, id, now),
@@ -170,24 +182,35 @@ interface CachedStatusCounts {
   readonly at: number;
   readonly versions: TableVersions;
   readonly counts: StatusCounts;
+  /** Whether the counts can change without a write to the database. */
+  readonly dependsOnTime: boolean;
 }
 
 /** Creates a function that counts placements and problems, and caches the counts. */
 export function createStatusCounter({ store, clock }: { store: Store; clock: Pick<Clock, 'now'> }) {
   const tables = resolveTableNames(store.tables, [...(placementCounts.cacheModels ?? []), ...problemModels]);
   let cached: CachedStatusCounts | undefined;
-  const isFresh = ({ at, versions }: CachedStatusCounts) =>
-    Math.abs(clock.now() - at) < minStatusCacheMs || isUnchanged(tables, versions, store.revision.current());
+  const isFresh = ({ at, versions, dependsOnTime }: CachedStatusCounts) =>
+    Math.abs(clock.now() - at) < minStatusCacheMs ||
+    (!dependsOnTime && isUnchanged(tables, versions, store.revision.current()));
   return async (): Promise<StatusCounts> => {
-    if (!cached || !isFresh(cached))
-      cached = { at: clock.now(), versions: store.revision.current(), counts: await countStatus(store) };
-    return cached.counts;
+    if (cached && isFresh(cached)) return cached.counts;
+    const [at, versions] = [clock.now(), store.revision.current()];
+    let dependsOnTime = false;
+    const counts = await countStatus(store, {
+      now: () => {
+        dependsOnTime = true;
+        return at;
+      },
+    });
+    cached = { at, versions, counts, dependsOnTime };
+    return counts;
   };
 }
 
-async function countStatus(store: Store): Promise<StatusCounts> {
+async function countStatus(store: Store, clock: Pick<Clock, 'now'>): Promise<StatusCounts> {
   const placements = (await resolveAggregate(placementCounts, {}, store)) ?? [];
-  const problems = (await listProblems(store)).map(({ clusterId, kind, severity }) => ({
+  const problems = (await listProblems(store, clock)).map(({ clusterId, kind, severity }) => ({
     cluster: clusterId ?? '',
     kind,
     severity,

@@ -50,6 +50,12 @@ test('a paused run reports when the pause began and how to resume replication', 
   expect(findWait({ policy: { ...plain, paused: true } })).toMatchObject({ reason: 'PAUSED' });
 });
 
+test('a build run reports a pause and quiet hours', () => {
+  const run = buildRun({ ...queued, kind: 'BUILD', family: 'debian' });
+  expect(findWait({ run, pause: {} })).toMatchObject({ reason: 'PAUSED' });
+  expect(findWait({ run, policy: quiet })).toMatchObject({ reason: 'QUIET_HOURS' });
+});
+
 test('pausing replication does not delay steps that have already started', () => {
   const step = buildStep({ phase: 'MIGRATING' });
   expect(findWait({ run: running, worker: ours, pause: {}, steps: [step] })).toBeUndefined();

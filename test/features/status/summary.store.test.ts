@@ -10,6 +10,7 @@ import { scanCluster } from '../../inventory/support/scan.ts';
 import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
 
 const clusterId = 'lab';
+const clock = { now: () => 0 };
 const replica = { clusterId, name: 'debian-replica', node: 'pve2', isReplica: true, sourceVmid: 9000 };
 let store: Store;
 let remove: () => Promise<void>;
@@ -41,7 +42,7 @@ beforeEach(async () => {
 afterEach(() => remove());
 
 test('a fully replicated cluster has no problems', async () => {
-  expect(await listProblems(store)).toEqual([]);
+  expect(await listProblems(store, clock)).toEqual([]);
 });
 
 test('a replica that does not exist yet is reported as pending unless the policy excludes it', async () => {
@@ -56,12 +57,12 @@ test('a replica that does not exist yet is reported as pending unless the policy
       reason: 'Excluded',
     },
   });
-  expect(await listProblems(store)).toMatchObject([{ kind: 'PENDING', vmid: 9000, node: 'pve2' }]);
+  expect(await listProblems(store, clock)).toMatchObject([{ kind: 'PENDING', vmid: 9000, node: 'pve2' }]);
 });
 
 test('a second replica on a node is reported as a duplicate', async () => {
   await store.prisma.template.create({ data: { ...replica, vmid: 102 } });
-  expect(await listProblems(store)).toMatchObject([{ kind: 'DUPLICATED', vmid: 102, node: 'pve2' }]);
+  expect(await listProblems(store, clock)).toMatchObject([{ kind: 'DUPLICATED', vmid: 102, node: 'pve2' }]);
 });
 
 test.each([
@@ -73,7 +74,7 @@ test.each([
   '`hub doctor` reports a replica in the integrity state %s with the severity "%s"',
   async (integrity, level) => {
     await store.prisma.template.updateMany({ where: { vmid: 100 }, data: { integrity } });
-    const problems = await listProblems(store);
+    const problems = await listProblems(store, clock);
     expect(problems[0]).toMatchObject({ code: integrity, vmid: 100 });
     expect(checkProblems(problems)[0]).toMatchObject({ level });
   },
@@ -90,14 +91,16 @@ test('the status summary reports removals that need approval', async () => {
   await store.prisma.pendingRemoval.create({
     data: { clusterId, vmid: 100, name: 'debian', node: 'pve2', ...decision },
   });
-  expect(await listProblems(store)).toMatchObject([{ kind: 'PENDING_APPROVAL', code: 'RULES_CHANGED' }]);
+  expect(await listProblems(store, clock)).toMatchObject([
+    { kind: 'PENDING_APPROVAL', code: 'RULES_CHANGED' },
+  ]);
 });
 
 test('`hub doctor` reports a failed tag update', async () => {
   await store.prisma.appliedTags.create({
     data: { clusterId, vmid: 100, generation: '', errorMessage: 'Denied' },
   });
-  expect(checkProblems(await listProblems(store))).toEqual([
+  expect(checkProblems(await listProblems(store, clock))).toEqual([
     { level: 'warn', subject: 'tags', message: 'Denied' },
   ]);
 });
@@ -105,9 +108,9 @@ test('`hub doctor` reports a failed tag update', async () => {
 test('a failed run is reported until a later run succeeds', async () => {
   const run = { clusterId, trigger: 'TIMER', status: 'FINISHED' } as const;
   await store.prisma.replicationRun.create({ data: { ...run, outcome: 'FAILED' } });
-  expect(await listProblems(store)).toMatchObject([{ code: 'RUN_FAILED' }]);
+  expect(await listProblems(store, clock)).toMatchObject([{ code: 'RUN_FAILED' }]);
   await store.prisma.replicationRun.create({ data: { ...run, outcome: 'SUCCEEDED' } });
-  expect(await listProblems(store)).toEqual([]);
+  expect(await listProblems(store, clock)).toEqual([]);
 });
 
 test.each([
@@ -138,7 +141,7 @@ test.each([
         lastCheckedAt: new Date(0),
       },
     });
-    expect(await listProblems(store)).toMatchObject([{ code: 'LEFTOVER_GUEST', message, remedy }]);
+    expect(await listProblems(store, clock)).toMatchObject([{ code: 'LEFTOVER_GUEST', message, remedy }]);
   },
 );
 
@@ -146,7 +149,8 @@ const findings: PlanFinding[] = [{ kind: 'BLOCKED', code: 'NO_SPACE', message: '
 
 test('only callers with access to both clusters see the problems of a link', async () => {
   await savePlanFindings(store.prisma, clusterId, { findings, isComplete: true });
-  const listFor = (...clusters: string[]) => listProblems(createScopedStore(store, { clusters, hub: false }));
+  const listFor = (...clusters: string[]) =>
+    listProblems(createScopedStore(store, { clusters, hub: false }), clock);
   expect(await listFor('lab')).toEqual([]);
   expect(await listFor('edge')).toEqual([]);
   expect(await listFor('lab', 'edge')).toMatchObject([{ code: 'NO_SPACE' }]);
@@ -155,7 +159,7 @@ test('only callers with access to both clusters see the problems of a link', asy
 test('a run that covers only part of a cluster does not clear previously reported problems', async () => {
   await savePlanFindings(store.prisma, clusterId, { findings, isComplete: true });
   await savePlanFindings(store.prisma, clusterId, { findings: [], isComplete: false });
-  expect(await listProblems(store)).toMatchObject([{ code: 'NO_SPACE' }]);
+  expect(await listProblems(store, clock)).toMatchObject([{ code: 'NO_SPACE' }]);
 });
 
 test('a scan deletes the database record of a node that has left the cluster', async () => {

@@ -7,6 +7,7 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import { classifyRequest, createProxmoxMetrics } from '../../../src/proxmox/metrics.ts';
 import { classifyRoute } from '../../../src/server/paths.ts';
+import { createBuiltFamily } from '../../features/status/support/built-family.ts';
 import { startHub, type StartedHub } from '../start-hub.ts';
 
 const folder = join(import.meta.dirname, '..', '..', '..', 'examples', 'monitoring');
@@ -44,6 +45,7 @@ beforeAll(async () => {
     data: { id: 'cluster3', name: 'Third', host: '10.0.0.3', status: 'DEGRADED' },
   });
   await createPlacements(hub.store);
+  await createBuiltFamily(hub.store, 'cluster1', new Date(now - 100 * 86_400_000));
   const { id: runId } = await prisma.replicationRun.create({
     data: {
       clusterId: 'cluster1',
@@ -147,6 +149,8 @@ it.each([
   ['template_hub_recent_failed_runs{cluster="cluster1",outcome="FAILED"}', 0],
   ['template_hub_recent_failed_runs{cluster="cluster3",outcome="PARTIAL"}', 1],
   ['template_hub_leases', 0],
+  ['template_hub_family_image_stale{cluster="cluster1",family="debian"}', 1],
+  ['template_hub_family_build_failed{cluster="cluster1",family="debian"}', 0],
   ['template_hub_problems{cluster="cluster2",kind="UNAVAILABLE",severity="ERROR"}', 1],
   ['template_hub_placements{cluster="cluster3",state="PRESENT"}', 1],
   ['template_hub_placements{cluster="cluster3",state="OUTDATED"}', 1],
@@ -158,6 +162,12 @@ it.each([
 
 it('the replica lag metric reports how long a replica has been outdated', () => {
   expect(exported).toMatch(/^template_hub_replica_lag_seconds\{cluster="cluster3"\} 36\d\d(\.\d+)?$/m);
+});
+
+it('the image age metric counts from the publication of the image', () => {
+  expect(exported).toMatch(
+    /^template_hub_family_image_age_seconds\{cluster="cluster1",family="debian"\} 8640\d{3}(\.\d+)?$/m,
+  );
 });
 
 it.each([

@@ -1,6 +1,6 @@
-/** Decides whether a discovered image must be built, what its version is called, and when it is stale. */
+/** Decides whether a discovered image must be built, and what its version is called. */
 import type { ImageBuild } from '../../../../prisma/generated/sqlite/client.ts';
-import { compareVersions, imagePresets, type ImageSource } from '../../families/index.ts';
+import { compareVersions, sortBuilds } from '../../families/index.ts';
 import { findDowngrade, type ImageRelease } from '../discovery/release.ts';
 
 /** An earlier build of the family. */
@@ -60,11 +60,6 @@ export function decideBuild({
   return { action: 'BLOCKED', code: 'PREVIOUSLY_FAILED', message };
 }
 
-/** Sorts builds by version, oldest first. IDs do not show the order of builds that were recovered from notes. */
-export function sortBuilds<Build extends Pick<ImageBuild, 'version'>>(builds: readonly Build[]): Build[] {
-  return builds.toSorted((a, b) => compareVersions('DATE', a.version, b.version));
-}
-
 const versionFormat = /^(\d{8})\.(\d{1,6})$/;
 
 /**
@@ -87,24 +82,4 @@ export function nameVersion(
   let number = Number(last) + 1;
   while (isTaken(`${day}.${number}`)) number += 1;
   return `${day}.${number}`;
-}
-
-const dayMs = 86_400_000;
-const defaultStaleAfterDays = 90;
-
-/**
- * Returns when the image of a build was published and when it becomes stale. If the publisher gives no date,
- * the first build of the same image counts, so that a changed recipe does not make an old image look new.
- */
-export function dateImage(
-  source: ImageSource,
-  build: Pick<ImageBuild, 'digest' | 'publishedAt' | 'startedAt'>,
-  builds: readonly Pick<ImageBuild, 'digest' | 'startedAt'>[],
-): { publishedAt: Date; staleAt: Date } {
-  const starts = [build, ...builds].filter(({ digest }) => digest === build.digest);
-  const publishedAt =
-    build.publishedAt ?? new Date(Math.min(...starts.map(({ startedAt }) => startedAt.getTime())));
-  const preset = source.image && imagePresets[source.image];
-  const days = source.staleAfterDays ?? preset?.staleAfterDays ?? defaultStaleAfterDays;
-  return { publishedAt, staleAt: new Date(publishedAt.getTime() + days * dayMs) };
 }

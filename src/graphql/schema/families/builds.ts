@@ -1,14 +1,13 @@
 import * as stored from '../../../../prisma/generated/sqlite/enums.ts';
+import type { BuildCheck, ImageRelease, SourceCheck } from '../../../features/builds/index.ts';
 import {
+  imagePresetNames,
+  imagePresets,
   listBuilds,
   readSourceStatus,
-  type BuildCheck,
   type BuildView,
-  type ImageRelease,
-  type SourceCheck,
   type SourceStatus,
-} from '../../../features/builds/index.ts';
-import { imagePresetNames, imagePresets } from '../../../features/families/index.ts';
+} from '../../../features/families/index.ts';
 import type { RunRow } from '../../../jobs/index.ts';
 import { readTimeUncached } from '../../context.ts';
 import { alsoReads } from '../../sql/table-dependencies.ts';

@@ -1,4 +1,5 @@
 import { listProblems, problemModels, type Problem } from '../../../features/status/index.ts';
+import { readTimeUncached } from '../../context.ts';
 import { alsoReads } from '../../sql/table-dependencies.ts';
 import { builder } from '../builder.ts';
 import { requireCluster } from '../clusters/arguments.ts';
@@ -7,7 +8,7 @@ const ProblemKind = builder.enumType('ProblemKind', {
   description: 'Category of a problem.',
   values: {
     UNAVAILABLE: { description: 'A cluster or node is unreachable, has no quorum or has not been scanned.' },
-    FAILED: { description: 'A copy operation or a run failed.' },
+    FAILED: { description: 'A copy operation, an image build or a run failed.' },
     BLOCKED: { description: 'A copy, removal or tag update is required but not possible.' },
     DAMAGED: { description: 'One of the disks of a template is missing.' },
     DRIFTED: { description: 'An original template has changed since it was copied.' },
@@ -16,7 +17,10 @@ const ProblemKind = builder.enumType('ProblemKind', {
     DUPLICATED: { description: 'A node has several replicas of one original.' },
     CONFLICT: { description: "Original templates conflict with each other or with their family's rules." },
     ORPHANED: { description: 'Replicas remain of an original template that no longer exists.' },
-    DEGRADED: { description: 'A class is incomplete, or a plan has a warning, such as a missing bridge.' },
+    DEGRADED: {
+      description:
+        'A class is incomplete, a cloud image is stale, or a plan has a warning, such as a missing bridge.',
+    },
     PENDING_APPROVAL: { description: "A removal requires an administrator's approval." },
     PENDING: {
       description: 'A copy operation or removal is pending and is expected to finish without intervention.',
@@ -71,9 +75,13 @@ builder.queryField('problems', (t) =>
     extensions: alsoReads(...problemModels),
     description:
       'Lists the problems found by the last scan and run, most severe first. Examples are blocked or pending operations and modified, unverified or duplicate templates.',
-    resolve: async (_parent, args, { prisma, store }) => {
-      await requireCluster(prisma, args);
-      return listProblems(store, args.clusterId ?? undefined);
+    resolve: async (_parent, args, context) => {
+      await requireCluster(context.prisma, args);
+      return listProblems(
+        context.store,
+        { now: () => readTimeUncached(context) },
+        args.clusterId ?? undefined,
+      );
     },
   }),
 );

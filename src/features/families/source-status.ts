@@ -2,11 +2,19 @@
 import type { ImageBuild } from '../../../prisma/generated/sqlite/client.ts';
 import type { RunRow } from '../../jobs/index.ts';
 import type { Store } from '../../store/store.ts';
-import { latestChannel, type FamilySpec } from '../families/index.ts';
-import { dateImage, sortBuilds } from './plan/decision.ts';
+import { latestChannel } from './plan/channels.ts';
+import { compareVersions } from './plan/versions.ts';
+import { imagePresets } from './presets.ts';
+import type { ImageSource } from './source.ts';
+import type { FamilySpec } from './spec.ts';
 
 /** A build without the step's internal state, which may contain the user's cloud-config. */
 export type BuildView = Omit<ImageBuild, 'plan' | 'progress'>;
+
+/** Sorts builds by version, oldest first. IDs do not show the order of builds that were recovered from notes. */
+export function sortBuilds<Build extends Pick<ImageBuild, 'version'>>(builds: readonly Build[]): Build[] {
+  return builds.toSorted((a, b) => compareVersions('DATE', a.version, b.version));
+}
 
 /** Lists a family's builds, newest first. */
 export async function listBuilds({ prisma }: Pick<Store, 'prisma'>, family: string): Promise<BuildView[]> {
@@ -56,4 +64,24 @@ export async function readSourceStatus(
     lastRun,
     ...dates,
   };
+}
+
+const dayMs = 86_400_000;
+const defaultStaleAfterDays = 90;
+
+/**
+ * Returns when the image of a build was published and when it becomes stale. If the publisher gives no date,
+ * the first build of the same image counts, so that a changed recipe does not make an old image look new.
+ */
+export function dateImage(
+  source: ImageSource,
+  build: Pick<ImageBuild, 'digest' | 'publishedAt' | 'startedAt'>,
+  builds: readonly Pick<ImageBuild, 'digest' | 'startedAt'>[],
+): { publishedAt: Date; staleAt: Date } {
+  const starts = [build, ...builds].filter(({ digest }) => digest === build.digest);
+  const publishedAt =
+    build.publishedAt ?? new Date(Math.min(...starts.map(({ startedAt }) => startedAt.getTime())));
+  const preset = source.image && imagePresets[source.image];
+  const days = source.staleAfterDays ?? preset?.staleAfterDays ?? defaultStaleAfterDays;
+  return { publishedAt, staleAt: new Date(publishedAt.getTime() + days * dayMs) };
 }

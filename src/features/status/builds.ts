@@ -1,0 +1,122 @@
+/** Detects problems of the families that Template Hub builds from cloud images. */
+import type { RunRow } from '../../jobs/index.ts';
+import type { Clock } from '../../lib/clock.ts';
+import type { Store } from '../../store/store.ts';
+import { parseStoredFamily, readSourceStatus } from '../families/index.ts';
+import { createProblem, formatGuest, type Problem, type ProblemSource } from './problem.ts';
+
+export interface SourceHealth {
+  readonly family: string;
+  readonly clusterId: string;
+  /** The last check or build, if it failed. Unfinished and cancelled runs are ignored. */
+  readonly failedRun: RunRow | undefined;
+  /** The image of the version that `latest` points to. Undefined if there is no such version. */
+  readonly image: { readonly ageMs: number; readonly isStale: boolean } | undefined;
+}
+
+/**
+ * Reads the health of each family that is built in the given clusters, within the store's access scope.
+ *
+ * @param clock - Read only if a family has an image.
+ */
+export async function readSourceHealth(
+  store: Store,
+  clusterIds: readonly string[],
+  clock: Pick<Clock, 'now'>,
+): Promise<SourceHealth[]> {
+  const { prisma } = store;
+  const rows = await prisma.family.findMany({
+    where: { dormant: false, spec: { contains: '"source":' } },
+    select: { spec: true },
+  });
+  const results: SourceHealth[] = [];
+  for (const { spec } of rows) {
+    const status = await readSourceStatus(store, parseStoredFamily(spec));
+    if (status === undefined || !clusterIds.includes(status.clusterId)) continue;
+    const { family, clusterId, publishedAt, staleAt } = status;
+    const run = await prisma.replicationRun.findFirst({
+      where: { family, clusterId, status: 'FINISHED', outcome: { not: 'CANCELLED' } },
+      orderBy: { id: 'desc' },
+    });
+    results.push({
+      family,
+      clusterId,
+      failedRun: run === null || run.outcome === 'SUCCEEDED' ? undefined : run,
+      image:
+        publishedAt === null || staleAt === null
+          ? undefined
+          : {
+              // A publisher may name an image after the next day.
+              ageMs: Math.max(0, clock.now() - publishedAt.getTime()),
+              isStale: staleAt.getTime() <= clock.now(),
+            },
+    });
+  }
+  return results;
+}
+
+/** Reports each family whose last check or build failed, or whose image is stale. */
+export const readSourceProblems: ProblemSource = async (store, clusterIds, clock) =>
+  (await readSourceHealth(store, clusterIds, clock)).flatMap((source) => [
+    ...describeFailure(source),
+    ...describeStaleness(source),
+  ]);
+
+function describeFailure({ family, clusterId, failedRun }: SourceHealth): Problem[] {
+  if (failedRun === undefined) return [];
+  const { id, stepsTotal, errorCode, errorMessage } = failedRun;
+  const needsBuild = stepsTotal > 0 || errorCode === 'PREVIOUSLY_FAILED';
+  return [
+    createProblem(
+      { clusterId },
+      {
+        kind: 'FAILED',
+        code: errorCode ?? 'RUN_FAILED',
+        subject: `family ${family}`,
+        message: `Build run ${id} of family ${family} failed${errorMessage === null ? '' : `: ${errorMessage}`}`,
+        // `hub family check` records no run, so it would not clear the problem.
+        remedy: `hub family build ${family}${needsBuild ? ' --force' : ''}`,
+      },
+    ),
+  ];
+}
+
+const dayMs = 86_400_000;
+
+function describeStaleness({ family, clusterId, image }: SourceHealth): Problem[] {
+  if (!image?.isStale) return [];
+  const days = Math.floor(image.ageMs / dayMs);
+  return [
+    createProblem(
+      { clusterId },
+      {
+        kind: 'DEGRADED',
+        code: 'IMAGE_STALE',
+        subject: `family ${family}`,
+        message: `The image of ${family}@latest is ${days} ${days === 1 ? 'day' : 'days'} old and may lack security updates. Check whether the source still gets new images, or raise source.staleAfterDays`,
+        remedy: `hub family check ${family}`,
+      },
+    ),
+  ];
+}
+
+/** Reports the guests that a failed build could not remove. A step keeps its VMID until its rollback succeeds. */
+export const readBuildLeftovers: ProblemSource = async ({ prisma }, clusterIds) => {
+  const steps = await prisma.replicationStep.findMany({
+    where: { clusterId: { in: clusterIds }, kind: 'BUILD', phase: 'FAILED', vmid: { not: null } },
+    select: { runId: true, clusterId: true, name: true, vmid: true, targetNode: true, errorMessage: true },
+  });
+  return steps.flatMap(({ runId, clusterId, name, vmid, targetNode: node, errorMessage }) => {
+    if (vmid === null) return [];
+    return createProblem(
+      { clusterId, node, vmid },
+      {
+        kind: 'BLOCKED',
+        code: 'LEFTOVER_GUEST',
+        subject: 'leftovers',
+        message: `A failed build could not remove ${formatGuest({ name, vmid, node })} or its test clone${errorMessage === null ? '' : `: ${errorMessage}`}`,
+        remedy: `hub replicate retry ${runId}`,
+      },
+    );
+  });
+};

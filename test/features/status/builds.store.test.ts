@@ -1,0 +1,107 @@
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
+import { listProblems } from '../../../src/features/status/index.ts';
+import { createStatusCounter } from '../../../src/server/metrics/store-statistics.ts';
+import { createScopedStore } from '../../../src/store/scoped-store.ts';
+import type { Store } from '../../../src/store/store.ts';
+import { openTemporaryStore } from '../../inventory/support/temporary-store.ts';
+import { createBuiltFamily } from './support/built-family.ts';
+
+const clusterId = 'lab';
+const staleAt = 90 * 86_400_000;
+let store: Store;
+let remove: () => Promise<void>;
+let now: number;
+const clock = { now: () => now };
+
+beforeEach(async () => {
+  ({ store, remove } = await openTemporaryStore());
+  now = staleAt - 1;
+  for (const id of [clusterId, 'edge'])
+    await store.prisma.cluster.create({ data: { id, name: id, host: id, status: 'ONLINE' } });
+  await createBuiltFamily(store, clusterId, new Date(0));
+});
+
+afterEach(() => remove());
+
+function addRun(data: Partial<Prisma.ReplicationRunUncheckedCreateInput>) {
+  return store.prisma.replicationRun.create({
+    data: { clusterId, kind: 'BUILD', family: 'debian', trigger: 'TIMER', status: 'FINISHED', ...data },
+  });
+}
+
+async function addFailedBuild(vmid: number | null) {
+  const { id: runId } = await addRun({ outcome: 'FAILED', stepsTotal: 1, errorCode: 'BOOT_TEST_FAILED' });
+  const step = { kind: 'BUILD', method: 'IMPORT', name: 'debian', token: 'failed', sourceVmid: 0 } as const;
+  await store.prisma.replicationStep.create({
+    data: { ...step, runId, clusterId, targetNode: 'pve1', phase: 'FAILED', vmid },
+  });
+  return runId;
+}
+
+test('an image is reported from the moment it becomes stale', async () => {
+  expect(await listProblems(store, clock)).toEqual([]);
+  now = staleAt;
+  expect(await listProblems(store, clock)).toMatchObject([
+    { code: 'IMAGE_STALE', severity: 'WARNING', subject: 'family debian', clusterId },
+  ]);
+});
+
+test('cached problem counts include an image that became stale without a database write', async () => {
+  const count = createStatusCounter({ store, clock });
+  expect((await count()).problems).toEqual([]);
+  now += 60_000;
+  expect((await count()).problems).toMatchObject([{ labels: { kind: 'DEGRADED' }, value: 1 }]);
+});
+
+test('a removed family has no problems and does not make the summary depend on the time', async () => {
+  await addRun({ outcome: 'FAILED' });
+  await store.prisma.family.updateMany({ data: { dormant: true } });
+  expect(await listProblems(store, { now: () => expect.unreachable() })).toEqual([]);
+});
+
+test('a failed check is reported until a later run of the same family succeeds', async () => {
+  await addRun({ outcome: 'FAILED', errorCode: 'KEY_MISMATCH', errorMessage: 'Wrong key' });
+  await addRun({ outcome: 'SUCCEEDED', family: 'rocky' });
+  await addRun({ outcome: 'SUCCEEDED', kind: 'REPLICATION', family: null });
+  await addRun({ outcome: 'CANCELLED' });
+  await addRun({ status: 'RUNNING' });
+  const problems = await listProblems(store, clock);
+  expect(problems).toMatchObject([
+    { code: 'KEY_MISMATCH', severity: 'ERROR', remedy: 'hub family build debian' },
+  ]);
+  expect(problems[0]?.message).toMatch(/debian.*Wrong key/);
+  await addRun({ outcome: 'SUCCEEDED' });
+  expect(await listProblems(store, clock)).toEqual([]);
+});
+
+test('a successful check does not clear a failed replication run', async () => {
+  await addRun({ outcome: 'FAILED', kind: 'REPLICATION', family: null });
+  await addRun({ outcome: 'SUCCEEDED' });
+  expect(await listProblems(store, clock)).toMatchObject([{ code: 'RUN_FAILED', subject: 'runs' }]);
+});
+
+test('a failed build that was rolled back leaves no guest to report', async () => {
+  await addFailedBuild(null);
+  expect(await listProblems(store, clock)).toMatchObject([
+    { code: 'BOOT_TEST_FAILED', remedy: 'hub family build debian --force' },
+  ]);
+});
+
+test('a guest that a rollback left behind is reported even after a later success', async () => {
+  const runId = await addFailedBuild(100);
+  await addRun({ outcome: 'SUCCEEDED' });
+  expect(await listProblems(store, clock)).toMatchObject([
+    { code: 'LEFTOVER_GUEST', node: 'pve1', vmid: 100, remedy: `hub replicate retry ${runId}` },
+  ]);
+});
+
+test('build problems appear only for the cluster that builds the family', async () => {
+  await addFailedBuild(100);
+  now = staleAt;
+  const listFor = (id: string) =>
+    listProblems(createScopedStore(store, { clusters: [id], hub: false }), clock);
+  expect(await listFor(clusterId)).toHaveLength(3);
+  expect(await listFor('edge')).toEqual([]);
+  expect(await listProblems(store, clock, 'edge')).toEqual([]);
+});
