@@ -201,6 +201,8 @@ const rules: readonly Rule[] = [
   // match.
   rule('STORAGE_FULL', 'never', /no space left|(?:not enough|insufficient) free space|disk quota exceeded/i),
   rule('STORAGE_FULL', 'never', /(?<!running )out of space|free space in thin pool \S+ reached threshold/i),
+  // Proxmox VE 8.4 reports a full storage during a download as "No such file or directory".
+  rule('STORAGE_FULL', 'never', /download failed: Cannot write to /),
   rule('STORAGE_UNAVAILABLE', 'never', /no such (?:logical volume|volume group)|volume group \S+ not found/i),
   rule('STORAGE_UNAVAILABLE', 'safe', /storage '[^']*' is not online|connection check for storage/),
   rule(

@@ -120,6 +120,8 @@ async function repeatRequest<Result>(work: () => Promise<Result>): Promise<Resul
 
 test.each(listRows('Query'))('the query $action enforces its documented permissions', async (row) => {
   const write = queries[fieldOf(row)];
+  // Presets are the same for every installation, so they mention no cluster.
+  const content = fieldOf(row) === 'imagePresets' ? /debian-13/ : /cluster[12]|an admin/;
   for (const caller of callers) {
     const expected = expectedAccess(caller, row);
     for (const fixture of [fixtures.cluster1, fixtures.cluster2]) {
@@ -128,7 +130,7 @@ test.each(listRows('Query'))('the query $action enforces its documented permissi
       const [{ data, code } = { data: '', code: '' }] = responses;
       if (expected === 'unknown') expect(code, caller.name).toBe('UNAUTHENTICATED');
       else if (expected === 'no') expect([code, data], caller.name).toEqual(['FORBIDDEN', 'null']);
-      else if (expected === 'all') expect(data, caller.name).toMatch(/cluster[12]|an admin/);
+      else if (expected === 'all') expect(data, caller.name).toMatch(content);
       else expect(data, caller.name).not.toMatch(/cluster1|10\.220\.15/);
       if (expected === 'scoped' && fixture === fixtures.cluster2) expect(data).toMatch(/cluster2/);
     }

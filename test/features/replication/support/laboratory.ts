@@ -44,6 +44,8 @@ export interface LaboratoryOptions {
   scanListeners?: (clock: Clock) => ReplicationHooks['scanListeners'];
   /** Links between the simulated clusters. Endpoints are node IP addresses. */
   links?: readonly Link[];
+  /** Keys that survive `forgetDatabase`. By default, each SQLite database generates its own key. */
+  secretKeys?: readonly string[];
   /** Serves cloud images to the simulator, and checksum files to the servers. */
   mirror?: Pick<Mirror, 'download' | 'fetch'>;
 }
@@ -92,7 +94,7 @@ export async function createLaboratory(options: LaboratoryOptions): Promise<Labo
     clock,
     simulator,
     random,
-    store: await openFresh(folder, 1, clusterIds),
+    store: await openFresh(folder, 1, options),
     boot: ({ killAt, stall, policy = options.policy } = {}) => {
       const life = new Life(killAt, stall && { ...stall, clock });
       lives.push(life);
@@ -141,7 +143,7 @@ export async function createLaboratory(options: LaboratoryOptions): Promise<Labo
     },
     forgetDatabase: async () => {
       await laboratory.store.close();
-      laboratory.store = await openFresh(folder, lives.length + 2, clusterIds);
+      laboratory.store = await openFresh(folder, lives.length + 2, options);
     },
     close: async () => {
       for (const life of lives) life.kill();
@@ -161,12 +163,15 @@ function hostOf(clusterId: string): string {
   return `${clusterId}.test`;
 }
 
-async function openFresh(folder: string, number: number, clusterIds: readonly string[]): Promise<Store> {
+async function openFresh(folder: string, number: number, options: LaboratoryOptions): Promise<Store> {
   const file = join(folder, `hub-${number}.db`);
-  const store = await openStore({ url: await createTestDatabase(file), secretKeys });
+  const store = await openStore({
+    url: await createTestDatabase(file),
+    secretKeys: options.secretKeys ?? secretKeys,
+  });
   // Families with `removeOriginals` require a trust rule.
   const trust = JSON.stringify({ vmidRanges: [{ first: 100, last: 999_999_999 }] });
-  for (const id of clusterIds)
+  for (const { id } of options.world.clusters)
     await store.prisma.cluster.create({ data: { id, name: id, host: hostOf(id), trust } });
   return store;
 }

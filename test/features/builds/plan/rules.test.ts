@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest';
+import { nameVersion } from '../../../../src/features/builds/plan/decision.ts';
+import { supportsImport } from '../../../../src/features/builds/plan/placement.ts';
+import { createRecipe, hashSettings } from '../../../../src/features/builds/plan/recipe.ts';
+import { imageSourceSchema } from '../../../../src/features/families/index.ts';
+
+const recipeOf = (source: object) =>
+  createRecipe(imageSourceSchema.parse({ cluster: 'lab', image: 'debian-13', ...source }));
+
+test.each([
+  { used: [], taken: [], expected: '20261225.1' },
+  { used: ['20261224.7', '1.2.3'], taken: [], expected: '20261225.1' },
+  { used: ['20261225.9', '20261225.10'], taken: [], expected: '20261225.11' },
+  { used: ['20270101.1'], taken: [], expected: '20270101.2' },
+  { used: [], taken: ['20261225.1'], expected: '20261225.2' },
+])('the version after $used is $expected if the names $taken are taken', ({ used, taken, expected }) => {
+  const isTaken = (version: string) => taken.some((name) => name === version);
+  expect(nameVersion(new Date('2026-12-25T23:59:00Z'), used, isTaken)).toBe(expected);
+});
+
+test('the recipe hash ignores key order and where the build runs', () => {
+  const hash = hashSettings(recipeOf({ cloudConfig: { a: 1, b: { c: 2, d: 3 } } }));
+  expect(
+    hashSettings(recipeOf({ cloudConfig: { b: { d: 3, c: 2 }, a: 1 }, node: 'pve2', storage: 'fast' })),
+  ).toBe(hash);
+});
+
+test.each([
+  { diskGiB: 20 },
+  { packages: ['git'] },
+  { options: { cores: 4 } },
+  { cloudConfig: { a: 1 } },
+  { bootTest: false },
+])('the recipe hash changes with %j', (change) =>
+  expect(hashSettings(recipeOf(change))).not.toBe(hashSettings(recipeOf({}))),
+);
+
+test('the default CPU type and guest agent depend on the preset, and can be overridden', () => {
+  expect(recipeOf({}).options).toMatchObject({ cpu: 'x86-64-v2-AES', agent: false });
+  expect(recipeOf({ image: 'rocky-10' }).options).toMatchObject({ cpu: 'x86-64-v3', agent: true });
+  expect(recipeOf({ image: 'rocky-10', options: { cpu: 'host' } }).options).toMatchObject({ cpu: 'host' });
+});
+
+test('importing requires Proxmox VE 8.4', () => {
+  expect(['7.4-17', '8.3.5', '8.4.0', '8.10.1', '9.0.3'].map(supportsImport)).toEqual([
+    false,
+    false,
+    true,
+    true,
+    true,
+  ]);
+});
