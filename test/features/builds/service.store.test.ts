@@ -165,10 +165,11 @@ test('retention removes a built original without a trust rule, unless a channel 
 
 test('a link copies a built version to another cluster', async () => {
   const secret = '00000000-0000-4000-8000-000000000003';
+  const fingerprint = Array.from({ length: 32 }, () => 'AB').join(':');
   const edge = buildCluster({
     id: 'edge',
     name: 'edge',
-    nodes: [{ name: 'edge1', ip: '10.0.1.11' }],
+    nodes: [{ name: 'edge1', ip: '10.0.1.11', fingerprint }],
     roles: [{ id: 'Builder', privileges: [...buildPrivileges, 'Sys.Incoming'] }],
     tokens: [{ user: 'hub@pve', id: 'link', secret, privsep: false }],
   });
@@ -176,6 +177,7 @@ test('a link copies a built version to another cluster', async () => {
     from: 'lab',
     to: 'edge',
     token: new Secret(`hub@pve!link=${secret}`),
+    fingerprint,
     endpoints: [{ host: '10.0.1.11', port: 8006 }],
     ...linkRulesSchema.parse({}),
   };
