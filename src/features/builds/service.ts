@@ -77,11 +77,11 @@ export function createBuildJobs(options: BuildOptions): BuildJobs {
       diagnose: (clusterId) => diagnose(options, clusterId),
     },
     runHandler: createBuildRunHandler(options, async ({ id, family, clusterId }, trigger) => {
-      const run =
-        family === null
-          ? await queueCleanup(options, clusterId, trigger)
-          : await queue({ ...(await readSource(family)), trigger, retry: true });
-      if (run) return run;
+      const cleanup = await queueCleanup(options, clusterId, trigger);
+      const hasSource = (await listSources(prisma, clusterId)).some((item) => item.family === family);
+      // The guests of a build must be removable even after its family has been removed.
+      if (cleanup && !hasSource) return cleanup;
+      if (family !== null) return queue({ ...(await readSource(family)), trigger, retry: true });
       throw new JobError(
         'NOTHING_TO_RETRY',
         `The guests that run ${id} could not remove have been handled by a later run.`,
