@@ -73,7 +73,7 @@ const defaultStaleAfterDays = 90;
  * Returns when the image of a build was published and when it becomes stale. If the publisher gives no date,
  * the first build of the same image counts, so that a changed recipe does not make an old image look new.
  */
-export function dateImage(
+function dateImage(
   source: ImageSource,
   build: Pick<ImageBuild, 'digest' | 'publishedAt' | 'startedAt'>,
   builds: readonly Pick<ImageBuild, 'digest' | 'startedAt'>[],

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Secret } from '../../../src/config/secret.ts';
-import { listBuilds } from '../../../src/features/builds/index.ts';
+import { listBuilds } from '../../../src/features/families/index.ts';
 import { linkRulesSchema } from '../../../src/features/links/index.ts';
 import { buildCluster, buildPrivileges, dayMs, openBuildLab } from './support/build-lab.ts';
 
