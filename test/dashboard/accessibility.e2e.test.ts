@@ -1,11 +1,8 @@
 /** Checks every page with axe, in both color schemes and at several viewport widths. */
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { checkColorSchemes, installAxe } from './support/axe.ts';
 import { openDashboard, type Dashboard } from './support/open-dashboard.ts';
-
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 const paths = [
   '/',
@@ -50,8 +47,7 @@ describe('dashboard accessibility', { timeout: 120_000 }, () => {
       .hub()
       .services.classes?.createClass({ name: 'Linux 101', clusterId: 'alpha', sourceVmid: 9000 });
     page = await dashboard.open('/changes', { reducedMotion: 'reduce' });
-    // Inject axe through DevTools, because the Content Security Policy blocks script tags.
-    await page.evaluate(axe);
+    await installAxe(page);
   });
   afterAll(() => dashboard.close());
 
@@ -98,22 +94,3 @@ describe('dashboard accessibility', { timeout: 120_000 }, () => {
     expect.soft(await checkColorSchemes(page), 'removal preview').toEqual([]);
   });
 });
-
-async function checkColorSchemes(page: Page): Promise<string[]> {
-  await page.emulateMedia({ colorScheme: 'light' });
-  const light = await runAxe(page, {});
-  await page.emulateMedia({ colorScheme: 'dark' });
-  // Dark mode changes only colors, so the other rules need no second run.
-  const colorRules = { type: 'rule', values: ['color-contrast', 'link-in-text-block'] };
-  const dark = await runAxe(page, { runOnly: colorRules });
-  return [...light.map((finding) => `light: ${finding}`), ...dark.map((finding) => `dark: ${finding}`)];
-}
-
-/** Runs axe and returns the rule, element and suggested fix of each violation. */
-async function runAxe(page: Page, options: object): Promise<string[]> {
-  const provided = JSON.stringify({ resultTypes: ['violations'], ...options });
-  const found: unknown =
-    await page.evaluate(`axe.run(${provided}).then(({ violations }) => violations.flatMap(({ id, nodes }) =>
-    nodes.map(({ target, failureSummary }) => [id, target.join(' '), failureSummary].join(': '))))`);
-  return Array.isArray(found) ? found.map(String) : [`Unexpected axe result: ${String(found)}`];
-}

@@ -1,9 +1,11 @@
 import { activeRuns } from '../live/active-runs.ts';
 import { now } from '../live/connection.ts';
-import type { RunRow } from '../live/fragments.ts';
+import type { RunRow, StepRow } from '../live/fragments.ts';
+import { graphql } from '../live/graphql.ts';
+import { useQuery } from '../live/queries.ts';
 import { useClusterNames } from '../live/use-clusters.ts';
-import { runProgressTexts as texts, runStateTexts } from '../texts/runs.ts';
-import { outcomeLabels, runKindLabels } from '../texts/states.ts';
+import { buildPhaseTexts, nameRun, runProgressTexts as texts, runStateTexts } from '../texts/runs.ts';
+import { outcomeLabels, phaseLabels } from '../texts/states.ts';
 import { formatBytes, formatDuration, formatRate } from './format.ts';
 import { useMonotonicPercent } from './hooks.ts';
 import { Advice } from './snippet.tsx';
@@ -38,18 +40,12 @@ export function TransferStats({ bytesDone, bytesTotal, bytesPerSecond, estimated
   return <span class="figures">{nonBreaking.join(' · ')}</span>;
 }
 
-/** Renders a run's progress bar and explains why the run is waiting, if applicable. */
+/** Renders a run's progress and explains why the run is waiting, if applicable. */
 export function RunProgress({ run }: { run: RunRow }) {
-  const { id, kind, clusterId, cancelRequestedAt, waitingFor } = run;
-  const percent = useMonotonicPercent(id, run.percent);
+  const { family, clusterId, cancelRequestedAt, waitingFor } = run;
   return (
     <>
-      <ProgressBar percent={percent} label={texts.label(runKindLabels[kind], clusterId)} />
-      <p class="figures">
-        {texts.steps(run)}
-        {Number(run.bytesTotal) > 0 && ' · '}
-        <TransferStats {...run} />
-      </p>
+      {family === null ? <StepProgress run={run} /> : <BuildProgress run={run} />}
       {cancelRequestedAt !== null && <p class="notice warn">{texts.cancelling}</p>}
       {waitingFor && (
         <div class="notice">
@@ -67,6 +63,53 @@ export function RunProgress({ run }: { run: RunRow }) {
       )}
     </>
   );
+}
+
+function StepProgress({ run }: { run: RunRow }) {
+  const percent = useMonotonicPercent(run.id, run.percent);
+  return (
+    <>
+      <ProgressBar percent={percent} label={texts.label(nameRun(run), run.clusterId)} />
+      <p class="figures">
+        {texts.steps(run)}
+        {Number(run.bytesTotal) > 0 && ' · '}
+        <TransferStats {...run} />
+      </p>
+    </>
+  );
+}
+
+const phaseDocument = graphql(`
+  query RunPhase($number: Int!) {
+    replicationRun(databaseId: $number) {
+      steps {
+        phase
+      }
+    }
+  }
+`);
+
+/** Shows the phase instead of a percentage, because a build is one step that mostly waits for a guest to boot. */
+function BuildProgress({ run: { databaseId, status, stepsTotal } }: { run: RunRow }) {
+  const { data } = useQuery(phaseDocument, { number: databaseId }, { kinds: ['runs'] });
+  const phase = data?.replicationRun?.steps[0]?.phase;
+  if (phase === undefined) return status === 'RUNNING' && stepsTotal === 0 ? <p>{texts.checking}</p> : null;
+  return (
+    <p>
+      <PhaseTag phase={phase} /> {buildPhaseTexts[phase]}
+    </p>
+  );
+}
+
+const phaseClasses: Partial<Record<StepRow['phase'], string>> = {
+  DONE: 'good',
+  FAILED: 'bad',
+  PLANNED: '',
+  CANCELLED: '',
+};
+
+export function PhaseTag({ phase }: Pick<StepRow, 'phase'>) {
+  return <span class={`tag ${phaseClasses[phase] ?? 'busy'}`}>{phaseLabels[phase]}</span>;
 }
 
 /** Explains a queued run with a link, because the server's message refers to a CLI command. */
@@ -89,7 +132,7 @@ export function RunCards({ runs }: { runs: readonly RunRow[] }) {
       {runs.map((run) => (
         <article key={run.id} class="card">
           <h3>
-            <a href={`/runs/${run.databaseId}`}>{runKindLabels[run.kind]}</a>{' '}
+            <a href={`/runs/${run.databaseId}`}>{nameRun(run)}</a>{' '}
             <small>{texts.where(names[run.clusterId] ?? run.clusterId, run.databaseId)}</small>
           </h3>
           <RunProgress run={run} />
@@ -101,8 +144,15 @@ export function RunCards({ runs }: { runs: readonly RunRow[] }) {
 
 const tagClasses = { SUCCEEDED: 'good', PARTIAL: 'warn', FAILED: 'bad', CANCELLED: '' } as const;
 
+/** Returns whether a run checked a family's source and found nothing to build. */
+export function foundNoNewImage(run: Pick<RunRow, 'family' | 'outcome' | 'stepsTotal'>): boolean {
+  return run.family !== null && run.outcome === 'SUCCEEDED' && run.stepsTotal === 0;
+}
+
 /** Renders a badge with the outcome of a finished run or the status of an active run. */
-export function RunState({ run: { outcome, status } }: { run: Pick<RunRow, 'outcome' | 'status'> }) {
+export function RunState({ run }: { run: RunRow }) {
+  const { outcome, status } = run;
+  if (foundNoNewImage(run)) return <span class="tag good">{texts.upToDate}</span>;
   if (outcome !== null) return <span class={`tag ${tagClasses[outcome]}`}>{outcomeLabels[outcome]}</span>;
   return <span class={status === 'RUNNING' ? 'tag busy' : 'tag'}>{runStateTexts[status]}</span>;
 }

@@ -1,3 +1,4 @@
+import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
 import { copyTexts as texts } from '../texts/common.ts';
 
@@ -31,20 +32,38 @@ async function copyText(text: string): Promise<void> {
 
 /** Renders a server message, with a Copy button for any command it suggests. */
 export function Advice({ message }: { message: string }) {
-  const command = findCommand(message);
-  const isLast = command !== undefined && message.endsWith(command);
   return (
     <>
-      <p>{isLast ? message.slice(0, -command.length) : message}</p>
-      {command !== undefined && <Snippet text={command} label={command} />}
+      {splitAdvice(message).map(({ text, command }) => (
+        <Fragment key={text}>
+          <p>{text}</p>
+          {command !== undefined && <Snippet text={command} label={command} />}
+        </Fragment>
+      ))}
     </>
   );
 }
 
-/** Matches a `hub` command in a server message, up to a closing quote or the end of the clause. */
-const command = /\bhub (?:cluster|doctor|replicate|serve|scan|config)\b.*?(?=[,;()"`]|\.\s|$)/;
+/** Splits a message into paragraphs. Lines with Proxmox commands belong to the paragraph above them. */
+export function splitAdvice(message: string): { text: string; command: string | undefined }[] {
+  return message.split(/\n(?!pve(?:um|sm) )/).map((paragraph) => {
+    const command = findCommand(paragraph);
+    const isLast = command !== undefined && paragraph.endsWith(command);
+    return { text: isLast ? paragraph.slice(0, -command.length).trim() : paragraph, command };
+  });
+}
 
-/** Returns the CLI command suggested in a message, if any. */
-export function findCommand(message: string): string | undefined {
-  return command.exec(message)?.[0].trim().replace(/\.$/, '');
+const commandPatterns = [
+  // Proxmox commands on their own lines.
+  /(?<=\n)pve(?:um|sm) [^]*/,
+  // A `hub` command, up to a closing quote or the end of the clause.
+  /\bhub (?:cluster|doctor|family|replicate|serve|scan|config)\b.*?(?=[,;()"`]|\.\s|$)/,
+  // Commands that delete staging files.
+  /(?<=: )pvesm free \S+(?: && pvesm free \S+)*/,
+];
+
+/** Returns the commands suggested in a paragraph, if any. */
+export function findCommand(paragraph: string): string | undefined {
+  const match = commandPatterns.map((pattern) => pattern.exec(paragraph)).find(Boolean);
+  return match?.[0].trim().replace(/\.$/, '');
 }

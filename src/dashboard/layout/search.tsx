@@ -5,7 +5,7 @@ import { graphql, type ResultOf } from '../live/graphql.ts';
 import { useQuery } from '../live/queries.ts';
 import { withBasePath } from '../live/urls.ts';
 import { searchTexts as texts } from '../texts/layout.ts';
-import { runKindLabels } from '../texts/states.ts';
+import { nameRun } from '../texts/runs.ts';
 import { pages } from './pages.ts';
 
 const searchDocument = graphql(`
@@ -28,6 +28,8 @@ const searchDocument = graphql(`
     replicationRun(databaseId: $number) {
       databaseId
       kind
+      family
+      stepsTotal
       clusterId
     }
   }
@@ -124,11 +126,11 @@ function toSearchResults({ templates, replicationRun }: ResultOf<typeof searchDo
       id: vmid,
       detail: texts.template(vmid, clusterId),
     })),
-    ...(replicationRun ? [replicationRun] : []).map(({ databaseId, kind, clusterId }) => ({
-      path: `/runs/${databaseId}`,
-      name: runKindLabels[kind],
-      id: databaseId,
-      detail: texts.run(databaseId, clusterId),
+    ...(replicationRun ? [replicationRun] : []).map((run) => ({
+      path: `/runs/${run.databaseId}`,
+      name: nameRun(run),
+      id: run.databaseId,
+      detail: texts.run(run.databaseId, run.clusterId),
     })),
   ];
 }

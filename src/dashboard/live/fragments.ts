@@ -40,6 +40,7 @@ export const runFields = graphql(`
     databaseId
     kind
     clusterId
+    family
     trigger
     status
     outcome

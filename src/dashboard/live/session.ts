@@ -39,6 +39,11 @@ export function canActAs(role: Role): boolean {
   return viewer !== undefined && !isReadOnly.value && roles.indexOf(viewer.role) >= roles.indexOf(role);
 }
 
+/** Returns whether the user can act with a role in all clusters, as actions on families require. */
+export function canActEverywhereAs(role: Role): boolean {
+  return canActAs(role) && sessionData.value?.viewer.clusterIds === null;
+}
+
 export const hasGraphiql = computed(() => sessionData.value?.server.graphiql === true);
 
 /** Exchanges a token for a browser session. Returns an error message, or undefined on success. */

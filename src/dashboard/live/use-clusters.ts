@@ -7,6 +7,7 @@ const allClustersDocument = graphql(
     query KnownClusters {
       clusters(includeRemoved: true) {
         ...ClusterRow
+        configured
       }
       server {
         scanInterval

@@ -23,9 +23,13 @@ export const familiesTexts = {
     name: 'Family',
     newest: 'Newest version',
     channels: 'Channels',
+    source: 'Source',
+    imageAge: 'Image published',
     retention: 'Retention',
     versions: 'Versions',
   },
+  check: { active: 'Checking', failed: 'Check failed' },
+  build: { active: 'Building', failed: 'Build failed' },
   pointsTo: (channel: string, version: string | null) => `${channel}: ${version ?? 'none yet'}`,
 };
 
@@ -55,6 +59,8 @@ export const familyTexts = {
   noVersion: 'None yet',
   versions: 'Versions',
   noVersions: 'No original templates match this family yet',
+  noBuiltVersions: 'No version has been built yet',
+  provenance: 'Provenance',
   versionColumns: {
     name: 'Version',
     state: 'State',
@@ -62,6 +68,7 @@ export const familyTexts = {
     coverage: 'Coverage',
     originals: 'Originals',
     firstSeen: 'First seen',
+    image: 'Image',
     actions: 'Actions',
   },
   covered: (covered: number, required: number) => `${covered} of ${required} required copies`,
@@ -125,6 +132,14 @@ export const resolveTexts = {
 
 export const ruleFieldTexts: Readonly<Record<keyof RulesForm, readonly [string, string?]>> = {
   name: ['Family name'],
+  origin: ['Origin of the templates'],
+  'source.image': ['Distribution'],
+  'source.cluster': ['Cluster', 'The cluster that builds the templates.'],
+  'source.mirror': ['Mirror URL', 'Optional. Replaces the root URL of the publisher.'],
+  'source.packages': [
+    'Packages',
+    'Optional. Separate names with commas, for example qemu-guest-agent, curl.',
+  ],
   'originals.names': [
     'Template names',
     'Separate values with commas and use * as a wildcard, for example debian-*.',
@@ -154,6 +169,7 @@ const orders: Readonly<Record<string, string>> = {
 
 export const editorTexts = {
   templates: 'Templates',
+  origins: { templates: 'Existing templates', image: 'Built from a cloud image' },
   versions: 'Versions',
   sources: { NAME: 'Template name', TAG: 'Tag', CREATED: 'Creation time' },
   orders,

@@ -1,5 +1,30 @@
 import { formatNumber } from '../components/format.ts';
+import type { RunRow, StepRow } from '../live/fragments.ts';
 import { pluralize } from './common.ts';
+import { runKindLabels } from './states.ts';
+
+/** Names a run. A BUILD run has a step only if it builds, and has no family if it only deletes leftover guests. */
+export function nameRun({
+  kind,
+  family,
+  stepsTotal,
+}: Pick<RunRow, 'kind' | 'family' | 'stepsTotal'>): string {
+  if (kind !== 'BUILD') return runKindLabels[kind];
+  if (family === null) return 'Build cleanup';
+  return `${stepsTotal === 0 ? 'Image check' : runKindLabels.BUILD} for ${family}`;
+}
+
+/** What a build does in each phase. The labels alone do not tell, because copies use some of the same phases. */
+export const buildPhaseTexts: Readonly<Partial<Record<StepRow['phase'], string>>> = {
+  DOWNLOADING: 'Proxmox is downloading the image and checking its digest.',
+  IMPORTING: 'Proxmox is importing the image into a new VM.',
+  PREPARING: 'The VM is being configured and its disk resized.',
+  CUSTOMIZING: 'The VM is installing the packages and applying the cloud-config.',
+  TESTING: 'A temporary clone is running the boot test.',
+  CONVERTING: 'The VM is being converted to a template.',
+  REGISTERING: 'The new version is being recorded.',
+  ROLLING_BACK: 'The guests and files of the build are being deleted.',
+};
 
 interface Steps {
   readonly stepsTotal: number;
@@ -22,6 +47,8 @@ export const runProgressTexts = {
   queued: 'This run is queued, because a cluster executes one run at a time.',
   viewRun: (run: number) => `View run ${run}`,
   resumes: 'Resumes',
+  checking: 'Checking for a new image.',
+  upToDate: 'No new image',
 };
 
 export const runStateTexts = { QUEUED: 'Queued', RUNNING: 'Running', FINISHED: 'Finished' };
@@ -62,6 +89,7 @@ export const runTexts = {
   retry: 'Retry',
   cluster: 'Cluster',
   class: 'Class',
+  family: 'Family',
   trigger: 'Trigger',
   requester: 'Started by',
   requested: 'Requested',
@@ -71,6 +99,7 @@ export const runTexts = {
   steps: 'Steps',
   noSteps: 'Steps are planned when the run starts.',
   hadNoSteps: 'This run had no steps.',
+  upToDate: 'Nothing was built, because the newest version already has the current image and settings.',
   columns: {
     guest: 'Guest',
     node: 'Node',

@@ -17,6 +17,7 @@ export function createRun(overrides: Partial<RunRow> = {}): RunRow {
     kind: 'REPLICATION',
     clusterId: 'lab',
     trigger: 'TIMER',
+    family: null,
     status: 'RUNNING',
     outcome: null,
     createdAt: moment,

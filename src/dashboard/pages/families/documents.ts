@@ -1,13 +1,39 @@
 import { userErrorFields } from '../../actions/action.tsx';
+import { runFields } from '../../live/fragments.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 
 export const familyRefreshOptions = { kinds: ['families', 'templates'] } as const;
+
+/** Also follows runs, because a check or a build changes no family or template until it succeeds. */
+export const buildRefreshOptions = { kinds: [...familyRefreshOptions.kinds, 'runs'] } as const;
+
+const imageFields = graphql(`
+  fragment ImageRow on CloudImage {
+    url
+    digest
+    upstreamVersion
+    publishedAt
+    verification
+    keyFingerprint
+  }
+`);
+
+export type CloudImage = ResultOf<typeof imageFields>;
 
 export const familiesDocument = graphql(`
   query Families {
     families {
       name
       rules
+      source {
+        image
+        publishedAt
+        isStale
+        lastRun {
+          outcome
+          stepsTotal
+        }
+      }
       versions {
         name
         state
@@ -25,57 +51,149 @@ export const familiesDocument = graphql(`
   }
 `);
 
-export const familyDocument = graphql(`
-  query Family($name: String!) {
-    family(name: $name) {
-      name
-      warnings
-      rules
-      managedByConfig
-      channels {
+export const familyDocument = graphql(
+  `
+    query Family($name: String!) {
+      family(name: $name) {
         name
-        version
-      }
-      versions {
-        name
-        state
-        firstSeenAt
-        revokedReason
-        blockers {
+        warnings
+        rules
+        managedByConfig
+        source {
+          image
           clusterId
-          node
-          reason
-        }
-        clones {
-          vmid
-          name
-          node
-        }
-        originals {
-          id
-          vmid
-          clusterId
-          placements {
-            node
-            status
+          publishedAt
+          isStale
+          lastRun {
+            ...RunRow
           }
         }
-      }
-      moves {
-        channel
-        at
-        actor
-        fromVersion
-        toVersion
-        reason
+        builds {
+          version
+          state
+          phase
+          runId
+          errorMessage
+          startedAt
+          finishedAt
+          image {
+            upstreamVersion
+          }
+        }
+        channels {
+          name
+          version
+        }
+        versions {
+          name
+          state
+          firstSeenAt
+          revokedReason
+          provenance {
+            recipeHash
+            bootTest
+            finishedAt
+            runId
+            image {
+              ...ImageRow
+            }
+          }
+          blockers {
+            clusterId
+            node
+            reason
+          }
+          clones {
+            vmid
+            name
+            node
+          }
+          originals {
+            id
+            vmid
+            clusterId
+            placements {
+              node
+              status
+            }
+          }
+        }
+        moves {
+          channel
+          at
+          actor
+          fromVersion
+          toVersion
+          reason
+        }
       }
     }
-  }
-`);
+  `,
+  [runFields, imageFields],
+);
 
 export type Family = NonNullable<ResultOf<typeof familyDocument>['family']>;
 export type Version = Family['versions'][number];
 export type Channel = Family['channels'][number];
+
+export type Source = NonNullable<Family['source']>;
+export type Build = Family['builds'][number];
+export type Provenance = NonNullable<Version['provenance']>;
+
+export const presetsDocument = graphql(`
+  query ImagePresets {
+    imagePresets {
+      name
+      title
+    }
+  }
+`);
+
+export const buildDocument = graphql(
+  `
+    mutation BuildFamily($input: BuildFamilyInput!) {
+      result: buildFamily(input: $input) {
+        run {
+          databaseId
+        }
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  [userErrorFields],
+);
+
+export const checkSourceDocument = graphql(
+  `
+    mutation CheckFamilySource($rules: String!) {
+      result: checkFamilySource(input: { rules: $rules }) {
+        check {
+          action
+          version
+          reason
+          node
+          storage
+          image {
+            ...ImageRow
+          }
+          preconditions {
+            isBlocking
+            message
+            commands
+          }
+        }
+        userErrors {
+          ...UserErrors
+        }
+      }
+    }
+  `,
+  [userErrorFields, imageFields],
+);
+
+export type SourceCheck = NonNullable<ResultOf<typeof checkSourceDocument>['result']['check']>;
 
 export const resolveDocument = graphql(`
   query Resolve($family: String!, $channel: String!, $clusterId: String!, $node: String!) {
@@ -178,6 +296,8 @@ export const saveDocument = graphql(
   `,
   [userErrorFields],
 );
+
+export type Member = NonNullable<ResultOf<typeof saveDocument>['result']['members']>[number];
 
 export const removeFamilyDocument = graphql(
   `

@@ -4,20 +4,23 @@ import { DataTable, type Column } from '../../components/data-table.tsx';
 import { useSearchParams } from '../../components/hooks.ts';
 import { EmptyState, PageHeader } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
+import type { RunRow } from '../../live/fragments.ts';
 import type { ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { withBasePath } from '../../live/urls.ts';
 import { familiesTexts as texts, familyTexts } from '../../texts/families.ts';
-import { familiesDocument, familyRefreshOptions } from './documents.ts';
+import { ImageAge } from './builds.tsx';
+import { buildRefreshOptions, familiesDocument } from './documents.ts';
 import { canEditFamilies, FamilyEditor } from './family-editor.tsx';
 import { toRulesForm } from './family-form.ts';
 import { VersionTag } from './versions.tsx';
+import './families.css';
 
 /** Lists the families, or shows the form for creating a family if the URL has a `new` parameter. */
 export function FamiliesPage() {
   const { route } = useLocation();
   const [query, change] = useSearchParams();
-  const result = useQuery(familiesDocument, {}, familyRefreshOptions);
+  const result = useQuery(familiesDocument, {}, buildRefreshOptions);
   const isNew = Boolean(query['new']) && canEditFamilies();
   const create = canEditFamilies() && (
     <button type="button" class="primary" onClick={() => change({ new: 'yes' })}>
@@ -42,7 +45,9 @@ export function FamiliesPage() {
             <DataTable
               label={texts.title}
               rows={families}
-              columns={columns}
+              columns={
+                families.some(({ source }) => source) ? columns.toSpliced(3, 0, ...sourceColumns) : columns
+              }
               getKey={({ name }) => name}
               hasFilter
               empty={
@@ -61,11 +66,44 @@ export function FamiliesPage() {
   );
 }
 
-const columns: readonly Column<ResultOf<typeof familiesDocument>['families'][number]>[] = [
+type FamilyRow = ResultOf<typeof familiesDocument>['families'][number];
+
+const sourceColumns: readonly Column<FamilyRow>[] = [
+  {
+    name: texts.columns.source,
+    value: ({ source }) => source?.image,
+    render: ({ source }) =>
+      source && (
+        <div class="tags">
+          {/* The host is enough to recognize a URL, which would not fit. */}
+          {URL.parse(source.image)?.host ?? source.image}
+          {source.lastRun && <CheckTag run={source.lastRun} />}
+        </div>
+      ),
+  },
+  {
+    name: texts.columns.imageAge,
+    value: ({ source }) => source?.publishedAt,
+    render: ({ source }) => source?.publishedAt && <ImageAge source={source} />,
+  },
+];
+
+/** Marks a source whose last check is unfinished or has failed. */
+function CheckTag({ run: { outcome, stepsTotal } }: { run: Pick<RunRow, 'outcome' | 'stepsTotal'> }) {
+  const labels = stepsTotal === 0 ? texts.check : texts.build;
+  if (outcome === null) return <span class="tag busy">{labels.active}</span>;
+  return outcome === 'FAILED' ? <span class="tag bad">{labels.failed}</span> : null;
+}
+
+const columns: readonly Column<FamilyRow>[] = [
   {
     name: texts.columns.name,
     value: ({ name }) => name,
-    render: ({ name }) => <a href={`/families/${name}`}>{name}</a>,
+    render: ({ name }) => (
+      <a class="family-name" href={`/families/${name}`}>
+        {name}
+      </a>
+    ),
   },
   {
     name: texts.columns.newest,

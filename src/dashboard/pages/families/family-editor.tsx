@@ -1,19 +1,20 @@
 import { useState } from 'preact/hooks';
 import { useAction, UserErrors } from '../../actions/action.tsx';
 import { bindForm, CheckField, FieldErrorsContext, SelectField, TextField } from '../../actions/fields.tsx';
-import { usePreview } from '../../actions/use-preview.ts';
+import { usePreview, type Preview } from '../../actions/use-preview.ts';
 import { Card } from '../../components/page.tsx';
 import { showToast } from '../../components/toasts.tsx';
 import { send } from '../../live/client.ts';
-import { canActAs, session } from '../../live/session.ts';
+import { canActEverywhereAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { editorTexts as texts, familyTexts, ruleFieldTexts } from '../../texts/families.ts';
-import { saveDocument } from './documents.ts';
+import { saveDocument, type Member } from './documents.ts';
 import { toRulesForm, toRulesJson, type RulesForm } from './family-form.ts';
+import { SourceFields, SourcePreview } from './source-editor.tsx';
 
 /** Returns whether the user may edit families, which requires administrator access to all clusters. */
 export function canEditFamilies(): boolean {
-  return canActAs('ADMIN') && session.state.value.data?.viewer.clusterIds === null;
+  return canActEverywhereAs('ADMIN');
 }
 
 interface FamilyEditorProps {
@@ -24,7 +25,7 @@ interface FamilyEditorProps {
   onSaved(name: string): void;
 }
 
-/** Renders the form for a family's rules, with a live preview of the matching templates. */
+/** Renders the form for a family's rules, with a preview of the matching templates or of the cloud image. */
 export function FamilyEditor({ rules, takenNames = [], onSaved }: FamilyEditorProps) {
   const [form, setForm] = useState(() => toRulesForm(rules));
   const { isBusy, errors, run, clear } = useAction();
@@ -35,15 +36,17 @@ export function FamilyEditor({ rules, takenNames = [], onSaved }: FamilyEditorPr
     const { members, userErrors } = (await send(saveDocument, { input: { rules: json, dryRun } })).result;
     return { plan: members, errors: userErrors };
   };
-  const preview = usePreview(name ? toRulesJson(form) : undefined, {
+  const isBuilt = form.origin === 'image';
+  const definition = toRulesJson(form, rules);
+  const isComplete = name !== '' && (!isBuilt || form['source.cluster'] !== '');
+  const preview = usePreview(isComplete ? definition : undefined, {
     load: (json) => request(json, true),
     delay: 600,
   });
   const fieldErrors = errors.length > 0 ? errors : preview.errors;
-  const clusterNames = useClusterNames();
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
-    if (!(await run(async () => (await request(toRulesJson(form), false)).errors))) return;
+    if (!(await run(async () => (await request(definition, false)).errors))) return;
     showToast(texts.saved(name));
     onSaved(name);
   };
@@ -54,26 +57,36 @@ export function FamilyEditor({ rules, takenNames = [], onSaved }: FamilyEditorPr
       </FieldErrorsContext.Provider>
       <aside class="card">
         <h2>{texts.preview}</h2>
-        <div aria-live="polite" aria-busy={preview.isLoading}>
-          <p>{preview.plan ? texts.matches(preview.plan.length) : texts.previewHint}</p>
-          <ul class="lines">
-            {preview.plan?.map(({ clusterId, vmid, version, claimedBy, ...member }) => (
-              <li key={`${clusterId}/${vmid}`} class="tags">
-                {member.name}{' '}
-                <small>{familyTexts.original(vmid, clusterNames[clusterId] ?? clusterId)}</small>
-                <span class={version === null || claimedBy !== null ? 'tag warn' : 'tag good'}>
-                  {claimedBy === null ? texts.version(version) : texts.claimed(claimedBy)}
-                </span>
-              </li>
-            ))}
-          </ul>
-        </div>
+        {isBuilt ? (
+          <SourcePreview definition={isComplete ? definition : undefined} />
+        ) : (
+          <MemberPreview preview={preview} />
+        )}
         <UserErrors errors={fieldErrors} />
         <button class="primary" disabled={isBusy}>
           {rules === undefined ? texts.create : texts.save}
         </button>
       </aside>
     </form>
+  );
+}
+
+function MemberPreview({ preview }: { preview: Preview<readonly Member[]> }) {
+  const clusterNames = useClusterNames();
+  return (
+    <div aria-live="polite" aria-busy={preview.isLoading}>
+      <p>{preview.plan ? texts.matches(preview.plan.length) : texts.previewHint}</p>
+      <ul class="lines">
+        {preview.plan?.map(({ clusterId, vmid, version, claimedBy, ...member }) => (
+          <li key={`${clusterId}/${vmid}`} class="tags">
+            {member.name} <small>{familyTexts.original(vmid, clusterNames[clusterId] ?? clusterId)}</small>
+            <span class={version === null || claimedBy !== null ? 'tag warn' : 'tag good'}>
+              {claimedBy === null ? texts.version(version) : texts.claimed(claimedBy)}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </div>
   );
 }
 
@@ -86,21 +99,32 @@ interface RuleFieldsProps {
 function RuleFields({ form, isNew, change }: RuleFieldsProps) {
   const bind = bindForm(form, change, ruleFieldTexts);
   const order = form['version.order'];
+  const isBuilt = form.origin === 'image';
+  // As on the server, only originals that Template Hub has built are deleted by default.
+  const changeOrigin = (origin: RulesForm['origin']) =>
+    change({ ...form, origin, removeOriginals: origin === 'image' });
   return (
     <div class="family-rules">
       <Card title={texts.templates}>
+        {isNew && <SelectField {...bind('origin')} change={changeOrigin} labels={texts.origins} />}
         {isNew && <TextField {...bind('name')} isRequired />}
-        <TextField {...bind('originals.names')} />
-        <div class="columns">
-          <TextField {...bind('originals.tags')} />
-          <TextField {...bind('originals.pools')} />
-          <TextField {...bind('originals.vmids')} />
-          <TextField {...bind('originals.clusters')} />
-        </div>
+        {isBuilt ? (
+          <SourceFields form={form} isNew={isNew} change={change} />
+        ) : (
+          <>
+            <TextField {...bind('originals.names')} />
+            <div class="columns">
+              <TextField {...bind('originals.tags')} />
+              <TextField {...bind('originals.pools')} />
+              <TextField {...bind('originals.vmids')} />
+              <TextField {...bind('originals.clusters')} />
+            </div>
+          </>
+        )}
       </Card>
       <Card title={texts.versions}>
-        <SelectField {...bind('version.from')} labels={texts.sources} />
-        {form['version.from'] !== 'CREATED' && (
+        {!isBuilt && <SelectField {...bind('version.from')} labels={texts.sources} />}
+        {!isBuilt && form['version.from'] !== 'CREATED' && (
           <div class="columns">
             <TextField {...bind('version.pattern')} isRequired />
             <SelectField
@@ -121,7 +145,7 @@ function RuleFields({ form, isNew, change }: RuleFieldsProps) {
         <CheckField {...bind('removeOriginals')} />
         {form.removeOriginals && (
           <>
-            <p class="notice bad">{texts.removalWarning}</p>
+            <p class={isBuilt ? 'notice' : 'notice bad'}>{texts.removalWarning}</p>
             <TextField {...bind('graceDays')} inputMode="numeric" />
           </>
         )}

@@ -1,12 +1,24 @@
 import { parseInteger, parseList } from '../../actions/input-parsers.ts';
 
-/** The JSON in `Family.rules`. `originals` is absent for callers who cannot access all clusters. */
+/** The keys of a `source` that the form reads. A stored source has more. */
+interface SourceRules {
+  readonly cluster?: string;
+  readonly image?: string;
+  readonly mirror?: string;
+  readonly packages?: readonly string[];
+}
+
+/**
+ * The JSON in `Family.rules`. `source` replaces `originals` and `version`. Callers who cannot access all
+ * clusters get neither `source` nor `originals`.
+ */
 interface FamilyRules {
   readonly name: string;
+  readonly source?: SourceRules;
   readonly originals?: Partial<
     Record<'names' | 'tags' | 'pools' | 'vmids' | 'clusters', (string | number)[]>
   >;
-  readonly version: { from: 'NAME' | 'TAG' | 'CREATED'; pattern?: string; order: string };
+  readonly version?: { from: 'NAME' | 'TAG' | 'CREATED'; pattern?: string; order: string };
   readonly latestAfterMinutes: number;
   readonly channels: 'none' | 'tags';
   readonly keep: { versions?: number; days?: number };
@@ -14,9 +26,10 @@ interface FamilyRules {
   readonly graceDays: number;
 }
 
+const defaultVersion: NonNullable<FamilyRules['version']> = { from: 'NAME', order: 'SEMVER' };
+
 const defaultRules: FamilyRules = {
   name: '',
-  version: { from: 'NAME', order: 'SEMVER' },
   latestAfterMinutes: 0,
   channels: 'none',
   keep: {},
@@ -24,16 +37,25 @@ const defaultRules: FamilyRules = {
   graceDays: 30,
 };
 
+function parseRules(json: string | undefined): FamilyRules {
+  return json === undefined ? defaultRules : JSON.parse(json);
+}
+
 /** Form values, keyed by their path in the rules. */
 export type RulesForm = ReturnType<typeof toRulesForm>;
 
 /** Converts `Family.rules` to form values. Without rules, returns the form for a new family. */
 export function toRulesForm(json?: string) {
-  const rules: FamilyRules = json === undefined ? defaultRules : JSON.parse(json);
-  const { name, originals = {}, version, keep, removeOriginals } = rules;
+  const rules = parseRules(json);
+  const { name, source, originals = {}, version = defaultVersion, keep, removeOriginals } = rules;
   const list = (key: keyof typeof originals) => originals[key]?.join(', ') ?? '';
   return {
     name,
+    origin: source ? ('image' as const) : ('templates' as const),
+    'source.image': source?.image ?? '',
+    'source.cluster': source?.cluster ?? '',
+    'source.mirror': source?.mirror ?? '',
+    'source.packages': source?.packages?.join(', ') ?? '',
     'originals.names': list('names'),
     'originals.tags': list('tags'),
     'originals.pools': list('pools'),
@@ -51,11 +73,36 @@ export function toRulesForm(json?: string) {
   };
 }
 
-/** Converts form values to the JSON for `saveFamily`. Empty fields are omitted. */
-export function toRulesJson(form: RulesForm): string {
-  const clusters = parseList(form['originals.clusters']);
+/**
+ * Converts form values to the JSON for `saveFamily`. Empty fields are omitted.
+ *
+ * @param stored - The family's current `rules`. The keys of its `source` that the form does not show are kept.
+ */
+export function toRulesJson(form: RulesForm, stored?: string): string {
   return JSON.stringify({
     name: form.name.trim(),
+    ...(form.origin === 'image' ? { source: toSource(form, parseRules(stored).source) } : toSelection(form)),
+    latestAfterMinutes: parseOptional(form.latestAfterMinutes),
+    channels: form.channels ? 'tags' : 'none',
+    keep: { versions: parseOptional(form['keep.versions']), days: parseOptional(form['keep.days']) },
+    removeOriginals: form.removeOriginals,
+    graceDays: parseOptional(form.graceDays),
+  });
+}
+
+function toSource(form: RulesForm, stored: SourceRules | undefined): SourceRules {
+  return {
+    ...stored,
+    cluster: form['source.cluster'],
+    image: form['source.image'] || undefined,
+    mirror: form['source.mirror'].trim() || undefined,
+    packages: parseList(form['source.packages']),
+  };
+}
+
+function toSelection(form: RulesForm) {
+  const clusters = parseList(form['originals.clusters']);
+  return {
     originals: {
       names: parseList(form['originals.names']),
       tags: parseList(form['originals.tags']),
@@ -71,12 +118,7 @@ export function toRulesJson(form: RulesForm): string {
             pattern: form['version.pattern'].trim() || undefined,
             order: form['version.order'],
           },
-    latestAfterMinutes: parseOptional(form.latestAfterMinutes),
-    channels: form.channels ? 'tags' : 'none',
-    keep: { versions: parseOptional(form['keep.versions']), days: parseOptional(form['keep.days']) },
-    removeOriginals: form.removeOriginals,
-    graceDays: parseOptional(form.graceDays),
-  });
+  };
 }
 
 /** Parses a whole number. Other text is returned unchanged, so that the server rejects it. */

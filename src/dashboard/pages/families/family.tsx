@@ -9,12 +9,13 @@ import { NotFound, QueryResult } from '../../components/query-result.tsx';
 import { Age } from '../../components/time.tsx';
 import { send } from '../../live/client.ts';
 import { useQuery } from '../../live/queries.ts';
-import { canActAs } from '../../live/session.ts';
+import { canActEverywhereAs } from '../../live/session.ts';
 import { withBasePath } from '../../live/urls.ts';
 import { editorTexts, familiesTexts, familyTexts as texts, ruleFieldTexts } from '../../texts/families.ts';
+import { BuildTable, SourceCard } from './builds.tsx';
 import {
+  buildRefreshOptions,
   familyDocument,
-  familyRefreshOptions,
   removeFamilyDocument,
   type Channel,
   type Family,
@@ -29,7 +30,7 @@ import './families.css';
 /** Shows the channels, versions, rules and channel history of a family. */
 export function FamilyPage() {
   const name = useRoute().params['name'] ?? '';
-  const result = useQuery(familyDocument, { name }, familyRefreshOptions);
+  const result = useQuery(familyDocument, { name }, buildRefreshOptions);
   return (
     <QueryResult result={result}>
       {({ family }) =>
@@ -44,7 +45,7 @@ export function FamilyPage() {
 }
 
 function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Promise<void> }) {
-  const { name, rules, channels, moves, warnings } = family;
+  const { name, rules, source, builds, channels, moves, warnings } = family;
   const [query, change] = useSearchParams();
   const [action, setAction] = useState<FamilyAction>();
   const canEdit = canEditFamilies() && !family.managedByConfig;
@@ -82,6 +83,7 @@ function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Pro
         </p>
       ))}
       <div class="grid">
+        {source && <SourceCard family={name} source={source} />}
         {channels.map((channel) => (
           <ChannelCard key={channel.name} family={family} channel={channel} start={setAction} />
         ))}
@@ -89,8 +91,9 @@ function FamilyDetails({ family, refetch }: { family: Family; refetch: () => Pro
       <Card title={texts.versions}>
         <VersionTable family={family} start={setAction} />
       </Card>
+      {builds.length > 0 && <BuildTable builds={builds} />}
       <div class="grid">
-        <Rules rules={rules} />
+        <Rules family={family} />
         <TemplateResolver family={family} />
       </div>
       {moves.length > 0 && (
@@ -161,7 +164,7 @@ function ChannelCard({ family, channel, start }: ChannelCardProps) {
       {subject === 'latest' ? (
         <small>{texts.latestHint}</small>
       ) : (
-        canActAs('OPERATOR') && (
+        canActEverywhereAs('OPERATOR') && (
           <div class="actions">
             <button type="button" onClick={() => start({ kind: 'rollback', subject })}>
               {texts.rollback}
@@ -185,21 +188,27 @@ const patternFields = [
   'version.pattern',
 ] as const;
 
-function Rules({ rules }: Pick<Family, 'rules'>) {
+const sourceFields = ['source.mirror', 'source.packages'] as const;
+
+function Rules({ family: { rules, source } }: { family: Family }) {
   const form = toRulesForm(rules);
   const order = form['version.order'];
   return (
     <Card title={texts.rules}>
       <dl class="facts">
-        {patternFields
+        {(source ? sourceFields : patternFields)
           .filter((field) => form[field])
           .map((field) => (
             <Fact key={field} name={ruleFieldTexts[field][0]}>
               <code>{form[field]}</code>
             </Fact>
           ))}
-        <Fact name={ruleFieldTexts['version.from'][0]}>{editorTexts.sources[form['version.from']]}</Fact>
-        <Fact name={ruleFieldTexts['version.order'][0]}>{editorTexts.orders[order] ?? order}</Fact>
+        {!source && (
+          <>
+            <Fact name={ruleFieldTexts['version.from'][0]}>{editorTexts.sources[form['version.from']]}</Fact>
+            <Fact name={ruleFieldTexts['version.order'][0]}>{editorTexts.orders[order] ?? order}</Fact>
+          </>
+        )}
         <Fact name={editorTexts.retention}>{texts.retention(form)}</Fact>
         <Fact name={texts.retiredOriginals}>{texts.originalRemoval(form)}</Fact>
       </dl>

@@ -1,12 +1,14 @@
+import { useState } from 'preact/hooks';
 import { DataTable, type Column } from '../../components/data-table.tsx';
 import { EmptyState } from '../../components/page.tsx';
 import { Age } from '../../components/time.tsx';
 import type { Placement } from '../../live/fragments.ts';
-import { canActAs } from '../../live/session.ts';
+import { canActEverywhereAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { familyTexts as texts, versionStateLabels } from '../../texts/families.ts';
 import { isCovered, isRequired } from '../templates/filter.ts';
 import { getTemplatePath } from '../templates/template-tag.tsx';
+import { ProvenanceSheet } from './builds.tsx';
 import type { Family, Version } from './documents.ts';
 import type { FamilyAction } from './family-sheet.tsx';
 
@@ -15,9 +17,10 @@ interface VersionTableProps {
   start(action: FamilyAction): void;
 }
 
-export function VersionTable({ family: { versions, channels }, start }: VersionTableProps) {
+export function VersionTable({ family: { versions, channels, source }, start }: VersionTableProps) {
   const names = texts.versionColumns;
   const clusterNames = useClusterNames();
+  const [inspected, setInspected] = useState<Version>();
   const columns: Column<Version>[] = [
     // The server orders versions by the rules of the family, newest first.
     { name: names.name, value: (version) => -versions.indexOf(version), render: ({ name }) => name },
@@ -51,26 +54,50 @@ export function VersionTable({ family: { versions, channels }, start }: VersionT
       isMinor: true,
     },
   ];
-  if (canActAs('OPERATOR'))
+  if (versions.some(({ provenance }) => provenance))
+    columns.push({
+      name: names.image,
+      render: (version) =>
+        version.provenance && (
+          <button type="button" class="plain show-provenance" onClick={() => setInspected(version)}>
+            {texts.provenance}
+          </button>
+        ),
+    });
+  if (canActEverywhereAs('OPERATOR'))
     columns.push({
       name: names.actions,
       isActions: true,
       render: (version) => <VersionButtons version={version} start={start} />,
     });
+  return (
+    <>
+      {inspected?.provenance && (
+        <ProvenanceSheet
+          version={inspected.name}
+          provenance={inspected.provenance}
+          onClose={() => setInspected(undefined)}
+        />
+      )}
+      <DataTable
+        label={texts.versions}
+        rows={versions}
+        columns={columns}
+        getKey={({ name }) => name}
+        empty={<NoVersions source={source} />}
+      />
+    </>
+  );
+}
+
+function NoVersions({ source }: Pick<Family, 'source'>) {
+  if (source) return <EmptyState title={texts.noBuiltVersions} />;
   const browse = (
     <a class="button" href="/templates">
       {texts.browse}
     </a>
   );
-  return (
-    <DataTable
-      label={texts.versions}
-      rows={versions}
-      columns={columns}
-      getKey={({ name }) => name}
-      empty={<EmptyState title={texts.noVersions} action={browse} docs="guides/versions-and-channels.md" />}
-    />
-  );
+  return <EmptyState title={texts.noVersions} action={browse} docs="guides/versions-and-channels.md" />;
 }
 
 function VersionState({ version }: { version: Version }) {
@@ -121,7 +148,7 @@ interface VersionButtonsProps {
 
 function VersionButtons({ version: { name, state }, start }: VersionButtonsProps) {
   if (state === 'REVOKED')
-    return canActAs('ADMIN') ? (
+    return canActEverywhereAs('ADMIN') ? (
       <button type="button" onClick={() => start({ kind: 'unrevoke', subject: name })}>
         {texts.unrevoke}
       </button>

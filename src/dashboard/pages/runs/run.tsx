@@ -7,7 +7,7 @@ import { Fact } from '../../components/fact.tsx';
 import { formatBytes } from '../../components/format.ts';
 import { usePageTitle } from '../../components/hooks.ts';
 import { Card, PageHeader } from '../../components/page.tsx';
-import { RunProgress, RunState } from '../../components/progress.tsx';
+import { foundNoNewImage, RunProgress, RunState } from '../../components/progress.tsx';
 import { NotFound, QueryResult } from '../../components/query-result.tsx';
 import { Advice } from '../../components/snippet.tsx';
 import { Age, Duration } from '../../components/time.tsx';
@@ -17,8 +17,15 @@ import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { session, canActAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
-import { runsTexts, cancelTexts, retryTexts, runProgressTexts, runTexts as texts } from '../../texts/runs.ts';
-import { outcomeLabels, runKindLabels, triggerLabels } from '../../texts/states.ts';
+import {
+  nameRun,
+  runsTexts,
+  cancelTexts,
+  retryTexts,
+  runProgressTexts,
+  runTexts as texts,
+} from '../../texts/runs.ts';
+import { outcomeLabels, triggerLabels } from '../../texts/states.ts';
 import {
   groupFailures,
   canRetry,
@@ -57,7 +64,7 @@ function RunNotFound() {
 }
 
 function RunDetails({ run }: { run: RunView }) {
-  const title = texts.title(runKindLabels[run.kind], run.databaseId);
+  const title = texts.title(nameRun(run), run.databaseId);
   return (
     <>
       <PageHeader
@@ -74,14 +81,15 @@ function RunDetails({ run }: { run: RunView }) {
       </Card>
       <StepTimeline run={run} steps={run.steps} />
       <Card title={texts.steps}>
-        {run.steps.length > 0 ? (
-          <StepTable steps={run.steps} />
-        ) : (
-          <p>{run.status === 'FINISHED' ? texts.hadNoSteps : texts.noSteps}</p>
-        )}
+        {run.steps.length > 0 ? <StepTable steps={run.steps} /> : <p>{explainNoSteps(run)}</p>}
       </Card>
     </>
   );
+}
+
+function explainNoSteps(run: RunView): string {
+  if (foundNoNewImage(run)) return texts.upToDate;
+  return run.status === 'FINISHED' ? texts.hadNoSteps : texts.noSteps;
 }
 
 const maxVisibleErrors = 3;
@@ -99,7 +107,11 @@ function Failures({ run: { errorMessage, steps } }: { run: RunView }) {
   ));
   return (
     <>
-      {isRunError && <p class="notice bad">{errorMessage}</p>}
+      {isRunError && (
+        <div class="notice bad above">
+          <Advice message={errorMessage} />
+        </div>
+      )}
       {notices.slice(0, maxVisibleErrors)}
       {notices.length > maxVisibleErrors && (
         <details class="above">
@@ -135,6 +147,11 @@ function RunFacts({ run }: { run: RunView }) {
       {run.class && (
         <Fact name={texts.class}>
           <a href={`/classes/${run.class.databaseId}`}>{run.class.name}</a>
+        </Fact>
+      )}
+      {run.family !== null && (
+        <Fact name={texts.family}>
+          <a href={`/families/${run.family}`}>{run.family}</a>
         </Fact>
       )}
       <Fact name={texts.trigger}>{triggerLabels[run.trigger]}</Fact>

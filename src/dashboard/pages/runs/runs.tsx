@@ -14,7 +14,7 @@ import { graphql } from '../../live/graphql.ts';
 import { ignoreRunProgress } from '../../live/patch-runs.ts';
 import { useQuery } from '../../live/queries.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
-import { runProgressTexts, runStateTexts, runsTexts as texts } from '../../texts/runs.ts';
+import { nameRun, runProgressTexts, runStateTexts, runsTexts as texts } from '../../texts/runs.ts';
 import { runKindLabels, triggerLabels } from '../../texts/states.ts';
 import { durationColumn } from './step-table.tsx';
 
@@ -136,10 +136,10 @@ export function RunTable({ runs }: { runs: readonly RunRow[] }) {
         {
           name: columns.run,
           value: ({ databaseId }) => databaseId,
-          render: ({ kind, databaseId }) => (
+          render: (run) => (
             <>
-              <a href={`/runs/${databaseId}`}>{runKindLabels[kind]}</a>{' '}
-              <small>{texts.number(databaseId)}</small>
+              <a href={`/runs/${run.databaseId}`}>{nameRun(run)}</a>{' '}
+              <small>{texts.number(run.databaseId)}</small>
             </>
           ),
         },

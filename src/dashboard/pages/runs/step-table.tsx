@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import { DataTable, type Column } from '../../components/data-table.tsx';
 import { useMonotonicPercent } from '../../components/hooks.ts';
 import { memo } from '../../components/memo.tsx';
-import { ProgressBar, TransferStats } from '../../components/progress.tsx';
+import { PhaseTag, ProgressBar, TransferStats } from '../../components/progress.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Snippet } from '../../components/snippet.tsx';
 import { Age, Duration } from '../../components/time.tsx';
@@ -10,7 +10,6 @@ import type { StepRow } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { runTexts as texts } from '../../texts/runs.ts';
-import { phaseLabels } from '../../texts/states.ts';
 import { rankStep } from './run-model.ts';
 
 const detailDocument = graphql(`
@@ -47,13 +46,6 @@ function ErrorDetail({ id }: { id: string }) {
     </QueryResult>
   );
 }
-
-const tagClasses: Partial<Record<StepRow['phase'], string>> = {
-  DONE: 'good',
-  FAILED: 'bad',
-  PLANNED: '',
-  CANCELLED: '',
-};
 
 /** The table column for the duration of a run or step. */
 export const durationColumn: Column<Pick<StepRow, 'startedAt' | 'finishedAt'>> = {
@@ -111,7 +103,7 @@ const StepState = memo(function StepState({ step }: { step: StepRow }) {
   const isCopying = finishedAt === null && phase !== 'PLANNED' && Number(bytesTotal) > 0;
   return (
     <div class="step-state">
-      <span class={`tag ${tagClasses[phase] ?? 'busy'}`}>{phaseLabels[phase]}</span>
+      <PhaseTag phase={phase} />
       {phase === 'PLANNED' && notBefore !== null && (
         <small>
           {texts.notBefore} <Age at={notBefore} />

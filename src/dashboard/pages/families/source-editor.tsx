@@ -1,0 +1,128 @@
+/** The parts of the family editor for a family that is built from a cloud image. */
+import { useState } from 'preact/hooks';
+import { UserErrors } from '../../actions/action.tsx';
+import { bindForm, SelectField, TextField } from '../../actions/fields.tsx';
+import { usePreview } from '../../actions/use-preview.ts';
+import { Advice, Snippet } from '../../components/snippet.tsx';
+import { send } from '../../live/client.ts';
+import { useQuery } from '../../live/queries.ts';
+import { useClusters } from '../../live/use-clusters.ts';
+import { sourceEditorTexts as texts } from '../../texts/builds.ts';
+import { ruleFieldTexts } from '../../texts/families.ts';
+import { ImageFacts } from './builds.tsx';
+import { checkSourceDocument, presetsDocument, type SourceCheck } from './documents.ts';
+import type { RulesForm } from './family-form.ts';
+
+interface SourceFieldsProps {
+  readonly form: RulesForm;
+  readonly isNew: boolean;
+  change(form: RulesForm): void;
+}
+
+export function SourceFields({ form, isNew, change }: SourceFieldsProps) {
+  const bind = bindForm(form, change, ruleFieldTexts);
+  const { 'source.image': image, 'source.cluster': cluster } = form;
+  const presets = useQuery(presetsDocument, {}, { kinds: [] }).data?.imagePresets ?? [];
+  const clusters = (useClusters()?.clusters ?? []).filter(
+    ({ clusterId, configured }) => configured || clusterId === cluster,
+  );
+  const hasPreset = isNew || image !== '';
+  // The name of a new family follows the distribution until the user enters another name.
+  const changeImage = (next: string) =>
+    change({
+      ...form,
+      'source.image': next,
+      name: isNew && (form.name === '' || form.name === image) ? next : form.name,
+    });
+  return (
+    <>
+      {!hasPreset && <p>{texts.custom}</p>}
+      <div class="columns">
+        {hasPreset && (
+          <SelectField
+            {...bind('source.image')}
+            change={changeImage}
+            labels={toLabels(
+              image,
+              presets.map(({ name, title }) => [name, title]),
+            )}
+          />
+        )}
+        <SelectField
+          {...bind('source.cluster')}
+          labels={toLabels(
+            cluster,
+            clusters.map(({ clusterId, name }) => [clusterId, name]),
+          )}
+        />
+      </div>
+      {hasPreset && <TextField {...bind('source.mirror')} type="url" />}
+      <TextField {...bind('source.packages')} />
+      {!isNew && <small>{texts.kept}</small>}
+    </>
+  );
+}
+
+/** Adds a prompt to the options until one is selected. */
+function toLabels(value: string, options: readonly (readonly [string, string])[]): Record<string, string> {
+  return { ...(value === '' && { '': texts.choose }), ...Object.fromEntries(options) };
+}
+
+/**
+ * Checks an unsaved definition on request. Unlike other previews, it does not load as the user types, because
+ * a check contacts the publisher and scans the cluster.
+ */
+export function SourcePreview({ definition }: { definition: string | undefined }) {
+  const [request, setRequest] = useState<{ rules: string | undefined; attempt: number }>();
+  const isCurrent = definition !== undefined && request?.rules === definition;
+  const { plan, errors, isLoading } = usePreview(isCurrent ? { ...request, rules: definition } : undefined, {
+    load: async ({ rules }) => {
+      const { check, userErrors } = (await send(checkSourceDocument, { rules })).result;
+      return { plan: check, errors: userErrors };
+    },
+    delay: 0,
+  });
+  return (
+    <div class="source-preview">
+      <div aria-live="polite" aria-busy={isLoading}>
+        {plan && !isLoading ? <CheckResult check={plan} /> : <p>{isLoading ? texts.checking : texts.hint}</p>}
+      </div>
+      <UserErrors errors={errors} />
+      <button
+        type="button"
+        disabled={definition === undefined}
+        onClick={() => setRequest({ rules: definition, attempt: (request?.attempt ?? 0) + 1 })}
+      >
+        {texts.check}
+      </button>
+    </div>
+  );
+}
+
+function CheckResult({ check }: { check: SourceCheck }) {
+  const { action, version, reason, node, storage, image } = check;
+  // If preconditions block the build, the reason already lists them.
+  const others = check.preconditions.filter(({ message }) => !reason?.includes(message));
+  return (
+    <>
+      {reason === null ? (
+        <p class="notice good">{action === 'BUILD' ? texts.build(node, storage) : texts.upToDate(version)}</p>
+      ) : (
+        <div class="notice bad">
+          <Advice message={reason} />
+        </div>
+      )}
+      {others.map(({ isBlocking, message, commands }) => (
+        <div key={message} class={isBlocking ? 'notice bad' : 'notice warn'}>
+          <p>{message}</p>
+          {commands.length > 0 && <Snippet text={commands.join('\n')} label={commands.join('; ')} />}
+        </div>
+      ))}
+      {image && (
+        <dl class="facts">
+          <ImageFacts image={image} />
+        </dl>
+      )}
+    </>
+  );
+}

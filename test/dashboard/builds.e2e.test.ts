@@ -1,0 +1,81 @@
+/** Tests a family that is built from a cloud image, from its creation to a failed build. */
+import { expect, onTestFinished, test } from 'vitest';
+import { createSimulatedImage } from '../../src/simulator/images.ts';
+import { worldSchema } from '../../src/simulator/world/schema.ts';
+import { startMirror } from '../features/builds/support/mirror.ts';
+import { checkColorSchemes, installAxe } from './support/axe.ts';
+import { openDashboard } from './support/open-dashboard.ts';
+
+const world = worldSchema.parse({
+  clusters: [
+    {
+      id: 'lab',
+      name: 'lab',
+      version: '9.2.11',
+      nodes: [{ name: 'lab1' }],
+      storages: [
+        { id: 'local', type: 'dir', path: '/var/lib/vz', content: ['iso', 'import'], total: '100G' },
+        { id: 'local-lvm', type: 'lvmthin', content: ['images'], total: '500G' },
+      ],
+      users: [{ id: 'root@pam', password: 'secret' }],
+    },
+  ],
+});
+
+test('creates a family from a preset and follows its builds', { timeout: 120_000 }, async () => {
+  const mirror = await startMirror();
+  onTestFinished(() => mirror.close());
+  const publish = (daysAgo: number) =>
+    mirror.publish('debian-13', {
+      image: createSimulatedImage({ name: `debian-${daysAgo}` }),
+      date: new Date(Date.now() - daysAgo * 86_400_000),
+    });
+  const first = await publish(120);
+  const dashboard = await openDashboard({ world, speed: 200 });
+  onTestFinished(() => dashboard.close());
+  const page = await dashboard.open('/families?new=yes', { reducedMotion: 'reduce' });
+  await installAxe(page);
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).last().click();
+  const source = page.getByRole('region', { name: 'Source' });
+  const builds = page.getByRole('table', { name: 'Builds' });
+  const expectAccessible = async (name: string) => {
+    expect.soft(await checkColorSchemes(page), name).toEqual([]);
+  };
+
+  await page.getByLabel('Origin of the templates').selectOption('image');
+  await page.getByLabel('Mirror URL').fill(mirror.url);
+  await page.getByLabel('Distribution').selectOption('debian-13');
+  await page.getByLabel('Cluster', { exact: true }).selectOption('lab');
+  await page.getByLabel('Versions to keep').fill('3');
+  await press('Check source');
+  await page.getByText(first.url).waitFor();
+  await expectAccessible('editor');
+  // The download lasts until the simulator's clock speeds up again.
+  dashboard.speedUp(0.001);
+  await press('Create family');
+
+  await builds.getByText('Downloading').waitFor();
+  dashboard.speedUp(200);
+  await builds.getByText('Succeeded').waitFor();
+  await source.getByText('Stale').waitFor();
+  await press('Provenance');
+  await page.getByRole('dialog').getByText(first.digest).waitFor();
+  await expectAccessible('provenance');
+  await press('Close');
+
+  await press('Check for a new image');
+  await source.getByText('No new image').waitFor();
+
+  mirror.files.set((await publish(1)).paths.image, 'tampered');
+  await press('Check for a new image');
+  const failed = builds.getByRole('row').filter({ has: page.getByText('Failed', { exact: true }) });
+  await failed.getByText(/checksum|digest/i).waitFor();
+  await expectAccessible('family');
+  await failed.getByRole('link').click();
+  await page.getByRole('heading', { name: 'Image build for debian-13' }).waitFor();
+  expect(await page.getByRole('main').innerText()).not.toMatch(/\b0\sB\b/);
+  await page.getByRole('navigation').getByRole('link', { name: 'Families' }).click();
+  await page.getByRole('table', { name: 'Families' }).getByText('Build failed').waitFor();
+  await expectAccessible('families');
+  expect(dashboard.violations).toEqual([]);
+});
