@@ -3,7 +3,7 @@ import { z } from 'zod';
 const maxStringLength = 500;
 const maxInputLength = 4000;
 
-const secretKeyPattern = /secret|password|token|passphrase|authorization|cloudConfig/i;
+const secretKeyPattern = /secret|password|token|passphrase|authorization|cloud.?config/i;
 const recordSchema = z.record(z.string(), z.unknown());
 
 /** Serializes an input as JSON for the audit log, redacting secrets and truncating long values. */
@@ -29,8 +29,8 @@ function redact(value: unknown): unknown {
 function redactProperty(key: string, value: unknown): unknown {
   if (secretKeyPattern.test(key)) return '***';
   // A family definition arrives as JSON in a string, and may be malformed.
-  if (typeof value === 'string' && /cloudConfig/i.test(value))
-    return redactText(value.replace(/(cloudConfig)[^]*/i, '$1 ***'));
+  if (typeof value === 'string' && /cloud.?config/i.test(value))
+    return redactText(value.replace(/(cloud.?config)[^]*/i, '$1 ***'));
   return /url$/i.test(key) && typeof value === 'string' ? redactUrl(value) : redact(value);
 }
 

@@ -91,14 +91,20 @@ async function discover(
 async function readPastBuilds(
   database: Database,
   family: string,
-  { complete }: ClusterObservation,
+  { complete, clusterId }: ClusterObservation,
 ): Promise<PastBuild[]> {
   const builds = await database.imageBuild.findMany({
     where: { family },
     omit: { plan: true, progress: true },
   });
   const originals = await database.template.findMany({
-    where: { buildId: { not: null }, isReplica: false, sourceClusterId: null, state: { not: 'MISSING' } },
+    where: {
+      clusterId,
+      isReplica: false,
+      sourceClusterId: null,
+      state: { not: 'MISSING' },
+      integrity: { notIn: ['UNTRUSTED', 'UNVERIFIED'] },
+    },
     select: { buildId: true },
   });
   const revoked = await database.familyVersion.findMany({

@@ -48,19 +48,25 @@ export function hasProvenance(description = ''): boolean {
   return recordLine.test(description);
 }
 
+/** Returns the provenance record in a guest's notes, if its signature is valid. */
+export function readProvenance(vault: Vault, description = ''): Provenance | undefined {
+  const [, record, signature] = recordLine.exec(description) ?? [];
+  if (record === undefined || signature === undefined) return undefined;
+  if (!vault.createSigner(signingPurpose).verify(record, signature)) return undefined;
+  return provenanceSchema.parse(JSON.parse(Buffer.from(record, 'base64url').toString()));
+}
+
 /** Restores the builds that have a valid record in a template's notes but no row. Returns whether there were any. */
 export async function recoverBuilds({
   store,
   observation,
 }: Pick<RecordedScan, 'store' | 'observation'>): Promise<boolean> {
-  const signer = store.vault.createSigner(signingPurpose);
-  const builds = new Map<string, Provenance>();
-  for (const { details } of observation.templates) {
-    const [, record, signature] = recordLine.exec(details?.description ?? '') ?? [];
-    if (record === undefined || signature === undefined || !signer.verify(record, signature)) continue;
-    const build = provenanceSchema.parse(JSON.parse(Buffer.from(record, 'base64url').toString()));
-    builds.set(build.token, build);
-  }
+  // Copies inherit the record, so each distinct record is verified only once.
+  const lines = new Set(
+    observation.templates.map(({ details }) => recordLine.exec(details?.description ?? '')?.[0]),
+  );
+  const records = [...lines].flatMap((line) => readProvenance(store.vault, line) ?? []);
+  const builds = new Map(records.map((build) => [build.token, build]));
   if (builds.size === 0) return false;
   const stored = await store.prisma.imageBuild.findMany({
     where: { token: { in: [...builds.keys()] } },

@@ -112,13 +112,10 @@ export async function parseFamily(
   database: Pick<Database, 'cluster' | 'family'>,
   family: unknown,
 ): Promise<FamilySpec> {
-  const parsed = parseSpec(family);
-  await validateClusters(database, parsed);
-  const [stored] = await readFamilies(database, [parsed.name]);
-  const spec = restoreCloudConfig(parsed, stored?.spec);
-  if (spec) return spec;
-  const message = `source.cloudConfig: is a placeholder, but family ${parsed.name} has no stored cloud-config. Enter the complete cloud-config`;
-  throw new FamilyError('INVALID_INPUT', message, ['family', 'source', 'cloudConfig']);
+  const stored = (await readFamilies(database)).map(({ spec }) => spec);
+  const spec = parseSpec(restoreCloudConfig(family, stored));
+  await validateClusters(database, spec);
+  return spec;
 }
 
 function parseSpec(family: unknown): FamilySpec {

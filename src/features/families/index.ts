@@ -38,7 +38,13 @@ export {
   type ResolutionFact,
 } from './resolution-query.ts';
 export { createFamilyService, type FamilyService } from './service.ts';
-export { findImageFormat, imageSourceSchema, isRemoteHttp, type ImageSource } from './source.ts';
+export {
+  findImageFormat,
+  imageSourceSchema,
+  isRemoteHttp,
+  mergedKeysSchema,
+  type ImageSource,
+} from './source.ts';
 export {
   listBuilds,
   readSourceStatus,

@@ -116,12 +116,32 @@ const optionsSchema = z.strictObject({
   ciupgrade: z.boolean().optional(),
 });
 
+/** An entry is a shell script or an argument list. cloud-init skips null entries. */
+const commandsSchema = z
+  .array(
+    z.union(
+      [z.string(), z.array(z.unknown()), z.null()],
+      'must be a string or a list; quote a command that contains a colon',
+    ),
+    'must be a list',
+  )
+  .nullish();
+
+/** The cloud-config keys that a build merges with generated values. cloud-init validates all other keys in the guest. */
+export const mergedKeysSchema = z.object({
+  bootcmd: commandsSchema,
+  runcmd: commandsSchema,
+  packages: z.array(z.unknown(), 'must be a list').nullish(),
+});
+
 const cloudConfigSchema = z.record(z.string(), z.json()).superRefine((config, context) => {
   const reject = (key: string, message: string) => context.addIssue({ code: 'custom', path: [key], message });
   if ('power_state' in config)
     reject('power_state', 'must not be set, because the build powers the guest off to signal success');
-  for (const key of ['runcmd', 'packages'])
-    if (key in config && !Array.isArray(config[key])) reject(key, 'must be a list');
+  // The API returns this key in place of a stored cloud-config.
+  if ('redacted' in config) reject('redacted', 'is only a placeholder; enter the complete cloud-config');
+  for (const { path, message } of mergedKeysSchema.safeParse(config).error?.issues ?? [])
+    context.addIssue({ code: 'custom', path, message });
 });
 
 const sourceFields = z.strictObject({

@@ -183,10 +183,14 @@ export function hideCloudConfig(spec: FamilySpec): FamilySpec {
   return source?.cloudConfig ? { ...spec, source: { ...source, cloudConfig: hiddenCloudConfig } } : spec;
 }
 
-/** Replaces the placeholder from `hideCloudConfig` with the stored value. Returns undefined if there is none. */
-export function restoreCloudConfig(spec: FamilySpec, stored: FamilySpec | undefined): FamilySpec | undefined {
-  const { source } = spec;
-  if (!source?.cloudConfig || !('redacted' in source.cloudConfig)) return spec;
-  const cloudConfig = stored?.source?.cloudConfig;
-  return cloudConfig && { ...spec, source: { ...source, cloudConfig } };
+const withPlaceholder = z.looseObject({
+  name: z.string(),
+  source: z.looseObject({ cloudConfig: z.strictObject({ redacted: z.literal(true) }) }),
+});
+
+/** Replaces the placeholder from `hideCloudConfig` in an unvalidated definition with the stored value, if there is one. */
+export function restoreCloudConfig(definition: unknown, stored: readonly FamilySpec[]): unknown {
+  const family = withPlaceholder.safeParse(definition).data;
+  const cloudConfig = stored.find(({ name }) => name === family?.name)?.source?.cloudConfig;
+  return family && cloudConfig ? { ...family, source: { ...family.source, cloudConfig } } : definition;
 }

@@ -52,9 +52,17 @@ export function createVm(
 export function importDisk(
   client: ProxmoxClient,
   guest: GuestAddress,
-  { drive, storage, volume, ...options }: CallOptions & { drive: string; storage: string; volume: string },
+  {
+    drive,
+    storage,
+    volume,
+    format,
+    ...options
+  }: CallOptions & { drive: string; storage: string; volume: string; format?: 'qcow2' },
 ): Promise<string> {
-  const parameters = { [drive]: `${storage}:0,import-from=${volume},discard=on` };
+  const parameters = {
+    [drive]: `${storage}:0,import-from=${volume},discard=on${format ? `,format=${format}` : ''}`,
+  };
   return startTask(client, guestPath(guest, 'config'), parameters, options);
 }
 

@@ -43,7 +43,10 @@ test('a cloud-config is hidden from the API and the audit log, and survives an e
 test.each([
   { rules: { source: { ...source, cluster: 'typo' } }, field: ['source', 'cluster'] },
   { rules: { source, originals: { names: ['x-*'] } }, field: ['originals'] },
-  { rules: { source: { ...source, cloudConfig: { redacted: true } } }, field: ['source', 'cloudConfig'] },
+  {
+    rules: { source: { ...source, cloudConfig: { redacted: true } } },
+    field: ['source', 'cloudConfig', 'redacted'],
+  },
   { rules: {}, field: ['originals'] },
 ])('saveFamily rejects an invalid $field', async ({ rules, field }) => {
   expect(await save({ name: 'other', ...rules })).toEqual([

@@ -265,3 +265,17 @@ test('a protected test clone is kept, and the next check removes it once it is u
   expect(await lab.served()).toEqual(['first', 'first']);
   expect(lab.leftovers()).toEqual([]);
 });
+
+test('a forged record in the notes does not turn a failed build into a version', async () => {
+  const lab = await openBuildLab();
+  await lab.publish('broken', { behavior: 'hangs' });
+  await lab.buildUntil(() => lab.running() !== undefined);
+  const { vmid = 0 } = lab.state().guests.find(({ running }) => !running) ?? {};
+
+  const config = { template: '1', description: 'template-hub-image: v1 e30' };
+  await lab.laboratory.simulator.control({ do: 'set-guest', vmid, config });
+  await lab.settle();
+
+  expect(await listBuilds(lab.laboratory.store, 'linux')).toMatchObject([{ state: 'FAILED' }]);
+  expect(await lab.served()).toEqual([undefined, undefined]);
+});

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { Secret } from '../../../src/config/secret.ts';
 import { listBuilds } from '../../../src/features/families/index.ts';
 import { linkRulesSchema } from '../../../src/features/links/index.ts';
+import { buildTemplate } from '../replication/support/small-world.ts';
 import { buildCluster, buildPrivileges, dayMs, openBuildLab } from './support/build-lab.ts';
 
 test('a source alone gives every node a tested template with its provenance', async () => {
@@ -215,4 +216,50 @@ test('a build succeeds and reports its staging files if the account cannot delet
     { level: 'warn', code: 'PRIVILEGE_MISSING' },
     { level: 'warn', code: 'STAGING_FILES_LEFT', commands: expect.arrayContaining(commands) },
   ]);
+});
+
+test('a family that gains a source serves its earlier version until a build succeeds, and keeps it', async () => {
+  const guests = [
+    {
+      ...buildTemplate(9000, 'pve1', { storage: 'local-lvm', bytes: 1024 }),
+      name: 'linux-20250101',
+      disks: [{ key: 'scsi0', storage: 'local-lvm', size: '1G', image: 'manual' }],
+    },
+  ];
+  const lab = await openBuildLab({ clusters: [buildCluster({ guests })], family: { keep: { versions: 1 } } });
+  const version = { pattern: 'linux-(?<version>.+)', order: 'DATE' };
+  await lab.families().save({ family: { name: 'linux', originals: { names: ['linux-*'] }, version } });
+  await lab.settle();
+  const earlier = await lab.served();
+  expect(earlier).not.toContain(undefined);
+
+  await lab.save();
+  expect(await lab.served()).toEqual(earlier);
+
+  await lab.build();
+  expect(await lab.served()).toEqual(['first', 'first']);
+  expect(await lab.laboratory.store.prisma.pendingOriginalRemoval.count()).toBe(0);
+});
+
+test('two families that build at the same time download and start only once each', async () => {
+  const lab = await openBuildLab({ source: { cloudConfig: { runcmd: ['echo hunter2'] } } });
+  await lab.families().save({ family: { ...lab.define(), name: 'other' } });
+  await lab.settle();
+
+  const builds = await lab.laboratory.store.prisma.imageBuild.findMany();
+  expect(builds.map(({ state }) => state)).toEqual(['SUCCEEDED', 'SUCCEEDED']);
+  expect([lab.countTasks('download'), lab.countTasks('qmstart')]).toEqual([2, 4]);
+  expect(JSON.stringify(builds)).not.toContain('hunter2');
+  expect(lab.leftovers()).toEqual([]);
+});
+
+test('an original that a new trust rule excludes is built again in a trusted location', async () => {
+  const lab = await openBuildLab({ source: { bootTest: false } });
+  await lab.settle();
+
+  const trust = JSON.stringify({ vmidRanges: [{ first: 9000, last: 9099 }] });
+  await lab.laboratory.store.prisma.cluster.updateMany({ data: { trust } });
+
+  expect(await lab.build()).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 1 });
+  expect(await lab.served()).toEqual(['first', 'first']);
 });

@@ -52,6 +52,9 @@ test.each<[string, object]>([
   ['packages.0', { ...preset, packages: ['--force'] }],
   ['cloudConfig.power_state', { ...preset, cloudConfig: { power_state: {} } }],
   ['cloudConfig.runcmd', { ...preset, cloudConfig: { runcmd: 's3cret' } }],
+  ['cloudConfig.runcmd.0', { ...preset, cloudConfig: { runcmd: [{ 'echo a': 's3cret' }] } }],
+  ['cloudConfig.bootcmd', { ...preset, cloudConfig: { bootcmd: 's3cret' } }],
+  ['cloudConfig.redacted', { ...preset, cloudConfig: { redacted: true } }],
   ['schedule', { ...preset, schedule: 'daily' }],
 ])('an issue at "%s" rejects %j without revealing a secret', (path, source) => {
   const issues = parse(source).error?.issues ?? [];

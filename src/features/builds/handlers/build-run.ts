@@ -3,6 +3,7 @@ import {
   cloneOptionsSchema,
   formatInitialState,
   getStorageKey,
+  isFileStorage,
   readFailureCode,
 } from '../../../guests/index.ts';
 import {
@@ -20,7 +21,7 @@ import { checkSource, type BuildContext, type SourceCheck } from '../check.ts';
 import { nameVersion } from '../plan/decision.ts';
 import { createRecipe, hashSettings } from '../plan/recipe.ts';
 import { parseBuildRequest } from '../requests.ts';
-import type { BuildPlan } from './job.ts';
+import { dropCloudConfig, type BuildPlan } from './job.ts';
 import { nameImageFile } from './staging.ts';
 
 /** @param retry - Queues another run for the same family. */
@@ -38,7 +39,7 @@ export function createBuildRunHandler(context: BuildContext, retry: RunHandler['
       return 0;
     },
     retry,
-    onFinished: recordFailure,
+    onFinished: finishBuilds,
   };
 }
 
@@ -109,6 +110,8 @@ async function createBuild(
     importStorage: imports.name,
     seedStorage: seeds?.name,
     diskStorage: disks.name,
+    // A file storage would keep the image's format, and Proxmox cannot resize a vmdk disk.
+    diskFormat: release.format !== 'qcow2' && isFileStorage(disks.type) ? 'qcow2' : undefined,
     timeoutMinutes: source.timeoutMinutes,
   };
   const { format: _format, ...provenance } = release;
@@ -142,8 +145,10 @@ async function createBuild(
   await recount(database, runId);
 }
 
-/** Records why a run's build did not succeed. The step records a success itself. */
-async function recordFailure(database: Database, { id: runId, finishedAt }: RunRow): Promise<void> {
+/** Records why a run's build did not succeed, and drops its secrets. The step records a success itself. */
+async function finishBuilds(database: Database, { id: runId, finishedAt }: RunRow): Promise<void> {
+  for (const { id, plan } of await database.imageBuild.findMany({ where: { runId } }))
+    await database.imageBuild.update({ where: { id }, data: { plan: dropCloudConfig(plan) } });
   for (const step of await database.replicationStep.findMany({ where: { runId } })) {
     const errorCode = readFailureCode(step);
     await database.imageBuild.updateMany({

@@ -32,7 +32,7 @@ import { stopTask } from '../../../proxmox/endpoints/tasks.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { parseUpid } from '../../../proxmox/tasks/upid.ts';
 import { needsCustomization } from '../plan/recipe.ts';
-import { formatProvenance, hasProvenance } from '../provenance.ts';
+import { formatProvenance, hasProvenance, readProvenance } from '../provenance.ts';
 import { createBootTestSeed, createCustomizationSeed } from '../seed/cloud-init.ts';
 import {
   bootWithSeed,
@@ -55,7 +55,7 @@ export const buildStepHandler: StepHandler = {
       await saveState(await loadJob(context, step), {});
       return allocatePhase(context, step, 'DOWNLOADING');
     },
-    DOWNLOADING: whenIdle(download),
+    DOWNLOADING: async (context, step) => download(await loadJob(context, step)),
     IMPORTING: whenIdle(createAndImport),
     PREPARING: whenIdle(configure),
     CUSTOMIZING: whenIdle(customize),
@@ -71,7 +71,8 @@ export const buildStepHandler: StepHandler = {
     ({ ready }) =>
       ready,
   restart: cloneStepTraits.restart,
-  isDetached: ({ phase }) => phase === 'DOWNLOADING' || phase === 'CUSTOMIZING' || phase === 'TESTING',
+  // The step keeps the UPID of a start task for as long as it waits for the guest to power off.
+  isDetached: ({ upid }) => upid !== null && ['download', 'qmstart'].includes(parseUpid(upid).type),
 };
 
 /** Runs a phase once the tasks of an earlier attempt have ended. */
@@ -93,7 +94,13 @@ async function createAndImport(job: BuildJob): Promise<StepRow> {
   const { address, config } = (await findBuildGuest(job, 'vm')) ?? (await createEmptyVm(job));
   if (!(systemDrive in config.options)) {
     const volume = `${plan.importStorage}:import/${plan.imageFile}`;
-    const request = { drive: systemDrive, storage: plan.diskStorage, volume, signal };
+    const request = {
+      drive: systemDrive,
+      storage: plan.diskStorage,
+      format: plan.diskFormat,
+      volume,
+      signal,
+    };
     // An interrupted import can leave a partial volume, which only the rollback reports.
     await runTask(job, await importDisk(client, address, request), 'roll-back');
   }
@@ -172,7 +179,7 @@ async function customize(job: BuildJob): Promise<StepRow> {
   const { recipe, timeoutMinutes } = job.plan;
   const guest = await requireVm(job);
   const seed = createCustomizationSeed({ ...recipe, instanceId: `${build.token}-build` });
-  const message = `Customization did not succeed within ${timeoutMinutes} minutes: the VM did not boot, or cloud-init reported an error. Check source.packages, source.cloudConfig and the VM's network access. The VM's console shows the cause during a build.`;
+  const message = `Customization did not succeed within ${timeoutMinutes} minutes: the VM did not boot, or cloud-init reported an error. Check source.packages, source.cloudConfig and the VM's network access (DHCP is required), or increase source.timeoutMinutes. The VM's console shows the cause during a build.`;
   await bootWithSeed(job, { role: 'vm', guest, seed, timeout: { code: 'CUSTOMIZATION_FAILED', message } });
   await updateGuestConfig(client, guest.address, { remove: [cloudInitDrive], signal });
   return advanceTo(job, recipe.bootTest ? 'TESTING' : 'CONVERTING');
@@ -182,7 +189,7 @@ async function testBoot(job: BuildJob): Promise<StepRow> {
   if (!job.state.hasPassedTest) {
     const guest = (await findBuildGuest(job, 'clone')) ?? (await createTestClone(job));
     const seed = createBootTestSeed({ instanceId: `${job.build.token}-test` });
-    const message = `The boot test did not succeed within ${job.plan.timeoutMinutes} minutes: the clone did not boot, or cloud-init reported an error. Check the image and source.options. The clone's console shows the cause during a build.`;
+    const message = `The boot test did not succeed within ${job.plan.timeoutMinutes} minutes: the clone did not boot, or cloud-init reported an error. Check the image and source.options, or increase source.timeoutMinutes. The clone's console shows the cause during a build.`;
     await bootWithSeed(job, { role: 'clone', guest, seed, timeout: { code: 'BOOT_TEST_FAILED', message } });
     await saveState(job, { ...job.state, hasPassedTest: true });
   }
@@ -303,12 +310,14 @@ async function rollBack(job: BuildJob): Promise<StepRow> {
   await removeBuildGuest(job, 'clone');
   const guest = await findBuildGuest(job, 'vm');
   // A restored database can resume a step that had finished, and its template may be in use.
-  if (guest?.config.template && hasProvenance(guest.config.description)) return advanceTo(job, 'REGISTERING');
-  const isKept = guest !== undefined && (await wasStartedManually(job, 'vm', guest));
+  if (guest && isFinished(job, guest)) return advanceTo(job, 'REGISTERING');
+  const isKept =
+    guest !== undefined &&
+    (hasProvenance(guest.config.description) || (await wasStartedManually(job, 'vm', guest)));
   if (!isKept) await removeBuildGuest(job, 'vm');
   const warnings = [
     isKept
-      ? `VM ${guest.address.vmid} was started manually, so it may contain user data and was kept. Delete it if it is not needed.`
+      ? `VM ${guest.address.vmid} may be in use or contain user data, so it was kept. Delete it if it is not needed.`
       : undefined,
     await removeStagingFiles(job),
   ];
@@ -318,6 +327,12 @@ async function rollBack(job: BuildJob): Promise<StepRow> {
     .filter((warning) => warning !== undefined)
     .reduce<string | undefined>(addAdvice, state.advice);
   return finishRollback(job, job.step, { ...state, advice });
+}
+
+/** Returns whether a signed record proves that this build has finished this template. */
+function isFinished(job: BuildJob, guest: PresentGuest): boolean {
+  const record = readProvenance(job.store.vault, guest.config.description);
+  return record?.token === job.build.token && record.buildId === describeResult(job, guest).buildId;
 }
 
 /** The other tasks of a build are short, so they are allowed to finish. */

@@ -20,12 +20,20 @@ const planSchema = z.object({
   /** Omitted if the build boots no guest. */
   seedStorage: z.string().optional(),
   diskStorage: z.string(),
+  /** Set if the disk must be converted on import. */
+  diskFormat: z.literal('qcow2').optional(),
   /** The time limit for each boot. */
   timeoutMinutes: z.int(),
 });
 
 /** The instructions for a build, fixed when the run is planned. */
 export type BuildPlan = z.output<typeof planSchema>;
+
+/** Empties the cloud-config in a stored plan, which a later rollback can still use. */
+export function dropCloudConfig(json: string): string {
+  const { recipe, ...plan } = planSchema.parse(JSON.parse(json));
+  return JSON.stringify({ ...plan, recipe: { ...recipe, cloudConfig: recipe.cloudConfig && {} } });
+}
 
 const guestSchema = z.object({
   vmid: z.int(),
@@ -83,7 +91,17 @@ export async function runTask(
   upid: string,
   onTransient: FailureAction = 'retry',
 ): Promise<void> {
-  const result = await awaitTask(job, await job.journal.writeStep(job.step, { upid }), upid);
+  await job.journal.writeStep(job.step, { upid });
+  await awaitSuccess(job, upid, onTransient);
+}
+
+/** Waits for a task whose UPID is already recorded. See `runTask`. */
+export async function awaitSuccess(
+  job: BuildJob,
+  upid: string,
+  onTransient: FailureAction = 'retry',
+): Promise<void> {
+  const result = await awaitTask(job, job.step, upid);
   if (!isSuccess(result))
     throw new StepFailure(isRetryableTask(result) ? onTransient : 'give-up', describeTaskFailure(result));
 }

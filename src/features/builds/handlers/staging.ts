@@ -7,11 +7,12 @@ import {
   uploadIso,
 } from '../../../proxmox/endpoints/storages.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
+import { TransportError, withTimeout } from '../../../proxmox/http/transport.ts';
+import { parseUpid } from '../../../proxmox/tasks/upid.ts';
 import type { ImageRelease } from '../discovery/release.ts';
 /** The files that a build stores in Proxmox temporarily: the downloaded image and the cloud-init seed. */
-import { needsCustomization } from '../plan/recipe.ts';
 import { createBootTestSeed } from '../seed/cloud-init.ts';
-import { runTask, type BuildJob, type BuildPlan } from './job.ts';
+import { awaitSuccess, runTask, type BuildJob, type BuildPlan } from './job.ts';
 
 /** The name includes part of the digest, because Proxmox rejects a download over a file with another digest. */
 export function nameImageFile(
@@ -26,21 +27,30 @@ function nameSeedFile(family: string): string {
   return `template-hub-${family}-seed.iso`;
 }
 
+const maxDownloadHours = 4;
+
 /**
- * Makes Proxmox download the image and check its digest.
+ * Makes Proxmox download the image and check its digest, or resumes waiting for that download.
  *
- * @throws {StepFailure} `DIGEST_MISMATCH`, `IMAGE_NOT_FOUND`, `STORAGE_FULL`, or another task error.
+ * @throws {StepFailure} `DIGEST_MISMATCH`, `IMAGE_NOT_FOUND`, `STORAGE_FULL`, `DOWNLOAD_TIMEOUT`, or another task error.
  */
 export async function stageImage(job: BuildJob): Promise<void> {
-  const { client, step, plan, signal, build } = job;
+  const { client, clock, step, plan, signal, build } = job;
   const { url, digest } = build;
   const location = { node: step.targetNode, storage: plan.importStorage };
+  const upid =
+    step.upid ?? (await downloadImage(client, location, { url, digest, filename: plan.imageFile, signal }));
+  await job.journal.writeStep(step, { upid });
+  const remainingMs = parseUpid(upid).startTime * 1000 + maxDownloadHours * 3_600_000 - clock.now();
   try {
-    await runTask(
-      job,
-      await downloadImage(client, location, { url, digest, filename: plan.imageFile, signal }),
-    );
+    // After a long downtime, the result of a finished task must still be read.
+    const limit = { clock, signal, ms: Math.max(remainingMs, 60_000) };
+    await withTimeout(limit, (limited) => awaitSuccess({ ...job, signal: limited }, upid));
   } catch (error) {
+    if (error instanceof TransportError) {
+      const message = `The download of ${url} did not finish within ${maxDownloadHours} hours. Use a faster mirror.`;
+      throw new StepFailure('give-up', { code: 'DOWNLOAD_TIMEOUT', message }, error);
+    }
     throw error instanceof StepFailure ? explainDownloadFailure(error, job) : error;
   }
 }
@@ -124,7 +134,7 @@ export async function removeStagingFiles(job: BuildJob): Promise<string | undefi
         if (!isProxmoxError(error, 'FORBIDDEN')) throw error;
         remaining.push(`pvesm free ${file.volume}`);
         // The user's cloud-config may contain secrets, and overwriting a file needs no further privilege.
-        if (file.volume.endsWith('.iso') && needsCustomization(plan.recipe))
+        if (file.volume.endsWith('.iso') && plan.recipe.cloudConfig)
           await stageSeed(job, createBootTestSeed({ instanceId: build.token }));
       }
     }

@@ -5,7 +5,7 @@ import { findDowngrade, type ImageRelease } from '../discovery/release.ts';
 
 /** An earlier build of the family. */
 export interface PastBuild extends Omit<ImageBuild, 'plan' | 'progress'> {
-  /** Whether the build succeeded, but its original is known to be gone and its version was not revoked. */
+  /** Whether the build succeeded, but the building cluster has no usable original and the version was not revoked. */
   readonly isLost: boolean;
 }
 

@@ -203,6 +203,9 @@ export function listBuildRequirements({
     require(pool === undefined ? '/vms' : `/pool/${pool}`, seeds
       ? [...guest, 'VM.PowerMgmt']
       : guest, 'creating and testing the VM'),
+    ...(pool === undefined
+      ? []
+      : [require(`/pool/${pool}`, ['Pool.Audit'], 'seeing that the template is in the pool')]),
     require(`/nodes/${node}`, [
       'Sys.AccessNetwork',
       'Sys.Audit',

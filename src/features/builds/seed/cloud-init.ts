@@ -2,23 +2,15 @@
 // powering itself off. After a failure it keeps running and prints the reason on its console.
 // The scripts need only a POSIX shell, GNU coreutils and the Python interpreter that cloud-init itself needs.
 import { stringify } from 'yaml';
-import { z } from 'zod';
+import type { z } from 'zod';
 import { HubError } from '../../../lib/hub-error.ts';
+import { mergedKeysSchema } from '../../families/index.ts';
 import { createIso } from './iso.ts';
 
 /** Exists in the guest from the start of a customization until its cleanup has finished. */
 const INCOMPLETE_MARKER = '/var/lib/template-hub-customization-incomplete';
 /** Prefix of the files that hold the number of the running `bootcmd` or `runcmd` entry, and finally "done". */
 const PROGRESS_PREFIX = '/run/template-hub-';
-
-/** An entry is a shell script or an argument list. cloud-init skips null entries. */
-const commandsSchema = z.array(z.union([z.string(), z.array(z.unknown()), z.null()])).nullish();
-/** The keys that are merged with generated values. cloud-init validates all other keys in the guest. */
-const mergedKeysSchema = z.object({
-  bootcmd: commandsSchema,
-  runcmd: commandsSchema,
-  packages: z.array(z.unknown()).nullish(),
-});
 
 /**
  * Exits with the errors of all cloud-init stages, if any. Since 23.4, cloud-init also lists log messages by level as
@@ -141,7 +133,10 @@ export function createBootTestSeed(input: { instanceId: string }): Uint8Array {
  * exit status of the last one. `set -e` alone is not enough: it ignores a failure of `a` in `a && b`, and an entry can
  * turn it off. `eval` keeps variables and the working directory, and turns an incomplete entry into a syntax error.
  */
-function stopAtFirstFailure(list: 'bootcmd' | 'runcmd', entries: z.infer<typeof commandsSchema>): unknown[] {
+function stopAtFirstFailure(
+  list: 'bootcmd' | 'runcmd',
+  entries: z.infer<typeof mergedKeysSchema>['runcmd'],
+): unknown[] {
   const record = (progress: number | 'done'): string => `echo ${progress} >${PROGRESS_PREFIX}${list}`;
   const commands = (entries ?? []).flatMap((entry, index) =>
     entry === null

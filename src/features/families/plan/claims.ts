@@ -58,9 +58,9 @@ export interface KnownVersion extends VersionBuilds {
 export interface BuildClaim<T extends BuildOriginal> extends Assignment<T> {
   /**
    * The reason why the original stays in its version even though its name or tags no longer match: the
-   * version was promoted or revoked. Undefined if the original still matches.
+   * version was promoted or revoked, or it predates the family's source. Undefined if the original still matches.
    */
-  readonly heldAs?: KnownVersion['pin'];
+  readonly heldAs?: KnownVersion['pin'] | 'predecessor';
 }
 
 export interface BuildInput<T> {
@@ -140,6 +140,10 @@ export function listClaims<T extends BuildOriginal>(
   return originals.flatMap((original): BuildClaim<T> | [] => {
     const claim = readClaim(original);
     const held = findPinnedVersion(original, byBuild, revoked);
+    const stored = byBuild.get(original.buildId);
+    // Without its earlier versions, a family that gains a source would serve nothing until a build succeeds.
+    if (!claim && !held && stored && specs.get(stored.family)?.source)
+      return { original, family: stored.family, version: stored.name, others: [], heldAs: 'predecessor' };
     if (held === undefined || !covers(held.family, original)) return claim ?? [];
     if (claim?.family === held.family && claim.version === held.name) return claim;
     return { original, family: held.family, version: held.name, others: [], heldAs: held.pin };

@@ -131,6 +131,10 @@ function listMemberWarnings(
   { version: { order } }: FamilySpec,
 ): string[] {
   const name = describeOriginal(original);
+  if (heldAs === 'predecessor')
+    return [
+      `${name} was not built from the family's source, so retention never removes it. Delete the template when it is no longer needed`,
+    ];
   if (heldAs)
     return [
       `${name} remains version ${version} because its build was ${heldAs}. To create another version, clone the template`,
