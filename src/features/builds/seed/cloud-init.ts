@@ -44,11 +44,13 @@ const CHECK_CUSTOMIZATION = `if [ -e ${INCOMPLETE_MARKER} ]; then
 fi`;
 
 /**
- * Removes the identity of the build guest and every copy of the user data.
+ * Removes the identity of the build guest and the files that hold the user data.
  *
  * - systemd saves a random seed when its service stops, so the service is stopped first.
  * - `cloud-init clean` is not used: it also deletes /var/lib/cloud/scripts, which a customization may have filled, and
- *   it leaves the user data readable in free disk blocks.
+ *   it does not overwrite files before it deletes them.
+ * - cloud-init rewrites its cache during a boot, which leaves a copy of the user data in free blocks. `fstrim` drops
+ *   those blocks only if the disk has `discard=on` and its storage supports that.
  * - The machine ID is emptied in place, which keeps its SELinux label. If it were missing or "uninitialized", systemd
  *   would enable all preset units again and could prompt for settings on the console.
  *
@@ -57,9 +59,9 @@ fi`;
 const CLEAN_UP = `if systemctl --quiet is-active systemd-random-seed.service; then
   systemctl stop systemd-random-seed.service
 fi
-rm -f /var/lib/systemd/random-seed /var/lib/systemd/credential.secret /etc/ssh/ssh_host_*
 journalctl --relinquish-var || true
-for path in /var/lib/cloud/* /var/log/cloud-init* /var/log/journal/*; do
+for path in /etc/ssh/ssh_host_* /var/lib/systemd/random-seed /var/lib/systemd/credential.secret \\
+  /var/lib/cloud/* /var/log/cloud-init* /var/log/journal/*; do
   case $path in */cloud/scripts | */cloud/seed) continue ;; esac
   [ ! -e "$path" ] || find "$path" -type f -exec shred --iterations=0 --zero {} +
   rm -rf "$path"
