@@ -119,8 +119,8 @@ const replicated = { originalTemplates: 3, replicaTemplates: 6 };
 
 test.each([
   ['docs/getting-started.md', undefined, replicated],
-  // The demo adds two more Debian versions.
-  ['README.md', 'Quick start', { originalTemplates: 5, replicaTemplates: 10 }],
+  // The demo adds two more Debian versions and builds a cloud image.
+  ['README.md', 'Quick start', { originalTemplates: 6, replicaTemplates: 12 }],
 ])(
   'the commands in %s replicate a simulated cluster and print the documented output',
   { timeout },

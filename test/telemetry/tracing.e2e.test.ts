@@ -32,7 +32,8 @@ it('the tracing span of a Proxmox request is nested under the span of its run', 
   expect(clones.length).toBeGreaterThan(0);
   for (const clone of clones) {
     const [run, step] = listAncestry(clone);
-    expect([run, step]).toEqual(['run REPLICATION', expect.stringMatching(/^step /)]);
+    const expectedRun = step?.includes('BUILD') ? 'run BUILD' : 'run REPLICATION';
+    expect([run, step]).toEqual([expectedRun, expect.stringMatching(/^step /)]);
     expect(clone.attributes).toMatchObject({
       'template_hub.run': expect.any(Number),
       'template_hub.step': expect.any(Number),

@@ -3,7 +3,7 @@ import { isCdrom, isCloudinit, listBootDrives, readBootOrder } from '../engine/d
 import type { Guest } from '../engine/guests.ts';
 
 /** Milliseconds from the start of a guest until cloud-init has applied the seed. */
-const seedTime = 60_000;
+export const seedTime = 60_000;
 
 /**
  * Simulates cloud-init in a VM that has just started. Resolves to true when the guest powers itself off, and

@@ -1,5 +1,5 @@
 # Two three-node clusters for `hub demo`, with templates on local and shared storage and one offline node.
-# Cluster alpha can send templates to beta using the token link@pve!alpha.
+# Cluster alpha can send templates to beta using the token link@pve!alpha, and can build cloud images.
 clusters:
   - id: alpha
     name: alpha
@@ -28,6 +28,7 @@ clusters:
           bandwidth: 300M,
           options: { server: 10.10.0.5, export: /tank },
         }
+      - { id: staging, type: dir, path: /var/lib/staging, content: [import, iso], total: 100G }
     users: &users
       - { id: root@pam, password: demo }
       - { id: hub@pve, password: hub-password, comment: Template Hub }
@@ -57,10 +58,13 @@ clusters:
           - VM.Config.Options
           - Datastore.AllocateSpace
           - SDN.Use
+      - { id: ImageDownload, privileges: [Sys.AccessNetwork, Sys.Audit] }
     acl: &acl
       - { path: /, id: hub@pve, role: PVEAuditor }
       - { path: /vms, id: hub@pve, role: PVEVMAdmin }
       - { path: /storage, id: hub@pve, role: PVEDatastoreUser }
+      - { path: /storage/staging, id: hub@pve, role: PVEDatastoreAdmin }
+      - { path: /nodes, id: hub@pve, role: ImageDownload }
       - { path: /sdn/zones, id: hub@pve, role: PVESDNUser }
       - { path: /, id: link@pve, role: TemplateLink }
     guests:

@@ -1,14 +1,27 @@
-/** The template versions, release channel and class that the demo adds to the simulated clusters. */
+/** The families, template versions, release channel and class that the demo adds to the simulated clusters. */
 import type { TemplateHub } from '../../../app/main.ts';
 import { guestSchema, type World } from '../../../simulator/world/schema.ts';
 
 const clusterId = 'alpha';
 
-export const exampleFamilies = ['debian', 'ubuntu'].map((name) => ({
+const importedFamilies = ['debian', 'ubuntu'].map((name) => ({
   name,
   originals: { names: [`${name}-*`] },
   version: { pattern: `${name}-(?<version>.+)`, order: 'NUMBER' },
 }));
+
+/** Lists the demo's families. One of them is built from the cloud image on `mirror`. */
+export function listExampleFamilies({ clusters }: World, mirror: string) {
+  // A world that an older release saved has no storage for images.
+  const canBuild = clusters.some(({ storages }) =>
+    storages.some(({ content }) => content.includes('import')),
+  );
+  const source = { image: 'debian-13', cluster: clusterId, mirror, diskGiB: 2 };
+  return [
+    ...importedFamilies,
+    ...(canBuild ? [{ name: 'cloud-debian', source, keep: { versions: 3 } }] : []),
+  ];
+}
 
 const students = ['Amara Okafor', 'Ben Fischer', 'Chen Wei', 'Daniela Ruiz', 'Emil Novak', 'Farah Haddad'];
 

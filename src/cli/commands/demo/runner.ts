@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { measureStep, type StepRow } from '../../../jobs/index.ts';
 import { HubError } from '../../../lib/hub-error.ts';
 import { bypassProxyForLoopback } from '../../../lib/proxy.ts';
+import { seedTime } from '../../../simulator/guests/seed-boot.ts';
 import { startSimulator } from '../../../simulator/simulator.ts';
 import type { Store } from '../../../store/store.ts';
 import { waitForAbort, type CliContext } from '../../context.ts';
@@ -10,12 +11,14 @@ import { pluralize } from '../../output/format.ts';
 import { createProgressView, formatStepTarget, type ProgressView } from '../../output/progress.ts';
 import { writeBlocks, writeJson, writeLine } from '../../output/writer.ts';
 import { createExamples } from './examples.ts';
+import { startDemoMirror } from './mirror.ts';
 import { createScaledClock } from './scaled-clock.ts';
 import { openDemoDirectory, startDemoServer, type DemoDirectory, type DemoServer } from './server.ts';
 import {
   countDemo,
   countBlocked,
   listReplicas,
+  describeBuilds,
   describeTransfers,
   type DemoCounts,
   type BlockedCounts,
@@ -44,7 +47,7 @@ interface Demo {
 }
 
 /**
- * Runs the simulator and a server. The demo ends when the user interrupts it or, if `exitWhenSettled` is set,
+ * Runs the simulator, an image mirror and a server. The demo ends when the user interrupts it or, if `exitWhenSettled` is set,
  * when replication finishes.
  */
 export async function runDemo(options: DemoOptions, context: CliContext): Promise<void> {
@@ -54,6 +57,7 @@ export async function runDemo(options: DemoOptions, context: CliContext): Promis
     path: options.dataDir,
     temporary: isUnattended,
   });
+  const mirror = await startDemoMirror(new Date(context.clock.now()));
   try {
     const world = await directory.readWorld();
     const clock = createScaledClock(
@@ -67,20 +71,25 @@ export async function runDemo(options: DemoOptions, context: CliContext): Promis
       port: 0,
       clock,
       random: context.random,
+      download: mirror.download,
     });
     try {
       const { addresses } = running;
-      const boot = () => startDemoServer({ directory, world, addresses, port: options.port, context });
+      const boot = () =>
+        startDemoServer({ directory, world, addresses, mirrorUrl: mirror.url, port: options.port, context });
       const demo = { options, directory, running, context, boot };
       await (isUnattended ? settleTwice(demo) : runInteractive(demo));
     } finally {
       // As in Proxmox, an interrupted task leaves a lock that only root can remove.
       clock.setSpeed(speedFactors.shutdown);
       await running.simulator.control({ do: 'wait-all-tasks' });
+      // A guest that is saved during its boot test would never power off.
+      await clock.sleep(2 * seedTime);
       directory.saveWorld(running.simulator.snapshot());
       await running.close();
     }
   } finally {
+    await mirror.close();
     directory.cleanUp();
   }
 }
@@ -215,7 +224,8 @@ function printIntroduction(demo: Demo, url: string): void {
 interface Outcome {
   readonly counts: DemoCounts;
   readonly blocked: BlockedCounts;
-  readonly transfers: readonly string[];
+  /** Describes the templates that were built or transferred. */
+  readonly origins: readonly string[];
   readonly clones: number;
 }
 
@@ -224,12 +234,12 @@ async function readOutcome({ hub }: DemoServer): Promise<Omit<Outcome, 'clones'>
   return {
     counts: await countDemo(hub, plan),
     blocked: countBlocked(plan),
-    transfers: await describeTransfers(hub),
+    origins: [...(await describeBuilds(hub)), ...(await describeTransfers(hub))],
   };
 }
 
 /** Summarizes how many replicas are synced, are missing or cannot be created. */
-function describeOutcome({ counts, blocked, transfers, clones }: Outcome): string[] {
+function describeOutcome({ counts, blocked, origins, clones }: Outcome): string[] {
   const { originals, replicas, clusters, nodes, missing } = counts;
   const isComplete = missing === 0 && blocked.size === 0;
   const status = isComplete ? 'templates are synced' : 'possible copies are complete';
@@ -241,7 +251,7 @@ function describeOutcome({ counts, blocked, transfers, clones }: Outcome): strin
   return [
     `${first} (${pluralize(clones, 'clone')} created):`,
     `  ${totals} on ${pluralize(nodes, 'node')} in ${pluralize(clusters, 'cluster')}`,
-    ...transfers.map((transfer) => `  ${transfer}`),
+    ...origins.map((origin) => `  ${origin}`),
     ...reasons,
   ];
 }

@@ -17,7 +17,7 @@ import { findWorld, readWorld, type World } from '../../../simulator/world/schem
 import { createLogger } from '../../../telemetry/logger.ts';
 import { loadTracing } from '../../../telemetry/tracing-loader.ts';
 import type { CliContext } from '../../context.ts';
-import { addExampleVersions, exampleFamilies } from './examples.ts';
+import { addExampleVersions, listExampleFamilies } from './examples.ts';
 import { simulatedClusterConfigs, simulatedLinkConfigs, type SimulatedAddress } from './simulated-config.ts';
 
 export interface DemoServer {
@@ -30,6 +30,7 @@ interface DemoServerOptions {
   readonly directory: DemoDirectory;
   readonly world: World;
   readonly addresses: readonly SimulatedAddress[];
+  readonly mirrorUrl: string;
   readonly port: number;
   readonly context: CliContext;
 }
@@ -56,16 +57,16 @@ export async function startDemoServer(options: DemoServerOptions): Promise<DemoS
   };
 }
 
-const linkRules = { templates: { include: { names: ['alpine-*'] } }, storage: 'ceph' };
+const linkRules = { templates: { include: { names: ['alpine-*', 'cloud-debian-*'] } }, storage: 'ceph' };
 
-function buildConfig({ directory, world, addresses, port }: DemoServerOptions): Config {
+function buildConfig({ directory, world, addresses, mirrorUrl, port }: DemoServerOptions): Config {
   return {
     host: '127.0.0.1',
     port,
     databaseUrl: `file:${directory.databaseFile}`,
     clusters: simulatedClusterConfigs(world, addresses),
     links: simulatedLinkConfigs(world, addresses, linkRules),
-    families: exampleFamilies,
+    families: listExampleFamilies(world, mirrorUrl),
     offline: false,
     replicateAtStart: true,
     auditKeep: 0,

@@ -65,6 +65,18 @@ export function countBlocked(plan: readonly PlanPreview[]): BlockedCounts {
   return reasons;
 }
 
+/** Describes each version that was built from a cloud image. */
+export async function describeBuilds({ store }: TemplateHub): Promise<string[]> {
+  const builds = await store.prisma.imageBuild.findMany({
+    where: { state: 'SUCCEEDED' },
+    select: { family: true, version: true, clusterId: true },
+    orderBy: { id: 'asc' },
+  });
+  return builds.map(
+    ({ family, version, clusterId }) => `${family} ${version} built from a cloud image in ${clusterId}`,
+  );
+}
+
 /** Describes each template that was transferred from another cluster. */
 export async function describeTransfers({ store }: TemplateHub): Promise<string[]> {
   const transferred = await store.prisma.template.findMany({

@@ -25,10 +25,10 @@ describe('hub demo --exit-when-settled', { timeout: 120_000 }, () => {
       expect(summary).toEqual({
         clusters: 2,
         nodes: 6,
-        originals: 8,
-        replicas: 13,
+        originals: 10,
+        replicas: 16,
         missing: 0,
-        clones: 14,
+        clones: 19,
         restarted: { clones: 0 },
       });
       expect(Object.keys(summary ?? {})).toEqual(
@@ -42,9 +42,9 @@ describe('hub demo --exit-when-settled', { timeout: 120_000 }, () => {
     const { code, stdout } = await demo('--exit-when-settled');
     expect(code).toBe(0);
     expect(stdout).toMatch(/^cloning +\d+% {2}\S+ → \w+/m);
-    expect(stdout.match(/^done +100% /gm)).toHaveLength(14);
+    expect(stdout.match(/^done +100% /gm)).toHaveLength(19);
     expect(stdout).toMatch(
-      /^All possible copies are complete \(14 clones created\):\n {2}8 originals and 13 replicas on 6 nodes in 2 clusters\n {2}alpine-3\.20 transferred from alpha to beta\n {2}3 placements blocked: .*beta3.*offline$/m,
+      /^All possible copies are complete \(19 clones created\):\n {2}10 originals and 16 replicas on 6 nodes in 2 clusters\n {2}cloud-debian \d{8}\.1 built .*\n {2}alpine-3\.20 transferred from alpha to beta\n {2}cloud-debian-\S+ transferred from alpha to beta\n {2}4 placements blocked: .*beta3.*offline$/m,
     );
     expect(stdout).toMatch(/Clones created after the restart: 0\.\n$/);
   });
@@ -54,14 +54,15 @@ describe('hub demo', { timeout: 120_000 }, () => {
   it('reuses its state after a restart', async () => {
     const first = startHub(['demo', '--port', '0'], { folder: temp.folder });
     const [, url] = await first.waitFor(/GraphiQL +(http:\S+)\/graphql/);
-    expect(await first.waitFor(/All .* \((\d+) clones created\)/)).toMatchObject({ 1: '14' });
+    expect(await first.waitFor(/All .* \((\d+) clones created\)/)).toMatchObject({ 1: '19' });
     await first.waitFor(/Ctrl-C/);
     const query = async (...args: string[]) =>
       (await runHubInProcess([...args, '--server', url ?? ''], temp)).stdout;
     expect(await query('family', 'show', 'debian')).toMatch(/^13 .*latest.*\n12 .*stable.*\n11 /m);
+    expect(await query('family', 'show', 'cloud-debian')).toMatch(/^\d{8}\.1 +ready .*latest/m);
     expect(await query('class', 'show', '1')).toMatch(/ready[^]*Amara Okafor/);
     const stats: unknown = await (await fetch(`${url}/api/templates/stats`)).json();
-    expect(stats).toMatchObject({ total_templates: 23, original_templates: 8, replica_templates: 13 });
+    expect(stats).toMatchObject({ total_templates: 28, original_templates: 10, replica_templates: 16 });
     first.kill('SIGINT');
     expect((await first.ended).code).toBe(0);
     const second = startHub(['demo', '--port', '0'], { folder: temp.folder });
@@ -82,6 +83,6 @@ describe('hub demo', { timeout: 120_000 }, () => {
     first.kill('SIGINT');
     expect((await first.ended).code).toBe(0);
     const { stdout } = await demo('--data-dir', join('data', 'demo'), '--exit-when-settled', '--json');
-    expect(JSON.parse(stdout)).toMatchObject({ replicas: 13, missing: 0, restarted: { clones: 0 } });
+    expect(JSON.parse(stdout)).toMatchObject({ replicas: 16, missing: 0, restarted: { clones: 0 } });
   });
 });
