@@ -14,7 +14,7 @@ import { registerSecret } from './commands/database/secret.ts';
 import { registerDemo } from './commands/demo/command.ts';
 import { registerSimulator } from './commands/demo/simulator.ts';
 import { registerDoctor } from './commands/doctor.ts';
-import { registerFamily } from './commands/families.ts';
+import { registerFamily } from './commands/families/command.ts';
 import { registerInit } from './commands/init/command.ts';
 import { registerImport } from './commands/legacy-import.ts';
 import { registerLink } from './commands/links.ts';

@@ -1,4 +1,5 @@
 import type { Command } from 'commander';
+import type { TemplateHub } from '../../app/main.ts';
 import { loadStoreConfig } from '../../config/loader.ts';
 import { requireSecrets } from '../../config/secret-sources.ts';
 import { Secret } from '../../config/secret.ts';
@@ -89,14 +90,28 @@ async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promi
   return createLocalApi({ store, services, clock, close: () => store.close() });
 }
 
-/**
- * Opens the application in this process, without an HTTP server or scheduled work. The application logs
- * warnings and errors to stderr, and executes queued jobs only if `runsJobs` is set.
- */
 async function openApplicationApi(
   options: ApiOptions,
   context: CliContext & ApiRequirements,
 ): Promise<ApiClient> {
+  const hub = await openApplication(options, context);
+  const { createLocalApi } = await import('./local.ts');
+  return createLocalApi({
+    store: hub.store,
+    services: hub.services,
+    clock: context.clock,
+    close: () => hub.stop(),
+  });
+}
+
+/**
+ * Opens the application in this process, without an HTTP server or scheduled work. The application logs
+ * warnings and errors to stderr, and executes queued jobs only if `runsJobs` is set.
+ */
+export async function openApplication(
+  options: SettingOptions,
+  context: CliContext & ApiRequirements,
+): Promise<TemplateHub> {
   const settings = loadSettings(context, options);
   const config = {
     ...settings,
@@ -108,9 +123,8 @@ async function openApplicationApi(
   };
   const logger = createLogger({ level: 'warn', format: settings.log.format, output: context.stderr });
   const { createTemplateHub } = await import('../../app/main.ts');
-  const { createLocalApi } = await import('./local.ts');
   const { clock, random, folder } = context;
   const hub = await createTemplateHub({ config, logger, folder, clock, random });
   if (context.runsJobs) await hub.replicator?.start();
-  return createLocalApi({ store: hub.store, services: hub.services, clock, close: () => hub.stop() });
+  return hub;
 }

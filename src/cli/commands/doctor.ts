@@ -1,3 +1,6 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import type { Command } from 'commander';
 import type { Config } from '../../config/config.ts';
 import {
@@ -9,12 +12,13 @@ import {
   type Diagnosis,
   type DoctorCheck,
 } from '../../features/doctor/index.ts';
+import { familySchema } from '../../features/families/index.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from '../../features/replication/index.ts';
 import { describeWorldReadable } from '../../lib/file-permissions.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { DatabaseError } from '../../store/errors.ts';
 import type { Store } from '../../store/store.ts';
-import { withApi } from '../api/connection.ts';
+import { openApplication, withApi } from '../api/connection.ts';
 import { graphql } from '../api/graphql.ts';
 import type { CliContext } from '../context.ts';
 import { CommandFailed } from '../errors.ts';
@@ -22,6 +26,7 @@ import { createTable } from '../output/table.ts';
 import { styled } from '../output/text.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
 import { addStoreOptions, loadSettings, selectConfiguredClusters, type SettingOptions } from '../settings.ts';
+import { listSources } from './families/builds.ts';
 import type { LinkPlanView } from './link-plan.ts';
 import { fetchLinkPlans } from './links.ts';
 import { fetchProblems, selectProblems } from './status.ts';
@@ -48,7 +53,7 @@ async function runDoctor(options: DoctorOptions, context: CliContext): Promise<v
   const getDatabaseChecks = await checkDatabaseState(options, context);
   const policies = await readStoredPolicies(config, context.folder);
   const links = config.links?.length ? await tryFetchLinkPlans(options, context) : [];
-  const diagnoses = await withDuplicateClusterGuard(config.clusters, context, (guard) =>
+  const general = await withDuplicateClusterGuard(config.clusters, context, (guard) =>
     Promise.all(
       clusters.map(async (cluster): Promise<Diagnosis> => {
         const diagnose = (client: ProxmoxClient) =>
@@ -62,10 +67,55 @@ async function runDoctor(options: DoctorOptions, context: CliContext): Promise<v
       }),
     ),
   );
+  const connected = general.filter(
+    ({ checks }) => !checks.some(({ subject, level }) => subject === 'connection' && level === 'fail'),
+  );
+  const builds = await diagnoseBuilds(
+    connected.map(({ clusterId }) => clusterId),
+    { config, options, context },
+  );
+  const diagnoses = general.map(({ clusterId, checks }) => ({
+    clusterId,
+    checks: [...checks, ...(builds.get(clusterId) ?? [])],
+  }));
   if (options.json) writeJson(context.stdout, diagnoses);
   else for (const diagnosis of diagnoses) printDiagnosis(diagnosis, context);
   const failed = diagnoses.flatMap(({ checks }) => checks).filter((check) => check.level === 'fail').length;
   if (failed > 0) throw new CommandFailed('CHECKS_FAILED', `${failed} of the checks failed`);
+}
+
+/**
+ * Checks the preconditions of the families that the clusters build, keyed by cluster ID. If the database is
+ * unavailable, a temporary database allows checking the families in the clusters file.
+ */
+async function diagnoseBuilds(
+  clusterIds: readonly string[],
+  { config, options, context }: { config: Config; options: SettingOptions; context: CliContext },
+): Promise<ReadonlyMap<string, DoctorCheck[]>> {
+  const stored = await withApi(options, context, listSources).catch((error: unknown) => {
+    if (error instanceof DatabaseError) return undefined;
+    throw error;
+  });
+  const builders = new Set([
+    ...(stored ?? []).map(({ clusterId }) => clusterId),
+    ...(config.families ?? []).map((family) => familySchema.parse(family).source?.cluster),
+  ]);
+  const selected = clusterIds.filter((clusterId) => builders.has(clusterId));
+  const checks = new Map<string, DoctorCheck[]>();
+  if (selected.length === 0) return checks;
+  const folder = stored ? undefined : mkdtempSync(join(tmpdir(), 'template-hub-doctor-'));
+  try {
+    const database = folder ? `file:${join(folder, 'template-hub.db')}` : options.database;
+    const hub = await openApplication({ ...options, database }, context);
+    try {
+      for (const id of selected) checks.set(id, (await hub.services.builds?.diagnose(id)) ?? []);
+    } finally {
+      await hub.stop();
+    }
+  } finally {
+    if (folder) rmSync(folder, { recursive: true, force: true });
+  }
+  return checks;
 }
 
 /** Prints a cluster's checks and the commands that fix them. */

@@ -53,6 +53,15 @@ export function formatStepTarget(step: {
   return remoteNode === null ? remoteClusterId : `${remoteNode} (${remoteClusterId})`;
 }
 
+/** Formats a template's name with the node that it is copied to or built on. */
+export function formatStepRoute({
+  kind,
+  name,
+  targetNode,
+}: Pick<StepView, 'kind' | 'name' | 'targetNode'>): string {
+  return `${name} ${kind === 'BUILD' ? 'on' : '→'} ${targetNode}`;
+}
+
 /** Displays live step progress. */
 export interface ProgressView {
   show(step: StepView): void;
@@ -128,7 +137,7 @@ function renderBars(steps: readonly StepView[], width: number): Line[] {
   return [
     ...shown,
     ...(hidden > 0 ? [`… and ${hidden} more`] : []),
-    ...(totals.ended < totals.steps ? [total] : []),
+    ...(totals.ended < totals.steps && steps.some(isMeasured) ? [total] : []),
   ];
 }
 
@@ -145,11 +154,17 @@ function renderStepBar(step: StepView, width: number): string {
     : [joinParts([copied, rate, left]), joinParts([copied, left]), left || copied, ''].map((detailText) =>
         `${phase}  ${detailText}`.trimEnd(),
       );
-  return fitBar({ percent, title, details }, width);
+  return fitBar({ percent: isMeasured(step) ? percent : undefined, title, details }, width);
+}
+
+/** A build reports phases instead of a percentage. */
+function isMeasured({ kind, phase, bytesTotal }: StepView): boolean {
+  return kind !== 'BUILD' || phase === 'DONE' || bytesTotal > 0n;
 }
 
 interface BarContent {
-  readonly percent: number;
+  /** Undefined if the progress is unknown. */
+  readonly percent: number | undefined;
   readonly title: string;
   /** Alternative labels for the progress bar, longest first. The first label that fits is displayed. */
   readonly details: readonly string[];
@@ -157,7 +172,7 @@ interface BarContent {
 
 /** Fits a bar into `width` columns, shortening the details first and then the title. */
 function fitBar({ percent, title, details }: BarContent, width: number): string {
-  const bar = drawBar(percent);
+  const bar = percent === undefined ? '·'.repeat(barLength).padEnd(drawBar(0).length) : drawBar(percent);
   const available = width - stringWidth(bar) - 4;
   const fitting = details.find((detailText) => stringWidth(title) + stringWidth(detailText) <= available);
   const detailText = fitting ?? details.at(-1) ?? '';
@@ -173,8 +188,10 @@ function drawBar(percent: number): string {
   return `${'█'.repeat(full)}${'░'.repeat(barLength - full)} ${formatPercent(percent)}`;
 }
 
-function formatTitle({ kind, name, vmid, targetNode, removalCause }: StepView): string {
-  if (kind !== 'REMOVE') return `${name} → ${targetNode}`;
+function formatTitle(step: StepView): string {
+  const { kind, name, vmid, targetNode, removalCause } = step;
+  if (kind === 'BUILD') return `build ${formatStepRoute(step)}`;
+  if (kind !== 'REMOVE') return formatStepRoute(step);
   return `${name} (${vmid}) from ${targetNode}${removalCause ? `: ${formatEnum(removalCause)}` : ''}`;
 }
 
@@ -230,7 +247,7 @@ function describeStep(step: StepView): string {
   const transfer = formatTransfer(toTransfer(step));
   const detail = errorMessage ?? transfer;
   const state = step.kind === 'REMOVE' && phase === 'DONE' ? 'removed' : formatEnum(phase);
-  const detailText = `${state.padEnd(11)} ${formatPercent(step.percent)}`;
+  const detailText = `${state.padEnd(11)} ${isMeasured(step) ? formatPercent(step.percent) : '    '}`;
   return `${detailText}  ${formatTitle(step)}${detail ? `  (${detail})` : ''}`;
 }
 

@@ -2,7 +2,7 @@ import type { ApiClient } from '../../api/client.ts';
 import { graphql, type ResultOf } from '../../api/graphql.ts';
 import { CommandFailed } from '../../errors.ts';
 import { formatBytes, formatEnum, formatState, pluralize } from '../../output/format.ts';
-import { formatStepTarget } from '../../output/progress.ts';
+import { formatStepRoute, formatStepTarget } from '../../output/progress.ts';
 import { createTable, toDateCell, type Cell } from '../../output/table.ts';
 import { createNote, styled } from '../../output/text.ts';
 import type { Block } from '../../output/writer.ts';
@@ -12,6 +12,7 @@ export const runFields = graphql(`
     databaseId
     clusterId
     kind
+    family
     trigger
     status
     outcome
@@ -130,12 +131,13 @@ export function describeRuns(runs: readonly RunView[]): Block[] {
 }
 
 function runRow(run: RunView): Cell[] {
+  const isUpToDate = run.family !== null && run.outcome === 'SUCCEEDED' && run.stepsTotal === 0;
   return [
     run.databaseId,
     run.clusterId,
-    formatEnum(run.kind),
+    run.family === null ? formatEnum(run.kind) : `${formatEnum(run.kind)} ${run.family}`,
     formatEnum(run.trigger),
-    formatState(run.outcome ?? run.status),
+    formatState(run.outcome ?? run.status, isUpToDate ? 'up to date' : undefined),
     `${run.stepsDone}/${run.stepsTotal}`,
     run.stepsFailed || null,
     run.bytesDone > 0n ? formatBytes(run.bytesDone) : null,
@@ -145,7 +147,7 @@ function runRow(run: RunView): Cell[] {
 
 /** Formats a run with its steps, totals and errors. */
 export function describeRunDetails(run: RunDetails): Block[] {
-  if (run.steps.length === 0) return describeRuns([run]);
+  if (run.steps.length === 0) return [...describeRuns([run]), ...describeRunError(run)];
   const bytes = run.steps.reduce((sum, step) => sum + step.bytesDone, 0n);
   return [
     ...describeRuns([run]),
@@ -154,29 +156,38 @@ export function describeRunDetails(run: RunDetails): Block[] {
       'step',
       'size',
     ]),
-    `${pluralize(run.steps.length, 'step')}, ${formatBytes(bytes)} copied`,
+    ...(run.kind === 'BUILD' ? [] : [`${pluralize(run.steps.length, 'step')}, ${formatBytes(bytes)} copied`]),
     ...describeFailures(run.steps),
   ];
 }
 
+/** Formats the error of a run. Lines after the first may be commands, so they are not wrapped. */
+export function describeRunError({ errorMessage }: Pick<RunView, 'errorMessage'>): Block[] {
+  if (errorMessage === null) return [];
+  const [first = '', ...rest] = errorMessage.split('\n');
+  return [createNote(styled('red', '✗'), first), ...rest.map((line) => `  ${line}`)];
+}
+
 function stepRow(step: RunStep): Cell[] {
+  const isBuild = step.kind === 'BUILD';
   return [
     step.databaseId,
     step.name,
-    step.sourceVmid,
+    isBuild ? null : step.sourceVmid,
     step.targetNode,
     step.vmid,
     step.kind === 'REMOVE' && step.phase === 'DONE' ? 'removed' : formatState(step.phase),
-    Math.round(step.percent),
+    isBuild ? null : Math.round(step.percent),
     step.bytesTotal > 0n ? formatBytes(step.bytesTotal) : null,
   ];
 }
 
 /** Formats the error or warning of each step. */
 function describeFailures(steps: readonly RunStep[]): Block[] {
-  return steps.flatMap(({ name, targetNode, errorMessage, phase }): Block[] => {
+  return steps.flatMap((step): Block[] => {
+    const { errorMessage, phase } = step;
     if (errorMessage === null) return [];
     const mark = phase === 'FAILED' ? styled('red', '✗') : styled('yellow', '!');
-    return [createNote(mark, `${name} → ${targetNode}: ${errorMessage}`)];
+    return [createNote(mark, `${formatStepRoute(step)}: ${errorMessage}`)];
   });
 }

@@ -76,7 +76,8 @@ export function followRuns(
 
 /**
  * Follows the requested runs like `followRuns`. Without `--server`, all work stops when this process exits,
- * so it also follows resumed transfers and the runs that transfers start in other clusters.
+ * so it also follows resumed transfers and the runs that transfers start in other clusters. The
+ * replication of a new build is always followed.
  *
  * @returns The requested runs, then the related runs that finished and had something to do.
  */
@@ -87,7 +88,7 @@ export async function followReplication(
 ): Promise<readonly RunDetails[]> {
   const watch = startWatch(invocation);
   const requested = await watchRuns(api, runs, watch);
-  if (invocation.options.server !== undefined) return requested;
+  if (invocation.options.server !== undefined && !requested.some(hasBuilt)) return requested;
   const related: RunDetails[] = [];
   for (;;) {
     const seen = new Set([...requested, ...related].map((run) => run.databaseId));
@@ -123,7 +124,9 @@ const linksDocument = graphql(`
 async function listRelatedRuns(api: ApiClient, requested: readonly RunView[]): Promise<RunView[]> {
   const { links } = await api.request(linksDocument, {});
   const related = new Map<number, RunView>();
-  for (const { clusterId: from, createdAt, startedAt } of requested.filter(isReplication)) {
+  for (const { clusterId: from, createdAt, startedAt } of requested.filter(
+    (run) => isReplication(run) || hasBuilt(run),
+  )) {
     const targets = links.filter((link) => link.fromClusterId === from).map((link) => link.toClusterId);
     for (const clusterId of [from, ...targets]) {
       // A resumed transfer can start a run in the target while the requested run is still queued.
@@ -138,6 +141,10 @@ async function listRelatedRuns(api: ApiClient, requested: readonly RunView[]): P
 
 function isReplication({ kind }: RunView): boolean {
   return kind === 'REPLICATION';
+}
+
+function hasBuilt({ kind, stepsDone }: RunView): boolean {
+  return kind === 'BUILD' && stepsDone > 0;
 }
 
 function isFinished({ status }: RunView): boolean {
@@ -223,7 +230,10 @@ export function assertRunsSucceeded(runs: readonly RunView[]): void {
 
 function describeUnsuccessfulRun(run: RunView): string {
   const { databaseId: id, clusterId, stepsFailed, stepsTotal, errorMessage } = run;
-  const failed = stepsFailed > 0 ? `, ${stepsFailed} of ${pluralize(stepsTotal, 'step')} failed` : '';
+  const failed =
+    stepsFailed > 0 && run.kind !== 'BUILD'
+      ? `, ${stepsFailed} of ${pluralize(stepsTotal, 'step')} failed`
+      : '';
   const reason = errorMessage ? `: ${errorMessage}` : '';
   const result = formatEnum(run.outcome ?? run.status);
   return `Run ${id} on ${clusterId}: ${result}${failed}${reason}\nSee: hub replicate status ${id}; try again: hub replicate retry ${id}`;

@@ -1,10 +1,10 @@
 import type { Command } from 'commander';
-import { throwOnUserErrors, type ApiClient } from '../api/client.ts';
-import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
-import { graphql, type InputOf, type ResultOf } from '../api/graphql.ts';
-import { confirmByName } from '../confirmation.ts';
-import type { CliContext } from '../context.ts';
-import { writeBlocks, writeJson } from '../output/writer.ts';
+import { throwOnUserErrors, type ApiClient } from '../../api/client.ts';
+import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
+import { graphql, type InputOf, type ResultOf } from '../../api/graphql.ts';
+import { confirmByName } from '../../confirmation.ts';
+import type { CliContext } from '../../context.ts';
+import { writeBlocks, writeJson } from '../../output/writer.ts';
 
 interface MoveOptions extends ApiOptions {
   readonly reason?: string;

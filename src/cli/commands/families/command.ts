@@ -1,14 +1,25 @@
 import type { Command } from 'commander';
 import { z } from 'zod';
-import { throwOnUserErrors } from '../api/client.ts';
-import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
-import { graphql, type ResultOf } from '../api/graphql.ts';
-import type { CliContext } from '../context.ts';
-import { CommandFailed } from '../errors.ts';
-import { formatEnum } from '../output/format.ts';
-import { createTable, toDateCell } from '../output/table.ts';
-import { writeBlocks, writeJson, type Block } from '../output/writer.ts';
-import { readRulesFile } from '../rules.ts';
+import { throwOnUserErrors } from '../../api/client.ts';
+import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
+import { graphql, type ResultOf } from '../../api/graphql.ts';
+import type { CliContext } from '../../context.ts';
+import { CommandFailed } from '../../errors.ts';
+import { formatEnum } from '../../output/format.ts';
+import { createTable, toDateCell } from '../../output/table.ts';
+import { writeBlocks, writeJson, type Block } from '../../output/writer.ts';
+import { readRulesFile } from '../../rules.ts';
+import {
+  buildFields,
+  describeBuilds,
+  describeProvenance,
+  describeSource,
+  formatImageAge,
+  formatLastCheck,
+  sourceFields,
+} from './build-view.ts';
+import { registerBuildCommands } from './builds.ts';
+import { requestSave } from './definitions.ts';
 import { registerReleaseCommands } from './releases.ts';
 
 interface SaveOptions extends ApiOptions {
@@ -22,9 +33,10 @@ export function registerFamily(program: Command, context: CliContext): void {
   );
   const show = group
     .command('show')
-    .description("show a family's versions and channels")
+    .description("show a family's versions, channels and builds")
     .argument('<family>', 'family name');
   addApiOptions(show).action((name: string, options: ApiOptions) => printFamily(name, options, context));
+  registerBuildCommands(group, context);
   const save = group
     .command('save')
     .description('create or update a family')
@@ -52,45 +64,26 @@ async function printFamilies(options: ApiOptions, context: CliContext): Promise<
   );
   const { families } = await withApi(options, context, (api) => api.request(document, {}));
   if (options.json) writeJson(context.stdout, families);
-  else writeBlocks(context, describeFamilies(families));
+  else writeBlocks(context, describeFamilies(families, context.clock.now()));
 }
 
 async function printFamily(name: string, options: ApiOptions, context: CliContext): Promise<void> {
   const { family } = await withApi(options, context, (api) => api.request(familyDocument, { name }));
   if (!family) throw new CommandFailed('FAMILY_NOT_FOUND', `Family ${name} not found. See: hub family list`);
   if (options.json) writeJson(context.stdout, family);
-  else writeBlocks(context, describeFamilyDetails(family));
+  else writeBlocks(context, describeFamily(family, context.clock.now()));
 }
 
 const removesOriginalsSchema = z.object({ removeOriginals: z.literal(true) });
+const hasSourceSchema = z.object({ name: z.string(), source: z.object({}) });
 const removalNote =
   'Originals of retired versions will be removed after a grace period. See: hub replicate plan';
 
 async function saveFamily(file: string, options: SaveOptions, context: CliContext): Promise<void> {
   const rules = await readRulesFile(file, 'INVALID_INPUT', context);
-  const input = { rules: JSON.stringify(rules), dryRun: options.dryRun ?? false };
-  const document = graphql(`
-    mutation ($input: SaveFamilyInput!) {
-      payload: saveFamily(input: $input) {
-        members {
-          clusterId
-          vmid
-          name
-          version
-          claimedBy
-        }
-        userErrors {
-          code
-          message
-        }
-      }
-    }
-  `);
-  const { payload } = await withApi(options, { ...context, needsClusters: true }, (api) =>
-    api.request(document, { input }),
+  const found = await withApi(options, { ...context, needsClusters: true }, (api) =>
+    requestSave(api, rules, options.dryRun),
   );
-  throwOnUserErrors(payload.userErrors);
-  const found = payload.members ?? [];
   if (options.json) return writeJson(context.stdout, found);
   const rows = found.map(({ version, name, vmid, clusterId, claimedBy }) => [
     version ?? (claimedBy === null ? 'none' : `claimed by ${claimedBy}`),
@@ -98,10 +91,11 @@ async function saveFamily(file: string, options: SaveOptions, context: CliContex
     vmid,
     clusterId,
   ]);
+  const built = hasSourceSchema.safeParse(rules).data;
+  const none = built ? 'This family has no versions yet.' : 'No original templates match this family.';
   writeBlocks(context, [
-    found.length === 0
-      ? 'No original templates match this family.'
-      : createTable(['version', 'name', 'vmid', 'cluster'], rows),
+    found.length === 0 ? none : createTable(['version', 'name', 'vmid', 'cluster'], rows),
+    ...(built && !options.dryRun ? [`To build it now, run: hub family build ${built.name}`] : []),
     ...(removesOriginalsSchema.safeParse(rules).success ? [removalNote] : []),
     ...(options.dryRun ? ['Nothing was saved (--dry-run).'] : []),
   ]);
@@ -127,29 +121,41 @@ async function removeFamily(name: string, options: ApiOptions, context: CliConte
   else writeBlocks(context, [`Removed family ${name}. Its templates were kept.`]);
 }
 
-const familyFields = graphql(`
-  fragment FamilyFields on Family {
-    name
-    managedByConfig
-    warnings
-    channels {
+const familyFields = graphql(
+  `
+    fragment FamilyFields on Family {
       name
-      version
-      movedAt
+      managedByConfig
+      warnings
+      channels {
+        name
+        version
+        movedAt
+      }
+      source {
+        ...SourceFields
+      }
     }
-  }
-`);
+  `,
+  [sourceFields],
+);
 
 export const familyDocument = graphql(
   `
     query ($name: String!) {
       family(name: $name) {
         ...FamilyFields
+        builds {
+          ...BuildFields
+        }
         versions {
           name
           state
           readySince
           revokedReason
+          provenance {
+            ...BuildFields
+          }
           blockers {
             clusterId
             node
@@ -175,26 +181,51 @@ export const familyDocument = graphql(
       }
     }
   `,
-  [familyFields],
+  [familyFields, buildFields],
 );
 
 export type FamilyView = NonNullable<ResultOf<typeof familyDocument>['family']>;
 
-function describeFamilies(families: readonly Omit<FamilyView, 'versions'>[]): Block[] {
-  if (families.length === 0) return ['No families found. Create one with: hub family save <file>'];
-  const rows = families.map(({ name, channels }) => [
+function describeFamilies(
+  families: readonly Omit<FamilyView, 'versions' | 'builds'>[],
+  now: number,
+): Block[] {
+  if (families.length === 0)
+    return [
+      'No families found. To create one, run either command:',
+      '  hub family add <family> --image <preset>',
+      '  hub family save <file>',
+    ];
+  const rows = families.map(({ name, channels, source }) => [
     name,
     channels.map((channel) => `${channel.name} ${channel.version ?? '–'}`).join(', '),
+    // A URL is too long for the table.
+    source?.image.includes('/') ? 'custom' : source?.image,
+    source && formatImageAge(source, now),
+    source && formatLastCheck(source, now),
   ]);
-  return [createTable(['family', 'channels'], rows)];
+  return [createTable(['family', 'channels', 'source', 'image age', 'last check'], rows)];
 }
 
 function isCopying({ placements }: FamilyView['versions'][number]['originals'][number]): boolean {
   return placements.some(({ status }) => status === 'IN_PROGRESS');
 }
 
+function describeFamily(family: FamilyView, now: number): Block[] {
+  const { source, builds, versions } = family;
+  return [
+    ...(source ? [...describeSource(source, now), ''] : []),
+    ...describeVersions(family),
+    ...describeBuilds(builds),
+    // Retired versions accumulate. The JSON output has their provenance.
+    ...versions.flatMap(({ provenance, originals }) =>
+      provenance && originals.length > 0 ? describeProvenance(provenance) : [],
+    ),
+  ];
+}
+
 /** Formats a table of a family's versions and their channels, newest version first. */
-function describeFamilyDetails({ channels, versions, warnings }: FamilyView): Block[] {
+function describeVersions({ channels, versions, warnings }: FamilyView): Block[] {
   if (versions.length === 0) return ['This family has no versions yet.', ...warnings];
   const rows = versions.map(({ name, state, readySince, revokedReason, originals }) => [
     name,

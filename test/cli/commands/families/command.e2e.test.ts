@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { z } from 'zod';
-import { createTempFolder, runHubInProcess, startHub, type RunningHub } from '../support.ts';
+import { createTempFolder, runHubInProcess, startHub, type RunningHub } from '../../support.ts';
 
 const temp = createTempFolder();
 const user = 'hub@pve';

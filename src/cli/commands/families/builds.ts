@@ -1,0 +1,290 @@
+/** The `hub family` commands that build versions from a cloud image. */
+import type { Command } from 'commander';
+import { imagePresetNames } from '../../../features/families/index.ts';
+import { throwOnUserErrors, type ApiClient } from '../../api/client.ts';
+import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
+import { graphql, type InputOf } from '../../api/graphql.ts';
+import { parsePositiveInt } from '../../arguments.ts';
+import type { CliContext } from '../../context.ts';
+import { CommandFailed, UsageError } from '../../errors.ts';
+import { writeBlocks, writeJson } from '../../output/writer.ts';
+import { selectCluster } from '../clusters/view.ts';
+import { describeRuns, runFields, type RunView } from '../replication/run-view.ts';
+import {
+  addWatchOptions,
+  assertRunsSucceeded,
+  followReplication,
+  isIdle,
+  printRuns,
+  type WatchOptions,
+} from '../replication/run-watcher.ts';
+import { checkFields, describeCheck } from './build-view.ts';
+import { requestSave } from './definitions.ts';
+
+interface SourceOptions {
+  readonly cluster?: string;
+  readonly image?: string;
+  readonly mirror?: string;
+  readonly url?: string;
+  readonly digest?: string;
+  readonly node?: string;
+  readonly storage?: string;
+}
+
+interface BuildOptions extends ApiOptions, WatchOptions {
+  readonly wait: boolean;
+  readonly force?: boolean;
+}
+
+interface AddOptions extends BuildOptions, SourceOptions {
+  readonly keep: number;
+  readonly package?: string[];
+  readonly bootTest: boolean;
+}
+
+const addExamples = `
+For other settings, write a family definition and run: hub family save <file>
+
+Examples:
+  hub family add debian-13 --image debian-13
+  hub family add ubuntu --image ubuntu-24.04 --package qemu-guest-agent
+`;
+
+const checkExamples = `
+Exits with status 1 if a build would be blocked.
+
+Examples:
+  hub family check debian-13        check a saved family
+  hub family check --image rocky-9  try a preset without saving a family
+  hub family check                  check every family that has a source
+`;
+
+export function registerBuildCommands(group: Command, context: CliContext): void {
+  const add = group
+    .command('add')
+    .description('create a family from a cloud image and build its first version')
+    .argument('<family>', 'family name');
+  addSourceOptions(add)
+    .option('--package <name>', 'install a package in the template (repeatable)', collect)
+    .option('--no-boot-test', 'publish new versions without booting a clone first')
+    .option('--keep <number>', 'number of versions to keep', parsePositiveInt, 3)
+    .addHelpText('after', addExamples);
+  addBuildOptions(add).action((name: string, options: AddOptions) => addFamily(name, options, context));
+  const build = group
+    .command('build')
+    .description("build a new version if a family's image or settings have changed")
+    .argument('<family>', 'family name')
+    .option('--force', 'build even if the image and settings are unchanged or have failed before');
+  addBuildOptions(build).action(async (name: string, options: BuildOptions) => {
+    const runs = await withApi(options, { ...context, runsJobs: options.wait, needsClusters: true }, (api) =>
+      buildFamily(api, name, { options, context }),
+    );
+    if (options.wait) assertRunsSucceeded(runs);
+  });
+  const check = group
+    .command('check')
+    .description('verify the newest cloud image and check that it can be built, without building it')
+    .argument('[family]', 'family name')
+    .addHelpText('after', checkExamples);
+  addApiOptions(addSourceOptions(check)).action(
+    (name: string | undefined, options: ApiOptions & SourceOptions) => checkSources(name, options, context),
+  );
+}
+
+function collect(value: string, before: readonly string[] = []): string[] {
+  return [...before, value];
+}
+
+function addSourceOptions(command: Command): Command {
+  return command
+    .option('--image <preset>', `distribution: ${imagePresetNames.join(', ')}`)
+    .option('--mirror <url>', "replace the publisher's root URL of the preset")
+    .option('--url <url>', 'use this image file instead of a preset')
+    .option('--digest <digest>', 'digest of the file at --url, such as sha256:<hex>')
+    .option('--cluster <id>', 'cluster that builds the templates (required if there are multiple clusters)')
+    .option('--node <name>', 'node that builds the templates')
+    .option('--storage <id>', "storage for the template's disks");
+}
+
+function addBuildOptions(command: Command): Command {
+  command.option('--no-wait', 'queue the run and exit, leaving a server to execute it');
+  return addApiOptions(addWatchOptions(command));
+}
+
+function pickSource({ cluster, image, mirror, url, digest, node, storage }: SourceOptions): SourceOptions {
+  return { cluster, image, mirror, url, digest, node, storage };
+}
+
+function assertOneImage({ image, url }: SourceOptions): void {
+  if ((image === undefined) !== (url === undefined)) return;
+  throw new UsageError(
+    `Specify either --image, or --url with --digest.\nPresets: ${imagePresetNames.join(', ')}`,
+  );
+}
+
+/** Converts options to the `source` of a family definition. The server validates the result. */
+async function createSource(api: ApiClient, options: SourceOptions): Promise<SourceOptions> {
+  return { ...pickSource(options), cluster: (await selectCluster(api, options.cluster)).clusterId };
+}
+
+const buildsDocument = graphql(`
+  query ($name: String!) {
+    family(name: $name) {
+      builds {
+        version
+        state
+      }
+    }
+  }
+`);
+
+async function addFamily(name: string, options: AddOptions, context: CliContext): Promise<void> {
+  assertOneImage(options);
+  const { keep: versions, package: packages, bootTest, wait } = options;
+  const runs = await withApi(options, { ...context, runsJobs: wait, needsClusters: true }, async (api) => {
+    if ((await api.request(buildsDocument, { name })).family)
+      throw new CommandFailed(
+        'FAMILY_EXISTS',
+        `Family ${name} already exists.\nTo build it, run: hub family build ${name}\nTo change it, run: hub family save <file>`,
+      );
+    const source = { ...(await createSource(api, options)), packages, bootTest };
+    await requestSave(api, { name, source, keep: { versions } });
+    if (!options.json) writeBlocks(context, [`Saved family ${name}.`]);
+    return buildFamily(api, name, { options, context });
+  });
+  const [build] = runs;
+  if (build?.outcome === 'FAILED' && build.stepsTotal === 0)
+    throw new CommandFailed(
+      'RUN_NOT_SUCCEEDED',
+      `${build.errorMessage}\nFamily ${name} was saved, but nothing was built.\nFix the problem, then run: hub family build ${name}\nTo start over, run: hub family remove ${name}`,
+    );
+  if (wait) assertRunsSucceeded(runs);
+}
+
+const buildDocument = graphql(
+  `
+    mutation ($input: BuildFamilyInput!) {
+      payload: buildFamily(input: $input) {
+        run {
+          ...RunFields
+        }
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `,
+  [runFields],
+);
+
+/** Queues a build, follows it and prints the result. Returns the build run, then the runs that replicated it. */
+async function buildFamily(
+  api: ApiClient,
+  name: string,
+  invocation: { options: BuildOptions; context: CliContext },
+): Promise<readonly RunView[]> {
+  const { options, context } = invocation;
+  const { payload } = await api.request(buildDocument, { input: { family: name, force: options.force } });
+  throwOnUserErrors(payload.userErrors);
+  const queued = payload.run ? [payload.run] : [];
+  const runs = options.wait ? await followReplication(api, queued, invocation) : queued;
+  const [build] = runs;
+  if (options.json || !options.wait) printRuns(runs, invocation);
+  else if (build?.outcome === 'SUCCEEDED') {
+    const { family } = await api.request(buildsDocument, { name });
+    const version = family?.builds.find(({ state }) => state === 'SUCCEEDED')?.version;
+    writeBlocks(
+      context,
+      isIdle(build)
+        ? [
+            `Family ${name} is up to date${version ? ` (version ${version})` : ''}. Nothing was built.`,
+            `To build anyway, run: hub family build ${name} --force`,
+          ]
+        : [...describeRuns(runs), `Built version ${version}. See: hub family show ${name}`],
+    );
+  }
+  return runs;
+}
+
+const checkDocument = graphql(
+  `
+    mutation ($input: CheckFamilySourceInput!) {
+      payload: checkFamilySource(input: $input) {
+        check {
+          ...CheckFields
+        }
+        userErrors {
+          code
+          message
+        }
+      }
+    }
+  `,
+  [checkFields],
+);
+
+const sourcesDocument = graphql(`
+  {
+    families {
+      name
+      source {
+        clusterId
+      }
+    }
+  }
+`);
+
+/** Lists the clusters and names of the families that have a source. */
+export async function listSources(api: ApiClient): Promise<{ name: string; clusterId: string }[]> {
+  const { families } = await api.request(sourcesDocument, {});
+  return families.flatMap(({ name, source }) => (source ? { name, clusterId: source.clusterId } : []));
+}
+
+/** A name that keeps the builds of a saved family out of the check of an unsaved source. */
+const unsavedFamily = 'unsaved-source';
+
+async function listCheckInputs(
+  api: ApiClient,
+  name: string | undefined,
+  options: SourceOptions,
+): Promise<InputOf<typeof checkDocument>[]> {
+  if (Object.values(pickSource(options)).some((value) => value !== undefined)) {
+    if (name !== undefined)
+      throw new UsageError('Specify either a family or the options of a source, such as --image.');
+    assertOneImage(options);
+    return [{ rules: JSON.stringify({ name: unsavedFamily, source: await createSource(api, options) }) }];
+  }
+  if (name !== undefined) return [{ family: name }];
+  const sources = await listSources(api);
+  if (sources.length > 0) return sources.map(({ name: family }) => ({ family }));
+  throw new UsageError('No family has a source. To try a preset, run: hub family check --image <preset>');
+}
+
+async function checkSources(
+  name: string | undefined,
+  options: ApiOptions & SourceOptions,
+  context: CliContext,
+): Promise<void> {
+  const checks = await withApi(options, { ...context, needsClusters: true }, async (api) => {
+    const results = [];
+    for (const input of await listCheckInputs(api, name, options)) {
+      const { payload } = await api.request(checkDocument, { input });
+      throwOnUserErrors(payload.userErrors);
+      if (payload.check) results.push({ family: input.family ?? null, ...payload.check });
+    }
+    return results;
+  });
+  if (options.json) writeJson(context.stdout, checks);
+  else
+    for (const [index, check] of checks.entries())
+      writeBlocks(context, [
+        ...(index > 0 ? [''] : []),
+        ...describeCheck(check.family ?? options.image ?? 'Custom image', check),
+      ]);
+  const blocked = checks.filter(({ action }) => action === 'BLOCKED');
+  const [first] = blocked;
+  if (first === undefined) return;
+  const names = blocked.map(({ family }) => family ?? 'this image').join(', ');
+  throw new CommandFailed(first.reasonCode ?? 'BLOCKED', `Cannot build ${names}.`);
+}

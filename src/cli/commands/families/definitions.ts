@@ -1,0 +1,29 @@
+import { throwOnUserErrors, type ApiClient } from '../../api/client.ts';
+import { graphql } from '../../api/graphql.ts';
+
+const saveDocument = graphql(`
+  mutation ($input: SaveFamilyInput!) {
+    payload: saveFamily(input: $input) {
+      members {
+        clusterId
+        vmid
+        name
+        version
+        claimedBy
+      }
+      userErrors {
+        code
+        message
+      }
+    }
+  }
+`);
+
+/** Creates or replaces a family, and returns the originals that match it. */
+export async function requestSave(api: ApiClient, definition: unknown, dryRun = false) {
+  const { payload } = await api.request(saveDocument, {
+    input: { rules: JSON.stringify(definition), dryRun },
+  });
+  throwOnUserErrors(payload.userErrors);
+  return payload.members ?? [];
+}
