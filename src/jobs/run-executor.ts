@@ -120,7 +120,7 @@ async function finish(context: RunContext, run: RunRow, failure?: PlanFailure): 
   await engine.store.notifications.send(clusterLeaseName(clusterId));
   engine.logger.info(
     { runId, kind, clusterId, outcome, stepsDone, stepsTotal, ...reason },
-    kind === 'REPLICATION' ? 'Template replication finished' : 'Run finished',
+    'Template replication finished',
   );
   return finished;
 }

@@ -9,6 +9,7 @@ import { readGrantCommands, type PrivilegeRequirement } from '../doctor/index.ts
 import type { ImageSource } from '../families/index.ts';
 import type { ReplicationPolicy } from '../replication/index.ts';
 import { listStagingFiles } from './handlers/staging.ts';
+import { isNamedLikeBuild } from './plan/decision.ts';
 import {
   isStagingOnly,
   listBuildRequirements,
@@ -89,6 +90,7 @@ async function checkPlacement(input: PreflightInput, placement: BuildPlacement):
     ...(await checkPool(input, placement)),
     ...(await checkBridge(input, placement)),
     ...(await checkStagingFiles(input, placement)),
+    ...checkUnfinishedGuests(input),
   ];
 }
 
@@ -174,4 +176,15 @@ async function checkStagingFiles(
       commands: files.map(({ volume }) => `pvesm free ${volume}`),
     },
   ];
+}
+
+/** A build that was in progress when the database was lost leaves guests that no step tracks. A name is no reason to delete them. */
+function checkUnfinishedGuests({ family, observation }: PreflightInput): BuildCheck[] {
+  return observation.guests
+    .filter(({ template, name }) => template === false && isNamedLikeBuild(family, name))
+    .map(({ vmid, name, node }) => ({
+      level: 'warn',
+      code: 'LEFTOVER_GUEST',
+      message: `VM ${name} (${vmid}) on node ${node} looks like part of an unfinished build. Unless a build is in progress, check its notes and delete it`,
+    }));
 }

@@ -66,3 +66,14 @@ test('checking an unsaved definition reports the image and the placement without
   expect(lab.state().tasks).toEqual([]);
   expect(await lab.laboratory.store.prisma.family.count({ where: { name: 'trial' } })).toBe(0);
 });
+
+test('the guests of a build that was lost with the database are reported and kept', async () => {
+  const lab = await openBuildLab();
+  await lab.buildUntil(() => lab.running() !== undefined);
+
+  await lab.restart({ loseDatabase: true });
+  await lab.settle();
+
+  expect(await lab.served()).toEqual(['first', 'first']);
+  expect((await lab.check()).checks.map(({ code }) => code)).toEqual(['LEFTOVER_GUEST', 'LEFTOVER_GUEST']);
+});

@@ -16,9 +16,9 @@ import {
 } from '../../../jobs/index.ts';
 import type { Database } from '../../../store/database.ts';
 import { readFamilies, type ImageSource } from '../../families/index.ts';
-import { queueReplication, readPolicy, sanitizeGuestName } from '../../replication/index.ts';
+import { queueReplication, readPolicy } from '../../replication/index.ts';
 import { checkSource, type BuildContext, type SourceCheck } from '../check.ts';
-import { nameVersion } from '../plan/decision.ts';
+import { nameTemplate, nameVersion } from '../plan/decision.ts';
 import { createRecipe, hashSettings } from '../plan/recipe.ts';
 import { parseBuildRequest } from '../requests.ts';
 import { dropCloudConfig, type BuildPlan } from './job.ts';
@@ -78,11 +78,6 @@ async function planBuild(
       await createBuild(database, run, { check, source, version, now, token: createToken(engine.random) });
     });
   return undefined;
-}
-
-/** Leaves room for the version and the suffix of the test clone in the 63 characters of a host name. */
-function nameTemplate(family: string, version: string): string {
-  return sanitizeGuestName(`${family.slice(0, 40)}-${version}`);
 }
 
 interface NewBuild {

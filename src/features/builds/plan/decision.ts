@@ -1,6 +1,7 @@
 /** Decides whether a discovered image must be built, and what its version is called. */
 import type { ImageBuild } from '../../../../prisma/generated/sqlite/client.ts';
 import { compareVersions, sortBuilds } from '../../families/index.ts';
+import { sanitizeGuestName } from '../../replication/index.ts';
 import { findDowngrade, type ImageRelease } from '../discovery/release.ts';
 
 /** An earlier build of the family. */
@@ -82,4 +83,15 @@ export function nameVersion(
   let number = Number(last) + 1;
   while (isTaken(`${day}.${number}`)) number += 1;
   return `${day}.${number}`;
+}
+
+/** Names a version's template. The family's name is truncated, so that the test clone's name fits in 63 characters. */
+export function nameTemplate(family: string, version: string): string {
+  return sanitizeGuestName(`${family.slice(0, 40)}-${version}`);
+}
+
+/** Returns whether a guest is named like the VM or the test clone of one of the family's builds. */
+export function isNamedLikeBuild(family: string, name = ''): boolean {
+  const [, version] = /(\d{8}\.\d+)(?:-test)?$/.exec(name) ?? [];
+  return version !== undefined && name.replace(/-test$/, '') === nameTemplate(family, version);
 }

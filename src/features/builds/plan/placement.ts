@@ -119,7 +119,7 @@ function describeMissingContent(
   const name = importStorage ?? 'template-hub';
   const command = candidate
     ? `pvesm set ${candidate.name} --content ${[...candidate.content, type].join(',')}`
-    : `pvesm add dir ${name} --path /var/lib/${name} --content import,iso`;
+    : `pvesm add dir ${name} --path /var/lib/${name}-staging --content import,iso`;
   const subject = importStorage ? `no active file-based storage named ${importStorage}` : 'no active storage';
   const purpose = type === 'import' ? 'the downloaded image' : 'the cloud-init seed';
   return fail(
