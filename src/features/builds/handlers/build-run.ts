@@ -63,7 +63,7 @@ async function planBuild(
     const isTransient = !check.observation.reachable || decision.code === 'MIRROR_UNREACHABLE';
     return {
       code: decision.code,
-      message: `Cannot build ${family}: ${decision.message}`,
+      message: decision.message,
       final: !isTransient,
     };
   }

@@ -43,8 +43,6 @@ const guestSchema = z.object({
   startedAt: z.number().optional(),
 });
 
-export type GuestRecord = z.output<typeof guestSchema>;
-
 const progressSchema = z.object({
   /** The VM that becomes the template. */
   vm: guestSchema.optional(),
