@@ -128,11 +128,11 @@ describe('if the publisher releases another image during a build', () => {
   });
 
   test('a URL named "latest" fails the build, and the next build uses the new checksum', async () => {
-    let replace: (() => void) | undefined;
+    const duringDownload: (() => void)[] = [];
     const lab = await openBuildLab({
       layout: 'custom',
       spoil: (transport) => (request) => {
-        if (request.path.endsWith('/download-url')) replace?.();
+        if (request.path.endsWith('/download-url')) duringDownload.pop()?.();
         return transport(request);
       },
     });
@@ -148,7 +148,7 @@ describe('if the publisher releases another image during a build', () => {
     await lab.settle();
 
     (await publishLatest('second'))();
-    replace = await publishLatest('third');
+    duringDownload.push(await publishLatest('third'));
     expect(await lab.build()).toMatchObject({ outcome: 'FAILED', errorCode: 'DIGEST_MISMATCH' });
     expect(await lab.served()).toEqual(['first', 'first']);
 

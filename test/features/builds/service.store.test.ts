@@ -127,7 +127,7 @@ test('a deleted original is built again, but a revoked version is not', async ()
   expect(await lab.build()).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 1 });
   expect(await lab.served()).toEqual(['first', 'first']);
 
-  const [{ version = '' } = {}] = await listBuilds(lab.laboratory.store, 'linux');
+  const version = await lab.newestVersion();
   await lab.families().revoke({ family: 'linux', version, reason: 'broken', actor: 'anna', isAdmin: true });
   await deleteOriginals();
   expect(await lab.build()).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 0 });
@@ -141,7 +141,7 @@ test('retention removes a built original without a trust rule, unless a channel 
   const { store, clock } = lab.laboratory;
   await store.prisma.cluster.updateMany({ data: { trust: null } });
   await lab.settle();
-  const [{ version = '' } = {}] = await listBuilds(store, 'linux');
+  const version = await lab.newestVersion();
   await lab.families().promote({ family: 'linux', version, channel: 'stable', actor: 'anna' });
   for (const [name, daysAgo] of [
     ['second', 5],
@@ -158,7 +158,7 @@ test('retention removes a built original without a trust rule, unless a channel 
 
   const images = lab
     .state()
-    .volumes.flatMap(({ image, volid }) => (volid.includes('cloudinit') ? [] : image));
+    .volumes.flatMap(({ image, volid }) => (volid.includes('cloudinit') ? [] : (image ?? [])));
   expect(images.toSorted()).toEqual(['first', 'first', 'third', 'third']);
   expect(await lab.served('stable')).toEqual(['first', 'first']);
   expect(lab.countTasks('qmstart')).toBe(0);

@@ -3,6 +3,7 @@ import { onTestFinished } from 'vitest';
 import type { Downloader } from '../../../../src/features/builds/index.ts';
 import {
   createFamilyService,
+  listBuilds,
   lookUpTemplate,
   reconcileFamilies,
 } from '../../../../src/features/families/index.ts';
@@ -21,7 +22,10 @@ export const buildPrivileges = [
     (name) => `VM.Config.${name}`,
   ),
   ...['Audit', 'AllocateSpace', 'AllocateTemplate', 'Allocate'].map((name) => `Datastore.${name}`),
-  ...['SDN.Use', 'Sys.Audit', 'Sys.AccessNetwork', 'Pool.Audit'],
+  'SDN.Use',
+  'Sys.Audit',
+  'Sys.AccessNetwork',
+  'Pool.Audit',
 ];
 
 type ClusterInput = WorldInput['clusters'][number];
@@ -174,6 +178,7 @@ export async function openBuildLab({
         ...volumes.filter(({ vmid = 0 }) => !templates.includes(vmid)).map(({ volid }) => volid),
       ];
     },
+    newestVersion: async () => (await listBuilds(laboratory.store, 'linux'))[0]?.version ?? fail(),
     running: () => state().guests.find(({ running }) => running),
     countTasks: (type: string) => state().tasks.filter((task) => task.type === type).length,
   };
