@@ -5,6 +5,7 @@
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { createRandom } from '../../features/replication/support/random.ts';
+import { planBuildRuns } from './builds/plan.ts';
 import { planFamilyRuns } from './families/plan.ts';
 import { planLinks } from './links/plan-links.ts';
 import { runMultiServerCampaign } from './multi-server/run.ts';
@@ -18,6 +19,7 @@ import { executeInPool } from './support/pool.ts';
 
 const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] [--classes] [--two-servers] [--scenario NAME] [--only INDEX]
        npm run -s fault -- --families [--runs 100] [--seed 1]
+       npm run -s fault -- --builds [--runs 100] [--seed 1] [--share 0.2]
        npm run -s fault -- --links [--runs 300] [--seed 1] [--share 0.2]
        npm run -s fault -- --people [--runs 200] [--seed 1] [--shrink 3] [--replay ACTIONS]
        npm run -s fault -- --server [--kills 100] [--seed 1]
@@ -25,6 +27,7 @@ const usage = `usage: npm run -s fault -- [--runs 500] [--seed 1] [--share 0.2] 
 --server       kill servers while clients write, and check that acknowledged writes survive
 --servers N    run N servers on one PostgreSQL database, disrupt one, and measure the takeover
 --families     simulate 13 weeks of builds, and check every result of resolveTemplate
+--builds       build cloud images while servers crash, tasks fail and users interfere
 --links        replicate between clusters while servers crash and transfers fail
 --people       mix human actions with runs and crashes, and check what is served and deleted
 --shrink N     with --people, shrink the first N failing sequences
@@ -41,6 +44,7 @@ const { values } = parseArgs({
     scenario: { type: 'string', default: 'replication' },
     classes: { type: 'boolean', default: false },
     families: { type: 'boolean', default: false },
+    builds: { type: 'boolean', default: false },
     links: { type: 'boolean', default: false },
     people: { type: 'boolean', default: false },
     shrink: { type: 'string', default: '3' },
@@ -55,8 +59,8 @@ const { values } = parseArgs({
   },
 });
 
-const names =
-  values.families || values.links ? [] : values.classes ? ['classes', 'classes-shared'] : [values.scenario];
+const campaign = (['families', 'links', 'builds'] as const).find((name) => values[name]);
+const names = campaign ? [] : values.classes ? ['classes', 'classes-shared'] : [values.scenario];
 const [runs, seed, share, workers] = [values.runs, values.seed, values.share, values.workers].map(Number);
 if (
   !names.every((name) => name in scenarios) ||
@@ -84,7 +88,7 @@ const plan: RunPlan = values.families
   ? await planFamilyRuns({ runs: runs ?? 1, seed: seed ?? 1 })
   : values.links
     ? await planLinks({ runs: otherRuns, seed: seed ?? 1, share: share ?? 0.2 })
-    : { runs: [], sites: [] };
+    : values.builds ? await planBuildRuns({ runs, seed, share: share ?? 0.2 }) : { runs: [], sites: [] };
 for (const [index, scenario] of names.entries()) {
   const part = Math.ceil((otherRuns - index) / names.length);
   const options = { scenario, runs: part, seed: seed ?? 1, share: share ?? 0.2 };
@@ -98,12 +102,10 @@ for (const [index, scenario] of names.entries()) {
 plan.runs.push(...sourceRuns);
 const chosen = plan.runs.filter((_, index) => values.only === undefined || index === Number(values.only));
 const processes = chosen.filter(({ kind }) => kind === 'process').length;
-const aims = plan.runs.flatMap((run) =>
-  'killAt' in run ? run.killAt.flatMap(({ site }) => site ?? []) : [],
-);
+const aims = plan.runs.flatMap((run) => (run.kind === 'builds' ? run.stages : 'killAt' in run ? [run] : []).flatMap(({ killAt }) => killAt.flatMap(({ site }) => site ?? [])));
 const covered = new Set(aims).size;
 printLine(
-  `scenario ${values.families ? 'families' : values.links ? 'links' : names.join(' and ')}, seed ${seed}: ${chosen.length} runs, ${processes} of them killed processes, ${chosen.filter(({ kind }) => kind === 'source').length} disrupted a source`,
+  `scenario ${campaign ?? names.join(' and ')}, seed ${seed}: ${chosen.length} runs, ${processes} of them killed processes, ${chosen.filter(({ kind }) => kind === 'source').length} disrupted a source`,
 );
 printLine(`${covered} of ${plan.sites.length} await sites are targeted by a kill`);
 
@@ -124,6 +126,11 @@ else if (values.links)
   printLine(
     `LINKS runs=${sum.runs} converged=${sum.converged} duplicates=${sum.duplicates} ` +
       `orphans=${sum.orphans + lost} unnamed_leftovers=${sum.unreported} foreign_deleted=${sum.foreignDeleted}`,
+  );
+else if (values.builds)
+  printLine(
+    `BUILDS runs=${sum.runs} converged=${sum.converged} duplicates=${sum.duplicates} ` +
+      `orphans=${sum.orphans} unverified_served=${sum.wrongResolutions}`,
   );
 else
   printLine(

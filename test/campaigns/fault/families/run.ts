@@ -142,7 +142,7 @@ export async function runFamilies({
 }
 
 /** Connects a family reconciler to the replicator, as the application does. */
-function startFamilyReconciler(
+export function startFamilyReconciler(
   { store, clock, replicator, life }: LabServer,
   errors: string[],
 ): FamilyReconciler {

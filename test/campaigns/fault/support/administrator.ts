@@ -22,11 +22,13 @@ export interface Administration extends ClusterAccess {
 export async function followAdvice(administration: Administration): Promise<void> {
   const { store } = administration;
   const steps = await store.prisma.replicationStep.findMany();
-  for (const { vmid, phase, errorMessage } of steps) {
+  for (const { kind, vmid, phase, errorMessage } of steps) {
     if (phase !== 'DONE' && phase !== 'FAILED' && phase !== 'CANCELLED') continue;
+    // A failed build keeps its VMID until its test clone is gone, too.
+    const mayHaveClone = kind === 'BUILD' && phase === 'FAILED' && vmid !== null;
     for (const [, command = '', node = ''] of (errorMessage ?? '').matchAll(cleanupCommandPattern)) {
       // A command for another VMID comes from an earlier step, and that VMID may have been reused since.
-      if (command.startsWith('pvesm') || isAbout(command, vmid))
+      if (command.startsWith('pvesm') || isAbout(command, vmid) || mayHaveClone)
         await runCommand(administration, command, node);
     }
   }

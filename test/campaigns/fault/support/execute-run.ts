@@ -1,3 +1,4 @@
+import { runBuilds } from '../builds/run.ts';
 import { runFamilies } from '../families/run.ts';
 import { runLinks } from '../links/run-links.ts';
 import { findScenario } from '../scenarios.ts';
@@ -26,6 +27,7 @@ export async function executePlannedRun(run: PlannedRun): Promise<RunReport> {
     }
     if (run.kind === 'links') return await retryUntilKilled(run, (seed) => runLinks({ ...run, seed }));
     if (run.kind === 'source') return toReport(await runSourceFault(run));
+    if (run.kind === 'builds') return toReport(await runBuilds(run));
     if (run.kind === 'quarter') return toReport(await runFamilies(run));
     return toReport(await runTwoServers({ seed: run.seed, scenario: findScenario(run.scenario) }));
   } catch (error) {

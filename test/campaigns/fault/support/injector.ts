@@ -7,6 +7,9 @@ import {
 } from '../../../../src/proxmox/http/transport.ts';
 import type { ControlStepInput } from '../../../../src/simulator/control/schema.ts';
 
+/** Pairs of a pattern for `METHOD path` and the type of the task that such a request starts. */
+export type TaskTypes = readonly (readonly [RegExp, string])[];
+
 export interface FaultInjectorOptions {
   random: Random;
   /** Fraction of responses that fail, from 0 to 1. */
@@ -14,6 +17,8 @@ export interface FaultInjectorOptions {
   cluster: string;
   /** Sends a control step to the simulator, to make the next task fail. */
   control(step: ControlStepInput): Promise<unknown>;
+  /** Further tasks to fail or kill, in addition to those of replication. */
+  tasks?: TaskTypes;
   /** Logs each injected fault. */
   trace?: (message: string) => void;
   /** Called when a fault is injected into a write request. */
@@ -45,6 +50,7 @@ export function createFaultInjector({
   share,
   cluster,
   control,
+  tasks: extraTasks,
   trace,
   onFault,
 }: FaultInjectorOptions): FaultInjector {
@@ -56,7 +62,7 @@ export function createFaultInjector({
       stopped = true;
     },
     wrap: (next) => async (request) => {
-      const tasks = listTaskFaults(request, { cluster, control, random });
+      const tasks = listTaskFaults(request, { cluster, control, random, tasks: extraTasks });
       const beginsTask = Object.keys(tasks).length > 0;
       // Requests that start tasks are rare and important, so they fail twice as often.
       if (stopped || random() >= (beginsTask ? 2 * share : share)) return next(request);
@@ -101,13 +107,14 @@ const responseFaults: Record<string, Fault> = {
   },
 };
 
-const taskTypes: readonly (readonly [RegExp, string])[] = [
+const taskTypes: TaskTypes = [
+  [/^DELETE /, 'qmdestroy'],
   [/\/clone$/, 'qmclone'],
   [/\/migrate$/, 'qmigrate'],
   [/\/template$/, 'qmtemplate'],
 ];
 
-interface TaskFaultOptions extends Pick<FaultInjectorOptions, 'cluster' | 'control' | 'random'> {}
+interface TaskFaultOptions extends Pick<FaultInjectorOptions, 'cluster' | 'control' | 'random' | 'tasks'> {}
 
 /**
  * Lists the possible faults of the task that a request starts, such as a failure, a killed worker or a VMID
@@ -117,8 +124,8 @@ function listTaskFaults(
   { method, path }: TransportRequest,
   options: TaskFaultOptions,
 ): Record<string, Fault> {
-  const { cluster, control, random } = options;
-  const type = method === 'DELETE' ? 'qmdestroy' : taskTypes.find(([pattern]) => pattern.test(path))?.[1];
+  const { cluster, control, random, tasks = [] } = options;
+  const type = [...tasks, ...taskTypes].find(([pattern]) => pattern.test(`${method} ${path}`))?.[1];
   if (type === undefined || method === 'GET') return {};
   const prepared =
     (fault: Extract<ControlStepInput, { do: 'fault-on' }>['fault']): Fault =>

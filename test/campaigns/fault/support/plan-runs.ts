@@ -1,5 +1,6 @@
 import type { KillPoint } from '../../../features/replication/support/life.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
+import type { BuildRun } from '../builds/run.ts';
 import type { LinkRun } from '../links/link-run.ts';
 import { findScenario } from '../scenarios.ts';
 import type { SourceRun } from '../sources/run.ts';
@@ -12,6 +13,7 @@ export type PlannedRun =
   | { kind: 'two-servers'; scenario: string; seed: number }
   | ({ kind: 'links' } & Omit<LinkRun, 'observe' | 'trace'>)
   | SourceRun
+  | BuildRun
   | { kind: 'quarter'; seed: number; killAt: readonly KillPoint[] }
   | { kind: 'process'; scenario: string; seed: number; share: number; killAfterMs: number };
 

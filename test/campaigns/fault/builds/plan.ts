@@ -1,0 +1,82 @@
+import type { Random } from '../../../../src/lib/clock.ts';
+import type { KillPoint, Life } from '../../../features/replication/support/life.ts';
+import { createRandom } from '../../../features/replication/support/random.ts';
+import type { PlanOptions, RunPlan } from '../support/plan-runs.ts';
+import { disruptionKinds } from './disruption.ts';
+import { runBuilds, type BuildRun, type Stage } from './run.ts';
+
+/** The checkpoints that a server passes in a stage without faults. */
+interface Profile {
+  /** The await sites in the build feature, by the first checkpoint that reaches them. */
+  readonly sites: ReadonlyMap<string, number>;
+  readonly points: number;
+}
+
+const secondImages = ['good', 'tampered', 'hanging', 'older', 'unchanged'] as const;
+
+/**
+ * Plans runs that build a good image and then meet a second image. In each stage, one server is killed at an
+ * await site of the build, and sometimes its successor is killed during the recovery.
+ */
+export async function planBuildRuns({ runs, seed, share }: Omit<PlanOptions, 'scenario'>): Promise<RunPlan> {
+  const random = createRandom(seed);
+  const [success, failure] = await findAwaitSites(seed);
+  if (success === undefined || failure === undefined) throw new Error('The run without faults has failed');
+  const sites = [...new Set([...success.sites.keys(), ...failure.sites.keys()])];
+  const unused = new Set(sites);
+  const aim = (profile: Profile, isReached: (site: string) => boolean): KillPoint => {
+    const site = pick(random, [...profile.sites.keys()].filter((item) => unused.has(item) && isReached(item)));
+    if (site === undefined) return { point: 1 + Math.floor(random() * profile.points) };
+    unused.delete(site);
+    return { site, latest: 2 * (profile.sites.get(site) ?? 0) };
+  };
+  const planned = Array.from({ length: runs }, (_, index): BuildRun => {
+    const second = secondImages[index % secondImages.length] ?? 'good';
+    const customize = random() < 0.7;
+    // Only a boot can reveal an image that hangs.
+    const bootTest = random() < 0.85 || (second === 'hanging' && !customize);
+    const planStage = (image: Stage['image']): Stage => {
+      const profile = image === 'hanging' ? failure : success;
+      // Other recipes and images skip some of the sites.
+      const hasAllSites = customize && bootTest && (image === 'good' || image === 'hanging');
+      const points = image === 'good' || image === 'hanging' ? profile.points : profile.points / 4;
+      const killAt = [aim({ ...profile, points }, () => hasAllSites)];
+      if (random() < 0.4) killAt.push({ point: 1 + Math.floor(random() * 200) });
+      const kind = image !== 'older' && image !== 'unchanged' && random() < 0.7 ? pick(random, disruptionKinds) : undefined;
+      const disruption = kind && { kind, at: Math.floor(random() * 100) / 100 };
+      return { image, killAt, downtimeMs: pick(random, [0, 0, 300_000]), disruption };
+    };
+    const stages = [planStage('good')];
+    stages.push({ ...planStage(second), losesDatabase: second === 'unchanged' || random() < 0.2 });
+    const common = { kind: 'builds', seed: seed * 100_000 + index, nodes: random() < 0.7 ? 2 : 3 } as const;
+    return { ...common, share: share * (pick(random, [0.25, 0.5, 1]) ?? 1), customize, bootTest, stages };
+  });
+  return { runs: planned, sites };
+}
+
+function pick<Item>(random: Random, items: readonly Item[]): Item | undefined {
+  return items[Math.floor(random() * items.length)];
+}
+
+/** Profiles a successful build and a build that is rolled back. */
+async function findAwaitSites(seed: number): Promise<Profile[]> {
+  const lives: Life[] = [];
+  const stages = (['good', 'hanging'] as const).map((image) => ({ image, killAt: [] }));
+  await runBuilds(
+    { kind: 'builds', seed, nodes: 2, share: 0, customize: true, bootTest: true, stages },
+    {
+      observe: ({ life }) => {
+        life.locate = true;
+        lives.push(life);
+      },
+    },
+  );
+  return lives.map(({ sites }) => ({
+    points: sites.length,
+    sites: new Map(
+      [...new Set(sites)]
+        .filter((site) => site.includes('features/builds/') && !site.includes('builds/check.ts'))
+        .map((site) => [site, sites.indexOf(site) + 1]),
+    ),
+  }));
+}
