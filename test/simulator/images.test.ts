@@ -72,6 +72,17 @@ function findVolume(lab: Lab, volid: string) {
   return lab.simulator.state().clusters[0]?.volumes.find((volume) => volume.volid === volid);
 }
 
+it('releases the lock of a VM whose configuration task fails before it starts', async () => {
+  const lab = new Lab(createCluster({ version: '8.4.21', guests: [] }));
+  await lab.run('POST', `${node}/qemu`, { body: { vmid: '700' } });
+  await lab.simulator.control({
+    do: 'fault-on',
+    fault: { kind: 'task-fails', type: 'qmconfig', message: 'no' },
+  });
+  expect((await lab.run('POST', `${vm}/config`, { body: { cores: '2' } })).exit).toBe('no');
+  expect((await lab.run('DELETE', vm)).exit).toBe('OK');
+});
+
 describe('a guest with a seed', () => {
   it('powers itself off without a task, and its copies keep the image', async () => {
     const lab = await boot({ virtualBytes: 3 * 1024 ** 3 });

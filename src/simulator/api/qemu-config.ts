@@ -61,10 +61,9 @@ async function forkUpdate(call: ApiCall, guest: Guest, change: ConfigChange): Pr
   const forked = Promise.withResolvers<string>();
   const locked = withLock(createRequestContext(call), guest, async () => {
     checkUnchanged(guest, change);
-    const done = Promise.withResolvers<void>();
-    const upid = await forkWorker(call, task, (inner) => apply(inner).finally(() => done.resolve()));
+    const upid = await forkWorker(call, task, apply);
     forked.resolve(upid);
-    await done.promise;
+    await call.cluster.tasks.find(upid)?.ended;
   });
   locked.catch((error: unknown) => forked.reject(error));
   return forked.promise;
