@@ -1,7 +1,8 @@
-import type { StepContext, StepRow } from '../../jobs/index.ts';
+import { StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
 import { migrateGuest, type MigrateParameters } from '../../proxmox/endpoints/guest-tasks.ts';
 import type { TaskResult } from '../../proxmox/tasks/polling.ts';
 import { countCloned } from '../copy-progress.ts';
+import type { PresentGuest } from '../inspection.ts';
 import { findOwnGuest } from '../ownership.ts';
 import { formatCloneState, nextPhase, readCloneState } from '../step-state.ts';
 import { awaitTask, describeTaskFailure, failWithoutEffect, findRunningTasks, isSuccess } from '../tasks.ts';
@@ -15,7 +16,10 @@ export async function migratePhase(context: StepContext, step: StepRow): Promise
   const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid);
   const guest = await findOwnGuest(context, step, ['qmigrate', 'vzmigrate']);
   if (guest === undefined) return step;
-  if (guest.address.node === step.targetNode) return finishMigration(context, step, result);
+  if (guest.address.node === step.targetNode) {
+    assertCloudInitDriveKept(guest);
+    return finishMigration(context, step, result);
+  }
   // Proxmox rolled the migration back, or it had no effect.
   if (result !== undefined)
     failWithoutEffect(result, { missing: `guest ${guest.address.vmid} is still on ${guest.address.node}` });
@@ -28,6 +32,16 @@ export async function migratePhase(context: StepContext, step: StepRow): Promise
   const bytesDone = countCloned(step);
   const upid = await migrateGuest(client, guest.address, { ...describeMigration(step), signal });
   return journal.writeStep(step, { upid, bytesDone });
+}
+
+/**
+ * Proxmox renames a migrated volume if an interrupted migration has left one with the same name on the target.
+ * It recognizes a cloud-init drive only by its name, so a renamed drive is an ordinary CD.
+ */
+function assertCloudInitDriveKept({ address: { vmid, node }, config }: PresentGuest): void {
+  if (!config.disks.some(({ cdrom, volume }) => cdrom && volume?.includes(`vm-${vmid}-disk-`))) return;
+  const message = `Guest ${vmid} lost its cloud-init drive in the migration, because ${node} already had a volume with that name.`;
+  throw new StepFailure('roll-back', { code: 'MIGRATION_PROBLEMS', message });
 }
 
 /** Advances to the next phase and reports any volumes that the migration left behind. */
