@@ -101,7 +101,7 @@ async function createAndImport(job: BuildJob): Promise<StepRow> {
       volume,
       signal,
     };
-    // An interrupted import can leave a partial volume, which only the rollback reports.
+    // An interrupted import can leave a partial volume, so the build starts over with another VMID.
     await runTask(job, await importDisk(client, address, request), 'roll-back');
   }
   return advanceTo(job, 'PREPARING');
@@ -287,8 +287,10 @@ async function register(job: BuildJob): Promise<StepRow> {
   const leftovers = await removeStagingFiles(job);
   const template = await findBuildGuest(job, 'vm');
   const result = describeResult(job, template ?? (await requireVm(job)));
+  // An import that was interrupted while no server was watching has been repeated, and its volume remains.
+  const { advice } = addVolumeAdvice(readCloneState(step), await findUnreferencedVolumes(job, step));
   return completeStep(job, step, {
-    advice: readCloneState(step).advice,
+    advice,
     warnings: leftovers === undefined ? [] : [{ code: 'STAGING_FILES_LEFT', message: leftovers }],
     write: async (database, done, now) => {
       const { errorCode, errorMessage } = done;
@@ -310,10 +312,12 @@ async function rollBack(job: BuildJob): Promise<StepRow> {
   await removeBuildGuest(job, 'clone');
   const guest = await findBuildGuest(job, 'vm');
   // A restored database can resume a step that had finished, and its template may be in use.
-  if (guest && isFinished(job, guest)) return advanceTo(job, 'REGISTERING');
+  const hasFinished = guest !== undefined && isFinished(job, guest);
+  if (hasFinished && !(await isSuperseded(job))) return advanceTo(job, 'REGISTERING');
   const isKept =
     guest !== undefined &&
-    (hasProvenance(guest.config.description) || (await wasStartedManually(job, 'vm', guest)));
+    ((!hasFinished && hasProvenance(guest.config.description)) ||
+      (await wasStartedManually(job, 'vm', guest)));
   if (!isKept) await removeBuildGuest(job, 'vm');
   const warnings = [
     isKept
@@ -333,6 +337,15 @@ async function rollBack(job: BuildJob): Promise<StepRow> {
 function isFinished(job: BuildJob, guest: PresentGuest): boolean {
   const record = readProvenance(job.store.vault, guest.config.description);
   return record?.token === job.build.token && record.buildId === describeResult(job, guest).buildId;
+}
+
+/** Returns whether the build was given up, for example while its node was offline, and a later build replaces it. */
+async function isSuperseded({ store, build: { id, family, state } }: BuildJob): Promise<boolean> {
+  if (state === 'BUILDING') return false;
+  const later = await store.prisma.imageBuild.count({
+    where: { family, id: { gt: id }, runId: { not: null }, state: { in: ['BUILDING', 'SUCCEEDED'] } },
+  });
+  return later > 0;
 }
 
 /** The other tasks of a build are short, so they are allowed to finish. */

@@ -90,7 +90,8 @@ export async function bootWithSeed(job: BuildJob, { role, guest, seed, timeout }
     await updateGuestConfig(client, address, { set, signal });
     await setBootOrder(job, guest);
     await saveState(job, { ...job.state, [role]: { ...job.state[role], startedAt: clock.now() } });
-    await runTask(job, await startGuest(client, address, { signal }));
+    // The guest may have booted although the task failed, and cloud-init skips work on a second boot.
+    await runTask(job, await startGuest(client, address, { signal }), 'roll-back');
   }
   // If a user started the guest first, the check below reports it.
   const { startedAt = clock.now() } = job.state[role] ?? {};

@@ -100,8 +100,11 @@ export async function awaitSuccess(
   onTransient: FailureAction = 'retry',
 ): Promise<void> {
   const result = await awaitTask(job, job.step, upid);
-  if (!isSuccess(result))
-    throw new StepFailure(isRetryableTask(result) ? onTransient : 'give-up', describeTaskFailure(result));
+  if (isSuccess(result)) return;
+  const reason = describeTaskFailure(result);
+  // A task can fail after doing its work, which the next attempt detects. The engine gives up if the error recurs.
+  const mayHaveWorked = reason.code === 'TASK_FAILED' && onTransient === 'retry';
+  throw new StepFailure(isRetryableTask(result) || mayHaveWorked ? onTransient : 'give-up', reason);
 }
 
 /**

@@ -125,6 +125,7 @@ export async function listStagingFiles(
 export async function removeStagingFiles(job: BuildJob): Promise<string | undefined> {
   const { client, step, plan, signal, build } = job;
   const node = step.targetNode;
+  if (await isStagingInUse(job)) return undefined;
   const remaining: string[] = [];
   try {
     for (const file of await listStagingFiles(job, { ...plan, family: build.family, node })) {
@@ -147,4 +148,15 @@ export async function removeStagingFiles(job: BuildJob): Promise<string | undefi
   }
   if (remaining.length === 0) return undefined;
   return `Staging files were kept because the Proxmox account lacks Datastore.Allocate. To delete them, run on ${node}: ${remaining.join(' && ')}`;
+}
+
+/** The delayed rollback of a failed build can overlap with the family's next build, which then deletes the files. */
+async function isStagingInUse({ store: { prisma }, step, build }: BuildJob): Promise<boolean> {
+  const others = await prisma.imageBuild.findMany({
+    where: { family: build.family, clusterId: step.clusterId, state: 'BUILDING', id: { not: build.id } },
+    select: { token: true },
+  });
+  if (others.length === 0) return false;
+  const where = { token: { in: others.map(({ token }) => token) }, targetNode: step.targetNode };
+  return (await prisma.replicationStep.count({ where })) > 0;
 }

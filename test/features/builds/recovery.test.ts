@@ -1,0 +1,81 @@
+/** Tests builds whose Proxmox tasks, node or server fail at an awkward moment. */
+import { expect, test } from 'vitest';
+import type { FaultInput } from '../../../src/simulator/faults.ts';
+import { openBuildLab } from './support/build-lab.ts';
+
+type Lab = Awaited<ReturnType<typeof openBuildLab>>;
+
+const source = { bootTest: false };
+
+function inject({ laboratory }: Lab, fault: FaultInput) {
+  return laboratory.simulator.control({ do: 'fault-on', fault });
+}
+
+test('a build continues after a task that does its work and then fails', async () => {
+  const lab = await openBuildLab({ source });
+  await inject(lab, { kind: 'task-fails', type: 'resize', when: 'end', message: 'no log', times: 1 });
+
+  expect(await lab.build()).toMatchObject({ outcome: 'SUCCEEDED' });
+  expect(lab.countTasks('qmcreate')).toBe(1);
+});
+
+test('a build reports the volume of an import that was killed while no server was running', async () => {
+  const lab = await openBuildLab({ source });
+  await inject(lab, { kind: 'worker-killed', type: 'qmconfig', afterMs: 500, times: 1 });
+  await lab.buildUntil(() => lab.countTasks('qmconfig') > 0);
+
+  await lab.restart();
+  await lab.settle();
+
+  const { prisma } = lab.laboratory.store;
+  expect(await prisma.replicationStep.findFirst({ where: { kind: 'BUILD' } })).toMatchObject({
+    phase: 'DONE',
+    errorCode: 'UNREFERENCED_VOLUMES',
+  });
+});
+
+test('the delayed rollback of a finished template yields to the next build', async () => {
+  const lab = await openBuildLab({ source });
+  const { simulator, store } = lab.laboratory;
+  const listOriginals = () => lab.state().guests.filter(({ name }) => !name.endsWith('-replica'));
+  await lab.buildUntil(() => lab.countTasks('imgdel') > 0);
+  await inject(lab, { kind: 'refuse', status: 403, reason: 'Permission check failed', path: '/qemu/100/' });
+  await lab.settle();
+  expect(await lab.lastRun()).toMatchObject({ outcome: 'FAILED' });
+  await simulator.control({ do: 'fault-off' });
+
+  // The cleanup run fails again, so the next build starts while the first template still exists.
+  await lab.request();
+  await inject(lab, { kind: 'refuse', status: 403, reason: 'Permission check failed', path: '/qemu/100/' });
+  await lab.settle();
+  expect(listOriginals()).toHaveLength(2);
+  await simulator.control({ do: 'fault-off' });
+  await lab.build();
+
+  expect(listOriginals()).toHaveLength(1);
+  expect(await store.prisma.imageBuild.count({ where: { state: 'SUCCEEDED' } })).toBe(1);
+});
+
+test("a delayed rollback keeps the staging files of the family's next build", async () => {
+  const lab = await openBuildLab();
+  const { simulator } = lab.laboratory;
+  const run = await lab.buildUntil(() => lab.countTasks('resize') > 0);
+  await simulator.control({ do: 'set-guest', vmid: 100, config: { protection: '1' } });
+  await lab.server().replicator.cancel(run.id);
+  await lab.settle();
+  await simulator.control({ do: 'set-guest', vmid: 100, config: { protection: null } });
+
+  // The retries delay the rollback until the next build is booting its test clone.
+  const lock = { status: 500, reason: 'VM is locked (backup)', method: 'DELETE', path: '/qemu/100' };
+  await inject(lab, { kind: 'refuse', ...lock });
+  await lab.buildUntil(() => lab.running() !== undefined);
+  await simulator.control({ do: 'fault-off' });
+  const { prisma } = lab.laboratory.store;
+  const { runId } = await prisma.replicationStep.findFirstOrThrow({ where: { vmid: 100 } });
+  await lab.drive(lab.server().replicator.finished(runId));
+
+  expect(lab.running()).toBeDefined();
+  expect(lab.state().volumes.filter(({ content }) => content !== 'images')).toHaveLength(2);
+  await lab.settle();
+  expect(lab.leftovers()).toEqual([]);
+});
