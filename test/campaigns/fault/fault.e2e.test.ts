@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { runBuilds, type Stage } from './builds/run.ts';
 import { runFamilies } from './families/run.ts';
 import { planLinks } from './links/plan-links.ts';
 import { findScenario } from './scenarios.ts';
@@ -60,4 +61,22 @@ test('resolveTemplate returns only valid templates across server crashes', async
   const { violations, killedAt } = await runFamilies({ seed: 3, weeks: killAt.length, killAt });
   expect(violations).toEqual(emptyViolations());
   expect(killedAt).not.toContain('not killed');
+}, 300_000);
+
+test('only verified images are served although servers crash and boots are interrupted', async () => {
+  // `npm run fault -- --builds` varies the recipe, the images, the disruptions and the kill points.
+  const stages: Stage[] = [
+    { image: 'good', killAt: [{ point: 500 }], disruption: { kind: 'stop', at: 0 } },
+    {
+      image: 'hanging',
+      killAt: [{ point: 500 }],
+      disruption: { kind: 'reboot', at: 0 },
+      losesDatabase: true,
+    },
+  ];
+  const run = { kind: 'builds', seed: 1, nodes: 2, share: 0.1, customize: true, bootTest: true } as const;
+  const { violations, killedAt, notes } = await runBuilds({ ...run, stages });
+  expect(violations).toEqual(emptyViolations());
+  expect(killedAt).not.toContain('not killed');
+  expect(notes).toHaveLength(stages.length);
 }, 300_000);

@@ -88,7 +88,9 @@ const plan: RunPlan = values.families
   ? await planFamilyRuns({ runs: runs ?? 1, seed: seed ?? 1 })
   : values.links
     ? await planLinks({ runs: otherRuns, seed: seed ?? 1, share: share ?? 0.2 })
-    : values.builds ? await planBuildRuns({ runs, seed, share: share ?? 0.2 }) : { runs: [], sites: [] };
+    : values.builds
+      ? await planBuildRuns({ runs, seed, share: share ?? 0.2 })
+      : { runs: [], sites: [] };
 for (const [index, scenario] of names.entries()) {
   const part = Math.ceil((otherRuns - index) / names.length);
   const options = { scenario, runs: part, seed: seed ?? 1, share: share ?? 0.2 };
@@ -102,7 +104,11 @@ for (const [index, scenario] of names.entries()) {
 plan.runs.push(...sourceRuns);
 const chosen = plan.runs.filter((_, index) => values.only === undefined || index === Number(values.only));
 const processes = chosen.filter(({ kind }) => kind === 'process').length;
-const aims = plan.runs.flatMap((run) => (run.kind === 'builds' ? run.stages : 'killAt' in run ? [run] : []).flatMap(({ killAt }) => killAt.flatMap(({ site }) => site ?? [])));
+const aims = plan.runs.flatMap((run) =>
+  (run.kind === 'builds' ? run.stages : 'killAt' in run ? [run] : []).flatMap(({ killAt }) =>
+    killAt.flatMap(({ site }) => site ?? []),
+  ),
+);
 const covered = new Set(aims).size;
 printLine(
   `scenario ${campaign ?? names.join(' and ')}, seed ${seed}: ${chosen.length} runs, ${processes} of them killed processes, ${chosen.filter(({ kind }) => kind === 'source').length} disrupted a source`,

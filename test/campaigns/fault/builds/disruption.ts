@@ -110,5 +110,7 @@ export class Disruptor {
 }
 
 function isBuildGuest({ vmid, template, config }: GuestState): boolean {
-  return !template && new RegExp(`^template-hub-build: .* vmid=${vmid}$`, 'm').test(config['description'] ?? '');
+  return (
+    !template && new RegExp(`^template-hub-build: .* vmid=${vmid}$`, 'm').test(config['description'] ?? '')
+  );
 }

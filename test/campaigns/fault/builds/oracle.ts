@@ -48,7 +48,10 @@ export class BuildOracle {
     if (method !== 'POST' || match === null) return;
     const parameters = new URLSearchParams(body);
     const source = readCluster(this.#laboratory).guests.find(({ vmid }) => String(vmid) === match[1]);
-    this.#requested.set(Number(parameters.get('newid') ?? parameters.get('vmid')), source && identify(source));
+    this.#requested.set(
+      Number(parameters.get('newid') ?? parameters.get('vmid')),
+      source && identify(source),
+    );
   }
 
   /** Records ancestry and boots. Call this before each advance of the clock. */

@@ -12,6 +12,9 @@ interface Profile {
   readonly points: number;
 }
 
+/** Stands for the stages that are not profiled, because they skip the boot test or build nothing. */
+const shortProfile: Profile = { sites: new Map(), points: 500 };
+
 const secondImages = ['good', 'tampered', 'hanging', 'older', 'unchanged'] as const;
 
 /**
@@ -20,36 +23,40 @@ const secondImages = ['good', 'tampered', 'hanging', 'older', 'unchanged'] as co
  */
 export async function planBuildRuns({ runs, seed, share }: Omit<PlanOptions, 'scenario'>): Promise<RunPlan> {
   const random = createRandom(seed);
-  const [success, failure] = await findAwaitSites(seed);
-  if (success === undefined || failure === undefined) throw new Error('The run without faults has failed');
-  const sites = [...new Set([...success.sites.keys(), ...failure.sites.keys()])];
+  const customized = await findAwaitSites(seed, { customize: true });
+  const plain = await findAwaitSites(seed, { customize: false });
+  const sites = [...new Set([...customized, ...plain].flatMap((profile) => [...profile.sites.keys()]))];
   const unused = new Set(sites);
-  const aim = (profile: Profile, isReached: (site: string) => boolean): KillPoint => {
-    const site = pick(random, [...profile.sites.keys()].filter((item) => unused.has(item) && isReached(item)));
-    if (site === undefined) return { point: 1 + Math.floor(random() * profile.points) };
+  const aim = ({ sites: reached, points }: Profile): KillPoint => {
+    const site = pick(random, [...unused.intersection(reached)]);
+    if (site === undefined) return { point: 1 + Math.floor(random() * points) };
     unused.delete(site);
-    return { site, latest: 2 * (profile.sites.get(site) ?? 0) };
+    return { site, latest: (reached.get(site) ?? 0) + points / 2 };
   };
   const planned = Array.from({ length: runs }, (_, index): BuildRun => {
     const second = secondImages[index % secondImages.length] ?? 'good';
-    const customize = random() < 0.7;
+    const customize = random() < 0.5;
     // Only a boot can reveal an image that hangs.
     const bootTest = random() < 0.85 || (second === 'hanging' && !customize);
     const planStage = (image: Stage['image']): Stage => {
-      const profile = image === 'hanging' ? failure : success;
-      // Other recipes and images skip some of the sites.
-      const hasAllSites = customize && bootTest && (image === 'good' || image === 'hanging');
-      const points = image === 'good' || image === 'hanging' ? profile.points : profile.points / 4;
-      const killAt = [aim({ ...profile, points }, () => hasAllSites)];
-      if (random() < 0.4) killAt.push({ point: 1 + Math.floor(random() * 200) });
-      const kind = image !== 'older' && image !== 'unchanged' && random() < 0.7 ? pick(random, disruptionKinds) : undefined;
+      const isImported = image === 'good' || image === 'hanging';
+      const profile = (customize ? customized : plain)[image === 'hanging' ? 1 : 0];
+      const killAt = [aim(profile && isImported && bootTest ? profile : shortProfile)];
+      if (random() < 0.3) killAt.push({ point: 1 + Math.floor(random() * 200) });
+      const kind = isImported && random() < 0.7 ? pick(random, disruptionKinds) : undefined;
       const disruption = kind && { kind, at: Math.floor(random() * 100) / 100 };
-      return { image, killAt, downtimeMs: pick(random, [0, 0, 300_000]), disruption };
+      return { image, killAt, downtimeMs: pick(random, [0, 300_000]), disruption };
     };
-    const stages = [planStage('good')];
-    stages.push({ ...planStage(second), losesDatabase: second === 'unchanged' || random() < 0.2 });
-    const common = { kind: 'builds', seed: seed * 100_000 + index, nodes: random() < 0.7 ? 2 : 3 } as const;
-    return { ...common, share: share * (pick(random, [0.25, 0.5, 1]) ?? 1), customize, bootTest, stages };
+    const losesDatabase = second === 'unchanged' || random() < 0.2;
+    return {
+      kind: 'builds',
+      seed: seed * 100_000 + index,
+      nodes: random() < 0.8 ? 2 : 3,
+      share: share * (pick(random, [0.25, 0.5, 1]) ?? 1),
+      customize,
+      bootTest,
+      stages: [planStage('good'), { ...planStage(second), losesDatabase }],
+    };
   });
   return { runs: planned, sites };
 }
@@ -59,11 +66,11 @@ function pick<Item>(random: Random, items: readonly Item[]): Item | undefined {
 }
 
 /** Profiles a successful build and a build that is rolled back. */
-async function findAwaitSites(seed: number): Promise<Profile[]> {
+async function findAwaitSites(seed: number, { customize }: { customize: boolean }): Promise<Profile[]> {
   const lives: Life[] = [];
   const stages = (['good', 'hanging'] as const).map((image) => ({ image, killAt: [] }));
   await runBuilds(
-    { kind: 'builds', seed, nodes: 2, share: 0, customize: true, bootTest: true, stages },
+    { kind: 'builds', seed, nodes: 2, share: 0, customize, bootTest: true, stages },
     {
       observe: ({ life }) => {
         life.locate = true;

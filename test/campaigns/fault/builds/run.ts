@@ -1,5 +1,5 @@
-import type { FamilyReconciler } from '../../../../src/features/families/reconciler.ts';
 import { createFamilyService, reconcileFamilies } from '../../../../src/features/families/index.ts';
+import type { FamilyReconciler } from '../../../../src/features/families/reconciler.ts';
 import { createSimulatedImage } from '../../../../src/simulator/images.ts';
 import { createMirror, type Mirror } from '../../../features/builds/support/mirror.ts';
 import {
@@ -55,7 +55,9 @@ const buildTasks: TaskTypes = [
 /** The fraction of reads that may fail. A build makes so many reads that their faults would hide all others. */
 const readShare = 0.1;
 /** A stage fails if it has not converged after this many rounds. */
-const maxRounds = 6;
+const maxRounds = 8;
+/** Faults are injected in this many rounds of a stage. They can make any single build fail. */
+const faultyRounds = 3;
 /** Matches the checkpoints of the writes that can change the result of a lookup. */
 const lookupWrite = / (?:template|family\w*|imageBuild)\.(?:create|update|upsert|delete)/;
 const preset = 'debian-13';
@@ -70,6 +72,8 @@ interface Experiment {
   readonly reconcilers: Map<LabServer, FamilyReconciler>;
   /** The tokens of the steps whose warning about staging files has been acted on. */
   readonly handled: Set<string>;
+  /** The number of times that the current stage's last server has been asked to build. */
+  round: number;
 }
 
 /**
@@ -98,7 +102,11 @@ export async function runBuilds(
     },
     spoil: (transport) => {
       const faulty = injector.wrap(transport);
-      return (request) => (request.method !== 'GET' || random() < readShare ? faulty : transport)(request);
+      return (request) => {
+        const mayFail =
+          experiment.round <= faultyRounds && (request.method !== 'GET' || random() < readShare);
+        return (mayFail ? faulty : transport)(request);
+      };
     },
     observe: (server) => {
       reconcilers.set(server, startFamilyReconciler(server, violations.lost));
@@ -111,7 +119,16 @@ export async function runBuilds(
   const injector = createFaultInjector({ random, share, cluster: clusterId, control, tasks: buildTasks });
   const counters = { repeated: 0, passes: 0, faults: injector.counts };
   const result = { ...counters, violations, clean: false, notes: [], killedAt: [], points: [] };
-  const experiment = { run, laboratory, oracle, mirror, result, reconcilers, handled: new Set<string>() };
+  const experiment: Experiment = {
+    round: 0,
+    run,
+    laboratory,
+    oracle,
+    mirror,
+    result,
+    reconcilers,
+    handled: new Set<string>(),
+  };
   try {
     for (const [index, stage] of run.stages.entries()) {
       await runStage(experiment, stage, index);
@@ -134,6 +151,7 @@ async function runStage(experiment: Experiment, stage: Stage, index: number): Pr
     oracle.forgetRevision();
   }
   if (index === 0 || stage.losesDatabase) await saveFamily(experiment);
+  experiment.round = 0;
   let server: LabServer;
   const disruptor =
     stage.disruption &&
@@ -159,15 +177,16 @@ async function runStage(experiment: Experiment, stage: Stage, index: number): Pr
   }
   server = laboratory.boot();
   await drive(server.replicator.start());
-  for (let round = 1; ; round += 1) {
+  for (;;) {
+    experiment.round += 1;
     await drive(build());
     if (disruptor) await drive(disruptor.settled());
     await waitForTasks(laboratory);
     await removeReportedLeftovers(experiment);
     const missing = await oracle.findMissing();
     const orphans = oracle.findOrphans();
-    result.passes = Math.max(result.passes, round);
-    if (missing.length + orphans.length === 0 || round === maxRounds) {
+    result.passes = Math.max(result.passes, experiment.round);
+    if (missing.length + orphans.length === 0 || experiment.round === maxRounds) {
       result.violations.missing.push(...missing);
       result.violations.orphans.push(...orphans);
       break;
@@ -198,7 +217,7 @@ async function driveObserved(
 ): Promise<void> {
   let seen = server?.life.points.length ?? 0;
   const hasWritten = () => server?.life.points.slice(seen).some((name) => lookupWrite.test(name)) === true;
-  for (let isPaused = true; isPaused; ) {
+  for (let isPaused = true; isPaused;) {
     isPaused = false;
     await laboratory.drive(work, () => {
       const cluster = readCluster(laboratory);
@@ -214,7 +233,11 @@ async function driveObserved(
 }
 
 /** The mirror has no signatures, because they are verified in real time, which would make runs unrepeatable. */
-async function publish({ laboratory, mirror, oracle }: Experiment, { image: kind }: Stage, index: number): Promise<void> {
+async function publish(
+  { laboratory, mirror, oracle }: Experiment,
+  { image: kind }: Stage,
+  index: number,
+): Promise<void> {
   const create = (name: string) =>
     createSimulatedImage({ name, behavior: kind === 'hanging' ? 'hangs' : 'boots' });
   const name = `${kind}-${index}`;
@@ -228,7 +251,14 @@ async function publish({ laboratory, mirror, oracle }: Experiment, { image: kind
 async function saveFamily({ laboratory, mirror, run }: Experiment): Promise<void> {
   const { bootTest, customize } = run;
   const packages = customize ? ['qemu-guest-agent'] : [];
-  const source = { image: preset, mirror: mirror.url, cluster: clusterId, bootTest, packages, timeoutMinutes: 2 };
+  const source = {
+    image: preset,
+    mirror: mirror.url,
+    cluster: clusterId,
+    bootTest,
+    packages,
+    timeoutMinutes: 2,
+  };
   const service = createFamilyService(laboratory, () => reconcileFamilies(laboratory));
   await service.save({ family: { name: family, source } });
 }
