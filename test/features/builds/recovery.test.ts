@@ -1,6 +1,7 @@
 /** Tests builds whose Proxmox tasks, node or server fail at an awkward moment. */
 import { expect, test } from 'vitest';
 import type { FaultInput } from '../../../src/simulator/faults.ts';
+import { machine } from '../replication/support/small-world.ts';
 import { openBuildLab } from './support/build-lab.ts';
 
 type Lab = Awaited<ReturnType<typeof openBuildLab>>;
@@ -78,4 +79,23 @@ test("a delayed rollback keeps the staging files of the family's next build", as
   expect(lab.state().volumes.filter(({ content }) => content !== 'images')).toHaveLength(2);
   await lab.settle();
   expect(lab.leftovers()).toEqual([]);
+});
+
+test("a build does not boot a clone of a guest that has replaced the build's VM", async () => {
+  let isReplaced = false;
+  const lab: Lab = await openBuildLab({
+    spoil: (transport) => async (request) => {
+      if (request.path.endsWith('/clone') && !isReplaced) {
+        isReplaced = true;
+        const { control } = lab.laboratory.simulator;
+        await control({ do: 'remove-guest', vmid: 100, task: true });
+        await control({ do: 'add-guest', guest: { ...machine(100, 'pve1', 'foreign'), disks: [] } });
+      }
+      return transport(request);
+    },
+  });
+
+  expect(await lab.build()).toMatchObject({ outcome: 'SUCCEEDED' });
+  expect(lab.countTasks('qmstart')).toBe(1);
+  expect(lab.leftovers()).toEqual(['foreign']);
 });

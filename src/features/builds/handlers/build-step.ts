@@ -188,6 +188,8 @@ async function customize(job: BuildJob): Promise<StepRow> {
 async function testBoot(job: BuildJob): Promise<StepRow> {
   if (!job.state.hasPassedTest) {
     const guest = (await findBuildGuest(job, 'clone')) ?? (await createTestClone(job));
+    // If the VM was replaced just before the clone request, the clone is a copy of another user's guest.
+    await requireVm(job);
     const seed = createBootTestSeed({ instanceId: `${job.build.token}-test` });
     const message = `The boot test did not succeed within ${job.plan.timeoutMinutes} minutes: the clone did not boot, or cloud-init reported an error. Check the image and source.options, or increase source.timeoutMinutes. The clone's console shows the cause during a build.`;
     await bootWithSeed(job, { role: 'clone', guest, seed, timeout: { code: 'BOOT_TEST_FAILED', message } });
