@@ -191,7 +191,8 @@ async function runStage(experiment: Experiment, stage: Stage, index: number): Pr
       result.violations.orphans.push(...orphans);
       break;
     }
-    // This stands for the timer of replication runs.
+    // This stands for the timer of replication runs, and lets Proxmox refresh its resource list.
+    await drive(laboratory.clock.sleep(20_000));
     await drive(server.replicator.request({ trigger: 'COMMAND' }));
   }
   await drive(server.replicator.stop().then(() => reconcilers.get(server)?.settled()));
