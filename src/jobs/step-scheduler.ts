@@ -49,7 +49,8 @@ export async function executeSteps(
         context.cluster.deferredRuns.set(run.id, remaining.nextRetryAt);
         return false;
       }
-      if (remaining.state === 'DETACHED' && (await hasWaitingRun(context, run))) {
+      // A cancelled run ignores its deferral, so it would be resumed and suspended again in a tight loop.
+      if (remaining.state === 'DETACHED' && !cancelled.aborted && (await hasWaitingRun(context, run))) {
         const { clock, intervals } = context.engine;
         context.cluster.deferredRuns.set(run.id, clock.now() + intervals.pollMs);
         return false;

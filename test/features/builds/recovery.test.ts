@@ -99,3 +99,14 @@ test("a build does not boot a clone of a guest that has replaced the build's VM"
   expect(lab.countTasks('qmstart')).toBe(1);
   expect(lab.leftovers()).toEqual(['foreign']);
 });
+
+test('a build that is cancelled during a boot is rolled back although another run is waiting', async () => {
+  const lab = await openBuildLab();
+  const run = await lab.buildUntil(() => lab.running() !== undefined);
+
+  await lab.server().replicator.cancel(run.id);
+  await lab.replicate();
+
+  expect(await lab.lastRun()).toMatchObject({ outcome: 'CANCELLED' });
+  expect(lab.leftovers()).toEqual([]);
+});
