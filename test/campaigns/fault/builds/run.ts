@@ -191,9 +191,9 @@ async function runStage(experiment: Experiment, stage: Stage, index: number): Pr
       result.violations.orphans.push(...orphans);
       break;
     }
-    // This stands for the timer of replication runs, and lets Proxmox refresh its resource list.
+    // Let Proxmox refresh its resource list, and then repeat the copies that an injected fault has rejected.
     await drive(laboratory.clock.sleep(20_000));
-    await drive(server.replicator.request({ trigger: 'COMMAND' }));
+    await drive(server.replicator.request({ trigger: 'COMMAND', retry: true }));
   }
   await drive(server.replicator.stop().then(() => reconcilers.get(server)?.settled()));
 }
