@@ -60,7 +60,7 @@ test('the delayed rollback of a finished template yields to the next build', asy
 test("a delayed rollback keeps the staging files of the family's next build", async () => {
   const lab = await openBuildLab();
   const { simulator } = lab.laboratory;
-  const run = await lab.buildUntil(() => lab.countTasks('resize') > 0);
+  const run = await lab.buildUntil(() => lab.running() !== undefined);
   await simulator.control({ do: 'set-guest', vmid: 100, config: { protection: '1' } });
   await lab.server().replicator.cancel(run.id);
   await lab.settle();
