@@ -81,15 +81,18 @@ test("a delayed rollback keeps the staging files of the family's next build", as
   expect(lab.leftovers()).toEqual([]);
 });
 
-test("a build does not boot a clone of a guest that has replaced the build's VM", async () => {
+test.each([
+  { role: 'VM', vmid: 100, path: '/clone' },
+  { role: 'test clone', vmid: 101, path: '/upload' },
+])('a build does not boot a guest that replaces its $role before $path', async ({ vmid, path }) => {
   let isReplaced = false;
   const lab: Lab = await openBuildLab({
     spoil: (transport) => async (request) => {
-      if (request.path.endsWith('/clone') && !isReplaced) {
+      if (request.path.endsWith(path) && !isReplaced) {
         isReplaced = true;
         const { control } = lab.laboratory.simulator;
-        await control({ do: 'remove-guest', vmid: 100, task: true });
-        await control({ do: 'add-guest', guest: { ...machine(100, 'pve1', 'foreign'), disks: [] } });
+        await control({ do: 'remove-guest', vmid, task: true });
+        await control({ do: 'add-guest', guest: { ...machine(vmid, 'pve1', 'foreign'), disks: [] } });
       }
       return transport(request);
     },

@@ -87,6 +87,7 @@ export async function bootWithSeed(job: BuildJob, { role, guest, seed, timeout }
   const { address } = guest;
   if ((await readHistory(job, guest)).starts.length === 0) {
     const set = { [cloudInitDrive]: `${await stageSeed(job, seed)},media=cdrom` };
+    await assertNotReplaced(job, role);
     await updateGuestConfig(client, address, { set, signal });
     await setBootOrder(job, guest);
     await saveState(job, { ...job.state, [role]: { ...job.state[role], startedAt: clock.now() } });
@@ -96,13 +97,23 @@ export async function bootWithSeed(job: BuildJob, { role, guest, seed, timeout }
   // If a user started the guest first, the check below reports it.
   const { startedAt = clock.now() } = job.state[role] ?? {};
   while ((await getGuestStatus(client, address, { signal })).status === 'running') {
-    if (clock.now() > startedAt + plan.timeoutMinutes * 60_000) throw new StepFailure('give-up', timeout);
+    if (clock.now() > startedAt + plan.timeoutMinutes * 60_000) {
+      await assertNotReplaced(job, role);
+      throw new StepFailure('give-up', timeout);
+    }
     await clock.sleep(bootPollMs, signal);
   }
   const cause = await findInterruption(job, { role, guest, startedAt });
   if (cause === undefined) return;
   const message = `The boot of VM ${address.vmid} proves nothing, because ${cause}.`;
   throw new StepFailure('roll-back', { code: 'BOOT_INTERRUPTED', message });
+}
+
+/** Another guest can take the VMID during a wait. It must not be started, and its timeout says nothing about the image. */
+async function assertNotReplaced(job: BuildJob, role: GuestRole): Promise<void> {
+  if (await findBuildGuest(job, role)) return;
+  const message = `VM ${job.state[role]?.vmid} was deleted outside Template Hub during the build.`;
+  throw new StepFailure('roll-back', { code: 'GUEST_VANISHED', message });
 }
 
 /** A stopped guest proves success only if it powered itself off, which Proxmox does not report directly. */
