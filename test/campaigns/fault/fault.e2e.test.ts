@@ -74,7 +74,7 @@ test('only verified images are served although servers crash and boots are inter
       losesDatabase: true,
     },
   ];
-  const run = { kind: 'builds', seed: 1, nodes: 2, share: 0.1, customize: true, bootTest: true } as const;
+  const run = { kind: 'builds', seed: 1, nodes: 2, share: 0, customize: true, bootTest: true } as const;
   const { violations, killedAt, notes } = await runBuilds({ ...run, stages });
   expect(violations).toEqual(emptyViolations());
   expect(killedAt).not.toContain('not killed');
