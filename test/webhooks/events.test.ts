@@ -83,5 +83,5 @@ test('a webhook delivery is marked as failed if the event to be sent was deleted
   await outbox.until(() => receiver.requests.length === 1);
   await outbox.store.prisma.hubEvent.deleteMany();
   await outbox.until(async () => (await outbox.deliveries()).every(({ failedAt }) => failedAt));
-  expect(await outbox.deliveries()).toMatchObject([{ lastError: expect.stringContaining('no longer') }]);
+  expect(await outbox.deliveries()).toMatchObject([{ lastError: expect.stringContaining('deleted') }]);
 });
