@@ -32,10 +32,13 @@ export function buildClustersFileSchema(descriptions: Readonly<Record<string, st
     .omit({ user: true, password: true })
     .partial({ token: true })
     .extend(linkRulesSchema.shape);
+  const family = familySchema.meta({
+    oneOf: [{ required: ['source'] }, { required: ['originals', 'version'] }],
+  });
   const sections = z.object({
     clusters: z.array(cluster),
     links: z.array(link).nullish(),
-    families: z.array(familySchema).nullish(),
+    families: z.array(family).nullish(),
   });
   const file = sections.or(z.array(cluster)).meta({ title: 'Template Hub clusters file' });
   return z.toJSONSchema(file, { io: 'input', target: 'draft-7' });

@@ -35,13 +35,16 @@ describe('the release bundle', () => {
     expect([...findBundledPackages(lock).keys()]).toEqual(['node_modules/a', 'node_modules/b']);
   });
 
-  it('excludes build tools and contains only permissively licensed packages', () => {
+  it('excludes build tools and contains only permissively licensed packages, except openpgp', () => {
     const shipped = readBundledPackages(join(import.meta.dirname, '..', '..'));
     expect(shipped.size).toBeGreaterThan(100);
     for (const tool of ['prisma', '@prisma/dev', 'typescript', 'vitest'])
       expect(shipped.has(`node_modules/${tool}`)).toBe(false);
     const permissive = /^\(?(?:MIT|ISC|0BSD|Apache-2\.0|BSD-[23]-Clause|BlueOak-1\.0\.0|CC0-1\.0| OR )+\)?$/;
     const others = [...shipped].filter(([, { license }]) => !permissive.test(license ?? ''));
-    expect(others.map(([folder]) => folder)).toEqual([]);
+    // docs/development/dependencies.md states the conditions of this exception.
+    expect(others.map(([folder, { license }]) => [folder, license])).toEqual([
+      ['node_modules/openpgp', 'LGPL-3.0+'],
+    ]);
   });
 });
