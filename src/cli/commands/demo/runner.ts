@@ -34,7 +34,7 @@ export interface DemoOptions {
 }
 
 /** Simulated clock speed, as a multiple of real time. */
-const speedFactors = { interactive: 2.5, unattended: 50, shutdown: 5000 };
+const speedFactors = { interactive: 4, unattended: 50, shutdown: 5000 };
 
 type RunningSimulator = Awaited<ReturnType<typeof startSimulator>>;
 

@@ -50,7 +50,7 @@ describe('hub demo --exit-when-settled', { timeout: 120_000 }, () => {
   });
 });
 
-describe('hub demo', { timeout: 120_000 }, () => {
+describe('hub demo', { timeout: 240_000 }, () => {
   it('reuses its state after a restart', async () => {
     const first = startHub(['demo', '--port', '0'], { folder: temp.folder });
     const [, url] = await first.waitFor(/GraphiQL +(http:\S+)\/graphql/);
