@@ -204,7 +204,12 @@ async function* maskResults(
   request: ExecuteOptions,
   options: ExecutorOptions,
 ): AsyncGenerator<ExecutionResult, void, void> {
-  for await (const result of results) yield maskResult(result, request, options);
+  try {
+    for await (const result of results) yield maskResult(result, request, options);
+  } finally {
+    // A disconnect makes `next` reject, and `for await` then leaves the event source open.
+    await results.return();
+  }
 }
 
 function toExecutionArgs(operation: PreparedOperation, request: ExecuteOptions, schema: GraphQLSchema) {

@@ -4,7 +4,7 @@ import { localAdmin } from '../../../../src/access/caller.ts';
 import { createContext } from '../../../../src/graphql/context.ts';
 import { createExecutor } from '../../../../src/graphql/execution/executor.ts';
 import { createSchema } from '../../../../src/graphql/schema/index.ts';
-import { createServerState } from '../../../../src/graphql/server-state.ts';
+import { createServerState, type ServerState } from '../../../../src/graphql/server-state.ts';
 import { systemClock as clock } from '../../../../src/lib/clock.ts';
 import { createLogger } from '../../../../src/telemetry/logger.ts';
 import { startHub, type StartedHub } from '../../../server/start-hub.ts';
@@ -62,27 +62,46 @@ test('500 identical activity subscriptions share their database queries', { time
   expect(forAll).toBeLessThan(2 * forOne);
 });
 
-test('a slow subscriber receives only the latest state of each object', async () => {
+/** Subscribes without HTTP. `signal` ends the event source and, if `isDisconnect` is set, also the request. */
+async function subscribe({
+  signal,
+  isDisconnect = false,
+  server = createServerState({ store: hub.store, clock }),
+}: {
+  signal: AbortSignal;
+  isDisconnect?: boolean;
+  server?: ServerState;
+}) {
   const { store } = hub;
   const logger = createLogger({ level: 'fatal', format: 'json' });
   const executor = createExecutor({ schema: createSchema(), introspection: true, logger, clock });
-  const ended = new AbortController();
   const context = createContext({
     store,
     services: {},
     clock,
-    server: createServerState({ store, clock }),
+    server,
     caller: localAdmin,
     clientAddress: null,
     unlimited: false,
     trigger: 'MUTATION',
     requestId: 'test',
-    signal: ended.signal,
+    signal,
   });
   const operation = executor.prepare('subscription { activity { clusters { name } } }');
   if ('errors' in operation) throw new AggregateError(operation.errors);
-  const stream = await executor.subscribe(operation, { variables: {}, context });
+  const stream = await executor.subscribe(operation, {
+    variables: {},
+    context,
+    signal: isDisconnect ? signal : undefined,
+  });
   if (!(Symbol.asyncIterator in stream)) throw new TypeError('no stream');
+  return stream;
+}
+
+test('a slow subscriber receives only the latest state of each object', async () => {
+  const { store } = hub;
+  const ended = new AbortController();
+  const stream = await subscribe({ signal: ended.signal });
   await stream.next();
   for (const name of ['first', 'second', 'third', 'last']) {
     await store.prisma.cluster.update({ where: { id: 'cluster2' }, data: { name } });
@@ -94,4 +113,19 @@ test('a slow subscriber receives only the latest state of each object', async ()
   const next = stream.next();
   ended.abort();
   expect(await next).toMatchObject({ done: true });
+});
+
+test('a subscription stops listening if its client disconnects while an event is being read', async () => {
+  const disconnected = new AbortController();
+  const server = createServerState({ store: hub.store, clock });
+  const { read } = server.activity;
+  const stopListening = vi.fn<() => void>();
+  vi.spyOn(server.activity, 'listen').mockReturnValue(stopListening);
+  vi.spyOn(server.activity, 'read').mockImplementation((after, caller) => {
+    disconnected.abort();
+    return read(after, caller);
+  });
+  const stream = await subscribe({ signal: disconnected.signal, server, isDisconnect: true });
+  await expect(stream.next()).rejects.toMatchObject({ name: 'AbortError' });
+  await vi.waitFor(() => expect(stopListening).toHaveBeenCalledOnce());
 });
