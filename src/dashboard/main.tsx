@@ -17,4 +17,5 @@ installLinkResolver();
 applyColorScheme();
 const feed = startLiveUpdates();
 const container = document.querySelector('#app');
-if (container) render(<App reopen={() => feed.reopen()} />, container);
+// Render in a separate task, because evaluating the bundle already blocks the page.
+if (container) setTimeout(() => render(<App reopen={() => feed.reopen()} />, container));

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import { DataTable, type Column } from '../../components/data-table.tsx';
-import { useMonotonicPercent } from '../../components/hooks.ts';
+import { useIncrementalCount, useMonotonicPercent } from '../../components/hooks.ts';
 import { memo } from '../../components/memo.tsx';
 import { PhaseTag, ProgressBar, TransferStats } from '../../components/progress.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
@@ -57,13 +57,19 @@ export const durationColumn: Column<Pick<StepRow, 'startedAt' | 'finishedAt'>> =
   isMinor: true,
 };
 
+/** Number of steps included in the initial render. */
+const initialRows = 15;
+
 /** Lists the steps of a run with their progress and errors. */
 export function StepTable({ steps }: { steps: readonly StepRow[] }) {
   const { columns } = texts;
+  // Building the row model of a large run in the page's first task would block the page.
+  const count = useIncrementalCount(steps.length, initialRows);
+  const rows = steps.toSorted((a, b) => rankStep(a) - rankStep(b)).slice(0, count);
   return (
     <DataTable<StepRow>
       label={texts.steps}
-      rows={steps}
+      rows={rows}
       getKey={({ id }) => id}
       sort={{ column: columns.state }}
       hasFilter={steps.length > 10}
