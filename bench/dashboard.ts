@@ -23,7 +23,7 @@ const url = `http://127.0.0.1:${port}`;
 const figuresSchema = z.object({
   firstTable: z.number(),
   updates: z.array(z.number()).min(1),
-  longTasks: z.array(z.number()),
+  longTasks: z.array(z.object({ path: z.string(), startTime: z.number(), duration: z.number() })),
 });
 
 const folder = mkdtempSync(join(tmpdir(), 'template-hub-dashboard-'));
@@ -33,10 +33,12 @@ try {
   await waitFor(copiesAreMoving);
   const { firstTable, updates, longTasks, heap } = await measurePage();
   const update = updates.toSorted((a, b) => a - b)[Math.floor(updates.length * 0.95)] ?? NaN;
-  const long = longTasks.filter((duration) => duration > 100).length;
+  const long = longTasks.filter(({ duration }) => duration > 100);
+  for (const { path, startTime, duration } of long)
+    print(`${path}: a task of ${duration} ms started after ${Math.round(startTime)} ms`);
   print(`${updates.length} updates; update_ms is the 95th percentile, long_tasks counts tasks over 100 ms`);
   print(
-    `DASHBOARD first_table_ms=${Math.round(firstTable)} update_ms=${Math.round(update)} long_tasks=${long} heap_mb=${Math.round(heap / 1e6)}`,
+    `DASHBOARD first_table_ms=${Math.round(firstTable)} update_ms=${Math.round(update)} long_tasks=${long.length} heap_mb=${Math.round(heap / 1e6)}`,
   );
 } finally {
   for (const program of programs.toReversed()) await program.stop();

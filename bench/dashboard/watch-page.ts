@@ -12,7 +12,8 @@ export function watchPage(): void {
   });
   observer.observe(document, { childList: true, subtree: true });
   new PerformanceObserver((list) => {
-    for (const { duration } of list.getEntries()) figures.longTasks.push(duration);
+    for (const { startTime, duration } of list.getEntries())
+      figures.longTasks.push({ path: location.pathname, startTime, duration });
   }).observe({ type: 'longtask', buffered: true });
   const { prototype } = MessagePort;
   const listen = prototype.addEventListener;
@@ -37,6 +38,6 @@ export interface PageFigures {
   firstTable: number | undefined;
   /** Time from each subscription message until it is painted. */
   readonly updates: number[];
-  /** Durations of tasks longer than 50 ms. */
-  readonly longTasks: number[];
+  /** Tasks longer than 50 ms. `startTime` is measured from navigation start. */
+  readonly longTasks: { path: string; startTime: number; duration: number }[];
 }
