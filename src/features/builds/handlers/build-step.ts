@@ -174,11 +174,15 @@ async function configure(job: BuildJob): Promise<StepRow> {
   return advanceTo(job, needsCustomization(recipe) ? 'CUSTOMIZING' : afterCustomization);
 }
 
+function getCustomizationId({ build }: BuildJob): string {
+  return `${build.token}-build`;
+}
+
 async function customize(job: BuildJob): Promise<StepRow> {
-  const { client, signal, build } = job;
+  const { client, signal } = job;
   const { recipe, timeoutMinutes } = job.plan;
   const guest = await requireVm(job);
-  const seed = createCustomizationSeed({ ...recipe, instanceId: `${build.token}-build` });
+  const seed = createCustomizationSeed({ ...recipe, instanceId: getCustomizationId(job) });
   const message = `Customization did not succeed within ${timeoutMinutes} minutes: the VM did not boot, or cloud-init reported an error. Check source.packages, source.cloudConfig and the VM's network access (DHCP is required), or increase source.timeoutMinutes. The VM's console shows the cause during a build.`;
   await bootWithSeed(job, { role: 'vm', guest, seed, timeout: { code: 'CUSTOMIZATION_FAILED', message } });
   await updateGuestConfig(client, guest.address, { remove: [cloudInitDrive], signal });
@@ -190,7 +194,10 @@ async function testBoot(job: BuildJob): Promise<StepRow> {
     const guest = (await findBuildGuest(job, 'clone')) ?? (await createTestClone(job));
     // If the VM was replaced just before the clone request, the clone is a copy of another user's guest.
     await requireVm(job);
-    const seed = createBootTestSeed({ instanceId: `${job.build.token}-test` });
+    const seed = createBootTestSeed({
+      instanceId: `${job.build.token}-test`,
+      customizationId: needsCustomization(job.plan.recipe) ? getCustomizationId(job) : undefined,
+    });
     const message = `The boot test did not succeed within ${job.plan.timeoutMinutes} minutes: the clone did not boot, or cloud-init reported an error. Check the image and source.options, or increase source.timeoutMinutes. The clone's console shows the cause during a build.`;
     await bootWithSeed(job, { role: 'clone', guest, seed, timeout: { code: 'BOOT_TEST_FAILED', message } });
     await saveState(job, { ...job.state, hasPassedTest: true });

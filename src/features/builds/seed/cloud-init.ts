@@ -7,8 +7,8 @@ import { HubError } from '../../../lib/hub-error.ts';
 import { mergedKeysSchema } from '../../families/index.ts';
 import { createIso } from './iso.ts';
 
-/** Exists in the guest from the start of a customization until its cleanup has finished. */
-const INCOMPLETE_MARKER = '/var/lib/template-hub-customization-incomplete';
+/** Holds the instance ID of the last customization that ran to its end. */
+const COMPLETION_MARKER = '/var/lib/template-hub-customized';
 /** Prefix of the files that hold the number of the running `bootcmd` or `runcmd` entry, and finally "done". */
 const PROGRESS_PREFIX = '/run/template-hub-';
 
@@ -38,11 +38,6 @@ const CHECK_COMMANDS = `for list in bootcmd runcmd; do
   [ "$entry" = done ] || { echo "Entry $entry of $list failed or ended the script."; failed=1; }
 done`;
 
-const CHECK_CUSTOMIZATION = `if [ -e ${INCOMPLETE_MARKER} ]; then
-  echo "The customization of this image did not run to its end."
-  exit 1
-fi`;
-
 /**
  * Removes the identity of the build guest and the files that hold the user data.
  *
@@ -69,14 +64,13 @@ done
 [ -L /var/lib/dbus/machine-id ] || rm -f /var/lib/dbus/machine-id
 truncate --size=0 /etc/machine-id
 sync
-fstrim --all || true
-rm ${INCOMPLETE_MARKER}`;
+fstrim --all || true`;
 
 /**
  * Creates the seed ISO that customizes an image. If cloud-init reports no error and every `bootcmd` and `runcmd` entry
  * succeeds, the guest removes its machine ID, SSH host keys, random seed and cloud-init state, and powers itself off.
  *
- * @param input.instanceId - cloud-init instance ID. Use a different one for each boot.
+ * @param input.instanceId - cloud-init instance ID: letters, digits and hyphens. Use a different one for each boot.
  * @param input.packages - Installed in addition to the packages in `cloudConfig`.
  * @param input.cloudConfig - The user's cloud-config. Its `power_state` and `package_reboot_if_required` are ignored.
  *   The ISO contains it in clear text.
@@ -104,29 +98,38 @@ export function createCustomizationSeed(input: {
     // cloud-init forgets the errors of the previous boot. The guest is about to power off anyway.
     package_reboot_if_required: false,
     apt_reboot_if_required: undefined,
-    bootcmd: [
-      `touch ${INCOMPLETE_MARKER} && sync || exit 1`,
-      ...stopAtFirstFailure('bootcmd', parsed.data.bootcmd),
-    ],
+    bootcmd: stopAtFirstFailure('bootcmd', parsed.data.bootcmd),
     runcmd: stopAtFirstFailure('runcmd', parsed.data.runcmd),
-    power_state: powerOffAfter('customization', CLEAN_UP),
+    power_state: powerOffAfter(
+      'customization',
+      `${CLEAN_UP}\necho ${input.instanceId} >${COMPLETION_MARKER}`,
+    ),
   });
 }
 
 /**
  * Creates the seed ISO for a boot test, which needs no Internet access. The guest powers itself off if cloud-init runs
- * all stages without an error and the image has no incomplete customization.
+ * all stages without an error.
  *
  * @param input.instanceId - cloud-init instance ID. Use a different one for each boot.
+ * @param input.customizationId - Instance ID of a customization that must have run to its end. A QEMU process that is
+ *   killed during the customization looks like a power-off, so only this test can detect the interruption.
  */
-export function createBootTestSeed(input: { instanceId: string }): Uint8Array {
+export function createBootTestSeed(input: { instanceId: string; customizationId?: string }): Uint8Array {
+  const checkCustomization =
+    input.customizationId === undefined
+      ? ''
+      : `if [ "$(cat ${COMPLETION_MARKER} 2>/dev/null)" != ${input.customizationId} ]; then
+  echo "The customization of this image did not run to its end."
+  exit 1
+fi`;
   return createSeed(input.instanceId, {
     // An image can enable these in its own configuration.
     package_update: false,
     package_upgrade: false,
     bootcmd: stopAtFirstFailure('bootcmd', []),
     runcmd: stopAtFirstFailure('runcmd', []),
-    power_state: powerOffAfter('boot test', CHECK_CUSTOMIZATION),
+    power_state: powerOffAfter('boot test', checkCustomization),
   });
 }
 

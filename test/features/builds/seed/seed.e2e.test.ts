@@ -13,6 +13,7 @@ import { findProgram } from '../../../support/find-program.ts';
 import { readUserData, type UserData } from './support.ts';
 
 const bootTestSeed = createBootTestSeed({ instanceId: 'id-1' });
+const customizedBootTestSeed = createBootTestSeed({ instanceId: 'id-2', customizationId: 'id-1' });
 
 function customizationSeed(cloudConfig: Record<string, unknown> = {}): Uint8Array {
   return createCustomizationSeed({ instanceId: 'id-1', packages: ['qemu-guest-agent'], cloudConfig });
@@ -180,7 +181,7 @@ describe.for([{ shell: ['dash'] }, { shell: ['bash', '--posix'] }] as const)('wi
     expect(guest.has('etc/second file')).toBe(true);
     expect([...IDENTITY_FILES, ...OTHER_FILES].filter(guest.has)).toEqual(OTHER_FILES);
     expect(guest.read('etc/machine-id')).toBe('');
-    expect(guest.boot(bootTestSeed)).toBe(true);
+    expect(guest.boot(customizedBootTestSeed)).toBe(true);
   });
 
   test.for([
@@ -207,8 +208,19 @@ describe.for([{ shell: ['dash'] }, { shell: ['bash', '--posix'] }] as const)('wi
     guest.stub('truncate', 1);
 
     expect(guest.boot(customizationSeed())).toBe(false);
-    expect(guest.boot(bootTestSeed)).toBe(false);
+    expect(guest.boot(customizedBootTestSeed)).toBe(false);
     expect(guest.read('dev/console')).not.toBe('');
+  });
+
+  test('the boot test fails if the guest was killed before its customization started', () => {
+    expect(new Guest(shell).boot(customizedBootTestSeed)).toBe(false);
+  });
+
+  test('the boot test does not accept the customization of an earlier build', () => {
+    const guest = new Guest(shell);
+
+    expect(guest.boot(createCustomizationSeed({ instanceId: 'earlier', packages: [] }))).toBe(true);
+    expect(guest.boot(customizedBootTestSeed)).toBe(false);
   });
 });
 
