@@ -133,6 +133,8 @@ function createJobHandlers(
   const onFinished: RunHandler['onFinished'] = (database, run) =>
     finishClassRun(database, run, new Date(runtime.clock.now()));
   const classRun: RunHandler = { pausable: false, checkRetry: checkClassRetry, onFinished };
+  // A lesson cannot wait for a replication that may take hours.
+  const urgentClassRun: RunHandler = { ...classRun, urgent: true };
   return {
     steps: {
       REPLICA: replicaStepHandler,
@@ -157,9 +159,9 @@ function createJobHandlers(
       REPLICATION: { ...createReplicationRunHandler(runtime), onFinished },
       REMOVAL: removalRunHandler,
       BUILD: buildRun,
-      CLASS_DEPLOY: classRun,
-      CLASS_STUDENTS: classRun,
-      CLASS_RESET: classRun,
+      CLASS_DEPLOY: urgentClassRun,
+      CLASS_STUDENTS: urgentClassRun,
+      CLASS_RESET: urgentClassRun,
       CLASS_DELETE: classRun,
     },
   };

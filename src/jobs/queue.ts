@@ -3,8 +3,8 @@ import { finalPhases, type RunRow, type StepRow } from './rows.ts';
 import type { EngineCluster } from './runtime.ts';
 
 /**
- * Returns the run in progress on the cluster or, if there is none, the oldest queued run that can proceed.
- * Runs that are paused or waiting for a retry do not block the queue.
+ * Returns the run in progress on the cluster or, if there is none, the oldest queued run that can proceed,
+ * preferring urgent runs. Runs that are paused or waiting for a retry do not block the queue.
  */
 export async function findNextRun(
   engine: Engine,
@@ -21,7 +21,7 @@ export async function findNextRun(
   const isPaused = await engine.scheduler.isPaused(clusterId);
   const activeRunIds = isPaused ? await findRunsWithActiveSteps(engine, runs) : new Set<number>();
   const now = engine.clock.now();
-  return runs.find((run) =>
+  const runnable = runs.filter((run) =>
     isRunnable(
       { ...run, pausable: engine.handlers.runs[run.kind].pausable },
       {
@@ -31,6 +31,11 @@ export async function findNextRun(
       },
     ),
   );
+  return runnable.find((run) => isUrgent(engine, run)) ?? runnable[0];
+}
+
+export function isUrgent({ handlers }: Engine, { kind }: RunRow): boolean {
+  return handlers.runs[kind].urgent ?? false;
 }
 
 /** Finds the runs with steps in progress. These steps must finish even while the cluster is paused. */

@@ -43,7 +43,7 @@ export async function executeRun(context: RunContext, run: RunRow): Promise<RunR
 function requeue({ engine, journal }: RunContext, run: RunRow): Promise<RunRow> {
   engine.logger.info(
     { runId: run.id, clusterId: run.clusterId },
-    'Returned the run to the queue because it is paused or cannot proceed yet',
+    'Returned the run to the queue because it is paused, cannot proceed yet, or yields to an urgent run',
   );
   return journal.writeRun(run, { status: 'QUEUED' });
 }

@@ -24,6 +24,27 @@ function listVolumes(vmid: number | null) {
   return volumes.filter((volume) => volume.vmid === vmid).map(({ volid }) => volid);
 }
 
+describe('a class deployment during a replication', () => {
+  it('waits only for the copies that have started, and the replication continues afterwards', async () => {
+    classroom = await openClassroom({ nodes: 6, bytes: 20 * 1024 ** 3 });
+    const { replicator, store, drive, clock } = classroom;
+    const [replication] = await drive(replicator.request({ trigger: 'COMMAND' }));
+    const runId = replication?.id ?? 0;
+    await drive(clock.sleep(10_000));
+    const countSteps = (phase: 'PLANNED' | 'DONE') =>
+      store.prisma.replicationStep.count({ where: { runId, phase } });
+    const planned = await countSteps('PLANNED');
+    expect(planned).toBeGreaterThan(0);
+    expect(planned).toBeLessThan(5);
+
+    await deploy({ teacherMachine: false, nodes: ['pve1'] });
+
+    expect(await countSteps('DONE')).toBe(5 - planned);
+    expect(await drive(replicator.finished(runId))).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 5 });
+    expect(counts()).toMatchObject({ fullClones: 5 + 1, linkedClones: 4 });
+  });
+});
+
 describe('class base creation', () => {
   it('requires no migration if the nodes already have replicas of the original template', async () => {
     classroom = await openClassroom({ nodes: 3 });
