@@ -18,7 +18,7 @@ export async function findNextRun(
   });
   const running = runs.find(({ status }) => status === 'RUNNING');
   if (running !== undefined || runs.length === 0) return running;
-  const isPaused = await engine.scheduler.isPaused(clusterId);
+  const isPaused = await mustPause(engine, clusterId);
   const activeRunIds = isPaused ? await findRunsWithActiveSteps(engine, runs) : new Set<number>();
   const now = engine.clock.now();
   const runnable = runs.filter((run) =>
@@ -31,11 +31,20 @@ export async function findNextRun(
       },
     ),
   );
-  return runnable.find((run) => isUrgent(engine, run)) ?? runnable[0];
+  return runnable.find(({ kind }) => engine.handlers.runs[kind].urgent) ?? runnable[0];
 }
 
-export function isUrgent({ handlers }: Engine, { kind }: RunRow): boolean {
-  return handlers.runs[kind].urgent ?? false;
+/**
+ * Returns whether pausable runs must start no more steps, because the cluster is paused or an urgent run has not
+ * finished. An urgent run counts even while it waits for a retry, because a new copy could delay it for hours.
+ */
+export async function mustPause({ store, scheduler, handlers }: Engine, clusterId: string): Promise<boolean> {
+  if (await scheduler.isPaused(clusterId)) return true;
+  const runs = await store.prisma.replicationRun.findMany({
+    where: { clusterId, status: { in: ['QUEUED', 'RUNNING'] } },
+    select: { kind: true },
+  });
+  return runs.some(({ kind }) => handlers.runs[kind].urgent);
 }
 
 /** Finds the runs with steps in progress. These steps must finish even while the cluster is paused. */
@@ -50,7 +59,7 @@ async function findRunsWithActiveSteps({ store }: Engine, runs: readonly RunRow[
 }
 
 export interface RunConditions {
-  /** Whether the cluster is paused or in quiet hours. */
+  /** Whether the cluster is paused, is in quiet hours or has an unfinished urgent run. */
   isPaused: boolean;
   hasActiveSteps: boolean;
   /** Whether the run is waiting for its next attempt, so that other runs may go first. */

@@ -7,7 +7,7 @@ import {
   type StepContext,
 } from './handlers.ts';
 import { guardClient } from './lease.ts';
-import { findNextRun, isDue, isUrgent } from './queue.ts';
+import { findNextRun, isDue, mustPause } from './queue.ts';
 import { isFinal, type RunRow, type StepRow } from './rows.ts';
 import { runStep } from './step-executor.ts';
 import { readPredecessors } from './step-state.ts';
@@ -69,14 +69,6 @@ async function hasWaitingRun({ engine, cluster }: RunContext, { id }: RunRow): P
   return (await findNextRun(engine, cluster, { excludeId: id })) !== undefined;
 }
 
-/** Returns whether the run must start no more steps, because the cluster is paused or an urgent run is waiting. */
-async function mustPause({ engine, cluster }: RunContext, run: RunRow): Promise<boolean> {
-  if (!engine.handlers.runs[run.kind].pausable) return false;
-  if (await engine.scheduler.isPaused(run.clusterId)) return true;
-  const next = await findNextRun(engine, cluster, { excludeId: run.id });
-  return next !== undefined && isUrgent(engine, next);
-}
-
 interface RemainingWork {
   state: 'NONE' | 'ACTIVE' | 'BACKING_OFF' | 'PAUSED' | 'DETACHED';
   /** Time of the earliest pending retry in epoch milliseconds, or Infinity if no retry is pending. */
@@ -94,8 +86,8 @@ async function startReadySteps(execution: Execution): Promise<RemainingWork> {
   const now = engine.clock.now();
   for (const step of open.filter(({ id }) => !active.has(id)))
     if (cancelled.aborted || (step.phase !== 'PLANNED' && isDue(step, now))) startStep(execution, step);
-  const hasPlannedSteps = open.some(({ phase }) => phase === 'PLANNED');
-  const isPaused = hasPlannedSteps && !cancelled.aborted && (await mustPause(context, run));
+  const canPause = engine.handlers.runs[run.kind].pausable && open.some(({ phase }) => phase === 'PLANNED');
+  const isPaused = canPause && !cancelled.aborted && (await mustPause(engine, run.clusterId));
   if (!cancelled.aborted && !isPaused) await startPlannedSteps(execution, steps);
   const nextRetryAt = findNextRetry(open, now);
   return {

@@ -1,11 +1,12 @@
 import { afterEach, describe, expect, it } from 'vitest';
+import type { CreateClassInput } from '../../../src/features/classes/input.ts';
 import { clusterId, original } from './support/class-world.ts';
 import { openClassroom, type Classroom } from './support/classroom.ts';
 
 let classroom: Classroom;
 afterEach(() => classroom.close());
 
-async function deploy(name: string, change: { start?: boolean } = {}): Promise<number> {
+async function deploy(name: string, change: Partial<CreateClassInput> = {}): Promise<number> {
   const { id } = await classroom.drive(
     classroom.classes.createClass({ name, clusterId, sourceVmid: original, students: 1, ...change }),
   );
@@ -57,6 +58,24 @@ describe('a run that keeps retrying a step', () => {
     expect(await classroom.drive(classroom.replicator.finished(retrying))).toMatchObject({
       outcome: 'SUCCEEDED',
     });
+  });
+
+  it('does not let a waiting replication start more copies', async () => {
+    classroom = await openClassroom({ nodes: 6, bytes: 20 * 1024 ** 3 });
+    const { replicator, simulator, store, drive, clock } = classroom;
+    const [replication] = await drive(replicator.request({ trigger: 'COMMAND' }));
+    const runId = replication?.id ?? 0;
+    await drive(clock.sleep(10_000));
+    const countPlanned = () => store.prisma.replicationStep.count({ where: { runId, phase: 'PLANNED' } });
+    const planned = await countPlanned();
+    expect(planned).toBeGreaterThan(0);
+    await simulator.control({ do: 'fault-on', fault: { ...noStart, times: 1 } });
+
+    const retrying = await deploy('Stubborn', { start: true, teacherMachine: false });
+
+    expect(await drive(replicator.finished(retrying))).toMatchObject({ outcome: 'SUCCEEDED' });
+    expect(await store.prisma.replicationStep.count({ where: { runId, phase: 'DONE' } })).toBe(5 - planned);
+    expect(await drive(replicator.finished(runId))).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 5 });
   });
 
   it('can be cancelled during the retry backoff', async () => {
