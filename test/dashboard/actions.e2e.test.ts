@@ -111,6 +111,39 @@ describe('the dashboard', { timeout: 120_000 }, () => {
       .toBe(2);
   });
 
+  test('approves only the pending removals that the dialog lists', async () => {
+    const { store, replicator } = dashboard.hub();
+    await replicator?.settled();
+    const defer = (vmid: number) =>
+      store.prisma.pendingRemoval.create({
+        data: {
+          clusterId: 'beta',
+          vmid,
+          name: `old-${vmid}`,
+          node: 'beta1',
+          cause: 'ORPHANED',
+          basis: 'build',
+          passedGate: false,
+          needsApproval: true,
+          reasonCode: 'MANY_BUILDS',
+          reason: 'Many builds would be removed.',
+        },
+      });
+    await defer(7001);
+    await go('/clusters/beta');
+    await press('Approve removals');
+    await sheet().getByText('old-7001').waitFor();
+    await defer(7002);
+    await store.prisma.cluster.update({ where: { id: 'beta' }, data: { lastScanAt: new Date() } });
+    await waitForText('old-7002');
+    await sheet().getByRole('button', { name: 'Approve deletion' }).click();
+    await sheet().waitFor({ state: 'detached' });
+    expect(await store.prisma.pendingRemoval.findMany({ orderBy: { vmid: 'asc' } })).toMatchObject([
+      { vmid: 7001, needsApproval: false },
+      { vmid: 7002, needsApproval: true },
+    ]);
+  });
+
   test('creates a webhook and sends a test delivery', async () => {
     const address = receiver.address();
     const port = address !== null && typeof address === 'object' ? address.port : 0;
