@@ -1,6 +1,6 @@
 import Database from 'better-sqlite3';
 import pg from 'pg';
-import { heartbeatQuery } from '../../src/store/postgresql/listener.ts';
+import { echoQuery, heartbeatQuery } from '../../src/store/postgresql/listener.ts';
 
 /**
  * Reports every SQL statement that this process executes, including previously prepared ones. For PostgreSQL,
@@ -15,8 +15,8 @@ export function watchStatements(listener: (text: string, port?: unknown) => void
   if (typeof statement !== 'object' || statement === null)
     throw new TypeError('statements have no prototype');
   const report = (text: unknown, port?: unknown) => {
-    // Ignore the periodic PostgreSQL connection check.
-    if (typeof text === 'string' && text !== heartbeatQuery) listener(text, port);
+    // Ignore the PostgreSQL listener's connection checks, which run in the background.
+    if (typeof text === 'string' && text !== heartbeatQuery && text !== echoQuery) listener(text, port);
   };
   const ends = ['run', 'all', 'get', 'iterate'].map((method) =>
     intercept(statement, method, (self) => report(readProperty(self, 'source'))),

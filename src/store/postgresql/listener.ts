@@ -30,6 +30,8 @@ const listenRetryMs = 60_000;
 
 /** The query that verifies that the connection is alive and still listening. */
 export const heartbeatQuery = 'SELECT pg_listening_channels()';
+/** Sends the test notification after each connect. */
+export const echoQuery = 'SELECT pg_notify($1, $2)';
 
 /** The payload of the notification that tests whether NOTIFY works. Listeners never receive this payload. */
 const echoPayload = 'echo';
@@ -132,10 +134,7 @@ function startListening(client: pg.Client, url: string, closing: AbortSignal): P
     const received = once(client, 'notification', { signal }).catch((error: unknown) => {
       if (!signal.aborted) throw error;
     });
-    const [payload] = await Promise.all([
-      received,
-      other.query('SELECT pg_notify($1, $2)', [notifyChannel, echoPayload]),
-    ]);
+    const [payload] = await Promise.all([received, other.query(echoQuery, [notifyChannel, echoPayload])]);
     return payload !== undefined;
   });
 }

@@ -18,14 +18,14 @@ beforeAll(async () => {
 });
 afterAll(() => hub.close());
 
-/** Counts the SELECT statements executed during `work`. */
-async function countStatements(work: () => Promise<unknown>): Promise<number> {
+/** Lists the SELECT statements executed during `work`. */
+async function listStatements(work: () => Promise<unknown>): Promise<string[]> {
   const statements: string[] = [];
   const end = watchStatements((sql) => {
     if (/^\s*(?:\/\*.*?\*\/\s*)?SELECT/i.test(sql)) statements.push(sql);
   });
   await work().finally(end);
-  return statements.length;
+  return statements;
 }
 
 test.each([
@@ -57,7 +57,7 @@ test.each([
   ['placement counts', '{ placementCounts { clusterId status count } }', 1],
 ])('the planner runs one SQL statement per root field to fetch %s', async (_name, document, statements) => {
   const send = async () => expect((await hub.query(document)).errors).toBeUndefined();
-  expect(await countStatements(send)).toBe(statements);
+  expect(await listStatements(send)).toHaveLength(statements);
 });
 
 test('resolvers return the same result when the SQL planner is off', async ({ onTestFinished }) => {
@@ -65,7 +65,7 @@ test('resolvers return the same result when the SQL planner is off', async ({ on
   onTestFinished(() => unplanned.close());
   const document = '{ templates(first: 30) { totalCount nodes { name vmid } } }';
   expect(await unplanned.query(document)).toEqual(await hub.query(document));
-  expect(await countStatements(() => unplanned.query(document))).toBe(3);
+  expect(await listStatements(() => unplanned.query(document))).toHaveLength(3);
 });
 
 /** Executes a query with the resolvers, bypassing the planner. */
@@ -111,5 +111,5 @@ test.each([
   ['the node distribution of a template', '{ nodeDistribution(vmid: 111) { nodes { node vmid name } } }', 1],
   ['clusters with nodes', '{ clusters { name nodes { name } templateCount } }', 3],
 ])('the resolvers run a fixed number of SQL statements to fetch %s', async (_name, document, statements) => {
-  expect(await countStatements(() => resolve(document))).toBe(statements);
+  expect(await listStatements(() => resolve(document))).toHaveLength(statements);
 });
