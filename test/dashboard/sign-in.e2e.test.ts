@@ -11,14 +11,13 @@ describe('dashboard with token authentication', { timeout: 120_000 }, () => {
   beforeAll(async () => {
     dashboard = await openDashboard({ speed: 200, config: { apiToken: new Secret(apiToken) } });
     await dashboard.hub().replicator?.settled();
-    viewer = await createViewer();
+    viewer = await createViewer('viewer');
   });
   afterAll(() => dashboard.close());
 
-  /** Creates a viewer token with the given lifetime in milliseconds. */
-  async function createViewer(lifetimeMs = 3_600_000): Promise<string> {
-    const expiresAt = new Date(Date.now() + lifetimeMs).toISOString();
-    const query = `mutation { createToken(input: { name: "look", role: VIEWER, expiresAt: "${expiresAt}" }) { token } }`;
+  async function createViewer(name: string): Promise<string> {
+    const expiresAt = new Date(Date.now() + 3_600_000).toISOString();
+    const query = `mutation { createToken(input: { name: "${name}", role: VIEWER, expiresAt: "${expiresAt}" }) { token } }`;
     const response = await fetch(`${dashboard.url}/graphql`, {
       method: 'POST',
       headers: { 'content-type': 'application/json', authorization: `Bearer ${apiToken}` },
@@ -57,8 +56,11 @@ describe('dashboard with token authentication', { timeout: 120_000 }, () => {
   });
 
   test('prompts for sign-in when the token expires and preserves the page', async () => {
-    const page = await signIn('/templates', await createViewer(5000));
+    const page = await signIn('/templates', await createViewer('expiring'));
     await page.getByRole('button', { name: 'debian-12 on alpha2: Synced' }).waitFor();
+    // A short lifetime could end before the page has loaded.
+    const { apiToken: tokens } = dashboard.hub().store.prisma;
+    await tokens.updateMany({ where: { name: 'expiring' }, data: { expiresAt: new Date() } });
     await page.getByRole('dialog', { name: 'Sign in' }).waitFor({ timeout: 40_000 });
     expect(await page.locator('main').innerText()).toContain('debian-12');
     await page.getByLabel('Token').fill(viewer);
