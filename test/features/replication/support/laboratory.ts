@@ -70,9 +70,12 @@ export interface Laboratory {
   boot(options?: { killAt?: KillPoint; stall?: Omit<Stall, 'clock'>; policy?: unknown }): LabServer;
   /** Advances the clock until the promise settles or `over` returns true. */
   drive<Result>(promise: Promise<Result>, over?: () => boolean): Promise<Result | undefined>;
-  /** Starts a server and waits for its runs to finish. */
+  /**
+   * Starts a server and waits for its runs to finish. First stops the server that the previous call started,
+   * which would otherwise compete for those runs.
+   */
   settle(server: LabServer): Promise<void>;
-  /** Simulates database loss: the next server gets an empty database. */
+  /** Simulates database loss: kills all servers, and the next server gets an empty database. */
   forgetDatabase(): Promise<void>;
   store: Store;
   close(): Promise<void>;
@@ -90,6 +93,7 @@ export async function createLaboratory(options: LaboratoryOptions): Promise<Labo
   const simulator = createSimulator({ world, clock, random, onRequest, download: options.mirror?.fetch });
   const folder = mkdtempSync(join(tmpdir(), 'template-hub-lab-'));
   const lives: Life[] = [];
+  let previous: LabServer | undefined;
   const laboratory: Laboratory = {
     clock,
     simulator,
@@ -137,11 +141,15 @@ export async function createLaboratory(options: LaboratoryOptions): Promise<Labo
       return server;
     },
     drive: (promise, over) => driveUntil(clock, lives, { promise, over }),
-    settle: async ({ replicator, life }) => {
+    settle: async (server) => {
+      const { replicator, life } = server;
+      if (previous && previous.life !== life) await stop(laboratory, previous);
+      previous = server;
       const settling = replicator.start().then(() => replicator.settled());
       await laboratory.drive(settling, () => life.killed);
     },
     forgetDatabase: async () => {
+      for (const life of lives) life.kill();
       await laboratory.store.close();
       laboratory.store = await openFresh(folder, lives.length + 2, options);
     },
@@ -153,6 +161,10 @@ export async function createLaboratory(options: LaboratoryOptions): Promise<Labo
     },
   };
   return laboratory;
+}
+
+async function stop(laboratory: Laboratory, { replicator, life }: LabServer): Promise<void> {
+  if (!life.killed) await laboratory.drive(replicator.stop(), () => life.killed);
 }
 
 function nodeAt({ clusters }: WorldInput, host: string): string | undefined {
