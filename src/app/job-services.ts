@@ -132,9 +132,7 @@ function createJobHandlers(
   // A replication run can remove guests that belong to a class, so it must also update class states.
   const onFinished: RunHandler['onFinished'] = (database, run) =>
     finishClassRun(database, run, new Date(runtime.clock.now()));
-  const classRun: RunHandler = { pausable: false, checkRetry: checkClassRetry, onFinished };
-  // A lesson cannot wait for a replication that may take hours.
-  const urgentClassRun: RunHandler = { ...classRun, urgent: true };
+  const classRun: RunHandler = { checkRetry: checkClassRetry, onFinished };
   return {
     steps: {
       REPLICA: replicaStepHandler,
@@ -159,9 +157,9 @@ function createJobHandlers(
       REPLICATION: { ...createReplicationRunHandler(runtime), onFinished },
       REMOVAL: removalRunHandler,
       BUILD: buildRun,
-      CLASS_DEPLOY: urgentClassRun,
-      CLASS_STUDENTS: urgentClassRun,
-      CLASS_RESET: urgentClassRun,
+      CLASS_DEPLOY: classRun,
+      CLASS_STUDENTS: classRun,
+      CLASS_RESET: classRun,
       CLASS_DELETE: classRun,
     },
   };

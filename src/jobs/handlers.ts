@@ -78,10 +78,6 @@ export interface ConcurrencyLimits {
 
 /** Defines how the engine executes one kind of run. */
 export interface RunHandler {
-  /** Whether pausing the cluster prevents the run from starting new steps. */
-  readonly pausable: boolean;
-  /** Whether a user is waiting for the run. It goes first, and a pausable run yields to it between steps. */
-  readonly urgent?: boolean;
   /** Creates a run's steps in one transaction. Not needed if runs are submitted with their steps. */
   plan?(context: RunContext, run: RunRow): Promise<PlanFailure | undefined>;
   /** Adds follow-up steps if a step has succeeded or lost a node. Returns the number of steps added. */

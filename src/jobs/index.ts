@@ -1,7 +1,7 @@
 /**
  * The durable job engine. A run is a queued unit of work on one cluster and consists of steps. A step advances through
  * phases that are stored in the database, so any server can resume it after a crash. This module owns leases, scheduling,
- * retries, cancellation and progress. It defines no step or run kinds: each kind implements an interface from `handlers.ts`
+ * retries, cancellation and progress. It implements no step or run kinds: each kind implements an interface from `handlers.ts`
  * and is registered in `app/job-services.ts`.
  */
 
@@ -37,6 +37,7 @@ export {
   recount,
   type RunProgress,
 } from './progress.ts';
+export { runPriorities } from './queue.ts';
 export {
   finalPhases,
   type GuestKind,

@@ -1,10 +1,27 @@
-import type { Engine, RunHandler } from './handlers.ts';
-import { finalPhases, type RunRow, type StepRow } from './rows.ts';
+import type { Engine } from './handlers.ts';
+import { finalPhases, type RunKind, type RunRow, type StepRow } from './rows.ts';
 import type { EngineCluster } from './runtime.ts';
 
 /**
+ * The priority of each kind of run.
+ *
+ * - URGENT: goes first, because a lesson cannot wait for a replication that may take hours.
+ * - NORMAL: runs in queue order, even if the cluster is paused.
+ * - BACKGROUND: runs in queue order, but starts no new steps while `mustYield` is true.
+ */
+export const runPriorities: Readonly<Record<RunKind, 'URGENT' | 'NORMAL' | 'BACKGROUND'>> = {
+  CLASS_DEPLOY: 'URGENT',
+  CLASS_STUDENTS: 'URGENT',
+  CLASS_RESET: 'URGENT',
+  CLASS_DELETE: 'NORMAL',
+  REMOVAL: 'NORMAL',
+  REPLICATION: 'BACKGROUND',
+  BUILD: 'BACKGROUND',
+};
+
+/**
  * Returns the run in progress on the cluster or, if there is none, the oldest queued run that can proceed,
- * preferring urgent runs. Runs that are paused or waiting for a retry do not block the queue.
+ * preferring urgent runs. Skips runs that wait for a retry, and background runs that must yield.
  */
 export async function findNextRun(
   engine: Engine,
@@ -18,36 +35,34 @@ export async function findNextRun(
   });
   const running = runs.find(({ status }) => status === 'RUNNING');
   if (running !== undefined || runs.length === 0) return running;
-  const isPaused = await mustPause(engine, clusterId);
-  const activeRunIds = isPaused ? await findRunsWithActiveSteps(engine, runs) : new Set<number>();
+  const isYielding = await mustYield(engine, clusterId);
+  const activeRunIds = isYielding ? await findRunsWithActiveSteps(engine, runs) : new Set<number>();
   const now = engine.clock.now();
   const runnable = runs.filter((run) =>
-    isRunnable(
-      { ...run, pausable: engine.handlers.runs[run.kind].pausable },
-      {
-        isPaused,
-        hasActiveSteps: activeRunIds.has(run.id),
-        isDeferred: (deferredRuns.get(run.id) ?? 0) > now,
-      },
-    ),
+    isRunnable(run, {
+      isYielding,
+      hasActiveSteps: activeRunIds.has(run.id),
+      isDeferred: (deferredRuns.get(run.id) ?? 0) > now,
+    }),
   );
-  return runnable.find(({ kind }) => engine.handlers.runs[kind].urgent) ?? runnable[0];
+  return runnable.find(({ kind }) => runPriorities[kind] === 'URGENT') ?? runnable[0];
 }
 
 /**
- * Returns whether pausable runs must start no more steps, because the cluster is paused or an urgent run has not
- * finished. An urgent run counts even while it waits for a retry, because a new copy could delay it for hours.
+ * Returns whether background runs must start no more steps, because the cluster is paused or an urgent run has
+ * not finished. An urgent run counts even while it waits for a retry, because a new copy could delay it for
+ * hours.
  */
-export async function mustPause({ store, scheduler, handlers }: Engine, clusterId: string): Promise<boolean> {
+export async function mustYield({ store, scheduler }: Engine, clusterId: string): Promise<boolean> {
   if (await scheduler.isPaused(clusterId)) return true;
   const runs = await store.prisma.replicationRun.findMany({
     where: { clusterId, status: { in: ['QUEUED', 'RUNNING'] } },
     select: { kind: true },
   });
-  return runs.some(({ kind }) => handlers.runs[kind].urgent);
+  return runs.some(({ kind }) => runPriorities[kind] === 'URGENT');
 }
 
-/** Finds the runs with steps in progress. These steps must finish even while the cluster is paused. */
+/** Finds the runs with steps in progress. These steps must finish even if their run yields. */
 async function findRunsWithActiveSteps({ store }: Engine, runs: readonly RunRow[]): Promise<Set<number>> {
   const startedIds = runs.filter(({ startedAt }) => startedAt !== null).map(({ id }) => id);
   if (startedIds.length === 0) return new Set();
@@ -59,8 +74,8 @@ async function findRunsWithActiveSteps({ store }: Engine, runs: readonly RunRow[
 }
 
 export interface RunConditions {
-  /** Whether the cluster is paused, is in quiet hours or has an unfinished urgent run. */
-  isPaused: boolean;
+  /** Whether background runs must yield. See `mustYield`. */
+  isYielding: boolean;
   hasActiveSteps: boolean;
   /** Whether the run is waiting for its next attempt, so that other runs may go first. */
   isDeferred: boolean;
@@ -68,11 +83,11 @@ export interface RunConditions {
 
 /** Returns whether a queued run can make progress now. */
 export function isRunnable(
-  { pausable, cancelRequestedAt }: Pick<RunHandler, 'pausable'> & Pick<RunRow, 'cancelRequestedAt'>,
-  { isPaused, hasActiveSteps, isDeferred }: RunConditions,
+  { kind, cancelRequestedAt }: Pick<RunRow, 'kind' | 'cancelRequestedAt'>,
+  { isYielding, hasActiveSteps, isDeferred }: RunConditions,
 ): boolean {
   if (cancelRequestedAt !== null) return true;
-  return !isDeferred && (!isPaused || !pausable || hasActiveSteps);
+  return !isDeferred && (!isYielding || runPriorities[kind] !== 'BACKGROUND' || hasActiveSteps);
 }
 
 /** Returns whether the step's retry backoff has elapsed. */

@@ -7,7 +7,7 @@ import {
   type StepContext,
 } from './handlers.ts';
 import { guardClient } from './lease.ts';
-import { findNextRun, isDue, mustPause } from './queue.ts';
+import { findNextRun, isDue, mustYield, runPriorities } from './queue.ts';
 import { isFinal, type RunRow, type StepRow } from './rows.ts';
 import { runStep } from './step-executor.ts';
 import { readPredecessors } from './step-state.ts';
@@ -44,7 +44,7 @@ export async function executeSteps(
   try {
     for (;;) {
       const remaining = await startReadySteps(execution);
-      if (remaining.state === 'NONE' || remaining.state === 'PAUSED') return remaining.state === 'NONE';
+      if (remaining.state === 'NONE' || remaining.state === 'YIELDING') return remaining.state === 'NONE';
       if (remaining.state === 'BACKING_OFF' && (await hasWaitingRun(context, run))) {
         context.cluster.deferredRuns.set(run.id, remaining.nextRetryAt);
         return false;
@@ -70,7 +70,7 @@ async function hasWaitingRun({ engine, cluster }: RunContext, { id }: RunRow): P
 }
 
 interface RemainingWork {
-  state: 'NONE' | 'ACTIVE' | 'BACKING_OFF' | 'PAUSED' | 'DETACHED';
+  state: 'NONE' | 'ACTIVE' | 'BACKING_OFF' | 'YIELDING' | 'DETACHED';
   /** Time of the earliest pending retry in epoch milliseconds, or Infinity if no retry is pending. */
   nextRetryAt: number;
 }
@@ -86,12 +86,12 @@ async function startReadySteps(execution: Execution): Promise<RemainingWork> {
   const now = engine.clock.now();
   for (const step of open.filter(({ id }) => !active.has(id)))
     if (cancelled.aborted || (step.phase !== 'PLANNED' && isDue(step, now))) startStep(execution, step);
-  const canPause = engine.handlers.runs[run.kind].pausable && open.some(({ phase }) => phase === 'PLANNED');
-  const isPaused = canPause && !cancelled.aborted && (await mustPause(engine, run.clusterId));
-  if (!cancelled.aborted && !isPaused) await startPlannedSteps(execution, steps);
+  const canYield = runPriorities[run.kind] === 'BACKGROUND' && open.some(({ phase }) => phase === 'PLANNED');
+  const isYielding = canYield && !cancelled.aborted && (await mustYield(engine, run.clusterId));
+  if (!cancelled.aborted && !isYielding) await startPlannedSteps(execution, steps);
   const nextRetryAt = findNextRetry(open, now);
   return {
-    state: classifyRemainingWork(engine.handlers, { open, isPaused, active: active.size, nextRetryAt }),
+    state: classifyRemainingWork(engine.handlers, { open, isYielding, active: active.size, nextRetryAt }),
     nextRetryAt,
   };
 }
@@ -100,18 +100,18 @@ function classifyRemainingWork(
   { steps }: JobHandlers,
   facts: {
     open: readonly StepRow[];
-    isPaused: boolean;
+    isYielding: boolean;
     active: number;
     nextRetryAt: number;
   },
 ): RemainingWork['state'] {
-  const { open, isPaused, active, nextRetryAt } = facts;
+  const { open, isYielding, active, nextRetryAt } = facts;
   const isDetached = (step: StepRow) => steps[step.kind].isDetached?.(step) ?? false;
   const isWaiting = open.every((step) => step.phase === 'PLANNED' || isDetached(step));
   if (active > 0) return isWaiting && open.some(isDetached) ? 'DETACHED' : 'ACTIVE';
   if (open.length === 0) return 'NONE';
-  // Pausing does not affect steps that have already started.
-  if (isPaused && open.every(({ phase }) => phase === 'PLANNED')) return 'PAUSED';
+  // Steps that have started must finish before the run yields.
+  if (isYielding && open.every(({ phase }) => phase === 'PLANNED')) return 'YIELDING';
   return Number.isFinite(nextRetryAt) ? 'BACKING_OFF' : 'ACTIVE';
 }
 

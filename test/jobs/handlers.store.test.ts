@@ -54,7 +54,7 @@ function createBuildHandler(calls: string[], onStarted: () => void): StepHandler
 const unlimited: ConcurrencyGroup = ({ ready }) => ready;
 
 function createEngine({ store, clients, clock }: LabServer, random: Random, step: StepHandler): Engine {
-  const run = { pausable: false };
+  const run = {};
   return {
     ...createJobRuntime({ store, clients, clock, random, logger: silentLogger }),
     handlers: {

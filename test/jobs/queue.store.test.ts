@@ -109,13 +109,17 @@ test('two runs with pending retries do not block each other indefinitely', async
 });
 
 test('isRunnable returns false for a deferred run', () => {
-  const facts = fc.record({ isPaused: fc.boolean(), hasActiveSteps: fc.boolean(), isDeferred: fc.boolean() });
+  const facts = fc.record({
+    isYielding: fc.boolean(),
+    hasActiveSteps: fc.boolean(),
+    isDeferred: fc.boolean(),
+  });
   fc.assert(
     fc.property(facts, (state) => {
-      const { isPaused, hasActiveSteps, isDeferred } = state;
-      const queued = { pausable: true, cancelRequestedAt: null };
-      expect(isRunnable(queued, state)).toBe(!isDeferred && (!isPaused || hasActiveSteps));
-      expect(isRunnable({ ...queued, pausable: false }, state)).toBe(!isDeferred);
+      const { isYielding, hasActiveSteps, isDeferred } = state;
+      const queued = { kind: 'REPLICATION', cancelRequestedAt: null } as const;
+      expect(isRunnable(queued, state)).toBe(!isDeferred && (!isYielding || hasActiveSteps));
+      expect(isRunnable({ ...queued, kind: 'REMOVAL' }, state)).toBe(!isDeferred);
       expect(isRunnable({ ...queued, cancelRequestedAt: new Date(1) }, state)).toBe(true);
     }),
   );

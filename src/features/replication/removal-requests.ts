@@ -38,7 +38,6 @@ const exclusionRequest = z.union([
  * not reported as missing.
  */
 export const removalRunHandler: RunHandler = {
-  pausable: false,
   async followUp(context, { request }) {
     if (exclusionRequest.safeParse(JSON.parse(request)).success)
       await context.engine.scheduler.onPolicyChanged(context);

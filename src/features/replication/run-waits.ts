@@ -1,5 +1,12 @@
 import type { Cluster, Lease } from '../../../prisma/generated/sqlite/client.ts';
-import { clusterLeaseName, finalPhases, isOwnerDead, type RunRow, type StepRow } from '../../jobs/index.ts';
+import {
+  clusterLeaseName,
+  finalPhases,
+  isOwnerDead,
+  runPriorities,
+  type RunRow,
+  type StepRow,
+} from '../../jobs/index.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { Store } from '../../store/store.ts';
 import type { EffectivePolicy, ReplicationPolicy } from './policy/policy.ts';
@@ -64,11 +71,13 @@ function collectFacts(run: RunRow, rows: LoadedRows, { clock, worker }: RunWaitS
   const cluster = rows.clusters.find(({ id }) => id === clusterId);
   const lease = rows.leases.find(({ name }) => name === clusterLeaseName(clusterId));
   const others = rows.open.filter((other) => other.clusterId === clusterId && other.id !== run.id);
+  const isBackground = runPriorities[run.kind] === 'BACKGROUND';
   return {
     now: clock.now(),
     run,
     before:
       others.find(({ status }) => status === 'RUNNING') ??
+      others.find(({ kind }) => isBackground && runPriorities[kind] === 'URGENT') ??
       others.find(({ id, kind }) => id < run.id && kind === run.kind),
     pause: cluster?.paused ? { since: cluster.pausedAt?.getTime() } : undefined,
     policy: rows.policies?.get(clusterId)?.policy,
@@ -148,10 +157,10 @@ function findDeadServer({ run, worker, now }: RunWaitFacts): RunWait | undefined
   return { reason: 'NO_SERVER', since: worker?.expiresAt || undefined, message };
 }
 
-/** Detects a replication or build run that is delayed by a pause or by quiet hours. Other runs are unaffected. */
+/** Detects a background run that is delayed by a pause or by quiet hours. Other runs are unaffected. */
 function findPause({ run, pause, policy, now }: RunWaitFacts): RunWait | undefined {
   const { clusterId } = run;
-  if (run.kind !== 'REPLICATION' && run.kind !== 'BUILD') return undefined;
+  if (runPriorities[run.kind] !== 'BACKGROUND') return undefined;
   if (pause !== undefined) {
     const since = pause.since === undefined ? '' : ` since ${describeTime(pause.since)}`;
     const message = `Replication of ${clusterId} has been paused${since}. To resume it, run: hub replicate resume ${clusterId}`;

@@ -24,9 +24,11 @@ function listVolumes(vmid: number | null) {
   return volumes.filter((volume) => volume.vmid === vmid).map(({ volid }) => volid);
 }
 
-describe('a class deployment during a replication', () => {
-  it('waits only for the copies that have started, and the replication continues afterwards', async () => {
-    classroom = await openClassroom({ nodes: 6, bytes: 20 * 1024 ** 3 });
+describe('a class run during a replication', () => {
+  const onFirstNode = { teacherMachine: false, nodes: ['pve1'] };
+
+  /** Starts five copies and checks that `operation` waits only for the copies that have started. */
+  async function expectToOvertakeReplication(operation: () => Promise<unknown>): Promise<void> {
     const { replicator, store, drive, clock } = classroom;
     const [replication] = await drive(replicator.request({ trigger: 'COMMAND' }));
     const runId = replication?.id ?? 0;
@@ -37,11 +39,29 @@ describe('a class deployment during a replication', () => {
     expect(planned).toBeGreaterThan(0);
     expect(planned).toBeLessThan(5);
 
-    await deploy({ teacherMachine: false, nodes: ['pve1'] });
+    await operation();
 
     expect(await countSteps('DONE')).toBe(5 - planned);
     expect(await drive(replicator.finished(runId))).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 5 });
+  }
+
+  it('deploys a class first, and the replication continues afterwards', async () => {
+    classroom = await openClassroom({ nodes: 6, bytes: 20 * 1024 ** 3 });
+    await expectToOvertakeReplication(() => deploy(onFirstNode));
     expect(counts()).toMatchObject({ fullClones: 5 + 1, linkedClones: 4 });
+  });
+
+  it.each(['addStudents', 'resetStudent'] as const)('executes %s first', async (operation) => {
+    classroom = await openClassroom({ nodes: 6, bytes: 20 * 1024 ** 3 });
+    const { classes, finish } = classroom;
+    const request = { classId: await deploy({ ...onFirstNode, students: 1 }), trigger: 'COMMAND' } as const;
+    const submit = {
+      addStudents: () => classes.addStudents({ ...request, count: 1 }),
+      resetStudent: () => classes.resetStudent({ ...request, numbers: [1] }),
+    }[operation];
+    await expectToOvertakeReplication(async () => {
+      expect(await finish(submit())).toMatchObject({ outcome: 'SUCCEEDED' });
+    });
   });
 });
 

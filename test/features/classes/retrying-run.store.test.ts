@@ -90,3 +90,16 @@ describe('a run that keeps retrying a step', () => {
     });
   });
 });
+
+it('a queued class run is reported as the reason why an older replication waits', async () => {
+  classroom = await openClassroom({ nodes: 1 });
+  const { replicator, drive } = classroom;
+  await drive(replicator.stop());
+  const [replication] = await drive(replicator.request({ trigger: 'COMMAND' }));
+  const replicationId = replication?.id ?? 0;
+  const deploymentId = await deploy('Linux');
+
+  const waits = await drive(replicator.findRunWaits([replicationId, deploymentId]));
+
+  expect([...waits]).toMatchObject([[replicationId, { reason: 'OTHER_RUN' }]]);
+});

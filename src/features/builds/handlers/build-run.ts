@@ -28,7 +28,6 @@ import { nameImageFile } from './staging.ts';
 export function createBuildRunHandler(context: BuildContext, retry: RunHandler['retry']): RunHandler {
   const { engine } = context;
   return {
-    pausable: true,
     plan: (runContext, run) => planBuild(context, runContext, run),
     followUp: async (_runContext, { clusterId, id: runId }) => {
       const isBuilt =

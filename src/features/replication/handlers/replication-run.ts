@@ -45,7 +45,6 @@ import { toReplicaStepSpec } from './replica-step.ts';
 /** Creates the handler that plans REPLICATION runs and their follow-up steps. */
 export function createReplicationRunHandler(engine: ReplicationRuntime): RunHandler {
   return {
-    pausable: true,
     plan: (context, run) => planRun({ ...context, engine }, run),
     followUp: (context, run) => planFollowUp({ ...context, engine }, run),
     retry: (run, trigger) => retryReplication(engine, run, trigger),
