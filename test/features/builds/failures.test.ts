@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { listBuilds } from '../../../src/features/families/index.ts';
 import { createSimulatedImage } from '../../../src/simulator/images.ts';
 import { machine } from '../replication/support/small-world.ts';
-import { openBuildLab } from './support/build-lab.ts';
+import { buildCluster, openBuildLab } from './support/build-lab.ts';
 import { createSigner, type Layout } from './support/mirror.ts';
 
 type Lab = Awaited<ReturnType<typeof openBuildLab>>;
@@ -115,6 +115,39 @@ test.each(['staging', 'local-lvm'])(
     expect([...lab.state().guests, ...lab.state().volumes]).toEqual([]);
   },
 );
+
+test('a download that takes more than four hours is stopped', async () => {
+  const cluster = buildCluster({
+    storages: [
+      { id: 'staging', type: 'dir', content: ['import', 'iso'], bandwidth: 1 },
+      { id: 'local-lvm', type: 'lvmthin' },
+    ],
+  });
+  const lab = await openBuildLab({ clusters: [cluster] });
+  const fiveHoursOfBytes = Buffer.alloc(5 * 3600);
+  const image = Buffer.concat([createSimulatedImage({ name: 'large' }), fiveHoursOfBytes]);
+  await lab.mirror.publish('debian-13', { image, date: new Date(lab.laboratory.clock.now()) });
+
+  expect(await lab.build()).toMatchObject({ outcome: 'FAILED', errorCode: 'DOWNLOAD_TIMEOUT' });
+  expect(lab.state().tasks.filter(({ status }) => status === 'running')).toEqual([]);
+  expect([...lab.state().guests, ...lab.state().volumes]).toEqual([]);
+});
+
+test('the boot test requires the completion marker that the customization writes', async () => {
+  const seeds: string[] = [];
+  const lab = await openBuildLab({
+    source: { packages: ['curl'] },
+    spoil: (transport) => (request) => {
+      if (request.upload) seeds.push(Buffer.from(request.upload).toString());
+      return transport(request);
+    },
+  });
+
+  expect(await lab.build()).toMatchObject({ outcome: 'SUCCEEDED' });
+  const [customization = '', bootTest] = seeds;
+  const [, id, marker] = /echo (\S+) >(\S+-customized)/.exec(customization) ?? [];
+  expect(bootTest).toMatch(new RegExp(`cat ${marker} .* != ${id} `));
+});
 
 describe('if the publisher releases another image during a build', () => {
   const isPlanned = (lab: Lab) => () => lab.mirror.requests.some((url) => url.endsWith('.qcow2'));

@@ -1,13 +1,16 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { createTemplateHub } from '../../../../src/app/main.ts';
 import { createScaledClock } from '../../../../src/cli/commands/demo/scaled-clock.ts';
 import { simulatedClusterConfigs } from '../../../../src/cli/commands/demo/simulated-config.ts';
 import { systemClock } from '../../../../src/lib/clock.ts';
 import { createSimulatedImage } from '../../../../src/simulator/images.ts';
 import { startSimulator } from '../../../../src/simulator/simulator.ts';
 import { worldSchema } from '../../../../src/simulator/world/schema.ts';
+import { createSilentLogger } from '../../../../src/telemetry/logger.ts';
 import { startMirror } from '../../../features/builds/support/mirror.ts';
+import { createTestConfig } from '../../../support/config.ts';
 import { createTempFolder, runHubInProcess } from '../../support.ts';
 
 const temp = createTempFolder();
@@ -114,6 +117,23 @@ test('a failed build exits with an error and can be retried', async () => {
   mirror.files.set(paths.image, image);
   expect(await hub('replicate', 'retry', runId)).toMatchObject({ code: 0 });
   expect(await hub('template', 'resolve', 'appliance', '--node', 'pve2')).toMatchObject({ code: 0 });
+});
+
+test('`hub family add --server` builds the version on that server', async () => {
+  const config = createTestConfig({
+    databaseUrl: `file:${join(temp.folder, 'data', 'template-hub.db')}`,
+    clusters: simulatedClusterConfigs(world, simulator.addresses),
+  });
+  const server = await createTemplateHub({ config, clock, logger: createSilentLogger() });
+  onTestFinished(() => server.stop());
+  const { url } = await server.start();
+
+  const added = await hub('family', 'add', 'remote', ...debian, '--no-boot-test', '--server', url);
+
+  expect(added).toMatchObject({ code: 0, stderr: '' });
+  expect(await hub('template', 'resolve', 'remote', '--node', 'pve2', '--server', url)).toMatchObject({
+    code: 0,
+  });
 });
 
 test('a blocked family is saved, and the commands print the fix', async () => {
