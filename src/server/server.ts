@@ -16,7 +16,7 @@ export interface HubServer {
   listen(): Promise<{ readonly url: string; readonly host: string; readonly port: number }>;
   /** The base URL. Empty until `listen` resolves. */
   readonly url: string;
-  /** Replaces the TLS certificate. Does nothing on a plain HTTP server. */
+  /** Replaces the TLS certificate. Does nothing on a plain HTTP server, or before `listen` is called. */
   useCertificate(certificate: ServerTlsConfig): void;
   /** Discards all cached responses. Must be called after a configuration change. */
   clearResponseCache(): void;
@@ -35,16 +35,17 @@ class AuthNotConfiguredError extends HubError {
 
 const shutdownTimeoutMs = 5000;
 
-/** Creates the HTTP server. Call `listen` to start it. */
+/** Creates the HTTP server. The routes are built in `listen`, because CLI commands never call it. */
 export function createHubServer(options: HubServerOptions): HubServer {
   const closing = new AbortController();
-  const { app, cache } = createHttpApp(options, closing.signal);
+  let http: HttpApp | undefined;
   let url = '';
   return {
     get url() {
       return url;
     },
     listen: async () => {
+      const { app } = (http ??= createHttpApp(options, closing.signal));
       const { host, port: requestedPort } = options.settings;
       if (!isLoopback(host) && (await isAuthUnconfigured(options.settings, options.store)))
         throw new AuthNotConfiguredError(host);
@@ -53,11 +54,11 @@ export function createHubServer(options: HubServerOptions): HubServer {
       url = `${options.settings.certificate ? 'https' : 'http'}://${formatEndpoint({ host, port })}`;
       return { url, host, port };
     },
-    useCertificate: (certificate) => replaceCertificate(app, certificate),
-    clearResponseCache: () => cache.clear(),
+    useCertificate: (certificate) => http && replaceCertificate(http.app, certificate),
+    clearResponseCache: () => http?.cache.clear(),
     close: async () => {
       closing.abort();
-      await closeGracefully(app, options.clock);
+      if (http) await closeGracefully(http.app, options.clock);
     },
   };
 }
