@@ -10,11 +10,11 @@ import { startSimulator, type StartedSimulator } from '../../src/simulator/simul
 import { findWorld, readWorld } from '../../src/simulator/world/schema.ts';
 import { createSilentLogger } from '../../src/telemetry/logger.ts';
 import { createTestConfig } from '../support/config.ts';
+import { startIdleClock } from '../support/idle-clock.ts';
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';
 import { reservePort } from '../support/reserve-port.ts';
-import { createScaledClock } from '../support/scaled-clock.ts';
 
-const clock = createScaledClock(40);
+const { clock, stop: stopClock } = startIdleClock();
 let postgres: PostgresServer;
 let simulator: StartedSimulator;
 let folder: string;
@@ -24,7 +24,7 @@ beforeAll(async () => {
   postgres = await startPostgres();
 });
 
-afterAll(() => postgres.stop());
+afterAll(() => Promise.all([postgres.stop(), stopClock()]));
 
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'hub-main-'));

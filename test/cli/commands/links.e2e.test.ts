@@ -6,11 +6,11 @@ import { loadConfig } from '../../../src/config/loader.ts';
 import { startSimulator, type StartedSimulator } from '../../../src/simulator/simulator.ts';
 import { findWorld, readWorld } from '../../../src/simulator/world/schema.ts';
 import { createSilentLogger } from '../../../src/telemetry/logger.ts';
-import { createScaledClock } from '../../support/scaled-clock.ts';
+import { startIdleClock } from '../../support/idle-clock.ts';
 import { createTempFolder, runHubInProcess } from '../support.ts';
 
 const temp = createTempFolder();
-const clock = createScaledClock(40);
+const { clock, stop: stopClock } = startIdleClock();
 const hubToken = 'hub@pve!hub=00000000-0000-4000-8000-0000000000a1';
 const linkToken = 'link@pve!north=00000000-0000-4000-8000-0000000000b2';
 let simulator: StartedSimulator;
@@ -27,6 +27,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await simulator.close();
+  await stopClock();
   temp.remove();
 });
 

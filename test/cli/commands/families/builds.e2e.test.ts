@@ -2,15 +2,14 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { createTemplateHub } from '../../../../src/app/main.ts';
-import { createScaledClock } from '../../../../src/cli/commands/demo/scaled-clock.ts';
 import { simulatedClusterConfigs } from '../../../../src/cli/commands/demo/simulated-config.ts';
-import { systemClock } from '../../../../src/lib/clock.ts';
 import { createSimulatedImage } from '../../../../src/simulator/images.ts';
 import { startSimulator } from '../../../../src/simulator/simulator.ts';
 import { worldSchema } from '../../../../src/simulator/world/schema.ts';
 import { createSilentLogger } from '../../../../src/telemetry/logger.ts';
 import { startMirror } from '../../../features/builds/support/mirror.ts';
 import { createTestConfig } from '../../../support/config.ts';
+import { startIdleClock } from '../../../support/idle-clock.ts';
 import { createTempFolder, runHubInProcess } from '../../support.ts';
 
 const temp = createTempFolder();
@@ -34,8 +33,7 @@ const world = worldSchema.parse({
 });
 /** The command that lets pve2 import images. */
 const fix = /^ *pvesm set local --content \S+,import$/m;
-/** Shortens the polling intervals. A faster clock would let leases expire on a busy machine. */
-const clock = createScaledClock(systemClock, 5);
+const { clock, stop: stopClock } = startIdleClock();
 let mirror: Awaited<ReturnType<typeof startMirror>>;
 let simulator: Awaited<ReturnType<typeof startSimulator>>;
 let debian: string[];
@@ -63,12 +61,13 @@ beforeAll(async () => {
     world,
     host: '127.0.0.1',
     port: 0,
-    clock: createScaledClock(systemClock, 500),
+    clock,
   });
   writeClusters(temp.folder);
 });
 afterAll(async () => {
   await Promise.all([simulator.close(), mirror.close()]);
+  await stopClock();
   temp.remove();
 });
 

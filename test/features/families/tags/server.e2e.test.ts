@@ -6,10 +6,10 @@ import { startSimulator, type StartedSimulator } from '../../../../src/simulator
 import { createSilentLogger } from '../../../../src/telemetry/logger.ts';
 import { createTempFolder } from '../../../cli/support.ts';
 import { createTestConfig } from '../../../support/config.ts';
-import { createScaledClock } from '../../../support/scaled-clock.ts';
+import { startIdleClock } from '../../../support/idle-clock.ts';
 import { buildWorld, password, user } from '../../replication/support/small-world.ts';
 
-const clock = createScaledClock(40);
+const { clock, stop: stopClock } = startIdleClock();
 const place = createTempFolder();
 let simulator: StartedSimulator;
 let hub: TemplateHub;
@@ -51,6 +51,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await hub.stop();
   await simulator.close();
+  await stopClock();
   place.remove();
 });
 
