@@ -11,6 +11,7 @@ import { defineConfig } from 'vitest/config';
 const allTests = 'test/**/*.test.ts';
 const e2eTests = 'test/**/*.e2e.test.ts';
 const storeTests = 'test/**/*.store.{test,e2e.test}.ts';
+const dashboardTests = 'test/dashboard/**/*.test.ts';
 
 export default defineConfig({
   // graphql 17 selects its build by export condition. Using the same conditions for bundled and external modules loads
@@ -23,7 +24,17 @@ export default defineConfig({
   },
   test: {
     projects: [
-      { extends: true, test: { name: 'sqlite', include: [allTests], exclude: [e2eTests] } },
+      { extends: true, test: { name: 'sqlite', include: [allTests], exclude: [e2eTests, dashboardTests] } },
+      // Node cannot load JSX or CSS, so Vite transforms the dashboard's modules.
+      {
+        extends: true,
+        test: {
+          name: 'sqlite-dashboard',
+          include: [dashboardTests],
+          exclude: [e2eTests],
+          experimental: { viteModuleRunner: true },
+        },
+      },
       // Repeats the API tests with the SQL planner off (`npm run test:all`).
       {
         extends: true,
@@ -45,6 +56,9 @@ export default defineConfig({
         },
       },
     ],
+    // Node loads the sources itself, as it does in a checkout, which is faster than Vite's module runner. This rules
+    // out `vi.mock`.
+    experimental: { viteModuleRunner: false, nodeLoader: false },
     // Tests often wait for processes and timers, so four workers keep two cores busy.
     maxWorkers: 4,
     // Test files share a process: importing the sources again for each file would dominate the run time.

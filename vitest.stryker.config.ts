@@ -7,6 +7,7 @@ export default defineConfig({
   test: {
     ...config.test,
     projects: undefined,
+    experimental: undefined,
     include: ['test/**/*.test.ts'],
     exclude: ['**/*.e2e.test.ts'],
   },
