@@ -16,29 +16,26 @@ function demo(...args: string[]) {
 }
 
 describe('hub demo --exit-when-settled', { timeout: 120_000 }, () => {
-  it.each([[[]], [['--forget-database']]])(
-    'creates each replica only once across restarts (options: %j)',
-    async (args) => {
-      const { code, stdout } = await demo('--exit-when-settled', '--json', ...args);
-      expect(code).toBe(0);
-      const summary: unknown = JSON.parse(stdout);
-      expect(summary).toEqual({
-        clusters: 2,
-        nodes: 6,
-        originals: 10,
-        replicas: 16,
-        missing: 0,
-        clones: 19,
-        restarted: { clones: 0 },
-      });
-      expect(Object.keys(summary ?? {})).toEqual(
-        'clusters nodes originals replicas missing clones restarted'.split(' '),
-      );
-      expect(existsSync(join(temp.folder, 'data'))).toBe(false);
-    },
-  );
+  it('creates no replica twice, even if the database is lost before the restart', async () => {
+    const { code, stdout } = await demo('--exit-when-settled', '--json', '--forget-database');
+    expect(code).toBe(0);
+    const summary: unknown = JSON.parse(stdout);
+    expect(summary).toEqual({
+      clusters: 2,
+      nodes: 6,
+      originals: 10,
+      replicas: 16,
+      missing: 0,
+      clones: 19,
+      restarted: { clones: 0 },
+    });
+    expect(Object.keys(summary ?? {})).toEqual(
+      'clusters nodes originals replicas missing clones restarted'.split(' '),
+    );
+    expect(existsSync(join(temp.folder, 'data'))).toBe(false);
+  });
 
-  it('prints plain progress lines and a summary if the output is not a terminal', async () => {
+  it('creates no replica twice, and prints plain lines if the output is not a terminal', async () => {
     const { code, stdout } = await demo('--exit-when-settled');
     expect(code).toBe(0);
     expect(stdout).toMatch(/^cloning +\d+% {2}\S+ → \w+/m);
@@ -47,6 +44,7 @@ describe('hub demo --exit-when-settled', { timeout: 120_000 }, () => {
       /^All possible copies are complete \(19 clones created\):\n {2}10 originals and 16 replicas on 6 nodes in 2 clusters\n {2}cloud-debian \d{8}\.1 built .*\n {2}alpine-3\.20 transferred from alpha to beta\n {2}cloud-debian-\S+ transferred from alpha to beta\n {2}4 placements blocked: .*beta3.*offline$/m,
     );
     expect(stdout).toMatch(/Clones created after the restart: 0\.\n$/);
+    expect(existsSync(join(temp.folder, 'data'))).toBe(false);
   });
 });
 

@@ -47,7 +47,9 @@ export async function readSites(): Promise<WorldInput> {
 export async function openSites(options: Partial<LaboratoryOptions> = {}): Promise<Laboratory> {
   const world = options.world ?? (await readSites());
   const policy = { mode: 'ON_DEMAND' };
-  return createLaboratory({ world, policy, links: [northToSouth()], ...options });
+  // Transfers take minutes, so polling at the default interval would dominate the run time.
+  const intervals = { pollMs: 30_000 };
+  return createLaboratory({ world, policy, intervals, links: [northToSouth()], ...options });
 }
 
 export function listGuests({ simulator }: Laboratory, site: 'north' | 'south') {

@@ -14,7 +14,7 @@ beforeAll(async () => {
 });
 afterAll(() => hub.close());
 
-/** Subscribes to a run and resolves with the last 40,000 characters when the stream ends. */
+/** Subscribes to a run and resolves with the last 20 chunks when the stream ends. */
 function subscribe(runId: number, started: () => void): Promise<string> {
   const id = Buffer.from(`ReplicationRun:${runId}`).toString('base64');
   const query =
@@ -22,13 +22,12 @@ function subscribe(runId: number, started: () => void): Promise<string> {
   const headers = { 'content-type': 'application/json', accept: 'text/event-stream' };
   return new Promise((resolve, reject) => {
     const sent = sendRequest(`${hub.url}/graphql`, { method: 'POST', headers, agent: false }, (response) => {
-      let text = '';
-      response.setEncoding('utf8');
+      const chunks: Buffer[] = [];
       response.once('data', started);
-      response.on('data', (chunk: string) => {
-        text = (text + chunk).slice(-40_000);
+      response.on('data', (chunk: Buffer) => {
+        if (chunks.push(chunk) > 20) chunks.shift();
       });
-      response.once('end', () => resolve(text));
+      response.once('end', () => resolve(Buffer.concat(chunks).toString()));
     });
     sent.once('error', reject);
     sent.end(JSON.stringify({ query, variables: { id } }));
