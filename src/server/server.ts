@@ -16,7 +16,7 @@ export interface HubServer {
   listen(): Promise<{ readonly url: string; readonly host: string; readonly port: number }>;
   /** The base URL. Empty until `listen` resolves. */
   readonly url: string;
-  /** Replaces the TLS certificate. Does nothing on a plain HTTP server, or before `listen` is called. */
+  /** Replaces the TLS certificate. Does nothing on a plain HTTP server. */
   useCertificate(certificate: ServerTlsConfig): void;
   /** Discards all cached responses. Must be called after a configuration change. */
   clearResponseCache(): void;
@@ -35,17 +35,18 @@ class AuthNotConfiguredError extends HubError {
 
 const shutdownTimeoutMs = 5000;
 
-/** Creates the HTTP server. The routes are built in `listen`, because CLI commands never call it. */
+/** Creates the HTTP server. The routes are built on first use, because CLI commands never need them. */
 export function createHubServer(options: HubServerOptions): HubServer {
   const closing = new AbortController();
   let http: HttpApp | undefined;
+  const getApp = () => (http ??= createHttpApp(options, closing.signal)).app;
   let url = '';
   return {
     get url() {
       return url;
     },
     listen: async () => {
-      const { app } = (http ??= createHttpApp(options, closing.signal));
+      const app = getApp();
       const { host, port: requestedPort } = options.settings;
       if (!isLoopback(host) && (await isAuthUnconfigured(options.settings, options.store)))
         throw new AuthNotConfiguredError(host);
@@ -54,7 +55,7 @@ export function createHubServer(options: HubServerOptions): HubServer {
       url = `${options.settings.certificate ? 'https' : 'http'}://${formatEndpoint({ host, port })}`;
       return { url, host, port };
     },
-    useCertificate: (certificate) => http && replaceCertificate(http.app, certificate),
+    useCertificate: (certificate) => replaceCertificate(getApp(), certificate),
     clearResponseCache: () => http?.cache.clear(),
     close: async () => {
       closing.abort();
