@@ -24,8 +24,8 @@ export default defineConfig({
   },
   test: {
     projects: [
-      { extends: true, test: { name: 'sqlite', include: [allTests], exclude: [e2eTests, dashboardTests] } },
-      // Node cannot load JSX or CSS, so Vite transforms the dashboard's modules.
+      // Node cannot load JSX or CSS, so Vite transforms the dashboard's modules. This project must come first,
+      // because the coverage report uses the first project to transform untested files.
       {
         extends: true,
         test: {
@@ -35,6 +35,7 @@ export default defineConfig({
           experimental: { viteModuleRunner: true },
         },
       },
+      { extends: true, test: { name: 'sqlite', include: [allTests], exclude: [e2eTests, dashboardTests] } },
       // Repeats the API tests with the SQL planner off (`npm run test:all`).
       {
         extends: true,
