@@ -93,9 +93,7 @@ describe('the dashboard', { timeout: 120_000 }, () => {
     await press('VMID');
     await press('VMID');
     const { _max: highest } = await dashboard.hub().store.prisma.template.aggregate({ _max: { vmid: true } });
-    await expect
-      .poll(() => page.locator('[data-name=VMID]').first().innerText(), { timeout: 10_000 })
-      .toBe(String(highest.vmid));
+    await expect.poll(() => page.locator('[data-name=VMID]').first().innerText()).toBe(String(highest.vmid));
   });
 
   test('removes the replicas of a template and excludes the template from replication', async () => {
@@ -106,9 +104,7 @@ describe('the dashboard', { timeout: 120_000 }, () => {
     await sheet().getByLabel('Exclude these templates').check();
     await press('Remove and exclude');
     await lineage.getByText('0 replicas').waitFor();
-    await expect
-      .poll(() => page.locator('.placements').getByText('Excluded').count(), { timeout: 10_000 })
-      .toBe(2);
+    await expect.poll(() => page.locator('.placements').getByText('Excluded').count()).toBe(2);
   });
 
   test('approves only the pending removals that the dialog lists', async () => {

@@ -78,6 +78,7 @@ describe('the clock check of the "doctor" command', () => {
     const lab = await open('n2', { simulatorSpeed: 50 });
     await new Promise((resolve) => setTimeout(resolve, 500));
     const { stdout } = await lab.hub('doctor');
-    expect(stdout).toMatch(/✓ +time +the clock of pve1 runs at (3\d|4\d|50) times normal speed/);
+    // Network latency can distort the measured speed in both directions.
+    expect(stdout).toMatch(/✓ +time +the clock of pve1 runs at [3-6]\d times normal speed/);
   });
 });

@@ -68,7 +68,7 @@ describe('a server with rate limits', () => {
     const metrics = await (await get('/metrics', quiet)).text();
     expect(metrics).toContain('route="/api/templates",status="429"} 2');
     await expect
-      .poll(() => hub.store.prisma.auditEvent.findMany(), { timeout: 5000 })
+      .poll(() => hub.store.prisma.auditEvent.findMany())
       .toMatchObject([{ actor: 'busy', action: 'requests', code: 'TOO_MANY_REQUESTS', count: 3 }]);
   });
 

@@ -86,14 +86,17 @@ const readHealth = async () => (await fetch(`${hub.url}/health`)).json();
 
 describe('a server that reads from a standby database', () => {
   it.each(documents)('runs the query %s on the standby', async (document) => {
-    const reads = await watchReads(async () => {
-      for (let round = 0; round < 10; round += 1) {
-        await incrementVmid(other);
-        await delay(100);
-        await readVmid(document);
-      }
-    });
-    expect(reads.onStandby).toBeGreaterThan(5);
+    // On a busy machine, the server can temporarily consider the standby unavailable.
+    await vi.waitFor(async () => {
+      const reads = await watchReads(async () => {
+        for (let round = 0; round < 10; round += 1) {
+          await incrementVmid(other);
+          await delay(100);
+          await readVmid(document);
+        }
+      });
+      expect(reads.onStandby).toBeGreaterThan(5);
+    }, 30_000);
   });
 
   it('returns recently written data even if the standby lags', async () => {

@@ -77,6 +77,6 @@ describe('a server with stream limits', () => {
     expect(await third.json()).toEqual({ error: expect.stringContaining('Too many open streams') });
     expect((await fetch(`${hub.url}/health`)).status).toBe(200);
     first.abort();
-    await expect.poll(async () => (await subscribe()).status, { timeout: 5000 }).toBe(200);
+    await expect.poll(async () => (await subscribe()).status).toBe(200);
   });
 });

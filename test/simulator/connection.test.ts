@@ -1,7 +1,7 @@
 /** Verifies at the byte level that the simulator handles connections like pveproxy. */
-import { connect as connectPlain, type Socket } from 'node:net';
+import { connect as connectPlain, Socket } from 'node:net';
 import { connect } from 'node:tls';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { ServedLab } from './https-client.ts';
 import { createCluster } from './support.ts';
 
@@ -142,24 +142,25 @@ describe.each(['8.4.21', '9.2.11'])('the HTTP server of simulated Proxmox VE %s'
   test('does not respond to a request with too many headers', async () => {
     const socket = connect({ ...lab.address, servername: 'localhost' });
     const lines = Array.from({ length: 70 }, (_, index) => `X-${index}: 1\r\n`).join('');
-    socket.write(`GET /api2/json/version HTTP/1.1\r\n${token}\r\n${lines}\r\n`);
     const startedAt = performance.now();
+    socket.write(`GET /api2/json/version HTTP/1.1\r\n${token}\r\n${lines}\r\n`);
     const received: Buffer[] = [];
     socket.on('data', (part) => received.push(Buffer.from(part)));
     expect(await isEnded(socket)).toBe(true);
     expect(Buffer.concat(received).toString()).toBe('');
     expect(performance.now() - startedAt).toBeGreaterThan(4900);
-  }, 10_000);
+  });
 
   test('closes an idle connection after 5 seconds', async () => {
+    const setIdleTimeout = vi.spyOn(Socket.prototype, 'setTimeout');
+    onTestFinished(() => setIdleTimeout.mockRestore());
+    const startedAt = performance.now();
     const socket = connect({ ...lab.address, servername: 'localhost' });
     await sendRaw(socket, `GET /api2/json/version HTTP/1.1\r\n${token}\r\n\r\n`);
-    const startedAt = performance.now();
     expect(await isEnded(socket)).toBe(true);
-    const elapsed = performance.now() - startedAt;
-    expect(elapsed).toBeGreaterThan(4900);
-    expect(elapsed).toBeLessThan(5900);
-  }, 10_000);
+    expect(performance.now() - startedAt).toBeGreaterThan(4900);
+    expect(Math.max(...setIdleTimeout.mock.calls.map(([ms]) => ms))).toBe(5000);
+  });
 });
 
 /** Writes raw data and returns the output once enough responses have arrived or the connection ends. */

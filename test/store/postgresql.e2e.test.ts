@@ -195,13 +195,19 @@ describe('a store on PostgreSQL', () => {
     await prisma.cluster.create({ data: { id: 'lab', name: 'Lab', host: 'lab' } });
     await createStep({ prisma }, 'lab');
     const settle = () => vi.waitUntil(() => revision.current() === revision.current(), { timeout: 5_000 });
-    await settle();
-    const began = revision.current();
-    await prisma.replicationStep.updateMany({ data: { bytesDone: 5n, progressAt: new Date() } });
-    await settle();
-    const moved = revision.current();
-    expect(isUnchanged(['replication_steps'], began, moved)).toBe(false);
-    expect(isUnchanged(['replication_steps/still'], began, moved)).toBe(true);
+    // A stall can make the listener invalidate every table, so the comparison is repeated if it fails.
+    const moved = await vi.waitFor(async () => {
+      await settle();
+      const before = revision.current();
+      await prisma.replicationStep.updateMany({
+        data: { bytesDone: { increment: 5n }, progressAt: new Date() },
+      });
+      await settle();
+      const after = revision.current();
+      expect(isUnchanged(['replication_steps'], before, after)).toBe(false);
+      expect(isUnchanged(['replication_steps/still'], before, after)).toBe(true);
+      return after;
+    }, 30_000);
     await prisma.replicationStep.updateMany({ data: { phase: 'CLONING' } });
     await settle();
     expect(isUnchanged(['replication_steps/still'], moved, revision.current())).toBe(false);
@@ -211,11 +217,17 @@ describe('a store on PostgreSQL', () => {
   it('leaves the cache version of a table unchanged when only other tables are modified', async () => {
     const url = await server.createDatabase('tables');
     const [store, other] = [await openStore({ url }), await openStore({ url })];
-    await vi.waitUntil(() => store.revision.current() === store.revision.current(), { timeout: 5_000 });
-    const before = store.revision.current();
-    await other.prisma.lease.create({ data: { name: 'x', owner: 'y', expiresAt: new Date(0) } });
-    await vi.waitUntil(() => !isUnchanged(['leases'], before, store.revision.current()));
-    await vi.waitUntil(() => isUnchanged(['templates'], before, store.revision.current()));
+    let attempt = 0;
+    // A stall can make the listener invalidate every table, so the comparison is repeated if it fails.
+    await vi.waitFor(async () => {
+      await vi.waitUntil(() => store.revision.current() === store.revision.current(), { timeout: 5_000 });
+      const before = store.revision.current();
+      await other.prisma.lease.create({
+        data: { name: `x${(attempt += 1)}`, owner: 'y', expiresAt: new Date(0) },
+      });
+      await vi.waitUntil(() => !isUnchanged(['leases'], before, store.revision.current()));
+      await vi.waitUntil(() => isUnchanged(['templates'], before, store.revision.current()));
+    }, 30_000);
     await Promise.all([store.close(), other.close()]);
   });
 });

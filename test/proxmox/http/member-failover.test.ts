@@ -38,7 +38,7 @@ async function open(
 /** Stops the configured node after discovery and returns the name of the node that takes over. */
 async function loseFirst({ fingerprints = false } = {}): Promise<string | undefined> {
   await getClusterStatus(client);
-  if (fingerprints) await vi.waitUntil(() => requestPaths.some((path) => path.endsWith('/nodes')));
+  if (fingerprints) await vi.waitUntil(() => requestPaths.some((path) => path.endsWith('/nodes')), 15_000);
   await getVersion(client);
   await started.simulator.control({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve1' } });
   const { members } = await getClusterStatus(client);

@@ -96,7 +96,7 @@ it('the audit log merges identical denied requests into one entry', async () => 
       count,
     ]);
   const from = '127.0.0.1';
-  await expect.poll(rows, { timeout: 5000 }).toEqual(
+  await expect.poll(rows).toEqual(
     expect.arrayContaining([
       ['unknown', from, 'GET /api/templates', 'DENIED', 'UNAUTHENTICATED', 5],
       ['a VIEWER', from, 'webhooks', 'DENIED', 'FORBIDDEN', 1],
@@ -111,7 +111,7 @@ it('the audit log records at most 100 denials individually per minute', async ()
   const hub = await start();
   for (let path = 0; path < 150; path += 1) await fetch(`${hub.url}/${path}`);
   const counts = async () => (await readRows(hub)).map(({ count }) => count);
-  await expect.poll(async () => (await counts()).at(-1), { timeout: 5000 }).toBe(50);
+  await expect.poll(async () => (await counts()).at(-1)).toBe(50);
   expect(await counts()).toHaveLength(101);
 });
 

@@ -215,7 +215,8 @@ test.each(listRows('Subscription'))(
       const expected = expectedAccess(caller, row);
       for (const fixture of [fixtures.cluster1, fixtures.cluster2]) {
         const query = subscriptions[fieldOf(row)]?.(fixture);
-        const { status, text } = await firstEvents(caller, query ?? '');
+        const isVisible = expected === 'all' || (expected === 'scoped' && fixture === fixtures.cluster2);
+        const { status, text } = await firstEvents(caller, query ?? '', isVisible ? fixture.clusterId : '');
         if (expected === 'unknown') expect(status, caller.name).toBe(401);
         else if (expected === 'all') expect(text, caller.name).toMatch(fixture.clusterId);
         else expect(text, caller.name).not.toMatch(/cluster1/);
@@ -225,8 +226,8 @@ test.each(listRows('Subscription'))(
   },
 );
 
-/** Returns the status of a subscription and the events of its first 150 ms. */
-async function firstEvents(caller: TestCaller, query: string) {
+/** Returns the status of a subscription and its events until 150 ms after the text `awaited` has arrived. */
+async function firstEvents(caller: TestCaller, query: string, awaited: string) {
   const end = new AbortController();
   const response = await fetch(`${hub.url}/graphql`, {
     method: 'POST',
@@ -240,9 +241,16 @@ async function firstEvents(caller: TestCaller, query: string) {
   });
   let text = '';
   if (response.status !== 200) return { status: response.status, text: await response.text() };
-  const stop = setTimeout(() => end.abort(), 150);
+  let stop: NodeJS.Timeout | undefined;
+  const stopIfComplete = () => {
+    if (text.includes(awaited)) stop ??= setTimeout(() => end.abort(), 150);
+  };
   try {
-    for await (const piece of response.body ?? []) text += Buffer.from(piece).toString();
+    stopIfComplete();
+    for await (const piece of response.body ?? []) {
+      text += Buffer.from(piece).toString();
+      stopIfComplete();
+    }
   } catch (error) {
     if (!end.signal.aborted) throw error;
   } finally {

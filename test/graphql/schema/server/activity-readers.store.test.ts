@@ -127,5 +127,5 @@ test('a subscription stops listening if its client disconnects while an event is
   });
   const stream = await subscribe({ signal: disconnected.signal, server, isDisconnect: true });
   await expect(stream.next()).rejects.toMatchObject({ name: 'AbortError' });
-  await vi.waitFor(() => expect(stopListening).toHaveBeenCalledOnce());
+  await expect.poll(() => stopListening).toHaveBeenCalledOnce();
 });
