@@ -97,7 +97,7 @@ async function findGeneration(
   { address, config }: Guest,
 ): Promise<string> {
   if (address.vmid === step.sourceVmid) {
-    const generation = fingerprintGeneration(address.kind, config);
+    const generation = fingerprintGeneration(address.kind, config, step.sourceGeneration);
     if (!clonesKnownBase(step) || generation === step.sourceGeneration) return generation;
     const message = `Cannot clone base template ${address.vmid}: the template or its disks changed after the run was planned. Check the template, then repeat the request.`;
     throw new StepFailure('give-up', { code: 'SOURCE_CHANGED', message });
@@ -141,7 +141,9 @@ async function isUnmodified(
   const known = (creator && readCloneState(creator).result) ?? row;
   // Proxmox masks the password, so only the digest of the whole file reveals a change.
   const hasSamePassword = !('cipassword' in config.options) || known.configDigest === config.digest;
-  return hasSamePassword && known.generation === fingerprintGeneration(address.kind, config);
+  return (
+    hasSamePassword && known.generation === fingerprintGeneration(address.kind, config, known.generation)
+  );
 }
 
 function hasExpectedContent(step: StepRow, { address, config }: Guest): boolean {

@@ -24,6 +24,7 @@ export {
   classifyOwnership,
   findOwnGuest,
   fingerprintGuest,
+  hasFingerprint,
   type Ownership,
 } from './ownership.ts';
 export {

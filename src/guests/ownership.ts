@@ -70,7 +70,7 @@ export type OwningStep = Pick<StepRow, 'kind' | 'token' | 'parameters'>;
 
 function isOwn({ marker, address, config }: PresentGuest, step: OwningStep): boolean {
   if (marker !== undefined) return marker.token === step.token && !isReplaced(config, step);
-  return step.kind !== 'REMOVE' && readCloneState(step).made === fingerprintGuest({ address, config });
+  return step.kind !== 'REMOVE' && hasFingerprint({ address, config }, readCloneState(step).made);
 }
 
 /**
@@ -100,6 +100,15 @@ function isRepurposed({ address: { kind, vmid }, config }: PresentGuest, step: O
 /** Identifies a guest by generation and name, to distinguish it from a later guest with the same VMID. */
 export function fingerprintGuest({ address, config }: Pick<PresentGuest, 'address' | 'config'>): string {
   return `${fingerprintGeneration(address.kind, config)} ${config.name ?? ''}`;
+}
+
+/** Compares a guest with a stored result of `fingerprintGuest`. */
+export function hasFingerprint(
+  { address, config }: Pick<PresentGuest, 'address' | 'config'>,
+  fingerprint = '',
+): boolean {
+  const generation = fingerprintGeneration(address.kind, config, fingerprint.split(' ')[0]);
+  return fingerprint === `${generation} ${config.name ?? ''}`;
 }
 
 /**

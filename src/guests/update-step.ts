@@ -77,7 +77,7 @@ async function updateCopy(context: StepContext, step: StepRow, remote: RemoteCop
   const isPending = (config: GuestConfig) => listDiffering(config).some((key) => keys.includes(key));
 
   let copy = await getGuestConfig(client, address, { signal });
-  if (!copy.template || fingerprintGeneration(address.kind, copy) !== generation)
+  if (!copy.template || fingerprintGeneration(address.kind, copy, generation) !== generation)
     throw changedSincePlan(vmid);
   if (isPending(copy)) {
     if (digestSettings(readSettings(copy.options)) !== baseline) throw changedSincePlan(vmid);

@@ -72,6 +72,8 @@ export interface TemplateDetails {
   digest: string;
   /** A hash that changes when the template is rebuilt (see `fingerprintGeneration`). */
   generation: string;
+  /** See `listEquivalentGenerations`. `proveObservation` sets `generation` to the one that is already recorded. */
+  equivalentGenerations?: string[];
   /** A hash that stays the same when the template is restored from a backup (see `fingerprintMachine`). */
   machineId?: string;
   /** Creation time of the root disk in epoch milliseconds. Read only for containers without a machine ID. */

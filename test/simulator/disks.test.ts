@@ -64,10 +64,14 @@ describe('the simulator', () => {
     ['zfspool', '1M'],
     ['rbd', '1M'],
   ] as const)(
-    'rounds the size of an EFI disk up to the allocation unit of %s storage',
+    'reports an EFI disk in the allocation unit of %s storage, except after a migration',
     async (type, size) => {
       const lab = createLab(type);
       await create(lab, { efidisk0: 'local:1,efitype=4m' });
+      expect(lab.guest(150)?.config['efidisk0']).toBe(`local:vm-150-disk-0,efitype=4m,size=${size}`);
+      await lab.run('POST', '/nodes/pve1/qemu/150/migrate', { body: { target: 'pve2' } });
+      expect(lab.guest(150)?.config['efidisk0']).toBe('local:vm-150-disk-0,efitype=4m,size=528K');
+      await lab.simulator.control({ do: 'rescan' });
       expect(lab.guest(150)?.config['efidisk0']).toBe(`local:vm-150-disk-0,efitype=4m,size=${size}`);
     },
   );

@@ -4,7 +4,7 @@
  * with the guest, so they are stored in the student's row until the new guest has them.
  */
 import { z } from 'zod';
-import { fingerprintGuest, readCloneState, type PresentGuest } from '../../guests/index.ts';
+import { hasFingerprint, readCloneState, type PresentGuest } from '../../guests/index.ts';
 import { fingerprintMachine } from '../../inventory/lineage/generation.ts';
 import { macAddress } from '../../inventory/settings.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
@@ -85,6 +85,6 @@ export async function matchesCreatedGuest(
   });
   if (step === null) return false;
   const { made, machine } = readCloneState(step);
-  if (machine === undefined) return made === fingerprintGuest(guest);
+  if (machine === undefined) return hasFingerprint(guest, made);
   return machine === fingerprintMachine(guest.config.options);
 }

@@ -163,7 +163,7 @@ async function describeTemplate(
   return {
     ...guest,
     name: row.name,
-    generation: fingerprintGeneration(kind, config),
+    generation: fingerprintGeneration(kind, config, row.generation),
     drives: config.disks.flatMap(toDrive),
     guest: { needs: parseHostRequirements(kind, config.options), disks: config.disks },
     baseVolumes: copied.length > 0 && copied.every(({ base }) => base),

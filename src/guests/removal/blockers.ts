@@ -128,7 +128,7 @@ export function checkOriginalIdentity(
     config.template &&
     marker === undefined &&
     config.name === name &&
-    fingerprintGeneration(address.kind, config) === generation;
+    fingerprintGeneration(address.kind, config, generation) === generation;
   if (isSame) return undefined;
   const message = `Cannot remove guest ${address.vmid}: its VMID no longer belongs to the original template ${name} that was scheduled for removal.`;
   return { code: 'NOT_MANAGED', message };

@@ -12,7 +12,7 @@ import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { parseUpid } from '../../proxmox/tasks/upid.ts';
 import type { Database } from '../../store/database.ts';
 import { describeHidden, inspectProvenVmid, inspectVmid, type PresentGuest } from '../inspection.ts';
-import { checkRepurposed, fingerprintGuest } from '../ownership.ts';
+import { checkRepurposed, hasFingerprint } from '../ownership.ts';
 import { type ResultWriter, completeStep } from '../phases/register.ts';
 import {
   formatRemoveState,
@@ -218,7 +218,7 @@ async function matchesFingerprint(
   step: StepRow,
   guest: PresentGuest,
 ): Promise<boolean> {
-  if (guest.config.template || readRemoveOptions(step).fingerprint !== fingerprintGuest(guest)) return false;
+  if (guest.config.template || !hasFingerprint(guest, readRemoveOptions(step).fingerprint)) return false;
   // A container that a later reset has created has the same fingerprint.
   const { clusterId, vmid, id } = step;
   return (

@@ -3,19 +3,55 @@ import type { GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
 
+type HashedConfig = Pick<GuestConfig, 'options' | 'disks'>;
+
+/**
+ * The sizes that count for firmware disks, in bytes. Their content has a fixed size, which a migration writes to
+ * the configuration. Creation, cloning and `qm rescan` write the size of the volume instead.
+ */
+const firmwareSizes = { efidisk0: 528 * 1024, tpmstate0: 4 * 2 ** 20 };
+
+/** The other sizes of an EFI disk: with `efitype=2m`, on ZFS, on LVM, and in a configuration without a size. */
+const otherEfiSizes = [128 * 1024, 2 ** 20, 4 * 2 ** 20, undefined];
+
 /**
  * Computes a template's generation: a 16-digit hexadecimal hash of its identity (UUID, vmgenid and creation
  * time, or a container's MAC addresses) and its disks and their sizes. Rebuilding the template changes the
  * hash; migrating, renaming and retagging do not.
+ *
+ * @param recorded - A stored generation. It is returned if it is one of `listEquivalentGenerations`, so always
+ * pass the value that the result is compared with.
  */
 export function fingerprintGeneration(
   kind: GuestKind,
-  config: Pick<GuestConfig, 'options' | 'disks'>,
+  config: HashedConfig,
+  recorded?: string | null,
+): string {
+  if (recorded && listEquivalentGenerations(kind, config)?.includes(recorded)) return recorded;
+  return hashContent(kind, config, firmwareSizes);
+}
+
+/**
+ * Lists the generations that a template with firmware disks may be recorded under, the most likely first. Earlier
+ * releases hashed the configured size of these disks. Returns undefined for other templates.
+ */
+export function listEquivalentGenerations(kind: GuestKind, config: HashedConfig): string[] | undefined {
+  if (!config.disks.some(({ drive }) => drive in firmwareSizes)) return undefined;
+  const variants = [{}, firmwareSizes, ...otherEfiSizes.map((efidisk0) => ({ ...firmwareSizes, efidisk0 }))];
+  return [...new Set(variants.map((sizes) => hashContent(kind, config, sizes)))];
+}
+
+function hashContent(
+  kind: GuestKind,
+  config: HashedConfig,
+  sizes: Record<string, number | undefined>,
 ): string {
   const content = {
     kind,
     identity: listIdentityParts(config.options),
-    disks: config.disks.filter(isCopiedDisk).map(describeDisk),
+    disks: config.disks
+      .filter(isCopiedDisk)
+      .map((disk) => describeDisk(disk.drive in sizes ? { ...disk, size: sizes[disk.drive] } : disk)),
   };
   return createHash('sha256').update(JSON.stringify(content)).digest('hex').slice(0, 16);
 }

@@ -7,7 +7,9 @@ import { chunk } from '../../store/chunk.ts';
 import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import { followAdoptedOriginals } from '../lineage/adoption.ts';
+import { fingerprintGeneration } from '../lineage/generation.ts';
 import { markDescription } from '../lineage/marker.ts';
+import { keepRecordedGenerations } from '../lineage/recorded-generations.ts';
 import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { TemplateCache } from '../scan/cache.ts';
 import { readClusterAddress, whereInCluster } from '../template-rows.ts';
@@ -31,9 +33,15 @@ import { createMarkerSigner, signMarker, verifyMarker } from './signature.ts';
  */
 export async function proveObservation(
   context: ProofContext,
-  observation: ClusterObservation,
+  scanned: ClusterObservation,
 ): Promise<ClusterObservation> {
-  if (!observation.reachable) return observation;
+  if (!scanned.reachable) return scanned;
+  const signer = createMarkerSigner(context.store.vault);
+  const observation = await keepRecordedGenerations(
+    context.store.prisma,
+    scanned,
+    (marker) => verifyMarker(signer, scanned.clusterId, marker) !== undefined,
+  );
   const claims = listClaims(observation);
   const loaded = await loadEvidence(context.store, observation.clusterId, claims);
   const hasSignatures = loaded.some(({ claim, key }) => key && claim.marker?.guest !== undefined);
@@ -65,9 +73,10 @@ export async function hasProvenMarker(
   const claim = readClaim(clusterId, address, config);
   const [evidence] = await loadEvidence(store, clusterId, [claim]);
   const pin = (await readPins(store.prisma, clusterId))?.[claim.vmid];
+  const generation = fingerprintGeneration(address.kind, config, evidence?.row?.generation);
   return (
     evidence !== undefined &&
-    isMarkerProven(claim, { ...evidence, pin: pin === unreadPin ? hashClaim(claim) : pin })
+    isMarkerProven({ ...claim, generation }, { ...evidence, pin: pin === unreadPin ? hashClaim(claim) : pin })
   );
 }
 

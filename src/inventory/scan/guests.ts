@@ -10,6 +10,7 @@ import {
   fingerprintIdentity,
   fingerprintMachine,
   isCopiedDisk,
+  listEquivalentGenerations,
   readBuildTime,
 } from '../lineage/generation.ts';
 import { parseMarker } from '../lineage/marker.ts';
@@ -108,6 +109,7 @@ export function toTemplateDetails(
     machineId: fingerprintMachine(config.options),
     digest: config.digest,
     generation: fingerprintGeneration(kind, config),
+    equivalentGenerations: listEquivalentGenerations(kind, config),
     identity: fingerprintIdentity(config.options),
     description: config.description ?? '',
     marker: parseMarker(config.description, vmid),

@@ -81,6 +81,8 @@ export const controlStepSchema = z.discriminatedUnion('do', [
     disk: z.string().default('scsi0'),
     size: bytesSchema,
   }),
+  /** Writes the size of each volume to its VM's configuration, like `qm rescan`. Defaults to all nodes. */
+  z.object({ do: z.literal('rescan'), cluster, node: z.string().optional() }),
   z.object({ do: z.literal('add-volume'), cluster, volume: volumeSchema }),
   z.object({
     do: z.literal('remove-volume'),

@@ -120,6 +120,8 @@ function runGuestStep(cluster: Cluster, step: ControlStep): ControlReport | unde
       return snapshotGuest(cluster, step);
     case 'resize-disk':
       return resizeDisk(cluster, step);
+    case 'rescan':
+      return rescan(cluster, step);
     case 'add-volume':
       cluster.volumes.add({
         ...step.volume,
@@ -210,6 +212,18 @@ function resizeDisk(cluster: Cluster, step: StepByAction<'resize-disk'>): Contro
   const drive = parseDrive(step.disk, guest.config.get(step.disk) ?? '');
   const line = formatDrive(changeDrive(drive, drive.volume, { size: formatSize(step.size) }));
   cluster.guests.change(guest, ({ config }) => config.set(step.disk, line));
+  return {};
+}
+
+function rescan(cluster: Cluster, { node }: StepByAction<'rescan'>): ControlReport {
+  for (const guest of cluster.guests.list()) {
+    if (guest.type !== 'qemu' || guest.node !== (node ?? guest.node)) continue;
+    for (const { key, volume, options } of listConfigVolumes(guest.config)) {
+      const size = cluster.volumes.findById(volume, guest.node)?.size;
+      if (size !== undefined && options.has('size') && options.get('size') !== formatSize(size))
+        resizeDisk(cluster, { do: 'resize-disk', vmid: guest.vmid, disk: key, size });
+    }
+  }
   return {};
 }
 

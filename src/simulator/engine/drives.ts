@@ -115,6 +115,15 @@ export function findFixedSize(drive: Drive): number | undefined {
   return drive.options.get('efitype') === '4m' ? efiSizes['4m'] : efiSizes['2m'];
 }
 
+/** Resets the size of an EFI disk to that of its variable store, as every migration does. */
+export function resetEfiSize(config: Map<string, string>): void {
+  const line = config.get('efidisk0');
+  if (line === undefined) return;
+  const drive = parseDrive('efidisk0', line);
+  const size = `${(findFixedSize(drive) ?? 0) / 1024}K`;
+  config.set(drive.key, formatDrive(changeDrive(drive, drive.volume, { size })));
+}
+
 export function isEfiDisk(drive: Drive): boolean {
   return drive.key === 'efidisk0';
 }

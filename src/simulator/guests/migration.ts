@@ -1,6 +1,6 @@
 import { describeError } from '../../lib/hub-error.ts';
 import type { Cluster } from '../engine/cluster.ts';
-import { changeDrive, formatDrive } from '../engine/drives.ts';
+import { changeDrive, formatDrive, resetEfiSize } from '../engine/drives.ts';
 import { describeConfigPath, type Guest } from '../engine/guests.ts';
 import { describeVolume, inheritContents, type Volume } from '../engine/volumes.ts';
 import { serverError, WorkerKilled } from '../errors.ts';
@@ -125,6 +125,7 @@ function moveConfig(
     for (const { local, copy } of copies) {
       guest.config.set(local.drive.key, formatDrive(changeDrive(local.drive, describeVolume(copy))));
     }
+    resetEfiSize(guest.config);
     guest.node = target;
   });
   if (guest.running) setRunning(cluster, guest, true);

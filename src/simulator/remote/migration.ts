@@ -1,6 +1,12 @@
 import { z } from 'zod';
 import { describeError } from '../../lib/hub-error.ts';
-import { changeDrive, formatDrive, listConfigVolumes, parseVolumeId } from '../engine/drives.ts';
+import {
+  changeDrive,
+  formatDrive,
+  listConfigVolumes,
+  parseVolumeId,
+  resetEfiSize,
+} from '../engine/drives.ts';
 import { renderConfig, type Guest } from '../engine/guests.ts';
 import { readBridge } from '../engine/networks.ts';
 import { describeVolume, type Volume } from '../engine/volumes.ts';
@@ -342,6 +348,7 @@ function buildTargetConfig(
     const copy = copies.get(drive.volume);
     if (copy !== undefined) config.set(drive.key, formatDrive(changeDrive(drive, copy)));
   }
+  resetEfiSize(config);
   for (const { key, from, to } of listBridgeChanges(guest, bridges)) {
     config.set(key, (config.get(key) ?? '').replace(`bridge=${from}`, `bridge=${to}`));
   }

@@ -36,6 +36,7 @@ describe('fingerprintGeneration', () => {
     ['a cloud-init drive', { ide0: 'local-lvm:vm-100-cloudinit,media=cdrom' }],
     ['a detached disk', { unused0: 'local:100/vm-100-disk-5.qcow2' }],
     ['another bridge', { net0: 'virtio=BC:24:11:AA:BB:CC,bridge=vmbr1' }],
+    ['the size of the EFI disk', { efidisk0: 'local:100/base-100-disk-1.qcow2,size=32M' }],
     ['memory', { memory: '4096' }],
     ['disk options', { scsi0: 'local:100/base-100-disk-0.qcow2,iothread=1,size=10240M' }],
     [
@@ -58,6 +59,28 @@ describe('fingerprintGeneration', () => {
     ['a different creation time', { meta: 'creation-qemu=9.0.2,ctime=1700000001' }],
   ])('returns a different fingerprint if the template has %s', (_, changes) => {
     expect(fingerprint(changes)).not.toBe(fingerprint());
+  });
+
+  it.each([
+    ['128K', '25aab0f52808a21c'],
+    ['528K', '5a71b48619e06d0a'],
+    ['1M', '046a05801d5d23a3'],
+    ['4M', '8d6f209a6a7d6f2f'],
+  ])('keeps a generation that was recorded with an EFI disk of %s', (_, recorded) => {
+    const read = (changes: Options) => {
+      const options = { ...base, ...changes };
+      return fingerprintGeneration('qemu', { options, disks: parseDisks(options) }, recorded);
+    };
+    for (const size of ['128K', '528K', '1M', '4M'])
+      expect(read({ efidisk0: `thin:base-100-disk-1,size=${size}` })).toBe(recorded);
+    expect(read({ efidisk0: 'thin:base-100-disk-2,size=4M' })).not.toBe(recorded);
+    expect(read({ scsi0: 'thin:base-100-disk-0,size=11G' })).not.toBe(recorded);
+  });
+
+  it('ignores the size of the TPM state', () => {
+    expect(fingerprint({ tpmstate0: 'thin:base-100-disk-2,size=32M' })).toBe(
+      fingerprint({ tpmstate0: 'thin:base-100-disk-2,size=4M' }),
+    );
   });
 
   it('identifies a container by its MAC addresses', () => {

@@ -286,9 +286,10 @@ async function convert(job: BuildJob): Promise<StepRow> {
   return advanceTo(job, 'REGISTERING');
 }
 
-function describeResult({ plan }: BuildJob, { address, config }: PresentGuest) {
+function describeResult({ plan, store }: BuildJob, { address, config }: PresentGuest) {
+  const recorded = readProvenance(store.vault, config.description)?.buildId;
   const bootTest = plan.recipe.bootTest ? 'PASSED' : 'SKIPPED';
-  return { buildId: fingerprintGeneration(address.kind, config), bootTest } as const;
+  return { buildId: fingerprintGeneration(address.kind, config, recorded), bootTest } as const;
 }
 
 async function register(job: BuildJob): Promise<StepRow> {

@@ -135,7 +135,12 @@ async function recordRegistration(
   };
   const location = { node, clusterId, clusterIp: host };
   const templateName = confirmed?.config.name ?? name ?? existingRow?.name ?? `${owner.name}-basetemplate`;
-  const data = { ...lineage, ...location, name: templateName, ...toObservedColumns(confirmed, now) };
+  const data = {
+    ...lineage,
+    ...location,
+    name: templateName,
+    ...toObservedColumns(confirmed, existingRow, now),
+  };
   const row = existingRow
     ? await database.template.update({ where: { id: existingRow.id }, data })
     : await database.template.create({ data: { ...data, vmid } });
@@ -158,13 +163,13 @@ async function recordRegistration(
   return row;
 }
 
-function toObservedColumns(confirmed: ConfirmedTemplate | undefined, now: Date) {
+function toObservedColumns(confirmed: ConfirmedTemplate | undefined, row: TemplateRow | null, now: Date) {
   if (confirmed === undefined) return {};
   const { guest, config } = confirmed;
   return {
     kind: toRowKind(guest.kind),
     state: 'PRESENT' as const,
-    generation: fingerprintGeneration(guest.kind, config),
+    generation: fingerprintGeneration(guest.kind, config, row?.generation),
     lastVerifiedAt: now,
     missingSince: null,
   };

@@ -143,7 +143,8 @@ async function writeTags(
     if (isProxmoxError(error, 'GUEST_NOT_FOUND')) return undefined;
     throw error;
   });
-  if (!config?.template || fingerprintGeneration(guest.kind, config) !== generation) return undefined;
+  if (!config?.template || fingerprintGeneration(guest.kind, config, generation) !== generation)
+    return undefined;
   const tags = mergeTags({ ...facts, current: config.tags });
   if (isSameTags(tags, config.tags)) return tags;
   const change = tags.length > 0 ? { set: { tags: tags.join(';') } } : { remove: ['tags'] };

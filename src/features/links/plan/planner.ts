@@ -49,8 +49,8 @@ export function planLink(input: LinkPlanInput): LinkPlan {
     updates: results.flatMap(({ update }) => update ?? []),
     comparisons: results.flatMap(({ compared }) => {
       if (!compared?.expected) return [];
-      const { vmid, integrity, integrityDetail, expected } = compared;
-      return { vmid, integrity, integrityDetail, originSettings: JSON.stringify(expected) };
+      const { vmid, integrity, integrityDetail, expected, buildId } = compared;
+      return { vmid, integrity, integrityDetail, buildId, originSettings: JSON.stringify(expected) };
     }),
   };
 }
@@ -59,14 +59,20 @@ interface OriginalPlan {
   line: LinkPlacement;
   step?: PlannedTransfer;
   update?: PlannedUpdate;
-  compared?: ComparedCopy;
+  compared?: ComparedCopy & { buildId?: string | null };
 }
 
 function planOriginal(original: PlanTemplate, context: TransferContext, blocker?: LinkReason): OriginalPlan {
   const { input } = context;
   const copy = findCopy(original, context);
   if (!copy || !isCurrent(copy, original)) return planNewCopy({ original, copy }, context, blocker);
-  const compared = compareWithOriginal(copy, original, input.link);
+  // After the database was lost, the original may be recorded under another of its equivalent generations.
+  const isSameBuild = original.seen?.details.equivalentGenerations?.includes(copy.row?.buildId ?? '');
+  const buildId =
+    isSameBuild && original.row?.generation === original.seen?.details.generation
+      ? original.row?.buildId
+      : undefined;
+  const compared = { ...compareWithOriginal(copy, original, input.link), buildId };
   const warnings = [...listRepairWarnings(compared), ...listPoolWarnings(input, copy)];
   const line = {
     sourceVmid: original.vmid,
@@ -146,7 +152,7 @@ function findCopy(original: PlanTemplate, { input, target }: TransferContext): P
     copies.find((copy) => isCurrent(copy, original)) ??
     copies.find(
       (copy) =>
-        copy.lineage.origin?.generation === original.seen?.details.generation ||
+        hasGeneration(original, copy.lineage.origin?.generation) ||
         isSuccessor(identify(copy), identify(original), input.source.findFamily),
     ) ??
     target.sources.find(
@@ -168,8 +174,14 @@ function isCurrent({ lineage, row }: PlanTemplate, original: PlanTemplate): bool
   const originalGeneration = original.seen?.details.generation;
   const copyGeneration = lineage.origin?.generation;
   return (
-    originalGeneration === undefined || copyGeneration === undefined || originalGeneration === copyGeneration
+    originalGeneration === undefined ||
+    copyGeneration === undefined ||
+    hasGeneration(original, copyGeneration)
   );
+}
+
+function hasGeneration({ seen }: PlanTemplate, generation: string | undefined): boolean {
+  return (seen?.details.equivalentGenerations ?? [seen?.details.generation]).some((id) => id === generation);
 }
 
 function findExclusion(

@@ -131,5 +131,5 @@ export interface LinkPlan {
   /** The drifted copies to update in place. */
   updates: PlannedUpdate[];
   /** The columns to record for each copy that was compared with its original. */
-  comparisons: (IntegrityResult & { vmid: number; originSettings: string })[];
+  comparisons: (IntegrityResult & { vmid: number; buildId?: string | null; originSettings: string })[];
 }

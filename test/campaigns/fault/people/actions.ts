@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import type { Role } from '../../../../src/access/caller.ts';
+import { drive } from '../../../../src/simulator/drive.ts';
 import { disruptions } from '../sources/disruption.ts';
 import { findBuild, listNamesakes, rank, readVersion, type Build } from './model.ts';
 import type { Session } from './session.ts';
@@ -52,6 +53,12 @@ const proxmoxActions = {
     await session.change('lab', { do: 'remove-guest', vmid: guest.vmid });
     await session.add({ ...guest, ...otherNode(guest) });
   }),
+  /** Both actions rewrite the size of EFI disks. */
+  'migrate-original': choose(listOriginals, (session, { guest }) => migrate(session, guest)),
+  rescan: choose(
+    () => ['lab', 'edge'],
+    (session, clusterId) => session.change(clusterId, { do: 'rescan' }),
+  ),
   /** Replaces an original with its backup under another VMID. */
   'restore-original': choose(listOriginals, async (session, { build, guest }) => {
     const vmid = session.findFreeVmid('lab', firstVmids.administrator);
@@ -205,6 +212,19 @@ function nextName({ model }: Session): string {
 
 function otherNode({ clusterId, node }: Guest) {
   return { clusterId, node: node === 'pve1' ? 'pve2' : 'pve1' };
+}
+
+async function migrate(session: Session, guest: Guest): Promise<void> {
+  const { clusterId: cluster, node, vmid } = guest;
+  const target = otherNode(guest).node;
+  const authorization = 'PVEAPIToken=root@pam!admin=00000000-0000-4000-8000-000000000002';
+  const path = `/api2/json/nodes/${node}/qemu/${vmid}/migrate?target=${target}`;
+  session.log?.(`  migrate ${vmid} to ${target}`);
+  await drive(
+    session.clock,
+    session.simulator.handle({ cluster, node, method: 'POST', path, headers: { authorization } }),
+  );
+  await session.change(cluster, { do: 'wait-all-tasks' });
 }
 
 /** Returns the settings that a clone of the guest inherits. */

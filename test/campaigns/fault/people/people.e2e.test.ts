@@ -7,6 +7,7 @@ test.each([
   ['a class is not cloned from a guest with a forged marker', 'forge-marker replay-marker deploy-class'],
   ['changed settings reach every node despite a crash', 'edit-original:2 edit-copy crash:20'],
   ['a lost database and a mistyped rule delete nothing', 'lose-database mistype-rules:1 run wait'],
+  ['UEFI templates keep their builds after a migration and a rescan', 'migrate-original run rescan rescan:1'],
   ['a version that exists only in the link target is not READY', 'delete-original:2'],
   ['replication continues after root removes a reported stale lock', 'disrupt-source:28'],
 ])(

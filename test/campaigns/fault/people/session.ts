@@ -99,10 +99,18 @@ export class Session {
       ...overrides,
     };
     const disks = [{ key: 'scsi0', storage, size: '4M', data: '1M', image }];
+    const efiDisk = { key: 'efidisk0', storage, size: '4M', data: '528K', options: 'efitype=4m' };
     this.log?.(`  add ${name} (${vmid} on ${node}, ${image})`);
     await this.change(clusterId, {
       do: 'add-guest',
-      guest: { vmid, node, name, template: true, config, disks },
+      guest: {
+        vmid,
+        node,
+        name,
+        template: true,
+        config,
+        disks: overrides?.['bios'] === 'ovmf' ? [...disks, efiDisk] : disks,
+      },
     });
     return config.smbios1;
   }
@@ -120,7 +128,8 @@ export class Session {
       vmid,
       name,
       image,
-      config: { ...spec.config, ciuser: user },
+      // Every second build uses UEFI.
+      config: { ...(this.model.builds.length % 2 === 0 && { bios: 'ovmf' }), ...spec.config, ciuser: user },
     });
     const graceFrom = this.clock.now();
     this.model.builds.push({
