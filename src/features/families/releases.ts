@@ -5,6 +5,7 @@ import { describeBlockers, readVersionBlockers } from './coverage.ts';
 import { FamilyError } from './errors.ts';
 import { hasUnpromotedBuild } from './plan/builds.ts';
 import { findPreviousVersion, latestChannel, validateChannelMove } from './plan/channels.ts';
+import { applyRevocation, computeUndoTime, type Revocation } from './plan/revocation.ts';
 import { computeVersionState, type VersionFacts } from './plan/versions.ts';
 import { reconcileFamilies } from './reconciler.ts';
 import { findFamily, findVersion, lockFamilies, type StoredFamily } from './repository.ts';
@@ -226,17 +227,9 @@ async function moveChannel(
   return moved;
 }
 
-export interface RevocationRequest {
+export interface RevocationRequest extends Revocation {
   readonly family: string;
   readonly version: string;
-  /** The explanation shown to clients that request the revoked version. */
-  readonly reason: string;
-  /** When the revocation takes effect. Defaults to now. */
-  readonly from?: Date;
-  /** Name of the caller. */
-  readonly actor: string;
-  /** Whether the caller is an administrator. If not, the resulting removals need approval. */
-  readonly isAdmin?: boolean;
   /** Whether to preview the revocation without applying it. */
   readonly dryRun?: boolean;
 }
@@ -252,7 +245,7 @@ export interface RevocationResult {
 }
 
 /**
- * Revokes a version. `latest` moves to another version automatically.
+ * Revokes a version. `latest` moves to another version automatically. See `applyRevocation` for a repeated request.
  *
  * @throws {FamilyError} `INVALID_INPUT`, `FAMILY_NOT_FOUND` or `VERSION_NOT_FOUND`
  */
@@ -269,7 +262,6 @@ export async function revokeVersion(
       ['reason'],
     );
   const at = new Date(clock.now());
-  const from = revocation.from ?? at;
   const revoked = await store.transaction(async (database) => {
     await lockFamilies(database);
     const family = await findFamily(database, revocation.family);
@@ -284,15 +276,12 @@ export async function revokeVersion(
       orderBy: { id: 'asc' },
     });
     const channels = family.channels.filter(({ versionId }) => versionId === version.id);
-    if (!dryRun) {
-      const data = {
-        revokedFrom: from,
-        revokedReason: reason,
-        revokedBy: actor,
-        revokedByAdmin: revocation.isAdmin ?? false,
-      };
+    const data = applyRevocation(version, revocation, at);
+    const from = data?.revokedFrom ?? version.revokedFrom ?? at;
+    if (data && !dryRun) {
       await database.familyVersion.update({ where: { id: version.id }, data });
-      const message = `Version ${version.name} of ${family.name} was revoked by ${actor}: ${reason}`;
+      const when = from > at ? ` with effect from ${from.toISOString()}` : '';
+      const message = `Version ${version.name} of ${family.name} was revoked by ${actor}${when}: ${reason}`;
       const subject = { family: family.name, version: version.name };
       await database.hubEvent.create({ data: { at, kind: 'VERSION_REVOKED', ...subject, message } });
     }
@@ -321,10 +310,9 @@ export async function unrevokeVersion(
 ): Promise<{ readonly name: string }> {
   await context.store.transaction(async (database) => {
     await lockFamilies(database);
-    const { id, revokedFrom } = findVersion(await findFamily(database, family), version);
-    if (dryRun || revokedFrom === null) return;
-    // The tag of a scheduled revocation has a date in the future.
-    const unrevokedAt = new Date(Math.max(context.clock.now(), revokedFrom.getTime()));
+    const { id, ...stored } = findVersion(await findFamily(database, family), version);
+    if (dryRun || stored.revokedFrom === null) return;
+    const unrevokedAt = computeUndoTime(stored, new Date(context.clock.now()));
     await database.familyVersion.update({
       where: { id },
       data: {

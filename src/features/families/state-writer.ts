@@ -3,6 +3,7 @@ import type { Database } from '../../store/database.ts';
 import { latestChannel } from './plan/channels.ts';
 import type { DesiredFamily, DesiredVersion } from './plan/desired-state.ts';
 import type { RemovalNotice } from './plan/retention.ts';
+import { computeVersionState } from './plan/versions.ts';
 
 const versionBatchSize = 1000;
 
@@ -52,7 +53,7 @@ export async function writeFamilies(
     if (text !== family.warnings)
       await database.family.update({ where: { id: family.id }, data: { warnings: text } });
   }
-  const events = desired.flatMap(listEvents).map((event) => ({ ...event, at: now }));
+  const events = desired.flatMap((family) => listEvents(family, now)).map((event) => ({ ...event, at: now }));
   if (events.length > 0) await database.hubEvent.createMany({ data: events });
   return findVersion;
 }
@@ -177,7 +178,7 @@ async function moveLatest(
  * Lists the events to emit for a family's changes. The first reconciliation emits no events, because every
  * version would be reported as new.
  */
-function listEvents({ family, versions, latest }: DesiredFamily): FamilyEvent[] {
+function listEvents({ family, versions, latest }: DesiredFamily, now: Date): FamilyEvent[] {
   const { name, channels } = family;
   if (!channels.some((channel) => channel.name === latestChannel)) return [];
   const stored = new Map(family.versions.map((version) => [version.name, version]));
@@ -188,7 +189,8 @@ function listEvents({ family, versions, latest }: DesiredFamily): FamilyEvent[] 
     const ready = `Version ${version.name} of ${name} is available on all target nodes`;
     return [
       ...(before ? [] : [{ ...subject, kind: 'VERSION_DISCOVERED' as const, message: appeared }]),
-      ...(version.readySince && !before?.readySince
+      // A retired or revoked version needs no replicas, so it gets a `readySince` too.
+      ...(computeVersionState(version, now.getTime()) === 'READY' && !before?.readySince
         ? [{ ...subject, kind: 'VERSION_READY' as const, message: ready }]
         : []),
     ];

@@ -126,6 +126,25 @@ describe.each(['sqlite', 'postgresql'])('family reconciliation on %s', (provider
     ]);
   });
 
+  it('does not announce a retired version as ready when it stops lacking replicas', async () => {
+    for (const version of [1, 2, 3]) await addTemplate(version * 100, `ubuntu-${version}`);
+    for (const version of [2, 3]) await addReplica(version * 100 + 1, version * 100);
+    await service.save({ family });
+    await store.prisma.placementDecision.create({
+      data: {
+        clusterId: 'lab',
+        sourceVmid: 100,
+        node: 'pve2',
+        status: 'EXCLUDED',
+        reasonCode: 'VERSION_RETIRED',
+        reason: '',
+      },
+    });
+    await record();
+    expect((await show()).versions[0]).toBe('1 RETIRED 100');
+    expect(await store.prisma.hubEvent.count({ where: { kind: 'VERSION_READY' } })).toBe(0);
+  });
+
   it('writes nothing if nothing changed', async () => {
     await addTemplate(100, 'ubuntu-1');
     await addTemplate(101, 'ubuntu-', {});
@@ -190,6 +209,8 @@ describe.each(['sqlite', 'postgresql'])('family reconciliation on %s', (provider
 
     const revoked = await service.revoke({ family: 'ubuntu', version: '3', reason: 'bad key', actor });
     expect(revoked).toMatchObject({ channels: ['stable'], classIds: [] });
+    const postponement = { family: 'ubuntu', version: '3', reason: 'later', from: new Date('2999'), actor };
+    expect(await service.revoke(postponement)).toEqual(revoked);
     expect((await show()).channels).toEqual(['latest 2', 'stable 3']);
     await expect(promote('3', { force: true })).rejects.toMatchObject({ code: 'VERSION_REVOKED' });
     expect(await rollback()).toMatchObject({ from: '3', to: '2' });

@@ -5,7 +5,7 @@ import type { VersionDecision } from './builds.ts';
 import { latestChannel } from './channels.ts';
 import { isSource, type BuildOriginal, type VersionBuilds } from './claims.ts';
 import { createAssigner, type Original } from './membership.ts';
-import { readRevocationTag, type RevocableGuest } from './tags.ts';
+import { readLostRevocation, type RevocableGuest } from './tags.ts';
 
 /** An original, replica or link copy that has a channel tag or a revocation tag. */
 export interface TaggedTemplate extends Original, Omit<RevocableGuest, 'tags'> {
@@ -40,10 +40,8 @@ export function findRecoveries(
     const own = builds.accepted.flatMap((buildId) => byBuild.get(buildId) ?? []);
     if (family === undefined || version === undefined || own.length === 0) return [];
     const stored = family.versions.find(({ name }) => name === version);
-    const times = own.flatMap(
-      (template) => readRevocationTag(template, stored?.unrevokedAt)?.getTime() ?? [],
-    );
-    const revokedFrom = stored?.revokedFrom || times.length === 0 ? undefined : new Date(Math.min(...times));
+    const times = own.flatMap((template) => readLostRevocation(template, stored)?.getTime() ?? []);
+    const revokedFrom = times.length === 0 ? undefined : new Date(Math.min(...times));
     const channels = listLostChannels(family, decision, own).filter((channel) => {
       const assign = createAssigner(families.map(({ spec }) => spec));
       const rivals = tagged.filter((item) => !own.includes(item) && listChannels(item).includes(channel));

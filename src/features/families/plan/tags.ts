@@ -145,6 +145,7 @@ export interface RevocableGuest {
 
 export interface RevocationTimes {
   readonly revokedFrom: Date | null;
+  readonly revokesLater: boolean;
   readonly unrevokedAt: Date | null;
 }
 
@@ -153,7 +154,7 @@ function fingerprintGuest({ machineId, generation }: RevocableGuest): string {
 }
 
 /** Reads the revocation start time from a guest's tags. Ignores a revocation that was undone. */
-export function readRevocationTag(guest: RevocableGuest, unrevokedAt?: Date | null): Date | undefined {
+function readRevocationTag(guest: RevocableGuest, unrevokedAt?: Date | null): Date | undefined {
   return (
     guest.tags
       .flatMap((tag) => {
@@ -166,6 +167,19 @@ export function readRevocationTag(guest: RevocableGuest, unrevokedAt?: Date | nu
 }
 
 /**
+ * Reads a revocation that the database has lost. A scheduled revocation does not hide an earlier one, because
+ * an operator could otherwise postpone a revocation before it is recovered.
+ */
+export function readLostRevocation(
+  guest: RevocableGuest,
+  version: RevocationTimes | null | undefined,
+): Date | undefined {
+  const from = readRevocationTag(guest, version?.unrevokedAt);
+  if (!version?.revokedFrom) return from;
+  return from && version.revokesLater && from < version.revokedFrom ? from : undefined;
+}
+
+/**
  * Computes a guest's revocation tag. An existing tag stays until the revocation is undone, even if the database
  * has lost the revocation or the guest has left its family.
  */
@@ -173,7 +187,7 @@ export function computeRevocationTags(
   guest: RevocableGuest,
   version: RevocationTimes | undefined,
 ): TaggedGuest['channels'] {
-  const from = version?.revokedFrom ?? readRevocationTag(guest, version?.unrevokedAt);
+  const from = readLostRevocation(guest, version) ?? version?.revokedFrom;
   const wanted = from
     ? [`${revocationTagPrefix}${fingerprintGuest(guest)}-${Math.max(0, from.getTime()).toString(36)}`]
     : [];

@@ -2,7 +2,7 @@ import { splitNames } from '../../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../../store/database.ts';
 import { channelTagPrefix, revocationTagPrefix } from '../../replication/index.ts';
 import type { Recovery, TaggedTemplate } from '../plan/recovery.ts';
-import { readRevocationTag } from '../plan/tags.ts';
+import { readLostRevocation } from '../plan/tags.ts';
 
 /** Reads the templates that may have channel or revocation tags. Omits templates of doubtful origin. */
 export async function readTaggedTemplates({
@@ -58,8 +58,7 @@ export async function hasLostRevocation(
   });
   return rows.some(
     ({ version, tags, ...row }) =>
-      !version?.revokedFrom &&
-      readRevocationTag({ ...row, tags: splitNames(tags) }, version?.unrevokedAt) !== undefined,
+      readLostRevocation({ ...row, tags: splitNames(tags) }, version) !== undefined,
   );
 }
 
@@ -74,9 +73,15 @@ export async function writeRecoveries(
   for (const { family, version, builds, revokedFrom, channels } of recoveries) {
     const familyId = family.id;
     const key = { familyId, name: version };
+    const revokedReason = family.versions.find(({ name }) => name === version)?.revokedReason ?? reason;
     const data = {
       builds: JSON.stringify(builds),
-      ...(revokedFrom && { revokedFrom, revokedReason: reason, revokesLater: revokedFrom > at }),
+      ...(revokedFrom && {
+        revokedFrom,
+        revokedReason,
+        revokedByAdmin: false,
+        revokesLater: revokedFrom > at,
+      }),
     };
     const { id: versionId } = await database.familyVersion.upsert({
       where: { familyId_name: key },

@@ -208,7 +208,7 @@ builder.mutationFields((t) => ({
     type: RevokePayload,
     args: inputArgument(RevokeInput, 'The version to revoke.'),
     description:
-      'Revokes a version so that `resolveTemplate` no longer returns it. The `latest` channel moves to another version.',
+      'Revokes a version so that `resolveTemplate` no longer returns it. The `latest` channel moves to another version. Only an administrator can postpone an existing revocation or replace its reason.',
     resolve: (_parent, { input }, context) =>
       runMutation(() =>
         requireFamilies(context).revoke({
