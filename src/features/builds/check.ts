@@ -1,8 +1,7 @@
 /** Determines what a build of a family would do now. Both BUILD runs and `checkFamilySource` use this. */
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import { getCluster, type Lease } from '../../jobs/index.ts';
-import type { Database } from '../../store/database.ts';
-import type { ImageSource } from '../families/index.ts';
+import { isRevoked, recoverRevocations, type ImageSource } from '../families/index.ts';
 import { readPolicy, scanOnce, type ReplicationRuntime } from '../replication/index.ts';
 import { discoverRelease } from './discovery/discover.ts';
 import type { Downloader } from './discovery/download.ts';
@@ -17,7 +16,7 @@ export interface BuildContext {
   readonly download: Downloader;
 }
 
-export interface CheckRequest extends Pick<DecisionInput, 'force' | 'retry'> {
+export interface CheckRequest extends Pick<DecisionInput, 'force' | 'retry' | 'isAdmin'> {
   readonly family: string;
   readonly source: ImageSource;
   readonly lease?: Lease;
@@ -62,7 +61,8 @@ export async function checkSource(context: BuildContext, request: CheckRequest):
   if (found instanceof DiscoveryError)
     return { ...result, decision: { action: 'BLOCKED', code: found.code, message: found.message } };
 
-  const builds = await readPastBuilds(engine.store.prisma, family, observation);
+  await recoverRevocations(engine, cluster.id);
+  const builds = await readPastBuilds(engine, family, observation);
   const recipeHash = hashSettings(createRecipe(source));
   const decision = decideBuild({ ...request, release: found, recipeHash, clusterId: cluster.id, builds });
   const failures = preflight.checks.filter(({ level }) => level === 'fail');
@@ -89,7 +89,7 @@ async function discover(
 }
 
 async function readPastBuilds(
-  database: Database,
+  { store: { prisma: database }, clock }: ReplicationRuntime,
   family: string,
   { complete, clusterId }: ClusterObservation,
 ): Promise<PastBuild[]> {
@@ -109,13 +109,14 @@ async function readPastBuilds(
   });
   const revoked = await database.familyVersion.findMany({
     where: { family: { name: family }, revokedFrom: { not: null } },
-    select: { name: true },
+    select: { name: true, revokedFrom: true },
   });
-  return builds.map((build) => ({
-    ...build,
-    isLost:
-      complete &&
-      !originals.some(({ buildId }) => buildId === build.buildId) &&
-      !revoked.some(({ name }) => name === build.version),
-  }));
+  return builds.map((build) => {
+    const version = revoked.find(({ name }) => name === build.version);
+    return {
+      ...build,
+      isLost: complete && !version && !originals.some(({ buildId }) => buildId === build.buildId),
+      revocation: version && (isRevoked(version, clock.now()) ? 'IN_EFFECT' : 'SCHEDULED'),
+    };
+  });
 }

@@ -11,6 +11,7 @@ const requestSchema = z.object({
   sourceHash: z.string().optional(),
   force: z.boolean().default(false),
   retry: z.boolean().default(false),
+  isAdmin: z.boolean().optional(),
 });
 
 /** Parses the `request` column of a BUILD run. */
@@ -24,6 +25,7 @@ export interface BuildRequest {
   readonly trigger: RunTrigger;
   readonly force?: boolean;
   readonly retry?: boolean;
+  readonly isAdmin?: boolean;
 }
 
 function findLastRun(
@@ -42,11 +44,11 @@ function findLastRun(
  * @throws {JobError} `CLUSTER_NOT_FOUND`
  */
 export async function queueBuild(engine: ReplicationRuntime, request: BuildRequest): Promise<RunRow> {
-  const { family, source, trigger, force = false, retry = false } = request;
+  const { family, source, trigger, force = false, retry = false, isAdmin } = request;
   const { id: clusterId } = getCluster(engine, source.cluster);
   const run = await engine.store.transaction(async (database) => {
     const last = await findLastRun(database, request);
-    const data = { request: JSON.stringify({ sourceHash: hashSettings(source), force, retry }) };
+    const data = { request: JSON.stringify({ sourceHash: hashSettings(source), force, retry, isAdmin }) };
     if (last === null || last.status === 'FINISHED' || last.cancelRequestedAt !== null) {
       const createdAt = new Date(engine.clock.now());
       return database.replicationRun.create({

@@ -30,7 +30,12 @@ export interface BuildService {
    * @throws {FamilyError} `FAMILY_NOT_FOUND`, `FAMILY_HAS_NO_SOURCE`
    * @throws {JobError} `CLUSTER_NOT_FOUND`
    */
-  build(request: { family: string; trigger: ManualTrigger; force?: boolean }): Promise<RunRow>;
+  build(request: {
+    family: string;
+    trigger: ManualTrigger;
+    force?: boolean;
+    isAdmin?: boolean;
+  }): Promise<RunRow>;
   /**
    * Reports what `build` would do for a stored family, or for an unsaved definition.
    *

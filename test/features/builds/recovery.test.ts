@@ -113,3 +113,47 @@ test('a build that is cancelled during a boot is rolled back although another ru
   expect(await lab.lastRun()).toMatchObject({ outcome: 'CANCELLED' });
   expect(lab.leftovers()).toEqual([]);
 });
+
+test('a build starts over if its VM was changed while no server was running', async () => {
+  const lab = await openBuildLab();
+  await lab.buildUntil(() => lab.running() !== undefined);
+
+  await lab.restart();
+  await lab.laboratory.simulator.control({ do: 'set-guest', vmid: 100, config: { ciuser: 'student' } });
+  await lab.settle();
+
+  expect(await lab.served()).toEqual(['first', 'first']);
+  expect(lab.state().guests.map(({ config }) => config['ciuser'])).toEqual([undefined, undefined]);
+  expect(lab.leftovers()).toEqual([]);
+});
+
+test.each([
+  { type: 'qmconfig', attempts: 4, run: { outcome: 'FAILED', errorCode: 'GUEST_CHANGED' } },
+  { type: 'vncproxy', attempts: 1, run: { outcome: 'SUCCEEDED' } },
+])(
+  "another user's $type task before each conversion ends the build in attempt $attempts",
+  async ({ type, attempts, run }) => {
+    const lab: Lab = await openBuildLab({
+      source,
+      spoil: (transport) => async (request) => {
+        const [, id] = /(\d+)\/template$/.exec(request.path) ?? [];
+        const now = Math.floor(lab.laboratory.clock.now() / 1000);
+        const task = {
+          node: 'pve1',
+          type,
+          id,
+          user: 'student@pve',
+          startTime: now,
+          endTime: now,
+          exitStatus: 'OK',
+        };
+        if (id) await lab.laboratory.simulator.control({ do: 'add-task', task });
+        return transport(request);
+      },
+    });
+
+    expect(await lab.build()).toMatchObject(run);
+    expect(lab.countTasks('qmcreate')).toBe(attempts);
+    expect(lab.leftovers()).toEqual([]);
+  },
+);

@@ -115,7 +115,7 @@ test('a renamed build stays a version, and a template with its name and notes do
   expect(await lab.laboratory.store.prisma.familyVersion.count()).toBe(1);
 });
 
-test('a deleted original is built again, but a revoked version is not', async () => {
+test('a deleted original is built again, but a revoked image only if an administrator insists', async () => {
   const lab = await openBuildLab();
   await lab.settle();
   const deleteOriginals = async () => {
@@ -131,6 +131,11 @@ test('a deleted original is built again, but a revoked version is not', async ()
   await lab.families().revoke({ family: 'linux', version, reason: 'broken', actor: 'anna', isAdmin: true });
   await deleteOriginals();
   expect(await lab.build()).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 0 });
+  expect(await lab.build({ force: true })).toMatchObject({ outcome: 'FAILED', errorCode: 'IMAGE_REVOKED' });
+
+  await lab.builds().build({ family: 'linux', trigger: 'COMMAND', force: true, isAdmin: true });
+  await lab.settle();
+  expect(await lab.lastRun()).toMatchObject({ outcome: 'SUCCEEDED', stepsTotal: 1 });
 });
 
 test('retention removes a built original without a trust rule, unless a channel points to it', async () => {

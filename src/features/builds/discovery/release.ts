@@ -33,7 +33,7 @@ export function readVersionDate(version: string | null): Date | null {
  * image as the newest. Only releases of the same origin are compared, and a pinned digest is exempt because
  * the administrator chose it.
  *
- * @param built - The releases of the family's successful builds, oldest first.
+ * @param built - The releases of the family's successful builds that are not revoked, oldest first.
  */
 export function findDowngrade(
   release: ImageRelease,

@@ -31,18 +31,19 @@ import {
 import { stopTask } from '../../../proxmox/endpoints/tasks.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { parseUpid } from '../../../proxmox/tasks/upid.ts';
+import { cloudInitDrive, systemDrive } from '../plan/changes.ts';
 import { needsCustomization } from '../plan/recipe.ts';
 import { formatProvenance, hasProvenance, readProvenance } from '../provenance.ts';
 import { createBootTestSeed, createCustomizationSeed } from '../seed/cloud-init.ts';
 import {
+  assertUnchanged,
   bootWithSeed,
-  cloudInitDrive,
   describeUnfinished,
   findBuildGuest,
   formatOwnerLine,
+  nameTestClone,
   removeBuildGuest,
   setBootOrder,
-  systemDrive,
   wasStartedManually,
 } from './guests.ts';
 import { advanceTo, awaitOwnTasks, loadJob, runTask, saveState, type BuildJob } from './job.ts';
@@ -104,6 +105,9 @@ async function createAndImport(job: BuildJob): Promise<StepRow> {
     // An interrupted import can leave a partial volume, so the build starts over with another VMID.
     await runTask(job, await importDisk(client, address, request), 'roll-back');
   }
+  const { disks } = (await requireVm(job)).config;
+  const volume = disks.find(({ drive }) => drive === systemDrive)?.volume;
+  await saveState(job, { ...job.state, vm: { ...job.state.vm, vmid: address.vmid, volume } });
   return advanceTo(job, 'PREPARING');
 }
 
@@ -137,7 +141,7 @@ async function retryIfTaken(create: () => Promise<void>): Promise<void> {
   }
 }
 
-/** Returns the VM that is being built, or starts over if a user has deleted, replaced or started it. */
+/** Returns the VM that is being built, or starts over if a user has deleted, replaced, started or changed it. */
 async function requireVm(job: BuildJob): Promise<PresentGuest> {
   const vmid = requireVmid(job.step);
   const guest = await findBuildGuest(job, 'vm');
@@ -152,6 +156,7 @@ async function requireVm(job: BuildJob): Promise<PresentGuest> {
       code: 'NOT_MANAGED',
       message: `VM ${vmid} was started or converted outside Template Hub during the build.`,
     });
+  await assertUnchanged(job, 'vm', guest);
   return guest;
 }
 
@@ -160,9 +165,7 @@ async function configure(job: BuildJob): Promise<StepRow> {
   const { recipe } = job.plan;
   const guest = await requireVm(job);
   const { address, config } = guest;
-  // If a delayed request has repeated the import, the first disk is unused.
-  const remove = config.disks.flatMap(({ drive, unused }) => (unused ? drive : []));
-  await updateGuestConfig(client, address, { set: recipe.options, remove, signal });
+  await updateGuestConfig(client, address, { set: recipe.options, signal });
   await setBootOrder(job, guest);
   const size = config.disks.find(({ drive }) => drive === systemDrive)?.size ?? 0;
   if (size < recipe.diskGiB * 1024 ** 3)
@@ -224,7 +227,7 @@ async function createTestClone(job: BuildJob): Promise<PresentGuest> {
   await saveState(job, { ...job.state, clone: { vmid: newid } });
   const request = {
     newid,
-    name: `${step.name}-test`,
+    name: nameTestClone(job),
     description: describeUnfinished(job, newid),
     full: true,
     pool,
@@ -282,7 +285,8 @@ async function convert(job: BuildJob): Promise<StepRow> {
     });
   const provenance = formatProvenance(store.vault, { ...job.build, ...describeResult(job, template) });
   const description = `${provenance}\n${formatOwnerLine(job, address.vmid)}`;
-  await updateGuestConfig(client, address, { set: { description }, signal });
+  // The digest ensures that the signed configuration is the one that was checked.
+  await updateGuestConfig(client, address, { set: { description }, digest: template.config.digest, signal });
   return advanceTo(job, 'REGISTERING');
 }
 
@@ -296,7 +300,8 @@ async function register(job: BuildJob): Promise<StepRow> {
   const { step, build } = job;
   const leftovers = await removeStagingFiles(job);
   const template = await findBuildGuest(job, 'vm');
-  const result = describeResult(job, template ?? (await requireVm(job)));
+  // After a database restore, a signed template may have been in use for a long time, so it is not checked again.
+  const result = describeResult(job, template && isFinished(job, template) ? template : await requireVm(job));
   // An import that was interrupted while no server was watching has been repeated, and its volume remains.
   const { advice } = addVolumeAdvice(readCloneState(step), await findUnreferencedVolumes(job, step));
   return completeStep(job, step, {

@@ -2,6 +2,7 @@
 import {
   beginDeletion,
   inspectVmid,
+  isSuccess,
   describeHidden,
   readTaskHistory,
   type PresentGuest,
@@ -12,14 +13,14 @@ import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { startGuest } from '../../../proxmox/endpoints/guest-tasks.ts';
 import { getGuestStatus } from '../../../proxmox/endpoints/guests.ts';
 import { getNodeUptime } from '../../../proxmox/endpoints/nodes.ts';
+import { listNodeTasks } from '../../../proxmox/endpoints/tasks.ts';
+import { getTaskOutcome } from '../../../proxmox/error-classification.ts';
+import { parseUpid } from '../../../proxmox/tasks/upid.ts';
+import { cloudInitDrive, findChangedOptions, systemDrive } from '../plan/changes.ts';
 import { runTask, saveState, type BuildJob } from './job.ts';
-import { stageSeed } from './staging.ts';
+import { getSeedVolume, stageSeed } from './staging.ts';
 
 export type GuestRole = 'vm' | 'clone';
-
-export const systemDrive = 'scsi0';
-/** Holds the seed during a build, and the Proxmox cloud-init drive afterwards. A guest must not have both. */
-export const cloudInitDrive = 'scsi1';
 
 /** Returns the line in a guest's notes that marks it as created by this build. Clones inherit notes, so it names the VMID. */
 export function formatOwnerLine({ build }: BuildJob, vmid: number): string {
@@ -65,6 +66,64 @@ export async function wasStartedManually(
   return (await readHistory(job, guest)).starts.length > ownStarts;
 }
 
+/** @throws {StepFailure} `GUEST_CHANGED`, which restarts the build, if someone else has changed the guest. */
+export async function assertUnchanged(job: BuildJob, role: GuestRole, guest: PresentGuest): Promise<void> {
+  const change = describeConfigChange(job, role, guest) ?? (await describeForeignTask(job, role, guest));
+  if (change === undefined) return;
+  const message = `VM ${guest.address.vmid} was changed outside Template Hub during the build: ${change}. Set source.pool to a pool in which no one else changes guests.`;
+  throw new StepFailure('roll-back', { code: 'GUEST_CHANGED', message });
+}
+
+function describeConfigChange(job: BuildJob, role: GuestRole, { address, config }: PresentGuest) {
+  const { step, plan, state } = job;
+  if (address.node !== step.targetNode) return `it was moved to node ${address.node}`;
+  const isConfigured = step.phase !== 'IMPORTING' && step.phase !== 'PREPARING';
+  const name = role === 'vm' ? step.name : nameTestClone(job);
+  const changed = findChangedOptions(config, {
+    options: isConfigured ? { ...plan.recipe.options, name } : undefined,
+    diskStorage: plan.diskStorage,
+    volume: state[role]?.volume,
+    seed: role === 'clone' || step.phase === 'CUSTOMIZING' ? getSeedVolume(job) : undefined,
+  });
+  if (step.phase !== 'IMPORTING' && !(systemDrive in config.options)) changed.push(systemDrive);
+  return changed.length === 0 ? undefined : `its configuration differs in ${changed.join(', ')}`;
+}
+
+export function nameTestClone({ step }: BuildJob): string {
+  return `${step.name}-test`;
+}
+
+/** Proxmox lists 50 tasks by default, so a few consoles could hide an earlier task. */
+const taskLimit = 10_000;
+
+/** A replaced disk can have the same name and size, so that only its task reveals it. */
+async function describeForeignTask(job: BuildJob, role: GuestRole, { address, config }: PresentGuest) {
+  const { client, signal } = job;
+  const filter = { source: 'all', vmid: address.vmid, since: config.createdAt, limit: taskLimit } as const;
+  const all = await listNodeTasks(client, address.node, { ...filter, signal });
+  // The tasks of an earlier guest with this VMID end with its deletion.
+  const deletions = all.filter(
+    ({ type, exitStatus = '' }) =>
+      type.endsWith('destroy') && isSuccess({ outcome: getTaskOutcome(exitStatus) }),
+  );
+  // A console is the only way to see why a boot fails, so it is allowed.
+  const foreign = all
+    .filter(
+      (task) =>
+        !task.type.endsWith('proxy') && deletions.every(({ startTime }) => startTime < task.startTime),
+    )
+    // Only the UPID always includes the token ID.
+    .map(({ upid }) => parseUpid(upid))
+    .find(({ user }) => user.toLowerCase() !== client.account?.toLowerCase());
+  if (foreign) return `${foreign.user} ran the task ${foreign.type}`;
+  const isUnexplained =
+    role === 'vm' &&
+    job.state.vm?.volume === undefined &&
+    systemDrive in config.options &&
+    !all.some(({ type }) => type === 'qmconfig');
+  return isUnexplained ? 'it has a disk that the build did not import' : undefined;
+}
+
 export interface SeededBoot {
   readonly role: GuestRole;
   readonly guest: PresentGuest;
@@ -80,14 +139,14 @@ const bootPollMs = 5000;
  * Boots a guest once with a seed, and waits until the guest powers itself off. If the guest has already been
  * started, as after a crash, only waits.
  *
- * @throws {StepFailure} `timeout`, or `BOOT_INTERRUPTED` if anything else stopped the guest.
+ * @throws {StepFailure} `timeout`, `GUEST_VANISHED`, `GUEST_CHANGED`, or `BOOT_INTERRUPTED` if anything else stopped the guest.
  */
 export async function bootWithSeed(job: BuildJob, { role, guest, seed, timeout }: SeededBoot): Promise<void> {
   const { client, clock, signal, plan } = job;
   const { address } = guest;
   if ((await readHistory(job, guest)).starts.length === 0) {
     const set = { [cloudInitDrive]: `${await stageSeed(job, seed)},media=cdrom` };
-    await assertNotReplaced(job, role);
+    await assertIntact(job, role);
     await updateGuestConfig(client, address, { set, signal });
     await setBootOrder(job, guest);
     await saveState(job, { ...job.state, [role]: { ...job.state[role], startedAt: clock.now() } });
@@ -98,20 +157,21 @@ export async function bootWithSeed(job: BuildJob, { role, guest, seed, timeout }
   const { startedAt = clock.now() } = job.state[role] ?? {};
   while ((await getGuestStatus(client, address, { signal })).status === 'running') {
     if (clock.now() > startedAt + plan.timeoutMinutes * 60_000) {
-      await assertNotReplaced(job, role);
+      await assertIntact(job, role);
       throw new StepFailure('give-up', timeout);
     }
     await clock.sleep(bootPollMs, signal);
   }
   const cause = await findInterruption(job, { role, guest, startedAt });
-  if (cause === undefined) return;
+  if (cause === undefined) return assertIntact(job, role);
   const message = `The boot of VM ${address.vmid} proves nothing, because ${cause}.`;
   throw new StepFailure('roll-back', { code: 'BOOT_INTERRUPTED', message });
 }
 
-/** Another guest can take the VMID during a wait. It must not be started, and its timeout says nothing about the image. */
-async function assertNotReplaced(job: BuildJob, role: GuestRole): Promise<void> {
-  if (await findBuildGuest(job, role)) return;
+/** A guest can be replaced or changed during a wait. It must not be started, and its boot says nothing about the image. */
+async function assertIntact(job: BuildJob, role: GuestRole): Promise<void> {
+  const guest = await findBuildGuest(job, role);
+  if (guest) return assertUnchanged(job, role, guest);
   const message = `VM ${job.state[role]?.vmid} was deleted outside Template Hub during the build.`;
   throw new StepFailure('roll-back', { code: 'GUEST_VANISHED', message });
 }
@@ -129,7 +189,7 @@ async function findInterruption(
     return 'the VM was started, stopped or reset outside Template Hub';
   if (((await getNodeUptime(client, node, { signal })) + 1) * 1000 < elapsedMs)
     return `node ${node} was restarted`;
-  return (await findBuildGuest(job, role)) ? undefined : 'the VM was replaced';
+  return undefined;
 }
 
 /** Must be a separate request after a CD drive is added, because Proxmox appends new drives in random order. */

@@ -39,6 +39,8 @@ const guestSchema = z.object({
   vmid: z.int(),
   /** Distinguishes the guest from a later guest with the same VMID (see `fingerprintIdentity`). */
   identity: z.string().optional(),
+  /** The volume ID of the imported disk. */
+  volume: z.string().optional(),
   /** When the step decided to start the guest, in epoch milliseconds. */
   startedAt: z.number().optional(),
 });

@@ -85,7 +85,12 @@ export async function stageSeed(job: BuildJob, bytes: Uint8Array): Promise<strin
     job,
     await uploadIso(client, { node: step.targetNode, storage }, { filename, bytes, signal }),
   );
-  return `${storage}:iso/${filename}`;
+  return getSeedVolume(job);
+}
+
+/** Returns the volume ID under which `stageSeed` stores the build's seeds. */
+export function getSeedVolume({ plan, build }: BuildJob): string {
+  return `${plan.seedStorage ?? plan.importStorage}:iso/${nameSeedFile(build.family)}`;
 }
 
 interface StagingLocation extends Pick<BuildPlan, 'importStorage' | 'seedStorage'> {

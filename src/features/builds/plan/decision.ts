@@ -8,6 +8,8 @@ import { findDowngrade, type ImageRelease } from '../discovery/release.ts';
 export interface PastBuild extends Omit<ImageBuild, 'plan' | 'progress'> {
   /** Whether the build succeeded, but the building cluster has no usable original and the version was not revoked. */
   readonly isLost: boolean;
+  /** Set if the build's version is revoked. */
+  readonly revocation?: 'SCHEDULED' | 'IN_EFFECT';
 }
 
 export interface DecisionInput {
@@ -19,6 +21,8 @@ export interface DecisionInput {
   readonly force?: boolean;
   /** Whether to build an input that has failed before. */
   readonly retry?: boolean;
+  /** Whether an administrator made the request, so that `force` also builds the image of a revoked version. */
+  readonly isAdmin?: boolean;
 }
 
 export type BuildDecision =
@@ -35,6 +39,7 @@ export function decideBuild({
   clusterId,
   force,
   retry,
+  isAdmin,
   ...input
 }: DecisionInput): BuildDecision {
   const builds = sortBuilds(input.builds);
@@ -44,15 +49,21 @@ export function decideBuild({
     return { action: 'BLOCKED', code: 'BUILD_IN_PROGRESS', message };
   }
   const succeeded = builds.filter(({ state }) => state === 'SUCCEEDED');
-  const downgrade = findDowngrade(release, succeeded);
+  const valid = succeeded.filter(({ revocation }) => revocation !== 'IN_EFFECT');
+  const downgrade = findDowngrade(release, valid);
   if (downgrade) return { action: 'BLOCKED', ...downgrade };
-  if (force) return { action: 'BUILD' };
 
   const hasSameInput = (build: PastBuild) =>
     build.digest === release.digest && build.recipeHash === recipeHash;
   const current = succeeded.at(-1);
-  if (current && hasSameInput(current) && !current.isLost)
-    return { action: 'UP_TO_DATE', version: current.version };
+  const unchanged = [valid.at(-1), current].find((build) => build && hasSameInput(build) && !build.isLost);
+  if (unchanged && !force) return { action: 'UP_TO_DATE', version: unchanged.version };
+  const revoked = succeeded.findLast(({ digest, revocation }) => revocation && digest === release.digest);
+  if (revoked && !(force && isAdmin)) {
+    const message = `The image at ${release.url} was used for version ${revoked.version}, which is revoked. Wait for the next image. If the image was not at fault, an administrator can run: hub family build ${revoked.family} --force`;
+    return { action: 'BLOCKED', code: 'IMAGE_REVOKED', message };
+  }
+  if (force) return { action: 'BUILD' };
   const failed = builds
     .slice(current ? builds.indexOf(current) : 0)
     .findLast((build) => hasSameInput(build) && inputFailures.includes(build.errorCode));

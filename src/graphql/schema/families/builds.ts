@@ -1,4 +1,5 @@
 import * as stored from '../../../../prisma/generated/sqlite/enums.ts';
+import { hasRole } from '../../../access/caller.ts';
 import type { BuildCheck, ImageRelease, SourceCheck } from '../../../features/builds/index.ts';
 import {
   imagePresetNames,
@@ -287,7 +288,7 @@ const BuildFamilyInput = builder.inputType('BuildFamilyInput', {
     family: t.string({ required: true, description: 'Name of the family.' }),
     force: t.boolean({
       description:
-        'Whether to build even if the image and settings are unchanged or have failed before. An older image is never built. Default false.',
+        'Whether to build even if the image and settings are unchanged or have failed before. An older image is never built, and the image of a revoked version only for an administrator. Default false.',
     }),
   }),
 });
@@ -333,7 +334,12 @@ builder.mutationFields((t) => ({
       "Queues a run that checks the family's source and builds a new version if the image or the settings have changed.",
     resolve: (_parent, { input: { family, force } }, context) =>
       runMutation(async () =>
-        requireService(context, 'builds').build({ family, force: force ?? false, trigger: context.trigger }),
+        requireService(context, 'builds').build({
+          family,
+          force: force ?? false,
+          isAdmin: hasRole(context.caller, 'ADMIN'),
+          trigger: context.trigger,
+        }),
       ),
   }),
   checkFamilySource: t.field({

@@ -1,0 +1,65 @@
+import { expect, test } from 'vitest';
+import { decideBuild, type PastBuild } from '../../../../src/features/builds/plan/decision.ts';
+
+const describeImage = (number: number) =>
+  ({
+    origin: 'mirror',
+    url: `base-${number}.qcow2`,
+    digest: `sha256:${number}`,
+    upstreamVersion: String(number),
+    publishedAt: null,
+    verification: 'CHECKSUM',
+    keyFingerprint: null,
+    signedAt: null,
+  }) as const;
+
+const describeBuild = (id: number, image: number, revocation?: PastBuild['revocation']): PastBuild => ({
+  ...describeImage(image),
+  id,
+  token: String(id),
+  runId: id,
+  clusterId: 'lab',
+  family: 'base',
+  version: `20260101.${id}`,
+  state: 'SUCCEEDED',
+  recipeHash: 'recipe',
+  bootTest: 'PASSED',
+  buildId: String(id),
+  errorCode: null,
+  errorMessage: null,
+  startedAt: new Date(0),
+  finishedAt: new Date(0),
+  isLost: false,
+  revocation,
+});
+
+test.each([
+  ['a check', 9999, 'IN_EFFECT', {}, { action: 'UP_TO_DATE' }],
+  ["an operator's force", 9999, 'IN_EFFECT', { force: true }, { code: 'IMAGE_REVOKED' }],
+  ["an operator's force", 9999, 'SCHEDULED', { force: true }, { code: 'IMAGE_REVOKED' }],
+  ['a new recipe', 9999, 'IN_EFFECT', { recipeHash: 'new' }, { code: 'IMAGE_REVOKED' }],
+  [
+    "an administrator's check",
+    9999,
+    'IN_EFFECT',
+    { recipeHash: 'new', isAdmin: true },
+    { code: 'IMAGE_REVOKED' },
+  ],
+  ["an administrator's force", 9999, 'IN_EFFECT', { force: true, isAdmin: true }, { action: 'BUILD' }],
+  ['a check', 42, 'IN_EFFECT', {}, { action: 'BUILD' }],
+  ['a check', 42, 'SCHEDULED', {}, { code: 'IMAGE_OLDER' }],
+  ['a check', 41, 'IN_EFFECT', {}, { action: 'UP_TO_DATE', version: '20260101.1' }],
+  ['a check', 40, 'IN_EFFECT', {}, { code: 'IMAGE_OLDER' }],
+] as const)(
+  '%s of image %i while the revocation of image 9999 is %s',
+  (_name, image, revocation, request, expected) => {
+    const decision = decideBuild({
+      release: { ...describeImage(image), format: 'qcow2' },
+      recipeHash: 'recipe',
+      clusterId: 'lab',
+      builds: [describeBuild(1, 41), describeBuild(2, 9999, revocation)],
+      ...request,
+    });
+    expect(decision).toMatchObject(expected);
+  },
+);
