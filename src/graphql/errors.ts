@@ -13,6 +13,7 @@ export type RequestErrorCode =
   | 'INTERNAL_SERVER_ERROR'
   | 'NOT_AVAILABLE'
   | 'OPERATION_TOO_COMPLEX'
+  | 'OUTCOME_UNKNOWN'
   | 'REQUEST_TIMEOUT';
 
 /** An expected request failure, whose message is sent to the client unchanged. */

@@ -1,4 +1,4 @@
-import { print } from '@0no-co/graphql.web';
+import { Kind, OperationTypeNode, print } from '@0no-co/graphql.web';
 import { z } from 'zod';
 import { isLoopback } from '../../config/environment.ts';
 import type { Secret } from '../../config/secret.ts';
@@ -33,8 +33,11 @@ export function connectRemoteApi(options: RemoteApiOptions): ApiClient {
   return {
     request: async (document, variables) => {
       const body = JSON.stringify({ query: print(document), variables });
-      const response = await send(endpoint, { method: 'POST', headers, body, signal: options.signal });
-      return readResult(await readJson(response, endpoint), document);
+      const isMutation = document.definitions.some(
+        (node) => node.kind === Kind.OPERATION_DEFINITION && node.operation === OperationTypeNode.MUTATION,
+      );
+      const request = { method: 'POST', headers, body, signal: options.signal };
+      return readResult(readJson(await send(endpoint, request, isMutation), endpoint), document);
     },
     close: () => Promise.resolve(),
   };
@@ -60,19 +63,42 @@ function assertSecureTransport(endpoint: string): void {
   throw new CommandFailed('TOKEN_IN_THE_CLEAR', message);
 }
 
-async function send(endpoint: string, request: RequestInit): Promise<Response> {
-  try {
-    // Do not follow redirects: the token is intended for this server only.
-    return await fetch(endpoint, { ...request, redirect: 'manual' });
-  } catch (error) {
-    if (request.signal?.aborted) throw new CommandFailed('INTERRUPTED', 'Interrupted.', { cause: error });
-    const cause = error instanceof Error && error.cause ? error.cause : error;
-    throw new CommandFailed('SERVER_UNREACHABLE', describeConnectionError(endpoint, cause), { cause: error });
-  }
+interface Reply extends Pick<Response, 'status' | 'headers'> {
+  readonly text: string;
 }
 
-function describeConnectionError(endpoint: string, cause: unknown): string {
-  const code = cause instanceof Error && 'code' in cause ? String(cause.code) : '';
+/** Error codes of a connection that can have delivered the request before it failed or timed out. */
+const lostResponse = /^(?:UND_ERR_(?:SOCKET|HEADERS_TIMEOUT|BODY_TIMEOUT)|ECONNRESET|ETIMEDOUT|EPIPE)$/;
+const unknownOutcome =
+  'The outcome is unknown: the change may still take effect. Check the result before you try again.';
+
+async function send(endpoint: string, request: RequestInit, isMutation: boolean): Promise<Reply> {
+  let reply: Reply;
+  try {
+    // Do not follow redirects: the token is intended for this server only.
+    const response = await fetch(endpoint, { ...request, redirect: 'manual' });
+    reply = { status: response.status, headers: response.headers, text: await response.text() };
+  } catch (error) {
+    const options = { cause: error };
+    if (request.signal?.aborted)
+      throw new CommandFailed(
+        'INTERRUPTED',
+        `Interrupted.${isMutation ? ` ${unknownOutcome}` : ''}`,
+        options,
+      );
+    const cause = error instanceof Error && error.cause ? error.cause : error;
+    const code = cause instanceof Error && 'code' in cause ? String(cause.code) : '';
+    const message = describeConnectionError(endpoint, cause, code);
+    if (isMutation && lostResponse.test(code))
+      throw new CommandFailed('OUTCOME_UNKNOWN', `${message}\n${unknownOutcome}`, options);
+    throw new CommandFailed('SERVER_UNREACHABLE', message, options);
+  }
+  if (!isMutation || (reply.status !== 502 && reply.status !== 504)) return reply;
+  const message = `A proxy got no response from ${endpoint} (HTTP ${reply.status}).\n${unknownOutcome}`;
+  throw new CommandFailed('OUTCOME_UNKNOWN', message);
+}
+
+function describeConnectionError(endpoint: string, cause: unknown, code: string): string {
   if (code === 'ERR_SSL_WRONG_VERSION_NUMBER')
     return `${endpoint} does not support HTTPS. Use an http:// URL.`;
   if (/SELF_SIGNED|ISSUER|LEAF_SIGNATURE/.test(code))
@@ -84,15 +110,14 @@ function describeConnectionError(endpoint: string, cause: unknown): string {
   return `Cannot connect to ${endpoint}: ${describeError(cause)}. ${advice}`;
 }
 
-async function readJson(response: Response, endpoint: string): Promise<unknown> {
+function readJson(response: Reply, endpoint: string): unknown {
   const location = response.headers.get('location');
   if (response.status >= 300 && response.status < 400 && location !== null) {
     const message = `${endpoint} redirects to ${location}. If you trust that URL, pass it to --server.`;
     throw new CommandFailed('SERVER_REDIRECTS', message);
   }
-  const text = await response.text();
   try {
-    const body = parseResponse(text);
+    const body = parseResponse(response.text);
     if (response.status === 401 || response.status === 403) throw authError(response.status, body, endpoint);
     if (response.status === 429) throw rateLimitError(body, endpoint);
     return body;

@@ -125,7 +125,7 @@ async function tryPlanner(
   { deadlines, logger }: ExecutorState,
 ): Promise<OperationResult | undefined> {
   const timeout = Promise.withResolvers<never>();
-  const release = deadlines.watch(timeLimits.query, () => timeout.reject(timeoutError(timeLimits.query)));
+  const release = deadlines.watch(timeLimits.query, () => timeout.reject(timeoutError('query')));
   try {
     const { unlimited } = context;
     const work = planner.execute({
@@ -156,7 +156,7 @@ async function resolveOperation(
   options: ExecutorState,
 ): Promise<ExecutionResult> {
   const stop = new AbortController();
-  const limit = timeLimits[operation.kind === 'mutation' ? 'mutation' : 'query'];
+  const kind = operation.kind === 'mutation' ? 'mutation' : 'query';
   const onDisconnect = () => stop.abort(request.signal?.reason);
   // Avoid AbortSignal.any: it retains the signals and their listeners until the next full garbage collection.
   request.signal?.addEventListener('abort', onDisconnect);
@@ -168,7 +168,7 @@ async function resolveOperation(
       abortSignal: stop.signal,
     });
     if (work instanceof Promise)
-      release = options.deadlines.watch(limit, () => stop.abort(timeoutError(limit)));
+      release = options.deadlines.watch(timeLimits[kind], () => stop.abort(timeoutError(kind)));
     return maskResult(await work, request, options);
   } catch (error) {
     if (stop.signal.reason instanceof RequestError) return { errors: [stop.signal.reason] };
@@ -245,11 +245,13 @@ function maskResult(
   };
 }
 
-function timeoutError(limit: number): RequestError {
-  const seconds = limit / 1000;
+/** A timeout only ends the wait for a resolver, so a mutation continues in the background. */
+function timeoutError(kind: keyof typeof timeLimits): RequestError {
+  const timedOut = `The operation timed out after ${timeLimits[kind] / 1000} s`;
+  if (kind === 'query') return new RequestError('REQUEST_TIMEOUT', `${timedOut}. Request less data.`);
   return new RequestError(
-    'REQUEST_TIMEOUT',
-    `The operation timed out after ${seconds} s. Request less data.`,
+    'OUTCOME_UNKNOWN',
+    `${timedOut}, and its outcome is unknown: it may still take effect. Check the result before you try again.`,
   );
 }
 

@@ -89,3 +89,16 @@ it.each(['{}', '[]', '{"data":null}'])(
     );
   },
 );
+
+it.each<[string, RequestListener]>([
+  ['the connection is closed', ({ socket }) => socket.destroy()],
+  ['the response is cut off', ({ socket }, response) => response.write('{', () => socket.destroy())],
+  ['a proxy times out', (_request, response) => response.writeHead(504).end('Gateway Timeout')],
+])('only the outcome of a mutation is unknown if %s', async (_name, handler) => {
+  await withServer(handler, async (url) => {
+    const api = connectRemoteApi({ url, signal });
+    const unknown = { code: 'OUTCOME_UNKNOWN' };
+    await expect(api.request(graphql('mutation { __typename }'), {})).rejects.toMatchObject(unknown);
+    await expect(api.request(graphql('{ __typename }'), {})).rejects.not.toMatchObject(unknown);
+  });
+});

@@ -55,18 +55,16 @@ function createStuckExecutor() {
 }
 
 test.each([
-  ['query', timeLimits.query],
-  ['mutation', timeLimits.mutation],
-])('the GraphQL executor aborts a %s that exceeds its time limit', async (kind, limit) => {
+  ['query', timeLimits.query, 'REQUEST_TIMEOUT'],
+  ['mutation', timeLimits.mutation, 'OUTCOME_UNKNOWN'],
+])('the GraphQL executor aborts a %s that exceeds its time limit', async (kind, limit, code) => {
   const { clock, execute, signals } = createStuckExecutor();
   const response = execute(`${kind} { stuck }`);
   await clock.advance(limit - 1);
   expect(signals[0]?.aborted).toBe(false);
   await clock.advance(1000);
   expect(await response).toMatchObject({
-    errors: [
-      { extensions: { code: 'REQUEST_TIMEOUT' }, message: expect.stringContaining(`${limit / 1000} s`) },
-    ],
+    errors: [{ extensions: { code }, message: expect.stringContaining(`${limit / 1000} s`) }],
   });
   expect(signals[0]?.aborted).toBe(true);
   expect(clock.sleeping).toBe(0);
