@@ -97,7 +97,7 @@ export {
 } from './removal/blockers.ts';
 export { findConfirmationError, maxUnconfirmedRemovals } from './removal/confirmation.ts';
 export { beginDeletion } from './removal/deletion.ts';
-export { dependsOnTemplate, findLinkedClones, referencesBase } from './removal/linked-clones.ts';
+export { findLinkedClones, isCloneOf, referencesBase } from './removal/linked-clones.ts';
 export { createRemoveStepHandler } from './removal/remove-step.ts';
 export { withSourceFailover } from './source-failover.ts';
 export { groupSources, type PlannedSource } from './source-selection.ts';

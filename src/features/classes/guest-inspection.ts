@@ -70,6 +70,6 @@ async function inspectPresentGuest(
   if (marker?.classId !== classId || (await checkRepurposed({ client, halfMade }, guest)))
     return { status: 'OTHER', node };
   const blocker = await checkRemoval({ client, guest, stop: true, halfMade, ignoreClones: true });
-  const children = config.template ? await findLinkedClones({ client }, address) : [];
+  const children = config.template ? await findLinkedClones({ client }, guest) : [];
   return { status: 'OURS', node, blocker, children };
 }

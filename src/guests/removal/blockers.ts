@@ -35,7 +35,7 @@ async function readFacts(search: RemovalCheck): Promise<RemovalFacts> {
   const [{ status, haManaged }, jobs, clones, lock] = await Promise.all([
     getGuestStatus(client, address, { signal }),
     listJobs(search),
-    search.clones ?? (config.template && !ignoreClones ? findLinkedClones({ client, signal }, address) : []),
+    search.clones ?? (config.template && !ignoreClones ? findLinkedClones({ client, signal }, guest) : []),
     readLock(search),
   ]);
   const running = status === 'running';

@@ -1,41 +1,112 @@
-import { findMarkers, parseMarker } from '../../inventory/lineage/marker.ts';
+import { findMarkers } from '../../inventory/lineage/marker.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listClusterResources, type StorageResource } from '../../proxmox/endpoints/cluster-resources.ts';
 import type { GuestConfig } from '../../proxmox/endpoints/guest-config.ts';
-import type { GuestAddress } from '../../proxmox/guests/address.ts';
 import { findGuestConfig, type PresentGuest } from '../inspection.ts';
 
-/**
- * Returns the VMIDs of guests that may be linked clones of a managed template. Reads the configuration of
- * every guest.
- *
- * @throws {ProxmoxError} If any guest cannot be read, because that guest might be a linked clone.
- */
-export async function findLinkedClones(
-  { client, signal }: { client: ProxmoxClient; signal?: AbortSignal },
-  template: GuestAddress,
-): Promise<number[]> {
-  const { guests } = await listClusterResources(client, { type: 'vm', signal });
-  const others = guests.filter(({ vmid }) => vmid !== template.vmid);
-  const found = await Promise.all(
-    others.map(async ({ kind, node, vmid }) => {
-      const config = await findGuestConfig(client, { kind, node, vmid }, signal);
-      return config !== undefined && dependsOnTemplate(config, template.vmid) ? vmid : undefined;
-    }),
-  );
-  return found.filter((vmid) => vmid !== undefined).sort((a, b) => a - b);
+type CloneConfig = Pick<GuestConfig, 'disks' | 'description' | 'template' | 'createdAt'>;
+
+interface ClusterAccess {
+  readonly client: ProxmoxClient;
+  readonly signal?: AbortSignal;
 }
 
 /**
- * Returns whether a guest references the template's base volume or inherited its marker. The marker is the
- * only evidence on LVM-thin and btrfs, whose volume IDs do not include the base.
+ * Storage types on which every clone that needs a base volume names it in its volume ID. A linked clone on
+ * LVM-thin does not need its base: it stays intact if the base is deleted, and Proxmox allows the deletion.
+ */
+const transparentStorageTypes: ReadonlySet<string | undefined> = new Set([
+  'dir',
+  'nfs',
+  'cifs',
+  'cephfs',
+  'glusterfs',
+  'zfspool',
+  'zfs',
+  'rbd',
+  'lvm',
+  'lvmthin',
+]);
+
+/** A template whose linked clones are searched for. */
+export interface BaseTemplate {
+  readonly vmid: number;
+  /** The template's storages that may hide a dependency, including those that the account cannot see. */
+  readonly opaqueStorages: readonly string[];
+  /** The creation time that clones inherit. Set only for an original, which has no marker to inherit. */
+  readonly createdAt?: number;
+}
+
+/**
+ * Returns the VMIDs of guests that may depend on the disks of a template with a lineage marker.
+ *
+ * @throws {ProxmoxError} If a guest that might be a linked clone cannot be read.
+ */
+export async function findLinkedClones(access: ClusterAccess, template: PresentGuest): Promise<number[]> {
+  const { opaqueStorages, search } = await prepareSearch(access, template);
+  return search({ vmid: template.address.vmid, opaqueStorages });
+}
+
+/**
+ * Returns the VMIDs of guests that may depend on the disks of an original.
+ *
+ * @returns Undefined if the creation time is needed but the original has none.
+ * @throws {ProxmoxError} If a guest that might be a linked clone cannot be read.
+ */
+export async function findClonesOfOriginal(
+  access: ClusterAccess,
+  original: PresentGuest,
+): Promise<number[] | undefined> {
+  const { opaqueStorages, search } = await prepareSearch(access, original);
+  const { createdAt } = original.config;
+  if (opaqueStorages.length > 0 && createdAt === undefined) return undefined;
+  return search({ vmid: original.address.vmid, opaqueStorages, createdAt });
+}
+
+/** Selects the guests to read. Other nodes cannot hold a linked clone of a template on local storage. */
+async function prepareSearch({ client, signal }: ClusterAccess, { address, config }: PresentGuest) {
+  const resources = await listClusterResources(client, { signal });
+  const find = (name: string): StorageResource | undefined =>
+    resources.storages.find(({ storage, node }) => storage === name && node === address.node);
+  const names = listStorages(config);
+  const isLocal = names.every((name) => find(name)?.shared === false);
+  const guests = resources.guests.filter(
+    ({ vmid, node }) => vmid !== address.vmid && (!isLocal || node === address.node),
+  );
+  return {
+    opaqueStorages: names.filter((name) => !transparentStorageTypes.has(find(name)?.type)),
+    search: async (template: BaseTemplate) => {
+      const found = await Promise.all(
+        guests.map(async ({ kind, node, vmid }) => {
+          const other = await findGuestConfig(client, { kind, node, vmid }, signal);
+          return other && dependsOnTemplate(other, template) ? [vmid] : [];
+        }),
+      );
+      return found.flat().sort((a, b) => a - b);
+    },
+  };
+}
+
+/**
+ * Returns whether a guest may depend on a template's disks. On an opaque storage, a linked clone cannot be told
+ * from a full one, so every guest that inherited the template's marker or creation time counts.
  */
 export function dependsOnTemplate(
-  config: Pick<GuestConfig, 'disks' | 'description' | 'template'>,
-  vmid: number,
+  config: CloneConfig,
+  { vmid, opaqueStorages, createdAt }: BaseTemplate,
 ): boolean {
   if (referencesBase(config, vmid)) return true;
-  return !config.template && findMarkers(config.description).some((marker) => marker.vmid === vmid);
+  if (config.template || !listStorages(config).some((name) => opaqueStorages.includes(name))) return false;
+  return isCloneOf(config, { vmid, createdAt });
+}
+
+/** Returns whether a guest inherited the template's marker or creation time, as both kinds of clone do. */
+export function isCloneOf(
+  config: Pick<GuestConfig, 'description' | 'createdAt'>,
+  { vmid, createdAt }: Pick<BaseTemplate, 'vmid' | 'createdAt'>,
+): boolean {
+  if (createdAt !== undefined && createdAt === config.createdAt) return true;
+  return findMarkers(config.description).some((marker) => marker.vmid === vmid);
 }
 
 /** Returns whether any disk is backed by a base volume of template `vmid`. */
@@ -44,77 +115,7 @@ export function referencesBase({ disks }: Pick<GuestConfig, 'disks'>, vmid: numb
   return disks.some(({ volume }) => volume !== undefined && parent.test(volume));
 }
 
-/** Storage types on which a linked clone's volume ID includes its base volume. */
-const baseTrackingStorageTypes: ReadonlySet<string> = new Set([
-  'dir',
-  'nfs',
-  'cifs',
-  'cephfs',
-  'zfspool',
-  'zfs',
-  'rbd',
-  'lvm',
-]);
-
-/**
- * Returns the VMIDs of an original's linked clones and managed copies. LVM-thin and btrfs do not reveal a
- * clone's base volume, so on those storages a guest counts as a clone if it shares both a storage and its
- * creation time with the original.
- *
- * @returns Undefined if the creation time is needed but the original has none.
- * @throws {ProxmoxError} If any guest cannot be read, because that guest might be a linked clone.
- */
-export async function findClonesOfOriginal(
-  { client, signal }: { client: ProxmoxClient; signal?: AbortSignal },
-  { address, config }: PresentGuest,
-): Promise<number[] | undefined> {
-  const { guests, storages } = await listClusterResources(client, { signal });
-  const opaqueStorages = listStorages(config).filter((name) => !tracksBaseVolumes(name, storages));
-  if (opaqueStorages.length > 0 && config.createdAt === undefined) return undefined;
-  const others = guests.filter(({ vmid }) => vmid !== address.vmid);
-  const found = await Promise.all(
-    others.map(async ({ kind, node, vmid }) => {
-      const other = await findGuestConfig(client, { kind, node, vmid }, signal);
-      return other && isClonedFrom({ vmid, config: other }, { vmid: address.vmid, config, opaqueStorages })
-        ? [vmid]
-        : [];
-    }),
-  );
-  return found.flat().sort((a, b) => a - b);
-}
-
-interface GuestFacts {
-  readonly vmid: number;
-  readonly config: Pick<GuestConfig, 'disks' | 'description' | 'template' | 'createdAt'>;
-}
-
-/**
- * Returns whether a guest may be a clone of the original. `opaqueStorages` lists the storages on which a
- * linked clone's volume ID does not include its base volume.
- */
-export function isClonedFrom(
-  guest: GuestFacts,
-  original: GuestFacts & { readonly opaqueStorages: readonly string[] },
-): boolean {
-  if (referencesBase(guest.config, original.vmid)) return true;
-  if (parseMarker(guest.config.description, guest.vmid)?.source === original.vmid) return true;
-  const isSameAge = guest.config.createdAt === original.config.createdAt;
-  return (
-    !guest.config.template &&
-    isSameAge &&
-    listStorages(guest.config).some((name) => original.opaqueStorages.includes(name))
-  );
-}
-
+/** Lists the storages of a guest's disks. CD and cloud-init drives never serve as base volumes. */
 function listStorages({ disks }: Pick<GuestConfig, 'disks'>): string[] {
-  return [...new Set(disks.flatMap(({ storage, cdrom }) => (cdrom ? [] : (storage ?? []))))];
-}
-
-/**
- * Returns whether volume IDs on this storage include the base volume. Returns false if the storage is hidden
- * from the account or has an unknown type.
- */
-function tracksBaseVolumes(name: string, storages: readonly StorageResource[]): boolean {
-  const types = storages.flatMap(({ storage, type }) => (storage === name ? [type ?? ''] : []));
-  return types.length > 0 && types.every((type) => baseTrackingStorageTypes.has(type));
+  return disks.flatMap(({ storage, cdrom, cloudinit }) => (cdrom || cloudinit ? [] : (storage ?? [])));
 }

@@ -1,4 +1,4 @@
-import { dependsOnTemplate, referencesBase } from '../../../guests/index.ts';
+import { isCloneOf, referencesBase } from '../../../guests/index.ts';
 import type { Clock } from '../../../lib/clock.ts';
 import { getGuestConfig, type GuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
@@ -134,9 +134,6 @@ function findCloneSource(
   const base = templates.find(({ vmid }) => referencesBase(config, vmid));
   if (base) return { versionId: base.versionId, linked: true };
   if (config.template) return undefined;
-  const source = templates.find(
-    ({ vmid, stamp }) =>
-      dependsOnTemplate(config, vmid) || (stamp !== undefined && stamp === config.createdAt),
-  );
+  const source = templates.find(({ vmid, stamp }) => isCloneOf(config, { vmid, createdAt: stamp }));
   return source && { versionId: source.versionId, linked: false };
 }
