@@ -19,7 +19,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
   'features/builds': ['features/doctor', 'features/families', 'features/replication', ...engine],
   'features/classes': ['features/doctor', 'features/families', 'features/replication', ...engine],
   'features/families': ['features/replication', ...engine],
-  'features/removals': ['features/families', 'features/replication', ...engine],
+  'features/removals': ['features/builds', 'features/families', 'features/replication', ...engine],
   'features/links': ['features/replication', ...engine],
   'features/status': ['features/families', 'features/replication', ...engine],
   'features/doctor': ['features/status', 'features/replication', 'config', ...engine],

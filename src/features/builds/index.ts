@@ -9,5 +9,6 @@ export type { SourceCheck } from './check.ts';
 export { createDownloader, type Downloader } from './discovery/download.ts';
 export type { ImageRelease } from './discovery/release.ts';
 export { buildStepHandler } from './handlers/build-step.ts';
+export { listOperatorBuilds } from './handlers/job.ts';
 export type { BuildCheck } from './plan/placement.ts';
 export { createBuildJobs, type BuildService } from './service.ts';

@@ -25,7 +25,7 @@ export {
 } from './plan/resolution.ts';
 export { latestChannel } from './plan/channels.ts';
 export { parseVersionBuilds } from './plan/claims.ts';
-export { computeRemovalDate, fingerprintRules } from './plan/retention.ts';
+export { computeRemovalDate, fingerprintRules, formatUnpinnedMark } from './plan/retention.ts';
 export { compareVersions, computeVersionState, isRevoked } from './plan/versions.ts';
 export { imagePresetNames, imagePresets, type ImagePreset, type ImagePresetName } from './presets.ts';
 export { createFamilyReconciler, reconcileFamilies, recoverRevocations } from './reconciler.ts';

@@ -5,6 +5,7 @@ import { describeBlockers, readVersionBlockers } from './coverage.ts';
 import { FamilyError } from './errors.ts';
 import { hasUnpromotedBuild } from './plan/builds.ts';
 import { findPreviousVersion, latestChannel, validateChannelMove } from './plan/channels.ts';
+import { fingerprintRules, formatUnpinnedMark } from './plan/retention.ts';
 import { applyRevocation, computeUndoTime, type Revocation } from './plan/revocation.ts';
 import { computeVersionState, type VersionFacts } from './plan/versions.ts';
 import { reconcileFamilies } from './reconciler.ts';
@@ -24,6 +25,8 @@ export interface ChannelRequest {
   readonly reason?: string;
   /** Name of the caller. */
   readonly actor: string;
+  /** Whether the caller is an administrator. If not, the resulting removals need approval. */
+  readonly isAdmin?: boolean;
   /** Whether to preview the channel change without applying it. */
   readonly dryRun?: boolean;
 }
@@ -129,6 +132,7 @@ export async function removeChannel(
     const { name: fromVersion, builds: fromBuilds } =
       family.versions.find((version) => version.id === versionId) ?? {};
     await database.familyChannel.delete({ where: { id } });
+    if (!removal.isAdmin) await markUnpinned(database, family, versionId);
     await database.channelMove.create({
       data: { familyId: family.id, channel, at, actor, fromVersion, fromBuilds, reason },
     });
@@ -197,10 +201,19 @@ async function readVersionFacts(
   return versions.map((version) => ({ ...version, hasOriginal: presentVersionIds.has(version.id) }));
 }
 
+/** Records that an operator has taken a channel from a version, which may retire that version. */
+async function markUnpinned(database: Database, { spec }: StoredFamily, id?: number | null): Promise<void> {
+  if (!id) return;
+  await database.familyVersion.updateMany({
+    where: { id, keptByRules: fingerprintRules(spec) },
+    data: { keptByRules: formatUnpinnedMark(spec) },
+  });
+}
+
 async function moveChannel(
   database: Database,
   family: StoredFamily,
-  { channel, actor, reason, dryRun = false }: ChannelRequest,
+  { channel, actor, isAdmin, reason, dryRun = false }: ChannelRequest,
   { to, now }: { to: { id: number; name: string }; now: number },
 ): Promise<ChannelMoveResult> {
   const before = family.channels.find(({ name }) => name === channel);
@@ -216,6 +229,7 @@ async function moveChannel(
     create: { ...key, ...target },
     update: target,
   });
+  if (!isAdmin) await markUnpinned(database, family, before?.versionId);
   const { from: fromVersion, to: toVersion } = moved;
   await database.channelMove.create({
     data: { familyId: family.id, channel, at, actor, fromVersion, fromBuilds, toVersion, reason },

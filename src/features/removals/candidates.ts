@@ -3,10 +3,12 @@ import type { TemplateRow } from '../../inventory/template-rows.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Store } from '../../store/store.ts';
+import { listOperatorBuilds } from '../builds/index.ts';
 import {
   compareVersions,
   computeRemovalDate,
   fingerprintRules,
+  formatUnpinnedMark,
   isRevoked,
   latestChannel,
   loadFamilyLookup,
@@ -76,6 +78,7 @@ async function readFacts({ store, clock }: RemovalContext, clusterId: string) {
     recovery,
     findFamily,
     families,
+    operatorBuilds: await listOperatorBuilds(prisma),
     versions: new Map(versions.map((version) => [version.id, version])),
     templates: new Map(rows.map((row) => [row.vmid, row])),
     byBuild: Map.groupBy(members, getBuildKey),
@@ -155,14 +158,20 @@ function describeVersion(version: Version, node: string, facts: Facts): Candidat
       !isRevoked(other, facts.now) &&
       isUsableOn(node, other.id, facts),
   );
+  const forced = successors.filter((other) =>
+    facts.operatorBuilds.some((build) => build.family === family.name && build.version === other.name),
+  );
+  const needed = spec.keep.versions ?? 1;
+  const isUnpinned = keptByRules === formatUnpinnedMark(spec);
   const revoker = revokedByAdmin ? 'ADMIN' : 'OPERATOR';
   return {
     family: family.name,
     name,
     isRetired: retiredAt !== null,
     revokedBy: isRevoked(version, facts.now) ? revoker : undefined,
-    wasKeptByRules: keptByRules === fingerprintRules(spec),
-    missingSuccessors: Math.max(0, (spec.keep.versions ?? 1) - successors.length),
+    wasKeptByRules: isUnpinned || keptByRules === fingerprintRules(spec),
+    isRetiredByOperator: isUnpinned || (forced.length > 0 && successors.length - forced.length < needed),
+    missingSuccessors: Math.max(0, needed - successors.length),
     mayLoseLastCopy:
       spec.removeOriginals &&
       retiredAt !== null &&

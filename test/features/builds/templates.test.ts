@@ -47,3 +47,16 @@ test('a class can be deployed from a built version', async () => {
   expect(await server.store.prisma.familyVersion.count()).toBe(1);
   expect(await lab.served()).toEqual(['first', 'first']);
 });
+
+test("a version that an operator's forced build displaces is kept until a regular build displaces it", async () => {
+  const lab = await openBuildLab({ family: { keep: { versions: 1 }, removeOriginals: false } });
+  const listReasons = async () => {
+    await lab.replicate();
+    return (await lab.laboratory.store.prisma.pendingRemoval.findMany()).map(({ reasonCode }) => reasonCode);
+  };
+  await lab.build();
+  await lab.build({ force: true, isAdmin: false });
+  expect(await listReasons()).toEqual(['RETIRED_BY_OPERATOR']);
+  await lab.build({ force: true });
+  expect(await listReasons()).toEqual([]);
+});

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { reconcileFamilies } from '../../../src/features/families/reconciler.ts';
 import { createFamilyService, type FamilyService } from '../../../src/features/families/service.ts';
 import { listPendingRemovals } from '../../../src/features/removals/index.ts';
 import { createLaboratory, type Laboratory } from '../replication/support/laboratory.ts';
@@ -48,6 +49,23 @@ test('if an operator revokes a version, its replicas are removed only after appr
 test('if an administrator revokes a version, its replicas are removed without approval', async () => {
   await service.revoke({ ...request, isAdmin: true });
   expect(await run()).toEqual({ replicas: 2, reasons: [] });
+});
+
+const channelChanges = {
+  removes: (isAdmin: boolean) => service.removeChannel({ ...request, channel: 'stable', isAdmin }),
+  moves: (isAdmin: boolean) => service.promote({ ...request, version: '9002', channel: 'stable', isAdmin }),
+};
+
+test.each([
+  ['an operator', 'removes', { replicas: 3, reasons: ['RETIRED_BY_OPERATOR'] }],
+  ['an operator', 'moves', { replicas: 3, reasons: ['RETIRED_BY_OPERATOR'] }],
+  ['an administrator', 'removes', { replicas: 2, reasons: [] }],
+] as const)('%s %s the channel that retained an old version', async (caller, change, expected) => {
+  await service.promote({ ...request, channel: 'stable' });
+  await service.save({ family: { ...family, keep: { versions: 2 } } });
+  await channelChanges[change](caller === 'an administrator');
+  await reconcileFamilies(laboratory);
+  expect(await run()).toEqual(expected);
 });
 
 test('a bulk removal cannot bypass approval by selecting only some templates', async () => {

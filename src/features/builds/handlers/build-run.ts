@@ -87,11 +87,9 @@ interface NewBuild {
   readonly now: Date;
 }
 
-async function createBuild(
-  database: Database,
-  { id: runId, clusterId }: RunRow,
-  build: NewBuild,
-): Promise<void> {
+async function createBuild(database: Database, run: RunRow, build: NewBuild): Promise<void> {
+  const { id: runId, clusterId } = run;
+  const { force, isAdmin } = parseBuildRequest(run);
   const { check, source, version, token, now: startedAt } = build;
   const { family, release, placement } = check;
   if (release === undefined || placement === undefined)
@@ -107,6 +105,7 @@ async function createBuild(
     // A file storage would keep the image's format, and Proxmox cannot resize a vmdk disk.
     diskFormat: release.format !== 'qcow2' && isFileStorage(disks.type) ? 'qcow2' : undefined,
     timeoutMinutes: source.timeoutMinutes,
+    isForcedByOperator: (force && !isAdmin) || undefined,
   };
   const { format: _format, ...provenance } = release;
   const identity = { token, runId, clusterId };

@@ -10,6 +10,7 @@ import {
   type StepRow,
 } from '../../../jobs/index.ts';
 import { listNodeTasks } from '../../../proxmox/endpoints/tasks.ts';
+import type { Database } from '../../../store/database.ts';
 import { recipeSchema } from '../plan/recipe.ts';
 
 const planSchema = z.object({
@@ -24,6 +25,7 @@ const planSchema = z.object({
   diskFormat: z.literal('qcow2').optional(),
   /** The time limit for each boot. */
   timeoutMinutes: z.int(),
+  isForcedByOperator: z.literal(true).optional(),
 });
 
 /** The instructions for a build, fixed when the run is planned. */
@@ -33,6 +35,14 @@ export type BuildPlan = z.output<typeof planSchema>;
 export function dropCloudConfig(json: string): string {
   const { recipe, ...plan } = planSchema.parse(JSON.parse(json));
   return JSON.stringify({ ...plan, recipe: { ...recipe, cloudConfig: recipe.cloudConfig && {} } });
+}
+
+/** Lists the builds that an operator forced. Removing the versions that they displace needs approval. */
+export function listOperatorBuilds(database: Database): Promise<Pick<ImageBuild, 'family' | 'version'>[]> {
+  return database.imageBuild.findMany({
+    where: { plan: { contains: '"isForcedByOperator":true' } },
+    select: { family: true, version: true },
+  });
 }
 
 const guestSchema = z.object({

@@ -59,6 +59,14 @@ export function fingerprintRules({
 }
 
 /**
+ * Returns the `keptByRules` value of a version from which an operator has taken a channel. `findNewlyKept`
+ * replaces it if the rules still retain the version, so it remains only if the operator caused the retirement.
+ */
+export function formatUnpinnedMark(spec: FamilySpec): string {
+  return `unpinned:${fingerprintRules(spec)}`;
+}
+
+/**
  * Returns the versions to mark as retained under the family's current rules, so that retiring them later
  * counts as routine. A version qualifies if the rules would retain it once all versions are READY, or if it
  * was added after an older version qualified.

@@ -14,6 +14,8 @@ export interface CandidateVersion {
   readonly revokedBy: 'ADMIN' | 'OPERATOR' | undefined;
   /** Whether this version was previously retained under the family's current rules. */
   readonly wasKeptByRules: boolean;
+  /** Whether the version would be retained if no operator had changed a channel or forced a build. */
+  readonly isRetiredByOperator: boolean;
   /**
    * The number of additional newer versions that must be usable on the node before this version can be
    * removed.
@@ -120,6 +122,11 @@ function findApprovalReason(candidate: Candidate, isBulk: boolean): DeferralReas
     return wait(
       'RULES_CHANGED',
       `new or changed rules of family ${version.family} retired version ${version.name}`,
+    );
+  if (version?.isRetired && version.isRetiredByOperator && version.revokedBy === undefined)
+    return wait(
+      'RETIRED_BY_OPERATOR',
+      `an operator retired ${version.family} ${version.name} by changing a channel or forcing a build`,
     );
   if (isBulk || previous === 'MANY_BUILDS')
     return wait('MANY_BUILDS', `more than ${maxRoutineBuilds} builds were selected for removal at once`);

@@ -160,6 +160,7 @@ export interface DeferralReason {
     | 'DATABASE_RECOVERED'
     | 'RULES_CHANGED'
     | 'REVOKED_BY_OPERATOR'
+    | 'RETIRED_BY_OPERATOR'
     | 'MANY_BUILDS';
   message: string;
 }

@@ -226,7 +226,8 @@ builder.mutationFields((t) => ({
 
 function readMove(input: typeof RollbackInput.$inferInput, { caller }: GraphqlContext) {
   const { family, channel, reason, dryRun } = input;
-  return { family, channel, reason: reason ?? undefined, dryRun: dryRun ?? false, actor: caller.name };
+  const author = { actor: caller.name, isAdmin: hasRole(caller, 'ADMIN') };
+  return { family, channel, reason: reason ?? undefined, dryRun: dryRun ?? false, ...author };
 }
 
 const SaveFamilyInput = builder.inputType('SaveFamilyInput', {

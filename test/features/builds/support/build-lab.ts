@@ -110,7 +110,8 @@ export async function openBuildLab({
     await laboratory.settle(server);
     await reconcileFamilies(context());
   };
-  const request = (force = false) => builds().build({ family: 'linux', trigger: 'COMMAND', force });
+  const request = (force = false, isAdmin = true) =>
+    builds().build({ family: 'linux', trigger: 'COMMAND', force, isAdmin });
 
   return {
     laboratory,
@@ -130,8 +131,8 @@ export async function openBuildLab({
     families: () => createFamilyService(context()),
     check: () => drive(builds().check({ family: 'linux' })),
     /** Requests a build, and waits for it and for the replication that follows. */
-    build: async ({ force = false } = {}): Promise<RunRow> => {
-      await request(force);
+    build: async ({ force = false, isAdmin = true } = {}): Promise<RunRow> => {
+      await request(force, isAdmin);
       await settle();
       return lastRun();
     },

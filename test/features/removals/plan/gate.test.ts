@@ -1,0 +1,123 @@
+import { describe, expect, test } from 'vitest';
+import {
+  findHolds,
+  type Candidate,
+  type CandidateVersion,
+} from '../../../../src/features/removals/plan/gate.ts';
+import type { DeferralReason } from '../../../../src/features/replication/index.ts';
+import type { DependentCode } from '../../../../src/guests/index.ts';
+
+type Change = Partial<Omit<Candidate, 'version'>> & { version?: Partial<CandidateVersion> | null };
+
+/** Builds a replica that routine retention removes. `version: null` puts it outside all families. */
+function buildCandidate({ version, ...change }: Change = {}): Candidate {
+  const routine: CandidateVersion = {
+    family: 'debian',
+    name: '1',
+    isRetired: true,
+    revokedBy: undefined,
+    wasKeptByRules: true,
+    isRetiredByOperator: false,
+    missingSuccessors: 0,
+    mayLoseLastCopy: false,
+  };
+  return {
+    vmid: 100,
+    node: 'pve1',
+    cause: 'RETIRED',
+    build: 'a',
+    version: version === null ? undefined : { ...routine, ...version },
+    isVerified: true,
+    isReplacedBySameBuild: false,
+    isLastCopy: false,
+    channels: [],
+    formerChannels: [],
+    unknownTags: [],
+    isRecovered: false,
+    previous: undefined,
+    ...change,
+  };
+}
+
+const findHold = (change: Change) => findHolds([buildCandidate(change)]).get(100);
+
+/** The reasons that the gate gives. A new reason fails to compile until it has a row in `holds`. */
+type HoldCode = Exclude<DeferralReason['code'], DependentCode | 'IN_GRACE_PERIOD'>;
+
+const holds: Record<HoldCode, { needsApproval: boolean; cases: [Change, ...Change[]] }> = {
+  UNVERIFIED: {
+    needsApproval: false,
+    cases: [{ isVerified: false }, { isVerified: false, cause: 'REPLACED', isReplacedBySameBuild: true }],
+  },
+  STILL_WANTED: {
+    needsApproval: false,
+    cases: [
+      { channels: ['debian@stable'] },
+      { channels: ['debian@stable'], cause: 'ORPHANED' },
+      { version: { isRetired: false } },
+      { version: null },
+    ],
+  },
+  UNKNOWN_CHANNEL_TAG: {
+    needsApproval: false,
+    cases: [{ unknownTags: ['channel-qa'] }, { unknownTags: ['channel-qa'], cause: 'REPLACED' }],
+  },
+  SUCCESSOR_NOT_READY: { needsApproval: false, cases: [{ version: { missingSuccessors: 1 } }] },
+  LAST_COPY: { needsApproval: false, cases: [{ isLastCopy: true }] },
+  DATABASE_RECOVERED: {
+    needsApproval: true,
+    cases: [{ isRecovered: true }, { isRecovered: true, cause: 'REPLACED' }],
+  },
+  RULES_CHANGED: {
+    needsApproval: true,
+    cases: [{ version: { wasKeptByRules: false } }, { formerChannels: ['old@stable'], cause: 'REPLACED' }],
+  },
+  REVOKED_BY_OPERATOR: {
+    needsApproval: true,
+    cases: [
+      { version: { revokedBy: 'OPERATOR' } },
+      { version: { revokedBy: 'OPERATOR', missingSuccessors: 1 } },
+    ],
+  },
+  RETIRED_BY_OPERATOR: {
+    needsApproval: true,
+    cases: [
+      { version: { isRetiredByOperator: true } },
+      { version: { isRetiredByOperator: true }, cause: 'RETIRED_ORIGINAL', previous: 'ALLOWED' },
+    ],
+  },
+  MANY_BUILDS: { needsApproval: true, cases: [{ previous: 'MANY_BUILDS' }] },
+};
+
+describe.each(Object.entries(holds))('%s', (code, { needsApproval, cases }) => {
+  test.each(cases)('holds %j', (change) => {
+    expect(findHold(change)).toMatchObject({ code, needsApproval });
+    expect(findHold({ ...change, previous: 'APPROVED' })?.code).toBe(needsApproval ? undefined : code);
+  });
+});
+
+test.each<Change>([
+  {},
+  { cause: 'REPLACED', isReplacedBySameBuild: true, channels: ['debian@stable'], isRecovered: true },
+  { cause: 'REPLACED', isLastCopy: true, version: { isRetired: false, revokedBy: 'OPERATOR' } },
+  { cause: 'ORPHANED', isLastCopy: true, version: null },
+  { cause: 'RETIRED_ORIGINAL', isLastCopy: true },
+  { isLastCopy: true, version: { mayLoseLastCopy: true } },
+  { version: { revokedBy: 'ADMIN', missingSuccessors: 1, isRetiredByOperator: true } },
+])('the gate passes %j', (change) => {
+  expect(findHold(change)).toBeUndefined();
+});
+
+test.each<[string, Change, number[]]>([
+  ['a third build', {}, [100, 101, 102]],
+  ['another copy of one of them', { build: 'a' }, []],
+  ['a build of another family', { version: { family: 'ubuntu' } }, []],
+  ['a replaced replica', { cause: 'REPLACED' }, []],
+  ['a build that passed the gate earlier', { previous: 'ALLOWED' }, []],
+  ['a build that is kept anyway', { isVerified: false }, []],
+  ['a build that needs approval anyway', { isRecovered: true }, []],
+])('MANY_BUILDS for two builds and %s', (_name, third, vmids) => {
+  const changes = [{}, { vmid: 101, build: 'b' }, { vmid: 102, build: 'c', ...third }];
+  const found = [...findHolds(changes.map((change) => buildCandidate(change)))];
+  expect(found.flatMap(([vmid, { code }]) => (code === 'MANY_BUILDS' ? vmid : []))).toEqual(vmids);
+});
