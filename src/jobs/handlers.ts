@@ -117,11 +117,11 @@ export interface RunContext {
   signal: AbortSignal;
 }
 
-/** The reason a run could not be planned. */
+/** The reason a run could not be planned completely. Any steps that were stored are still executed. */
 export interface PlanFailure {
   code: string;
   message: string;
-  /** Whether the failure will persist until an administrator intervenes. */
+  /** Whether planning must not be retried, for example because an administrator must intervene. */
   final?: boolean;
 }
 

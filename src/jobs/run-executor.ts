@@ -29,7 +29,7 @@ export async function executeRun(context: RunContext, run: RunRow): Promise<RunR
       startedAt: run.startedAt ?? now,
     });
     const failure = await planWithRetries(context, started, cancelled.signal);
-    if (failure !== undefined) return await finish(context, started, failure);
+    if (failure !== undefined && !(await hasSteps(context, run))) return await finish(context, started);
     const executed =
       (await executeSteps(context, started, cancelled.signal)) &&
       (await followUp(context, started, cancelled.signal));
@@ -56,20 +56,24 @@ async function planWithRetries(
 ): Promise<PlanFailure | undefined> {
   const { engine } = context;
   if (engine.handlers.runs[run.kind].plan === undefined || cancelled.aborted) return undefined;
-  if ((await engine.store.prisma.replicationStep.count({ where: { runId: run.id } })) > 0) return undefined;
+  if (await hasSteps(context, run)) return undefined;
   for (let attempt = 1; ; attempt += 1) {
     const failure = await planOnce(context, run);
-    // Report the error immediately instead of after the last attempt.
-    if (failure !== undefined || attempt > 1)
+    // The stored error is visible before the last attempt, and determines the outcome after a restart.
+    if (failure !== undefined || attempt > 1 || run.errorCode !== null)
       await context.journal.writeRun(run, {
         errorCode: failure?.code ?? null,
         errorMessage: failure?.message ?? null,
       });
     const isLastAttempt =
       failure === undefined || failure.final === true || attempt >= maxPlanAttempts || cancelled.aborted;
-    if (isLastAttempt) return failure;
+    if (isLastAttempt || (await hasSteps(context, run))) return failure;
     await engine.clock.sleep(computeBackoff(attempt, engine.step.backOff, engine.random), context.signal);
   }
+}
+
+async function hasSteps({ engine }: RunContext, { id: runId }: RunRow): Promise<boolean> {
+  return (await engine.store.prisma.replicationStep.count({ where: { runId } })) > 0;
 }
 
 /** Makes one planning attempt and converts Proxmox errors to plan failures. */
@@ -96,17 +100,20 @@ async function followUp(context: RunContext, run: RunRow, cancelled: AbortSignal
   return true;
 }
 
-async function finish(context: RunContext, run: RunRow, failure?: PlanFailure): Promise<RunRow> {
+async function finish(context: RunContext, run: RunRow): Promise<RunRow> {
   const { engine, journal } = context;
   const steps = await readSteps(context, run);
-  const { cancelRequestedAt } = await engine.store.prisma.replicationRun.findUniqueOrThrow({
-    where: { id: run.id },
-  });
-  const outcome = failure === undefined ? computeOutcome(steps, cancelRequestedAt !== null) : 'FAILED';
+  const { cancelRequestedAt, errorCode, errorMessage } =
+    await engine.store.prisma.replicationRun.findUniqueOrThrow({
+      where: { id: run.id },
+    });
+  let outcome = computeOutcome(steps, cancelRequestedAt !== null);
+  // An incomplete plan may lack steps, so completing it is not a success.
+  if (outcome === 'SUCCEEDED' && errorCode !== null) outcome = steps.length > 0 ? 'PARTIAL' : 'FAILED';
   const failed = steps.find(({ phase }) => phase === 'FAILED');
   const reason = {
-    errorCode: failure?.code ?? failed?.errorCode ?? null,
-    errorMessage: failure?.message ?? failed?.errorMessage ?? null,
+    errorCode: failed?.errorCode ?? errorCode,
+    errorMessage: failed?.errorMessage ?? errorMessage,
   };
   const finishedAt = new Date(engine.clock.now());
   const change = { status: 'FINISHED', outcome, finishedAt, ...sumSteps(steps), ...reason } as const;

@@ -8,6 +8,7 @@ import {
   type JobRuntimeOptions,
   type RunContext,
   type StepPhase,
+  type PlanFailure,
 } from '../../jobs/index.ts';
 import type { Random } from '../../lib/clock.ts';
 import { type Limiter, createLimiter } from '../../lib/concurrency.ts';
@@ -120,6 +121,8 @@ export interface PlannerResult {
   readonly steps: readonly PlannedStepSpec[];
   /** Problems to include in the status summary. */
   readonly findings?: readonly PlanFinding[];
+  /** Set if steps may be missing because a read failed. The run then does not succeed. */
+  readonly failure?: PlanFailure;
   /** Callback that writes additional database rows in the same transaction that creates the steps. */
   onCreated?(database: Database): Promise<void>;
 }

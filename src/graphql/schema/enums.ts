@@ -119,7 +119,9 @@ export const RunOutcome = builder.enumType(stored.RunOutcome, {
   description: 'How a finished run ended.',
   values: {
     SUCCEEDED: { description: 'All steps succeeded.' },
-    PARTIAL: { description: 'Some steps succeeded and others failed.' },
+    PARTIAL: {
+      description: 'Some steps succeeded, but others failed or could not be planned because a read failed.',
+    },
     FAILED: { description: 'No step succeeded.' },
     CANCELLED: { description: 'The run was cancelled.' },
   },

@@ -2,7 +2,7 @@ import { toRemoveStepSpec, type CloneStepSpec } from '../../../guests/index.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { findChangedColumns } from '../../../inventory/record/columns.ts';
 import { toRowKind } from '../../../inventory/template-rows.ts';
-import { createToken } from '../../../jobs/index.ts';
+import { createToken, type PlanFailure } from '../../../jobs/index.ts';
 import type { Random } from '../../../lib/clock.ts';
 import { describeError } from '../../../lib/hub-error.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
@@ -13,7 +13,7 @@ import { findLeftoverClones, type LeftoverClone } from '../leftover-clones.ts';
 import type { Link } from '../link.ts';
 import { loadLinkPlan } from '../plan-loader.ts';
 import { listLinkFindings, toLinkFinding } from '../plan/findings.ts';
-import type { LinkPlan, PlannedTransfer } from '../plan/types.ts';
+import type { LinkPlan, LinkReasonCode, PlannedTransfer } from '../plan/types.ts';
 import { readLinks } from '../repository.ts';
 import { isSlotComplete, findDueSlot, recordSlot } from '../schedule.ts';
 
@@ -42,6 +42,7 @@ export async function planTransferSteps(
       ...orphaned.map((clone) => toRemovalSpec(clone, random)),
     ],
     findings: planned.flatMap(({ findings = [] }) => findings),
+    failure: planned.find(({ failure }) => failure)?.failure,
     onCreated: async (database) => {
       for (const link of planned) await link.onCreated?.(database);
     },
@@ -86,6 +87,8 @@ async function planStepsForLink(
   { planner, sourceClones, names }: LinkRunInput,
 ): Promise<PlannerResult> {
   const { observation, request, signal, random, store } = planner;
+  const slot = request === undefined ? await findDueSlot(context, link) : undefined;
+  const isDue = !link.paused && (request !== undefined || slot !== undefined);
   try {
     const { plan, target } = await loadLinkPlan(context, link, { observation, request, signal });
     logPlan(context, plan);
@@ -96,16 +99,17 @@ async function planStepsForLink(
     const targetCopies = received.filter(
       ({ marker }) => marker.kind === 'arrival' && marker.passage.from === link.from,
     );
-    const slot = request === undefined ? await findDueSlot(context, link) : undefined;
-    const canStart = plan.blocker === undefined && (request !== undefined || slot !== undefined);
+    const canStart = plan.blocker === undefined && isDue;
     // Copies that have already arrived are converted regardless of blockers and schedule.
     const conversions = targetCopies.filter(isUnlocked).map((guest) => toConversionSpec(guest, link));
     const findings = listLinkFindings(plan, canStart);
-    if (!canStart) return { steps: conversions, findings };
+    const unread = plan.lines.find(({ reason }) => reason && unreadTargetReasons.has(reason.code))?.reason;
+    const failure = isDue && unread ? toLinkFailure(link, unread) : undefined;
+    if (!canStart) return { steps: conversions, findings, failure };
     const steps = [...conversions, ...toLinkStepSpecs({ link, plan, sourceClones, targetCopies, random })];
     const now = context.clock.now();
-    if (slot === undefined || !isSlotComplete(slot, plan, now)) return { steps, findings };
-    return { steps, findings, onCreated: (database) => recordSlot(database, link, now) };
+    if (slot === undefined || !isSlotComplete(slot, plan, now)) return { steps, findings, failure };
+    return { steps, findings, failure, onCreated: (database) => recordSlot(database, link, now) };
   } catch (error) {
     if (!isProxmoxError(error)) throw error;
     const { from, to } = link;
@@ -113,8 +117,23 @@ async function planStepsForLink(
       { from, to, code: error.code },
       `Skipping transfers over this link in the current run: ${describeError(error)}`,
     );
-    return { steps: [], findings: [toLinkFinding(to, error)] };
+    const failure = isDue ? toLinkFailure(link, error) : undefined;
+    return { steps: [], findings: [toLinkFinding(to, error)], failure };
   }
+}
+
+/** The reasons for which a transfer is not planned because the target cluster could not be read. */
+const unreadTargetReasons: ReadonlySet<LinkReasonCode> = new Set([
+  'CLUSTER_UNREACHABLE',
+  'NO_GUESTS_VISIBLE',
+  'TARGET_NOT_LISTED',
+  'NO_ENDPOINT',
+]);
+
+/** The failure is final, because retries would delay the source cluster's other runs. */
+function toLinkFailure({ to }: Link, reason: PlanFailure): PlanFailure {
+  const { code, message } = toLinkFinding(to, reason);
+  return { code, message, final: true };
 }
 
 function logPlan({ logger }: LinkContext, { from, to, lines }: LinkPlan): void {

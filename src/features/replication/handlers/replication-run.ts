@@ -94,7 +94,20 @@ async function planRun(context: ReplicationRunContext, run: RunRow): Promise<Pla
     isComplete: coversCluster(request),
   });
   logPlan(context, run, { scan, specs });
-  return undefined;
+  return findFailedRead(scan.observation, request) ?? contributions.find(({ failure }) => failure)?.failure;
+}
+
+/** Returns the failure of a requested template or online node that the scan could not read. */
+function findFailedRead(
+  { templates, nodes }: ClusterObservation,
+  { places, ...request }: PlanRequest = {},
+): PlanFailure | undefined {
+  const vmids = request.vmids ?? places?.map(({ vmid }) => vmid);
+  const names = request.nodes ?? places?.map(({ node }) => node);
+  return [
+    ...templates.filter(({ vmid }) => vmids?.includes(vmid) ?? true),
+    ...nodes.filter(({ name, state }) => state === 'ONLINE' && (names?.includes(name) ?? true)),
+  ].find(({ failure }) => failure)?.failure;
 }
 
 function logPlan(
