@@ -55,8 +55,8 @@ test("a version that an operator's forced build displaces is kept until a regula
     return (await lab.laboratory.store.prisma.pendingRemoval.findMany()).map(({ reasonCode }) => reasonCode);
   };
   await lab.build();
-  await lab.build({ force: true, isAdmin: false });
-  expect(await listReasons()).toEqual(['RETIRED_BY_OPERATOR']);
   await lab.build({ force: true });
+  expect(await listReasons()).toEqual(['RETIRED_BY_OPERATOR']);
+  await lab.build({ force: true, isAdmin: true });
   expect(await listReasons()).toEqual([]);
 });

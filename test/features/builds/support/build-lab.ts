@@ -110,7 +110,7 @@ export async function openBuildLab({
     await laboratory.settle(server);
     await reconcileFamilies(context());
   };
-  const request = (force = false, isAdmin = true) =>
+  const request = (force = false, isAdmin = false) =>
     builds().build({ family: 'linux', trigger: 'COMMAND', force, isAdmin });
 
   return {
@@ -131,7 +131,7 @@ export async function openBuildLab({
     families: () => createFamilyService(context()),
     check: () => drive(builds().check({ family: 'linux' })),
     /** Requests a build, and waits for it and for the replication that follows. */
-    build: async ({ force = false, isAdmin = true } = {}): Promise<RunRow> => {
+    build: async ({ force = false, isAdmin = false } = {}): Promise<RunRow> => {
       await request(force, isAdmin);
       await settle();
       return lastRun();
