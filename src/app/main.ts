@@ -38,6 +38,8 @@ export interface TemplateHubOptions {
   readonly tracing?: Tracing;
   /** Aborts startup while the server is waiting for an unresponsive database. */
   readonly signal?: AbortSignal;
+  /** Whether to upgrade a database from an older version, as `hub serve` does. Default: true. */
+  readonly upgrade?: boolean;
 }
 
 /** A Template Hub instance with an open database. The instance is idle until `start` is called. */
@@ -129,12 +131,19 @@ function createWebhooks(
 }
 
 /** Opens the configured database and encrypts any plaintext webhook secrets. */
-async function openConfigured({ config, logger, folder, signal }: TemplateHubOptions): Promise<Store> {
+async function openConfigured({
+  config,
+  logger,
+  folder,
+  signal,
+  upgrade = true,
+}: TemplateHubOptions): Promise<Store> {
   const store = await openStore({
     url: config.databaseUrl,
     folder,
     standby: describeStandby(config, logger),
     signal,
+    upgrade,
     warn: (message) => logger.warn(message),
     secretKeys: config.secretKeys?.map((key) => key.reveal()),
   });

@@ -5,6 +5,7 @@ import { z } from 'zod';
 import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
 import { HubError } from '../lib/hub-error.ts';
 import type { DatabaseLocation } from './database-url.ts';
+import { DatabaseError } from './errors.ts';
 
 /** A migration from `prisma/<provider>/migrations/<name>/migration.sql`. */
 export interface Migration {
@@ -18,6 +19,13 @@ export interface Migration {
 export interface AppliedMigration {
   readonly name: string;
   readonly checksum: string;
+}
+
+export interface MigrationOptions {
+  /** Whether pending migrations may be applied to an existing database. A new database is always migrated. */
+  readonly upgrade?: boolean;
+  /** Receives warnings about the database's setup, and the path of the backup that precedes an upgrade. */
+  readonly warn?: (message: string) => void;
 }
 
 /** Thrown when the database schema is incompatible with this version of Template Hub. */
@@ -57,10 +65,12 @@ export function readMigrations(folder: string): Migration[] {
  *
  * @throws {MigrationError} `MIGRATION_UNKNOWN` if a newer version migrated the database, or
  * `MIGRATION_CHANGED` if a checksum differs.
+ * @throws {DatabaseError} `DATABASE_OUTDATED` if an existing database needs an upgrade and `upgrade` is false.
  */
 export function selectPendingMigrations(
   migrations: readonly Migration[],
   applied: readonly AppliedMigration[],
+  upgrade = true,
 ): Migration[] {
   const byName = new Map(migrations.map((migration) => [migration.name, migration]));
   for (const { name, checksum } of applied) {
@@ -79,7 +89,12 @@ export function selectPendingMigrations(
     }
   }
   const done = new Set(applied.map((migration) => migration.name));
-  return migrations.filter((migration) => !done.has(migration.name));
+  const pending = migrations.filter((migration) => !done.has(migration.name));
+  if (upgrade || applied.length === 0 || pending.length === 0) return pending;
+  throw new DatabaseError(
+    'DATABASE_OUTDATED',
+    'The database is from an older version. Upgrade it with: hub migrate --scan-only\nStarting "hub serve" also upgrades it. Stop older servers first, because they\ncannot use it afterwards. SQLite is backed up automatically; PostgreSQL is not.',
+  );
 }
 
 /** A difference between the applied and the expected migrations, found after the database was opened. */

@@ -63,8 +63,10 @@ export interface OpenStoreOptions {
   readonly folder?: string;
   /** Whether to fail if the SQLite file is missing, instead of creating an empty database. */
   readonly mustExist?: boolean;
-  /** Whether to apply pending migrations. If false, queries may fail on another version's schema. Default: true. */
+  /** Whether to create and check the schema. If false, queries may fail on another version's schema. Default: true. */
   readonly migrate?: boolean;
+  /** Whether to upgrade a database from an older version, after backing up a SQLite file. Default: false. */
+  readonly upgrade?: boolean;
   /**
    * Encryption keys, with the current key first. Without keys, a SQLite store creates a key file next to the
    * database when needed, and a PostgreSQL store cannot save secrets.
@@ -85,10 +87,10 @@ export interface OpenStoreOptions {
 const transactionLimits = { maxWait: 30_000, timeout: 15_000 };
 
 /**
- * Opens a database and applies pending migrations. Creates a missing SQLite file unless `mustExist` is set.
+ * Opens a database, and creates its tables if it is new. Creates a missing SQLite file unless `mustExist` is set.
  *
  * @throws {DatabaseUrlError | DatabaseError | MigrationError} if the URL is invalid, or the database is
- * unavailable or incompatible.
+ * unavailable or incompatible. Without `upgrade`, an older database fails with `DATABASE_OUTDATED`.
  */
 export async function openStore(options: OpenStoreOptions): Promise<Store> {
   const location = parseDatabaseUrl(options.url, options.folder);
@@ -155,19 +157,21 @@ async function probeWrite(prisma: PrismaClient): Promise<boolean> {
 /** Imports and opens only the selected backend, because each Prisma client uses megabytes of memory. */
 async function openBackend(
   location: DatabaseLocation,
-  { signal, standby, warn, migrate = true }: OpenStoreOptions,
+  { signal, standby, warn, migrate = true, upgrade = false }: OpenStoreOptions,
 ): Promise<StoreBackend> {
   const migrations = migrate ? readBundledMigrations(location.provider) : undefined;
   if (location.provider === 'sqlite') {
     const { openSqlite } = await import('./sqlite/backend.ts');
-    return openSqlite(location.file, migrations, warn).catch((error: unknown) => {
+    return openSqlite(location.file, migrations, { upgrade, warn }).catch((error: unknown) => {
       throw explainSqliteError(location.file, error);
     });
   }
   const { openPostgresql } = await import('./postgresql/backend.ts');
-  return openPostgresql(location.url, { migrations, signal, standby, warn }).catch((error: unknown) => {
-    throw explainPostgresqlError(location.url, error);
-  });
+  return openPostgresql(location.url, { migrations, upgrade, signal, standby, warn }).catch(
+    (error: unknown) => {
+      throw explainPostgresqlError(location.url, error);
+    },
+  );
 }
 
 function selectKeySource(location: DatabaseLocation, keys: readonly string[] = []): KeySource | undefined {

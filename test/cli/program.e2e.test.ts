@@ -2,6 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
+import { readBundledMigrations } from '../../src/store/migrations.ts';
+import { migrateSqlite } from '../../src/store/sqlite/migrations.ts';
 import { legacyClusters, createTempFolder, runHub, runHubInProcess, startHub } from './support.ts';
 
 let temp: ReturnType<typeof createTempFolder>;
@@ -121,6 +123,15 @@ describe('config', () => {
       expect(stdout).toContain('cluster2');
     }
   });
+});
+
+it('`hub migrate` upgrades an older database, which other commands refuse', async () => {
+  migrateSqlite(join(temp.folder, 'old.db'), readBundledMigrations('sqlite').slice(0, -1));
+  const run = (...args: string[]) => hub(...args, '--database', 'file:old.db', '--json');
+  for (const args of [['stats'], ['token', 'list'], ['scan']])
+    expect(JSON.stringify(await run(...args))).toContain('DATABASE_OUTDATED');
+  expect((await run('migrate', '--scan-only')).stderr).toContain('old.db.before-');
+  expect(await run('stats')).toMatchObject({ code: 0 });
 });
 
 describe('shell completion', () => {

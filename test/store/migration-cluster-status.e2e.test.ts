@@ -43,7 +43,7 @@ const old = [
 ];
 
 async function readStatus(url: string) {
-  const store = await openStore({ url });
+  const store = await openStore({ url, upgrade: true });
   const rows = await store.prisma.cluster.findMany({ include: { nodes: true } });
   const webhooks = await store.prisma.webhook.findMany({
     include: { deliveries: true },

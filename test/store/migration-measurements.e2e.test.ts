@@ -22,7 +22,7 @@ const writeOld = (at: string) => `
   VALUES ('lab', 'pve1', 'nas', 'nfs', true, '', true, true, 9000000000000, 7, ${at});`;
 
 async function readMeasures(url: string) {
-  const store = await openStore({ url });
+  const store = await openStore({ url, upgrade: true });
   const rows = await store.prisma.cluster.findMany({ select: { measures: true }, orderBy: { id: 'asc' } });
   await store.close();
   return rows.map(({ measures }) => measures);

@@ -40,7 +40,7 @@ const old = [
 ];
 
 async function readFigures(url: string) {
-  const store = await openStore({ url });
+  const store = await openStore({ url, upgrade: true });
   const select = { bytesTotal: true, bytesDone: true } as const;
   const rows = await store.prisma.replicationStep.findMany({ select, orderBy: { id: 'asc' } });
   const run = await store.prisma.replicationRun.findUniqueOrThrow({ where: { id: 1 }, select });

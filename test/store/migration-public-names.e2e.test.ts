@@ -77,7 +77,7 @@ function readEarlierMigrations(provider: string) {
 }
 
 async function expectMigrated(url: string) {
-  const store = await openStore({ url });
+  const store = await openStore({ url, upgrade: true });
   onTestFinished(() => store.close());
   await expectClusterState(store);
   await expectEvents(store);

@@ -1,7 +1,9 @@
 import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { Database } from '../../src/store/database.ts';
+import { readBundledMigrations } from '../../src/store/migrations.ts';
 import { createClientConfig, createPoolConfig } from '../../src/store/postgresql/connection.ts';
+import { migratePostgresql } from '../../src/store/postgresql/migrations.ts';
 import { isUnchanged, type TableVersions } from '../../src/store/revision.ts';
 import { openStore } from '../../src/store/store.ts';
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';
@@ -16,6 +18,15 @@ beforeAll(async () => {
 afterAll(() => server.stop());
 
 describe('a store on PostgreSQL', () => {
+  it('upgrades an older database only on request', async () => {
+    const url = await server.createDatabase('older');
+    await migratePostgresql(url, readBundledMigrations('postgresql').slice(0, -1));
+    await expect(openStore({ url })).rejects.toMatchObject({ code: 'DATABASE_OUTDATED' });
+    const store = await openStore({ url, upgrade: true });
+    await store.close();
+    expect(store.appliedMigrations).toHaveLength(1);
+  });
+
   it('applies migrations once if four servers start concurrently', async () => {
     const url = await server.createDatabase('together');
     const stores = await Promise.all([1, 2, 3, 4].map(() => openStore({ url })));

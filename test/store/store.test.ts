@@ -1,8 +1,10 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { readBundledMigrations } from '../../src/store/migrations.ts';
 import { isUnchanged } from '../../src/store/revision.ts';
+import { migrateSqlite } from '../../src/store/sqlite/migrations.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
 import { createStep } from './support/create-step.ts';
 
@@ -29,6 +31,26 @@ describe('a store on SQLite', () => {
     const first = await open();
     expect(first.appliedMigrations.length).toBeGreaterThan(0);
     expect((await open()).appliedMigrations).toEqual([]);
+  });
+
+  it('upgrades an older database only on request, and only after a backup', async () => {
+    const migrations = readBundledMigrations('sqlite');
+    const older = migrations.slice(0, -1);
+    const file = join(folder, 'old.db');
+    const [url, backup] = [`file:${file}`, `${file}.before-${migrations.at(-1)?.name}`];
+    migrateSqlite(file, older);
+    const before = readFileSync(file);
+
+    await expect(openStore({ url })).rejects.toMatchObject({ code: 'DATABASE_OUTDATED' });
+    mkdirSync(backup);
+    await expect(openStore({ url, upgrade: true })).rejects.toMatchObject({ cause: { code: 'EISDIR' } });
+    expect(readFileSync(file).equals(before)).toBe(true);
+
+    rmSync(backup, { recursive: true });
+    opened.push(await openStore({ url, upgrade: true }));
+    expect(opened[0]?.appliedMigrations).toHaveLength(1);
+    expect(statSync(backup).mode & 0o777).toBe(0o600);
+    expect(migrateSqlite(backup, older)).toEqual([]);
   });
 
   it('configures the connection with the required pragmas', async () => {

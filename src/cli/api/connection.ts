@@ -33,6 +33,8 @@ interface ApiRequirements {
   readonly runsJobs?: boolean;
   /** Whether the command needs the cluster configuration and Proxmox clients. */
   readonly needsClusters?: boolean;
+  /** Whether a command that runs jobs may upgrade a database from an older version. */
+  readonly upgrade?: boolean;
 }
 
 /** Runs `work` with a local or remote API client, then closes the client. */
@@ -123,8 +125,8 @@ export async function openApplication(
   };
   const logger = createLogger({ level: 'warn', format: settings.log.format, output: context.stderr });
   const { createTemplateHub } = await import('../../app/main.ts');
-  const { clock, random, folder } = context;
-  const hub = await createTemplateHub({ config, logger, folder, clock, random });
+  const { clock, random, folder, upgrade = false } = context;
+  const hub = await createTemplateHub({ config, logger, folder, clock, random, upgrade });
   if (context.runsJobs) await hub.replicator?.start();
   return hub;
 }

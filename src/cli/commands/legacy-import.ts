@@ -53,7 +53,7 @@ async function importFile(file: string, options: ImportCommandOptions, context: 
 }
 
 /**
- * Copies a SQLite database to a temporary directory, so that a dry run never creates or migrates the real
+ * Copies a SQLite database to a temporary directory, so that a dry run never creates or changes the real
  * database.
  */
 function copyDatabase(url: string, folder: string): { url: string; folder?: string } {

@@ -27,7 +27,7 @@ export function registerMigrate(program: Command, context: CliContext): void {
 }
 
 async function migrate(options: MigrateOptions, context: CliContext): Promise<void> {
-  await withApi(options, { ...context, runsJobs: true }, async (api) => {
+  await withApi(options, { ...context, runsJobs: true, upgrade: true }, async (api) => {
     const scans = await scanClusters(api);
     const succeeded = scans.filter((scan) => scan.error === undefined);
     const failed = scans.filter((scan) => scan.error !== undefined);

@@ -3,7 +3,7 @@ import type { SqlDriverAdapterFactory } from '@prisma/driver-adapter-utils';
 import { PrismaClient as PostgresqlClient } from '../../../prisma/generated/postgresql/client.ts';
 import type { PrismaClient } from '../../../prisma/generated/sqlite/client.ts';
 import type { StandbyOptions, StoreBackend } from '../backend.ts';
-import type { Migration } from '../migrations.ts';
+import type { Migration, MigrationOptions } from '../migrations.ts';
 import { retryRead } from '../retry.ts';
 import type { Revision } from '../revision.ts';
 import { createPostgresqlFeed } from './change-feed.ts';
@@ -13,19 +13,17 @@ import { migratePostgresql } from './migrations.ts';
 import { openStandby } from './standby-adapter.ts';
 import type { StandbyMonitorOptions } from './standby-monitor.ts';
 
-export interface PostgresqlOptions {
+export interface PostgresqlOptions extends MigrationOptions {
   readonly migrations: readonly Migration[] | undefined;
   /** Cancels the initial connection attempt. */
   readonly signal?: AbortSignal;
   readonly standby?: StandbyOptions;
-  /** Receives warnings about the database setup. */
-  readonly warn?: (message: string) => void;
 }
 
 /** Migrates and opens a PostgreSQL database. */
 export async function openPostgresql(url: string, options: PostgresqlOptions): Promise<StoreBackend> {
   const appliedMigrations = options.migrations
-    ? await migratePostgresql(url, options.migrations, options.signal)
+    ? await migratePostgresql(url, options.migrations, options)
     : [];
   const listener = openNotifyListener(url, options.warn);
   const revision = createPostgresqlRevision(listener);

@@ -23,7 +23,7 @@ const migrationLock = 7_465_101;
 export async function migratePostgresql(
   url: string,
   migrations: readonly Migration[],
-  signal?: AbortSignal,
+  { signal, upgrade }: { signal?: AbortSignal; upgrade?: boolean } = {},
 ): Promise<string[]> {
   const client = await connect(url, signal);
   try {
@@ -32,7 +32,7 @@ export async function migratePostgresql(
     await client.query('SELECT pg_advisory_xact_lock($1)', [migrationLock]);
     await client.query(createMigrationsTableSql);
     const applied = await client.query<AppliedMigration>(selectAppliedMigrationsSql);
-    const pending = selectPendingMigrations(migrations, applied.rows);
+    const pending = selectPendingMigrations(migrations, applied.rows, upgrade);
     if (pending.length > 0) await dropChangeTracking(client);
     for (const migration of pending) await applyMigration(client, migration);
     await installChangeTracking(client);

@@ -4,7 +4,7 @@ import { PrismaClient } from '../../../prisma/generated/sqlite/client.ts';
 import { systemClock } from '../../lib/clock.ts';
 import { privateFileMode, privateDirectoryMode, restrictToOwner } from '../../lib/file-permissions.ts';
 import type { StoreBackend } from '../backend.ts';
-import type { Migration } from '../migrations.ts';
+import type { Migration, MigrationOptions } from '../migrations.ts';
 import { createSqliteAdapter } from './adapter.ts';
 import { createSqliteFeed } from './change-feed.ts';
 import { migrateSqlite } from './migrations.ts';
@@ -14,15 +14,15 @@ import { createSqliteRevision } from './revision.ts';
 export async function openSqlite(
   file: string,
   migrations: readonly Migration[] | undefined,
-  warn?: (message: string) => void,
+  options: MigrationOptions,
 ): Promise<StoreBackend> {
   mkdirSync(dirname(file), { recursive: true, mode: privateDirectoryMode });
   // SQLite creates the WAL file with the same permissions as the database file.
   closeSync(openSync(file, 'a', privateFileMode));
-  const appliedMigrations = migrations ? migrateSqlite(file, migrations) : [];
+  const appliedMigrations = migrations ? migrateSqlite(file, migrations, options) : [];
   // Earlier versions created world-readable files. The migration has already rejected other programs' databases.
   if (migrations)
-    for (const suffix of ['', '-wal', '-shm']) restrictToOwner(realpathSync(file) + suffix, warn);
+    for (const suffix of ['', '-wal', '-shm']) restrictToOwner(realpathSync(file) + suffix, options.warn);
   const writes = { hasFailed: false };
   const onUnwritable = () => {
     writes.hasFailed = true;

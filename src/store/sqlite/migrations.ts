@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
-import { statSync } from 'node:fs';
+import { renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import Database from 'better-sqlite3';
 import { z } from 'zod';
+import { copyOwnership, privateFileMode } from '../../lib/file-permissions.ts';
 import { DatabaseError } from '../errors.ts';
 import {
   appliedMigrationsSchema,
@@ -10,32 +11,48 @@ import {
   selectPendingMigrations,
   type AppliedMigration,
   type Migration,
+  type MigrationOptions,
 } from '../migrations.ts';
 import { dropChangeTracking, installChangeTracking } from './change-feed.ts';
 import { installWriteCounters } from './revision.ts';
 
 /**
  * Enables WAL mode, applies pending migrations and returns their names. A single `BEGIN IMMEDIATE`
- * transaction serializes processes that start concurrently.
+ * transaction serializes processes that start concurrently. An existing database is backed up first.
  *
  * @throws {DatabaseError | MigrationError} if the database is incompatible. The file is then left unchanged.
  */
-export function migrateSqlite(file: string, migrations: readonly Migration[]): string[] {
-  assertCompatibleDatabase(file, migrations);
+export function migrateSqlite(
+  file: string,
+  migrations: readonly Migration[],
+  options: MigrationOptions = {},
+): string[] {
+  assertCompatibleDatabase(file, migrations, options);
   const database = new Database(file);
   try {
     database.pragma('busy_timeout = 15000');
     database.pragma('journal_mode = WAL');
-    return applyPending(database, migrations);
+    return applyPending(database, migrations, options);
   } finally {
     database.close();
   }
 }
 
-function applyPending(database: Database.Database, migrations: readonly Migration[]): string[] {
+function applyPending(
+  database: Database.Database,
+  migrations: readonly Migration[],
+  { upgrade, warn }: MigrationOptions,
+): string[] {
   const apply = database.transaction(() => {
     database.exec(createMigrationsTableSql);
-    const pending = selectPendingMigrations(migrations, readAppliedMigrations(database));
+    const applied = readAppliedMigrations(database);
+    const pending = selectPendingMigrations(migrations, applied, upgrade);
+    if (applied.length > 0 && pending[0]) {
+      // With a fixed name, backups do not accumulate if a server keeps restarting after a failed migration.
+      const backup = `${database.name}.before-${pending[0].name}`;
+      writeBackup(database.name, backup);
+      warn?.(`Upgrading the database. The previous version is backed up in ${backup}`);
+    }
     const recordMigration = database.prepare(
       `INSERT INTO _prisma_migrations (id, checksum, migration_name, finished_at, applied_steps_count)
        VALUES (?, ?, ?, CURRENT_TIMESTAMP, 1)`,
@@ -53,15 +70,35 @@ function applyPending(database: Database.Database, migrations: readonly Migratio
   return apply.immediate();
 }
 
+/** Copies the committed state. The caller holds the write lock, so no other process can upgrade the file meanwhile. */
+function writeBackup(file: string, backup: string): void {
+  const part = `${backup}.part`;
+  const source = new Database(file, { readonly: true });
+  try {
+    rmSync(part, { force: true });
+    writeFileSync(part, '', { mode: privateFileMode, flag: 'wx' });
+    source.prepare('VACUUM INTO ?').run(part);
+    copyOwnership(part, file);
+    renameSync(part, backup);
+  } finally {
+    source.close();
+    rmSync(part, { force: true });
+  }
+}
+
 const tableNamesSchema = z.array(z.string());
 
 /**
  * Rejects a database that has unknown migrations, or tables but no migration history. Must run before any write,
  * including a change of journal mode.
  *
- * @throws {DatabaseError | MigrationError} `DATABASE_UNRECOGNIZED`, `MIGRATION_UNKNOWN` or `MIGRATION_CHANGED`.
+ * @throws {DatabaseError | MigrationError} `DATABASE_UNRECOGNIZED`, or an error of `selectPendingMigrations`.
  */
-function assertCompatibleDatabase(file: string, migrations: readonly Migration[]): void {
+function assertCompatibleDatabase(
+  file: string,
+  migrations: readonly Migration[],
+  { upgrade }: MigrationOptions,
+): void {
   if ((statSync(file, { throwIfNoEntry: false })?.size ?? 0) === 0) return;
   const database = new Database(file, { readonly: true, timeout: 15_000 });
   try {
@@ -69,7 +106,7 @@ function assertCompatibleDatabase(file: string, migrations: readonly Migration[]
       database.prepare("SELECT name FROM sqlite_schema WHERE type = 'table'").pluck().all(),
     );
     if (names.includes('_prisma_migrations'))
-      selectPendingMigrations(migrations, readAppliedMigrations(database));
+      selectPendingMigrations(migrations, readAppliedMigrations(database), upgrade);
     else if (names.length > 0) throw unrecognizedDatabaseError(file, names);
   } finally {
     database.close();
