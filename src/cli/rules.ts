@@ -4,6 +4,7 @@ import { text } from 'node:stream/consumers';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { readTextFile } from '../config/text-file.ts';
+import { rereadCloudConfigs } from '../lib/cloud-config.ts';
 import { describeError } from '../lib/hub-error.ts';
 import type { CliContext } from './context.ts';
 import { CommandFailed, UsageError } from './errors.ts';
@@ -90,7 +91,7 @@ function setAtPath(value: unknown, [key = '', ...deeper]: readonly string[], upd
 
 function parseYaml(source: string, subject: string, code: string): unknown {
   try {
-    return parse(source);
+    return rereadCloudConfigs(parse(source), source);
   } catch (error) {
     const [reason = ''] = describeError(error).split('\n');
     throw new CommandFailed(code, `${subject} is not valid YAML or JSON: ${reason}`, { cause: error });

@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { basename, extname, resolve } from 'node:path';
-import { LineCounter, parseDocument, YAMLError, type Document, type ErrorCode } from 'yaml';
+import { LineCounter, parseDocument, type Document, type ErrorCode } from 'yaml';
 import { z } from 'zod';
+import { rereadCloudConfigs } from '../lib/cloud-config.ts';
 import { describeError } from '../lib/hub-error.ts';
 import { clusterEntryKeys } from './cluster-entry.ts';
 import type { Environment } from './environment.ts';
@@ -133,7 +134,7 @@ const yamlErrorMessages: Partial<Record<ErrorCode, string>> = {
 function parseYamlText(text: string): ParseResult {
   const { document, errors, lineOf } = readYaml(text, { uniqueKeys: false });
   const [error] = errors;
-  if (!error) return readContent(document);
+  if (!error) return readContent(document, text);
   return { error: `is not valid YAML: line ${lineOf(error.pos[0])}: ${describeCode(error.code)}` };
 }
 
@@ -172,17 +173,15 @@ function findDuplicateKeys(text: string, file: string): ConfigIssue[] {
     });
 }
 
-/** Converts a YAML document to plain values. Returns an error for undefined or too many aliases. */
-function readContent(document: Document): ParseResult {
+/** Converts a YAML document to plain values. Only aliases and merge keys can make that fail. */
+function readContent(document: Document, text: string): ParseResult {
   try {
-    return { content: document.toJS() };
-  } catch (error) {
-    if (error instanceof ReferenceError || error instanceof YAMLError)
-      return {
-        error:
-          'is not valid YAML: an alias ("*") is undefined or used too often; quote values that start with "*"',
-      };
-    throw error;
+    return { content: rereadCloudConfigs(document.toJS(), text) };
+  } catch {
+    return {
+      error:
+        'is not valid YAML: an alias ("*") is undefined or used too often, or "<<" does not name a mapping; quote values that start with "*"',
+    };
   }
 }
 

@@ -1,10 +1,12 @@
-import { basename } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import { z } from 'zod';
+import { describeError } from '../lib/hub-error.ts';
 import { didYouMean } from '../lib/suggestions.ts';
 import { findMissingTrust } from '../lib/trust.ts';
 import { readSection } from './clusters-file.ts';
 import type { ClusterConfig } from './config.ts';
 import { toConfigIssues, type ConfigIssue } from './errors.ts';
+import { readTextFile } from './text-file.ts';
 
 const withName = z.object({ name: z.string() });
 const withRemovalScope = z.object({
@@ -13,6 +15,23 @@ const withRemovalScope = z.object({
 });
 const withClusters = z.object({ originals: z.object({ clusters: z.array(z.string().trim()) }) });
 const withSource = z.object({ source: z.object({ cluster: z.string().trim() }) });
+const withCloudConfigFile = z.looseObject({
+  source: z.looseObject({ cloudConfig: z.strictObject({ file: z.string() }) }),
+});
+
+/**
+ * Replaces `source.cloudConfig: { file }` in an unvalidated family with the text of that file. Never call this for an API
+ * request: the text reaches the built image, so the caller could read any file on the server.
+ *
+ * @param folder - The base directory for a relative path.
+ * @throws {Error} An error of `readTextFile`.
+ */
+export function inlineCloudConfig(definition: unknown, folder: string): unknown {
+  const family = withCloudConfigFile.safeParse(definition).data;
+  if (family === undefined) return definition;
+  const cloudConfig = readTextFile(resolve(folder, family.source.cloudConfig.file));
+  return { ...family, source: { ...family.source, cloudConfig } };
+}
 
 interface FamiliesContext {
   readonly file: string;
@@ -29,9 +48,18 @@ export function readFamilies({ file, schema, clusters, issues }: FamiliesContext
     { file, issues },
     'families',
     '[{"name": …, "originals": …, "version": …}, …]',
-  );
+  ).map((family, index) => {
+    try {
+      return inlineCloudConfig(family, dirname(file));
+    } catch (error) {
+      const where = `${basename(file)}: families[${index}].source.cloudConfig.file`;
+      issues.push({ where, message: describeError(error) });
+      return undefined;
+    }
+  });
   const names = new Set<string>();
   for (const [index, family] of families.entries()) {
+    if (family === undefined) continue;
     const checked = schema?.safeParse(family);
     const locate = (key: string) => `${basename(file)}: families[${index}]${key ? `.${key}` : ''}`;
     if (schema && checked?.error) issues.push(...toConfigIssues(checked.error, { schema, where: locate }));

@@ -1,7 +1,17 @@
 /** Edits a JSON or YAML clusters file, preserving its other content, comments, owner and symbolic links. */
 import { existsSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Document, isAlias, isMap, isScalar, isSeq, parseDocument, visit, type YAMLSeq } from 'yaml';
+import {
+  Document,
+  isAlias,
+  isMap,
+  isScalar,
+  isSeq,
+  parseDocument,
+  visit,
+  type Tags,
+  type YAMLSeq,
+} from 'yaml';
 import { copyOwnership, privateFileMode } from '../lib/file-permissions.ts';
 import { isYamlFile } from './clusters-file.ts';
 import { ConfigError } from './errors.ts';
@@ -36,7 +46,7 @@ const keyComments: Readonly<Record<string, readonly string[]>> = {
  * @throws {ConfigError} If the existing file is not a valid clusters file.
  */
 export function appendCluster(file: string, entry: object): void {
-  const document = existsSync(file) ? parseDocument(readTextFile(file)) : createDocument();
+  const document = existsSync(file) ? readDocument(file) : createDocument();
   const list = findClusterList(document);
   if (!list || document.errors.length > 0)
     throw new ConfigError([{ where: file, message: 'has no valid list of clusters; run: hub config check' }]);
@@ -59,13 +69,25 @@ export function appendCluster(file: string, entry: object): void {
  */
 export function writeFingerprint(file: string, clusterId: string, fingerprints: readonly string[]): boolean {
   if (!existsSync(file)) return false;
-  const document = parseDocument(readTextFile(file));
+  const document = readDocument(file);
   const entries = findClusterList(document)?.items.filter((item) => isMap(item));
   const entry = entries?.find((candidate) => String(candidate.get('id')) === clusterId);
   if (!entry) return false;
   entry.set('fingerprint', fingerprints.length === 1 ? fingerprints[0] : fingerprints);
   saveDocument(file, document, statSync(file).mode);
   return true;
+}
+
+function readDocument(file: string): Document {
+  return parseDocument(readTextFile(file), { customTags: keepNumberSpelling });
+}
+
+/** By default, `0755` would be written as `755`, which is another number in a cloud-config. */
+function keepNumberSpelling(tags: Tags): Tags {
+  return tags.map((tag) => {
+    if (typeof tag === 'string' || tag.collection || !/:(int|float)$/.test(tag.tag)) return tag;
+    return { ...tag, stringify: ({ source, value }) => source ?? String(value) };
+  });
 }
 
 function createDocument(): Document {

@@ -40,3 +40,22 @@ test.each([
   })();
   expect(output).toMatch(message);
 });
+
+test('a cloud-config has the same values as a mapping, as text and as a file', () => {
+  const text = '{ ssh_pwauth: no, write_files: [{ permissions: 0755 }] }';
+  const read = (value: string) => {
+    const source = `{ cluster: lab, image: debian-13, cloudConfig: ${value} }`;
+    const cluster = '{ id: lab, host: localhost, user: a@pve, password: b }';
+    const file = join(folder, 'other.yaml');
+    writeFileSync(
+      file,
+      `clusters: [${cluster}]\nfamilies: [{ name: x, removeOriginals: false, source: ${source} }]`,
+    );
+    const { families } = loadConfig({ environment: { CLUSTERS_FILE: file }, family: familySchema });
+    return familySchema.parse(families?.[0]).source?.cloudConfig;
+  };
+  writeFileSync(join(folder, 'user-data'), `#cloud-config\n${text}`);
+  for (const value of [text, `"#cloud-config\\n${text}"`, '{ file: user-data }'])
+    expect(read(value)).toEqual({ ssh_pwauth: false, write_files: [{ permissions: 0o755 }] });
+  expect(() => read('{ file: missing }')).toThrow('families[0].source.cloudConfig.file');
+});

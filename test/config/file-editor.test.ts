@@ -80,3 +80,11 @@ it.each([
   expect(written).toContain('# ours');
   expect(parse(written)).toMatchObject({ clusters: [{ id: 'a' }, entry], links: ['x'] });
 });
+
+it('an edit keeps the spelling of values, on which their meaning to cloud-init depends', () => {
+  const families =
+    'families:\n  - cloudConfig: [ 0755, 0o17, 1e3, 1.50, +1, 12345678901234567890, no, "no" ]\n';
+  expect(pinIn(`# ours\nclusters:\n  - id: lab\n${families}`)).toContain(families);
+  appendCluster(file, { id: 'new', port: 8006 });
+  expect(readFileSync(file, 'utf8')).toContain(`port: 8006\n${families}`);
+});

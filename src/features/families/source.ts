@@ -2,6 +2,7 @@
 import { isAbsolute } from 'node:path';
 import { z } from 'zod';
 import { isLoopbackAddress } from '../../lib/address-rule.ts';
+import { parseCloudConfig } from '../../lib/cloud-config.ts';
 import { parseCron } from '../../lib/cron.ts';
 import { suggestAlternatives } from '../../lib/suggestions.ts';
 import { parseUnambiguousUrl } from '../../lib/url-redaction.ts';
@@ -134,15 +135,33 @@ export const mergedKeysSchema = z.object({
   packages: z.array(z.unknown(), 'must be a list').nullish(),
 });
 
-const cloudConfigSchema = z.record(z.string(), z.json()).superRefine((config, context) => {
+const cloudConfigForms =
+  'must be a mapping, valid YAML text that starts with "#cloud-config", or { file: <path> }';
+
+const cloudConfigValues = z.record(z.string(), z.json(), cloudConfigForms).superRefine((config, context) => {
   const reject = (key: string, message: string) => context.addIssue({ code: 'custom', path: [key], message });
   if ('power_state' in config)
     reject('power_state', 'must not be set, because the build powers the guest off to signal success');
   // The API returns this key in place of a stored cloud-config.
   if ('redacted' in config) reject('redacted', 'is only a placeholder; enter the complete cloud-config');
+  // The clusters file and the CLI have already replaced a path with the file's text.
+  if ('file' in config)
+    reject(
+      'file',
+      'works only as the sole key, in the clusters file or with "hub family save"; send the text instead',
+    );
   for (const { path, message } of mergedKeysSchema.safeParse(config).error?.issues ?? [])
     context.addIssue({ code: 'custom', path, message });
 });
+
+const cloudConfigSchema = z
+  .union([z.string(), z.record(z.string(), z.unknown())], cloudConfigForms)
+  .refine(
+    (value) => typeof value !== 'string' || !/^\s*##\s*template:/i.test(value),
+    'must not be a Jinja template; remove the "## template" line and its variables',
+  )
+  .transform((value): unknown => (typeof value === 'string' ? parseCloudConfig(value) : value))
+  .pipe(cloudConfigValues);
 
 const sourceFields = z.strictObject({
   /** The cluster that builds the templates. */
@@ -205,7 +224,7 @@ const sourceFields = z.strictObject({
     )
     .max(500, 'must list at most 500 packages')
     .default([]),
-  /** Cloud-config to apply once during the build. It may hold secrets, so it is never shown or logged. */
+  /** Cloud-config to apply once during the build, as a mapping or as text. It may hold secrets, so it is never shown or logged. */
   cloudConfig: cloudConfigSchema.optional(),
   /** Whether a clone must boot before the build becomes a version. */
   bootTest: z.boolean().default(true),

@@ -54,6 +54,11 @@ test.each<[string, object]>([
   ['cloudConfig.runcmd', { ...preset, cloudConfig: { runcmd: 's3cret' } }],
   ['cloudConfig.runcmd.0', { ...preset, cloudConfig: { runcmd: [{ 'echo a': 's3cret' }] } }],
   ['cloudConfig.bootcmd', { ...preset, cloudConfig: { bootcmd: 's3cret' } }],
+  ['cloudConfig.power_state', { ...preset, cloudConfig: '#cloud-config\npower_state: {}' }],
+  ['cloudConfig', { ...preset, cloudConfig: '#cloud-config\npassword: "s3cret' }],
+  ['cloudConfig', { ...preset, cloudConfig: '## template: jinja\n#cloud-config\nhostname: a' }],
+  ['cloudConfig', { ...preset, cloudConfig: '/etc/s3cret' }],
+  ['cloudConfig.file', { ...preset, cloudConfig: { file: '/etc/s3cret' } }],
   ['cloudConfig.redacted', { ...preset, cloudConfig: { redacted: true } }],
   ['schedule', { ...preset, schedule: 'daily' }],
 ])('an issue at "%s" rejects %j without revealing a secret', (path, source) => {

@@ -1,5 +1,8 @@
+import { dirname, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { z } from 'zod';
+import { inlineCloudConfig } from '../../../config/families.ts';
+import { describeError } from '../../../lib/hub-error.ts';
 import { throwOnUserErrors } from '../../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../../api/connection.ts';
 import { graphql, type ResultOf } from '../../api/graphql.ts';
@@ -79,8 +82,18 @@ const hasSourceSchema = z.object({ name: z.string(), source: z.object({}) });
 const removalNote =
   'Originals of retired versions will be removed after a grace period. See: hub replicate plan';
 
+async function readFamily(file: string, context: CliContext): Promise<unknown> {
+  const family = await readRulesFile(file, 'INVALID_INPUT', context);
+  try {
+    return inlineCloudConfig(family, dirname(resolve(context.folder, file)));
+  } catch (error) {
+    const message = `source.cloudConfig.file: ${describeError(error)}`;
+    throw new CommandFailed('FILE_UNREADABLE', message, { cause: error });
+  }
+}
+
 async function saveFamily(file: string, options: SaveOptions, context: CliContext): Promise<void> {
-  const rules = await readRulesFile(file, 'INVALID_INPUT', context);
+  const rules = await readFamily(file, context);
   const found = await withApi(options, { ...context, needsClusters: true }, (api) =>
     requestSave(api, rules, options.dryRun),
   );

@@ -1,6 +1,6 @@
 /** Verifies OpenPGP signatures against a pinned key. The large `openpgp` package is loaded on first use. */
 import { readFile, stat } from 'node:fs/promises';
-import type { Key } from 'openpgp';
+import type { Key, MaybeStream } from 'openpgp';
 import { describeError } from '../../../lib/hub-error.ts';
 import type { TextFile } from './checksums.ts';
 import { maxFileBytes } from './download.ts';
@@ -143,15 +143,43 @@ async function readKeyFile(path: string): Promise<Uint8Array> {
   return readFile(path);
 }
 
+/** Skips keys that cannot be read, such as the post-quantum keys that publishers add to their key files. */
 async function parseKeyRing(bytes: Uint8Array): Promise<Key[]> {
-  const { readKeys } = await import('openpgp');
-  if (isBinary(bytes)) return readKeys({ binaryKeys: bytes });
-  // `readKeys` reads only the first armored block, but key files are often concatenated.
-  const blocks = decode(bytes)
-    .split(/(?=-----BEGIN PGP )/)
-    .filter((block) => block.startsWith('-----BEGIN PGP PUBLIC KEY BLOCK-----'));
-  if (blocks.length === 0) throw new Error('it does not contain an OpenPGP public key');
-  return (await Promise.all(blocks.map((armoredKeys) => readKeys({ armoredKeys })))).flat();
+  const { unarmor } = await import('openpgp');
+  // `unarmor` reads only the first armored block, but key files are often concatenated.
+  const blocks = isBinary(bytes)
+    ? [readKeys(bytes)]
+    : decode(bytes)
+        .split(/(?=-----BEGIN PGP )/)
+        .filter((block) => block.startsWith('-----BEGIN PGP PUBLIC KEY BLOCK-----'))
+        .map(async (block) => readKeys((await unarmor(block)).data));
+  const results = await Promise.allSettled(blocks);
+  const keys = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
+  if (keys.length > 0) return keys;
+  const cause: unknown = results.find((result) => result.status === 'rejected')?.reason;
+  throw new Error('it does not contain a supported OpenPGP public key', { cause });
+}
+
+/** Unlike `readKeys` in `openpgp`, this does not fail if one of the keys has an unknown algorithm. */
+async function readKeys(bytes: MaybeStream<Uint8Array>): Promise<Key[]> {
+  const pgp = await import('openpgp');
+  const additionalAllowedPackets = [
+    pgp.PublicKeyPacket,
+    pgp.PublicSubkeyPacket,
+    pgp.UserIDPacket,
+    pgp.UserAttributePacket,
+    pgp.SignaturePacket,
+  ];
+  const packets = await pgp.PacketList.fromBinary(bytes, new Map(), {
+    ...pgp.config,
+    additionalAllowedPackets,
+  });
+  return packets.indexOfTag(pgp.enums.packet.publicKey).flatMap((start, index, starts) => {
+    if (!(packets[start] instanceof pgp.PublicKeyPacket)) return [];
+    const own = new pgp.PacketList();
+    own.push(...packets.slice(start, starts[index + 1]));
+    return new pgp.PublicKey(own);
+  });
 }
 
 /** Every OpenPGP packet starts with a byte whose highest bit is set (RFC 9580, section 4.2). */

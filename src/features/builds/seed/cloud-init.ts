@@ -3,6 +3,7 @@
 // The scripts need only a POSIX shell, GNU coreutils and the Python interpreter that cloud-init itself needs.
 import { stringify } from 'yaml';
 import type { z } from 'zod';
+import { binarySchema } from '../../../lib/cloud-config.ts';
 import { HubError } from '../../../lib/hub-error.ts';
 import { mergedKeysSchema } from '../../families/index.ts';
 import { createIso } from './iso.ts';
@@ -186,11 +187,16 @@ function createSeed(instanceId: string, cloudConfig: Record<string, unknown>): U
 
 /** cloud-init reads YAML 1.1, in which unquoted strings such as `no`, `0644` and `12:30` are not strings. */
 function toYaml(value: unknown): string {
-  return stringify(value, {
+  return stringify(value, restoreBinary, {
     version: '1.1',
     defaultKeyType: 'PLAIN',
     defaultStringType: 'QUOTE_DOUBLE',
     doubleQuotedAsJSON: true,
     aliasDuplicateObjects: false,
   });
+}
+
+function restoreBinary(_key: unknown, value: unknown): unknown {
+  const base64 = binarySchema.safeParse(value).data?.['!!binary'];
+  return base64 === undefined ? value : Buffer.from(base64, 'base64');
 }

@@ -1,7 +1,7 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { readKey, readSignature } from 'openpgp';
+import { armor, enums, readKey, readSignature } from 'openpgp';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { discoverRelease } from '../../../../src/features/builds/discovery/discover.ts';
 import { createDownloader } from '../../../../src/features/builds/discovery/download.ts';
@@ -219,6 +219,24 @@ describe('the key', () => {
     writeFileSync(key.file, (await readKey({ armoredKey: mirror.signer.publicKey })).write());
     expect(await discover({ key })).toMatchObject({ digest });
   });
+});
+
+test('a key file may also contain keys that cannot be read', async () => {
+  const { mirror, discover, paths, digest } = await publish('rocky-10');
+  const pinned = mirror.signer.publicKey;
+  // An OpenPGP v6 key with the post-quantum algorithm 31.
+  const unknown = readFileSync(join(import.meta.dirname, '../../../data/post-quantum-key.asc'), 'utf8');
+  const damaged = '-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nAAAA\n';
+  const binary = Buffer.concat([
+    Buffer.from(/\n\n([^=-]+)/.exec(unknown)?.[1] ?? '', 'base64'),
+    (await readKey({ armoredKey: pinned })).write(),
+  ]);
+  for (const file of [pinned + unknown, damaged + pinned, binary, armor(enums.armor.publicKey, binary)]) {
+    mirror.files.set(paths.key, file);
+    expect(await discover()).toMatchObject({ digest });
+  }
+  mirror.files.set(paths.key, unknown);
+  await expect(discover()).rejects.toMatchObject({ code: 'KEY_UNAVAILABLE' });
 });
 
 describe('a dishonest mirror', () => {

@@ -3,11 +3,13 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { dirname, join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
+import { z } from 'zod';
 import {
   createBootTestSeed,
   createCustomizationSeed,
 } from '../../../../src/features/builds/seed/cloud-init.ts';
 import { createIso } from '../../../../src/features/builds/seed/iso.ts';
+import { parseCloudConfig } from '../../../../src/lib/cloud-config.ts';
 import { createTempFolder } from '../../../cli/support.ts';
 import { findProgram } from '../../../support/find-program.ts';
 import { readUserData, type UserData } from './support.ts';
@@ -244,4 +246,22 @@ describe.for([
     const init = { recoverable_errors: { DEPRECATED: ['old key'], WARNING: ['no network'] } };
     expect(new Guest(['dash']).boot(seed, { init })).toBe(true);
   });
+});
+
+test('cloud-init reads the same values from the seed as from the original cloud-config', () => {
+  const text = `#cloud-config
+words: [yes, No, OFF, on, y, n, oN, ~, null, "no", !!str 0755, !!int "0755"]
+numbers: [0755, 0, 00, 08, 0o17, -0x1F, 0b11, 1_000, 22:22, 80:80, 1e3, 1.5e+0, .5, -1.50, 1.2.3]
+write_files:
+  - &private { path: /a, permissions: 0600, owner: }
+  - { <<: *private, path: /b, content: !!binary H4sIAP8= }
+`;
+  const seed = customizationSeed(z.record(z.string(), z.unknown()).parse(parseCloudConfig(text)));
+  const script = `import json, sys
+from cloudinit import safeyaml
+config = safeyaml.load(sys.stdin.read())
+print(json.dumps([config[key] for key in ("words", "numbers", "write_files")], sort_keys=True, default=repr))`;
+  const python = /^#!\s*(\S+)/.exec(readFileSync(requireProgram('cloud-init'), 'utf8'))?.[1] ?? '';
+  const read = (input: string) => execFileSync(python, ['-c', script], { input, encoding: 'utf8' });
+  expect(read(readFileSync(join(extract(seed), 'user-data'), 'utf8'))).toBe(read(text));
 });
