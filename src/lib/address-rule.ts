@@ -1,7 +1,10 @@
-import { isIP } from 'node:net';
+import type { LookupAddress } from 'node:dns';
+import { lookup } from 'node:dns/promises';
+import { isIP, type LookupFunction } from 'node:net';
 import ipaddr from 'ipaddr.js';
+import { describeError } from './hub-error.ts';
 
-/** Decides whether a webhook may connect to `address`, the IP address that `host` resolved to. */
+/** Decides whether a request may connect to `address`, the IP address that `host` resolved to. */
 export type AddressRule = (address: string, host: string) => boolean;
 
 type Address = ReturnType<typeof ipaddr.parse>;
@@ -26,6 +29,34 @@ export function createAddressRule(allow: readonly string[]): AddressRule {
     const address = ipaddr.process(text);
     return isWithin(address, networks) || isPublic(address);
   };
+}
+
+/** Resolves a host name to all of its addresses. */
+export type HostResolver = (host: string) => Promise<readonly LookupAddress[]>;
+
+const systemResolver: HostResolver = (host) => lookup(host, { all: true });
+
+/** Creates a DNS lookup that fails if `check` throws for any resolved address. IP literals are never looked up. */
+export function createCheckedLookup(
+  check: (address: string, host: string) => void,
+  lookUp = systemResolver,
+): LookupFunction {
+  const find = async (host: string) => {
+    try {
+      const found = await lookUp(host);
+      for (const { address } of found) check(address, host);
+      return [...found];
+    } catch (error) {
+      return error instanceof Error ? error : new Error(describeError(error));
+    }
+  };
+  const resolve = async (...[host, { all }, done]: Parameters<LookupFunction>) => {
+    const found = await find(host);
+    if (found instanceof Error) return done(found, '');
+    const [first = { address: '', family: 0 }] = found;
+    return all ? done(null, found) : done(null, first.address, first.family);
+  };
+  return (...args) => void resolve(...args);
 }
 
 /** Checks whether a string is an IP address, a CIDR network or a host name. */

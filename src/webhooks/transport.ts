@@ -1,10 +1,8 @@
-import type { LookupAddress } from 'node:dns';
-import { lookup } from 'node:dns/promises';
 import { Agent as HttpAgent } from 'node:http';
 import { Agent as HttpsAgent } from 'node:https';
 import { isIP, type LookupFunction } from 'node:net';
 import got, { RequestError } from 'got';
-import type { AddressRule } from '../lib/address-rule.ts';
+import { createCheckedLookup, type AddressRule, type HostResolver } from '../lib/address-rule.ts';
 import { describeError, HubError } from '../lib/hub-error.ts';
 
 export interface WebhookRequest {
@@ -25,11 +23,6 @@ export type WebhookTransport = (request: WebhookRequest) => Promise<{ readonly s
 /** Maximum number of response bytes to read before closing the connection. */
 const maxResponseBytes = 64 * 1024;
 
-/** Resolves a host name to all of its addresses. */
-export type HostResolver = (host: string) => Promise<readonly LookupAddress[]>;
-
-const systemResolver: HostResolver = (host) => lookup(host, { all: true });
-
 class AddressNotAllowedError extends HubError {
   constructor(address: string, host: string) {
     const subject = address === host ? address : `${host} resolves to ${address}, which`;
@@ -44,37 +37,14 @@ class AddressNotAllowedError extends HubError {
  * Creates an HTTP transport that neither follows redirects nor retries. To prevent DNS rebinding, each
  * request opens a new connection to an address that has been checked against `rule`.
  */
-export function createWebhookTransport(
-  rule: AddressRule,
-  lookUp: HostResolver = systemResolver,
-): WebhookTransport {
-  const dnsLookup = createLookup(rule, lookUp);
+export function createWebhookTransport(rule: AddressRule, lookUp?: HostResolver): WebhookTransport {
+  const dnsLookup = createCheckedLookup((address, host) => checkAddress(rule, address, host), lookUp);
   return async (request) => {
     const host = new URL(request.url).hostname.replace(/^\[|\]$/g, '');
     // IP literals bypass the DNS lookup, so check them here.
     if (isIP(host) !== 0) checkAddress(rule, host, host);
     return post(request, dnsLookup);
   };
-}
-
-/** Creates a DNS lookup that fails if any resolved address is not allowed. */
-function createLookup(rule: AddressRule, lookUp: HostResolver): LookupFunction {
-  const find = async (host: string) => {
-    try {
-      const found = await lookUp(host);
-      for (const { address } of found) checkAddress(rule, address, host);
-      return [...found];
-    } catch (error) {
-      return error instanceof Error ? error : new Error(describeError(error));
-    }
-  };
-  const resolve = async (...[host, { all }, done]: Parameters<LookupFunction>) => {
-    const found = await find(host);
-    if (found instanceof Error) return done(found, '');
-    const [first = { address: '', family: 0 }] = found;
-    return all ? done(null, found) : done(null, first.address, first.family);
-  };
-  return (...args) => void resolve(...args);
 }
 
 function checkAddress(rule: AddressRule, address: string, host: string): void {

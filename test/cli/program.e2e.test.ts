@@ -109,7 +109,14 @@ describe('config', () => {
   });
 
   it('`hub config print` shows the effective configuration with secrets redacted', async () => {
-    writeFileSync(join(temp.folder, 'lab.json'), JSON.stringify(legacyClusters));
+    const families = [{ password: 'hunter2' }, '#cloud-config\npassword: hunter2'].map(
+      (cloudConfig, index) => ({
+        name: `linux${index}`,
+        removeOriginals: false,
+        source: { cluster: 'cluster2', image: 'debian-13', cloudConfig },
+      }),
+    );
+    writeFileSync(join(temp.folder, 'lab.json'), JSON.stringify({ clusters: legacyClusters, families }));
     const environment = {
       API_TOKEN: 'hunter2-and-as-long-as-it-has-to-be',
       DATABASE_URL: 'postgresql://hub:hunter2@db/hub',

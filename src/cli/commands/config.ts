@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import type { Config } from '../../config/config.ts';
+import { familySchema, formatFamily, hideCloudConfig } from '../../features/families/index.ts';
 import { listOverrideWarnings } from '../../features/replication/index.ts';
 import { formatEndpoint } from '../../lib/endpoint.ts';
 import { redactUrl } from '../../lib/url-redaction.ts';
@@ -44,6 +45,9 @@ function printConfig(options: SettingOptions, context: CliContext): void {
     ...config,
     databaseUrl: redactUrl(databaseUrl),
     databaseReadUrl: databaseReadUrl && redactUrl(databaseReadUrl),
+    families: config.families?.map((family): unknown =>
+      JSON.parse(formatFamily(hideCloudConfig(familySchema.parse(family)))),
+    ),
   };
   if (options.json) return writeJson(context.stdout, redacted);
   for (const line of describeConfig(redacted)) writeLine(context.stdout, line);

@@ -10,6 +10,7 @@ import type { ImageRelease } from './discovery/release.ts';
 import { decideBuild, type BuildDecision, type DecisionInput, type PastBuild } from './plan/decision.ts';
 import { createRecipe, hashSettings } from './plan/recipe.ts';
 import { checkPreconditions, type Preflight } from './preflight.ts';
+import { isKeyedRecipeHash } from './provenance.ts';
 
 export interface BuildContext {
   readonly engine: ReplicationRuntime;
@@ -62,8 +63,10 @@ export async function checkSource(context: BuildContext, request: CheckRequest):
     return { ...result, decision: { action: 'BLOCKED', code: found.code, message: found.message } };
 
   await recoverRevocations(engine, cluster.id);
-  const builds = await readPastBuilds(engine, family, observation);
   const recipeHash = hashSettings(createRecipe(source));
+  const builds = (await readPastBuilds(engine, family, observation)).map((build) =>
+    isKeyedRecipeHash(engine.store.vault, build.recipeHash, recipeHash) ? { ...build, recipeHash } : build,
+  );
   const decision = decideBuild({ ...request, release: found, recipeHash, clusterId: cluster.id, builds });
   const failures = preflight.checks.filter(({ level }) => level === 'fail');
   const [first] = failures;

@@ -11,4 +11,5 @@ export type { ImageRelease } from './discovery/release.ts';
 export { buildStepHandler } from './handlers/build-step.ts';
 export { listOperatorBuilds } from './handlers/job.ts';
 export type { BuildCheck } from './plan/placement.ts';
+export { publishRecipeHash } from './provenance.ts';
 export { createBuildJobs, type BuildService } from './service.ts';

@@ -33,9 +33,29 @@ type Provenance = z.output<typeof provenanceSchema>;
 const recordLine = /^template-hub-image: v1 ([\w-]+)(?: sig=([\da-f]{32}))?\s*$/m;
 const signingPurpose = 'image provenance';
 
+const recipePurpose = 'image recipe';
+
+/**
+ * Returns the recipe hash for notes and the API. It is keyed, because a plain hash would let readers test guesses of
+ * the cloud-config. The database keeps the plain hash, so that a lost or rotated key causes no rebuild.
+ */
+export function publishRecipeHash(vault: Vault, stored: string): string {
+  // A build that was recovered from its notes has only the keyed hash.
+  if (stored.length === 32) return stored;
+  return vault.createSigner(recipePurpose).sign(stored) ?? 'unavailable';
+}
+
+/** Returns whether `stored` is the keyed form of the plain hash `recipeHash`. */
+export function isKeyedRecipeHash(vault: Vault, stored: string, recipeHash: string): boolean {
+  return vault.createSigner(recipePurpose).verify(recipeHash, stored) !== undefined;
+}
+
 /** Returns notes that describe a build to a reader, followed by the record. Without a secret key, the record is unsigned. */
 export function formatProvenance(vault: Vault, build: Provenance): string {
-  const record = Buffer.from(JSON.stringify(provenanceSchema.parse(build))).toString('base64url');
+  const recipeHash = publishRecipeHash(vault, build.recipeHash);
+  const record = Buffer.from(JSON.stringify(provenanceSchema.parse({ ...build, recipeHash }))).toString(
+    'base64url',
+  );
   const signature = vault.createSigner(signingPurpose).sign(record);
   return [
     `Template Hub built ${build.family} ${build.version} from ${build.url} (${build.digest}).`,

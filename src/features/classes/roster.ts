@@ -126,5 +126,7 @@ export function formatRoster(students: readonly MachineRow[], status: ClassStatu
     const { power = 'UNKNOWN', ipAddress, consoleUrl } = status?.get(id) ?? {};
     return [number, assignedTo, proxmoxUser, name, vmid, node, power.toLowerCase(), ipAddress, consoleUrl];
   });
-  return stringify([header, ...rows], { escape_formulas: true, quoted_match: /[;\t]/ });
+  // A spreadsheet that splits at semicolons or tabs ignores the quotes, so a cell can also start within a value.
+  const string = (value: string) => value.replaceAll(/[;\t](?=[\s"]*[-=+@－＝＋＠])/g, "$&'");
+  return stringify([header, ...rows], { escape_formulas: true, quoted_match: /[;\t]/, cast: { string } });
 }

@@ -88,7 +88,7 @@ test('a version shows its provenance, and its family reports an old image as sta
   expect(data).toEqual({
     family: {
       source: { image: 'debian-13', publishedAt: publishedAt.toISOString(), isStale: true },
-      versions: [{ provenance: { ...result, image } }],
+      versions: [{ provenance: { ...result, recipeHash: expect.stringMatching(/^[\da-f]{32}$/), image } }],
     },
   });
 });

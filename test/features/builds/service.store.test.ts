@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { Secret } from '../../../src/config/secret.ts';
+import { publishRecipeHash } from '../../../src/features/builds/index.ts';
 import { listBuilds } from '../../../src/features/families/index.ts';
 import { linkRulesSchema } from '../../../src/features/links/index.ts';
 import { buildTemplate } from '../replication/support/small-world.ts';
@@ -84,6 +85,7 @@ test('a lost database causes neither a build nor a copy', async () => {
   await lab.settle();
   const before = await listBuilds(lab.laboratory.store, 'linux');
   const clones = lab.countTasks('qmclone');
+  const { vault } = lab.laboratory.store;
 
   await lab.restart({ loseDatabase: true });
   await lab.settle();
@@ -91,8 +93,17 @@ test('a lost database causes neither a build nor a copy', async () => {
   expect(await lab.served()).toEqual(['first', 'first']);
   expect([lab.countTasks('qmcreate'), lab.countTasks('qmclone')]).toEqual([1, clones]);
   expect(await listBuilds(lab.laboratory.store, 'linux')).toMatchObject(
-    before.map(({ version, digest, recipeHash, bootTest }) => ({ version, digest, recipeHash, bootTest })),
+    before.map(({ version, digest, recipeHash, bootTest }) => ({
+      version,
+      digest,
+      recipeHash: publishRecipeHash(vault, recipeHash),
+      bootTest,
+    })),
   );
+  // The notes, from which the build was recovered, do not hold the plain hash.
+  expect(await listBuilds(lab.laboratory.store, 'linux')).not.toMatchObject([
+    { recipeHash: before[0]?.recipeHash },
+  ]);
 });
 
 test('a renamed build stays a version, and a template with its name and notes does not become one', async () => {

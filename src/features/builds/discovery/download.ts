@@ -1,8 +1,10 @@
 /** Downloads checksum files, signatures and keys. Images are downloaded by Proxmox, never by this server. */
 import { once } from 'node:events';
 import { Agent } from 'node:https';
+import { isIP } from 'node:net';
 import got from 'got';
 import { z } from 'zod';
+import { createAddressRule, createCheckedLookup, type AddressRule } from '../../../lib/address-rule.ts';
 import { describeError } from '../../../lib/hub-error.ts';
 import { openProxyTunnel } from '../../../lib/proxy.ts';
 import { isRemoteHttp } from '../../families/index.ts';
@@ -29,17 +31,22 @@ const responseSchema = z.object({
 interface Limits {
   readonly timeoutMs: number;
   readonly signal: AbortSignal;
+  readonly isPublic: AddressRule;
 }
 
 /**
  * Returns a downloader that verifies certificates and applies `HTTPS_PROXY` and `NO_PROXY` to HTTPS requests.
  *
  * @param options.timeoutMs - Time limit for one file, including redirects, in milliseconds.
+ * @param options.isPublic - Identifies public addresses, which may redirect only to other public addresses.
  */
-export function createDownloader({ timeoutMs = 30_000 }: { timeoutMs?: number } = {}): Downloader {
+export function createDownloader({
+  timeoutMs = 30_000,
+  isPublic = createAddressRule([]),
+}: Partial<Omit<Limits, 'signal'>> = {}): Downloader {
   return async (url, signal) => {
     const deadline = AbortSignal.timeout(timeoutMs);
-    const limits = { timeoutMs, signal: AbortSignal.any(signal ? [signal, deadline] : [deadline]) };
+    const limits = { timeoutMs, isPublic, signal: AbortSignal.any(signal ? [signal, deadline] : [deadline]) };
     try {
       return await followRedirects(url, limits);
     } catch (error) {
@@ -71,14 +78,16 @@ function createFailure(url: string, reason: string, cause?: unknown): DiscoveryE
 /** Messages name only the first URL, because a redirect target may contain an access token. */
 async function followRedirects(url: string, limits: Limits): Promise<Uint8Array> {
   let current = new URL(url);
+  let mustBePublic = false;
   for (let redirects = 0; redirects <= maxRedirects; redirects += 1) {
-    const { status, location, body } = await request(current, limits);
+    const { status, location, body, wasPublic } = await request(current, mustBePublic, limits);
     if (body !== undefined) return body;
     if (!redirectStatuses.has(status) || location === undefined) throw createStatusError(url, status);
     const next = URL.parse(location, current.href);
     if (next === null || !isSafeRedirect(current, next))
       throw createFailure(url, 'the server redirects to an address that does not use HTTPS');
     current = next;
+    mustBePublic ||= wasPublic;
   }
   throw createFailure(url, `the server redirects more than ${maxRedirects} times`);
 }
@@ -90,16 +99,27 @@ function isSafeRedirect(from: URL, to: URL): boolean {
   return isRemoteHttp(from.href) || !isRemoteHttp(to.href);
 }
 
+interface Reply {
+  readonly status: number;
+  readonly wasPublic: boolean;
+  readonly location?: string;
+  readonly body?: Uint8Array;
+}
+
 /** Sends one GET request. Reads the body only if the status is 200. */
-async function request(
-  url: URL,
-  limits: Limits,
-): Promise<{ status: number; location?: string; body?: Uint8Array }> {
+async function request(url: URL, mustBePublic: boolean, limits: Limits): Promise<Reply> {
   limits.signal.throwIfAborted();
   const target = { host: url.hostname.replaceAll(/[[\]]/g, ''), port: Number(url.port || 443) };
+  const check = (address: string) => {
+    if (mustBePublic && !limits.isPublic(address, target.host))
+      throw new Error('the server redirects from a public to a private address');
+  };
+  if (isIP(target.host)) check(target.host);
   const socket = url.protocol === 'https:' ? await openProxyTunnel(target, limits) : undefined;
   const stream = got.stream(url, {
-    agent: { https: new Agent({ socket, rejectUnauthorized: true }) },
+    // A pooled connection would bypass the DNS lookup.
+    agent: { http: false, https: new Agent({ socket, rejectUnauthorized: true }) },
+    dnsLookup: createCheckedLookup(check),
     headers: { 'user-agent': 'template-hub' },
     // A signature covers the exact bytes of the file.
     decompress: false,
@@ -110,7 +130,11 @@ async function request(
   try {
     const event: unknown[] = await once(stream, 'response');
     const { statusCode: status, headers } = responseSchema.parse(event[0]);
-    return status === 200 ? { status, body: await readBody(stream) } : { status, location: headers.location };
+    // Only the proxy knows the address of a host name behind it, so such a host counts as public.
+    const address = (socket ? target.host : stream.ip) ?? '';
+    const wasPublic = !isIP(address) || limits.isPublic(address, target.host);
+    const body = status === 200 ? await readBody(stream) : undefined;
+    return { status, wasPublic, location: headers.location, body };
   } finally {
     stream.destroy();
     socket?.destroy();

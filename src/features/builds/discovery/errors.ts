@@ -1,7 +1,7 @@
 import { HubError } from '../../../lib/hub-error.ts';
 
 type DiscoveryErrorCode =
-  /** A request failed, timed out, exceeded a limit or was redirected to plain HTTP. */
+  /** A request failed, timed out, exceeded a limit or was redirected to plain HTTP or a private address. */
   | 'MIRROR_UNREACHABLE'
   /** A file is missing on the server, or the checksum file does not list the image. */
   | 'IMAGE_NOT_FOUND'

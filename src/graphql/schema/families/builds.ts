@@ -1,6 +1,11 @@
 import * as stored from '../../../../prisma/generated/sqlite/enums.ts';
 import { hasRole } from '../../../access/caller.ts';
-import type { BuildCheck, ImageRelease, SourceCheck } from '../../../features/builds/index.ts';
+import {
+  publishRecipeHash,
+  type BuildCheck,
+  type ImageRelease,
+  type SourceCheck,
+} from '../../../features/builds/index.ts';
 import {
   imagePresetNames,
   imagePresets,
@@ -103,8 +108,10 @@ const ImageBuildRef = builder.objectRef<BuildView>('ImageBuild').implement({
       description: 'The image that the build imports.',
       resolve: (build) => build,
     }),
-    recipeHash: t.exposeString('recipeHash', {
-      description: 'Hash of the VM options, disk size, packages, cloud-config and boot test setting.',
+    recipeHash: t.string({
+      description:
+        'Keyed hash of the VM options, disk size, packages, cloud-config and boot test setting. It changes with the encryption key, and is `unavailable` without one.',
+      resolve: ({ recipeHash }, _args, { store }) => publishRecipeHash(store.vault, recipeHash),
     }),
     bootTest: t.expose('bootTest', {
       type: BootTestResult,
