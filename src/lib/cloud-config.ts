@@ -66,7 +66,7 @@ function resolveValues(value: unknown, path: readonly string[]): unknown {
     return mapChildren(value, (child, key) => resolveValues(child, [...path, key]));
   // cloud-init would turn `[chmod, 0750, file]` into `chmod 488 file`, which nobody means.
   const isArgument = path.length === 3 && (path[0] === 'runcmd' || path[0] === 'bootcmd');
-  return isArgument ? value.text : resolveScalar(value.text);
+  return isArgument && !/^(0|[1-9]\d*)$/.test(value.text) ? value.text : resolveScalar(value.text);
 }
 
 /** Dates, and numbers that JSON would change (such as `1.0` or a 20-digit integer), keep their spelling as strings. */
