@@ -112,8 +112,8 @@ describe('a roster', () => {
   });
 
   it('is exported without spreadsheet formulas', async () => {
-    const { id } = await create('=1+1\n"Ng;=2; ""@3;a"');
-    expect(formatRoster(await students(id), undefined)).toMatch(/\n1,'=1\+1,.*\n2,"Ng;'=2;' ""@3;a",/);
+    const { id } = await create('=1+1\n"Ng;=2; ""+3;a"');
+    expect(formatRoster(await students(id), undefined)).toMatch(/\n1,'=1\+1,.*\n2,"Ng;'=2;' ""\+3;a",/);
   });
 });
 
