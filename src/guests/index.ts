@@ -123,6 +123,7 @@ export {
   type SourceRoute,
 } from './step-state.ts';
 export {
+  abortTask,
   awaitTask,
   cloneTypes,
   describeTaskFailure,
@@ -133,5 +134,6 @@ export {
   isSuccess,
   readTaskHistory,
 } from './tasks.ts';
+export { describePoolShortage, findPoolShortage, listTargetStorages, PoolWatch } from './thin-pools.ts';
 export { createUpdateStepHandler, readRejectedUpdates, type RemoteCopyAccess } from './update-step.ts';
 export { addAdvice, addVolumeAdvice, findLeftoverVolumes, findUnreferencedVolumes } from './volumes.ts';

@@ -16,6 +16,8 @@ export function withSourceFailover(phase: PhaseHandler): PhaseHandler {
       if (!(failure instanceof StepFailure) || !canReplaceSource(step)) throw failure;
       const { action } = failure;
       if (action === 'leave' || action === 'new-vmid') throw failure;
+      // Another source would fill the target's storage again.
+      if (failure.code === 'STORAGE_FULL' && step.phase === 'MIGRATING') throw failure;
       const isFinal =
         action === 'give-up' || isLastAttempt(context, step, { failure, attempts: step.attempts + 1 });
       if (isFinal ? !clonesCopy(step) : action === 'retry') throw failure;

@@ -145,6 +145,21 @@ export type RemoveOptionsInput = z.input<typeof removeOptionsSchema>;
 /** The properties that identified an original template when its removal was scheduled. */
 export type RetiredOriginal = Readonly<NonNullable<RemoveOptions['original']>>;
 
+/** The step's latest task that writes disks (see `PoolWatch`). */
+const diskWriteSchema = z.object({
+  phase: z.string(),
+  clusterId: z.string(),
+  node: z.string(),
+  /** The LVM-thin storages that the task writes to. */
+  pools: z.array(
+    z.object({ storage: z.string(), vgname: z.string().optional(), thinpool: z.string().optional() }),
+  ),
+  /** The deadline for the next check, in epoch milliseconds. Set while an unconfirmed write could fill a pool. */
+  checkBy: z.number().optional(),
+});
+
+export type DiskWrite = z.output<typeof diskWriteSchema>;
+
 const cloneStateSchema = z.object({
   ...rollbackStateSchema.shape,
   recipe: cloneOptionsSchema,
@@ -156,6 +171,7 @@ const cloneStateSchema = z.object({
   identity: z.string().optional(),
   /** Identity of a class guest, which survives snapshot rollbacks (see `fingerprintMachine`). */
   machine: z.string().optional(),
+  write: diskWriteSchema.optional(),
   /** VMIDs of the sources from which this step failed to copy. */
   failedSources: z.array(z.int()).optional(),
   /** Fingerprints of the finished template. Set only if other steps may clone that template. */

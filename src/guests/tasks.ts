@@ -7,17 +7,26 @@ import {
   type StepRow,
 } from '../jobs/index.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
-import { listNodeTasks, type TaskRow } from '../proxmox/endpoints/tasks.ts';
+import { listNodeTasks, stopTask, type TaskRow } from '../proxmox/endpoints/tasks.ts';
 import { getTaskOutcome } from '../proxmox/error-classification.ts';
-import type { ProxmoxErrorCode } from '../proxmox/errors.ts';
+import { isProxmoxError, type ProxmoxErrorCode } from '../proxmox/errors.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { findFailureReason } from '../proxmox/tasks/failure-reason.ts';
 import { waitForTask, type TaskProgress, type TaskResult } from '../proxmox/tasks/polling.ts';
 import { parseUpid } from '../proxmox/tasks/upid.ts';
 import { countDone, createCopySum, createRateMeter } from './copy-progress.ts';
 
-/** Waits for a Proxmox task to finish and records its progress on the step. The outcome may be `unknown`. */
-export async function awaitTask(context: StepContext, step: StepRow, upid: string): Promise<TaskResult> {
+/**
+ * Waits for a Proxmox task to finish and records its progress on the step. The outcome may be `unknown`.
+ *
+ * @param onPoll - `PoolWatch.poll`, if the task writes a disk.
+ */
+export async function awaitTask(
+  context: StepContext,
+  step: StepRow,
+  upid: string,
+  onPoll?: () => Promise<void>,
+): Promise<TaskResult> {
   const { client, progress, signal } = context;
   const onProgress = createListener(context, step);
   const onUnreachable = (reason: string) =>
@@ -27,10 +36,19 @@ export async function awaitTask(context: StepContext, step: StepRow, upid: strin
     );
   try {
     return await context.tracing.withSpan({ name: 'task', about: { upid, vmid: step.vmid } }, () =>
-      waitForTask(client, { upid, signal, onProgress, onUnreachable }),
+      waitForTask(client, { upid, signal, onProgress, onPoll, onUnreachable }),
     );
   } finally {
     await progress.close(step);
+  }
+}
+
+/** Stops a task, unless it no longer exists or the account may not stop it. */
+export async function abortTask({ client, signal }: StepContext, upid: string): Promise<void> {
+  try {
+    await stopTask(client, upid, { signal });
+  } catch (error) {
+    if (!isProxmoxError(error, 'TASK_NOT_FOUND', 'FORBIDDEN')) throw error;
   }
 }
 

@@ -44,8 +44,10 @@ export const faultSchema = z.discriminatedUnion('kind', [
     afterMs: z.int().default(0),
   }),
   z.object({ kind: z.literal('no-quorum') }),
-  /** Simulates a full storage, so that allocating or copying a volume fails. */
+  /** Simulates a full storage, so that allocating or copying a volume fails. A copy to LVM-thin loses data instead. */
   z.object({ kind: z.literal('storage-full'), storage: z.string(), node: z.string().optional() }),
+  /** Exhausts the metadata of an LVM-thin pool, which then discards writes although it reports free space. */
+  z.object({ kind: z.literal('metadata-full'), storage: z.string(), node: z.string().optional() }),
   /** Takes a storage offline, so that it reports `active: 0` and cannot be used. */
   z.object({ kind: z.literal('storage-offline'), storage: z.string(), node: z.string().optional() }),
   /** Holds a storage's lock, so that operations on the storage time out after 10 s. */

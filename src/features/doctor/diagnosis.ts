@@ -26,7 +26,12 @@ import {
   readVmidRange,
   scanForDoctor,
 } from './checks/replicas.ts';
-import { checkStorages, listNodesWithoutStorage, listImageStorages } from './checks/storages.ts';
+import {
+  checkStorages,
+  checkThinPools,
+  listNodesWithoutStorage,
+  listImageStorages,
+} from './checks/storages.ts';
 import { tryRequest, type RequestResult } from './client.ts';
 import type { DoctorCheck } from './types.ts';
 
@@ -83,7 +88,10 @@ async function runChecks(context: DiagnosisContext): Promise<DoctorCheck[]> {
     runCheck('nodes', async () => checkMembers(context.status)),
     runCheck('privileges', () => diagnosePrivileges(context)),
     runCheck('time', async () => checkClocks(await readNodeTimes(client, nodes))),
-    runCheck('storages', async () => checkStorages(unwrap(context.definitions), nodes)),
+    runCheck('storages', async () => {
+      const definitions = unwrap(context.definitions);
+      return checkStorages(definitions, nodes, await checkThinPools(client, definitions, nodes));
+    }),
     ...(observation.reachable
       ? [
           runCheck('vmids', () => diagnoseVmids(context)),

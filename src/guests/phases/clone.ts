@@ -24,26 +24,32 @@ import {
   isRetryableTask,
   isSuccess,
 } from '../tasks.ts';
+import { listTargetStorages, PoolWatch } from '../thin-pools.ts';
 
 /**
  * Handles the CLONING phase: waits for the clone task, if any, then inspects the claimed VMID. The state of
  * the guest determines the next action, regardless of what the request or task reported.
  */
 export async function clonePhase(context: StepContext, step: StepRow): Promise<StepRow> {
-  const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid);
+  const watch = new PoolWatch(context, step);
+  const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid, watch.poll);
   const inspection = await inspectVmid(context.client, requireVmid(step), context.signal);
   const succeeded = result !== undefined && isSuccess(result);
   const updated =
     succeeded && inspection.state === 'present' ? await acknowledge(context, step, inspection) : step;
   const ownership = classifyOwnership(inspection, updated);
-  if (ownership === 'ABSENT') return result === undefined ? startClone(context, step) : failAbsent(result);
-  if (ownership === 'OURS' && inspection.state === 'present')
-    return finishClone(context, updated, { inspection, result });
+  if (ownership === 'ABSENT')
+    return result === undefined ? startClone(context, step, watch) : failAbsent(result);
+  if (ownership === 'OURS' && inspection.state === 'present') {
+    const checked = readCloneState(step).recipe.full ? await watch.confirm(updated, inspection) : updated;
+    return finishClone(context, checked, { inspection, result });
+  }
   // Restarting would leave another unreadable guest behind on every attempt.
   if (ownership === 'HIDDEN' && (result !== undefined || (await hasCloned(context, step))))
     throw new StepFailure('leave', describeHidden(requireVmid(step)));
   if (ownership === 'FOREIGN' || ownership === 'HIDDEN') throw vmidTaken(step, inspection);
   if (ownership === 'STUB' && !(await mayOwnStub(context, step, result))) throw vmidTaken(step, inspection);
+  await watch.poll();
   await awaitUnlock(context, step, cloneTaskFilter(step));
   return step;
 }
@@ -66,13 +72,15 @@ function withFingerprint(step: StepRow, guest: PresentGuest): string {
 }
 
 /** Sends the clone request. Repeating it is safe, because only one clone to a given VMID can succeed. */
-async function startClone(context: StepContext, step: StepRow): Promise<StepRow> {
+async function startClone(context: StepContext, step: StepRow, watch: PoolWatch): Promise<StepRow> {
   const { client, journal, signal } = context;
   const source = await readSource(context, step).catch((error: unknown) => {
     if (!(error instanceof ProxmoxError) || !canReplaceSource(step)) throw error;
     throw new StepFailure('restart', { code: error.code, message: error.message }, error);
   });
   const request = { ...describeClone(step, source, context.store.vault), signal };
+  const storages = listTargetStorages(source.config, request.storage);
+  if (request.full) await watch.begin(step, { node: request.target ?? source.address.node, storages });
   const upid = await cloneGuest(client, source.address, request).catch((error: unknown) => {
     throw toCallFailure(error);
   });

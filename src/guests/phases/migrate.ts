@@ -6,6 +6,7 @@ import type { PresentGuest } from '../inspection.ts';
 import { findOwnGuest } from '../ownership.ts';
 import { formatCloneState, nextPhase, readCloneState } from '../step-state.ts';
 import { awaitTask, describeTaskFailure, failWithoutEffect, findRunningTasks, isSuccess } from '../tasks.ts';
+import { listTargetStorages, PoolWatch } from '../thin-pools.ts';
 import { findUnreferencedVolumes, addVolumeAdvice } from '../volumes.ts';
 
 /**
@@ -13,12 +14,16 @@ import { findUnreferencedVolumes, addVolumeAdvice } from '../volumes.ts';
  * location, not by the task's exit status.
  */
 export async function migratePhase(context: StepContext, step: StepRow): Promise<StepRow> {
-  const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid);
+  const watch = new PoolWatch(context, step);
+  const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid, watch.poll);
   const guest = await findOwnGuest(context, step, ['qmigrate', 'vzmigrate']);
-  if (guest === undefined) return step;
+  if (guest === undefined) {
+    await watch.poll();
+    return step;
+  }
   if (guest.address.node === step.targetNode) {
     assertCloudInitDriveKept(guest);
-    return finishMigration(context, step, result);
+    return finishMigration(context, await watch.confirm(step, guest), result);
   }
   // Proxmox rolled the migration back, or it had no effect.
   if (result !== undefined)
@@ -30,7 +35,10 @@ export async function migratePhase(context: StepContext, step: StepRow): Promise
   const [running] = await findRunningTasks(client, { node, type, vmid, signal });
   if (running) return journal.writeStep(step, { upid: running.upid });
   const bytesDone = countCloned(step);
-  const upid = await migrateGuest(client, guest.address, { ...describeMigration(step), signal });
+  const request = describeMigration(step);
+  const storages = listTargetStorages(guest.config, request.targetStorage);
+  await watch.begin(step, { node: step.targetNode, storages });
+  const upid = await migrateGuest(client, guest.address, { ...request, signal });
   return journal.writeStep(step, { upid, bytesDone });
 }
 

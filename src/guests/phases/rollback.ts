@@ -2,14 +2,20 @@ import { fromRowKind } from '../../inventory/template-rows.ts';
 import { StepFailure, type StepContext, type StepRow } from '../../jobs/index.ts';
 import { computeBackoff } from '../../lib/backoff.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
-import { stopTask } from '../../proxmox/endpoints/tasks.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import { parseUpid } from '../../proxmox/tasks/upid.ts';
 import { describeHidden, inspectVmid, type PresentGuest } from '../inspection.ts';
 import { awaitUnlock, classifyOwnership, detectManualStart } from '../ownership.ts';
 import { beginDeletion } from '../removal/deletion.ts';
 import { formatCloneState, readCloneState, requireVmid, type CloneState } from '../step-state.ts';
-import { awaitTask, cloneSourceNodes, hasCloned, hasRunningTask, cloneTaskFilter } from '../tasks.ts';
+import {
+  abortTask,
+  awaitTask,
+  cloneSourceNodes,
+  hasCloned,
+  hasRunningTask,
+  cloneTaskFilter,
+} from '../tasks.ts';
 import { addAdvice, findUnreferencedVolumes, addVolumeAdvice } from '../volumes.ts';
 
 const lockingTaskTypes = ['qmigrate', 'vzmigrate', 'qmtemplate', 'vztemplate', 'qmdestroy', 'vzdestroy'];
@@ -48,7 +54,7 @@ async function endTask(context: StepContext, step: StepRow, upid: string): Promi
   const { type } = parseUpid(upid);
   const mustFinish =
     /(?:destroy|stop)$/.test(type) || (type.endsWith('migrate') && (await hasArrived(context, step)));
-  if (!mustFinish) await stop(context, upid);
+  if (!mustFinish) await abortTask(context, upid);
   await awaitTask(context, step, upid);
 }
 
@@ -65,14 +71,6 @@ async function hasArrived({ client, signal }: StepContext, step: StepRow): Promi
   } catch (error) {
     if (isProxmoxError(error)) return false;
     throw error;
-  }
-}
-
-async function stop({ client, signal }: StepContext, upid: string): Promise<void> {
-  try {
-    await stopTask(client, upid, { signal });
-  } catch (error) {
-    if (!isProxmoxError(error, 'TASK_NOT_FOUND', 'FORBIDDEN')) throw error;
   }
 }
 
@@ -113,6 +111,7 @@ export function finishRollback(context: StepContext, step: StepRow, state: Clone
       prepared: false,
       made: undefined,
       identity: undefined,
+      write: undefined,
     };
     const parameters = formatCloneState({ ...state, ...cleared, rounds });
     const notBefore = new Date(now + delayMs);

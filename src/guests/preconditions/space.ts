@@ -114,7 +114,7 @@ function checkSpace({ key, uses, code, balance, used, policy }: SpaceCheckInput)
     const written = estimateWrittenBytes(next, used);
     if (written > free)
       return blockedBy(code, `${needs}. Free some space or, if the disks are sparse, ${limit}`);
-    const message = `${needs}. The copies fit as long as they stay thin-provisioned (they currently hold at most ${formatBytes(written)} of data)`;
+    const message = `${needs}. The copies fit as long as they stay thin-provisioned (their data is estimated at no more than ${formatBytes(written)})`;
     return { warnings: [{ code: 'OVERCOMMITTED', message }], balance: next };
   }
   if (bytes > overcommit * free)
@@ -136,8 +136,8 @@ function addReservations(
 }
 
 /**
- * Returns an upper bound for the data that the planned copies will write. Copies cannot contain more data
- * than their source storage holds.
+ * Estimates the most data that the planned copies will write: what their source storage holds, or their
+ * nominal size if that is unknown. Compression that Proxmox does not report can make the estimate too low.
  */
 function estimateWrittenBytes({ reserved }: StorageBalance, used: ReadonlyMap<string, number>): number {
   return sum([...reserved.values()].map(({ bytes, from }) => Math.min(bytes, used.get(from) ?? bytes)));
@@ -163,11 +163,14 @@ function createBalances(
   return balances;
 }
 
+/** Storage types that commonly compress, so that their usage is no upper bound for a copy of their data. */
+const compressingTypes: ReadonlySet<string> = new Set(['zfspool', 'zfs', 'btrfs']);
+
 function getUsedBytes(storages: readonly StorageSpace[]): Map<string, number> {
   return new Map(
     storages.flatMap((storage) => {
-      const { total, available } = storage;
-      return total === undefined || available === undefined
+      const { total, available, type } = storage;
+      return total === undefined || available === undefined || compressingTypes.has(type)
         ? []
         : [[getStorageKey(storage), total - available]];
     }),

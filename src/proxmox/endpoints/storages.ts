@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto';
 import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
+import { isProxmoxError } from '../errors.ts';
 import { buildPath, get, type CallOptions } from '../http/call.ts';
 import {
   integer,
@@ -23,6 +24,9 @@ export interface StorageDefinition {
   disabled: boolean;
   /** Nodes to which the storage is restricted; undefined means all nodes. */
   nodes?: string[];
+  /** The volume group and the pool of an LVM-thin storage. */
+  vgname?: string;
+  thinpool?: string;
 }
 
 /** A storage as one node accesses it. */
@@ -52,6 +56,8 @@ const definition = z
     shared: maybeFlag,
     disable: maybeFlag,
     nodes: sortedNames,
+    vgname: maybe(text),
+    thinpool: maybe(text),
   })
   .transform(({ disable, nodes, ...rest }): StorageDefinition => ({
     ...rest,
@@ -92,6 +98,55 @@ export function listStorageDefinitions(
   options?: CallOptions,
 ): Promise<StorageDefinition[]> {
   return client.call(get('/storage', definitionsResponse, options));
+}
+
+/** Capacity and usage, in bytes. */
+export interface Usage {
+  size: number;
+  used: number;
+}
+
+export interface ThinPoolUsage {
+  data: Usage;
+  metadata?: Usage;
+}
+
+const thinPoolsResponse = listOf(
+  z.object({
+    vg: maybe(text),
+    lv: text,
+    lv_size: number,
+    used: maybe(number),
+    metadata_size: maybe(number),
+    metadata_used: maybe(number),
+  }),
+);
+
+const statusResponse = z.object({ total: number, used: number });
+
+/**
+ * Reads the current usage of an LVM-thin storage. `metadata` is missing without Sys.Audit on `/`. An inactive
+ * storage has the size 0.
+ */
+export async function getThinPoolUsage(
+  client: ProxmoxClient,
+  { node, storage, vgname, thinpool }: StorageAddress & Pick<StorageDefinition, 'vgname' | 'thinpool'>,
+  options?: CallOptions,
+): Promise<ThinPoolUsage> {
+  const pools = await client
+    .call(get(buildPath('nodes', node, 'disks', 'lvmthin'), thinPoolsResponse, options))
+    .catch((error: unknown) => {
+      if (isProxmoxError(error, 'FORBIDDEN')) return [];
+      throw error;
+    });
+  const pool = pools.find(({ vg, lv }) => vg === vgname && lv === thinpool);
+  if (pool?.used !== undefined) {
+    const metadata = { size: pool.metadata_size ?? 0, used: pool.metadata_used ?? 0 };
+    return { data: { size: pool.lv_size, used: pool.used }, metadata };
+  }
+  const path = buildPath('nodes', node, 'storage', storage, 'status');
+  const { total: size, used } = await client.call(get(path, statusResponse, options));
+  return { data: { size, used } };
 }
 
 export interface ImageDownload {

@@ -27,6 +27,8 @@ export interface WaitForTaskOptions {
   signal?: AbortSignal;
   /** Called when the log reports new progress. */
   onProgress?: (progress: TaskProgress) => void;
+  /** Called after each poll that does not find the task finished. An error ends the wait, but not the task. */
+  onPoll?: () => Promise<void>;
   /** Called once per outage when the task's node stops responding. */
   onUnreachable?: (reason: string) => void;
   /** How long the node may be unreachable before the outcome becomes `unknown`. Default: 10 minutes. */
@@ -54,6 +56,7 @@ export async function waitForTask(client: ProxmoxClient, options: WaitForTaskOpt
     if (typeof status === 'string') return unknownResult(upid, status, await log.readRest());
     if (status?.running === false)
       return toResult(upid, status.exitStatus ?? 'unexpected status', await log.readRest());
+    await options.onPoll?.();
     if (status !== undefined) await log.follow();
     await client.clock.sleep(computeBackoff(attempt, pollBackoff, client.random), signal);
   }

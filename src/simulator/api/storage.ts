@@ -5,6 +5,7 @@ import { serverError, parameterError, permissionError } from '../errors.ts';
 import { describePath, isActive, isUsable, measureSpace, requireActive } from '../storage/access.ts';
 import { freeVolume } from '../storage/allocation.ts';
 import { findKind } from '../storage/kinds.ts';
+import { describeThinPool } from '../storage/thin-pool.ts';
 import { readFileFormat } from '../storage/volume-names.ts';
 import { isBaseInUse } from '../storage/volumes.ts';
 import { type ApiCall, forkWorker, type Handlers, waitForTask } from './call.ts';
@@ -23,6 +24,10 @@ export const storageHandlers: Handlers = {
   [`GET ${base}/{storage}/status`]: getState,
   [`GET ${base}/{storage}/content`]: listContent,
   [`DELETE ${base}/{storage}/content/{volume}`]: deleteVolume,
+  'GET /nodes/{node}/disks/lvmthin': ({ cluster, node }) =>
+    [...cluster.storages.values()]
+      .filter((storage) => storage.type === 'lvmthin' && isActive(cluster, storage, node))
+      .map((storage) => describeThinPool(cluster, storage, node)),
 };
 
 /** Returns the storage status, even if the storage is disabled or restricted to other nodes. */

@@ -40,6 +40,7 @@ export function supplement(bundled: readonly SchemaEndpoint[]): readonly unknown
     ...listNetworks(),
     define('GET /nodes/{node}/certificates/info', all, { node }, proxied),
     define('GET /nodes/{node}/capabilities/qemu/machines', all, { node }, proxied),
+    define('GET /nodes/{node}/disks/lvmthin', needs('/', 'Sys.Audit'), { node }, proxied),
     ...listRemoteEndpoints(bundled),
   ];
 }

@@ -17,6 +17,8 @@ export interface Volume {
   readonly inheritsData?: boolean;
   /** A label for the data on the volume. Complete copies inherit it, and the Proxmox API never reveals it. */
   image?: string;
+  /** Whether a full thin pool has discarded writes to the volume. */
+  isDamaged?: boolean;
   system?: WorldVolume['system'];
   readonly file?: WorldVolume['file'];
   /** The name of the base volume, if this is a linked clone. */
@@ -68,9 +70,10 @@ export class VolumeRegistry {
   }
 }
 
-/** Gives a complete copy the contents of its source. */
-export function inheritContents(copy: Volume, { image, system }: Volume): void {
-  Object.assign(copy, { image, system });
+/** Gives a finished copy the contents of its source, with another `image` label if the copy is damaged. */
+export function inheritContents(copy: Volume, { image, system }: Volume, data: number): void {
+  if (!copy.isDamaged) copy.data = data;
+  Object.assign(copy, { image: copy.isDamaged ? `damaged ${image ?? 'data'}` : image, system });
 }
 
 export function describeVolume(volume: Pick<Volume, 'storage' | 'name'>): string {

@@ -2,6 +2,7 @@ import type { Cluster } from '../engine/cluster.ts';
 import type { Volume } from '../engine/volumes.ts';
 import { measureData } from '../storage/copy.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
+import { writeToThinPool } from '../storage/thin-pool.ts';
 import type { MigrationLog } from './migration-log.ts';
 import type { LocalVolume } from './migration-volumes.ts';
 
@@ -13,6 +14,8 @@ function getProgressInterval(elapsed: number): number {
 
 export interface ImageTransfer {
   readonly local: LocalVolume;
+  /** The volume on the target node. */
+  readonly copy: Volume;
   readonly target: string;
   readonly log: MigrationLog;
 }
@@ -20,10 +23,11 @@ export interface ImageTransfer {
 /** Sends an image to another node, sharing bandwidth with other transfers and logging progress. */
 export async function sendImage(
   { cluster, worker, node }: StorageCall,
-  { local, target, log }: ImageTransfer,
+  { local, copy, target, log }: ImageTransfer,
 ): Promise<void> {
   const { from, to } = local;
   const bytes = measureStream(cluster, local);
+  const data = measureData(cluster, local.volume);
   const network = Math.min(cluster.requireNode(node).bandwidth, cluster.requireNode(target).bandwidth);
   const channels = [
     { name: `network:${node}`, bandwidth: network },
@@ -39,6 +43,7 @@ export async function sendImage(
       const step = Math.min(bytes - sent, rate * 0.5);
       await worker.sleep((step / rate) * 1000);
       sent += step;
+      await writeToThinPool({ cluster, worker, node: target }, copy, data * (sent / bytes));
       const now = cluster.clock.now();
       if (sent >= bytes || now - lastReported < getProgressInterval(now - started)) continue;
       lastReported = now;

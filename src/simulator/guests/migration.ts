@@ -108,9 +108,8 @@ async function copyAll(
     const name = translateVolumeName(volume, { from: local.from.type, to: to.type });
     const copy = await allocateVolume(targetCall, { ...spec, ...(name === undefined ? {} : { name }) });
     copies.push({ local, copy });
-    await sendImage(call, { local, target: migration.target, log });
-    copy.data = measureData(call.cluster, volume);
-    inheritContents(copy, volume);
+    await sendImage(call, { local, copy, target: migration.target, log });
+    inheritContents(copy, volume, measureData(call.cluster, volume));
     log.write(`successfully imported '${describeVolume(copy)}'`);
     log.write(`volume '${describeVolume(volume)}' is '${describeVolume(copy)}' on the target`);
   }

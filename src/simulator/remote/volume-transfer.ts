@@ -10,6 +10,7 @@ import { allocateVolume, freeVolume } from '../storage/allocation.ts';
 import { describeChannels, measureData } from '../storage/copy.ts';
 import { findKind } from '../storage/kinds.ts';
 import type { StorageCall } from '../storage/storage-lock.ts';
+import { writeToThinPool } from '../storage/thin-pool.ts';
 import type { StorageType } from '../world/schema.ts';
 import { requireIncomingStorage } from './import.ts';
 import { describeCopied, describeTotals, Progress } from './progress.ts';
@@ -81,8 +82,7 @@ async function receive(
       name,
     });
     const { bytes, seconds } = await sendStream(call, transfer, { connection, copy });
-    copy.data = measureData(call.cluster, volume);
-    inheritContents(copy, volume);
+    inheritContents(copy, volume, measureData(call.cluster, volume));
     lines.push(...describeTotals(bytes, { seconds, block: 65_536, isPiecewise: true }));
     return { copy, lines };
   } catch (error) {
@@ -142,7 +142,9 @@ async function sendStream(
       sent += step;
       target.cluster.counts.receivedBytes += step;
       if (sent >= bytes / 2 && sent - step < bytes / 2) breakTransfer(call, connection, 'sending');
-      if ((data * sent) / bytes > measureSpace(target.cluster, storage, target.node).available)
+      const written = data * (sent / bytes);
+      const isThin = await writeToThinPool({ ...target, worker }, copy, written);
+      if (!isThin && written > measureSpace(target.cluster, storage, target.node).available)
         throw serverError(describeFull(storage, copy, { bytes: sent, seconds: countSeconds() }));
       const seconds = Math.floor(countSeconds());
       if (seconds <= lastReported || sent >= bytes) continue;

@@ -121,6 +121,12 @@ function requireSpace({ cluster, node }: StorageCall, storage: Storage, volume: 
     );
   }
   if (available > 0) return;
+  if (storage.type === 'lvmthin') {
+    const { vgname = storage.id, thinpool = 'data' } = storage.options;
+    throw serverError(
+      `lvcreate '${vgname}/${volume.name}' error:   Cannot create new thin volume, free space in thin pool ${vgname}/${thinpool} reached threshold.`,
+    );
+  }
   if (storage.type === 'zfspool') {
     throw serverError(
       `zfs error: cannot create '${storage.options['pool'] ?? storage.id}/${volume.name}': out of space`,

@@ -5,6 +5,7 @@ import { inheritContents, type Volume } from '../engine/volumes.ts';
 import { serverError, WorkerStopped } from '../errors.ts';
 import { describePath, measureSpace, requireActive } from './access.ts';
 import type { StorageCall } from './storage-lock.ts';
+import { writeToThinPool } from './thin-pool.ts';
 
 /** The parameters for copying an image into an existing volume. */
 export interface ImageCopy {
@@ -47,8 +48,7 @@ export async function copyImage(call: StorageCall, copy: ImageCopy): Promise<voi
   } finally {
     done();
   }
-  copy.target.data = data;
-  inheritContents(copy.target, copy.source);
+  inheritContents(copy.target, copy.source, data);
 }
 
 /** Copies an EFI disk instantly, without logging progress. */
@@ -64,8 +64,7 @@ export function copyFirmware(call: StorageCall, { source, target }: ImageCopy): 
     worker.log(`qemu-img: error while writing output image: ${failing.message}`);
     throw serverError(`command '${command}' failed: exit code 1`);
   }
-  target.data = measureData(cluster, source);
-  inheritContents(target, source);
+  inheritContents(target, source, measureData(cluster, source));
 }
 
 /** Returns the injected `copy-fails` fault for the node that runs the operation, if such a fault exists. */
@@ -98,10 +97,8 @@ interface ChunkCopy {
   readonly channels: readonly Channel[];
 }
 
-async function copyChunks(
-  { cluster, worker }: StorageCall,
-  { copy, data, free, channels }: ChunkCopy,
-): Promise<void> {
+async function copyChunks(call: StorageCall, { copy, data, free, channels }: ChunkCopy): Promise<void> {
+  const { cluster, worker } = call;
   const started = cluster.clock.now();
   const { size } = copy.target;
   let lastPercent = 0;
@@ -109,7 +106,8 @@ async function copyChunks(
   const step = Math.max(chunkSize, data / 100);
   for (let moved = 0; moved < data; moved += step) {
     const bytes = Math.min(step, data - moved);
-    if (moved + bytes > free) throw new DiskFull(moved);
+    const isThin = await writeToThinPool(call, copy.target, moved + bytes);
+    if (!isThin && moved + bytes > free) throw new DiskFull(moved);
     const isFree = copy.limit !== undefined && moved < headStart * chunkSize;
     const rate = Math.min(cluster.transfers.rate(channels), copy.limit ?? Number.POSITIVE_INFINITY);
     if (!isFree) await worker.sleep((bytes / rate) * 1000);
@@ -178,7 +176,7 @@ export async function copyTree(call: StorageCall, { source, target, limit }: Ima
   const to = requireActive(cluster, target.storage, node);
   const data = measureData(cluster, source);
   const failing = findCopyFault(call);
-  if (failing || measureSpace(cluster, to, node).available < data) {
+  if (failing || (to.type !== 'lvmthin' && measureSpace(cluster, to, node).available < data)) {
     throw serverError(`rsync failed: ${failing?.message ?? 'No space left on device'}`);
   }
   const channels = describeChannels(node, from, to);
@@ -187,12 +185,12 @@ export async function copyTree(call: StorageCall, { source, target, limit }: Ima
     for (let step = 0; step < (data > 0 ? treeCopySteps : 0); step += 1) {
       const rate = Math.min(cluster.transfers.rate(channels), limit ?? Number.POSITIVE_INFINITY);
       await worker.sleep((data / treeCopySteps / rate) * 1000);
+      await writeToThinPool(call, target, (data * (step + 1)) / treeCopySteps);
     }
   } finally {
     done();
   }
-  target.data = data;
-  inheritContents(target, source);
+  inheritContents(target, source, data);
   worker.log(`Number of files: 20,000 (reg: 15,000, dir: 2,000, link: 3,000)`);
   worker.log(`Total transferred file size: ${data} bytes`);
 }

@@ -40,8 +40,7 @@ export class MirrorJobs {
       this.#cancel();
       throw serverError(`block job (mirror) error: ${describeError(error)}`);
     }
-    mirror.target.data = measureData(this.#call.cluster, mirror.source);
-    inheritContents(mirror.target, mirror.source);
+    inheritContents(mirror.target, mirror.source, measureData(this.#call.cluster, mirror.source));
     this.#log(`all 'mirror' jobs are ready`);
   }
 

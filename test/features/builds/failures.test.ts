@@ -116,6 +116,25 @@ test.each(['staging', 'local-lvm'])(
   },
 );
 
+test.each(['/config', '/status/start'])(
+  'a build fails cleanly if its thin pool runs full after POST %s',
+  async (path) => {
+    const lab = await openBuildLab({
+      source: { packages: ['curl'] },
+      spoil: (transport) => async (request) => {
+        const response = await transport(request);
+        const fault = { kind: 'storage-full', storage: 'local-lvm' } as const;
+        if (request.method === 'POST' && request.path.endsWith(path))
+          await lab.laboratory.simulator.control({ do: 'fault-on', fault });
+        return response;
+      },
+    });
+
+    expect(await lab.build()).toMatchObject({ outcome: 'FAILED', errorCode: 'STORAGE_FULL' });
+    expect([...lab.state().guests, ...lab.state().volumes]).toEqual([]);
+  },
+);
+
 test('a download that takes more than four hours is stopped', async () => {
   const cluster = buildCluster({
     storages: [

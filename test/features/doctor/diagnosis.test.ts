@@ -93,6 +93,21 @@ function diagnose(lab: Lab, replication: object = {}) {
   return drive(lab.clock, diagnoseCluster(cluster, client));
 }
 
+it.each(['storage-full', 'metadata-full'] as const)('reports a thin pool with the fault %s', async (kind) => {
+  const { storages = [] } = createCluster();
+  const thin = { id: 'thin', type: 'lvmthin', options: { vgname: 'pve', thinpool: 'data' } } as const;
+  const acl: Acl[] = [
+    { path: '/', type: 'user', id: user, role: 'Administrator' },
+    { path: '/', type: 'token', id: tokenId, role: 'Administrator' },
+  ];
+  const lab = new Lab(buildCluster({ storages: [...storages, thin], acl }));
+  const readLevels = async () =>
+    (await diagnose(lab)).filter(({ subject }) => subject === 'storages').map(({ level }) => level);
+  expect(await readLevels()).toEqual(['ok']);
+  await lab.fault({ kind, storage: 'thin', node: 'pve2' });
+  expect(await readLevels()).toEqual(['fail']);
+});
+
 /** Runs every suggested `pveum` command verbatim. */
 async function followAdvice(lab: Lab, replication?: object): Promise<number> {
   const send: SendAsRoot = async (method, path, parameters) => {

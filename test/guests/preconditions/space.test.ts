@@ -121,6 +121,18 @@ describe('a thin disk of 200 GiB', () => {
     expect(ledger.reserve(route(100, 'pve2/silent'))).toEqual({ warnings: [] });
   });
 
+  it.each([
+    ['lvmthin', true],
+    ['zfspool', false],
+    ['btrfs', false],
+  ])('is estimated by the usage of a source on %s only if that is not compressed', (type, fits) => {
+    const target = storage('pve1/thin', { type: 'lvmthin', total: 100, available: 100 });
+    const source = storage('pve2/source', { type, total: 100, available: 90 });
+    const permanent = [{ key: 'pve1/thin', from: 'pve2/source', target: 'pve1', bytes: 200 }];
+    const result = createSpaceLedger([target, source], noReserve).reserve({ permanent, temporary: [] });
+    expect('warnings' in result).toBe(fits);
+  });
+
   it('requires 200 GiB of free space if the overcommit factor is 1', () => {
     const pools = { size: 200, sourcePool: big, targetPool: { total: 100, used: 0 } };
     expect(plan(pools, { overcommit: 1 }).reason?.code).toBe('NO_SPACE');

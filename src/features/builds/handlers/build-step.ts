@@ -1,5 +1,6 @@
 /** The phases of a BUILD step. The guest becomes a template only after its boot test, so nothing untested is served. */
 import {
+  abortTask,
   addAdvice,
   addVolumeAdvice,
   allocatePhase,
@@ -13,6 +14,7 @@ import {
   isVmidFree,
   pickVmid,
   readCloneState,
+  readFailureCode,
   readReservedVmids,
   recordCreatedOriginal,
   requireVmid,
@@ -28,7 +30,6 @@ import {
   importDisk,
   resizeDisk,
 } from '../../../proxmox/endpoints/guest-tasks.ts';
-import { stopTask } from '../../../proxmox/endpoints/tasks.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { parseUpid } from '../../../proxmox/tasks/upid.ts';
 import { cloudInitDrive, systemDrive } from '../plan/changes.ts';
@@ -46,7 +47,7 @@ import {
   setBootOrder,
   wasStartedManually,
 } from './guests.ts';
-import { advanceTo, awaitOwnTasks, loadJob, runTask, saveState, type BuildJob } from './job.ts';
+import { advanceTo, awaitOwnTasks, beginWrite, loadJob, runTask, saveState, type BuildJob } from './job.ts';
 import { removeStagingFiles, stageImage } from './staging.ts';
 
 export const buildStepHandler: StepHandler = {
@@ -92,7 +93,8 @@ async function download(job: BuildJob): Promise<StepRow> {
 
 async function createAndImport(job: BuildJob): Promise<StepRow> {
   const { client, plan, signal } = job;
-  const { address, config } = (await findBuildGuest(job, 'vm')) ?? (await createEmptyVm(job));
+  const guest = (await findBuildGuest(job, 'vm')) ?? (await createEmptyVm(job));
+  const { address, config } = guest;
   if (!(systemDrive in config.options)) {
     const volume = `${plan.importStorage}:import/${plan.imageFile}`;
     const request = {
@@ -102,12 +104,14 @@ async function createAndImport(job: BuildJob): Promise<StepRow> {
       volume,
       signal,
     };
+    await beginWrite(job);
     // An interrupted import can leave a partial volume, so the build starts over with another VMID.
     await runTask(job, await importDisk(client, address, request), 'roll-back');
   }
   const { disks } = (await requireVm(job)).config;
   const volume = disks.find(({ drive }) => drive === systemDrive)?.volume;
   await saveState(job, { ...job.state, vm: { ...job.state.vm, vmid: address.vmid, volume } });
+  await job.watch.confirm(job.step, guest);
   return advanceTo(job, 'PREPARING');
 }
 
@@ -188,6 +192,7 @@ async function customize(job: BuildJob): Promise<StepRow> {
   const seed = createCustomizationSeed({ ...recipe, instanceId: getCustomizationId(job) });
   const message = `Customization did not succeed within ${timeoutMinutes} minutes: the VM did not boot, or cloud-init reported an error. Check source.packages, source.cloudConfig and the VM's network access (DHCP is required), or increase source.timeoutMinutes. The VM's console shows the cause during a build.`;
   await bootWithSeed(job, { role: 'vm', guest, seed, timeout: { code: 'CUSTOMIZATION_FAILED', message } });
+  await job.watch.confirm(job.step, guest);
   await updateGuestConfig(client, guest.address, { remove: [cloudInitDrive], signal });
   return advanceTo(job, recipe.bootTest ? 'TESTING' : 'CONVERTING');
 }
@@ -233,6 +238,7 @@ async function createTestClone(job: BuildJob): Promise<PresentGuest> {
     pool,
     signal,
   };
+  await beginWrite(job);
   await retryIfTaken(async () => runTask(job, await cloneGuest(client, address, request)));
   const clone = await findBuildGuest(job, 'clone');
   if (clone) return clone;
@@ -322,7 +328,7 @@ async function register(job: BuildJob): Promise<StepRow> {
 
 /** Removes the build's guests and staging files. A VM that a user has started is kept, and so is a finished template. */
 async function rollBack(job: BuildJob): Promise<StepRow> {
-  await stopDownload(job);
+  await stopLongTask(job);
   await awaitOwnTasks(job);
   await removeBuildGuest(job, 'clone');
   const guest = await findBuildGuest(job, 'vm');
@@ -363,12 +369,9 @@ async function isSuperseded({ store, build: { id, family, state } }: BuildJob): 
   return later > 0;
 }
 
-/** The other tasks of a build are short, so they are allowed to finish. */
-async function stopDownload({ client, step: { upid }, signal }: BuildJob): Promise<void> {
-  if (upid === null || parseUpid(upid).type !== 'download') return;
-  try {
-    await stopTask(client, upid, { signal });
-  } catch (error) {
-    if (!isProxmoxError(error, 'TASK_NOT_FOUND', 'FORBIDDEN')) throw error;
-  }
+/** Stops a download, or a copy that is filling its storage. The other tasks of a build are allowed to finish. */
+async function stopLongTask(job: BuildJob): Promise<void> {
+  const { step } = job;
+  const types = readFailureCode(step) === 'STORAGE_FULL' ? ['download', 'qmconfig', 'qmclone'] : ['download'];
+  if (step.upid !== null && types.includes(parseUpid(step.upid).type)) await abortTask(job, step.upid);
 }

@@ -17,7 +17,7 @@ import { listNodeTasks } from '../../../proxmox/endpoints/tasks.ts';
 import { getTaskOutcome } from '../../../proxmox/error-classification.ts';
 import { parseUpid } from '../../../proxmox/tasks/upid.ts';
 import { cloudInitDrive, findChangedOptions, systemDrive } from '../plan/changes.ts';
-import { runTask, saveState, type BuildJob } from './job.ts';
+import { beginWrite, runTask, saveState, type BuildJob } from './job.ts';
 import { getSeedVolume, stageSeed } from './staging.ts';
 
 export type GuestRole = 'vm' | 'clone';
@@ -149,6 +149,7 @@ export async function bootWithSeed(job: BuildJob, { role, guest, seed, timeout }
     await assertIntact(job, role);
     await updateGuestConfig(client, address, { set, signal });
     await setBootOrder(job, guest);
+    await beginWrite(job);
     await saveState(job, { ...job.state, [role]: { ...job.state[role], startedAt: clock.now() } });
     // The guest may have booted although the task failed, and cloud-init skips work on a second boot.
     await runTask(job, await startGuest(client, address, { signal }), 'roll-back');
@@ -156,6 +157,7 @@ export async function bootWithSeed(job: BuildJob, { role, guest, seed, timeout }
   // If a user started the guest first, the check below reports it.
   const { startedAt = clock.now() } = job.state[role] ?? {};
   while ((await getGuestStatus(client, address, { signal })).status === 'running') {
+    await job.watch.poll();
     if (clock.now() > startedAt + plan.timeoutMinutes * 60_000) {
       await assertIntact(job, role);
       throw new StepFailure('give-up', timeout);

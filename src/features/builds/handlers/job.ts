@@ -1,7 +1,13 @@
 /** The stored state of a BUILD step, and the task handling that all of its phases share. */
 import { z } from 'zod';
 import type { ImageBuild } from '../../../../prisma/generated/sqlite/client.ts';
-import { awaitTask, describeTaskFailure, isRetryableTask, isSuccess } from '../../../guests/index.ts';
+import {
+  awaitTask,
+  describeTaskFailure,
+  isRetryableTask,
+  isSuccess,
+  PoolWatch,
+} from '../../../guests/index.ts';
 import {
   StepFailure,
   type FailureAction,
@@ -70,6 +76,7 @@ export interface BuildJob extends StepContext {
   readonly step: StepRow;
   readonly build: ImageBuild;
   readonly plan: BuildPlan;
+  readonly watch: PoolWatch;
   /** Updated by `saveState`. */
   state: BuildProgress;
 }
@@ -77,13 +84,20 @@ export interface BuildJob extends StepContext {
 export async function loadJob(context: StepContext, step: StepRow): Promise<BuildJob> {
   const build = await context.store.prisma.imageBuild.findUniqueOrThrow({ where: { token: step.token } });
   const plan = planSchema.parse(JSON.parse(build.plan));
-  return { ...context, step, build, plan, state: progressSchema.parse(JSON.parse(build.progress)) };
+  const watch = new PoolWatch(context, step);
+  return { ...context, step, build, plan, watch, state: progressSchema.parse(JSON.parse(build.progress)) };
 }
 
 export async function saveState(job: BuildJob, state: BuildProgress): Promise<void> {
   const data = { progress: JSON.stringify(state) };
   await job.journal.transaction(({ imageBuild }) => imageBuild.update({ where: { id: job.build.id }, data }));
   job.state = state;
+}
+
+/** Starts watching the disk storage before a task or a guest writes to it. */
+export async function beginWrite({ watch, step, plan }: BuildJob): Promise<void> {
+  const bytes = plan.recipe.diskGiB * 1024 ** 3;
+  await watch.begin(step, { node: step.targetNode, storages: [plan.diskStorage], bytes });
 }
 
 export function advanceTo({ journal, step }: BuildJob, phase: StepPhase): Promise<StepRow> {
@@ -111,7 +125,7 @@ export async function awaitSuccess(
   upid: string,
   onTransient: FailureAction = 'retry',
 ): Promise<void> {
-  const result = await awaitTask(job, job.step, upid);
+  const result = await awaitTask(job, job.step, upid, job.watch.poll);
   if (isSuccess(result)) return;
   const reason = describeTaskFailure(result);
   // A task can fail after doing its work, which the next attempt detects. The engine gives up if the error recurs.
@@ -125,13 +139,14 @@ export async function awaitSuccess(
  */
 export async function awaitOwnTasks(job: BuildJob): Promise<void> {
   const { client, clock, settings, signal, step, plan, state } = job;
-  if (step.upid !== null) await awaitTask(job, step, step.upid);
+  if (step.upid !== null) await awaitTask(job, step, step.upid, job.watch.poll);
   const ids = [plan.imageFile, String(state.vm?.vmid), String(state.clone?.vmid)];
   for (;;) {
     const tasks = await listNodeTasks(client, step.targetNode, { source: 'active', signal });
     // An open console is a task, too, but changes nothing.
     if (!tasks.some(({ running, id = '', type }) => running && ids.includes(id) && !type.endsWith('proxy')))
       return;
+    await job.watch.poll();
     await clock.sleep(settings.guestPollMs, signal);
   }
 }

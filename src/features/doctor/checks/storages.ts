@@ -1,5 +1,8 @@
-import { supportsLinkedClones } from '../../../guests/index.ts';
-import type { StorageDefinition } from '../../../proxmox/endpoints/storages.ts';
+import { describePoolShortage, findPoolShortage, supportsLinkedClones } from '../../../guests/index.ts';
+import { describeError } from '../../../lib/hub-error.ts';
+import type { ProxmoxClient } from '../../../proxmox/client.ts';
+import { getThinPoolUsage, type StorageDefinition } from '../../../proxmox/endpoints/storages.ts';
+import { tryRequest } from '../client.ts';
 import type { DoctorCheck } from '../types.ts';
 
 /** Storage types that support disk images. */
@@ -18,10 +21,43 @@ export function listNodesWithoutStorage(
   return nodes.filter((node) => !storages.some((storage) => isAvailableOn(storage, node)));
 }
 
-/** Checks that every node has an image storage and that each image storage supports linked clones. */
+/** Reports the LVM-thin pools whose data or metadata space is exhausted. */
+export async function checkThinPools(
+  client: ProxmoxClient,
+  definitions: readonly StorageDefinition[],
+  nodes: readonly string[],
+): Promise<DoctorCheck[]> {
+  const pools = listImageStorages(definitions)
+    .filter(({ type }) => type === 'lvmthin')
+    .flatMap((pool) => nodes.filter((node) => isAvailableOn(pool, node)).map((node) => ({ ...pool, node })));
+  const checks = pools.map(async (pool): Promise<DoctorCheck[]> => {
+    const name = `${pool.storage} on ${pool.node}`;
+    const result = await tryRequest(getThinPoolUsage(client, pool));
+    if ('failure' in result)
+      return [
+        {
+          level: 'warn',
+          subject: 'storages',
+          message: `cannot read the usage of ${name}: ${describeError(result.failure)}`,
+        },
+      ];
+    const part = findPoolShortage(result.value);
+    if (part === undefined) return [];
+    const message = `${name} cannot receive copies: ${describePoolShortage(result.value, part)}; free some space or extend the pool`;
+    return [{ level: 'fail', subject: 'storages', message }];
+  });
+  return (await Promise.all(checks)).flat();
+}
+
+/**
+ * Checks that every node has an image storage and that each image storage supports linked clones.
+ *
+ * @param poolChecks - The result of `checkThinPools`.
+ */
 export function checkStorages(
   definitions: readonly StorageDefinition[],
   nodes: readonly string[],
+  poolChecks: readonly DoctorCheck[] = [],
 ): DoctorCheck[] {
   const usable = listImageStorages(definitions);
   if (definitions.length === 0) {
@@ -31,6 +67,7 @@ export function checkStorages(
   }
   const fullCloneOnly = usable.filter((storage) => !supportsLinkedClones(storage.type));
   const checks: DoctorCheck[] = [
+    ...poolChecks,
     ...fullCloneOnly.map(({ storage, type }): DoctorCheck => ({
       level: 'warn',
       subject: 'storages',

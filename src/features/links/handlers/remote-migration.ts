@@ -16,6 +16,8 @@ import {
   inspectVmid,
   isRetryableTask,
   isSuccess,
+  listTargetStorages,
+  PoolWatch,
   readCloneState,
   requireVmid,
   type GuestInspection,
@@ -57,16 +59,20 @@ export async function migrateToTarget(
   step: StepRow,
   { target, route }: { target: TransferTarget; route: TransferRoute },
 ): Promise<StepRow> {
-  const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid);
+  const watch = new PoolWatch(context, step, target.context.client);
+  const result = step.upid === null ? undefined : await awaitTask(context, step, step.upid, watch.poll);
   if (result === undefined) {
     const running = await adoptTask(context, step);
     if (running !== undefined) return running;
   }
   const { inspection, ownership } = await inspectTransferTarget(target);
-  if (ownership === 'OURS')
-    return completeMigration(context, await recordStaleVolumes(context, step, { target, inspection }));
+  if (ownership === 'OURS' && inspection.state === 'present') {
+    const checked = await watch.confirm(step, inspection);
+    return completeMigration(context, await recordStaleVolumes(context, checked, { target, inspection }));
+  }
   if (ownership === 'HIDDEN') throw new StepFailure('retry', describeHidden(target.vmid));
   if (ownership === 'LOCKED') {
+    await watch.poll();
     await awaitUnlock(target.context, target.step, {
       types: tunnelTaskTypes,
       nodes: [target.node],
@@ -166,8 +172,10 @@ async function startMigration(
   const { host, port, fingerprint } = await route.findEndpoint(target.node);
   const { token, bandwidthLimit: bwlimit } = route.link;
   const endpoint = { host, port, token: token.reveal(), fingerprint };
-  lease.assertHeld();
   const { storage, bridge } = mapping;
+  const storages = listTargetStorages(guest.config, storage);
+  await new PoolWatch(context, step, target.context.client).begin(step, { node: target.node, storages });
+  lease.assertHeld();
   const migration = { endpoint, vmid: target.vmid, storage, bridge, bwlimit, signal };
   const upid = await migrateToCluster(client, guest.address, migration);
   const started = await journal.writeStep(step, { upid, remoteUpid: null, bytesDone: countCloned(step) });

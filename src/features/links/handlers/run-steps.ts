@@ -101,7 +101,10 @@ async function planStepsForLink(
     );
     const canStart = plan.blocker === undefined && isDue;
     // Copies that have already arrived are converted regardless of blockers and schedule.
-    const conversions = targetCopies.filter(isUnlocked).map((guest) => toConversionSpec(guest, link));
+    const conversions = targetCopies.filter(isUnlocked).map((guest) => {
+      const transfer = canStart ? plan.steps.find((step) => isCloneFor(guest, step)) : undefined;
+      return toConversionSpec(guest, link, transfer);
+    });
     const findings = listLinkFindings(plan, canStart);
     const unread = plan.lines.find(({ reason }) => reason && unreadTargetReasons.has(reason.code))?.reason;
     const failure = isDue && unread ? toLinkFailure(link, unread) : undefined;
@@ -227,9 +230,15 @@ function toResumeSpec(
   return { ...spec, vmid: address.vmid, adoptedIn: 'CLONING' };
 }
 
-/** Builds a step that converts an already transferred guest to a template. */
-function toConversionSpec({ address, config, marker }: LeftoverClone, link: Link): PlannedStepSpec {
+/** Builds a step that converts a transferred guest. With a planned `transfer`, it can replace a rejected copy. */
+function toConversionSpec(
+  { address, config, marker }: LeftoverClone,
+  link: Link,
+  transfer: PlannedTransfer | undefined,
+): PlannedStepSpec {
   const { source: sourceVmid, generation: sourceGeneration, token } = marker;
+  if (transfer?.node === address.node)
+    return { ...toTransferSpec({ ...transfer, vmid: address.vmid }, link, token), adoptedIn: 'CONVERTING' };
   return {
     kind: 'TRANSFER',
     token,

@@ -1,13 +1,18 @@
 import {
+  abortTask,
   awaitTask,
+  beginDeletion,
   classifyOwnership,
   clonePhase,
   cloneStepTraits,
   configurePhase,
   convertPhase,
   createRegisterPhase,
+  finishRollback,
+  formatCloneState,
   fullCloneGroup,
   inspectVmid,
+  PoolWatch,
   readCloneState,
   requireVmid,
   rollbackPhase,
@@ -60,6 +65,10 @@ export function createTransferStepHandler(linkContext: LinkContext): StepHandler
     phases: {
       PLANNED: withTarget(async (context, step, target) => {
         const link = await findLink(linkContext, step);
+        if (readCloneState(step).recipe.crossing === undefined) {
+          const message = `The copy that an interrupted transfer left on ${target.node} could not be used; the link's next transfer will replace it.`;
+          throw new StepFailure('give-up', { code: 'INTERRUPTED', message });
+        }
         return startTransfer(context, step, { target, link });
       }),
       CLONING: withTarget(cloneForTransfer),
@@ -94,6 +103,12 @@ async function convertAtTarget(
   step: StepRow,
   target: TransferTarget,
 ): Promise<StepRow> {
+  // A step that adopted the copy has not checked it.
+  if (readCloneState(step).write === undefined) {
+    const { inspection, ownership } = await inspectTransferTarget(target);
+    if (ownership === 'OURS' && inspection.state === 'present')
+      await new PoolWatch(target.context, step).confirm(step, inspection);
+  }
   const { pool } = await linkContext.readPolicy(target.context.client.clusterId);
   if (pool !== undefined && step.upid === null) await joinTargetPool(target, pool);
   const converted = await convertPhase(target.context, target.step);
@@ -200,24 +215,82 @@ async function isMigrationStarted(
   );
 }
 
+/** The codes with which `PoolWatch` rejects a copy. */
+const damageCodes = ['STORAGE_FULL', 'INCOMPLETE_COPY'];
+
 /**
  * Runs the ROLLING_BACK phase. Waits for any running migration, because stopping it would leave a locked
  * guest that only root can remove. Then completes the transfer if the copy has arrived, or removes the clone
- * if it has not.
+ * if it has not. If a thin pool check fails, the migration is stopped anyway and the copy is removed.
  */
 async function rollBackTransfer(
   context: StepContext,
   step: StepRow,
   target: TransferTarget,
 ): Promise<StepRow> {
-  const isMigrating = step.upid !== null && parseUpid(step.upid).type.endsWith('migrate');
-  if (isMigrating && step.upid !== null) await awaitTask(context, step, step.upid);
-  const { inspection, ownership } = await inspectTransferTarget(target);
-  if (ownership === 'OURS') {
-    const arrived = await recordStaleVolumes(context, step, { target, inspection });
-    return context.journal.writeStep(arrived, { phase: 'CONVERTING', vmid: null, upid: null, attempts: 0 });
+  const state = readCloneState(step);
+  const isDamaged = damageCodes.includes(state.because?.errorCode ?? '');
+  try {
+    return await (isDamaged
+      ? discardTransfer(context, step, target)
+      : salvageTransfer(context, step, target));
+  } catch (error) {
+    if (isDamaged || !(error instanceof StepFailure) || !damageCodes.includes(error.code)) throw error;
+    const because = { errorCode: error.code, errorMessage: error.message };
+    return context.journal.writeStep(step, { parameters: formatCloneState({ ...state, because }) });
   }
-  return rollbackPhase(context, isMigrating ? await context.journal.writeStep(step, { upid: null }) : step);
+}
+
+function findMigrationTask({ upid }: StepRow): string | undefined {
+  return upid !== null && parseUpid(upid).type.endsWith('migrate') ? upid : undefined;
+}
+
+async function salvageTransfer(
+  context: StepContext,
+  step: StepRow,
+  target: TransferTarget,
+): Promise<StepRow> {
+  const upid = findMigrationTask(step);
+  const watch = new PoolWatch(context, { ...step, phase: 'MIGRATING' }, target.context.client);
+  if (upid !== undefined) await awaitTask(context, step, upid, watch.poll);
+  const { inspection, ownership } = await inspectTransferTarget(target);
+  if (ownership !== 'OURS' || inspection.state !== 'present') return removeSourceClone(context, step);
+  const checked = await watch.confirm(step, inspection);
+  const arrived = await recordStaleVolumes(context, checked, { target, inspection });
+  return context.journal.writeStep(arrived, { phase: 'CONVERTING', vmid: null, upid: null, attempts: 0 });
+}
+
+async function discardTransfer(
+  context: StepContext,
+  step: StepRow,
+  target: TransferTarget,
+): Promise<StepRow> {
+  const upid = findMigrationTask(step);
+  if (upid !== undefined) {
+    // A copy that has its marker has received all of its disks.
+    const { ownership } = await inspectTransferTarget(target);
+    if (ownership !== 'OURS' && ownership !== 'LOCKED') await abortTask(context, upid);
+    await awaitTask(context, step, upid);
+  }
+  const { inspection, ownership } = await inspectTransferTarget(target);
+  if (ownership !== 'OURS' || inspection.state !== 'present') return removeSourceClone(context, step);
+  const deletion = { guest: inspection, stop: false, halfMade: true };
+  const deleting = await beginDeletion(target.context, { ...target.step, upid: null }, deletion);
+  // The next call of this phase looks for the step's task in the source cluster.
+  const next = await context.journal.writeStep(step, { upid: null });
+  if (deleting.upid !== null) await awaitTask(target.context, next, deleting.upid);
+  if ((await inspectTransferTarget(target)).ownership !== 'OURS') return next;
+  const message = `Guest ${target.vmid} still exists after an attempt to remove it.`;
+  throw new StepFailure('retry', { code: 'NO_EFFECT', message });
+}
+
+async function removeSourceClone(context: StepContext, step: StepRow): Promise<StepRow> {
+  if (step.vmid === null) return finishRollback(context, step, readCloneState(step));
+  // A crash can leave the UPID of a deletion in the target cluster.
+  const isTaskOver =
+    findMigrationTask(step) !== undefined ||
+    (step.upid !== null && parseUpid(step.upid).node !== step.targetNode);
+  return rollbackPhase(context, isTaskOver ? await context.journal.writeStep(step, { upid: null }) : step);
 }
 
 /** Records a transferred template without waiting for the next scan of the target cluster. */

@@ -5,6 +5,7 @@ import { drive } from '../../../../src/simulator/drive.ts';
 import { disruptions } from '../sources/disruption.ts';
 import { findBuild, listNamesakes, rank, readVersion, type Build } from './model.ts';
 import type { Session } from './session.ts';
+import { poolFills, runWithFullPool } from './thin-pools.ts';
 import { dayMs, firstVmids, intendedRules, labLocations, storage, type Guest, type Rules } from './world.ts';
 
 /** `choice` selects the action's target. An action without a target does nothing, so every sequence is valid. */
@@ -140,6 +141,14 @@ const hubActions = {
     async (session, { cluster, disruption }) => {
       await proxmoxActions.build(session, 0);
       await session.runDisrupted(cluster, disruption);
+    },
+  ),
+  /** Publishes a build, and fills a thin pool while the build is copied into it. */
+  'fill-pool': choose(
+    () => poolFills,
+    async (session, fill) => {
+      await proxmoxActions.build(session, 0);
+      await runWithFullPool(session, fill);
     },
   ),
   /** Lets a grace period pass. */

@@ -22,6 +22,7 @@ const weights: Readonly<Record<string, number>> = {
   run: 8,
   build: 2,
   crash: 2,
+  'fill-pool': 2,
   'disrupt-source': 2,
   'edit-original': 2,
   promote: 2,

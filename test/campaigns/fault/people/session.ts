@@ -35,6 +35,8 @@ export class Session {
   readonly model: Model;
   readonly oracle: Oracle;
   readonly log: Log | undefined;
+  /** Lets an action change a cluster just before Proxmox handles a request. */
+  beforeRequest: ((request: RawRequest) => Promise<void>) | undefined;
   #hasUnscannedChanges = false;
   #disruptor: SourceDisruptor | undefined;
 
@@ -219,7 +221,8 @@ export class Session {
         if (reason !== undefined) this.oracle.report('unsafe_removals', `${message}, but ${reason}`);
       }
     }
-    const send = () => this.simulator.handle(request);
+    const handle = () => this.simulator.handle(request);
+    const send = () => this.beforeRequest?.(request).then(handle) ?? handle();
     return this.#disruptor?.intercept({ ...request, body: request.body?.toString() }, send) ?? send();
   }
 }

@@ -1,0 +1,54 @@
+import type { Cluster, Storage } from '../engine/cluster.ts';
+import type { Volume } from '../engine/volumes.ts';
+import { measureSpace } from './access.ts';
+import type { StorageCall } from './storage-lock.ts';
+
+/** The kernel's `no_space_timeout`: how long writes to a full pool wait before they are discarded. */
+const noSpaceTimeoutSeconds = 60;
+const metadataSize = 8 * 1024 ** 2;
+
+/**
+ * Grows a volume on LVM-thin to `data` bytes. Writes are buffered, so the writer gets no error if the pool is
+ * full: it stalls, and then the volume is damaged. Returns false, without an effect, for other storage types.
+ */
+export async function writeToThinPool(
+  { cluster, worker, node }: StorageCall,
+  volume: Volume,
+  data: number,
+): Promise<boolean> {
+  const storage = cluster.requireStorage(volume.storage);
+  if (storage.type !== 'lvmthin') return false;
+  const wanted = Math.ceil(data);
+  for (let waited = 0; ; waited += 1) {
+    // A pool without metadata space is read-only, so nothing waits.
+    const isReadOnly = isMetadataFull(cluster, storage, node);
+    const available = isReadOnly ? 0 : measureSpace(cluster, storage, node).available;
+    volume.data = Math.min(wanted, volume.data + available);
+    if (volume.data === wanted) return true;
+    volume.isDamaged ||= isReadOnly || waited >= noSpaceTimeoutSeconds;
+    if (volume.isDamaged) return true;
+    await worker.sleep(1000);
+  }
+}
+
+function isMetadataFull({ faults }: Cluster, { id }: Storage, node: string): boolean {
+  const fault = faults.find('metadata-full', (item) => item.storage === id && (item.node ?? node) === node);
+  return fault !== undefined;
+}
+
+/** Describes a storage's pool as an entry of `GET /nodes/{node}/disks/lvmthin`. */
+export function describeThinPool(cluster: Cluster, storage: Storage, node: string): object {
+  const { total, used } = measureSpace(cluster, storage, node);
+  const share = isMetadataFull(cluster, storage, node) ? 1 : 0.11 + (0.2 * used) / total;
+  return {
+    vg: storage.options['vgname'] ?? storage.id,
+    lv: storage.options['thinpool'] ?? 'data',
+    lv_type: 't',
+    lv_state: 'a',
+    lv_size: total,
+    used,
+    metadata_size: metadataSize,
+    metadata_used: Math.round(metadataSize * share),
+    ctime: String(Math.floor(cluster.requireNode(node).bootedAt / 1000)),
+  };
+}

@@ -1,0 +1,75 @@
+import { cleanupCommandPattern, runCommand } from '../support/administrator.ts';
+import type { Session } from './session.ts';
+import { locations, storage } from './world.ts';
+
+/** The requests that write a disk, each combined with the part of the pool that runs out. */
+export const poolFills = ['clone', 'migrate', 'remote_migrate'].flatMap((request) =>
+  ['data', 'metadata'].map((part) => ({ request, part })),
+);
+
+const poolBytes = 500 * 1024 ** 3;
+/** Enough to create a volume, but less than the data of a template. */
+const leftBytes = 256 * 1024;
+const name = 'vm-8999-disk-0';
+
+/**
+ * Replicates while another guest fills the pool of the first copy of the given kind, after Template Hub's last
+ * chance to check it. Then frees the space and retries the failed copies, as their error message advises.
+ */
+export async function runWithFullPool(
+  session: Session,
+  { request, part }: (typeof poolFills)[number],
+): Promise<void> {
+  const { simulator } = session;
+  let filled: (typeof locations)[number][] = [];
+  session.beforeRequest = async ({ method, path, body }) => {
+    if (method !== 'POST' || !path.endsWith(`/${request}`) || filled.length > 0) return;
+    const target = new URLSearchParams(body?.toString()).get('target') ?? /nodes\/(\w+)/.exec(path)?.[1];
+    filled = locations.filter(({ clusterId, node }) =>
+      request === 'remote_migrate' ? clusterId === 'edge' : node === target,
+    );
+    for (const { clusterId: cluster, node } of filled) {
+      session.log?.(`  fill the ${part} of the pool on ${node} during ${request}`);
+      const volumes = simulator.state().clusters.flatMap((item) => item.volumes);
+      const used = volumes.reduce((sum, volume) => sum + (volume.node === node ? volume.data : 0), 0);
+      const data = poolBytes - used - leftBytes;
+      await simulator.control(
+        part === 'data'
+          ? {
+              do: 'add-volume',
+              cluster,
+              volume: { storage, node, name, format: 'raw', size: poolBytes, data },
+            }
+          : { do: 'fault-on', cluster, fault: { kind: 'metadata-full', storage, node } },
+      );
+    }
+  };
+  await session.run();
+  session.beforeRequest = undefined;
+  for (const { clusterId, node } of filled)
+    await session.change(
+      clusterId,
+      part === 'data'
+        ? { do: 'remove-volume', storage, node, name }
+        : { do: 'fault-off', kind: 'metadata-full' },
+    );
+  await session.mutate('replicate', { retry: true });
+  await removeStoppedTransfers(session);
+  await session.scan();
+}
+
+/** Runs the commands that the status recommends for the locked guest of a stopped transfer. */
+async function removeStoppedTransfers(session: Session): Promise<void> {
+  const cluster = 'edge';
+  for (const { code, clusterId, message } of await session.oracle.listProblems()) {
+    if (code !== 'LEFTOVER_GUEST' || clusterId !== cluster) continue;
+    for (const [, command = '', node = ''] of (message ?? '').matchAll(cleanupCommandPattern)) {
+      session.log?.(`  run "${command}" on ${node}`);
+      await runCommand(
+        { cluster, state: () => session.simulator.state(), control: (step) => session.change(cluster, step) },
+        command,
+        node,
+      );
+    }
+  }
+}
