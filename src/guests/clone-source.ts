@@ -7,8 +7,10 @@ import { toTemplateDetails } from '../inventory/scan/guests.ts';
 import { mapBridges, readSettings, writeBaselineNote } from '../inventory/settings.ts';
 import { fromRowKind } from '../inventory/template-rows.ts';
 import { StepFailure, type StepContext, type StepKind, type StepRow } from '../jobs/index.ts';
+import { getAccountUser } from '../lib/account.ts';
 import type { Vault } from '../lib/vault.ts';
 import { getGuestConfig, type GuestConfig } from '../proxmox/endpoints/guest-config.ts';
+import { listNodeTasks, type TaskRow } from '../proxmox/endpoints/tasks.ts';
 import { isProxmoxError } from '../proxmox/errors.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { findGuest } from './inspection.ts';
@@ -92,10 +94,11 @@ async function locate(context: StepContext, step: StepRow): Promise<GuestAddress
 
 /** Returns the source's current generation or, when cloning a replica, the generation in its marker. */
 async function findGeneration(
-  { store }: StepContext,
+  context: StepContext,
   step: StepRow,
   { address, config }: Guest,
 ): Promise<string> {
+  const { store } = context;
   if (address.vmid === step.sourceVmid) {
     const generation = fingerprintGeneration(address.kind, config, step.sourceGeneration);
     if (!clonesKnownBase(step) || generation === step.sourceGeneration) return generation;
@@ -107,7 +110,8 @@ async function findGeneration(
   if (
     isCurrent &&
     (await hasProvenMarker(store, step.clusterId, { address, config })) &&
-    (await isUnmodified(store, step, { address, config, marker }))
+    (await isUnmodified(store, step, { address, config, marker })) &&
+    !(await hasForeignTask(context, address))
   )
     return marker.generation;
   const message = `Guest ${address.vmid} is no longer an up-to-date, unmodified copy of template ${step.sourceVmid}.`;
@@ -144,6 +148,24 @@ async function isUnmodified(
   return (
     hasSamePassword && known.generation === fingerprintGeneration(address.kind, config, known.generation)
   );
+}
+
+const readOnlyTaskTypes = new Set(['qmclone', 'vzclone', 'vzdump']);
+
+/**
+ * Returns whether another user has run a task that can change a copy since Template Hub converted it. On ZFS,
+ * nothing else reveals an imported disk that has the name and size of the one that it replaced.
+ */
+async function hasForeignTask(
+  { client, signal }: StepContext,
+  { node, vmid }: GuestAddress,
+): Promise<boolean> {
+  const tasks = await listNodeTasks(client, node, { source: 'all', vmid, limit: 5000, signal });
+  const isOwn = ({ user }: TaskRow) => getAccountUser(user) === getAccountUser(client.account ?? '');
+  // Tasks before the conversion may belong to an earlier guest with this VMID.
+  const conversions = tasks.filter((task) => isOwn(task) && task.type.endsWith('template'));
+  const since = Math.max(0, ...conversions.map(({ startTime }) => startTime));
+  return tasks.some((task) => !isOwn(task) && !readOnlyTaskTypes.has(task.type) && task.startTime >= since);
 }
 
 function hasExpectedContent(step: StepRow, { address, config }: Guest): boolean {

@@ -5,9 +5,11 @@
  */
 import { z } from 'zod';
 import type { Template } from '../../prisma/generated/sqlite/client.ts';
+import type { Disk } from '../proxmox/guests/disks.ts';
 import { isCopiedDisk, listStorageNames } from './lineage/generation.ts';
 import type { Lineage } from './lineage/lineage.ts';
-import type { ObservedTemplate, TemplateDetails } from './observation.ts';
+import { legacyToken } from './lineage/marker.ts';
+import type { ClusterObservation, ObservedTemplate, TemplateDetails } from './observation.ts';
 import { diffSettings, digestSettings, readBaselineNote, type Settings } from './settings.ts';
 
 export type DriftColumns = Pick<Template, 'settingsBaseline' | 'visibleDigest' | 'passwordChangedAt'>;
@@ -19,10 +21,14 @@ export type DriftRow = Partial<
       Template,
       'integrity' | 'integrityDetail' | 'originSettings' | 'configDigest' | 'copiedAt' | 'createdAt'
     > &
-    Pick<Template, 'node' | 'generation' | 'machineId' | 'storageNames' | 'diskBytes'>
+    Pick<
+      Template,
+      'node' | 'generation' | 'machineId' | 'storageNames' | 'diskBytes' | 'linkedClones' | 'diskCreatedAt'
+    >
 >;
 
 interface DriftContext {
+  observation?: Pick<ClusterObservation, 'storages'>;
   templatesByVmid: ReadonlyMap<number, ObservedTemplate>;
   rows: ReadonlyMap<number, DriftRow>;
   lineages: ReadonlyMap<number, Lineage>;
@@ -55,6 +61,7 @@ export const freshCopyColumns = {
   originSettings: null,
   passwordChangedAt: null,
   configDigest: null,
+  diskCreatedAt: null,
 } as const;
 
 /** Checks a template's disks and, for a replica or a link copy, its settings. */
@@ -66,7 +73,41 @@ export function checkDrift(
   const row = context.rows.get(vmid);
   if (!followsSource(vmid, context))
     return checkDetachedDisks(vmid, details, context) ?? checkVolumes(details, row);
-  return compareCopy({ node, details }, row, findExpectation(vmid, context));
+  const drift = compareCopy({ node, details }, row, findExpectation(vmid, context));
+  if (drift && drift.integrity !== 'DRIFTED') return drift;
+  return hasPlainDisk({ node, details }, row, context) ? replacedDisk : drift;
+}
+
+const baseVolumeTypes = new Set(['dir', 'nfs', 'cifs', 'lvmthin', 'zfspool', 'rbd']);
+
+/**
+ * Returns whether a copy has a disk that is not a base volume, although Template Hub converted all of its disks.
+ * This check needs no earlier scan.
+ */
+function hasPlainDisk(
+  { node, details: { marker, disks, generation } }: { node: string; details: TemplateDetails },
+  row: DriftRow | undefined,
+  { observation }: DriftContext,
+): boolean {
+  const isAccepted =
+    row?.settingsBaseline === acceptedBaseline ||
+    (isIntact(row) && row.generation === generation && !row.linkedClones);
+  if (marker === undefined || marker.token === legacyToken || isAccepted) return false;
+  return disks.some(
+    (disk) =>
+      isDataDisk(disk) &&
+      !disk.base &&
+      // A container's directory volume cannot be converted.
+      !disk.volume?.endsWith('.subvol') &&
+      observation?.storages.some(
+        (storage) =>
+          storage.node === node && storage.name === disk.storage && baseVolumeTypes.has(storage.type),
+      ),
+  );
+}
+
+function isIntact(row: DriftRow | undefined): row is DriftRow {
+  return row?.integrity === 'VERIFIED' || row?.integrity === 'DRIFTED';
 }
 
 /**
@@ -93,9 +134,11 @@ function checkDetachedDisks(
 }
 
 function hasDataDisk(details: TemplateDetails | undefined): boolean {
-  return (
-    details?.disks.some((disk) => isCopiedDisk(disk) && !/^(?:efidisk|tpmstate)/.test(disk.drive)) ?? false
-  );
+  return details?.disks.some(isDataDisk) ?? false;
+}
+
+function isDataDisk(disk: Disk): boolean {
+  return isCopiedDisk(disk) && !/^(?:efidisk|tpmstate)/.test(disk.drive);
 }
 
 function isSameMachine({ machineId }: TemplateDetails, row: DriftRow | undefined): row is DriftRow {
@@ -166,7 +209,9 @@ export function compareCopy(
   if (drift?.integrity === 'DISK_MISSING' || row?.settingsBaseline === acceptedBaseline) return drift;
   if (!isSameMachine(copy, row)) return drift;
   if (row.integrityDetail === replacedDisk.integrityDetail) return replacedDisk;
-  return drift?.integrity !== 'MODIFIED' && hasReplacedDisk(copy, node, row) ? replacedDisk : drift;
+  // An added disk is reported as an edit, which can be undone.
+  if (drift?.integrity === 'MODIFIED' && row.generation !== copy.generation) return drift;
+  return hasReplacedDisk(copy, node, row) ? replacedDisk : drift;
 }
 
 /**
@@ -179,14 +224,20 @@ const replacedDisk: Drift = {
 };
 
 /**
- * Returns whether a copy's disk was replaced since the last scan. A new volume name is not sufficient
- * evidence, because Proxmox also renames volumes when it moves them.
+ * Returns whether a copy's disk was replaced since the last scan. A move to another storage looks the same and
+ * counts too. A migration to another node does not count, although it recreates and may rename the volumes.
  */
-function hasReplacedDisk({ generation, disks }: TemplateDetails, node: string, row: DriftRow): boolean {
+function hasReplacedDisk(
+  { generation, disks, diskCreatedAt = 0 }: TemplateDetails,
+  node: string,
+  row: DriftRow,
+): boolean {
+  if (row.node !== node || !row.generation) return false;
+  if (row.diskCreatedAt && diskCreatedAt > row.diskCreatedAt.getTime()) return true;
   // Undoing a reported edit, such as an added disk, changes the generation too.
-  if (row.integrity !== 'VERIFIED' && row.integrity !== 'DRIFTED') return false;
-  const isMoved = row.node !== node || row.storageNames !== listStorageNames(disks).join(',');
-  return !isMoved && (row.generation ?? generation) !== generation;
+  return (
+    isIntact(row) && (row.generation !== generation || row.storageNames !== listStorageNames(disks).join(','))
+  );
 }
 
 function checkVolumes({ missingDisks }: TemplateDetails, row: DriftRow | undefined): Drift | undefined {

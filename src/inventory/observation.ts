@@ -76,7 +76,7 @@ export interface TemplateDetails {
   equivalentGenerations?: string[];
   /** A hash that stays the same when the template is restored from a backup (see `fingerprintMachine`). */
   machineId?: string;
-  /** Creation time of the root disk in epoch milliseconds. Read only for containers without a machine ID. */
+  /** Creation time of the newest disk in epoch milliseconds. Read only for copies and containers without a machine ID. */
   diskCreatedAt?: number;
   /** The hash that binds a marker to this guest (see `fingerprintIdentity`). */
   identity?: string;

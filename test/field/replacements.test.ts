@@ -50,6 +50,17 @@ test('a replica whose disk was replaced is excluded from lookups until the repli
   expect(await lab.resolve('debian@1.0.0', 'pve2')).toBe(100);
 });
 
+test('a replica on which another user has run a task is not cloned', async () => {
+  const lab = await openScenario('three');
+  await lab.run();
+  const findReplica = (node: string) => lab.guests().find((guest) => guest.node === node)?.vmid ?? 0;
+  await lab.delete(findReplica('pve1'));
+  await lab.admin('POST', `/nodes/pve2/qemu/${findReplica('pve2')}/config`, { protection: '0' });
+  await lab.apply({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve3' } });
+  expect(await lab.run()).toMatchObject({ code: 1 });
+  expect(findReplica('pve1')).toBe(0);
+});
+
 test('a clone of an adopted original can become a new version', async () => {
   const lab = await openReplicated();
   await lab.delete(9000);

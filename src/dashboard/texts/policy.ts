@@ -47,6 +47,7 @@ export const policyFieldTexts: Readonly<Record<keyof PolicyForm, readonly [strin
   timezone: ['Time zone', 'This time zone applies to the schedule and quiet hours.'],
   sharedStorage: ['Templates on shared storage'],
   fullCloneOnly: ['Nodes without linked clone support'],
+  copyFrom: ['Copy from'],
   reservePercent: [
     'Storage reserve (%)',
     'Percentage of each storage’s capacity that must remain free after a template is copied.',
@@ -82,6 +83,10 @@ export const policyChoices = {
     SKIP: 'Skip',
     REPLICATE: 'Replicate',
   } satisfies Choices<Policy['fullCloneOnly']>,
+  copyFrom: {
+    ANY: 'Originals and replicas',
+    ORIGINALS: 'Originals only',
+  } satisfies Choices<Policy['copyFrom']>,
   sameName: {
     SEPARATE: 'Treat as separate templates',
     MERGE: 'Treat as copies of one template',

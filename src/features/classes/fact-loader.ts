@@ -33,7 +33,8 @@ export async function loadClassFacts(context: ClassContext, classRow: Deployable
   const { clusterId } = classRow;
   const client = getRetryingClient(context, clusterId);
   await refreshInventory(context, clusterId);
-  const original = await readOriginal(context, client, classRow);
+  const policy = (await context.replicator.readPolicies([clusterId])).get(clusterId)?.policy ?? defaultPolicy;
+  const original = await readOriginal(context, client, { ...classRow, copyFrom: policy.copyFrom });
 
   const { nodes, cloneBlocker, lacksStartPrivilege } = await readNodeFacts(
     prisma,
@@ -47,9 +48,8 @@ export async function loadClassFacts(context: ClassContext, classRow: Deployable
   const pendingRemovals = await inspectPendingRemovals(context.store, client, classRow.id);
   const isPendingRemoval = ({ vmid }: { vmid: number }) =>
     pendingRemovals.some((guest) => guest.vmid === vmid);
-  const policies = await context.replicator.readPolicies([clusterId]);
   return {
-    policy: policies.get(clusterId)?.policy ?? defaultPolicy,
+    policy,
     spec: toClassSpec(classRow),
     source,
     nodes,
@@ -70,7 +70,7 @@ export async function loadClassFacts(context: ClassContext, classRow: Deployable
 async function readOriginal(
   { store: { prisma } }: ClassContext,
   client: ProxmoxClient,
-  classRow: DeployableClass,
+  { copyFrom, ...classRow }: DeployableClass & { copyFrom: 'any' | 'originals' },
 ): Promise<SourceFacts> {
   const bases = await readBases(prisma, classRow);
   // A base is orphaned if an unrelated template has taken the VMID of its original.
@@ -80,7 +80,11 @@ async function readOriginal(
   if (orphan) return readFallbackSource(client, orphan);
   if (bases.length === 0) await assertSameSource(prisma, classRow);
   try {
-    return await readSource(prisma, client, { clusterId: classRow.clusterId, vmid: classRow.sourceVmid });
+    return await readSource(prisma, client, {
+      clusterId: classRow.clusterId,
+      vmid: classRow.sourceVmid,
+      copyFrom,
+    });
   } catch (error) {
     const [base] = bases;
     const isUnavailable =

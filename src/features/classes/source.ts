@@ -90,9 +90,10 @@ async function findSourceProblem(
 export async function readSource(
   database: Pick<Database, 'template' | 'node'>,
   client: ProxmoxClient,
-  address: OriginalAddress,
+  { copyFrom, ...address }: OriginalAddress & { copyFrom?: 'any' | 'originals' },
 ): Promise<SourceFacts> {
   const original = await findUsableOriginal(database, address);
+  if (copyFrom === 'originals') return describeTemplate(client, original);
   const substituted = await readSubstitute(database, client, { ...original, ...address });
   if (substituted) return substituted;
   const facts = await describeTemplate(client, original);

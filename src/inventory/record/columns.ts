@@ -74,6 +74,8 @@ export function toTemplateColumns(
     pool: pool ?? null,
     imported: false,
     missingSince: null,
+    // A migration recreates the volumes.
+    diskCreatedAt: row?.node === node ? undefined : null,
     ...toLineageColumns(lineage, row, context),
     ...(details && toDetailColumns(details, template, context)),
   };
@@ -125,7 +127,7 @@ function toDetailColumns(
   const storages = listStorageNames(disks);
   return {
     generation,
-    diskCreatedAt: details.diskCreatedAt === undefined ? undefined : new Date(details.diskCreatedAt),
+    ...(details.diskCreatedAt !== undefined && { diskCreatedAt: new Date(details.diskCreatedAt) }),
     machineId: details.machineId ?? null,
     configDigest: digest,
     diskBytes: BigInt(diskBytes),

@@ -236,7 +236,8 @@ function updateUnobservedRow(
     row.state === 'PRESENT' || sourceReused ? computeState({ lineage, row, ...scanned }) : row.state;
   const columns = { node: row.node === null ? null : node, state };
   if (columns.node === row.node && state === row.state) return;
-  result.updates.push({ id: row.id, columns });
+  const diskCreatedAt = row.diskCreatedAt && columns.node !== row.node ? null : undefined;
+  result.updates.push({ id: row.id, columns: { ...columns, diskCreatedAt } });
   result.changes.push(...describeChanges(row, columns));
 }
 

@@ -55,16 +55,22 @@ async function checkTemplate(template: ObservedTemplate, check: VolumeCheck): Pr
   return { ...template, details: { ...details, missingDisks, diskCreatedAt } };
 }
 
-/** Returns when the root disk of a container without a machine ID was created, in epoch milliseconds. */
+/**
+ * Returns when the newest disk of a copy, or the root disk of a container without a machine ID, was created, in
+ * epoch milliseconds. ZFS does not report this time.
+ */
 async function readDiskCreationTime(
   template: ObservedTemplate,
-  { disks, machineId }: TemplateDetails,
+  { disks, machineId, marker }: TemplateDetails,
   check: VolumeCheck,
 ): Promise<number | undefined> {
-  const root = disks.find(({ drive }) => drive === 'rootfs');
-  if (root === undefined || machineId !== undefined) return undefined;
-  const seconds = (await listVolumes(template, root, check))?.get(toVolumeName(root.volume));
-  return seconds === undefined ? undefined : seconds * 1000;
+  const times: number[] = [];
+  for (const disk of disks.filter(isCopiedDisk)) {
+    if (!marker && (disk.drive !== 'rootfs' || machineId !== undefined)) continue;
+    const seconds = (await listVolumes(template, disk, check))?.get(toVolumeName(disk.volume));
+    if (seconds !== undefined) times.push(seconds * 1000);
+  }
+  return times.length === 0 ? undefined : Math.max(...times);
 }
 
 /** Returns the keys of the disks that are certain to be missing, or undefined if the check must be repeated. */

@@ -157,7 +157,13 @@ function describeContent(storage: Storage, volume: Volume): object {
   const { layout, links } = findKind(storage.type);
   const isFile = layout === 'file';
   const { format, size, content, createdAt: ctime } = volume;
-  const row = { volid: describeVolume(volume), format, size, content, ctime };
+  const row = {
+    volid: describeVolume(volume),
+    format,
+    size,
+    content,
+    ...(storage.type !== 'zfspool' && { ctime }),
+  };
   if (readFileFormat(volume.name) !== undefined) return row;
   const parent = isFile && volume.parent !== undefined ? `../${volume.parent}` : `${volume.parent}@__base__`;
   const parentField = volume.parent === undefined ? (isFile ? { parent: null } : {}) : { parent };

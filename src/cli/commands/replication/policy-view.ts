@@ -76,6 +76,7 @@ export function toPolicyInput(policy: ReplicationPolicy) {
     storage: Object.entries(policy.storage).map(([node, storage]) => ({ node, storage })),
     sharedStorage: toEnumValue(policy.sharedStorage),
     fullCloneOnly: toEnumValue(policy.fullCloneOnly),
+    copyFrom: toEnumValue(policy.copyFrom),
     sameName: toEnumValue(policy.sameName),
     outdated: toEnumValue(policy.outdated),
     orphans: toEnumValue(policy.orphans),

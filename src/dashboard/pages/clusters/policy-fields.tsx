@@ -78,6 +78,7 @@ export function PolicyFields({ cluster, isPausedByPolicy, form, change }: Policy
           <SelectField {...bind('orphans')} labels={choices.orphans} />
           <SelectField {...bind('sharedStorage')} labels={choices.sharedStorage} />
           <SelectField {...bind('fullCloneOnly')} labels={choices.fullCloneOnly} />
+          <SelectField {...bind('copyFrom')} labels={choices.copyFrom} />
           <SelectField {...bind('sameName')} labels={choices.sameName} />
           <TextField {...bind('reservePercent')} inputMode="numeric" />
           <TextField {...bind('overcommit')} inputMode="decimal" />

@@ -60,6 +60,7 @@ export const policyFields = graphql(`
     timezone
     sharedStorage
     fullCloneOnly
+    copyFrom
     reservePercent
     overcommit
     sameName
@@ -146,6 +147,7 @@ export function toForm(policy: Policy) {
     timezone: policy.timezone,
     sharedStorage: policy.sharedStorage,
     fullCloneOnly: policy.fullCloneOnly,
+    copyFrom: policy.copyFrom,
     reservePercent: formatNumber(policy.reservePercent),
     overcommit: formatNumber(policy.overcommit),
     sameName: policy.sameName,
@@ -188,6 +190,7 @@ export function toInput(form: PolicyForm): PolicyInput {
     timezone: form.timezone.trim(),
     sharedStorage: form.sharedStorage,
     fullCloneOnly: form.fullCloneOnly,
+    copyFrom: form.copyFrom,
     // 0 disables the reserve, so invalid text becomes -1, which the server rejects.
     reservePercent: readOptional(form.reservePercent, (text) =>
       /^\d+$/.test(text.trim()) ? Number(text) : -1,
@@ -199,7 +202,14 @@ export function toInput(form: PolicyForm): PolicyInput {
   };
 }
 
-const lowercaseOptions = new Set(['sharedStorage', 'fullCloneOnly', 'sameName', 'outdated', 'orphans']);
+const lowercaseOptions = new Set([
+  'sharedStorage',
+  'fullCloneOnly',
+  'copyFrom',
+  'sameName',
+  'outdated',
+  'orphans',
+]);
 
 /** Serializes a policy as JSON for use in the clusters file or with `hub replicate policy set --file`. */
 export function toFile({ storage, ...policy }: PolicyInput): string {

@@ -124,7 +124,7 @@ export interface ClassFacts {
   spec: ClassSpec;
   source: SourceFacts;
   nodes: readonly NodeFacts[];
-  policy: SpacePolicy;
+  policy: SpacePolicy & { copyFrom?: 'any' | 'originals' };
   /** VMIDs in use in the cluster or reserved for active steps and students. */
   taken: ReadonlySet<number>;
   /** Whether the Proxmox account is known to lack the privilege to start the class's guests. */

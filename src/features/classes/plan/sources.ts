@@ -37,7 +37,11 @@ export function addAlternatives(
  * Lists the replicas and planned base templates whose clones would use the same storages as a clone of the
  * original.
  */
-function listHolders({ spec, source }: ClassFacts, create: readonly PlannedGuest[]): AlternativeSource[] {
+function listHolders(
+  { spec, source, policy }: ClassFacts,
+  create: readonly PlannedGuest[],
+): AlternativeSource[] {
+  if (policy.copyFrom === 'originals') return [];
   const disks = source.drives.filter(({ use }) => use === 'DISK');
   const replicas = source.replicas.filter(
     ({ storageNames }) =>

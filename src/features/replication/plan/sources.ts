@@ -56,6 +56,7 @@ function listIntactReplicas(
   generation: string,
   { input, model }: PlanContext,
 ): ObservedPlanTemplate[] {
+  if (input.policy.copyFrom === 'originals') return [];
   return (
     model.nodes
       .filter((node) => !findNodeBlocker(node, model) && !findNodeExclusion(input.policy, node.name))
@@ -137,6 +138,7 @@ function listHolders(
     const resolved = resolveCopySource({ kind, node, disks: details.disks }, context.model.storages);
     return 'source' in resolved ? { vmid, layout: resolved.source } : [];
   });
+  if (context.input.policy.copyFrom === 'originals') return existing;
   const future = siblings
     .filter((sibling) => isSubset(sibling.step.prepare, step.prepare))
     .map((sibling) => ({ layout: predictLayout(sibling, context) }));

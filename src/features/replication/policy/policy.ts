@@ -90,6 +90,8 @@ export const replicationPolicySchema = z.strictObject({
   sharedStorage: z.enum(['replicate', 'skip']).default('replicate'),
   /** Whether to use or skip target storage that does not support linked clones, such as thick LVM. */
   fullCloneOnly: z.enum(['skip', 'replicate']).default('skip'),
+  /** Whether replicas and class guests may be cloned from a replica instead of the original. */
+  copyFrom: z.enum(['any', 'originals']).default('any'),
   /** The percentage of each storage's capacity that copies must leave free. */
   reservePercent: z.int().min(0).max(90).default(10),
   /**

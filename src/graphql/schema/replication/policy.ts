@@ -42,6 +42,14 @@ const FullCloneOnlyRule = defineOptionEnum<ReplicationPolicy['fullCloneOnly']>('
   },
 });
 
+const CopyFromRule = defineOptionEnum<ReplicationPolicy['copyFrom']>('CopyFromRule', {
+  description: 'Which templates are cloned to create replicas and class base templates.',
+  values: {
+    any: 'Clone the original or any verified copy of it.',
+    originals: 'Clone only the original, so that write access to one copy cannot affect other copies.',
+  },
+});
+
 const SameNameRule = defineOptionEnum<ReplicationPolicy['sameName']>('SameNameRule', {
   description: 'How to handle original templates that have the same name but are on different nodes.',
   values: {
@@ -235,6 +243,10 @@ export const policyFields = {
   fullCloneOnly: {
     type: FullCloneOnlyRule,
     description: 'How to handle nodes whose storage does not support linked clones, such as thick LVM.',
+  },
+  copyFrom: {
+    type: CopyFromRule,
+    description: 'Which templates are cloned to create replicas and class base templates.',
   },
   reservePercent: {
     description:

@@ -5,8 +5,8 @@ import type { ClusterObservation } from '../../../../src/inventory/observation.t
 import { cluster, gibibyte, input, template } from './support/observed.ts';
 
 /** Lists the nodes from which pve3 can get its replica. */
-function listSourceNodes(observation: ClusterObservation) {
-  const { steps } = planReplication(input(observation));
+function listSourceNodes(observation: ClusterObservation, policy = {}) {
+  const { steps } = planReplication(input(observation, { policy }));
   const step = steps.find(({ targetNode }) => targetNode === 'pve3');
   return step?.sources?.flatMap(({ holders }) => holders.map(({ node }) => node));
 }
@@ -27,6 +27,15 @@ test.each([
     marker: { generation: original.details?.generation },
   });
   expect(listSourceNodes(cluster(original, replica))).toEqual(nodes);
+});
+
+test('only the original is cloned if the policy says so', () => {
+  const original = template({ vmid: 100, node: 'pve1' });
+  const replica = template({ vmid: 201, node: 'pve2', marker: { generation: original.details?.generation } });
+  for (const observation of [cluster(original), cluster(original, replica)]) {
+    expect(listSourceNodes(observation)).toEqual(['pve1', 'pve2']);
+    expect(listSourceNodes(observation, { copyFrom: 'originals' })).toEqual(['pve1']);
+  }
 });
 
 test('a replica is not cloned if it lost a hook script that the new copy can keep', () => {

@@ -26,6 +26,7 @@ describe('replicationPolicySchema', () => {
       timezone: 'UTC',
       sharedStorage: 'replicate',
       fullCloneOnly: 'skip',
+      copyFrom: 'any',
       outdated: 'replace',
       orphans: 'keep',
     });

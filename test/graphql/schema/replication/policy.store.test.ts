@@ -46,7 +46,7 @@ function connect(store: Store, policy: unknown): Replicator {
 const policyFields = `source storedAt paused mode
   templates { include { names vmids } exclude { tags } } nodes { include exclude } storage { node storage }
   pool namePattern tags { copy add remove } vmidRange { first last } bandwidthLimit limits { perSource perTarget perStorage perCluster }
-  schedule quietHours { from to days } timezone sharedStorage fullCloneOnly outdated orphans`;
+  schedule quietHours { from to days } timezone sharedStorage fullCloneOnly copyFrom outdated orphans`;
 const set = `mutation ($input: SetReplicationPolicyInput!) {
   setReplicationPolicy(input: $input) {
     cluster { clusterId replicationPolicy { ${policyFields} } } policy { ${policyFields} }
@@ -85,6 +85,7 @@ const full = {
   timezone: 'Europe/Vienna',
   sharedStorage: 'SKIP',
   fullCloneOnly: 'REPLICATE',
+  copyFrom: 'ORIGINALS',
   outdated: 'KEEP',
   orphans: 'REMOVE',
 };
