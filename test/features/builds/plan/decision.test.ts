@@ -52,7 +52,7 @@ test.each([
   ['a check', 40, 'IN_EFFECT', {}, { code: 'IMAGE_OLDER' }],
 ] as const)(
   '%s of image %i while the revocation of image 9999 is %s',
-  (_name, image, revocation, request, expected) => {
+  (...[_name, image, revocation, request, expected]) => {
     const decision = decideBuild({
       release: { ...describeImage(image), format: 'qcow2' },
       recipeHash: 'recipe',
