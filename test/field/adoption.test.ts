@@ -16,7 +16,12 @@ async function openReplicated(world: string) {
       .parse(await field.hubJson('template', 'show', String(vmid)))[0];
   const adopt = (vmid: number | null, ...args: string[]) =>
     field.hub('template', 'adopt', String(vmid), ...args);
-  return { ...field, show, adopt };
+  const listRemedies = async () =>
+    z
+      .tuple([z.object({ problems: z.array(z.object({ remedy: z.string().nullable() })).min(1) })])
+      .parse(await field.hubJson('replicate', 'run'))[0]
+      .problems.flatMap(({ remedy }) => remedy ?? []);
+  return { ...field, show, adopt, listRemedies };
 }
 
 /** Replaces replica 100 with a copy that has its notes but another VMID, as a restored backup does. */
@@ -71,11 +76,38 @@ test('a replica cannot be adopted as the original while the original still exist
 
 test('lookups return a restored backup that was adopted as a replica', async () => {
   const field = await openWithRestoredReplica();
-  expect(await field.adopt(150)).toMatchObject({ code: 0 });
+  expect(await field.adopt(150, '--yes')).toMatchObject({ code: 1 });
+  expect(await field.adopt(150, '--as-copy')).toMatchObject({ code: 2 });
+  expect(await field.show(150)).toMatchObject({ integrity: 'UNVERIFIED' });
+  expect(await field.adopt(150, '--as-copy', '--yes')).toMatchObject({ code: 0 });
   expect(await field.resolve('debian@1.0.0', 'pve2')).toBe(150);
   field.loseDatabase();
   await field.run();
   expect(await field.resolve('debian', 'pve2')).toBe(150);
+});
+
+test('the remedy for a customized clone of a replica makes it an original, and it cannot become a copy', async () => {
+  const field = await openReplicated('one');
+  await field.admin('POST', '/nodes/pve2/qemu/100/clone', { newid: '151', full: '1', name: 'docker-host' });
+  await field.admin('POST', '/nodes/pve2/qemu/151/template');
+  expect(await field.adopt(151, '--as-copy', '--yes')).toMatchObject({ code: 1 });
+
+  const [remedy = ''] = await field.listRemedies();
+  expect(await field.hub(...remedy.split(' ').slice(1))).toMatchObject({ code: 0 });
+  expect(await field.show(151)).toMatchObject({ isReplica: false, integrity: 'VERIFIED' });
+  expect(await field.resolve('debian@1.0.0', 'pve2')).toBe(100);
+});
+
+test('no remedy adopts an edited replica or a clone that is named like a replica', async () => {
+  const field = await openReplicated('one');
+  const name = 'debian-1.0.0-replica-pve2';
+  await field.admin('POST', '/nodes/pve2/qemu/100/clone', { newid: '151', full: '1', name });
+  await field.admin('POST', '/nodes/pve2/qemu/151/template');
+  await field.set(100, { memory: '4096' });
+  await field.run();
+  await field.delete(9000);
+  expect(await field.adopt(100, '--as-original')).toMatchObject({ code: 1 });
+  expect(await field.listRemedies()).not.toContainEqual(expect.stringContaining('adopt'));
 });
 
 test('an unverified template that is adopted as an original is an independent build', async () => {

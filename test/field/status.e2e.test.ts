@@ -76,7 +76,7 @@ describe('status reporting', { timeout: 120_000 }, () => {
     expect(await lab.hubJson('replicate', 'run')).toMatchObject([
       { problems: [{ kind: 'UNVERIFIED', vmid: 101 }] },
     ]);
-    await lab.hub('template', 'adopt', '101');
+    await lab.hub('template', 'adopt', '101', '--as-copy', '--yes');
     expect(await lab.hubJson('replicate', 'run')).toMatchObject([
       { problems: [{ kind: 'DUPLICATED', vmid: 101 }] },
     ]);

@@ -3,6 +3,7 @@ import { throwOnUserErrors } from '../api/client.ts';
 import { addApiOptions, withApi, type ApiOptions } from '../api/connection.ts';
 import { graphql } from '../api/graphql.ts';
 import { parseVmidArgument } from '../arguments.ts';
+import { confirmByName } from '../confirmation.ts';
 import type { CliContext } from '../context.ts';
 import { createNote, styled } from '../output/text.ts';
 import { writeBlocks, writeJson } from '../output/writer.ts';
@@ -11,6 +12,8 @@ import { selectCluster } from './clusters/view.ts';
 interface AdoptOptions extends ApiOptions {
   readonly cluster?: string;
   readonly asOriginal?: boolean;
+  readonly asCopy?: boolean;
+  readonly yes?: boolean;
 }
 
 const adoptDocument = graphql(`
@@ -37,10 +40,12 @@ const adoptDocument = graphql(`
 export function registerAdopt(group: Command, context: CliContext): void {
   const adopt = group
     .command('adopt')
-    .description('accept an unverified or modified copy, or make it an original')
+    .description('make a template an original or a copy, or accept the edits to a copy')
     .argument('<vmid>', 'VMID', parseVmidArgument)
     .option('--cluster <id>', 'cluster that hosts the template')
     .option('--as-original', 'make the template an original')
+    .option('--as-copy', 'make an unverified template a replica, which is served and deleted like any other')
+    .option('--yes', 'skip confirmation (required without a terminal)')
     .addHelpText('after', '\nExample:\n  hub template adopt 100 --as-original\n');
   addApiOptions(adopt).action((vmid: number, options: AdoptOptions) => adoptTemplate(vmid, options, context));
 }
@@ -51,8 +56,13 @@ async function adoptTemplate(vmid: number, options: AdoptOptions, context: CliCo
     { ...context, needsClusters: true },
     async (api) => {
       const { clusterId } = await selectCluster(api, options.cluster);
-      const input = { clusterId, vmid, asOriginal: options.asOriginal };
-      return (await api.request(adoptDocument, { input })).adoptTemplate;
+      const input = { clusterId, vmid, asOriginal: options.asOriginal, asCopy: options.asCopy };
+      const { adoptTemplate: result } = await api.request(adoptDocument, { input });
+      if (result.userErrors[0]?.code !== 'CONFIRMATION_NEEDED') return result;
+      const action = `serve template ${vmid} in place of its original, and delete it without approval when the original changes or is retired`;
+      const confirm = String(vmid);
+      await confirmByName({ options, action, names: [confirm] }, context);
+      return (await api.request(adoptDocument, { input: { ...input, confirm } })).adoptTemplate;
     },
   );
   throwOnUserErrors(userErrors);

@@ -131,6 +131,8 @@ export function ActionSheet<Plan>(props: ActionSheetProps<Plan>) {
 interface FormSheetProps extends ConfirmationProps {
   readonly children?: ComponentChildren;
   readonly action: Action;
+  /** Disables the submit button. */
+  readonly isIncomplete?: boolean;
 }
 
 /** Shows a form or confirmation dialog that closes when its action succeeds. */
@@ -145,7 +147,7 @@ export function FormSheet(props: FormSheetProps) {
     onClose();
   };
   const button = (
-    <button form={form} class={getSubmitClass(props)} disabled={isBusy}>
+    <button form={form} class={getSubmitClass(props)} disabled={isBusy || props.isIncomplete}>
       {start}
     </button>
   );

@@ -78,14 +78,22 @@ export const removeTexts = {
 
 export const adoptTexts = {
   title: (name: string) => `Adopt ${name}`,
-  asCopy: 'Adopt as copy',
-  asOriginal: 'Adopt as original',
-  independent: 'Treat this template as an independent original',
+  start: { '': 'Adopt', original: 'Adopt as original', copy: 'Adopt as copy' },
+  acceptEdits: 'Accept edits',
+  role: 'Role',
+  roles: {
+    '': 'Choose a role',
+    original: 'Independent original',
+    copy: 'Unchanged copy, such as a restored backup',
+  },
+  copyWarning:
+    'A copy is served in place of its original, and deleted without approval when the original changes or is retired.',
   success: (name: string) => `${name} adopted.`,
   hints: {
     UNVERIFIED:
-      'The origin of this template could not be verified. Adopt it only if you trust its contents, because lookups will then return it.',
-    MODIFIED: 'The settings of this copy were edited by hand. Adopting the copy accepts these changes.',
+      'The origin of this template could not be verified. Adopt it only if you trust its contents. A customized clone is an independent original.',
+    MODIFIED:
+      'The settings of this copy were edited by hand. If you accept the edits, it is served in place of its original again.',
     ORPHANED: 'The original of this replica no longer exists. The replica will become the new original.',
   },
 };

@@ -16,12 +16,12 @@ import type { AdoptionRequest } from './types.ts';
  * Adopts a template and returns its row after a new scan. The guest is updated before the database, so after a
  * crash the next scan completes the adoption from the signed marker.
  *
- * @throws {JobError} `CLUSTER_NOT_FOUND`, `CLUSTER_UNREACHABLE`, `TEMPLATE_NOT_FOUND`, `ADOPTION_NOT_POSSIBLE`
- * or `PROXMOX_FAILURE`
+ * @throws {JobError} `CLUSTER_NOT_FOUND`, `CLUSTER_UNREACHABLE`, `TEMPLATE_NOT_FOUND`, `ADOPTION_NOT_POSSIBLE`,
+ * `CONFIRMATION_NEEDED` or `PROXMOX_FAILURE`
  */
 export async function adoptTemplate(
   engine: ReplicationRuntime,
-  { clusterId, vmid, asOriginal }: AdoptionRequest,
+  { clusterId, vmid, ...choice }: AdoptionRequest,
 ): Promise<TemplateRow> {
   const { prisma } = engine.store;
   const cluster = getCluster(engine, clusterId);
@@ -54,7 +54,7 @@ export async function adoptTemplate(
     );
 
   const token = createToken(engine.random);
-  const adoption = planAdoption({ row, claim, rows, asOriginal, token, now: new Date(engine.clock.now()) });
+  const adoption = planAdoption({ ...choice, row, claim, rows, token, now: new Date(engine.clock.now()) });
   await updateGuest(options, template, adoption);
   // `lastVerifiedAt` prevents a scan that started earlier from overwriting the row.
   const data = { ...adoption.columns, lastVerifiedAt: new Date(engine.clock.now()) };

@@ -260,6 +260,10 @@ export interface Schedule {
 export interface AdoptionRequest {
   clusterId: string;
   vmid: number;
-  /** Whether the template becomes an original rather than a copy. */
-  asOriginal: boolean;
+  /** Makes the template an original. */
+  asOriginal?: boolean;
+  /** Makes an unverified template the replica that it claims to be. */
+  asCopy?: boolean;
+  /** The template's VMID, which confirms `asCopy`. */
+  confirm?: string;
 }

@@ -1,5 +1,6 @@
 /** Detects problems with existing templates. */
-import { fromRowKind } from '../../inventory/template-rows.ts';
+import { stripReplicaSuffix } from '../../inventory/lineage/adoption.ts';
+import { fromRowKind, type TemplateRow } from '../../inventory/template-rows.ts';
 import { formatOwnTags } from '../replication/index.ts';
 import { createProblem, formatGuest, type ProblemSource } from './problem.ts';
 
@@ -21,21 +22,47 @@ export const readIntegrityProblems: ProblemSource = async ({ prisma }, clusterId
     where: { clusterId: { in: clusterIds }, state: { not: 'MISSING' }, integrity: { not: 'VERIFIED' } },
     select: { ...guestColumns, integrity: true, integrityDetail: true },
   });
+  const known = rows.some(({ integrity }) => integrity === 'UNVERIFIED')
+    ? await prisma.template.findMany({
+        where: { clusterId: { in: clusterIds }, integrity: { not: 'UNVERIFIED' } },
+        select: { name: true },
+      })
+    : [];
+  const takenNames = new Set(known.map(({ name }) => stripReplicaSuffix(name)));
   return rows.flatMap(({ integrity: code, integrityDetail, ...guest }) => {
     if (code === 'VERIFIED') return [];
-    const isAdoptable = code === 'UNVERIFIED' || code === 'MODIFIED';
-    const remedy = isAdoptable
-      ? `hub template adopt ${guest.vmid} --cluster ${guest.clusterId}`
-      : 'hub replicate run';
+    const { advice = '', remedy = null } = suggestRemedy(code, guest, takenNames);
     return createProblem(guest, {
       ...integrityProblems[code],
       code,
       subject,
-      message: `${formatGuest(guest)} is excluded from lookups: ${integrityDetail ?? code}`,
-      remedy: code === 'UNTRUSTED' ? null : remedy,
+      message: `${formatGuest(guest)} is excluded from lookups: ${integrityDetail ?? code}${advice && `. ${advice}`}`,
+      remedy,
     });
   });
 };
+
+/**
+ * A remedy is run without knowledge of the disk's content, so it never makes a template pass for another one.
+ * Where only a person can decide, the advice names the choices instead.
+ */
+function suggestRemedy(
+  code: keyof typeof integrityProblems,
+  { clusterId, vmid, name }: Pick<TemplateRow, 'clusterId' | 'vmid' | 'name'>,
+  takenNames: ReadonlySet<string>,
+): { remedy?: string; advice?: string } {
+  if (code === 'UNTRUSTED') return {};
+  if (code === 'MODIFIED')
+    return { advice: 'Undo the edits, remove the copy, or accept the edits with "hub template adopt"' };
+  if (code !== 'UNVERIFIED') return { remedy: 'hub replicate run' };
+  // As an original, a template with a copy's name would compete with the real version in its family.
+  if (takenNames.has(name) || stripReplicaSuffix(name) !== name)
+    return {
+      advice:
+        'If it was customized, rename it and adopt it with --as-original. Otherwise delete it, or see "hub template adopt --help"',
+    };
+  return { remedy: `hub template adopt ${vmid} --cluster ${clusterId} --as-original` };
+}
 
 /** Reports each node that has several current replicas of one original. */
 export const readDuplicates: ProblemSource = async ({ prisma }, clusterIds) => {
@@ -70,12 +97,22 @@ export const readDuplicates: ProblemSource = async ({ prisma }, clusterIds) => {
 export const readLostOriginals: ProblemSource = async ({ prisma }, clusterIds) => {
   const orphans = await prisma.template.findMany({
     where: { clusterId: { in: clusterIds }, state: 'ORPHANED', isReplica: true, isClassTemplate: false },
-    select: { ...guestColumns, sourceVmid: true, buildId: true },
+    select: { ...guestColumns, sourceVmid: true, buildId: true, integrity: true },
     orderBy: { vmid: 'asc' },
   });
   if (orphans.length === 0) return [];
   const released = await prisma.template.findMany({
     where: { buildId: { not: null }, version: { channels: { some: {} } } },
+    select: { buildId: true },
+  });
+  const remoteOriginals = await prisma.template.findMany({
+    where: {
+      state: 'PRESENT',
+      isReplica: false,
+      isClassTemplate: false,
+      sourceClusterId: null,
+      buildId: { not: null },
+    },
     select: { buildId: true },
   });
   const builds = Map.groupBy(
@@ -86,13 +123,18 @@ export const readLostOriginals: ProblemSource = async ({ prisma }, clusterIds) =
     const [first] = replicas;
     if (!first) return [];
     const original = first.sourceVmid === null ? 'The original' : `Original ${first.sourceVmid}`;
+    // An edited replica would change the build, and an adopted replica of a link copy would stop following the link.
+    const isLinked = remoteOriginals.some(({ buildId }) => buildId === first.buildId);
+    const successor = isLinked ? undefined : replicas.find(({ integrity }) => integrity === 'VERIFIED');
     return createProblem(first, {
       kind: 'ORPHANED',
       code: 'ORIGINAL_MISSING',
       severity: released.some(({ buildId }) => buildId === first.buildId) ? 'ERROR' : 'WARNING',
       subject,
       message: `${original} no longer exists, so no more copies can be created. Remaining replicas: ${replicas.map(formatGuest).join(', ')}`,
-      remedy: `hub template adopt ${first.vmid} --cluster ${first.clusterId} --as-original`,
+      remedy: successor
+        ? `hub template adopt ${successor.vmid} --cluster ${first.clusterId} --as-original`
+        : null,
     });
   });
 };

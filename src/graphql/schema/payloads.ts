@@ -25,7 +25,7 @@ const codes = {
   CLUSTER_NOT_FOUND: 'The cluster does not exist.',
   CLUSTER_UNREACHABLE: 'The cluster is unreachable.',
   CONFIRMATION_NEEDED:
-    'The operation would remove many guests, so it must be confirmed with the `confirm` input field.',
+    'The operation can destroy data, so it must be confirmed with the `confirm` input field.',
   FAMILY_HAS_NO_SOURCE: 'The family does not name a cloud image as its source.',
   FAMILY_READ_ONLY: 'The family is defined in the clusters file and must be edited there.',
   FAMILY_NOT_FOUND: 'The family does not exist.',

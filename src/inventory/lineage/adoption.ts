@@ -10,6 +10,11 @@ export function formatOriginalToken(generation: string): string {
   return `original-${generation}`;
 }
 
+/** Returns the name of the original that a replica with the default name was copied from. */
+export function stripReplicaSuffix(name: string): string {
+  return name.replace(/-replica(?:-.+)?$/, '');
+}
+
 /**
  * Points the replicas of each lost original at the replica that replaced it, and flags their markers for
  * rewriting. `templates` must contain only proven markers.

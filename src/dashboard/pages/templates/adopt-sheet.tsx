@@ -1,9 +1,10 @@
 import { useState } from 'preact/hooks';
 import { userErrorFields } from '../../actions/action.tsx';
-import { Checkbox } from '../../actions/fields.tsx';
+import { SelectField, TextField } from '../../actions/fields.tsx';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { send } from '../../live/client.ts';
 import { graphql } from '../../live/graphql.ts';
+import { sheetTexts } from '../../texts/common.ts';
 import { adoptTexts as texts } from '../../texts/templates.ts';
 import type { LineageRow } from './lineage-tree.ts';
 
@@ -30,22 +31,34 @@ export function findAdoptionCause({ state, integrity, isReplica, isClassTemplate
 export function AdoptSheet({ template, onClose }: { template: LineageRow; onClose: () => void }) {
   const { clusterId, vmid, name } = template;
   const cause = findAdoptionCause(template);
-  const [asOriginal, setAsOriginal] = useState(cause === 'ORPHANED');
+  const [role, setRole] = useState<keyof typeof texts.roles>(cause === 'ORPHANED' ? 'original' : '');
+  const [confirm, setConfirm] = useState('');
+  const [asOriginal, asCopy] = [role === 'original', role === 'copy'];
   const adopt = async () => {
-    const input = { clusterId: clusterId ?? '', vmid, asOriginal };
+    const input = { clusterId: clusterId ?? '', vmid, asOriginal, asCopy, confirm };
     return (await send(adoptDocument, { input })).adoptTemplate.userErrors;
   };
   return (
     <FormSheet
       title={texts.title(name)}
-      start={asOriginal ? texts.asOriginal : texts.asCopy}
+      start={cause === 'MODIFIED' ? texts.acceptEdits : texts.start[role]}
+      warning={asCopy ? texts.copyWarning : undefined}
+      isIncomplete={cause === 'UNVERIFIED' && !asOriginal && !(asCopy && confirm === String(vmid))}
       success={texts.success(name)}
       action={adopt}
       onClose={onClose}
     >
       {cause && <p>{texts.hints[cause]}</p>}
       {cause === 'UNVERIFIED' && (
-        <Checkbox label={texts.independent} value={asOriginal} change={setAsOriginal} />
+        <SelectField name="role" label={texts.role} labels={texts.roles} value={role} change={setRole} />
+      )}
+      {asCopy && (
+        <TextField
+          name="confirm"
+          label={sheetTexts.confirm(String(vmid))}
+          value={confirm}
+          change={setConfirm}
+        />
       )}
     </FormSheet>
   );

@@ -1,16 +1,16 @@
 import { acceptedBaseline } from '../../../inventory/drift.ts';
-import { formatOriginalToken } from '../../../inventory/lineage/adoption.ts';
+import { formatOriginalToken, stripReplicaSuffix } from '../../../inventory/lineage/adoption.ts';
 import { unknownGeneration, type Marker } from '../../../inventory/lineage/marker.ts';
 import type { Claim } from '../../../inventory/proof/rules.ts';
 import type { TemplateRow } from '../../../inventory/template-rows.ts';
 import { JobError } from '../../../jobs/index.ts';
+import type { AdoptionRequest } from '../types.ts';
 
-interface AdoptionInput {
+interface AdoptionInput extends Pick<AdoptionRequest, 'asOriginal' | 'asCopy' | 'confirm'> {
   row: TemplateRow;
   claim: Claim;
   /** All template rows of the cluster, including those of missing templates. */
   rows: readonly TemplateRow[];
-  asOriginal: boolean;
   /** A unique token for a new replica marker. */
   token: string;
   now: Date;
@@ -25,10 +25,11 @@ export interface Adoption {
 
 const verified = { integrity: 'VERIFIED', integrityDetail: null } as const;
 
-/** Decides how to adopt a template. @throws {JobError} `ADOPTION_NOT_POSSIBLE` */
+/** Decides how to adopt a template. @throws {JobError} `ADOPTION_NOT_POSSIBLE` or `CONFIRMATION_NEEDED` */
 export function planAdoption(input: AdoptionInput): Adoption {
-  const { row, asOriginal } = input;
+  const { row, asOriginal, asCopy } = input;
   const { integrity, integrityDetail } = row;
+  if (asOriginal && asCopy) rejectAdoption(row, 'Adopt it either as an original or as a copy.');
   if (integrity === 'UNTRUSTED')
     rejectAdoption(row, `${integrityDetail}. Move the template to a trusted pool or extend the trust rule.`);
   if (integrity === 'DISK_MISSING') rejectAdoption(row, `${integrityDetail}. Choose an intact template.`);
@@ -42,7 +43,7 @@ export function planAdoption(input: AdoptionInput): Adoption {
   );
 }
 
-function acceptClaim({ row, claim, rows, token, now }: AdoptionInput): Adoption {
+function acceptClaim({ row, claim, rows, asCopy, confirm, token, now }: AdoptionInput): Adoption {
   const { vmid, identity: guest, legacySource } = claim;
   const claimed = claim.marker ?? claim.inherited;
   const source = claimed?.source ?? legacySource;
@@ -51,6 +52,28 @@ function acceptClaim({ row, claim, rows, token, now }: AdoptionInput): Adoption 
     rejectAdoption(
       row,
       'The template is not marked as a replica of another template. Adopt it as an original or delete it.',
+    );
+  // A clone inherits the marker too, so only a replica that is gone can have been restored under another VMID.
+  const named = rows.find(
+    (other) => other.vmid === claimed?.vmid && other !== row && other.state !== 'MISSING',
+  );
+  if (
+    named &&
+    (named.sourceVmid === source || named.buildId === claimed?.build || named.integrity === 'UNVERIFIED')
+  )
+    rejectAdoption(
+      row,
+      `Its notes come from replica ${named.vmid}, which still exists. Adopt it as an original (--as-original) or delete it.`,
+    );
+  if (!asCopy)
+    rejectAdoption(
+      row,
+      `Choose its role: an original (--as-original) if it was customized, or a copy (--as-copy) if it is an unchanged replica of ${source}.`,
+    );
+  if (confirm !== String(vmid))
+    throw new JobError(
+      'CONFIRMATION_NEEDED',
+      `As a copy, ${row.name} (${vmid}) is served in place of template ${source} and deleted without approval when that template changes or is retired. To confirm, set "confirm" to "${vmid}".`,
     );
   const generation =
     claimed?.generation ?? rows.find((other) => other.vmid === source)?.generation ?? unknownGeneration;
@@ -68,6 +91,11 @@ function replaceOriginal({ row, claim, rows }: AdoptionInput): Adoption {
       row,
       'Only a replica can replace an original, and the replica must not belong to a class.',
     );
+  if (row.integrity === 'MODIFIED')
+    rejectAdoption(
+      row,
+      `${row.integrityDetail}, and the other replicas would follow it. Choose another replica, or accept the edits first.`,
+    );
   const originals = rows.filter(
     (other) => !other.isReplica && !other.isClassTemplate && other.buildId === buildId,
   );
@@ -78,7 +106,7 @@ function replaceOriginal({ row, claim, rows }: AdoptionInput): Adoption {
       `Proxmox still lists the original template ${existing?.vmid ?? source}. Delete that template or, if its node is permanently lost, its configuration file in /etc/pve/nodes.`,
     );
   // Families derive the version from the original's name.
-  const name = originals.at(-1)?.name ?? row.name.replace(/-replica(?:-.+)?$/, '');
+  const name = originals.at(-1)?.name ?? stripReplicaSuffix(row.name);
   const lineage = { isReplica: false, sourceVmid: null, sourceNode: null, sourceGeneration: null };
   return {
     columns: { ...verified, ...lineage, name, state: 'PRESENT', reopenedAt: null },

@@ -13,6 +13,11 @@ const AdoptInput = builder.inputType('AdoptTemplateInput', {
       description:
         'Makes the template an original. A replica takes the place of its lost original; an unverified template becomes an independent build. Defaults to false.',
     }),
+    asCopy: t.boolean({
+      description:
+        'Makes an unverified template the replica that it claims to be. It is then served in place of its original and deleted like any replica. Requires `confirm`, and is rejected while the replica that its marker names exists. Defaults to false.',
+    }),
+    confirm: t.string({ description: 'The VMID of the template. Required with `asCopy`.' }),
   }),
 });
 
@@ -33,12 +38,14 @@ builder.mutationField('adoptTemplate', (t) =>
     args: inputArgument(AdoptInput, 'The template to adopt.'),
     description:
       'Accepts an unverified template as a replica, accepts the manual changes to a modified replica, or turns the template into an original. Disk contents are not checked.',
-    resolve: (_parent, { input: { clusterId, vmid, asOriginal } }, context) =>
+    resolve: (_parent, { input: { clusterId, vmid, asOriginal, asCopy, confirm } }, context) =>
       runMutation(() =>
         requireService(context, 'replicator').adoptTemplate({
           clusterId,
           vmid,
           asOriginal: asOriginal ?? false,
+          asCopy: asCopy ?? false,
+          confirm: confirm ?? undefined,
         }),
       ),
   }),
