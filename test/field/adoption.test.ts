@@ -89,12 +89,14 @@ test('lookups return a restored backup that was adopted as a replica', async () 
 test('the remedy for a customized clone of a replica makes it an original, and it cannot become a copy', async () => {
   const field = await openReplicated('one');
   await field.admin('POST', '/nodes/pve2/qemu/100/clone', { newid: '151', full: '1', name: 'docker-host' });
+  await field.set(151, { tags: 'channel-stable;docker' });
   await field.admin('POST', '/nodes/pve2/qemu/151/template');
   expect(await field.adopt(151, '--as-copy', '--yes')).toMatchObject({ code: 1 });
 
   const [remedy = ''] = await field.listRemedies();
   expect(await field.hub(...remedy.split(' ').slice(1))).toMatchObject({ code: 0 });
   expect(await field.show(151)).toMatchObject({ isReplica: false, integrity: 'VERIFIED' });
+  expect(await field.admin('GET', '/nodes/pve2/qemu/151/config')).toMatchObject({ tags: 'docker' });
   expect(await field.resolve('debian@1.0.0', 'pve2')).toBe(100);
 });
 

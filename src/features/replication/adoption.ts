@@ -8,6 +8,7 @@ import { createToken, finalPhases, getCluster, JobError } from '../../jobs/index
 import { updateGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import { planAdoption, rejectAdoption, type Adoption } from './plan/adoption.ts';
+import { channelTagPrefix } from './policy/replica-tags.ts';
 import type { ReplicationRuntime } from './runtime.ts';
 import { scanOnce, type ScanOptions } from './scan.ts';
 import type { AdoptionRequest } from './types.ts';
@@ -71,7 +72,7 @@ async function scanUncached(options: ScanOptions): Promise<ClusterObservation> {
   return (await scanOnce(options)).observation;
 }
 
-/** Writes the marker and the name in one request, which fails if the guest has changed since the scan. */
+/** Writes the marker, name and tags in one request, which fails if the guest has changed since the scan. */
 async function updateGuest(
   { engine, cluster }: ScanOptions,
   template: ObservedTemplate,
@@ -83,7 +84,13 @@ async function updateGuest(
     ? markDescription(details?.description, signMarker(engine.store.vault, cluster.id, marker))
     : stripMarkers(details?.description);
   const name = columns.name === template.name ? undefined : columns.name;
-  const set = { description, ...(name && { [kind === 'lxc' ? 'hostname' : 'name']: name }) };
+  // Other tools select templates by channel tag, so an independent original must not keep the inherited ones.
+  const tags = template.tags.filter((tag) => marker !== null || !tag.startsWith(channelTagPrefix));
+  const set = {
+    description,
+    ...(name && { [kind === 'lxc' ? 'hostname' : 'name']: name }),
+    ...(tags.length < template.tags.length && { tags: tags.join(';') }),
+  };
   try {
     await updateGuestConfig(cluster.client, template, { set, digest: details?.digest });
   } catch (error) {

@@ -50,7 +50,13 @@ export function AdoptSheet({ template, onClose }: { template: LineageRow; onClos
     >
       {cause && <p>{texts.hints[cause]}</p>}
       {cause === 'UNVERIFIED' && (
-        <SelectField name="role" label={texts.role} labels={texts.roles} value={role} change={setRole} />
+        <SelectField<typeof role>
+          name="role"
+          label={texts.role}
+          labels={texts.roles}
+          value={role}
+          change={setRole}
+        />
       )}
       {asCopy && (
         <TextField
