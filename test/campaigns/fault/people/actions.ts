@@ -3,7 +3,8 @@ import { z } from 'zod';
 import type { Role } from '../../../../src/access/caller.ts';
 import { drive } from '../../../../src/simulator/drive.ts';
 import { disruptions } from '../sources/disruption.ts';
-import { findBuild, listNamesakes, rank, readVersion, type Build } from './model.ts';
+import { findBuild, listNamesakes, rank, readVersion, recordApproval, type Build } from './model.ts';
+import { runRemedies } from './remedies.ts';
 import type { Session } from './session.ts';
 import { poolFills, runWithFullPool } from './thin-pools.ts';
 import { dayMs, firstVmids, intendedRules, labLocations, storage, type Guest, type Rules } from './world.ts';
@@ -84,6 +85,21 @@ const proxmoxActions = {
     const vmid = session.findFreeVmid(guest.clusterId, firstVmids.administrator);
     session.model.foreign.add(await session.add({ ...guest, vmid, config: inheritConfig(guest) }));
   }),
+  /** Clones a replica, link copy or class base, changes the disk's content, and converts the clone. */
+  'customize-clone': choose(
+    ({ guests, model }) =>
+      guests
+        .filter(({ id, template, config }) => template && config['description'] && !model.foreign.has(id))
+        .flatMap((guest) =>
+          [firstVmids.administrator, firstVmids.hostile].map((first) => ({ guest, first })),
+        ),
+    async (session, { guest, first }) => {
+      const name = `docker-host-${session.nextSerial()}`;
+      const vmid = session.findFreeVmid(guest.clusterId, first);
+      const clone = { ...guest, vmid, name, image: name, config: inheritConfig(guest) };
+      session.model.foreign.add(await session.add(clone));
+    },
+  ),
   /** Allows Template Hub to repair settings in place. */
   'grant-privileges': choose(
     () => ['lab', 'edge'],
@@ -169,13 +185,12 @@ const hubActions = {
     },
   ),
   approve: async (session) => {
-    const { model } = session;
     await session.scanIfChanged();
-    model.awaitingApproval.clear();
-    for (const build of model.builds) build.discarded ||= build.revoked;
+    recordApproval(session.model);
     for (const clusterId of ['lab', 'edge'])
       await session.mutate('approveRemovals', { clusterId, confirm: clusterId });
   },
+  'run-remedies': runRemedies,
   'mistype-rules': choose(
     () => [{ family: 'debain' }, { keep: 1 }],
     (session, typo) => setRules(session, { ...intendedRules, ...typo }),

@@ -104,14 +104,15 @@ export class Hub {
     const source = `mutation ($input: ${type}!) { result: ${name}(input: $input) { userErrors { code } } }`;
     const work = async () => {
       const { userErrors } = payloadSchema.parse(await this.#execute(source, { input }, role));
-      // A finished run can queue another run in the link's target, and tags are written in the background.
-      for (let round = 0; round < 2; round += 1) {
-        await this.#server?.clusters.replicator?.settled();
-        await this.#server?.context.clock.sleep(500);
-      }
+      await this.#settle();
       return userErrors[0]?.code;
     };
     return this.#life.killed ? undefined : this.#drive(work());
+  }
+
+  /** Executes any operation as an administrator, waits for the work that it causes, and returns the response as JSON. */
+  async request({ query, variables }: { query: string; variables: Record<string, unknown> }) {
+    return this.#drive(this.#respond(query, variables, 'ADMIN').finally(() => this.#settle()));
   }
 
   async backUp(): Promise<void> {
@@ -188,7 +189,21 @@ export class Hub {
     await clusters.start();
   }
 
+  /** A finished run can queue another run in the link's target, and tags are written in the background. */
+  async #settle(): Promise<void> {
+    for (let round = 0; round < 2; round += 1) {
+      await this.#server?.clusters.replicator?.settled();
+      await this.#server?.context.clock.sleep(500);
+    }
+  }
+
   async #execute(source: string, variables: Record<string, unknown>, role: Role): Promise<unknown> {
+    const { data, errors } = responseSchema.parse(JSON.parse(await this.#respond(source, variables, role)));
+    if (errors !== undefined) throw new Error(`${source} failed: ${JSON.stringify(errors)}`);
+    return data?.result;
+  }
+
+  async #respond(source: string, variables: Record<string, unknown>, role: Role): Promise<string> {
     if (!this.#server || !this.#database) throw new Error('The server is not running');
     const { executor } = this.#database;
     const operation = executor.prepare(source);
@@ -202,11 +217,7 @@ export class Hub {
       requestId: 'people',
     });
     const response = await executor.execute(operation, { variables, context });
-    const { data, errors } = responseSchema.parse(
-      'json' in response ? JSON.parse(response.json) : response.result,
-    );
-    if (errors !== undefined) throw new Error(`${source} failed: ${JSON.stringify(errors)}`);
-    return data?.result;
+    return 'json' in response ? response.json : JSON.stringify(response.result);
   }
 
   /** Advances the clock until the promise settles. Returns undefined if the server is killed first. */

@@ -25,6 +25,8 @@ export interface Model {
   readonly foreign: Set<string>;
   /** IDs of copies that were edited by hand. */
   readonly edited: Set<string>;
+  /** IDs of guests that a printed remedy gave a new role. Users' guests remain in `foreign`. */
+  readonly adopted: Set<string>;
   /** The image that was last promoted to `stable`. */
   stable?: string;
   /** The image that `stable` points to in the database backup. */
@@ -38,7 +40,20 @@ export interface Model {
 }
 
 export function createModel(): Model {
-  return { builds: [], foreign: new Set(), edited: new Set(), awaitingApproval: new Set(), serial: 0 };
+  return {
+    builds: [],
+    foreign: new Set(),
+    edited: new Set(),
+    adopted: new Set(),
+    awaitingApproval: new Set(),
+    serial: 0,
+  };
+}
+
+/** Records that an administrator approved the pending removals. */
+export function recordApproval(model: Model): void {
+  model.awaitingApproval.clear();
+  for (const build of model.builds) build.discarded ||= build.revoked;
 }
 
 /** Returns the version in a name such as `debian-3.0.0`, or undefined if the name is outside the family. */

@@ -16,7 +16,7 @@ const resolveQuery = `query ($family: String!, $channel: String!, $clusterId: St
 const nearestQuery = `query ($vmid: Int!, $node: String!) {
   result: nearestTemplate(clusterId: "lab", vmid: $vmid, node: $node) { vmid }
 }`;
-const problemsQuery = '{ result: problems { code clusterId vmid message } }';
+const problemsQuery = '{ result: problems { code clusterId vmid message remedy } }';
 const versionsQuery =
   'query ($family: String!) { result: family(name: $family) { versions { name state } } }';
 
@@ -24,7 +24,7 @@ const vmid = z.int().nullable();
 const text = z.string().nullable();
 const resolutionSchema = z.object({ vmid, version: text, reason: text });
 const nearestSchema = z.object({ vmid }).nullable();
-const problemsSchema = z.array(z.object({ code: text, clusterId: text, vmid, message: text }));
+const problemsSchema = z.array(z.object({ code: text, clusterId: text, vmid, message: text, remedy: text }));
 const versionsSchema = z.object({ versions: z.array(z.object({ name: z.string(), state: text })) });
 
 /** Compares the API's responses with the model and with the disks in the simulator. */
@@ -120,7 +120,7 @@ export class Oracle {
   async checkStatus(): Promise<void> {
     const problems = await this.listProblems();
     for (const guest of listGuests(this.#simulator)) {
-      const claimsLineage = guest.config['description'] !== undefined;
+      const claimsLineage = guest.config['description'] !== undefined && !this.#model.adopted.has(guest.id);
       if (claimsLineage && this.#isTampered(guest) && !problems.some((problem) => hasAddress(problem, guest)))
         this.report('false_success', `no problem names ${describeGuest(guest)}`);
     }

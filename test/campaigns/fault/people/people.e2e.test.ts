@@ -10,6 +10,7 @@ test.each([
   ['a lost database and a mistyped rule delete nothing', 'lose-database mistype-rules:1 run wait'],
   ['UEFI templates keep their builds after a migration and a rescan', 'migrate-original run rescan rescan:1'],
   ['a version that exists only in the link target is not READY', 'delete-original:2'],
+  ['the printed remedies neither serve nor delete a customized clone', 'customize-clone run-remedies run'],
   ['replication continues after root removes a reported stale lock', 'disrupt-source:28'],
 ])(
   '%s',

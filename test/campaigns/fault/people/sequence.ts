@@ -23,10 +23,12 @@ const weights: Readonly<Record<string, number>> = {
   build: 2,
   crash: 2,
   'fill-pool': 2,
+  'customize-clone': 2,
   'disrupt-source': 2,
   'edit-original': 2,
   promote: 2,
   rename: 2,
+  'run-remedies': 4,
 };
 
 const maxRounds = 4;

@@ -58,7 +58,7 @@ export class Session {
 
   /** The intact replicas and link copies that Template Hub created. */
   get copies(): Guest[] {
-    const { foreign, edited } = this.model;
+    const { foreign, edited, adopted } = this.model;
     return this.guests.filter(
       ({ id, vmid, name, template, image }) =>
         template &&
@@ -66,7 +66,8 @@ export class Session {
         vmid < firstVmids.administrator &&
         /^(?:debian|tools)/.test(name) &&
         !foreign.has(id) &&
-        !edited.has(id),
+        !edited.has(id) &&
+        !adopted.has(id),
     );
   }
 

@@ -1,0 +1,77 @@
+/** Plays an administrator who pastes every `hub` command that the status prints, and confirms every prompt. */
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { tmpdir } from 'node:os';
+import { json } from 'node:stream/consumers';
+import { z } from 'zod';
+import { exitCodes } from '../../../../src/cli/errors.ts';
+import { runHubInProcess } from '../../../cli/support.ts';
+import { recordApproval } from './model.ts';
+import type { Session } from './session.ts';
+
+const requestSchema = z.object({ query: z.string(), variables: z.record(z.string(), z.unknown()) });
+
+/** Matches a command in a message, up to a quotation mark, a parenthesis or the end of the sentence. */
+const commandPattern = /\bhub [a-z].*?(?=[")]|\.?$|\. )/gm;
+
+/** A remedy can cause a problem with a remedy of its own. */
+const rounds = 2;
+
+export async function runRemedies(session: Session): Promise<void> {
+  await session.scanIfChanged();
+  const done = new Set<string>();
+  for (let round = 0; round < rounds; round += 1) {
+    const problems = await session.oracle.listProblems();
+    const remedies = problems.flatMap(({ remedy }) => (remedy?.startsWith('hub ') ? remedy : []));
+    const mentions = problems.flatMap(({ message }) => message?.match(commandPattern) ?? []);
+    const commands = new Set([...remedies, ...mentions].filter((command) => !done.has(command)));
+    if (commands.size === 0) return;
+    for (const command of commands) {
+      done.add(command);
+      const { code, stderr } = await paste(session, command);
+      session.log?.(`  ${command}: exit code ${code} ${stderr.split('\n')[0]}`);
+      // A message may mention a command without its arguments, and `hub doctor` cannot use a server.
+      if (code === exitCodes.usage && remedies.includes(command) && !stderr.includes("'--server'"))
+        throw new Error(`The remedy "${command}" is not a valid command: ${stderr}`);
+    }
+    await session.scan();
+  }
+}
+
+/** Runs a command with the real CLI, and records what the administrator thereby decided. */
+async function paste(session: Session, command: string) {
+  const { model, guests } = session;
+  if (command.includes(' approve')) recordApproval(model);
+  const outcome = await withServer(session, async (url) => {
+    const run = (...flags: string[]) =>
+      runHubInProcess([...command.split(' ').slice(1), '--server', url, ...flags], { folder: tmpdir() });
+    const first = await run();
+    return first.stderr.includes('--yes') ? run('--yes') : first;
+  });
+  for (const { id, name, config } of session.guests) {
+    const before = guests.find((guest) => guest.id === id) ?? { name, config };
+    const hasNewNotes = model.foreign.has(id) && before.config['description'] !== config['description'];
+    if (hasNewNotes || before.name !== name) model.adopted.add(id);
+  }
+  return outcome;
+}
+
+/** Serves the installation's GraphQL API on a loopback port while `use` runs. */
+async function withServer<Result>({ hub }: Session, use: (url: string) => Promise<Result>): Promise<Result> {
+  const server = createServer((request, response) => {
+    json(request)
+      .then((body) => hub.request(requestSchema.parse(body)))
+      .then(
+        (text) => response.end(text),
+        (error: unknown) => server.emit('error', error),
+      );
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  try {
+    const { port } = z.object({ port: z.int() }).parse(server.address());
+    const failure = new Promise<never>((_resolve, reject) => server.on('error', reject));
+    return await Promise.race([use(`http://127.0.0.1:${port}`), failure]);
+  } finally {
+    server.close().closeAllConnections();
+  }
+}
