@@ -1,0 +1,33 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { worldSchema } from '../../src/simulator/world/schema.ts';
+import { buildTemplate, buildWorld } from '../features/replication/support/small-world.ts';
+import { openDashboard } from './support/open-dashboard.ts';
+
+test('adopting an unverified template has no default role, and a copy needs a confirmation', async () => {
+  const dashboard = await openDashboard({
+    world: worldSchema.parse(buildWorld({ nodes: 2, shared: 0 })),
+    config: { replicateAtStart: false, scanInterval: 1000 },
+  });
+  onTestFinished(() => dashboard.close());
+  const page = await dashboard.open('/templates/lab/9000');
+  const { name } = buildTemplate(9000, 'pve1', { storage: 'data', bytes: 1 });
+  await page.getByRole('heading', { name }).waitFor();
+  const guest = {
+    ...buildTemplate(151, 'pve2', { storage: 'data', bytes: 2 ** 20 }),
+    name: `${name}-replica-pve2`,
+  };
+  await dashboard.simulator.control({ do: 'add-guest', cluster: 'lab', guest });
+  await page.goto(`${dashboard.url}/templates/lab/151`);
+  await page.getByRole('button', { name: 'Adopt' }).click();
+
+  const dialog = page.getByRole('dialog');
+  const submit = dialog.getByRole('button', { name: /^Adopt/ });
+  expect(await submit.isDisabled()).toBe(true);
+  await dialog.getByLabel('Role').selectOption('copy');
+  await dialog.getByRole('button', { name: 'Adopt as copy', disabled: true }).waitFor();
+  await dialog.getByRole('textbox').fill('151');
+  await submit.click();
+  await dialog.waitFor({ state: 'hidden' });
+  const adopted = await dashboard.hub().store.prisma.template.findFirst({ where: { vmid: 151 } });
+  expect(adopted).toMatchObject({ isReplica: true, sourceVmid: 9000 });
+}, 120_000);
