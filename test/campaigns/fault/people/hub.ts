@@ -112,7 +112,9 @@ export class Hub {
 
   /** Executes any operation as an administrator, waits for the work that it causes, and returns the response as JSON. */
   async request({ query, variables }: { query: string; variables: Record<string, unknown> }) {
-    return this.#drive(this.#respond(query, variables, 'ADMIN').finally(() => this.#settle()));
+    const response = await this.#drive(this.#respond(query, variables, 'ADMIN'));
+    await this.#drive(this.#settle());
+    return response;
   }
 
   async backUp(): Promise<void> {
