@@ -163,9 +163,7 @@ function guardClasses(inner: ClassService, caller: Caller, guard: AccessGuard): 
     deleteClass: async (input) => inner.deleteClass(await requireClass(input)),
     registerClassTemplate: async (input) =>
       inner.registerClassTemplate({
-        ...input,
-        // Existing integrations register templates for imported classes, which have no owner.
-        classId: await guard.requireClass(input.classId, { allowUnowned: true }),
+        ...(await requireClass(input)),
         clusterId: guard.requireCluster(input.clusterId),
       }),
     attachMachine: async (input) => inner.attachMachine(await requireClass(input)),
@@ -197,7 +195,7 @@ export interface AccessGuard {
    */
   readonly requireClassLocation: (input: CreateClassInput) => Promise<CreateClassInput>;
   /** Checks that the caller may manage the class. Throws `CLASS_NOT_FOUND` or `FORBIDDEN`. */
-  readonly requireClass: (classId: number, options?: { allowUnowned: boolean }) => Promise<number>;
+  readonly requireClass: (classId: number) => Promise<number>;
 }
 
 /** Creates the access checks for a caller. `store` must already be limited to data the caller may read. */
@@ -207,9 +205,9 @@ function createAccessGuard({ caller, store }: { caller: Caller; store: Store }):
     if (clusters === null || clusters.includes(clusterId)) return clusterId;
     throw clusterNotFound(describeUnknownCluster(clusterId, clusters));
   };
-  const requireClass: AccessGuard['requireClass'] = async (classId, options) => {
+  const requireClass: AccessGuard['requireClass'] = async (classId) => {
     const row = await findClass(store.prisma, classId);
-    if (canManage(caller, row) || (options?.allowUnowned && row.ownerId === null)) return row.id;
+    if (canManage(caller, row)) return row.id;
     const ownership = row.owner === null ? 'has no owner' : `belongs to ${row.owner}`;
     throw new RequestError(
       'FORBIDDEN',

@@ -57,3 +57,14 @@ export async function readClusterAddress(
   const found = await cluster.findUnique({ where: { id }, select: { host: true } });
   return found?.host ?? null;
 }
+
+/** The columns that turn a class base into an original. The next scan assigns its build ID. */
+export const releasedBaseColumns = {
+  classId: null,
+  isClassTemplate: false,
+  isReplica: false,
+  sourceVmid: null,
+  sourceNode: null,
+  sourceGeneration: null,
+  buildId: null,
+} as const;

@@ -1,3 +1,4 @@
+import { releasedBaseColumns } from '../../inventory/template-rows.ts';
 import type { Database } from '../../store/database.ts';
 import type { ClassRow, TemplateRow } from './model.ts';
 
@@ -26,20 +27,12 @@ export async function findManagedBaseVmids(
 }
 
 /**
- * Turns the remaining bases of a deleted class back into ordinary templates. A template with a class-base
- * lineage marker becomes a base again on the next scan, but without a class.
+ * Turns the remaining bases of a deleted class back into ordinary templates. Their lineage markers no longer
+ * apply, because a marker cannot turn a known original into a copy.
  */
 export async function releaseBases(database: Pick<Database, 'template'>, classId: number): Promise<void> {
   await database.template.updateMany({
     where: { classId, isClassTemplate: true, state: { not: 'MISSING' } },
-    data: {
-      classId: null,
-      isClassTemplate: false,
-      isReplica: false,
-      sourceVmid: null,
-      sourceNode: null,
-      sourceGeneration: null,
-      buildId: null,
-    },
+    data: releasedBaseColumns,
   });
 }

@@ -4,7 +4,6 @@ import { formatOriginalToken } from '../lineage/adoption.ts';
 import {
   formatMarker,
   legacyToken,
-  registeredToken,
   unknownGeneration,
   type Marker,
   type MarkerKind,
@@ -87,8 +86,7 @@ export function isMarkerProven(claim: Claim, evidence: Evidence): boolean {
   if (row && isCopy(row) && matchesRow(marker, row)) return true;
 
   const step = evidence.steps.find(({ token }) => token === marker.token);
-  // Deleting a class clears the rows of its registered bases, whose markers remain valid.
-  if (template && copyKinds.has(marker.kind) && marker.token !== registeredToken) {
+  if (template && copyKinds.has(marker.kind)) {
     const isKnownOriginal = row?.generation === claim.generation && isOriginal(row);
     const wasRemoved = step?.isDone === true && !(evidence.row && isCopy(evidence.row));
     if (isKnownOriginal || wasRemoved) return false;

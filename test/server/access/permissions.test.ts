@@ -197,7 +197,6 @@ describe('an operator', () => {
   });
 
   test('cannot delete a class that has no owner', async () => {
-    expect(await mutate('registerClassTemplate', () => null)).toEqual([stubErrorCode]);
     expect(await mutate('deleteClass', () => null)).toEqual(['FORBIDDEN']);
   });
 

@@ -2,6 +2,7 @@ import type { z } from 'zod';
 import { findGuestConfig } from '../../../guests/index.ts';
 import { fingerprintGeneration, fingerprintIdentity } from '../../../inventory/lineage/generation.ts';
 import {
+  findMarkers,
   markDescription,
   parseMarker,
   registeredToken,
@@ -10,11 +11,12 @@ import {
 } from '../../../inventory/lineage/marker.ts';
 import { signMarker } from '../../../inventory/proof/signature.ts';
 import { toRowKind } from '../../../inventory/template-rows.ts';
+import { isTrusted, type TrustRule } from '../../../lib/trust.ts';
 import type { Vault } from '../../../lib/vault.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { updateGuestConfig, type GuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import type { GuestAddress } from '../../../proxmox/guests/address.ts';
-import { explainUnknownCluster } from '../../../store/clusters.ts';
+import { explainUnknownCluster, readTrustRule } from '../../../store/clusters.ts';
 import type { Database } from '../../../store/database.ts';
 import { findClass, getRetryingClient, type ClassServiceOptions } from '../context.ts';
 import { ClassError } from '../errors.ts';
@@ -74,18 +76,27 @@ async function validateRegistration(
       { field: ['sourceVmid'] },
     );
   }
-  const existingRow = await prisma.template.findFirst({ where: { clusterId, vmid }, orderBy: { id: 'asc' } });
-  await rejectFamilyMember(prisma, registration);
   // In offline mode, the caller's input is trusted.
   const confirmed =
     context.replicator && (await confirmTemplate(getRetryingClient(context, clusterId), registration));
+  await context.replicator?.scan(clusterId);
+  const existingRow = await prisma.template.findFirst({ where: { clusterId, vmid }, orderBy: { id: 'asc' } });
+  await rejectFamilyMember(prisma, registration);
   const storedClassId = existingRow?.isClassTemplate === true ? existingRow.classId : null;
-  const currentClassId = confirmed?.marker?.classId ?? storedClassId ?? classId;
+  // The marker of a registration stays in the notes when its class is deleted.
+  const markedClassId = confirmed?.marker?.token === registeredToken ? undefined : confirmed?.marker?.classId;
+  const currentClassId = markedClassId ?? storedClassId ?? classId;
   if (currentClassId !== classId) {
     const message = `Template ${vmid} is already a base template of class ${currentClassId}.`;
     throw new ClassError('BELONGS_TO_ANOTHER_CLASS', message, { field: ['vmid'] });
   }
   const original = await findOriginal(prisma, { clusterId, vmid: sourceVmid });
+  const trust = await readTrustRule(prisma, clusterId);
+  const problem = findIntegrityProblem(vmid, { row: existingRow, confirmed, trust });
+  if (problem !== undefined) {
+    const message = `Cannot register template ${vmid} as a class base template. ${problem}.`;
+    throw new ClassError('SOURCE_NOT_USABLE', message, { field: ['vmid'] });
+  }
   return {
     owner,
     original,
@@ -93,6 +104,27 @@ async function validateRegistration(
     host: cluster.host,
     confirmed,
   };
+}
+
+/**
+ * Explains why a template is not known to be VERIFIED. Class bases are exempt from the trust rule and from
+ * drift detection, so registering such a template would clear its problem.
+ */
+function findIntegrityProblem(
+  vmid: number,
+  { row, confirmed, trust }: { row: TemplateRow | null; confirmed?: ConfirmedTemplate; trust?: TrustRule },
+): string | undefined {
+  const generation = confirmed && fingerprintGeneration(confirmed.guest.kind, confirmed.config);
+  if (row && row.state !== 'MISSING' && (generation ?? row.generation) === row.generation) {
+    if (row.integrity === 'VERIFIED') return undefined;
+    const remedy =
+      row.integrity === 'UNTRUSTED' ? 'Move it to a trusted pool' : `See "hub template show ${vmid}", repair or adopt it,`;
+    return `${row.integrityDetail}. ${remedy} and try again`;
+  }
+  // Proxmox lists a new template only after a delay.
+  return isTrusted(trust, { vmid }) && findMarkers(confirmed?.config.description).length === 0
+    ? undefined
+    : 'No scan has verified it yet. Wait until "hub scan" finds it and try again';
 }
 
 /**

@@ -1,8 +1,8 @@
 import { acceptedBaseline } from '../../../inventory/drift.ts';
 import { formatOriginalToken, stripReplicaSuffix } from '../../../inventory/lineage/adoption.ts';
-import { unknownGeneration, type Marker } from '../../../inventory/lineage/marker.ts';
+import { registeredToken, unknownGeneration, type Marker } from '../../../inventory/lineage/marker.ts';
 import type { Claim } from '../../../inventory/proof/rules.ts';
-import type { TemplateRow } from '../../../inventory/template-rows.ts';
+import { releasedBaseColumns, type TemplateRow } from '../../../inventory/template-rows.ts';
 import { JobError } from '../../../jobs/index.ts';
 import type { AdoptionRequest } from '../types.ts';
 
@@ -30,6 +30,8 @@ export function planAdoption(input: AdoptionInput): Adoption {
   const { row, asOriginal, asCopy } = input;
   const { integrity, integrityDetail } = row;
   if (asOriginal && asCopy) rejectAdoption(row, 'Adopt it either as an original or as a copy.');
+  if (asOriginal && isRegisteredBase(input))
+    return { columns: releasedBaseColumns, marker: input.claim.marker && null };
   if (integrity === 'UNTRUSTED')
     rejectAdoption(row, `${integrityDetail}. Move the template to a trusted pool or extend the trust rule.`);
   if (integrity === 'DISK_MISSING') rejectAdoption(row, `${integrityDetail}. Choose an intact template.`);
@@ -41,6 +43,12 @@ export function planAdoption(input: AdoptionInput): Adoption {
     row,
     'The template is neither unverified nor modified, so there is nothing to accept. To replace a lost original, adopt the template as an original.',
   );
+}
+
+/** Returns whether a template is or was a class base that was registered or imported, rather than cloned. */
+function isRegisteredBase({ row, claim: { marker } }: AdoptionInput): boolean {
+  if (marker?.token === registeredToken) return row.isClassTemplate || (!row.isReplica && row.integrity !== 'UNVERIFIED');
+  return row.isClassTemplate && marker?.kind !== 'class-base';
 }
 
 function acceptClaim({ row, claim, rows, asCopy, confirm, token, now }: AdoptionInput): Adoption {

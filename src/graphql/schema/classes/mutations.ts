@@ -332,9 +332,11 @@ const RegisterClassTemplatePayload = definePayload<Template | null>('RegisterCla
 builder.mutationField('registerClassTemplate', (t) =>
   t.field({
     type: RegisterClassTemplatePayload,
+    // Registering hides the template from lookups and gives the class's students clones of it.
+    authScopes: { admin: true },
     args: inputArgument(RegisterClassTemplateInput, 'The template to register and its class.'),
     description:
-      'Registers an existing template as the base template of a class. Proxmox is modified only if `writeMarker` is true.',
+      'Registers an existing, verified template as the base template of a class. Proxmox is modified only if `writeMarker` is true. To undo a registration, delete the class or call `adoptTemplate` with `asOriginal`.',
     resolve: (_parent, { input }, context) =>
       runMutation(() => requireService(context, 'classes').registerClassTemplate(readClassInput(input))),
   }),

@@ -29,6 +29,20 @@ function register(classId: number, change: object = {}) {
   return classroom.drive(classroom.classes.registerClassTemplate(input));
 }
 
+const scan = () => classroom.drive(classroom.replicator.scan(clusterId));
+const adopt = (vmid: number) =>
+  classroom.drive(classroom.replicator.adoptTemplate({ clusterId, vmid, asOriginal: true }));
+const findBase = () => classroom.store.prisma.template.findFirstOrThrow({ where: { vmid: base } });
+const readNotes = () => classroom.guests().find(({ vmid }) => vmid === base)?.config['description'];
+const released = {
+  state: 'PRESENT',
+  integrity: 'VERIFIED',
+  isClassTemplate: false,
+  isReplica: false,
+  sourceVmid: null,
+  classId: null,
+};
+
 describe('registerClassTemplate', () => {
   it('registers an existing template and can safely be called again', async () => {
     const { id } = await open();
@@ -84,32 +98,66 @@ describe('registerClassTemplate', () => {
     expect((await classroom.store.prisma.class.findUniqueOrThrow({ where: { id } })).state).toBe('DELETED');
   });
 
-  it.each([
-    [
-      'a template with a lineage marker remains a base template but belongs to no class',
-      true,
-      { isClassTemplate: true, classId: null },
-    ],
-    [
-      'a template without a lineage marker becomes an original again',
-      false,
-      { isClassTemplate: false, isReplica: false, sourceVmid: null, classId: null },
-    ],
-  ])(
-    'unregisters the base template when the class is deleted, so that %s',
-    async (_title, writeMarker, expected) => {
-      const { id } = await open();
-      await register(id, { writeMarker });
-      await classroom.finish(classroom.classes.deployClass({ classId: id, trigger: 'COMMAND' }));
-      await classroom.finish(classroom.classes.deleteClass({ classId: id, trigger: 'COMMAND' }));
-      const find = () => classroom.store.prisma.template.findFirstOrThrow({ where: { vmid: base } });
-      // The next scan restores the lineage from the marker.
-      const released = { isClassTemplate: false, isReplica: false, sourceVmid: null, classId: null };
-      expect(await find()).toMatchObject({ state: 'PRESENT', ...released });
-      await classroom.drive(classroom.replicator.scan(clusterId));
-      expect(await find()).toMatchObject({ state: 'PRESENT', ...expected });
-    },
-  );
+  it.each([true, false])('is undone by deleting the class (writeMarker: %s)', async (writeMarker) => {
+    const { id } = await open();
+    await register(id, { writeMarker });
+    await classroom.finish(classroom.classes.deployClass({ classId: id, trigger: 'COMMAND' }));
+    await classroom.finish(classroom.classes.deleteClass({ classId: id, trigger: 'COMMAND' }));
+    expect(await findBase()).toMatchObject(released);
+    await scan();
+    expect(await findBase()).toMatchObject(released);
+    const input = { name: 'Other', clusterId, sourceVmid: original } as const;
+    const other = await classroom.drive(classroom.classes.createClass(input));
+    expect(await register(other.id, { writeMarker })).toMatchObject({ classId: other.id });
+  });
+
+  it.each([true, false])('is undone by adoption (writeMarker: %s)', async (writeMarker) => {
+    const { id } = await open();
+    await register(id, { writeMarker });
+    const description = readNotes() ?? null;
+    const row = await adopt(base);
+    expect(row).toMatchObject({ ...released, buildId: row.generation });
+    expect(parseMarker(readNotes(), base)).toBeUndefined();
+    // The owner of the template cannot restore the registration from the old notes.
+    await classroom.simulator.control({ do: 'set-guest', vmid: base, config: { description } });
+    await scan();
+    expect(await findBase()).toMatchObject(released);
+  });
+
+  it('is undone by adoption if an earlier release kept the base of a deleted class', async () => {
+    const { id } = await open();
+    await register(id, { writeMarker: true });
+    const registered = await findBase();
+    await classroom.drive(classroom.classes.deleteClass({ classId: id, trigger: 'COMMAND' }));
+    const data = { ...registered, classId: null };
+    await classroom.store.prisma.template.update({ where: { id: registered.id }, data });
+    await scan();
+    expect(await findBase()).toMatchObject({ isClassTemplate: true });
+    expect(await adopt(base)).toMatchObject(released);
+  });
+
+  it('differs from a base that Template Hub cloned, which cannot be adopted', async () => {
+    const { id } = await open();
+    await classroom.finish(classroom.classes.deployClass({ classId: id, trigger: 'COMMAND' }));
+    const { vmid } = await classroom.store.prisma.template.findFirstOrThrow({ where: { classId: id } });
+    await expect(adopt(vmid)).rejects.toMatchObject({ code: 'ADOPTION_NOT_POSSIBLE' });
+  });
+
+  it('rejects an untrusted template, but accepts the base of an imported class in any location', async () => {
+    const { id } = await open();
+    const { cluster, template } = classroom.store.prisma;
+    const trust = JSON.stringify({ vmidRanges: [{ first: original, last: original }] });
+    await cluster.updateMany({ data: { trust } });
+    await expect(register(id, { writeMarker: true })).rejects.toMatchObject({ code: 'SOURCE_NOT_USABLE' });
+    await scan();
+    expect(await findBase()).toMatchObject({ integrity: 'UNTRUSTED', isClassTemplate: false });
+
+    await template.deleteMany({ where: { vmid: base } });
+    const lineage = { imported: true, isClassTemplate: true, classId: id, sourceVmid: original };
+    await template.create({ data: { clusterId, vmid: base, name: 'by-hand', node: 'pve1', ...lineage } });
+    expect(await register(id)).toMatchObject({ integrity: 'VERIFIED', classId: id });
+    expect(await adopt(base)).toMatchObject({ ...released, integrity: 'UNTRUSTED' });
+  });
 
   it('unregisters the base template if the class is deleted without ever being deployed', async () => {
     const { id } = await open();
