@@ -77,6 +77,8 @@ const clusterKeys: Record<keyof ClusterEntry, string> = {
   fingerprint: 'SHA-256 fingerprint of the certificate, or a list of fingerprints.',
   ca_file: 'PEM file of the certificate authority to trust.',
   trust: 'The `pools` and `vmidRanges` that hold [trusted originals](../guides/trusted-templates.md).',
+  trusted_copies:
+    'The existing copies that you [accepted in `hub init`](../operations/hardening.md#trust-on-first-use).',
   skip_duplicate_check: 'Use this entry even if it appears to be the same cluster as an earlier entry.',
   replication: '[Replication policy](../guides/replication-policies.md).',
 };

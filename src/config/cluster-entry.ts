@@ -109,6 +109,7 @@ export const clusterEntrySchema = z.object({
   /** Whether to skip duplicate detection, which can mistake a cloned cluster for its source cluster. */
   skip_duplicate_check: lenientBoolean.default(false),
   trust: trustRuleSchema.optional(),
+  trusted_copies: z.record(z.string(), nonEmptyString).optional(),
   replication: z.unknown().optional(),
 });
 

@@ -61,6 +61,7 @@ export function readCluster(raw: unknown, context: ClusterEntryContext): Cluster
     ...(headers && { headers }),
     tls,
     ...(entry.trust && { trust: entry.trust }),
+    ...(entry.trusted_copies && { trustedCopies: entry.trusted_copies }),
     replication: policy,
   };
 }

@@ -46,6 +46,8 @@ export interface ClusterConfig {
   readonly tls: TlsTrust;
   /** Limits which originals are replicated and served. If omitted, every original is trusted. */
   readonly trust?: TrustRule;
+  /** The only lineage claims that the first scan trusts, as hashes keyed by VMID. Written by `hub init`. */
+  readonly trustedCopies?: Readonly<Record<string, string>>;
   readonly replication?: unknown;
 }
 

@@ -33,6 +33,7 @@ const keyComments: Readonly<Record<string, readonly string[]>> = {
     'If a public certificate authority signed the certificate, you can remove this key.',
   ],
   trust: ['Only originals in these pools are replicated.'],
+  trusted_copies: ['The first scan trusts only these existing copies. Use "hub template adopt" for others.'],
   paused: ['Nothing is copied while "paused" is true.'],
   mode: ['ALL_NODES, SELECTED (requires templates.include) or ON_DEMAND.'],
   names: ['Template names. The wildcards * and ? are supported.'],

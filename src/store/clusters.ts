@@ -11,6 +11,8 @@ export interface ConfiguredCluster extends ClusterEndpoints {
   readonly id: string;
   readonly name: string;
   readonly trust?: TrustRule;
+  /** The initial value of the `firstUse` column. */
+  readonly trustedCopies?: Readonly<Record<string, string>>;
 }
 
 /** Reads a cluster's trust rule. Returns undefined if the cluster trusts every original. */
@@ -46,6 +48,11 @@ export async function recordConfiguredClusters(
       data: { configured: false },
     });
     await updateChangedClusters(database, clusters);
+    for (const { id, trustedCopies } of clusters) {
+      const where = { id, firstUse: null };
+      if (trustedCopies)
+        await database.cluster.updateMany({ where, data: { firstUse: JSON.stringify(trustedCopies) } });
+    }
     await adoptTemplates(database, clusters);
   });
 }

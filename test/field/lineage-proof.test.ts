@@ -163,6 +163,28 @@ describe('lineage recovery', () => {
     },
   );
 
+  it('trusts only the claims inside the trust rule on first use', async () => {
+    const lab = await open('three');
+    lab.configure({ trust: { vmidRanges: [{ first: 9000, last: 9099 }] } });
+    await lab.add(9050, 'debian-1-0-0-replica-pve2', { node: 'pve2' });
+    await lab.add(500, 'debian-1-0-0-replica-pve3', { node: 'pve3' });
+    await lab.add(501, 'student', { node: 'pve3', config: forge(501) });
+    await lab.run();
+    expect(await lab.unverified()).toEqual([500, 501]);
+    expect(await lab.resolve('debian@latest', 'pve2')).toBe(9050);
+    expect(await lab.resolve('debian@latest', 'pve3')).toBe(100);
+  });
+
+  it('lets the doctor give advice about proven replicas only', async () => {
+    const lab = await open('pool');
+    lab.configure({ trust: { pools: ['Templates'] } });
+    await lab.add(500, 'debian-1-0-0-replica-pve2', { node: 'pve2' });
+    const advise = async () => (await lab.hub('doctor', '--json')).stdout.match(/(?<=--vms )[\d,]+/g);
+    expect(await advise()).toBeNull();
+    await lab.run();
+    expect(await advise()).toEqual(['100']);
+  });
+
   it('trusts a replica whose node was offline during the first scan', async () => {
     const lab = await open('three');
     await lab.run();

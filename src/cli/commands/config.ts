@@ -9,7 +9,7 @@ import { noClustersError } from '../errors.ts';
 import { pluralize } from '../output/format.ts';
 import { writeJson, writeLine } from '../output/writer.ts';
 import { addStoreOptions, loadSettings, type SettingOptions } from '../settings.ts';
-import { readStoredPolicies } from './doctor.ts';
+import { createStoreReader, readStoredPolicies } from './doctor.ts';
 
 export function registerConfig(program: Command, context: CliContext): void {
   const group = program.command('config').description('validate or print the configuration');
@@ -27,7 +27,9 @@ async function checkConfig(options: SettingOptions, context: CliContext): Promis
   const config = loadSettings(context, options);
   const { clusters } = config;
   const hasPolicies = clusters.some(({ replication }) => replication !== undefined);
-  const stored = hasPolicies ? await readStoredPolicies(config, context.folder) : undefined;
+  const stored = hasPolicies
+    ? await readStoredPolicies(createStoreReader(config, context.folder))
+    : undefined;
   const warnings = [
     ...config.warnings,
     ...clusters.flatMap((cluster) => listOverrideWarnings(cluster, stored?.get(cluster.id))),

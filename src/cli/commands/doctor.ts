@@ -14,6 +14,7 @@ import {
 } from '../../features/doctor/index.ts';
 import { familySchema } from '../../features/families/index.ts';
 import { replicationPolicySchema, type ReplicationPolicy } from '../../features/replication/index.ts';
+import type { StoreReader } from '../../inventory/proof/verification.ts';
 import { describeWorldReadable } from '../../lib/file-permissions.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { DatabaseError } from '../../store/errors.ts';
@@ -51,13 +52,14 @@ async function runDoctor(options: DoctorOptions, context: CliContext): Promise<v
   const clusters = selectConfiguredClusters(config, options.cluster);
   const fileChecks = checkFilePermissions(config.openFiles ?? []);
   const getDatabaseChecks = await checkDatabaseState(options, context);
-  const policies = await readStoredPolicies(config, context.folder);
+  const readStore = createStoreReader(config, context.folder);
+  const policies = await readStoredPolicies(readStore);
   const links = config.links?.length ? await tryFetchLinkPlans(options, context) : [];
   const general = await withDuplicateClusterGuard(config.clusters, context, (guard) =>
     Promise.all(
       clusters.map(async (cluster): Promise<Diagnosis> => {
         const diagnose = (client: ProxmoxClient) =>
-          diagnoseCluster(cluster, client, policies.get(cluster.id));
+          diagnoseCluster(cluster, client, policies.get(cluster.id), readStore);
         const checks = await withDiagnosticClient(cluster, { ...context, guard }, diagnose);
         const linkChecks = checkLinks(links.filter(({ fromClusterId }) => fromClusterId === cluster.id));
         return {
@@ -175,32 +177,42 @@ async function tryFetchLinkPlans(options: SettingOptions, context: CliContext): 
   }
 }
 
+/** Creates a reader that opens the database for each read. Never creates or migrates the database. */
+export function createStoreReader(
+  { databaseUrl: url, secretKeys }: Pick<Config, 'databaseUrl'> & Partial<Pick<Config, 'secretKeys'>>,
+  folder: string,
+): StoreReader {
+  return async (read) => {
+    // Imported lazily so that other commands do not load the database driver.
+    const { openStore } = await import('../../store/store.ts');
+    let store: Store | undefined;
+    try {
+      const keys = secretKeys?.map((key) => key.reveal());
+      store = await openStore({ url, folder, mustExist: true, migrate: false, secretKeys: keys });
+      return await read(store);
+    } catch {
+      // A configuration can be checked before its database is ready. The doctor reports database errors separately.
+      return undefined;
+    } finally {
+      await store?.close();
+    }
+  };
+}
+
 /**
  * Returns the replication policies saved in the database, keyed by cluster ID. Saved policies override the
- * clusters file. Returns an empty map if the database is unavailable. Never migrates the database.
+ * clusters file. Returns an empty map if the database is unavailable.
  */
 export async function readStoredPolicies(
-  { databaseUrl: url }: Pick<Config, 'databaseUrl'>,
-  folder: string,
+  readStore: StoreReader,
 ): Promise<ReadonlyMap<string, ReplicationPolicy>> {
-  // Imported lazily so that other commands do not load the database driver.
-  const { openStore } = await import('../../store/store.ts');
-  let store: Store | undefined;
-  try {
-    store = await openStore({ url, folder, mustExist: true, migrate: false });
-    const rows = await store.prisma.replicationPolicy.findMany();
-    return new Map(
-      rows.flatMap(({ clusterId, policy }) => {
-        const parsed = replicationPolicySchema.safeParse(JSON.parse(policy));
-        return parsed.success ? [[clusterId, parsed.data]] : [];
-      }),
-    );
-  } catch {
-    // A configuration can be checked before its database is ready. The doctor reports database errors separately.
-    return new Map();
-  } finally {
-    await store?.close();
-  }
+  const entries = await readStore(async ({ prisma }) =>
+    (await prisma.replicationPolicy.findMany()).flatMap(({ clusterId, policy }) => {
+      const parsed = replicationPolicySchema.safeParse(JSON.parse(policy));
+      return parsed.success ? [[clusterId, parsed.data] as const] : [];
+    }),
+  );
+  return new Map(entries);
 }
 
 /** Warns about world-readable files that contain secrets. */

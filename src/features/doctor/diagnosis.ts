@@ -1,5 +1,6 @@
 import type { ClusterConfig } from '../../config/config.ts';
 import type { ClusterObservation } from '../../inventory/observation.ts';
+import { previewProof, type StoreReader } from '../../inventory/proof/verification.ts';
 import { describeError } from '../../lib/hub-error.ts';
 import { isTrusted, type TrustRule } from '../../lib/trust.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
@@ -51,11 +52,13 @@ interface DiagnosisContext {
  * fails only the checks that depend on it.
  *
  * @param policy - The effective policy. Defaults to the policy in the cluster's configuration.
+ * @param readStore - Provides the evidence for lineage claims. Unproven claims do not count as copies.
  */
 export async function diagnoseCluster(
   cluster: ClusterConfig,
   client: ProxmoxClient,
   policy: ReplicationPolicy = replicationPolicySchema.parse(cluster.replication ?? {}),
+  readStore?: StoreReader,
 ): Promise<DoctorCheck[]> {
   const configChecks = [...checkTlsMode(cluster), ...checkPolicy(cluster, policy)];
   const versionResult = await tryRequest(getVersion(client));
@@ -73,7 +76,9 @@ export async function diagnoseCluster(
   const [status, definitions, observation] = await Promise.all([
     tryRequest(getClusterStatus(client)),
     tryRequest(listStorageDefinitions(client)),
-    scanForDoctor(client),
+    scanForDoctor(client).then((scan) =>
+      previewProof(scan, { readStore, trustedCopies: cluster.trustedCopies }),
+    ),
   ]);
   const context = { cluster, client, version, policy, status, definitions, observation };
   const expiryChecks = checkCertificate(cluster, { end: client.certificateEnd(), now: client.clock.now() });

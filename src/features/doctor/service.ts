@@ -74,7 +74,7 @@ async function runDiagnosis(cluster: ClusterConfig, options: DoctorOptions): Pro
   const { id } = cluster;
   const policy = await options.findPolicy(id);
   const checks = await withDiagnosticClient(cluster, options, (client) =>
-    diagnoseCluster(cluster, client, policy),
+    diagnoseCluster(cluster, client, policy, (read) => read(options.store)),
   );
   const links = await options.diagnoseLinks(id);
   return { checks: [...checks, ...(await options.diagnoseBuilds(id))], links };

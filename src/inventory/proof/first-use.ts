@@ -1,9 +1,11 @@
 /**
  * Implements trust on first use: lineage claims found in a cluster's first scan are recorded (pinned) as
- * trusted.
+ * trusted, unless they are outside the cluster's trust rule. The cluster's `trusted_copies` setting replaces
+ * this selection with the claims that an administrator accepted in `hub init`.
  */
 import { z } from 'zod';
 import { createLimiter } from '../../lib/concurrency.ts';
+import { isTrusted } from '../../lib/trust.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
@@ -59,11 +61,11 @@ export async function readPins(
  */
 export async function updatePins(context: ProofContext, input: PinInput): Promise<Pins> {
   const { store, logger } = context;
-  const { clusterId: id, guests, guestsHidden, complete } = input.observation;
+  const { clusterId: id, guests, guestsHidden, complete, trust } = input.observation;
   const stored = await readPins(store.prisma, id);
   if (guestsHidden) return stored ?? {};
-  const before =
-    stored ?? Object.fromEntries(input.hasSignatures ? [] : guests.map(({ vmid }) => [vmid, unreadPin]));
+  const eligible = input.hasSignatures ? [] : guests.filter((guest) => isTrusted(trust, guest));
+  const before = stored ?? Object.fromEntries(eligible.map(({ vmid }) => [vmid, unreadPin]));
   const listed = new Set(guests.map(({ vmid }) => String(vmid)));
   const pins = Object.fromEntries([
     ...Object.entries(before).filter(([vmid, pin]) => pin !== unreadPin && (listed.has(vmid) || !complete)),

@@ -14,7 +14,7 @@ import type { ClusterObservation, ObservedTemplate } from '../observation.ts';
 import type { TemplateCache } from '../scan/cache.ts';
 import { readClusterAddress, whereInCluster } from '../template-rows.ts';
 import { listClaims, readClaim } from './claims.ts';
-import { readPins, unreadPin, updatePins, type ProofContext } from './first-use.ts';
+import { readPins, unreadPin, updatePins, type Pins, type ProofContext } from './first-use.ts';
 import {
   hashClaim,
   isCopy,
@@ -46,6 +46,36 @@ export async function proveObservation(
   const loaded = await loadEvidence(context.store, observation.clusterId, claims);
   const hasSignatures = loaded.some(({ claim, key }) => key && claim.marker?.guest !== undefined);
   const pins = await updatePins(context, { observation, claims, hasSignatures });
+  return applyEvidence(observation, loaded, pins);
+}
+
+/** Reads from the database, or returns undefined if there is no usable database. */
+export type StoreReader = <Result>(read: (store: Store) => Promise<Result>) => Promise<Result | undefined>;
+
+/**
+ * Works like `proveObservation`, but writes nothing and trusts nothing new on first use.
+ *
+ * @param options.trustedCopies - The pins that apply before the cluster's first scan.
+ */
+export async function previewProof(
+  observation: ClusterObservation,
+  { readStore, trustedCopies = {} }: { readStore?: StoreReader; trustedCopies?: Pins },
+): Promise<ClusterObservation> {
+  const { clusterId } = observation;
+  const claims = listClaims(observation);
+  const stored = await readStore?.(async (store) => ({
+    loaded: await loadEvidence(store, clusterId, claims),
+    pins: await readPins(store.prisma, clusterId),
+  }));
+  const loaded = stored?.loaded ?? claims.map((claim) => ({ claim, steps: [] }));
+  return applyEvidence(observation, loaded, stored?.pins ?? trustedCopies);
+}
+
+function applyEvidence(
+  observation: ClusterObservation,
+  loaded: readonly (Evidence & { claim: Claim })[],
+  pins: Pins,
+): ClusterObservation {
   const cases = new Map(loaded.map((item) => [item.claim.vmid, { ...item, pin: pins[item.claim.vmid] }]));
   const sources = new Set(
     [...cases.values()].flatMap(({ claim, ...evidence }) =>

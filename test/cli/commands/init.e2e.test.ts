@@ -38,6 +38,43 @@ async function openCluster(version = '8.4.21') {
   return { field, folder, server, flags, init, file: join(folder, 'clusters.yaml') };
 }
 
+describe('if a template is named like a replica', () => {
+  async function openWithClaim() {
+    const cluster = await openCluster();
+    const disks = [{ key: 'scsi0', storage: 'local-lvm', size: '8G' }];
+    const guest = { vmid: 500, name: 'debian-12-replica-pve2', node: 'pve2', template: true, disks };
+    await cluster.field.control({ do: 'add-guest', guest });
+    await cluster.field.control({ do: 'broadcast' });
+    const scan = async () => {
+      await runHubInProcess(['scan'], cluster);
+      return JSON.parse((await runHubInProcess(['template', 'show', '500', '--json'], cluster)).stdout);
+    };
+    return { ...cluster, scan };
+  }
+
+  test.each([[[]], [['--trusted-pool=templates']]])('`hub init --yes` %j does not trust it', async (args) => {
+    const { init, scan } = await openWithClaim();
+    const { stdout } = await init(['--yes', '--template=debian-12', ...args]);
+    expect(stdout).toMatch(/500 +debian-12-replica-pve2[^]*Plan: 1 replica/);
+    expect(stdout).not.toContain('pool modify');
+    expect(await scan()).toMatchObject([{ integrity: 'UNVERIFIED', isReplica: false }]);
+  });
+
+  test('`hub init` trusts it outside the trusted pool if the user agrees', async () => {
+    const { folder, flags, scan } = await openWithClaim();
+    const terminal = startOnTerminal([...flags, '--template=debian-12', '--trusted-pool=templates'], {
+      folder,
+      environment: { PVE_TOKEN: token },
+    });
+    for (const prompt of ['VMID range', 'on shared storage']) await terminal.respond(prompt, enter);
+    await terminal.respond('Trust these templates', down + enter);
+    await terminal.waitFor('nothing to copy');
+    await terminal.respond('Accept this plan?', enter);
+    expect(await terminal.exitCode).toBe(0);
+    expect(await scan()).toMatchObject([{ integrity: 'VERIFIED', isReplica: true }]);
+  });
+});
+
 describe('in a terminal', () => {
   test('`hub init` lets the user correct mistakes during the first-time setup', async () => {
     const { field, folder, file, server } = await openCluster();

@@ -3,11 +3,14 @@ import { z } from 'zod';
 import { buildClusterModel, type Plan, type ReplicationPolicy } from '../../../features/replication/index.ts';
 import { getStorageKey } from '../../../guests/index.ts';
 import type { ClusterObservation, ObservedTemplate } from '../../../inventory/observation.ts';
+import { listClaims } from '../../../inventory/proof/claims.ts';
+import type { Pins } from '../../../inventory/proof/first-use.ts';
+import { hashClaim } from '../../../inventory/proof/rules.ts';
 import { vmidRangeSchema } from '../../../lib/vmid.ts';
 import { formatBytes, pluralize } from '../../output/format.ts';
 import { createTable } from '../../output/table.ts';
 import { styled } from '../../output/text.ts';
-import type { Block } from '../../output/writer.ts';
+import { writeBlocks, type Block } from '../../output/writer.ts';
 import { promptChoice, promptList, promptText, type SetupContext } from './prompts.ts';
 
 type VmidRange = z.output<typeof vmidRangeSchema>;
@@ -94,6 +97,43 @@ function promptPools(context: SetupContext, originals: readonly ObservedTemplate
     if (pool !== undefined) labels.set(pool, `${pool} (${pluralize(group.length, 'template')})`);
   const message = 'Trust only templates in these pools (select none to trust all)';
   return promptList(context, { message, labels, required: false });
+}
+
+/**
+ * Lists the templates whose claim to be a copy is unproven, and asks whether to trust them.
+ *
+ * @param proven - `scan` after `previewProof`.
+ * @returns The accepted claims, or undefined if there was nothing to ask.
+ */
+export async function chooseTrustedCopies(
+  context: SetupContext,
+  scan: ClusterObservation,
+  proven: ClusterObservation,
+): Promise<Pins | undefined> {
+  const unproven = new Map(
+    proven.templates.filter(({ proof }) => proof?.problem).map((item) => [item.vmid, item]),
+  );
+  const claims = listClaims(scan).filter(
+    ({ vmid, marker, legacySource }) => unproven.has(vmid) && (marker ?? legacySource),
+  );
+  if (claims.length === 0) return undefined;
+  const rows = claims.map(({ vmid, name, marker, legacySource }) => {
+    const { node, pool } = unproven.get(vmid) ?? {};
+    return [vmid, name, node, pool, marker?.source ?? legacySource];
+  });
+  writeBlocks(context, [
+    '',
+    [styled('bold', 'Templates that claim to be copies')],
+    createTable(['vmid', 'template', 'node', 'pool', 'copy of'], rows),
+    'Only their names or notes say so, and the owner of a guest can forge both.',
+  ]);
+  const isAccepted = await promptChoice(context, 'Trust these templates and serve them as copies?', [
+    [false, 'No, leave them unverified and make new copies'],
+    [true, 'Yes, Template Hub or the legacy application created all of them'],
+  ]);
+  if (isAccepted) return Object.fromEntries(claims.map((claim) => [claim.vmid, hashClaim(claim)]));
+  writeBlocks(context, ['They are not trusted, so they will not be served, copied or deleted.']);
+  return {};
 }
 
 /** Suggests an unused block of VMIDs, far above those that Proxmox offers for new guests. */

@@ -8,15 +8,22 @@ import { appendCluster } from '../../../config/file-editor.ts';
 import { loadDatabaseUrl } from '../../../config/loader.ts';
 import { planInitialRun, scanForDoctor, withDiagnosticClient } from '../../../features/doctor/index.ts';
 import { listOverrideWarnings, validatePolicy } from '../../../features/replication/index.ts';
+import { previewProof } from '../../../inventory/proof/verification.ts';
 import { abortable } from '../../../lib/concurrency.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import type { CliContext } from '../../context.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
 import { writeBlocks } from '../../output/writer.ts';
 import { loadSettings, overrideEnvironment } from '../../settings.ts';
-import { readStoredPolicies } from '../doctor.ts';
+import { createStoreReader, readStoredPolicies } from '../doctor.ts';
 import { connectCluster, toClusterConfig, type ConnectionEntry } from './connection.ts';
-import { choosePolicy, describePlanSize, listPlanWarnings, type PolicyEntry } from './policy.ts';
+import {
+  choosePolicy,
+  chooseTrustedCopies,
+  describePlanSize,
+  listPlanWarnings,
+  type PolicyEntry,
+} from './policy.ts';
 import { printWarnings, promptChoice, type InitOptions, type SetupContext } from './prompts.ts';
 
 /** Connects a cluster, reviews its first plan and adds the cluster to the clusters file. */
@@ -34,13 +41,18 @@ export async function runSetup(options: InitOptions, cli: CliContext): Promise<v
   ]);
 
   const connection = await connectCluster(context, existing);
-  const { trust, replication, paused } = await withDiagnosticClient(
+  const { trust, trustedCopies, replication, paused } = await withDiagnosticClient(
     toClusterConfig(context, connection),
     context,
     (client) => reviewPolicy(context, client, connection),
   );
   context.signal.throwIfAborted();
-  appendCluster(file, { ...connection, trust, replication: { paused, ...replication } });
+  appendCluster(file, {
+    ...connection,
+    trust,
+    trusted_copies: trustedCopies,
+    replication: { paused, ...replication },
+  });
 
   writeBlocks(context, [
     '',
@@ -67,7 +79,7 @@ async function reviewPolicy(
   context: SetupContext,
   client: ProxmoxClient,
   connection: ConnectionEntry,
-): Promise<PolicyEntry & { paused: boolean }> {
+): Promise<PolicyEntry & Pick<ClusterConfig, 'trustedCopies'> & { paused: boolean }> {
   const scan = await abortable(scanForDoctor(client), context.signal);
   if (!scan.reachable)
     throw new CommandFailed(
@@ -76,17 +88,19 @@ async function reviewPolicy(
     );
   const entry = await choosePolicy(context, scan);
   const cluster = toClusterConfig(context, { ...connection, ...entry });
+  const readStore = createStoreReader({ databaseUrl: loadDatabaseUrl(context) }, context.folder);
   // The database keeps the stored policy of a cluster that was configured before with the same ID.
-  const stored = await readStoredPolicies({ databaseUrl: loadDatabaseUrl(context) }, context.folder);
+  const stored = await readStoredPolicies(readStore);
   const policy = stored.get(cluster.id) ?? validatePolicy(entry.replication);
-  const observation = { ...scan, trust: cluster.trust };
+  const trustedCopies = await chooseTrustedCopies(context, scan, await previewProof(scan, { readStore }));
+  const observation = await previewProof({ ...scan, trust: cluster.trust }, { readStore, trustedCopies });
   const plan = await abortable(planInitialRun(client, { observation, policy }), context.signal);
   writeBlocks(context, describePlanSize(plan, observation));
   printWarnings(context, [
     ...listOverrideWarnings(cluster, policy),
     ...listPlanWarnings(plan, observation, entry),
   ]);
-  if (!context.isInteractive) return { ...entry, paused: context.options.paused ?? false };
+  if (!context.isInteractive) return { ...entry, trustedCopies, paused: context.options.paused ?? false };
 
   const decision = await promptChoice(context, 'Accept this plan?', [
     ['pause', 'No, save the cluster with replication paused'],
@@ -94,5 +108,5 @@ async function reviewPolicy(
     ['change', 'Change my choices'],
   ]);
   if (decision === 'change') return reviewPolicy({ ...context, options: {} }, client, connection);
-  return { ...entry, paused: decision === 'pause' };
+  return { ...entry, trustedCopies, paused: decision === 'pause' };
 }

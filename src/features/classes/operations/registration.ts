@@ -118,7 +118,9 @@ function findIntegrityProblem(
   if (row && row.state !== 'MISSING' && (generation ?? row.generation) === row.generation) {
     if (row.integrity === 'VERIFIED') return undefined;
     const remedy =
-      row.integrity === 'UNTRUSTED' ? 'Move it to a trusted pool' : `See "hub template show ${vmid}", repair or adopt it,`;
+      row.integrity === 'UNTRUSTED'
+        ? 'Move it to a trusted pool'
+        : `See "hub template show ${vmid}", repair or adopt it,`;
     return `${row.integrityDetail}. ${remedy} and try again`;
   }
   // Proxmox lists a new template only after a delay.

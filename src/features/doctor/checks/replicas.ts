@@ -29,7 +29,7 @@ export function scanForDoctor(client: ProxmoxClient): Promise<ClusterObservation
   return observeCluster({ client, clusterId, known: [], cache: createTemplateCache(), clock });
 }
 
-/** Plans the replication run that a server with an empty database would start. */
+/** Plans the replication run that a new server would start. `observation` must come from `previewProof`. */
 export async function planInitialRun(
   client: ProxmoxClient,
   { observation, policy }: { observation: ClusterObservation; policy: ReplicationPolicy },
@@ -41,7 +41,17 @@ export async function planInitialRun(
     nodes: nodes.filter(({ state }) => state === 'ONLINE').map(({ name }) => name),
     storages,
   });
-  return planReplication({ observation, policy, facts, rows: [], running: [] });
+  // This plan has no rows, so a copy that only its row proves is recognized by its legacy name.
+  const named = templates.map((template) =>
+    template.proof?.basis === 'row' ? { ...template, proof: undefined } : template,
+  );
+  return planReplication({
+    observation: { ...observation, templates: named },
+    policy,
+    facts,
+    rows: [],
+    running: [],
+  });
 }
 
 /** Plans an initial replication run and reports its blockers and warnings. */

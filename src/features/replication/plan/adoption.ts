@@ -47,7 +47,8 @@ export function planAdoption(input: AdoptionInput): Adoption {
 
 /** Returns whether a template is or was a class base that was registered or imported, rather than cloned. */
 function isRegisteredBase({ row, claim: { marker } }: AdoptionInput): boolean {
-  if (marker?.token === registeredToken) return row.isClassTemplate || (!row.isReplica && row.integrity !== 'UNVERIFIED');
+  if (marker?.token === registeredToken)
+    return row.isClassTemplate || (!row.isReplica && row.integrity !== 'UNVERIFIED');
   return row.isClassTemplate && marker?.kind !== 'class-base';
 }
 
