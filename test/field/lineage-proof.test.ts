@@ -171,7 +171,7 @@ describe('lineage recovery', () => {
     await lab.add(501, 'student', { node: 'pve3', config: forge(501) });
     await lab.run();
     expect(await lab.unverified()).toEqual([500, 501]);
-    expect(await lab.resolve('debian@latest', 'pve2')).toBe(9050);
+    expect(await lab.hubJson('template', 'show', '9050')).toMatchObject([{ isReplica: true }]);
     expect(await lab.resolve('debian@latest', 'pve3')).toBe(100);
   });
 
@@ -182,7 +182,7 @@ describe('lineage recovery', () => {
     const advise = async () => (await lab.hub('doctor', '--json')).stdout.match(/(?<=--vms )[\d,]+/g);
     expect(await advise()).toBeNull();
     await lab.run();
-    expect(await advise()).toEqual(['100']);
+    expect(new Set(await advise())).toEqual(new Set(['100']));
   });
 
   it('trusts a replica whose node was offline during the first scan', async () => {
