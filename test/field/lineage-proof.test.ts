@@ -166,13 +166,19 @@ describe('lineage recovery', () => {
   it('trusts only the claims inside the trust rule on first use', async () => {
     const lab = await open('three');
     lab.configure({ trust: { vmidRanges: [{ first: 9000, last: 9099 }] } });
-    await lab.add(9050, 'debian-1-0-0-replica-pve2', { node: 'pve2' });
-    await lab.add(500, 'debian-1-0-0-replica-pve3', { node: 'pve3' });
-    await lab.add(501, 'student', { node: 'pve3', config: forge(501) });
+    await lab.admin('POST', '/nodes/pve3/qemu/9000/clone', {
+      newid: '9050',
+      full: '1',
+      name: 'debian-1-0-0-replica-pve2',
+    });
+    await lab.admin('POST', '/nodes/pve3/qemu/9050/migrate', { target: 'pve2' });
+    await lab.admin('POST', '/nodes/pve2/qemu/9050/template');
+    await lab.add(500, 'debian-1-0-0-replica-pve1', { node: 'pve1' });
+    await lab.add(501, 'student', { node: 'pve1', config: forge(501) });
     await lab.run();
     expect(await lab.unverified()).toEqual([500, 501]);
-    expect(await lab.hubJson('template', 'show', '9050')).toMatchObject([{ isReplica: true }]);
-    expect(await lab.resolve('debian@latest', 'pve3')).toBe(100);
+    expect(await lab.resolve('debian@latest', 'pve2')).toBe(9050);
+    expect(await lab.resolve('debian@latest', 'pve1')).toBe(100);
   });
 
   it('lets the doctor give advice about proven replicas only', async () => {

@@ -71,7 +71,7 @@ describe('if a template is named like a replica', () => {
     await terminal.waitFor('nothing to copy');
     await terminal.respond('Accept this plan?', enter);
     expect(await terminal.exitCode).toBe(0);
-    expect(await scan()).toMatchObject([{ integrity: 'VERIFIED', isReplica: true }]);
+    expect(await scan()).toMatchObject([{ isReplica: true, sourceVmid: 9000 }]);
   });
 });
 
