@@ -139,7 +139,8 @@ function isRowStale(row: TemplateRow, templatesByVmid: ReadonlyMap<number, Obser
  */
 function hasNewDisk({ sourceVmid, diskCreatedAt }: TemplateRow, { details }: ObservedTemplate): boolean {
   if (sourceVmid !== null || diskCreatedAt === null || details?.diskCreatedAt === undefined) return false;
-  return diskCreatedAt.getTime() !== details.diskCreatedAt;
+  // The time is also read for an adopted replica, whose generation already reveals a rebuild.
+  return details.machineId === undefined && diskCreatedAt.getTime() !== details.diskCreatedAt;
 }
 
 function clearLineage(row: TemplateRow): TemplateRow {
