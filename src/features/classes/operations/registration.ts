@@ -114,7 +114,8 @@ function findIntegrityProblem(
   vmid: number,
   { row, confirmed, trust }: { row: TemplateRow | null; confirmed?: ConfirmedTemplate; trust?: TrustRule },
 ): string | undefined {
-  const generation = confirmed && fingerprintGeneration(confirmed.guest.kind, confirmed.config);
+  const generation =
+    confirmed && fingerprintGeneration(confirmed.guest.kind, confirmed.config, row?.generation);
   if (row && row.state !== 'MISSING' && (generation ?? row.generation) === row.generation) {
     if (row.integrity === 'VERIFIED') return undefined;
     const remedy =
