@@ -24,6 +24,7 @@ export {
   classifyOwnership,
   findOwnGuest,
   fingerprintGuest,
+  formatUnlockCommand,
   hasFingerprint,
   type Ownership,
 } from './ownership.ts';

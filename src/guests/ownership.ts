@@ -6,6 +6,7 @@ import type { ProxmoxClient } from '../proxmox/client.ts';
 import { updateGuestConfig, type GuestConfig } from '../proxmox/endpoints/guest-config.ts';
 import { getGuestStatus } from '../proxmox/endpoints/guests.ts';
 import { listNodeTasks } from '../proxmox/endpoints/tasks.ts';
+import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { hasOwnBase } from '../proxmox/guests/disks.ts';
 import { describeLineage } from './clone-source.ts';
 import { describeHidden, inspectVmid, type GuestInspection, type PresentGuest } from './inspection.ts';
@@ -256,6 +257,15 @@ async function isBusy({ client, signal }: StepContext, { address }: PresentGuest
 }
 
 /**
+ * Returns a shell command that unlocks a guest only while it still has the given lock. A message can outlive its
+ * guest, so a removal that follows with `&&` must not reach the next guest with this VMID.
+ */
+export function formatUnlockCommand({ kind, vmid }: Pick<GuestAddress, 'kind' | 'vmid'>, lock = ''): string {
+  const tool = kind === 'qemu' ? 'qm' : 'pct';
+  return `${tool} config ${vmid} | grep -qx 'lock: ${lock.replaceAll(/[^\w-]/g, '')}' && ${tool} unlock ${vmid}`;
+}
+
+/**
  * Builds the failure for a stale lock, including the commands that resolve it. A clone placeholder must also
  * be destroyed manually, because it has no marker and does not reference its partially written volumes.
  */
@@ -266,7 +276,7 @@ function staleLock(
   const { vmid, node, kind } = address;
   const tool = kind === 'qemu' ? 'qm' : 'pct';
   const removal = [`${tool} destroy ${vmid}`, ...volumes.map(({ volume }) => `pvesm free ${volume}`)];
-  const command = [`${tool} unlock ${vmid}`, ...(stub ? removal : [])].join(' && ');
+  const command = [formatUnlockCommand(address, config.lock), ...(stub ? removal : [])].join(' && ');
   const message =
     `Guest ${vmid} on ${node} has a stale "${config.lock ?? ''}" lock from a task that is no longer running. ` +
     `Run "${command}" as root on ${node}; the next run will then continue automatically.`;

@@ -1,4 +1,4 @@
-import { Kind, OperationTypeNode, print } from '@0no-co/graphql.web';
+import { print } from '@0no-co/graphql.web';
 import { z } from 'zod';
 import { isLoopback } from '../../config/environment.ts';
 import type { Secret } from '../../config/secret.ts';
@@ -32,10 +32,9 @@ export function connectRemoteApi(options: RemoteApiOptions): ApiClient {
   };
   return {
     request: async (document, variables) => {
-      const body = JSON.stringify({ query: print(document), variables });
-      const isMutation = document.definitions.some(
-        (node) => node.kind === Kind.OPERATION_DEFINITION && node.operation === OperationTypeNode.MUTATION,
-      );
+      const query = print(document);
+      const body = JSON.stringify({ query, variables });
+      const isMutation = /^mutation\b/m.test(query);
       const request = { method: 'POST', headers, body, signal: options.signal };
       return readResult(readJson(await send(endpoint, request, isMutation), endpoint), document);
     },

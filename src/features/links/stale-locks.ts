@@ -1,4 +1,10 @@
-import { cloneTypes, inspectVmid, readClaimedVmids, type GuestInspection } from '../../guests/index.ts';
+import {
+  cloneTypes,
+  formatUnlockCommand,
+  inspectVmid,
+  readClaimedVmids,
+  type PresentGuest,
+} from '../../guests/index.ts';
 import { listOnlineNodes, type ObservedGuest } from '../../inventory/observation.ts';
 import { toRowKind } from '../../inventory/template-rows.ts';
 import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
@@ -120,15 +126,17 @@ async function diagnoseStub(scan: RecordedScan, guest: ObservedGuest): Promise<L
   const inspection = await inspectVmid(client, vmid, signal);
   const isStub =
     inspection.state === 'present' && inspection.config.lock === 'create' && inspection.marker === undefined;
-  return isStub ? { reason: describeLeftover('A transfer from another cluster', guest) } : 'NONE';
+  return isStub ? { reason: describeLeftover('A transfer from another cluster', guest, 'create') } : 'NONE';
 }
 
 /** Determines whether a clone's lock was left behind by an interrupted clone task or transfer. */
 async function diagnoseClone(scan: RecordedScan, guest: ObservedGuest): Promise<LockDiagnosis> {
   const { client, signal } = scan;
   const inspection = await inspectVmid(client, guest.vmid, signal);
-  if (isUnmarkedClone(inspection))
-    return (await isCloning(scan)) ? 'NONE' : { reason: describeLeftover('A clone task', guest) };
+  if (inspection.state === 'present' && isUnmarkedClone(inspection)) {
+    const reason = describeLeftover('A clone task', guest, inspection.config.lock);
+    return (await isCloning(scan)) ? 'NONE' : { reason };
+  }
   const clone = toTransferClone(inspection);
   if (clone?.config.lock === undefined || (await hasRunningTask({ client, signal }, clone))) return 'NONE';
   const { vmid, node, kind } = guest;
@@ -138,14 +146,8 @@ async function diagnoseClone(scan: RecordedScan, guest: ObservedGuest): Promise<
 }
 
 /** Returns whether a guest is a locked clone that has no lineage marker yet. */
-function isUnmarkedClone(inspection: GuestInspection): boolean {
-  if (
-    inspection.state !== 'present' ||
-    inspection.marker !== undefined ||
-    inspection.config.lock === undefined
-  )
-    return false;
-  return inspection.stub || inspection.config.disks.length === 0;
+function isUnmarkedClone({ marker, config, stub }: PresentGuest): boolean {
+  return marker === undefined && config.lock !== undefined && (stub || config.disks.length === 0);
 }
 
 /**
@@ -160,8 +162,8 @@ async function isCloning({ client, signal, observation }: RecordedScan): Promise
 }
 
 /** Formats instructions for removing a partially created guest. */
-function describeLeftover(operation: string, { vmid, node, kind }: ObservedGuest): string {
+function describeLeftover(operation: string, { vmid, node, kind }: ObservedGuest, lock?: string): string {
   const tool = kind === 'qemu' ? 'qm' : 'pct';
-  const command = `${tool} unlock ${vmid} && ${tool} destroy ${vmid} --purge --destroy-unreferenced-disks 1`;
+  const command = `${formatUnlockCommand({ kind, vmid }, lock)} && ${tool} destroy ${vmid} --purge --destroy-unreferenced-disks 1`;
   return `${operation} was interrupted and left guest ${vmid} on ${node} locked. Only root can remove it: run "${command}" on ${node}.`;
 }

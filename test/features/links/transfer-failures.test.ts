@@ -95,7 +95,7 @@ describe('an interrupted transfer', () => {
       expect(new Set(reported.map(({ vmid }) => vmid))).toEqual(new Set(left.map(({ vmid }) => vmid)));
       expect(left.every(({ lock }) => lock !== undefined)).toBe(true);
       expect(left.length).toBeLessThanOrEqual(2);
-      for (const { reason } of reported) expect(reason).toMatch(/[Rr]un "(qm|pct) unlock \d+/);
+      for (const { reason } of reported) expect(reason).toMatch(/[Rr]un "[^"]*(qm|pct) unlock \d+/);
       const copies = listNew(open, 'south', before.south).filter(({ template }) => template);
       const locked = left.some(({ name }) => name === 'debian-12');
       expect(copies.length).toBe(1 - Number(locked && copies.length === 0));

@@ -54,7 +54,9 @@ test('a killed clone task is retried only after the locked guest is removed', as
   await lab.settle(server);
   const [step] = await lab.store.prisma.replicationStep.findMany();
   expect(step).toMatchObject({ phase: 'FAILED', errorCode: 'STALE_LOCK' });
-  expect(step?.errorMessage).toMatch(new RegExp(`Run "qm unlock ${step?.vmid}[^"]*" as root on pve1`));
+  expect(step?.errorMessage).toMatch(
+    new RegExp(`Run "qm config .* && qm unlock ${step?.vmid}[^"]*" as root on pve1`),
+  );
 
   await runOnce(lab, server);
   expect(await lab.store.prisma.replicationStep.count()).toBe(1);

@@ -8,8 +8,8 @@ export const poolFills = ['clone', 'migrate', 'remote_migrate'].flatMap((request
 );
 
 const poolBytes = 500 * 1024 ** 3;
-/** Enough to create a volume, but less than the data of a template. */
-const leftBytes = 256 * 1024;
+/** Enough for an EFI disk, so that every volume can be created, but less than the data of a template. */
+const leftBytes = 768 * 1024;
 const name = 'vm-8999-disk-0';
 
 /**

@@ -39,7 +39,7 @@ function isAbout(command: string, vmid: number | null): boolean {
 }
 
 /**
- * Simulates `qm unlock`, `qm destroy`, their `pct` equivalents and `pvesm free`. Commands may be joined by
+ * Simulates the check for a lock, `qm unlock`, `qm destroy`, their `pct` equivalents and `pvesm free`. Commands may be joined by
  * `&&`.
  */
 export async function runCommand(
@@ -50,21 +50,28 @@ export async function runCommand(
   for (const part of command.split(' && ')) {
     const [tool, verb, target = ''] = part.split(' ');
     if (tool === 'pvesm' && verb === 'free') await freeVolume(administration, target, node);
-    else if (verb === 'unlock') await changeGuest(administration, Number(target), { unlock: true });
+    else if (verb === 'config') {
+      const lock = findGuest(administration, Number(target))?.lock;
+      if (!part.endsWith(` | grep -qx 'lock: ${lock}'`)) return;
+    } else if (verb === 'unlock') await changeGuest(administration, Number(target), { unlock: true });
     else if (verb === 'destroy') await changeGuest(administration, Number(target), { unlock: false });
     else throw new Error(`Unsupported cleanup command: ${part}`);
   }
 }
 
+function findGuest({ cluster, state }: ClusterAccess, vmid: number) {
+  return state()
+    .clusters.find(({ id }) => id === cluster)
+    ?.guests.find((item) => item.vmid === vmid);
+}
+
 async function changeGuest(
-  { cluster, control, state }: ClusterAccess,
+  access: ClusterAccess,
   vmid: number,
   { unlock }: { unlock: boolean },
 ): Promise<void> {
-  const guest = state()
-    .clusters.find(({ id }) => id === cluster)
-    ?.guests.find((item) => item.vmid === vmid);
-  if (guest === undefined) return;
+  const { cluster, control } = access;
+  if (findGuest(access, vmid) === undefined) return;
   if (unlock) await control({ do: 'set-guest', cluster, vmid, config: { lock: null } });
   else await control({ do: 'remove-guest', cluster, vmid });
 }
