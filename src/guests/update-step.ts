@@ -137,7 +137,7 @@ function computeUpdate(
 
 /**
  * Applies the copy's existing MAC address to a network card setting. Proxmox generates addresses for new
- * cards.
+ * devices.
  */
 function keepMacAddress(card: string, current = ''): string {
   const pattern = new RegExp(`=${macAddress.source}(?=,|$)`, 'i');

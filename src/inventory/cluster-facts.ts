@@ -185,7 +185,7 @@ export function listFactQueries({ guests, nodes, storages }: Omit<FactsRequest, 
     disks.flatMap(({ cdrom, storage }) => (cdrom && storage !== undefined ? [storage] : [])),
   );
   return {
-    bridges: needs.some(({ cards }) => cards.length > 0) ? unique(nodes) : [],
+    bridges: needs.some(({ networkDevices }) => networkDevices.length > 0) ? unique(nodes) : [],
     files: unique(
       storages
         .filter(({ node, name, active }) => active && files.includes(name) && nodes.includes(node))

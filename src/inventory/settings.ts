@@ -62,11 +62,14 @@ function formatProperties(
     .join(',');
 }
 
-/** Returns the settings with each card connected to the given bridge. */
-export function withBridges(settings: Settings, cards: readonly { key: string; bridge: string }[]): Settings {
+/** Returns the settings with each network device connected to the given bridge. */
+export function withBridges(
+  settings: Settings,
+  networkDevices: readonly { key: string; bridge: string }[],
+): Settings {
   return {
     ...settings,
-    ...Object.fromEntries(cards.map(({ key, bridge }) => [`${key}.bridge`, digest(bridge)])),
+    ...Object.fromEntries(networkDevices.map(({ key, bridge }) => [`${key}.bridge`, digest(bridge)])),
   };
 }
 

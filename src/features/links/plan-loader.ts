@@ -115,7 +115,7 @@ async function loadPlanInput(
 function listAclPaths({ templates }: ClusterObservation, link: Link): string[] {
   const details = templates.flatMap((template) => template.details ?? []);
   const storages = details.flatMap(({ disks }) => disks.flatMap(({ storage }) => storage ?? []));
-  const bridges = details.flatMap(({ needs }) => needs.cards.map(({ bridge }) => bridge));
+  const bridges = details.flatMap(({ needs }) => needs.networkDevices.map(({ bridge }) => bridge));
   const storagePaths = new Set(storages.map((name) => `/storage/${mapName(link.storage, name)}`));
   const bridgePaths = new Set(bridges.map((name) => toNetworkPath(mapName(link.bridge, name))));
   const devicePaths = details.flatMap(listClonePrivileges).map(({ path }) => path);

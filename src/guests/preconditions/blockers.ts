@@ -148,10 +148,10 @@ export interface StartBlockerInput {
  * Callers treat these as warnings for templates and as blockers for guests that must run.
  */
 export function findStartBlockers({ guest, node, facts, storages }: StartBlockerInput): Warning[] {
-  const { cards, files, devices } = guest.needs;
+  const { networkDevices, files, devices } = guest.needs;
   const bridges = facts.bridges.get(node);
   return [
-    ...cards.flatMap(({ key, bridge }): Warning[] => {
+    ...networkDevices.flatMap(({ key, bridge }): Warning[] => {
       if (bridges === undefined || bridges.has(bridge)) return [];
       const message = `Node ${node} has no bridge or network ${bridge} (${key})`;
       return [{ code: 'BRIDGE_MISSING', message }];

@@ -72,7 +72,7 @@ export function fingerprintMachine(options: Readonly<Record<string, string>>): s
 
 /**
  * Hashes the values that distinguish a guest from a later guest with the same VMID: a VM's UUID, vmgenid and
- * creation time, or a container's first MAC address. Disk changes and additional network cards do not count.
+ * creation time, or a container's first MAC address. Disk changes and additional network devices do not count.
  */
 export function fingerprintIdentity(options: Readonly<Record<string, string>>): string {
   const [uuid, vmgenid, ctime, address] = listIdentityParts(options);

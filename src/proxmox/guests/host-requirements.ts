@@ -14,7 +14,7 @@ export interface HostDevice {
 }
 
 /** A network device and its bridge or SDN network. */
-export interface NetworkCard {
+export interface NetworkDevice {
   key: string;
   bridge: string;
 }
@@ -31,7 +31,7 @@ export interface RequiredFile {
 /** The node resources that a guest needs in addition to its disks. */
 export interface HostRequirements {
   devices: HostDevice[];
-  cards: NetworkCard[];
+  networkDevices: NetworkDevice[];
   files: RequiredFile[];
   /** A pinned machine type, such as `pc-q35-10.0+pve1`, and the QEMU version that it needs, such as `10.0`. */
   machine?: { type: string; version: string };
@@ -45,7 +45,7 @@ export function parseHostRequirements(
   const lines = Object.entries(options).sort(([a], [b]) => compareStrings(a, b));
   return {
     devices: kind === 'qemu' ? lines.flatMap(readDevice) : [],
-    cards: lines.flatMap(readCard),
+    networkDevices: lines.flatMap(readNetworkDevice),
     files: lines.flatMap(readFiles),
     machine: readMachine(options['machine']),
   };
@@ -93,7 +93,7 @@ function toMapped(key: string, mapping: string): HostDevice {
   return { key, rootOnly: false, local: false, mapping };
 }
 
-function readCard([key, value]: [string, string]): NetworkCard[] {
+function readNetworkDevice([key, value]: [string, string]): NetworkDevice[] {
   if (!/^net\d+$/.test(key)) return [];
   const bridge = parseProperties(value, 'model').get('bridge');
   return bridge === undefined ? [] : [{ key, bridge }];

@@ -26,7 +26,11 @@ describe('parseHostRequirements', () => {
     'determines whether the option %s with the value "%s" requires a host device',
     (key, value, expected) => {
       const devices = expected ? [{ key, ...expected }] : [];
-      expect(parseHostRequirements('qemu', { [key]: value })).toEqual({ devices, cards: [], files: [] });
+      expect(parseHostRequirements('qemu', { [key]: value })).toEqual({
+        devices,
+        networkDevices: [],
+        files: [],
+      });
       expect(parseHostRequirements('lxc', { [key]: value }).devices).toEqual([]);
     },
   );
@@ -44,7 +48,7 @@ it('parseHostRequirements lists the bridges and snippet files that a VM or conta
   for (const kind of ['qemu', 'lxc'] as const)
     expect(parseHostRequirements(kind, options)).toEqual({
       devices: [],
-      cards: [{ key: 'net0', bridge: 'vmbr1' }],
+      networkDevices: [{ key: 'net0', bridge: 'vmbr1' }],
       files: [
         { key: 'cicustom', volume: 'nas:snippets/user.yaml', storage: 'nas' },
         { key: 'hookscript', volume: 'local:snippets/hook.pl', storage: 'local' },

@@ -95,8 +95,11 @@ function prepareForNode(
   { original: { vmid, seen }, input: { link, source, target } }: DestinationQuery,
 ): Pick<TransferDestination, 'prepare' | 'warnings'> | { reason: LinkReason } {
   const { needs } = seen.details;
-  const cards = needs.cards.map(({ key, bridge }) => ({ key, bridge: mapName(link.bridge, bridge) }));
-  const guest = { ...seen.details, needs: { ...needs, cards } };
+  const networkDevices = needs.networkDevices.map(({ key, bridge }) => ({
+    key,
+    bridge: mapName(link.bridge, bridge),
+  }));
+  const guest = { ...seen.details, needs: { ...needs, networkDevices } };
   const facts = { ...source.facts, mappings: target.facts.mappings };
   const reason = findHostBlocker({ vmid, guest, node: seen.node, target: node, migrates: true, facts });
   if (reason) return { reason };
@@ -124,7 +127,9 @@ function findTokenBlocker(
   const version = node.version ?? target.observation.version;
   const guest = {
     storages: [...new Set(disks.map(({ storage }) => storage.name))],
-    bridges: [...new Set(seen.details.needs.cards.map(({ bridge }) => mapName(link.bridge, bridge)))],
+    bridges: [
+      ...new Set(seen.details.needs.networkDevices.map(({ bridge }) => mapName(link.bridge, bridge))),
+    ],
     cloudinit: seen.details.disks.some(({ cloudinit }) => cloudinit),
   };
   const missing = findMissingPrivileges(listRequiredPrivileges(guest, version), permissions);

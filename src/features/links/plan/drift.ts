@@ -14,8 +14,11 @@ export function compareWithOriginal(copy: PlanTemplate, original: PlanTemplate, 
   if (!copy.seen || !original.seen || copy.integrity === 'UNVERIFIED') return copy;
   const { details } = original.seen;
   const { settings, disks } = describeExpectation(details, { source: original.row, copy: copy.row });
-  const cards = details.needs.cards.map(({ key, bridge }) => ({ key, bridge: mapName(link.bridge, bridge) }));
-  const expected = { settings: withBridges(settings, cards), disks };
+  const networkDevices = details.needs.networkDevices.map(({ key, bridge }) => ({
+    key,
+    bridge: mapName(link.bridge, bridge),
+  }));
+  const expected = { settings: withBridges(settings, networkDevices), disks };
   if (original.integrity === 'UNTRUSTED') {
     const integrityDetail = `Original template ${original.vmid} is not trusted in the source cluster`;
     return { ...copy, expected, integrity: 'UNTRUSTED', integrityDetail };
@@ -35,7 +38,7 @@ export function planCopyUpdate(
   { link, target, rejectedUpdates }: LinkPlanInput,
 ): PlannedUpdate | undefined {
   if (integrity !== 'DRIFTED' || !seen || !expected || !original.seen) return undefined;
-  const bridges = original.seen.details.needs.cards.map(({ bridge }) => bridge);
+  const bridges = original.seen.details.needs.networkDevices.map(({ bridge }) => bridge);
   // Planning a transfer reports the missing bridge.
   if (bridges.some((name) => target.facts.bridges.get(seen.node)?.has(mapName(link.bridge, name)) === false))
     return undefined;

@@ -79,10 +79,10 @@ export function checkLinkEndpoints({ link, source, target }: LinkPlanInput): Lin
   const details = source.observation.templates.flatMap((template) => template.details ?? []);
   const disks = details.flatMap((template) => template.disks.filter(({ cdrom }) => !cdrom));
   const storages = disks.flatMap(({ storage }) => (storage ? mapName(link.storage, storage) : []));
-  const cards = details.flatMap(({ needs }) => needs.cards);
+  const networkDevices = details.flatMap(({ needs }) => needs.networkDevices);
   const guest = {
     storages: [...new Set(storages)],
-    bridges: [...new Set(cards.map(({ bridge }) => mapName(link.bridge, bridge)))],
+    bridges: [...new Set(networkDevices.map(({ bridge }) => mapName(link.bridge, bridge)))],
     cloudinit: disks.some(({ cloudinit }) => cloudinit),
   };
   const needed = listRequiredPrivileges(guest, target.observation.version);

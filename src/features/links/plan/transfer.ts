@@ -118,7 +118,7 @@ function toPlannedTransfer(
   const { seen, name } = original;
   const { details, kind, node } = seen;
   const storages = [...new Set(copy.disks.map(({ storage }) => storage.name))].sort();
-  const bridges = [...new Set(details.needs.cards.map(({ bridge }) => bridge))].sort();
+  const bridges = [...new Set(details.needs.networkDevices.map(({ bridge }) => bridge))].sort();
   const { link, target } = input;
   // A resumed clone may be on another intermediate storage, so its mapping names only the target.
   const onlyStorage = destination.conversion?.via && destination.disks[0]?.storage.name;

@@ -39,7 +39,7 @@ export function createClassFacts(change: Partial<ClassFacts> = {}): ClassFacts {
       kind: 'qemu',
       name: 'debian',
       drives: [{ drive: 'scsi0', use: 'DISK', storage: 'local-lvm', size: 8 * gib }],
-      guest: { needs: { devices: [], cards: [], files: [] }, disks: [] },
+      guest: { needs: { devices: [], networkDevices: [], files: [] }, disks: [] },
       baseVolumes: true,
       canLink: true,
       bytes: 8 * gib,
