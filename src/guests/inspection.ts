@@ -6,6 +6,7 @@ import { getNextId } from '../proxmox/endpoints/cluster.ts';
 import { getGuestConfig, type GuestConfig } from '../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../proxmox/errors.ts';
 import type { GuestAddress } from '../proxmox/guests/address.ts';
+import { requiredTo } from '../proxmox/privileges.ts';
 import type { Store } from '../store/store.ts';
 
 export interface PresentGuest {
@@ -103,7 +104,7 @@ export async function isVmidFree(
 }
 
 export function describeHidden(vmid: number): { code: 'FORBIDDEN'; message: string } {
-  const message = `Guest ${vmid} exists but cannot be read: the Proxmox account does not have VM.Audit on /vms/${vmid}.`;
+  const message = `Guest ${vmid} exists but cannot be read: the Proxmox account does not have ${requiredTo.readGuests} on /vms/${vmid}.`;
   return { code: 'FORBIDDEN', message };
 }
 

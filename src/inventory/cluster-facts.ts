@@ -1,11 +1,12 @@
 import type { ProxmoxClient } from '../proxmox/client.ts';
-import { getPermissions, type Permissions } from '../proxmox/endpoints/access.ts';
+import { getPermissions, readPrivileges, type Permissions } from '../proxmox/endpoints/access.ts';
 import { listMappings, listNodesInMaintenance } from '../proxmox/endpoints/cluster.ts';
 import { listBridges, listMachineVersions } from '../proxmox/endpoints/nodes.ts';
 import { listStorageContent, listStorageDefinitions } from '../proxmox/endpoints/storages.ts';
 import { isProxmoxError } from '../proxmox/errors.ts';
 import type { Disk } from '../proxmox/guests/disks.ts';
 import type { HostRequirements } from '../proxmox/guests/host-requirements.ts';
+import { requiredTo } from '../proxmox/privileges.ts';
 import type { ObservedStorage } from './observation.ts';
 
 /**
@@ -72,7 +73,7 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
       collect(queries.files, (key) => tryRequest(listFiles(client, key, signal), signal)),
       findMissingStorages(request, queries),
       readMappings(request, queries),
-      collect(queries.paths, (path) => tryRequest(readPrivileges(client, path, signal), signal)),
+      collect(queries.paths, (path) => tryRequest(readPrivileges(client, [path], signal), signal)),
       tryRequest(getPermissions(client, { signal }), signal),
       tryRequest(listNodesInMaintenance(client, { signal }), signal),
     ],
@@ -102,7 +103,7 @@ async function tryRequest<Value>(request: Promise<Value>, signal?: AbortSignal):
 
 async function collect(
   keys: readonly string[],
-  load: (key: string) => Promise<readonly string[] | undefined>,
+  load: (key: string) => Promise<Iterable<string> | undefined>,
 ): Promise<Map<string, ReadonlySet<string>>> {
   const results = await Promise.all(keys.map(async (key) => [key, await load(key)] as const));
   return new Map(results.flatMap(([key, names]) => (names ? [[key, new Set(names)] as const] : [])));
@@ -125,11 +126,6 @@ async function listFiles(client: ProxmoxClient, key: string, signal?: AbortSigna
   return volumes.map(({ volume }) => volume);
 }
 
-async function readPrivileges(client: ProxmoxClient, path: string, signal?: AbortSignal): Promise<string[]> {
-  const permissions = await getPermissions(client, { path, signal });
-  return Object.keys(permissions[path] ?? {});
-}
-
 /** Finds storages that guests refer to but that do not exist. Excludes storages that may only be hidden. */
 async function findMissingStorages(
   request: FactsRequest,
@@ -141,9 +137,9 @@ async function findMissingStorages(
   const definedNames = new Set(defined?.map(({ storage }) => storage));
   const candidates = defined === undefined ? [] : storages.filter((name) => !definedNames.has(name));
   const privileges = await collect(candidates, (name) =>
-    tryRequest(readPrivileges(client, `/storage/${name}`, signal), signal),
+    tryRequest(readPrivileges(client, [`/storage/${name}`], signal), signal),
   );
-  return new Set(candidates.filter((name) => privileges.get(name)?.has('Datastore.Audit')));
+  return new Set(candidates.filter((name) => privileges.get(name)?.has(requiredTo.readStorages)));
 }
 
 async function readMappings(
@@ -215,11 +211,11 @@ export function listClonePrivileges({ needs, disks }: GuestRequirements): CloneP
   const devices = needs.devices.flatMap(({ key, mapping }) => {
     if (mapping === undefined) return [];
     const description = `the mapped device ${mapping}`;
-    return [{ key, path: `/mapping/${mapping}`, privilege: 'Mapping.Use', description }];
+    return [{ key, path: `/mapping/${mapping}`, privilege: requiredTo.useMappings, description }];
   });
   const drives = disks.flatMap(({ drive, hostDrive }) =>
     hostDrive
-      ? [{ key: drive, path: '/', privilege: 'Sys.Console', description: "the host's CD drive" }]
+      ? [{ key: drive, path: '/', privilege: requiredTo.useHostDrive, description: "the host's CD drive" }]
       : [],
   );
   return [...devices, ...drives];

@@ -1,10 +1,11 @@
 /** Checks whether a cluster can build a family's image, without changing anything. */
 import type { ClusterObservation } from '../../inventory/observation.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import { getPermissions, listPools } from '../../proxmox/endpoints/access.ts';
+import { listPools, readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { getNodeVersion, listBridges } from '../../proxmox/endpoints/nodes.ts';
 import { getUrlSize } from '../../proxmox/endpoints/storages.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
+import { newGuestPath, requiredTo } from '../../proxmox/privileges.ts';
 import { readGrantCommands, type PrivilegeRequirement } from '../doctor/index.ts';
 import type { ImageSource } from '../families/index.ts';
 import type { ReplicationPolicy } from '../replication/index.ts';
@@ -113,18 +114,10 @@ async function checkPrivileges(
   return [{ level: optional ? 'warn' : 'fail', code: 'PRIVILEGE_MISSING', message, commands }];
 }
 
-/** An unused VMID, for reading the privileges that the account inherits on new guests. */
-const newGuestPath = '/vms/999999999';
-
-async function readHeld(client: ProxmoxClient, path: string, signal?: AbortSignal): Promise<Set<string>> {
+function readHeld(client: ProxmoxClient, path: string, signal?: AbortSignal): Promise<Set<string>> {
   // A guest in a pool has the privileges of both paths.
   const paths = path.startsWith('/pool/') ? [path, newGuestPath] : [path === '/vms' ? newGuestPath : path];
-  const held = await Promise.all(
-    paths.map(async (item) =>
-      Object.keys((await getPermissions(client, { path: item, signal }))[item] ?? {}),
-    ),
-  );
-  return new Set(held.flat());
+  return readPrivileges(client, paths, signal);
 }
 
 async function checkPool(
@@ -132,7 +125,8 @@ async function checkPool(
   { pool }: BuildPlacement,
 ): Promise<BuildCheck[]> {
   // Without Pool.Audit, the list omits existing pools.
-  if (pool === undefined || !(await readHeld(client, `/pool/${pool}`, signal)).has('Pool.Audit')) return [];
+  if (pool === undefined || !(await readHeld(client, `/pool/${pool}`, signal)).has(requiredTo.readPools))
+    return [];
   if ((await listPools(client, { signal })).some(({ id }) => id === pool)) return [];
   return [
     {
@@ -151,7 +145,7 @@ async function checkBridge(
   const bridge = /bridge=([^,]+)/.exec(String(createRecipe(source).options['net0']))?.[1];
   const bridges = await listBridges(client, node, { signal });
   if (bridge === undefined || bridges.includes(bridge)) return [];
-  const message = `Bridge ${bridge} does not exist on node ${node}, or the account lacks SDN.Use on it. Grant that privilege, or set source.options.net0, for example to "virtio,bridge=${bridges[0] ?? 'vmbr1'}"`;
+  const message = `Bridge ${bridge} does not exist on node ${node}, or the account lacks ${requiredTo.useBridges} on it. Grant that privilege, or set source.options.net0, for example to "virtio,bridge=${bridges[0] ?? 'vmbr1'}"`;
   return [{ level: 'fail', code: 'BRIDGE_MISSING', message }];
 }
 

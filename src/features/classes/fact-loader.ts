@@ -11,6 +11,7 @@ import { findMeasurement } from '../../inventory/measurements.ts';
 import type { ObservedStorage } from '../../inventory/observation.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
+import { requiredTo } from '../../proxmox/privileges.ts';
 import type { Database } from '../../store/database.ts';
 import { defaultPolicy } from '../replication/index.ts';
 import { findManagedBaseVmids, readBases } from './bases.ts';
@@ -178,7 +179,7 @@ async function readNodeFacts(
   const location = { pool: pool ?? undefined, vmidRange: { first, last } };
   const privilegeBlocker = findPrivilegeBlocker(facts, location);
   return {
-    lacksStartPrivilege: lacksGuestPrivilege(facts, 'VM.PowerMgmt', location),
+    lacksStartPrivilege: lacksGuestPrivilege(facts, requiredTo.startGuests, location),
     cloneBlocker: privilegeBlocker?.message ?? findBlocker(sourceNode, false),
     nodes: rows.map((node) => {
       if (!node.online) return { ...node, startBlockers: [] };

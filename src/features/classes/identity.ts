@@ -13,9 +13,6 @@ import { listClusterResources } from '../../proxmox/endpoints/cluster-resources.
 import type { Database } from '../../store/database.ts';
 import type { MachineRow } from './model.ts';
 
-/** The role that a student's Proxmox user receives on the student's guest. */
-export const studentRole = 'PVEVMUser';
-
 const identitySchema = z.object({
   /** MAC addresses by network device, such as `net0`. */
   macAddresses: z.record(z.string(), z.string()),

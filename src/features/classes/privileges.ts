@@ -1,54 +1,24 @@
 /** Checks the Proxmox privileges that student guests need, before any guest is created or deleted. */
-import type { ProxmoxClient } from '../../proxmox/client.ts';
-import { getPermissions, listRoles } from '../../proxmox/endpoints/access.ts';
+import { findMissingGuestPrivileges, type GuestNeeds } from '../../proxmox/endpoints/access.ts';
+import { requiredTo, studentRole } from '../../proxmox/privileges.ts';
 import { readGrantCommands } from '../doctor/index.ts';
 import { getRetryingClient, type ClassContext, type DeployableClass } from './context.ts';
 import { ClassError } from './errors.ts';
-import { parseSavedIdentity, studentRole, type GuestIdentity } from './identity.ts';
+import { parseSavedIdentity, type GuestIdentity } from './identity.ts';
 import { parseClassSettings } from './model.ts';
 import type { ClassFacts } from './plan/facts.ts';
 import type { GuestPlan } from './plan/types.ts';
 
-/** The privileges that the Proxmox account needs on a future guest. */
-export interface GuestNeeds {
-  /** The guest's VMID, if its ACL entries apply. Omitted for a reset, which deletes those entries. */
-  vmid?: number;
-  pool?: string;
-  privileges: readonly string[];
-  /** Roles that the account must be able to assign. */
-  roles: readonly string[];
-}
-
 type PlannedStudents = Pick<GuestPlan, 'create'> & Pick<ClassFacts, 'roster'>;
-
-/** An unused VMID for checking which privileges the account inherits on new guests. */
-const probeVmid = 999_999_999;
 
 /** Returns the privileges and roles required to create a guest with this identity. */
 export function toGuestNeeds({ macAddresses, acl, pool }: GuestIdentity): GuestNeeds {
-  const network = Object.keys(macAddresses).length > 0 ? ['VM.Config.Network'] : [];
-  return { pool, privileges: ['VM.Allocate', 'VM.Audit', ...network], roles: acl.map(({ role }) => role) };
-}
-
-/**
- * Lists the needed privileges that the account lacks. Proxmox lets an account assign a role if the account
- * has Permissions.Modify or every privilege of that role. The result lists the role's privileges, because
- * they are less powerful than Permissions.Modify.
- */
-export async function findMissingPrivileges(
-  client: ProxmoxClient,
-  { vmid = probeVmid, pool, privileges, roles }: GuestNeeds,
-  signal?: AbortSignal,
-): Promise<string[]> {
-  if (client.isRoot || privileges.length + roles.length === 0) return [];
-  const held: string[] = [];
-  for (const path of [`/vms/${vmid}`, ...(pool === undefined ? [] : [`/pool/${pool}`])])
-    held.push(...Object.keys((await getPermissions(client, { path, signal }))[path] ?? {}));
-  const canAssign = roles.length === 0 || held.includes('Permissions.Modify');
-  const assigned = (canAssign ? [] : await listRoles(client, { signal }))
-    .filter(({ id }) => roles.includes(id))
-    .flatMap((role) => (role.id === 'NoAccess' ? ['Permissions.Modify'] : role.privileges));
-  return [...new Set([...privileges, ...assigned])].filter((privilege) => !held.includes(privilege)).sort();
+  const network = Object.keys(macAddresses).length > 0 ? [requiredTo.setMacAddresses] : [];
+  return {
+    pool,
+    privileges: [requiredTo.createGuests, requiredTo.readGuests, ...network],
+    roles: acl.map(({ role }) => role),
+  };
 }
 
 /**
@@ -66,7 +36,7 @@ export async function assertStudentPrivileges(
   const client = getRetryingClient(context, classRow.clusterId);
   const needs = [...resetNeeds, ...(await listNeeds(context, classRow, plan))];
   for (const [pool, group] of Map.groupBy(needs, (need) => need.pool ?? classRow.pool ?? undefined)) {
-    const privileges = await findMissingPrivileges(client, {
+    const privileges = await findMissingGuestPrivileges(client, {
       vmid: group[0]?.vmid,
       pool,
       privileges: group.flatMap((need) => need.privileges),
@@ -96,7 +66,7 @@ async function listNeeds(
   return [
     {
       vmid: students[0]?.vmid,
-      privileges: parseClassSettings(classRow).snapshot === undefined ? [] : ['VM.Snapshot'],
+      privileges: parseClassSettings(classRow).snapshot === undefined ? [] : [requiredTo.takeSnapshots],
       roles: roster.filter(isPlanned).some(({ proxmoxUser }) => proxmoxUser !== null) ? [studentRole] : [],
     },
     ...rows

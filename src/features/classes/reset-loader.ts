@@ -6,6 +6,7 @@ import {
   type PresentGuest,
 } from '../../guests/index.ts';
 import { getGuestStatus } from '../../proxmox/endpoints/guests.ts';
+import { requiredTo } from '../../proxmox/privileges.ts';
 import { getRetryingClient, type ClassContext, type DeployableClass } from './context.ts';
 import { ClassError } from './errors.ts';
 import { loadClassFacts } from './fact-loader.ts';
@@ -44,7 +45,10 @@ export async function loadResetPlan(
   const statuses = await Promise.all(guests.map(({ address }) => getGuestStatus(client, address)));
   const needs = (await readIdentities(client, guests)).map(toGuestNeeds).map((need, index) => ({
     ...need,
-    privileges: [...need.privileges, ...(statuses[index]?.status === 'running' ? ['VM.PowerMgmt'] : [])],
+    privileges: [
+      ...need.privileges,
+      ...(statuses[index]?.status === 'running' ? [requiredTo.startGuests] : []),
+    ],
   }));
   await assertStudentPrivileges(context, classRow, { ...plan, roster: facts.roster }, needs);
   const blockers = await Promise.all(guests.map((guest) => checkRemoval({ client, guest, stop: true })));

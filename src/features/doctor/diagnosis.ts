@@ -4,10 +4,12 @@ import { previewProof, type StoreReader } from '../../inventory/proof/verificati
 import { describeError } from '../../lib/hub-error.ts';
 import { isTrusted, type TrustRule } from '../../lib/trust.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
+import { findMissingGuestPrivileges } from '../../proxmox/endpoints/access.ts';
 import { getClusterStatus, type ClusterStatus } from '../../proxmox/endpoints/cluster.ts';
 import { getVersion } from '../../proxmox/endpoints/nodes.ts';
 import { listStorageDefinitions, type StorageDefinition } from '../../proxmox/endpoints/storages.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
+import { requiredTo, studentRole } from '../../proxmox/privileges.ts';
 import {
   listOverrideWarnings,
   replicationPolicySchema,
@@ -137,6 +139,11 @@ async function diagnosePrivileges(context: DiagnosisContext): Promise<DoctorChec
       images.length === 0 || listNodesWithoutStorage(images, listOnlineNodes(context)).length > 0,
     pool: policy.pool,
     templates: observation.templates,
+    studentAccess: await findMissingGuestPrivileges(client, {
+      pool: policy.pool,
+      privileges: [],
+      roles: [studentRole],
+    }),
   });
   const requirements = [...general, ...special];
   const account = readAccount(cluster);
@@ -172,8 +179,7 @@ function checkTrustRule(rule: TrustRule | undefined, { templates }: ClusterObser
     return [
       { level: 'ok', subject, message: 'only originals in the trusted pools and VMID ranges are used' },
     ];
-  const message =
-    'no template matches the trust rule; check its pools and VMID ranges, and that the account has Pool.Audit on the pools';
+  const message = `no template matches the trust rule; check its pools and VMID ranges, and that the account has ${requiredTo.readPools} on the pools`;
   return [{ level: 'warn', subject, message }];
 }
 

@@ -6,6 +6,7 @@ import {
 import type { ObservedNode } from '../../inventory/observation.ts';
 import { isOlderVersion } from '../../lib/compare.ts';
 import type { RequiredFile } from '../../proxmox/guests/host-requirements.ts';
+import { requiredTo } from '../../proxmox/privileges.ts';
 import type { Reason, Warning } from './reasons.ts';
 import type { StorageMap } from './storage.ts';
 
@@ -96,8 +97,6 @@ export function findNodeBlocker(node: ObservedNode, { facts }: { facts?: Cluster
   };
 }
 
-const allocatePrivilege = 'VM.Allocate';
-
 /**
  * Returns a blocker if the account is not allowed to create guests. Creating a guest requires VM.Allocate on
  * `/vms` or on the policy's pool. Returns undefined if the privileges could not be read.
@@ -106,11 +105,11 @@ export function findPrivilegeBlocker(
   facts: Pick<ClusterFacts, 'permissions' | 'isRoot'>,
   { pool, vmidRange }: NewGuestLocation,
 ): Reason | undefined {
-  if (!lacksGuestPrivilege(facts, allocatePrivilege, { pool, vmidRange })) return undefined;
+  if (!lacksGuestPrivilege(facts, requiredTo.createGuests, { pool, vmidRange })) return undefined;
   const where = pool === undefined ? '/vms' : `/pool/${pool} and on /vms`;
   const otherwise =
     pool === undefined ? ', or change the policy to use a pool on which the account has this privilege' : '';
-  const message = `The Proxmox account cannot create guests: ${allocatePrivilege} is missing on ${where}. Grant the privilege (hub doctor shows the command)${otherwise}`;
+  const message = `The Proxmox account cannot create guests: ${requiredTo.createGuests} is missing on ${where}. Grant the privilege (hub doctor shows the command)${otherwise}`;
   return { code: 'PRIVILEGE_MISSING', message };
 }
 

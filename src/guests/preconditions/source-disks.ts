@@ -2,6 +2,7 @@ import { isCopiedDisk } from '../../inventory/lineage/generation.ts';
 import type { ObservedStorage } from '../../inventory/observation.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
+import { requiredTo } from '../../proxmox/privileges.ts';
 import { blockedBy, type Reason } from './reasons.ts';
 import type { SpaceUse } from './space.ts';
 import {
@@ -120,6 +121,6 @@ function describeHostDisk({ drive }: Disk, node: string): Reason {
 }
 
 function describeUnavailableStorage(storage: string, node: string): Reason {
-  const message = `Source storage ${storage} is unavailable on node ${node}, or the Proxmox account does not have Datastore.Audit on that storage`;
+  const message = `Source storage ${storage} is unavailable on node ${node}, or the Proxmox account does not have ${requiredTo.readStorages} on that storage`;
   return { code: 'STORAGE_UNAVAILABLE', message };
 }

@@ -3,31 +3,8 @@ import type { ObservedTemplate, TemplateDetails } from '../../inventory/observat
 import { digestSettings, type Settings } from '../../inventory/settings.ts';
 import { toRowKind } from '../../inventory/template-rows.ts';
 import type { Permissions } from '../../proxmox/endpoints/access.ts';
-import type { GuestKind } from '../../proxmox/guests/address.ts';
+import { listUpdatePrivileges } from '../../proxmox/privileges.ts';
 import type { UpdateStepSpec } from '../step-spec.ts';
-
-/**
- * Maps the options that can be updated in place to `VM.Config.*` privileges. Any one of the listed privileges
- * is sufficient. Other options require a new copy, because they refer to volumes or host resources or can be
- * set only by root.
- */
-const optionPrivileges: Readonly<Record<GuestKind, readonly (readonly [RegExp, ...string[]])[]>> = {
-  qemu: [
-    [/^(?:cores|cpu|cpulimit|cpuunits|numa\d*|smp|sockets|vcpus)$/, 'CPU'],
-    [/^(?:memory|balloon|shares)$/, 'Memory'],
-    [/^(?:acpi|hotplug|kvm|machine|scsihw|tablet|vga|watchdog|audio0)$/, 'HWType'],
-    [/^(?:agent|autostart|bios|keyboard|localtime|ostype|reboot|startdate|tdf)$/, 'Options'],
-    [/^(?:boot|bootdisk)$/, 'Disk'],
-    [/^net\d+$/, 'Network'],
-    [/^(?:citype|ciuser|ciupgrade|nameserver|searchdomain|sshkeys|ipconfig\d+)$/, 'Cloudinit', 'Network'],
-  ],
-  lxc: [
-    [/^(?:cores|cpulimit|cpuunits)$/, 'CPU'],
-    [/^(?:memory|swap)$/, 'Memory'],
-    [/^(?:net\d+|nameserver|searchdomain)$/, 'Network'],
-    [/^(?:cmode|console|timezone|tty)$/, 'Options'],
-  ],
-};
 
 export type PlannedUpdate = Omit<UpdateStepSpec, 'token'>;
 
@@ -56,10 +33,8 @@ export function planUpdate({
   if ('cipassword' in expected || rejected?.has(basis)) return undefined;
   const keys = listDifferences(details, expected);
   const granted = permissions && (permissions[`/vms/${vmid}`] ?? permissions['/vms'] ?? {});
-  const canSet = (key: string) => {
-    const [, ...privileges] = optionPrivileges[kind].find(([pattern]) => pattern.test(key)) ?? [];
-    return privileges.some((privilege) => granted === undefined || `VM.Config.${privilege}` in granted);
-  };
+  const canSet = (key: string) =>
+    listUpdatePrivileges(kind, key).some((privilege) => granted === undefined || privilege in granted);
   if (keys.length === 0 || !keys.every(canSet)) return undefined;
   return {
     kind: 'UPDATE',

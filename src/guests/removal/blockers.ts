@@ -1,11 +1,12 @@
 import { fingerprintGeneration } from '../../inventory/lineage/generation.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import { getPermissions } from '../../proxmox/endpoints/access.ts';
+import { readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { listReplicationJobs } from '../../proxmox/endpoints/cluster.ts';
 import { getGuestStatus } from '../../proxmox/endpoints/guests.ts';
 import { listNodeTasks, type TaskRow } from '../../proxmox/endpoints/tasks.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { GuestAddress } from '../../proxmox/guests/address.ts';
+import { requiredTo } from '../../proxmox/privileges.ts';
 import type { PresentGuest } from '../inspection.ts';
 import type { RetiredOriginal } from '../step-state.ts';
 import { findClonesOfOriginal, findLinkedClones } from './linked-clones.ts';
@@ -39,8 +40,8 @@ async function readFacts(search: RemovalCheck): Promise<RemovalFacts> {
     readLock(search),
   ]);
   const running = status === 'running';
-  const needed = ['VM.Allocate', ...(running && stop ? ['VM.PowerMgmt'] : [])];
-  const unprotect = halfMade && config.protection ? ['VM.Config.Options'] : [];
+  const needed = [requiredTo.createGuests, ...(running && stop ? [requiredTo.startGuests] : [])];
+  const unprotect = halfMade && config.protection ? [requiredTo.clearProtection] : [];
   return {
     address,
     isProtected: config.protection && !halfMade,
@@ -59,11 +60,8 @@ async function findMissingPrivileges(
   { client, guest, signal }: RemovalCheck,
   needed: readonly string[],
 ): Promise<string[]> {
-  const path = `/vms/${guest.address.vmid}`;
-  const permissions = await ignoreUnsupported(getPermissions(client, { path, signal }));
-  if (permissions === undefined) return [];
-  const privileges = permissions[path] ?? {};
-  return needed.filter((privilege) => !(privilege in privileges));
+  const held = await ignoreUnsupported(readPrivileges(client, [`/vms/${guest.address.vmid}`], signal));
+  return needed.filter((privilege) => held?.has(privilege) === false);
 }
 
 async function listJobs({ client, guest, signal }: RemovalCheck): Promise<string[]> {

@@ -4,6 +4,7 @@ import { listClusterResources, type ClusterResources } from '../../proxmox/endpo
 import { getClusterStatus, type ClusterStatus } from '../../proxmox/endpoints/cluster.ts';
 import { getVersion } from '../../proxmox/endpoints/nodes.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
+import { requiredTo } from '../../proxmox/privileges.ts';
 import { toScanFailure, type ScanFailure } from '../observation.ts';
 
 /** Results of a scan's status, resource and version requests. */
@@ -76,9 +77,9 @@ interface AuditPrivilege {
   readonly below: boolean;
 }
 
-const guestAudit: AuditPrivilege = { path: '/vms', privilege: 'VM.Audit', below: true };
-const storageAudit: AuditPrivilege = { path: '/storage', privilege: 'Datastore.Audit', below: true };
-const clusterAudit: AuditPrivilege = { path: '/', privilege: 'Sys.Audit', below: false };
+const guestAudit: AuditPrivilege = { path: '/vms', privilege: requiredTo.readGuests, below: true };
+const storageAudit: AuditPrivilege = { path: '/storage', privilege: requiredTo.readStorages, below: true };
+const clusterAudit: AuditPrivilege = { path: '/', privilege: requiredTo.readCluster, below: false };
 
 /** Indicates whether missing privileges may be hiding the cluster's guests or storages. */
 export interface Visibility {

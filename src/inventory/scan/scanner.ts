@@ -3,6 +3,7 @@ import type { Limiter } from '../../lib/concurrency.ts';
 import type { TrustRule } from '../../lib/trust.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import type { ClusterResources, GuestResource } from '../../proxmox/endpoints/cluster-resources.ts';
+import { requiredTo } from '../../proxmox/privileges.ts';
 import type {
   ClusterObservation,
   ObservedGuest,
@@ -258,6 +259,6 @@ function describeIncompleteList(unconfirmed: readonly number[]): ScanFailure | u
   if (unconfirmed.length === 0) return undefined;
   return {
     code: 'GUEST_LIST_INCOMPLETE',
-    message: `Tracked templates ${unconfirmed.join(', ')} are missing from the Proxmox guest list, but their VMIDs are still in use. Grant the account VM.Audit on /vms`,
+    message: `Tracked templates ${unconfirmed.join(', ')} are missing from the Proxmox guest list, but their VMIDs are still in use. Grant the account ${requiredTo.readGuests} on /vms`,
   };
 }

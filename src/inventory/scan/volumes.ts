@@ -1,9 +1,10 @@
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import { getPermissions } from '../../proxmox/endpoints/access.ts';
+import { readPrivileges } from '../../proxmox/endpoints/access.ts';
 import { getGuestConfig } from '../../proxmox/endpoints/guest-config.ts';
 import { listStorageContent } from '../../proxmox/endpoints/storages.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
+import { requiredTo } from '../../proxmox/privileges.ts';
 import { isCopiedDisk } from '../lineage/generation.ts';
 import type { ClusterObservation, ObservedTemplate, TemplateDetails } from '../observation.ts';
 import type { TemplateCache } from './cache.ts';
@@ -131,8 +132,8 @@ async function isConfirmedAbsent(
   if (owner === undefined || storage === undefined) return false;
   const owned = await listStorageContent(client, { node, storage }, { vmid: Number(owner), signal });
   if (owned.some((entry) => toVolumeName(entry.volume) === name)) return false;
-  const read = async (path: string) => (await getPermissions(client, { path, signal }))[path] ?? {};
-  const onStorage = await read(`/storage/${storage}`);
-  if ('Datastore.Allocate' in onStorage) return true;
-  return 'Datastore.Audit' in onStorage && 'VM.Config.Disk' in (await read(`/vms/${owner}`));
+  const onStorage = await readPrivileges(client, [`/storage/${storage}`], signal);
+  if (onStorage.has(requiredTo.manageVolumes)) return true;
+  if (!onStorage.has(requiredTo.readStorages)) return false;
+  return (await readPrivileges(client, [`/vms/${owner}`], signal)).has(requiredTo.listGuestVolumes);
 }

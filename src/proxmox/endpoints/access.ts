@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { ProxmoxClient } from '../client.ts';
 import { buildPath, get, type CallOptions } from '../http/call.ts';
 import { flag, maybe, names, nothing, sortedListOf, sortKeys, text } from '../lenient-schemas.ts';
+import { newGuestPath, requiredTo } from '../privileges.ts';
 
 /** Granted privileges by ACL path. Each boolean says whether the privilege propagates to child paths. */
 export type Permissions = Readonly<Record<string, Readonly<Record<string, boolean>>>>;
@@ -26,11 +27,52 @@ export function getPermissions(
   );
 }
 
+/** Returns the privileges that the caller has on at least one of the ACL paths. */
+export async function readPrivileges(
+  client: ProxmoxClient,
+  paths: readonly string[],
+  signal?: AbortSignal,
+): Promise<Set<string>> {
+  const granted = await Promise.all(
+    paths.map(async (path) => Object.keys((await getPermissions(client, { path, signal }))[path] ?? {})),
+  );
+  return new Set(granted.flat());
+}
+
+/** What the caller must be allowed to do with a guest. */
+export interface GuestNeeds {
+  /** The guest's VMID, if its ACL entries apply. Omitted for a new guest, or if those entries will be deleted. */
+  vmid?: number;
+  pool?: string;
+  privileges: readonly string[];
+  /** Roles that the caller must be able to assign. */
+  roles: readonly string[];
+}
+
+/**
+ * Lists the needed privileges that the caller lacks. Proxmox lets an account assign a role if the account has
+ * Permissions.Modify or every privilege of that role. The result lists the role's privileges, because they are
+ * less powerful than Permissions.Modify.
+ */
+export async function findMissingGuestPrivileges(
+  client: ProxmoxClient,
+  { vmid, pool, privileges, roles }: GuestNeeds,
+  signal?: AbortSignal,
+): Promise<string[]> {
+  if (client.isRoot || privileges.length + roles.length === 0) return [];
+  const guest = vmid === undefined ? newGuestPath : `/vms/${vmid}`;
+  const held = await readPrivileges(client, pool === undefined ? [guest] : [guest, `/pool/${pool}`], signal);
+  const canAssign = roles.length === 0 || held.has(requiredTo.assignAnyRole);
+  const assigned = (canAssign ? [] : await listRoles(client, { signal }))
+    .filter(({ id }) => roles.includes(id))
+    .flatMap((role) => (role.id === 'NoAccess' ? [requiredTo.assignAnyRole] : role.privileges));
+  return [...new Set([...privileges, ...assigned])].filter((privilege) => !held.has(privilege)).sort();
+}
+
 /** Returns the IDs of all users, or undefined if the caller is not allowed to see all users. */
 export async function listAllUsers(client: ProxmoxClient): Promise<Set<string> | undefined> {
-  const path = '/access/groups';
-  const granted = (await getPermissions(client, { path }))[path] ?? {};
-  if (!('Sys.Audit' in granted || 'User.Modify' in granted)) return undefined;
+  const held = await readPrivileges(client, ['/access/groups']);
+  if (!requiredTo.listAllUsers.some((privilege) => held.has(privilege))) return undefined;
   const users = await client.call(get('/access/users', usersResponse));
   return new Set(users.map(({ userid }) => userid));
 }

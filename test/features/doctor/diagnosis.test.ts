@@ -108,6 +108,13 @@ it.each(['storage-full', 'metadata-full'] as const)('reports a thin pool with th
   expect(await readLevels()).toEqual(['fail']);
 });
 
+it('grants the privileges that the student role has on the installed version', async () => {
+  const acl = [grant('/', 'TemplateHub'), grantToken('/', 'TemplateHub')];
+  const lab = new Lab(buildCluster({ version: '9.2.11', roles: [readmeRole], acl }));
+  await followAll(lab);
+  expect(await listPrivileges(lab)).toContain(`${tokenId} /vms VM.GuestAgent.Audit`);
+});
+
 /** Runs every suggested `pveum` command verbatim. */
 async function followAdvice(lab: Lab, replication?: object): Promise<number> {
   const send: SendAsRoot = async (method, path, parameters) => {

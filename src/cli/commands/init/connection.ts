@@ -18,6 +18,7 @@ import { abortable } from '../../../lib/concurrency.ts';
 import { formatEndpoint, listEndpointAliases, type NodeEndpoint } from '../../../lib/endpoint.ts';
 import { TransportError } from '../../../proxmox/http/transport.ts';
 import { readLoginPageVersion } from '../../../proxmox/login-page.ts';
+import { classPrivileges, studentRole } from '../../../proxmox/privileges.ts';
 import { CommandFailed, UsageError } from '../../errors.ts';
 import { writeBlocks } from '../../output/writer.ts';
 import { areAllExpected, fetchFingerprints } from '../clusters/pin.ts';
@@ -175,8 +176,8 @@ async function printAccountCommands(
     '',
     ...buildAccountCommands(account, version).map((command) => `  ${command}`),
     '',
-    'This role covers replication. Classes also need VM.Config.Network (resets),',
-    'VM.Snapshot and the PVEVMUser role (power actions and student access).',
+    'This role covers replication. Classes also need the privileges of',
+    `${studentRole} and ${classPrivileges.join(', ')}.`,
     '',
   ]);
 }

@@ -8,6 +8,7 @@ import {
 } from '../../../proxmox/endpoints/storages.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import { TransportError, withTimeout } from '../../../proxmox/http/transport.ts';
+import { requiredTo } from '../../../proxmox/privileges.ts';
 import { parseUpid } from '../../../proxmox/tasks/upid.ts';
 import type { ImageRelease } from '../discovery/release.ts';
 /** The files that a build stores in Proxmox temporarily: the downloaded image and the cloud-init seed. */
@@ -152,7 +153,7 @@ export async function removeStagingFiles(job: BuildJob): Promise<string | undefi
     return `Staging files may remain on node ${node}; the next build deletes them. ${failure.message}`;
   }
   if (remaining.length === 0) return undefined;
-  return `Staging files were kept because the Proxmox account lacks Datastore.Allocate. To delete them, run on ${node}: ${remaining.join(' && ')}`;
+  return `Staging files were kept because the Proxmox account lacks ${requiredTo.manageVolumes}. To delete them, run on ${node}: ${remaining.join(' && ')}`;
 }
 
 /** The delayed rollback of a failed build can overlap with the family's next build, which then deletes the files. */

@@ -12,6 +12,7 @@ import {
   type ObservedStorage,
 } from '../../../inventory/observation.ts';
 import { isTrusted, type TrustRule } from '../../../lib/trust.ts';
+import { requiredTo } from '../../../proxmox/privileges.ts';
 import type { DoctorCheck, PrivilegeRequirement } from '../../doctor/index.ts';
 import type { ImageSource } from '../../families/index.ts';
 import { findNodeExclusion, type ReplicationPolicy } from '../../replication/index.ts';
@@ -78,7 +79,7 @@ function placeOnNode(node: string, input: PlacementInput): PlacementResult {
   if (disks === undefined)
     return fail(
       'STORAGE_UNAVAILABLE',
-      `Node ${node} has no active storage ${wanted ? `named ${wanted} ` : ''}that accepts VM disks. Correct source.storage, and check that the account has Datastore.Audit on the storage`,
+      `Node ${node} has no active storage ${wanted ? `named ${wanted} ` : ''}that accepts VM disks. Correct source.storage, and check that the account has ${requiredTo.readStorages} on the storage`,
     );
 
   const files = storages
@@ -190,31 +191,25 @@ export function listBuildRequirements({
   seeds,
   pool,
 }: BuildPlacement): PrivilegeRequirement[] {
-  const config = ['CPU', 'Memory', 'Network', 'HWType', 'Options', 'Disk', 'CDROM', 'Cloudinit'];
-  const guest = ['VM.Allocate', 'VM.Audit', 'VM.Clone', ...config.map((name) => `VM.Config.${name}`)];
+  const guest = [...requiredTo.buildTemplates, ...(seeds ? [requiredTo.startGuests] : [])];
   const staging = [...new Set([imports.name, seeds?.name ?? imports.name])];
-  const require = (path: string, privileges: string[], purpose: string) => ({
+  const require = (path: string, privileges: readonly string[], purpose: string) => ({
     path,
     privileges,
     purpose,
     below: path === '/vms',
   });
   return [
-    require(pool === undefined ? '/vms' : `/pool/${pool}`, seeds
-      ? [...guest, 'VM.PowerMgmt']
-      : guest, 'creating and testing the VM'),
+    require(pool === undefined ? '/vms' : `/pool/${pool}`, guest, 'creating and testing the VM'),
     ...(pool === undefined
       ? []
-      : [require(`/pool/${pool}`, ['Pool.Audit'], 'seeing that the template is in the pool')]),
-    require(`/nodes/${node}`, [
-      'Sys.AccessNetwork',
-      'Sys.Audit',
-    ], 'downloading the image and monitoring the node'),
-    require(`/storage/${disks.name}`, ['Datastore.AllocateSpace'], 'importing the disk'),
+      : [require(`/pool/${pool}`, [requiredTo.readPools], 'seeing that the template is in the pool')]),
+    require(`/nodes/${node}`, requiredTo.downloadImages, 'downloading the image and monitoring the node'),
+    require(`/storage/${disks.name}`, [requiredTo.allocateDisks], 'importing the disk'),
     ...staging.flatMap((name) => [
-      require(`/storage/${name}`, ['Datastore.AllocateTemplate'], 'storing staging files'),
+      require(`/storage/${name}`, [requiredTo.storeStagingFiles], 'storing staging files'),
       {
-        ...require(`/storage/${name}`, ['Datastore.Allocate'], 'deleting staging files after a build'),
+        ...require(`/storage/${name}`, [requiredTo.manageVolumes], 'deleting staging files after a build'),
         optional: true,
       },
     ]),

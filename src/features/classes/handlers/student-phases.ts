@@ -16,12 +16,18 @@ import {
 import { fingerprintMachine } from '../../../inventory/lineage/generation.ts';
 import { StepFailure, type StepContext, type StepRow } from '../../../jobs/index.ts';
 import { getAccountUser } from '../../../lib/account.ts';
-import { addAclEntry, listPools, type AclEntry } from '../../../proxmox/endpoints/access.ts';
+import {
+  findMissingGuestPrivileges,
+  addAclEntry,
+  listPools,
+  type AclEntry,
+} from '../../../proxmox/endpoints/access.ts';
 import { updateGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
-import { applyMacAddresses, parseSavedIdentity, readIdentities, studentRole } from '../identity.ts';
+import { studentRole } from '../../../proxmox/privileges.ts';
+import { applyMacAddresses, parseSavedIdentity, readIdentities } from '../identity.ts';
 import type { MachineRow } from '../model.ts';
-import { findMissingPrivileges, toGuestNeeds } from '../privileges.ts';
+import { toGuestNeeds } from '../privileges.ts';
 import { findMachineRow, recordClassMachine } from './guest-records.ts';
 
 /**
@@ -46,7 +52,7 @@ export async function saveStudentIdentity(
   }
   for (const identity of await readIdentities(client, [guest], signal)) {
     const needs = { ...toGuestNeeds(identity), pool: identity.pool ?? reset.pool };
-    const missing = await findMissingPrivileges(client, needs, signal);
+    const missing = await findMissingGuestPrivileges(client, needs, signal);
     if (missing.length > 0) {
       const message = `Guest ${vmid} was not reset because the Proxmox account lacks ${missing.join(', ')}. Request the reset again to see the commands that grant these privileges.`;
       throw new StepFailure('leave', { code: 'FORBIDDEN', message });

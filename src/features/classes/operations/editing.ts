@@ -1,6 +1,7 @@
 import { isVmidFree } from '../../../guests/index.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import {
+  findMissingGuestPrivileges,
   addAclEntry,
   listAcl,
   listAllUsers,
@@ -8,10 +9,11 @@ import {
   type AclEntry,
 } from '../../../proxmox/endpoints/access.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
+import { studentRole } from '../../../proxmox/privileges.ts';
 import type { Database } from '../../../store/database.ts';
 import { findLiveClass, getRetryingClient, type ClassContext } from '../context.ts';
 import { ClassError } from '../errors.ts';
-import { parseSavedIdentity, studentRole } from '../identity.ts';
+import { parseSavedIdentity } from '../identity.ts';
 import {
   parseClassInput,
   updateClassSchema,
@@ -21,7 +23,6 @@ import {
 } from '../input.ts';
 import { findStudent, isCreatedGuest, readMachines } from '../machines.ts';
 import { mergeClassSettings, parseClassSettings, type ClassRow, type MachineRow } from '../model.ts';
-import { findMissingPrivileges } from '../privileges.ts';
 import { validateStudent } from '../roster.ts';
 import { assertNodesExist } from './creation.ts';
 import { findLastRun } from './submission.ts';
@@ -126,7 +127,7 @@ async function findAclPath(
       'NOT_MANAGED',
       `${prefix} because the guest was not created for this class. Change the permissions in Proxmox.`,
     );
-  const missing = await findMissingPrivileges(client, { vmid, privileges: [], roles: [studentRole] });
+  const missing = await findMissingGuestPrivileges(client, { vmid, privileges: [], roles: [studentRole] });
   if (missing.length === 0) return `/vms/${vmid}`;
   throw new ClassError(
     'PRIVILEGE_MISSING',

@@ -4,6 +4,7 @@ import { createLimiter, withDeadline } from '../../../lib/concurrency.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { shutDownGuest, startGuest, stopGuest } from '../../../proxmox/endpoints/guest-tasks.ts';
 import { isProxmoxError, type ProxmoxError } from '../../../proxmox/errors.ts';
+import { requiredTo } from '../../../proxmox/privileges.ts';
 import { waitForTask } from '../../../proxmox/tasks/polling.ts';
 import type { Store } from '../../../store/store.ts';
 import { findLiveClass, getRetryingClient, type ClassContext } from '../context.ts';
@@ -89,7 +90,7 @@ function describeError({ code, message }: ProxmoxError): Omit<PowerResult, 'mach
   if (code !== 'FORBIDDEN') return { outcome: 'FAILED', message };
   return {
     outcome: 'FAILED',
-    message: 'The Proxmox account lacks VM.PowerMgmt. Grant the privilege (hub doctor shows the command).',
+    message: `The Proxmox account lacks ${requiredTo.startGuests}. Grant the privilege (hub doctor shows the command).`,
   };
 }
 

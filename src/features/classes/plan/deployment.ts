@@ -1,3 +1,4 @@
+import { requiredTo } from '../../../proxmox/privileges.ts';
 import { ClassError } from '../errors.ts';
 import { isCurrentBase, planBases, planCopy, type BaseChoice } from './bases.ts';
 import type { ClassFacts, NodeFacts } from './facts.ts';
@@ -245,7 +246,7 @@ export function listPrivilegeWarnings(
 ): string[] {
   if (!spec.start || !lacksStartPrivilege || create.length === 0) return [];
   return [
-    'The student VMs will be created but not started, because the Proxmox account lacks VM.PowerMgmt. Grant the privilege (hub doctor shows the command).',
+    `The student VMs will be created but not started, because the Proxmox account lacks ${requiredTo.startGuests}. Grant the privilege (hub doctor shows the command).`,
   ];
 }
 

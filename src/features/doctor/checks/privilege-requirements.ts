@@ -1,5 +1,6 @@
 import { listClonePrivileges } from '../../../inventory/cluster-facts.ts';
 import type { ObservedTemplate } from '../../../inventory/observation.ts';
+import { classPrivileges, requiredTo } from '../../../proxmox/privileges.ts';
 
 /** Privileges required on an ACL path. */
 export interface PrivilegeRequirement {
@@ -24,42 +25,32 @@ export interface RequirementInput {
   readonly pool?: string;
   /** The templates that the Proxmox account has permission to view. */
   readonly templates: readonly Pick<ObservedTemplate, 'vmid'>[];
+  /** The privileges that the account lacks for assigning the students' role. */
+  readonly studentAccess?: readonly string[];
 }
-
-const sourcePrivileges = ['VM.Audit', 'VM.Clone'];
-const creationPrivileges = [
-  'VM.Allocate',
-  'VM.Migrate',
-  'VM.Config.Options',
-  'VM.Config.CDROM',
-  'VM.Config.Disk',
-];
-const guestPrivileges = [...sourcePrivileges, ...creationPrivileges];
-/**
- * The privileges required for classes. The last three are needed to assign the PVEVMUser role, because an
- * account must have every privilege of a role that it assigns.
- */
-const classPrivileges = [
-  'VM.PowerMgmt',
-  'VM.Snapshot',
-  'VM.Config.Network',
-  'VM.Backup',
-  'VM.Config.Cloudinit',
-  'VM.Console',
-];
-const storagePrivileges = ['Datastore.Audit', 'Datastore.AllocateSpace'];
 
 /** Lists the privileges that the account needs on a cluster, most important first. */
 export function listRequirements(input: RequirementInput): PrivilegeRequirement[] {
   return [
-    { path: '/', privileges: ['Sys.Audit'], below: false, purpose: 'reading cluster and node status' },
+    {
+      path: '/',
+      privileges: [requiredTo.readCluster],
+      below: false,
+      purpose: 'reading cluster and node status',
+    },
     ...requireGuests(input),
     ...requireStorages(input),
     ...requireBridges(input),
-    { path: '/pool', privileges: ['Pool.Audit'], below: true, purpose: 'listing pools', optional: true },
+    {
+      path: '/pool',
+      privileges: [requiredTo.readPools],
+      below: true,
+      purpose: 'listing pools',
+      optional: true,
+    },
     {
       path: input.pool === undefined ? '/vms' : `/pool/${input.pool}`,
-      privileges: classPrivileges,
+      privileges: [...new Set([...classPrivileges, ...(input.studentAccess ?? [])])],
       below: true,
       purpose: 'starting, snapshotting, resetting and assigning student VMs',
       optional: true,
@@ -82,19 +73,19 @@ function toRolePrivileges({ privileges, path, optional }: PrivilegeRequirement):
  * permission only to create guests in that pool and to read and clone the original templates.
  */
 function requireGuests({ pool, templates }: RequirementInput): PrivilegeRequirement[] {
-  if (pool === undefined)
-    return [{ path: '/vms', privileges: guestPrivileges, below: true, purpose: 'copying templates' }];
+  const privileges = [...new Set([...requiredTo.cloneOriginals, ...requiredTo.createReplicas])];
+  if (pool === undefined) return [{ path: '/vms', privileges, below: true, purpose: 'copying templates' }];
   const originals = templates.length > 0 ? templates.map(({ vmid }) => `/vms/${vmid}`) : ['/vms'];
   return [
     ...originals.map((path) => ({
       path,
-      privileges: sourcePrivileges,
+      privileges: requiredTo.cloneOriginals,
       below: path === '/vms',
       purpose: 'reading and cloning original templates',
     })),
     {
       path: `/pool/${pool}`,
-      privileges: ['VM.Audit', ...creationPrivileges],
+      privileges: requiredTo.createReplicas,
       below: false,
       purpose: 'creating replicas in the configured pool',
     },
@@ -103,15 +94,16 @@ function requireGuests({ pool, templates }: RequirementInput): PrivilegeRequirem
 
 function requireStorages({ storages, storagesHidden }: RequirementInput): PrivilegeRequirement[] {
   const purpose = 'allocating storage for replicas';
+  const privileges = [requiredTo.readStorages, requiredTo.allocateDisks];
   const visible = storages.map((storage) => ({ path: `/storage/${storage}`, below: false }));
   const all = storagesHidden ? [{ path: '/storage', below: true }] : [];
-  return [...visible, ...all].map((scope) => ({ ...scope, privileges: storagePrivileges, purpose }));
+  return [...visible, ...all].map((scope) => ({ ...scope, privileges, purpose }));
 }
 
 function requireBridges({ version }: RequirementInput): PrivilegeRequirement[] {
   if (Number.parseInt(version, 10) < 8) return [];
   const purpose = 'cloning guests that have a network device';
-  return [{ path: '/sdn/zones/localnetwork', privileges: ['SDN.Use'], below: true, purpose }];
+  return [{ path: '/sdn/zones/localnetwork', privileges: [requiredTo.useBridges], below: true, purpose }];
 }
 
 /** Lists the additional privileges that individual templates require. */

@@ -3,6 +3,7 @@ import { formatTokenId, getAccountUser, parseToken, type TokenId } from '../../.
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { getPermissions, type Permissions } from '../../../proxmox/endpoints/access.ts';
 import { getVersion } from '../../../proxmox/endpoints/nodes.ts';
+import { newGuestPath, requiredTo } from '../../../proxmox/privileges.ts';
 import { orUndefined } from '../client.ts';
 import type { DoctorCheck } from '../types.ts';
 import { listRolePrivileges, type PrivilegeRequirement } from './privilege-requirements.ts';
@@ -61,7 +62,7 @@ export function checkPrivileges(input: PrivilegeCheckInput): DoctorCheck[] {
  */
 function describeUnknownUser({ held, account }: PrivilegeCheckInput): DoctorCheck[] {
   if (account.token === undefined || held.users !== undefined) return [];
-  const message = `cannot read the privileges of user ${account.user} (requires Sys.Audit on /access). A token is limited to its user's privileges, so the suggested commands grant the missing privileges to both the token and the user`;
+  const message = `cannot read the privileges of user ${account.user} (requires ${requiredTo.readCluster} on /access). A token is limited to its user's privileges, so the suggested commands grant the missing privileges to both the token and the user`;
   return [{ level: 'warn', subject: 'privileges', message }];
 }
 
@@ -153,7 +154,7 @@ export function listPathLevels(path: string): string[] {
  */
 const probePaths: Readonly<Record<string, string>> = {
   '/': '/nodes',
-  '/vms': '/vms/999999999',
+  '/vms': newGuestPath,
   '/storage': '/storage/none',
   '/pool': '/pool/none',
   '/sdn/zones/localnetwork': '/sdn/zones/localnetwork/none',

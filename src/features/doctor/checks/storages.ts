@@ -2,6 +2,7 @@ import { describePoolShortage, findPoolShortage, supportsLinkedClones } from '..
 import { describeError } from '../../../lib/hub-error.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { getThinPoolUsage, type StorageDefinition } from '../../../proxmox/endpoints/storages.ts';
+import { requiredTo } from '../../../proxmox/privileges.ts';
 import { tryRequest } from '../client.ts';
 import type { DoctorCheck } from '../types.ts';
 
@@ -62,7 +63,7 @@ export function checkStorages(
   const usable = listImageStorages(definitions);
   if (definitions.length === 0) {
     // Every node has at least one storage, so an empty list means missing privileges.
-    const message = 'no storage is visible: Datastore.Audit is missing on /storage';
+    const message = `no storage is visible: ${requiredTo.readStorages} is missing on /storage`;
     return [{ level: 'fail', subject: 'storages', message }];
   }
   const fullCloneOnly = usable.filter((storage) => !supportsLinkedClones(storage.type));
@@ -85,7 +86,7 @@ function reportNodeWithoutStorage(node: string, definitions: readonly StorageDef
   const candidate = definitions.find(
     (storage) => imageTypes.has(storage.type) && !storage.disabled && isAvailableOn(storage, node),
   );
-  const message = `${node} has no visible storage for disk images, so it cannot receive replicas: add a storage, or grant Datastore.Audit on /storage`;
+  const message = `${node} has no visible storage for disk images, so it cannot receive replicas: add a storage, or grant ${requiredTo.readStorages} on /storage`;
   // Preserve the existing content types.
   const commands = candidate && [
     `pvesm set ${candidate.storage} --content ${[...candidate.content, 'images'].join(',')}`,

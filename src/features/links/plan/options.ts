@@ -5,6 +5,7 @@
 import { listClonePrivileges } from '../../../inventory/cluster-facts.ts';
 import { isOlderVersion } from '../../../lib/compare.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
+import { requiredTo } from '../../../proxmox/privileges.ts';
 import type { ObservedPlanTemplate } from '../../replication/index.ts';
 import { findMissingPrivileges, type RequiredPrivilege } from './privileges.ts';
 import type { EndpointFacts, LinkReason } from './types.ts';
@@ -75,17 +76,17 @@ function listOptionPrivileges(
   { kind, details: { settings, needs, disks, privileged } }: Template,
   version: string | undefined,
 ): (RequiredPrivilege & { key: string })[] {
-  const modifySystem = { path: '/', privilege: 'Sys.Modify' };
+  const modifySystem = { path: '/', privilege: requiredTo.changeHostOptions };
   if (kind === 'lxc') {
     const isRestricted = privileged && version !== undefined && !isOlderVersion(version, '9.0');
     return isRestricted ? [{ key: 'unprivileged=0 (a privileged container)', ...modifySystem }] : [];
   }
   return [
     { key: 'startup', ...modifySystem },
-    { key: 'freeze', path: '/vms', privilege: 'VM.PowerMgmt' },
+    { key: 'freeze', path: '/vms', privilege: requiredTo.startGuests },
     ...disks
       .filter(({ cdrom }) => cdrom)
-      .map(({ drive }) => ({ key: drive, path: '/vms', privilege: 'VM.Config.CDROM' })),
+      .map(({ drive }) => ({ key: drive, path: '/vms', privilege: requiredTo.setCdDrives })),
     ...listClonePrivileges({ needs, disks: [] }),
   ].filter(({ key }) => key in settings);
 }

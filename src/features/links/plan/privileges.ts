@@ -1,4 +1,5 @@
 import type { Permissions } from '../../../proxmox/endpoints/access.ts';
+import { requiredTo } from '../../../proxmox/privileges.ts';
 import { mapName } from '../link.ts';
 import type { LinkPlanInput } from './types.ts';
 
@@ -16,16 +17,6 @@ export interface RequiredPrivilege {
   readonly privilege: string;
 }
 
-const guestPrivileges = [
-  'Allocate',
-  'Config.CPU',
-  'Config.Disk',
-  'Config.HWType',
-  'Config.Memory',
-  'Config.Network',
-];
-const cloudinitPrivileges = ['Config.CDROM', 'Config.Cloudinit'];
-
 /**
  * Lists the privileges that a transfer needs in the target cluster. Proxmox checks some of them only after
  * copying all disks. Proxmox VE 7 has no bridge privileges.
@@ -34,13 +25,13 @@ export function listRequiredPrivileges(
   { storages, bridges, cloudinit }: IncomingGuest,
   version: string | undefined,
 ): RequiredPrivilege[] {
-  const guests = [...guestPrivileges, 'Config.Options', ...(cloudinit ? cloudinitPrivileges : [])];
+  const guests = [...requiredTo.receiveGuests, ...(cloudinit ? requiredTo.receiveCloudInitDrives : [])];
   const networks = version?.startsWith('7.') ? [] : bridges;
   return [
-    ...['Sys.Audit', 'Sys.Incoming'].map((privilege) => ({ path: '/', privilege })),
-    ...guests.map((name) => ({ path: '/vms', privilege: `VM.${name}` })),
-    ...storages.map((name) => ({ path: `/storage/${name}`, privilege: 'Datastore.AllocateSpace' })),
-    ...networks.map((name) => ({ path: toNetworkPath(name), privilege: 'SDN.Use' })),
+    ...requiredTo.acceptTransfers.map((privilege) => ({ path: '/', privilege })),
+    ...guests.map((privilege) => ({ path: '/vms', privilege })),
+    ...storages.map((name) => ({ path: `/storage/${name}`, privilege: requiredTo.allocateDisks })),
+    ...networks.map((name) => ({ path: toNetworkPath(name), privilege: requiredTo.useBridges })),
   ];
 }
 

@@ -10,6 +10,7 @@ import {
   type SpaceLedger,
   type Warning,
 } from '../../../guests/index.ts';
+import { requiredTo } from '../../../proxmox/privileges.ts';
 import {
   digestPrivileges,
   type ClusterModel,
@@ -63,9 +64,9 @@ export function planTransfer(original: ObservedPlanTemplate, context: TransferCo
  * convert the copy to a template. The copy does not belong to a pool at that point.
  */
 function findAccountBlocker({ link, source, target }: LinkPlanInput): LinkReason | undefined {
-  if (!lacksGuestPrivilege(target.facts, 'VM.Allocate', { vmidRange: target.policy.vmidRange }))
+  if (!lacksGuestPrivilege(target.facts, requiredTo.createGuests, { vmidRange: target.policy.vmidRange }))
     return findPrivilegeBlocker(source.facts, source.policy);
-  const message = `The Proxmox account of cluster ${link.to} cannot convert the copy to a template. Grant the account its role, including VM.Allocate, on /vms, because a newly transferred guest does not belong to any pool`;
+  const message = `The Proxmox account of cluster ${link.to} cannot convert the copy to a template. Grant the account its role, including ${requiredTo.createGuests}, on /vms, because a newly transferred guest does not belong to any pool`;
   return { code: 'PRIVILEGE_MISSING', message };
 }
 
@@ -81,14 +82,14 @@ export function listPoolWarnings({ link, target }: LinkPlanInput, copy?: PlanTem
   const warn = (message: string): Warning[] => [{ code: 'POOL_NOT_ASSIGNED', message }];
   if (copy) {
     // Proxmox reports a guest's pool only to accounts with Pool.Audit.
-    if (!copy.seen || copy.seen.pool !== undefined || !has('Pool.Audit')) return [];
+    if (!copy.seen || copy.seen.pool !== undefined || !has(requiredTo.readPools)) return [];
     return warn(
       `Transferred template ${copy.vmid} is not in pool ${pool}. In cluster ${link.to}, run: pveum pool modify ${pool} --vms ${copy.vmid}`,
     );
   }
-  if (has('Pool.Allocate')) return [];
+  if (has(requiredTo.addPoolMembers)) return [];
   return warn(
-    `The copy cannot be added to pool ${pool}. Grant Pool.Allocate on /pool/${pool} to the Proxmox account of cluster ${link.to}`,
+    `The copy cannot be added to pool ${pool}. Grant ${requiredTo.addPoolMembers} on /pool/${pool} to the Proxmox account of cluster ${link.to}`,
   );
 }
 
@@ -161,7 +162,7 @@ function planClone(
     cloneFormat: format,
     vmids: vmidRange,
     // The clone leaves the cluster, so it joins the pool only if the account's privileges depend on that.
-    pool: lacksGuestPrivilege(facts, 'VM.Allocate', { vmidRange }) ? pool : undefined,
+    pool: lacksGuestPrivilege(facts, requiredTo.createGuests, { vmidRange }) ? pool : undefined,
     storages: [...new Set(storages.map(getStorageKey))].sort(),
   };
 }

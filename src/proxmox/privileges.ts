@@ -1,0 +1,102 @@
+/**
+ * The Proxmox privileges that each operation requires. Planners, `hub doctor` and `hub init` take the names from
+ * here, and a test compares the roles in the documentation with this table.
+ *
+ * @see Proxmox VE Administration Guide, "Permission Management"
+ */
+import type { GuestKind } from './guests/address.ts';
+
+const configureHardware = ['VM.Config.CPU', 'VM.Config.HWType', 'VM.Config.Memory', 'VM.Config.Network'];
+const configureCloudInit = ['VM.Config.CDROM', 'VM.Config.Cloudinit'];
+const createFromScratch = ['VM.Allocate', 'VM.Config.Disk', 'VM.Config.Options', ...configureHardware];
+
+export const requiredTo = {
+  // On `/`, or on `/nodes/<node>` for an operation on one node.
+  readCluster: 'Sys.Audit',
+  changeHostOptions: 'Sys.Modify',
+  useHostDrive: 'Sys.Console',
+  downloadImages: ['Sys.AccessNetwork', 'Sys.Audit'],
+  acceptTransfers: ['Sys.Audit', 'Sys.Incoming'],
+
+  // On `/vms/<vmid>`, or on the guest's pool.
+  readGuests: 'VM.Audit',
+  /** Also covers converting a guest to a template and deleting it. */
+  createGuests: 'VM.Allocate',
+  /** Also covers stopping a guest. */
+  startGuests: 'VM.PowerMgmt',
+  takeSnapshots: 'VM.Snapshot',
+  setMacAddresses: 'VM.Config.Network',
+  clearProtection: 'VM.Config.Options',
+  setCdDrives: 'VM.Config.CDROM',
+  listGuestVolumes: 'VM.Config.Disk',
+  assignAnyRole: 'Permissions.Modify',
+  cloneOriginals: ['VM.Audit', 'VM.Clone'],
+  createReplicas: [
+    'VM.Audit',
+    'VM.Allocate',
+    'VM.Migrate',
+    'VM.Config.Options',
+    'VM.Config.CDROM',
+    'VM.Config.Disk',
+  ],
+  buildTemplates: ['VM.Audit', 'VM.Clone', ...createFromScratch, ...configureCloudInit],
+  receiveGuests: createFromScratch,
+  receiveCloudInitDrives: configureCloudInit,
+
+  // On `/storage/<storage>`.
+  readStorages: 'Datastore.Audit',
+  allocateDisks: 'Datastore.AllocateSpace',
+  storeStagingFiles: 'Datastore.AllocateTemplate',
+  /** Allows listing and deleting every volume, including backups. */
+  manageVolumes: 'Datastore.Allocate',
+
+  // On the path of the pool, bridge or mapping.
+  readPools: 'Pool.Audit',
+  addPoolMembers: 'Pool.Allocate',
+  /** Does not exist before Proxmox VE 8. */
+  useBridges: 'SDN.Use',
+  useMappings: 'Mapping.Use',
+
+  /** On `/access/groups`. Either privilege is sufficient. */
+  listAllUsers: ['Sys.Audit', 'User.Modify'],
+} as const;
+
+/** The privileges that classes need in addition to those for replication and for assigning `studentRole`. */
+export const classPrivileges = [requiredTo.startGuests, requiredTo.takeSnapshots, requiredTo.setMacAddresses];
+
+/** The built-in role that students get on their VMs. Its privileges depend on the Proxmox VE version. */
+export const studentRole = 'PVEVMUser';
+
+/** The ACL path of an unused VMID, which shows the privileges that an account inherits on new guests. */
+export const newGuestPath = '/vms/999999999';
+
+const optionPrivileges: Readonly<Record<GuestKind, readonly (readonly [RegExp, ...string[]])[]>> = {
+  qemu: [
+    [/^(?:cores|cpu|cpulimit|cpuunits|numa\d*|smp|sockets|vcpus)$/, 'VM.Config.CPU'],
+    [/^(?:memory|balloon|shares)$/, 'VM.Config.Memory'],
+    [/^(?:acpi|hotplug|kvm|machine|scsihw|tablet|vga|watchdog|audio0)$/, 'VM.Config.HWType'],
+    [/^(?:agent|autostart|bios|keyboard|localtime|ostype|reboot|startdate|tdf)$/, 'VM.Config.Options'],
+    [/^(?:boot|bootdisk)$/, 'VM.Config.Disk'],
+    [/^net\d+$/, 'VM.Config.Network'],
+    [
+      /^(?:citype|ciuser|ciupgrade|nameserver|searchdomain|sshkeys|ipconfig\d+)$/,
+      'VM.Config.Cloudinit',
+      'VM.Config.Network',
+    ],
+  ],
+  lxc: [
+    [/^(?:cores|cpulimit|cpuunits)$/, 'VM.Config.CPU'],
+    [/^(?:memory|swap)$/, 'VM.Config.Memory'],
+    [/^(?:net\d+|nameserver|searchdomain)$/, 'VM.Config.Network'],
+    [/^(?:cmode|console|timezone|tty)$/, 'VM.Config.Options'],
+  ],
+};
+
+/**
+ * Lists the privileges of which any one allows updating an option in place. The list is empty for options that
+ * refer to volumes or host resources, or that only root can set.
+ */
+export function listUpdatePrivileges(kind: GuestKind, option: string): string[] {
+  const [, ...privileges] = optionPrivileges[kind].find(([pattern]) => pattern.test(option)) ?? [];
+  return privileges;
+}
