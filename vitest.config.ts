@@ -2,15 +2,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 
-// The file name suffix selects the tier:
-//   *.test.ts            sqlite               needs only Node (`npm test`)
-//   *.store.test.ts      sqlite, postgresql   runs on both databases
-//   *.e2e.test.ts        e2e                  starts the application, a process, a browser or its own PostgreSQL
-//   *.store.e2e.test.ts  e2e, postgresql
+// The file name suffix selects the tier, and `scripts/import-rules.ts` checks it against the helpers that a test imports:
+//   *.test.ts            sqlite       pure, database, simulator and API tests (`npm test`)
+//   *.smoke.test.ts      sqlite       the few whole-system scenarios that `npm test` runs
+//   *.scenario.test.ts   scenarios    all other whole-system scenarios
+//   *.e2e.test.ts        e2e          starts the application, a process, a browser or its own PostgreSQL
+//   *.store.*            postgresql   runs on PostgreSQL as well as in its own tier
 // `npm test` runs every project whose name starts with "sqlite".
 const allTests = 'test/**/*.test.ts';
+const scenarioTests = 'test/**/*.scenario.test.ts';
 const e2eTests = 'test/**/*.e2e.test.ts';
-const storeTests = 'test/**/*.store.{test,e2e.test}.ts';
+const storeTests = 'test/**/*.store.{,smoke.,scenario.,e2e.}test.ts';
 const dashboardTests = 'test/dashboard/**/*.test.ts';
 
 export default defineConfig({
@@ -35,7 +37,11 @@ export default defineConfig({
           experimental: { viteModuleRunner: true },
         },
       },
-      { extends: true, test: { name: 'sqlite', include: [allTests], exclude: [e2eTests, dashboardTests] } },
+      {
+        extends: true,
+        test: { name: 'sqlite', include: [allTests], exclude: [scenarioTests, e2eTests, dashboardTests] },
+      },
+      { extends: true, test: { name: 'scenarios', include: [scenarioTests] } },
       // Repeats the API tests with the SQL planner off (`npm run test:all`).
       {
         extends: true,

@@ -1,7 +1,7 @@
 import { defineConfig } from 'vitest/config';
 import config from './vitest.config.ts';
 
-// Stryker cannot select a project, so this configuration contains only the default tier.
+// Stryker cannot select a project, so this configuration contains only the default tier and the scenarios.
 export default defineConfig({
   ...config,
   test: {

@@ -7,8 +7,11 @@
  * Proxmox polls the lock of a shared storage every 1.1 s.
  */
 import { cloneGuest } from '../src/proxmox/endpoints/guest-tasks.ts';
+import {
+  openClassEnvironment,
+  type ClassEnvironment,
+} from '../test/features/classes/support/class-environment.ts';
 import { clusterId, original, type ClassWorld } from '../test/features/classes/support/class-world.ts';
-import { openClassroom, type Classroom } from '../test/features/classes/support/classroom.ts';
 
 const students = 30;
 const nodes = ['pve1', 'pve2', 'pve3'];
@@ -31,8 +34,8 @@ const cases = [500, 1000, 2000].flatMap((lockMs): Case[] => [
 let worst = 0;
 for (const benchCase of cases) {
   const makespan = await withClass(benchCase, measureRun);
-  const bound = await withClass(benchCase, (classroom, classId) =>
-    measureBound(classroom, classId, benchCase),
+  const bound = await withClass(benchCase, (environment, classId) =>
+    measureBound(environment, classId, benchCase),
   );
   const serial = (benchCase.shared ? students : students / nodes.length) * benchCase.lockMs;
   worst = Math.max(worst, makespan / bound);
@@ -48,35 +51,35 @@ process.exitCode = worst <= 1.2 ? 0 : 1;
 /** Deploys a class with one student per node, slows down the storages, and runs the measurement. */
 async function withClass(
   { storage, lockMs }: Case,
-  measure: (classroom: Classroom, classId: number) => Promise<number>,
+  measure: (environment: ClassEnvironment, classId: number) => Promise<number>,
 ): Promise<number> {
-  const classroom = await openClassroom({ storage, nodes: nodes.length });
+  const environment = await openClassEnvironment({ storage, nodes: nodes.length });
   try {
     const size = students + nodes.length;
     const input = { name: 'Bench', clusterId, sourceVmid: original, students: size };
-    const { id: classId } = await classroom.drive(classroom.classes.createClass(input));
-    await classroom.finish(
-      classroom.classes.deployClass({ classId, students: nodes.length, trigger: 'COMMAND' }),
+    const { id: classId } = await environment.drive(environment.classes.createClass(input));
+    await environment.finish(
+      environment.classes.deployClass({ classId, students: nodes.length, trigger: 'COMMAND' }),
     );
-    await classroom.simulator.control({
+    await environment.simulator.control({
       do: 'fault-on',
       fault: { kind: 'slow-volumes', ms: lockMs - idleMs },
     });
-    const before = countLinked(classroom);
-    const took = await measure(classroom, classId);
-    const created = countLinked(classroom) - before;
+    const before = countLinked(environment);
+    const took = await measure(environment, classId);
+    const created = countLinked(environment) - before;
     if (created !== students)
       throw new Error(`Expected ${students} linked clones, but ${created} were created`);
     return took;
   } finally {
-    await classroom.close();
+    await environment.close();
   }
 }
 
 /** Adds 30 students to the class and returns the duration of the run in milliseconds. */
-async function measureRun(classroom: Classroom, classId: number): Promise<number> {
-  const run = await classroom.finish(
-    classroom.classes.addStudents({ classId, count: students, trigger: 'COMMAND' }),
+async function measureRun(environment: ClassEnvironment, classId: number): Promise<number> {
+  const run = await environment.finish(
+    environment.classes.addStudents({ classId, count: students, trigger: 'COMMAND' }),
   );
   if (run.outcome !== 'SUCCEEDED' || run.finishedAt === null)
     throw new Error(`The run finished with outcome ${run.outcome}`);
@@ -84,33 +87,37 @@ async function measureRun(classroom: Classroom, classId: number): Promise<number
 }
 
 /** Creates the same clones with an ideal client and returns the duration in milliseconds. */
-async function measureBound(classroom: Classroom, classId: number, { shared }: Case): Promise<number> {
-  const bases = await classroom.store.prisma.template.findMany({ where: { classId } });
+async function measureBound(
+  environment: ClassEnvironment,
+  classId: number,
+  { shared }: Case,
+): Promise<number> {
+  const bases = await environment.store.prisma.template.findMany({ where: { classId } });
   const targets = Array.from({ length: students }, (_, index) => nodes[index % nodes.length] ?? '');
   const queues = shared ? [targets] : nodes.map((node) => targets.filter((target) => target === node));
-  const started = classroom.clock.now();
+  const started = environment.clock.now();
   let newid = 50_000;
   const work = async (queue: string[]): Promise<void> => {
     for (let target = queue.shift(); target !== undefined; target = queue.shift()) {
       const base = bases.find(({ node }) => shared || node === target);
       const guest = { kind: 'qemu', node: base?.node ?? '', vmid: base?.vmid ?? 0 } as const;
       newid += 1;
-      const upid = await cloneGuest(classroom.client, guest, {
+      const upid = await cloneGuest(environment.client, guest, {
         newid,
         full: false,
         target: shared ? target : undefined,
       });
-      if (!(await isHealthy(classroom, upid))) queue.push(target);
+      if (!(await isHealthy(environment, upid))) queue.push(target);
     }
   };
-  await classroom.drive(
+  await environment.drive(
     Promise.all(queues.flatMap((queue) => Array.from({ length: concurrency }, () => work(queue)))),
   );
-  return classroom.clock.now() - started;
+  return environment.clock.now() - started;
 }
 
 /** Waits for a task by reading the simulator's state directly. Returns whether the task succeeded. */
-async function isHealthy({ simulator, clock }: Classroom, upid: string): Promise<boolean> {
+async function isHealthy({ simulator, clock }: ClassEnvironment, upid: string): Promise<boolean> {
   for (;;) {
     const task = simulator.state().clusters[0]?.tasks.find((other) => other.upid === upid);
     if (task?.status === 'stopped') return task.exitStatus === 'OK';
@@ -118,6 +125,6 @@ async function isHealthy({ simulator, clock }: Classroom, upid: string): Promise
   }
 }
 
-function countLinked({ simulator }: Classroom): number {
+function countLinked({ simulator }: ClassEnvironment): number {
   return simulator.state().clusters[0]?.counts.linkedClones ?? 0;
 }

@@ -1,4 +1,4 @@
-/** The import rules of `src/`. They apply to static, dynamic and type imports, and to re-exports. */
+/** The import rules of `src/` and `test/`. They apply to static, dynamic and type imports, and to re-exports. */
 import { posix } from 'node:path';
 import { parseSync } from 'vite';
 
@@ -43,7 +43,7 @@ const allowedImports: Readonly<Record<string, readonly string[]>> = {
 const sharedPaths = ['../prisma/generated', '../package.json', '../bin'];
 
 export interface ImportViolation {
-  readonly code: 'UNKNOWN_MODULE' | 'NOT_ALLOWED' | 'PRIVATE_FILE' | 'IMPURE_PLAN' | 'CYCLE';
+  readonly code: 'UNKNOWN_MODULE' | 'NOT_ALLOWED' | 'PRIVATE_FILE' | 'IMPURE_PLAN' | 'CYCLE' | 'WRONG_TIER';
   readonly message: string;
 }
 
@@ -51,6 +51,27 @@ export interface ImportViolation {
 export function findImportViolations(sources: ReadonlyMap<string, string>): ImportViolation[] {
   const graph = new Map([...sources].map(([file, source]) => [file, listImports(file, source)]));
   return [...[...graph].flatMap(([file, targets]) => checkFile(file, targets)), ...findCycles(graph)];
+}
+
+/** The helpers that run the whole job engine, relative to `test/`. */
+const scenarioHelpers = ['support/environment/environment.ts', 'field/support/cli-environment.ts'];
+
+/**
+ * Returns the test files that use a scenario helper, directly or not, but whose names put them among the fast tests.
+ * `sources` maps POSIX paths relative to `test/` to source code.
+ */
+export function findTierViolations(sources: ReadonlyMap<string, string>): ImportViolation[] {
+  const graph = [...sources].map(([file, source]) => ({ file, targets: listImports(file, source) }));
+  const users = new Set(scenarioHelpers);
+  // Iterating over a set also visits the entries that are added meanwhile.
+  for (const used of users)
+    for (const { file, targets } of graph) if (targets.includes(used)) users.add(file);
+  return [...users]
+    .filter((file) => /(?<!\.(smoke|scenario|e2e))\.test\.ts$/.test(file))
+    .map((file) => ({
+      code: 'WRONG_TIER',
+      message: `test/${file} imports the test environment: rename it to *.scenario.test.ts`,
+    }));
 }
 
 function checkFile(file: string, targets: readonly string[]): ImportViolation[] {

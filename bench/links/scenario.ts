@@ -1,8 +1,8 @@
 import { replicateAfterTransfers } from '../../src/features/links/handlers/follow-up.ts';
 import type { WorldInput } from '../../src/simulator/world/schema.ts';
 import { northToSouth, readSites } from '../../test/features/links/support/two-sites.ts';
-import { createLaboratory, silentLogger } from '../../test/features/replication/support/laboratory.ts';
 import { buildTemplate } from '../../test/features/replication/support/small-world.ts';
+import { createTestEnvironment, silentLogger } from '../../test/support/environment/environment.ts';
 
 const gibibyte = 1024 ** 3;
 
@@ -86,22 +86,22 @@ export interface Measurement {
 /** Replicates the templates of one simulated cluster to all nodes of another. */
 export async function measure(policy: unknown): Promise<Measurement> {
   const endpoints = entryHosts.map((host) => ({ host, port: 8006 }));
-  const laboratory = await createLaboratory({
+  const environment = await createTestEnvironment({
     world: await buildLinkWorld(),
     policy,
     links: [northToSouth({ endpoints })],
     observe: ({ replicator }) => replicateAfterTransfers(replicator, silentLogger),
   });
   try {
-    const server = laboratory.boot();
-    await laboratory.settle(server);
-    await laboratory.drive(server.replicator.stop());
-    const steps = await laboratory.store.prisma.replicationStep.findMany();
+    const server = environment.boot();
+    await environment.settle(server);
+    await environment.drive(server.replicator.stop());
+    const steps = await environment.store.prisma.replicationStep.findMany();
     const failed = steps.find(({ phase }) => phase !== 'DONE');
     if (failed !== undefined)
       throw new Error(`A step did not complete: ${failed.errorMessage ?? failed.phase}`);
     const transfers = steps.filter(({ kind }) => kind === 'TRANSFER');
-    const target = laboratory.simulator.state().clusters[1];
+    const target = environment.simulator.state().clusters[1];
     const copyCount = target?.guests.filter(({ template }) => template).length ?? 0;
     if (copyCount !== templates.length * nodeCount)
       throw new Error(`The target cluster has only ${copyCount} copies`);
@@ -115,6 +115,6 @@ export async function measure(policy: unknown): Promise<Measurement> {
       bytesOverSize: (target?.counts.receivedBytes ?? 0) / size,
     };
   } finally {
-    await laboratory.close();
+    await environment.close();
   }
 }

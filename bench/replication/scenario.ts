@@ -1,11 +1,11 @@
 import type { WorldInput } from '../../src/simulator/world/schema.ts';
-import { createLaboratory, type Laboratory } from '../../test/features/replication/support/laboratory.ts';
 import {
   buildTemplate,
   clusterId,
   password,
   user,
 } from '../../test/features/replication/support/small-world.ts';
+import { createTestEnvironment, type TestEnvironment } from '../../test/support/environment/environment.ts';
 
 const gibibyte = 1024 ** 3;
 
@@ -88,18 +88,21 @@ export interface Measurement {
 
 /** Replicates all originals. With `rebuild`, then rebuilds them and measures only the replacement of the replicas. */
 export async function measure(scenario: Scenario, { rebuild = false } = {}): Promise<Measurement> {
-  const laboratory = await createLaboratory({ world: buildBenchWorld(scenario), policy: scenario.policy });
+  const environment = await createTestEnvironment({
+    world: buildBenchWorld(scenario),
+    policy: scenario.policy,
+  });
   try {
-    const { replicationStep } = laboratory.store.prisma;
-    const server = laboratory.boot();
+    const { replicationStep } = environment.store.prisma;
+    const server = environment.boot();
     const { replicator } = server;
-    await laboratory.settle(server);
+    await environment.settle(server);
     const skip = rebuild ? await replicationStep.count() : 0;
     if (rebuild) {
-      await rebuildOriginals(laboratory, scenario);
-      await laboratory.drive(replicator.request({ trigger: 'COMMAND' }).then(() => replicator.settled()));
+      await rebuildOriginals(environment, scenario);
+      await environment.drive(replicator.request({ trigger: 'COMMAND' }).then(() => replicator.settled()));
     }
-    await laboratory.drive(replicator.stop());
+    await environment.drive(replicator.stop());
     const steps = await replicationStep.findMany({ orderBy: { id: 'asc' }, skip });
     const failed = steps.find(({ phase }) => phase !== 'DONE');
     if (failed !== undefined)
@@ -111,12 +114,15 @@ export async function measure(scenario: Scenario, { rebuild = false } = {}): Pro
     const seconds = (Math.max(...times('finishedAt')) - Math.min(...times('startedAt'))) / 1000;
     return { seconds, replicas };
   } finally {
-    await laboratory.close();
+    await environment.close();
   }
 }
 
 /** Replaces each original with a new build that has the same name and VMID. */
-async function rebuildOriginals({ simulator, clock }: Laboratory, { originals }: Scenario): Promise<void> {
+async function rebuildOriginals(
+  { simulator, clock }: TestEnvironment,
+  { originals }: Scenario,
+): Promise<void> {
   for (const guest of originals.map(buildOriginal)) {
     const config = {
       ...guest.config,

@@ -13,14 +13,14 @@ function allowUpdates(cluster: WorldCluster): WorldCluster {
 }
 
 async function openReplicated(world: string, options: Parameters<typeof openScenario>[1] = {}) {
-  const field = await openScenario(world, { families: [familyOf('debian')], ...options });
-  await field.run();
+  const scenario = await openScenario(world, { families: [familyOf('debian')], ...options });
+  await scenario.run();
   return {
-    ...field,
+    ...scenario,
     config: (vmid: number | null, cluster?: string) =>
-      field.guests(cluster).find((guest) => guest.vmid === vmid)?.config,
-    served: (node = 'pve2') => field.resolve('debian@latest', node),
-    plan: async () => JSON.stringify(await field.hubJson('replicate', 'plan')),
+      scenario.guests(cluster).find((guest) => guest.vmid === vmid)?.config,
+    served: (node = 'pve2') => scenario.resolve('debian@latest', node),
+    plan: async () => JSON.stringify(await scenario.hubJson('replicate', 'plan')),
   };
 }
 
@@ -33,67 +33,67 @@ describe('a change to the original', () => {
     { repair: 'a new copy', change: undefined, vmid: 101 },
     { repair: 'an update in place', change: allowUpdates, vmid: 100 },
   ])('is applied to the replica through $repair', async ({ change, vmid }) => {
-    const field = await openReplicated('one', { change });
-    await field.set(9000, edits);
+    const scenario = await openReplicated('one', { change });
+    await scenario.set(9000, edits);
 
-    const plan = await field.plan();
+    const plan = await scenario.plan();
     expect(plan).toContain('ciuser, net0, sshkeys');
     expect(plan).not.toContain('private-user');
-    expect(await field.served()).not.toBe(100);
-    await field.run();
+    expect(await scenario.served()).not.toBe(100);
+    await scenario.run();
 
-    expect(await field.served()).toBe(vmid);
-    expect(field.guests()).toHaveLength(2);
-    expect(field.config(vmid)).toMatchObject({
+    expect(await scenario.served()).toBe(vmid);
+    expect(scenario.guests()).toHaveLength(2);
+    expect(scenario.config(vmid)).toMatchObject({
       ciuser: 'private-user',
       net0: expect.stringContaining('tag=30'),
     });
-    expect(field.config(vmid)).not.toHaveProperty('sshkeys');
-    expect(field.config(vmid)?.['net0']).not.toContain('BC:24:11:00:00:01');
+    expect(scenario.config(vmid)).not.toHaveProperty('sshkeys');
+    expect(scenario.config(vmid)?.['net0']).not.toContain('BC:24:11:00:00:01');
   });
 
   test('causes the replica to be recreated if a cloud-init drive was added', async () => {
-    const field = await openReplicated('one');
-    await field.admin('PUT', '/nodes/pve1/qemu/9000/config', { ide2: 'local-lvm:cloudinit' });
-    await field.run();
-    expect(field.config(await field.served())?.['ide2']).toContain('vm-101-cloudinit');
+    const scenario = await openReplicated('one');
+    await scenario.admin('PUT', '/nodes/pve1/qemu/9000/config', { ide2: 'local-lvm:cloudinit' });
+    await scenario.run();
+    expect(scenario.config(await scenario.served())?.['ide2']).toContain('vm-101-cloudinit');
   });
 
   test('is detected even if it affects only the cloud-init password, which Proxmox masks', async () => {
-    const field = await openReplicated('one');
+    const scenario = await openReplicated('one');
     for (const cipassword of ['first', 'second']) {
-      await field.set(9000, { cipassword });
-      await field.run();
+      await scenario.set(9000, { cipassword });
+      await scenario.run();
     }
-    const vmid = await field.served();
+    const vmid = await scenario.served();
     expect(vmid).not.toBe(9000);
-    expect(field.config(vmid)).toMatchObject({ cipassword: 'second' });
-    expect(await field.plan()).not.toContain('SETTINGS_DRIFTED');
+    expect(scenario.config(vmid)).toMatchObject({ cipassword: 'second' });
+    expect(await scenario.plan()).not.toContain('SETTINGS_DRIFTED');
   });
 
   test('is applied to the replica even after the database is lost', async () => {
-    const field = await openReplicated('one', { change: allowUpdates });
-    await field.set(9000, { memory: '2048' });
-    await field.run();
-    await field.set(9000, { memory: '4096' });
-    field.loseDatabase();
-    await field.run();
-    expect(field.config(100)).toMatchObject({ memory: '4096' });
+    const scenario = await openReplicated('one', { change: allowUpdates });
+    await scenario.set(9000, { memory: '2048' });
+    await scenario.run();
+    await scenario.set(9000, { memory: '4096' });
+    scenario.loseDatabase();
+    await scenario.run();
+    expect(scenario.config(100)).toMatchObject({ memory: '4096' });
   });
 
   test('is applied by recreating the replica if Proxmox rejects an in-place update', async () => {
-    const field = await openReplicated('one', { change: allowUpdates });
-    await field.set(9000, { balloon: 'invalid' });
-    expect((await field.run()).code).toBe(1);
-    await field.run();
-    expect(await field.served()).toBe(101);
+    const scenario = await openReplicated('one', { change: allowUpdates });
+    await scenario.set(9000, { balloon: 'invalid' });
+    expect((await scenario.run()).code).toBe(1);
+    await scenario.run();
+    expect(await scenario.served()).toBe(101);
   });
 
   test("is applied to a container replica without changing the replica's MAC address", async () => {
-    const field = await openReplicated('one', { change: allowUpdates });
+    const scenario = await openReplicated('one', { change: allowUpdates });
     const net0 = 'name=eth0,bridge=vmbr0,hwaddr=BC:24:11:00:00:09,type=veth';
     const disks = [{ key: 'rootfs', storage: 'local-lvm', size: '1G' }];
-    await field.apply({
+    await scenario.apply({
       do: 'add-guest',
       guest: {
         vmid: 8000,
@@ -105,45 +105,45 @@ describe('a change to the original', () => {
         config: { net0 },
       },
     });
-    await field.run();
-    const before = field.config(101)?.['net0'];
-    await field.set(8000, { memory: '256', net0: `${net0},tag=7` });
-    await field.run();
-    expect(field.config(101)).toMatchObject({ memory: '256', net0: expect.stringContaining('tag=7') });
-    expect(field.config(101)?.['net0']?.split(',').sort()).toEqual(`${before},tag=7`.split(',').sort());
+    await scenario.run();
+    const before = scenario.config(101)?.['net0'];
+    await scenario.set(8000, { memory: '256', net0: `${net0},tag=7` });
+    await scenario.run();
+    expect(scenario.config(101)).toMatchObject({ memory: '256', net0: expect.stringContaining('tag=7') });
+    expect(scenario.config(101)?.['net0']?.split(',').sort()).toEqual(`${before},tag=7`.split(',').sort());
   });
 
   test.for([
     { repair: 'in place', config: { ciuser: 'new' }, isSameGuest: true },
     { repair: 'with a new transfer', config: { serial0: 'socket' }, isSameGuest: false },
   ])('is applied to a cross-cluster copy (updated $repair)', async ({ config, isSameGuest }) => {
-    const field = await openReplicated('link', { links: [labToEdge] });
-    await field.run();
-    const before = await field.served('edge1');
-    const count = field.guests('edge').length;
-    await field.set(9000, Object.fromEntries(Object.entries(config)));
-    await field.run();
-    await field.run();
+    const scenario = await openReplicated('link', { links: [labToEdge] });
+    await scenario.run();
+    const before = await scenario.served('edge1');
+    const count = scenario.guests('edge').length;
+    await scenario.set(9000, Object.fromEntries(Object.entries(config)));
+    await scenario.run();
+    await scenario.run();
     for (const node of ['edge1', 'edge2'])
-      expect(field.config(await field.served(node), 'edge')).toMatchObject(config);
-    expect((await field.served('edge1')) === before).toBe(isSameGuest);
-    expect(field.guests('edge')).toHaveLength(count);
+      expect(scenario.config(await scenario.served(node), 'edge')).toMatchObject(config);
+    expect((await scenario.served('edge1')) === before).toBe(isSameGuest);
+    expect(scenario.guests('edge')).toHaveLength(count);
   });
 
   test('is reported if it affects tags that the policy does not synchronize', async () => {
-    const field = await openReplicated('one');
-    await field.set(9000, { tags: 'gold' });
-    expect(await field.plan()).toContain('tags: {}');
-    expect(await field.hubJson('replicate', 'run')).toMatchObject([reporting('tags: {}')]);
+    const scenario = await openReplicated('one');
+    await scenario.set(9000, { tags: 'gold' });
+    expect(await scenario.plan()).toContain('tags: {}');
+    expect(await scenario.hubJson('replicate', 'run')).toMatchObject([reporting('tags: {}')]);
   });
 
   test('is reported for as long as the tags of a cross-cluster copy differ from those of the original', async () => {
-    const field = await openReplicated('link', { links: [labToEdge], policy: { tags: {} } });
-    await field.set(9000, { tags: 'gold' });
-    expect((await field.run()).stdout).toContain("/nodes/edge1/qemu/100/config --tags 'gold'");
-    await field.set(100, { tags: 'gold' }, 'edge');
-    await field.run();
-    expect(await field.hubJson('status')).toEqual([]);
+    const scenario = await openReplicated('link', { links: [labToEdge], policy: { tags: {} } });
+    await scenario.set(9000, { tags: 'gold' });
+    expect((await scenario.run()).stdout).toContain("/nodes/edge1/qemu/100/config --tags 'gold'");
+    await scenario.set(100, { tags: 'gold' }, 'edge');
+    await scenario.run();
+    expect(await scenario.hubJson('status')).toEqual([]);
   });
 });
 
@@ -151,14 +151,14 @@ describe('a replica', () => {
   test.for([false, true])(
     'is excluded from lookups after a manual edit (database deleted: %s)',
     async (isLost) => {
-      const field = await openReplicated('one', { change: allowUpdates });
-      await field.set(100, { memory: '512' });
-      await field.set(9000, edits);
-      if (isLost) field.loseDatabase();
-      await field.run();
-      expect(field.config(100)).toMatchObject({ memory: '512', ciuser: 'old' });
-      expect(await field.served()).not.toBe(100);
-      expect(await field.plan()).toContain('COPY_MODIFIED');
+      const scenario = await openReplicated('one', { change: allowUpdates });
+      await scenario.set(100, { memory: '512' });
+      await scenario.set(9000, edits);
+      if (isLost) scenario.loseDatabase();
+      await scenario.run();
+      expect(scenario.config(100)).toMatchObject({ memory: '512', ciuser: 'old' });
+      expect(await scenario.served()).not.toBe(100);
+      expect(await scenario.plan()).toContain('COPY_MODIFIED');
     },
   );
 
@@ -166,30 +166,32 @@ describe('a replica', () => {
     { do: 'set-guest', vmid: 100, config: { scsi0: null } },
     { do: 'remove-volume', storage: 'local-lvm', node: 'pve2', name: 'base-100-disk-0' },
   ] as const)('is replaced after the simulator action $do removes its disk', async (step) => {
-    const field = await openReplicated('one');
-    await field.apply(step);
-    expect(await field.plan()).toContain('DISK_MISSING');
-    expect(await field.served()).not.toBe(100);
-    await field.run();
-    expect(await field.served()).toBe(101);
-    expect(field.config(100)).toBeUndefined();
+    const scenario = await openReplicated('one');
+    await scenario.apply(step);
+    expect(await scenario.plan()).toContain('DISK_MISSING');
+    expect(await scenario.served()).not.toBe(100);
+    await scenario.run();
+    expect(await scenario.served()).toBe(101);
+    expect(scenario.config(100)).toBeUndefined();
   });
 
   test('is reported if it is in a different pool than its original', async () => {
-    const field = await openScenario('pool');
-    expect(await field.hubJson('replicate', 'run')).toMatchObject([reporting('pveum pool modify Templates')]);
-    field.configure({ replication: { pool: 'Templates' } });
-    expect(await field.hubJson('replicate', 'run')).toMatchObject([
+    const scenario = await openScenario('pool');
+    expect(await scenario.hubJson('replicate', 'run')).toMatchObject([
+      reporting('pveum pool modify Templates'),
+    ]);
+    scenario.configure({ replication: { pool: 'Templates' } });
+    expect(await scenario.hubJson('replicate', 'run')).toMatchObject([
       reporting('pveum pool modify Templates --vms 100'),
     ]);
   });
 });
 
 test('promoting a version detects that the original template has been rebuilt since the last scan', async () => {
-  const field = await openReplicated('one');
-  await field.delete(9000);
-  await field.add(9000, 'debian-1.0.0');
-  const outcome = await field.hub('family', 'promote', 'debian', '1.0.0', 'stable', '--json');
+  const scenario = await openReplicated('one');
+  await scenario.delete(9000);
+  await scenario.add(9000, 'debian-1.0.0');
+  const outcome = await scenario.hub('family', 'promote', 'debian', '1.0.0', 'stable', '--json');
   expect(outcome.stdout + outcome.stderr).toContain('VERSION_NOT_READY');
 });
 
@@ -197,18 +199,18 @@ test(
   'a running server detects a rebuilt original template during a manually requested scan or run',
   { timeout: 120_000 },
   async () => {
-    const field = await openScenario('one', { families: [familyOf('debian')], simulatorSpeed: 100 });
+    const scenario = await openScenario('one', { families: [familyOf('debian')], simulatorSpeed: 100 });
     const environment = { SCAN_INTERVAL: '0' };
-    const server = startHub(['serve', '--port', '0'], { folder: field.folder, environment });
+    const server = startHub(['serve', '--port', '0'], { folder: scenario.folder, environment });
     onTestFinished(async () => {
       server.kill();
       await server.ended;
     });
     const [url] = await server.waitFor(/http:\/\/[\w.]+:\d+/);
-    const request = (...args: string[]) => field.hubJson(...args, '--server', url);
+    const request = (...args: string[]) => scenario.hubJson(...args, '--server', url);
     const rebuild = async () => {
-      await field.delete(9000);
-      await field.add(9000, 'debian-1.0.0');
+      await scenario.delete(9000);
+      await scenario.add(9000, 'debian-1.0.0');
     };
     await request('replicate', 'run');
 

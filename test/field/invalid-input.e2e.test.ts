@@ -4,15 +4,15 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { nodeSchema } from '../../src/simulator/world/schema.ts';
 import { createTempFolder, runHubInProcess } from '../cli/support.ts';
-import { openField, type Field } from './support/open-field.ts';
+import { openCliEnvironment, type CliEnvironment } from './support/cli-environment.ts';
 
-let field: Field;
+let scenario: CliEnvironment;
 
 beforeAll(async () => {
-  field = await openField('prot');
-  await field.hub('scan');
+  scenario = await openCliEnvironment('prot');
+  await scenario.hub('scan');
 });
-afterAll(() => field.close());
+afterAll(() => scenario.close());
 
 describe('the "replicate plan" and "replicate run" commands', () => {
   it.each([
@@ -31,34 +31,34 @@ describe('the "replicate plan" and "replicate run" commands', () => {
     ['an unknown cluster', ['--cluster', 'lap'], /Unknown cluster "lap"/],
   ])('reject %s', async (_title, args, message) => {
     for (const command of ['plan', 'run']) {
-      const { code, stderr } = await field.hub('replicate', command, ...args);
+      const { code, stderr } = await scenario.hub('replicate', command, ...args);
       expect(stderr).toMatch(message);
       expect(code).toBe(1);
     }
-    expect(await field.hubJson('replicate', 'status')).toEqual([]);
+    expect(await scenario.hubJson('replicate', 'status')).toEqual([]);
   });
 
   it('explain why a requested VMID cannot be replicated', async () => {
-    expect((await field.hub('replicate', 'run', '--vmid', '9000')).code).toBe(0);
-    const replica = await field.hub('replicate', 'plan', '--vmid', '100');
+    expect((await scenario.hub('replicate', 'run', '--vmid', '9000')).code).toBe(0);
+    const replica = await scenario.hub('replicate', 'plan', '--vmid', '100');
     expect(replica.stderr).toMatch(/Template 100 in lab is a replica of 9000; request the original/);
-    await field.control({
+    await scenario.control({
       do: 'add-guest',
       cluster: 'lab',
       guest: { vmid: 700, type: 'qemu', node: 'pve1', name: 'vm', template: false, running: false },
     });
-    expect((await field.hub('replicate', 'plan', '--vmid', '700')).stderr).toMatch(
+    expect((await scenario.hub('replicate', 'plan', '--vmid', '700')).stderr).toMatch(
       /Guest 700 in lab is not a template/,
     );
   });
 
   it('accept a template created after the last scan', async () => {
-    await field.control({
+    await scenario.control({
       do: 'add-guest',
       cluster: 'lab',
       guest: { vmid: 9100, type: 'qemu', node: 'pve1', name: 'new', template: true, running: false },
     });
-    const { code, stdout } = await field.hub('replicate', 'plan', '--vmid', '9100');
+    const { code, stdout } = await scenario.hub('replicate', 'plan', '--vmid', '9100');
     expect(stdout).toMatch(/new/);
     expect(code).toBe(0);
   });
@@ -67,7 +67,7 @@ describe('the "replicate plan" and "replicate run" commands', () => {
 describe('the "replicate plan" command', () => {
   it('accepts the VMID of a template on a node that has never been online', async () => {
     const off = nodeSchema.parse({ name: 'pve3', ip: '10.0.0.13', online: false });
-    const lab = await openField('prot', {
+    const lab = await openCliEnvironment('prot', {
       change: (cluster) => ({ ...cluster, nodes: [...cluster.nodes, off] }),
     });
     await lab.control({
@@ -85,16 +85,16 @@ describe('the "replicate plan" command', () => {
 describe('the "class create" command', () => {
   it('rejects unknown nodes', async () => {
     const args = ['create', 'Rust', '--cluster', 'lab', '--source', '9000', '--node', 'pve1', 'pve22'];
-    const { code, stderr } = await field.hub('class', ...args);
+    const { code, stderr } = await scenario.hub('class', ...args);
     expect(stderr).toMatch(/^Cluster lab has no node "pve22"; did you mean "pve2"\?/);
     expect(code).toBe(1);
-    expect(await field.hubJson('class', 'list')).toEqual([]);
+    expect(await scenario.hubJson('class', 'list')).toEqual([]);
   });
 });
 
 describe('the "stats" command', () => {
   it('rejects an unknown cluster', async () => {
-    const { code, stderr } = await field.hub('stats', '--cluster', 'lap');
+    const { code, stderr } = await scenario.hub('stats', '--cluster', 'lap');
     expect(stderr).toMatch(/Unknown cluster "lap"; did you mean "lab"\?/);
     expect(code).toBe(1);
   });
@@ -104,7 +104,7 @@ describe('the "replicate policy set" command', () => {
   it('warns when it saves a policy that refers to unknown resources', async () => {
     const include = 'templates.include={vmids: [9000, 9009], names: [debain-12, "deb*"]}';
     const args = [include, 'nodes.exclude=[pve3]', 'storage={pve22: local-lvm, "*": local-zfs}'];
-    const set = await field.hub('replicate', 'policy', 'set', 'lab', ...args);
+    const set = await scenario.hub('replicate', 'policy', 'set', 'lab', ...args);
     expect(set.code).toBe(0);
     for (const pattern of [
       /^! The policy's nodes\.exclude refers to node "pve3", which does not exist in the cluster; did/m,
@@ -115,15 +115,15 @@ describe('the "replicate policy set" command', () => {
     ])
       expect(set.stdout).toMatch(pattern);
     expect(set.stdout).not.toMatch(/refers to template (?:9000|"deb\*")/);
-    const plan = await field.hub('replicate', 'plan');
+    const plan = await scenario.hub('replicate', 'plan');
     expect(plan.stdout).toMatch(/^! The policy's nodes\.exclude refers to node "pve3"/m);
-    await field.hub('replicate', 'policy', 'reset', 'lab');
-    expect((await field.hub('replicate', 'plan')).stdout).not.toContain("policy's");
+    await scenario.hub('replicate', 'policy', 'reset', 'lab');
+    expect((await scenario.hub('replicate', 'plan')).stdout).not.toContain("policy's");
   });
 
   it('warns in a dry run if the policy refers to resources that do not exist', async () => {
     const args = ['nodes.include=[pve-2]', '--dry-run'];
-    const { stdout } = await field.hub('replicate', 'policy', 'set', 'lab', ...args);
+    const { stdout } = await scenario.hub('replicate', 'policy', 'set', 'lab', ...args);
     expect(stdout).toMatch(
       /refers to node "pve-2", which does not exist in the cluster; did you mean "pve2"\?/,
     );
@@ -183,7 +183,7 @@ describe('validation of persisted operations', () => {
     expect(stderr).toMatch(
       /^PERSISTED_OPERATIONS contains operations that do not match the schema \(schema\.graphql\):$/m,
     );
-    expect(stderr).toMatch(/^ {2}old: Cannot query field "total" on type "Stats"/m);
+    expect(stderr).toMatch(/^ {2}old: Cannot query scenario "total" on type "Stats"/m);
     expect(stderr).toMatch(/^ {2}cut: Syntax Error/m);
     expect(stderr).not.toMatch(/good|at .*\.ts:/);
   });

@@ -6,17 +6,17 @@ import { z } from 'zod';
 import { listRolePrivileges } from '../../src/features/doctor/checks/privilege-requirements.ts';
 import type { WorldCluster } from '../../src/simulator/world/schema.ts';
 import { logIn, runShell } from '../support/pveum.ts';
-import { openField, type Field } from './support/open-field.ts';
+import { openCliEnvironment, type CliEnvironment } from './support/cli-environment.ts';
 
 const readme = readFileSync(join(import.meta.dirname, '..', '..', 'README.md'), 'utf8');
 const readmeCommands = readme.split('\n').filter((line) => line.startsWith('pveum '));
-let field: Field | undefined;
+let scenario: CliEnvironment | undefined;
 
-afterEach(() => field?.close());
+afterEach(() => scenario?.close());
 
-async function open(...inputs: Parameters<typeof openField>): Promise<Field> {
-  field = await openField(...inputs);
-  return field;
+async function open(...inputs: Parameters<typeof openCliEnvironment>): Promise<CliEnvironment> {
+  scenario = await openCliEnvironment(...inputs);
+  return scenario;
 }
 
 /** Removes all roles and ACL entries. */

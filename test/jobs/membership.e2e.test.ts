@@ -5,10 +5,10 @@ import { readServers } from '../../src/jobs/membership.ts';
 import { createProxmoxClient } from '../../src/proxmox/client.ts';
 import { createSimulator } from '../../src/simulator/simulator.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
-import { silentLogger } from '../features/replication/support/laboratory.ts';
 import { createRandom } from '../features/replication/support/random.ts';
 import { buildWorld, clusterId, password, user } from '../features/replication/support/small-world.ts';
 import { createSimulatorTransport } from '../proxmox/support/simulator-transport.ts';
+import { silentLogger } from '../support/environment/environment.ts';
 import { startPostgres, type PostgresServer } from '../support/postgres.ts';
 import { createScaledClock } from '../support/scaled-clock.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findImportViolations } from '../../scripts/import-rules.ts';
+import { findImportViolations, findTierViolations } from '../../scripts/import-rules.ts';
 
 function check(sources: Record<string, string>): string[] {
   return findImportViolations(new Map(Object.entries(sources))).map(({ code }) => code);
@@ -43,4 +43,19 @@ test.each([
   "/* … */ await import('./b.ts');",
 ])('the import check detects an import cycle caused by the statement `%s`', (source) => {
   expect(check({ 'lib/a.ts': source, 'lib/b.ts': "import type { A } from './a.ts';" })).toEqual(['CYCLE']);
+});
+
+test.each([
+  ['a.test.ts', './support/environment/environment.ts', ['WRONG_TIER']],
+  ['a.store.test.ts', './helper.ts', ['WRONG_TIER']],
+  ['a.test.ts', './support/database.ts', []],
+  ['a.smoke.test.ts', './helper.ts', []],
+  ['a.store.scenario.test.ts', './helper.ts', []],
+  ['a.e2e.test.ts', './helper.ts', []],
+])('the tier of %s, which imports %s, has the violations %j', (file, target, codes) => {
+  const sources = new Map([
+    [file, `import { a } from '${target}';`],
+    ['helper.ts', "import { b } from './support/environment/environment.ts';"],
+  ]);
+  expect(findTierViolations(sources).map(({ code }) => code)).toEqual(codes);
 });

@@ -5,8 +5,8 @@ import { createClassService, type ClassService } from '../../../src/features/cla
 import { addAclEntry } from '../../../src/proxmox/endpoints/access.ts';
 import { updateGuestConfig } from '../../../src/proxmox/endpoints/guest-config.ts';
 import { isProxmoxError } from '../../../src/proxmox/errors.ts';
-import type { Laboratory, LabServer } from '../../features/replication/support/laboratory.ts';
 import { buildWorld, clusterId, machine } from '../../features/replication/support/small-world.ts';
+import type { TestEnvironment, TestServer } from '../../support/environment/environment.ts';
 import {
   auditClasses,
   deletedClass,
@@ -46,7 +46,10 @@ export function classesScenario({ shared = false }: { shared?: boolean } = {}): 
 }
 
 /** Submits the remaining operations in order. A rejected operation is retried in the next round. */
-async function submitPendingWork(server: LabServer, { random }: Pick<Laboratory, 'random'>): Promise<void> {
+async function submitPendingWork(
+  server: TestServer,
+  { random }: Pick<TestEnvironment, 'random'>,
+): Promise<void> {
   const service = createClassService({ ...server, random, logger: silent });
   try {
     await server.replicator.settled();
@@ -71,7 +74,7 @@ async function submitPendingWork(server: LabServer, { random }: Pick<Laboratory,
 }
 
 /** Before the first reset, gives the first student a MAC address and a permission that the audit expects. */
-async function customizeStudent({ store, clients }: LabServer, { id: classId }: ClassRow): Promise<void> {
+async function customizeStudent({ store, clients }: TestServer, { id: classId }: ClassRow): Promise<void> {
   if ((await store.prisma.replicationRun.count({ where: { classId, kind: 'CLASS_RESET' } })) > 0) return;
   const { vmid, node } = (await store.prisma.classMachine.findFirst({ where: { classId, number: 1 } })) ?? {};
   const client = clients.get(clusterId);
@@ -81,13 +84,13 @@ async function customizeStudent({ store, clients }: LabServer, { id: classId }: 
   await addAclEntry(client, { ...manualGrant, path: `/vms/${vmid}` });
 }
 
-async function finish({ replicator }: LabServer, pending: Promise<ClassResult>): Promise<void> {
+async function finish({ replicator }: TestServer, pending: Promise<ClassResult>): Promise<void> {
   const { run } = await pending;
   if (run !== undefined) await replicator.finished(run.id);
 }
 
 async function findOrCreate(
-  { store, replicator }: LabServer,
+  { store, replicator }: TestServer,
   service: ClassService,
   name: string,
 ): Promise<ClassRow> {
@@ -100,7 +103,7 @@ async function findOrCreate(
   return service.createClass({ name, clusterId, sourceVmid: original?.vmid ?? 0, students });
 }
 
-async function wasReset({ store }: LabServer, { id }: ClassRow): Promise<boolean> {
+async function wasReset({ store }: TestServer, { id }: ClassRow): Promise<boolean> {
   const run = await store.prisma.replicationRun.findFirst({
     where: { classId: id, kind: 'CLASS_RESET', outcome: 'SUCCEEDED' },
   });

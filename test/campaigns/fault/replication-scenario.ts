@@ -1,6 +1,6 @@
 import type { ReplicationRequest } from '../../../src/features/replication/types.ts';
-import type { LabServer } from '../../features/replication/support/laboratory.ts';
 import { buildWorld, clusterId, machine } from '../../features/replication/support/small-world.ts';
+import type { TestServer } from '../../support/environment/environment.ts';
 import { audit } from './support/audit.ts';
 import { injectedErrors } from './support/injector.ts';
 import type { Scenario } from './support/scenario.ts';
@@ -32,7 +32,7 @@ export function replicationScenario(): Scenario {
  * Finds placements that injected errors have blocked. They need an explicit retry, because nothing in the
  * cluster will change. Placements blocked by user interference must recover automatically.
  */
-async function findInjectedRejections(replicator: LabServer['replicator']): Promise<RetryRequest[]> {
+async function findInjectedRejections(replicator: TestServer['replicator']): Promise<RetryRequest[]> {
   const [plan] = await replicator.plan({ clusterId });
   const rejected = (plan?.lines ?? []).filter(({ reasonCode }) => reasonCode === 'PREVIOUSLY_REJECTED');
   return rejected

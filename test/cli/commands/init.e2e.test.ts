@@ -5,7 +5,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { poolSchema } from '../../../src/simulator/world/schema.ts';
-import { openField } from '../../field/support/open-field.ts';
+import { openCliEnvironment } from '../../field/support/cli-environment.ts';
 import { logIn, runShell } from '../../support/pveum.ts';
 import { createTempFolder, runHubInProcess, startHub } from '../support.ts';
 import { startOnTerminal } from '../terminal.ts';
@@ -18,7 +18,7 @@ const wrongSecret = '11111111-1111-4111-8111-111111111111';
 
 /** Starts a two-node cluster with two 8 GiB templates, one of them in a pool, and creates an empty folder. */
 async function openCluster(version = '8.4.21') {
-  const field = await openField('n', {
+  const scenario = await openCliEnvironment('n', {
     simulatorSpeed: 50,
     change: (cluster) => ({
       ...cluster,
@@ -29,13 +29,13 @@ async function openCluster(version = '8.4.21') {
     }),
   });
   const { folder, remove } = createTempFolder();
-  onTestFinished(() => field.close().finally(remove));
-  const [server] = field.addresses;
+  onTestFinished(() => scenario.close().finally(remove));
+  const [server] = scenario.addresses;
   if (!server) throw new Error('the simulator has no address');
   const flags = ['init', '--id=lab', `--address=${server.url}`, `--fingerprint=${server.fingerprint}`];
   const init = (args: string[], environment: Record<string, string> = {}) =>
     runHubInProcess([...flags, ...args], { folder, environment: { PVE_TOKEN: token, ...environment } });
-  return { field, folder, server, flags, init, file: join(folder, 'clusters.yaml') };
+  return { scenario, folder, server, flags, init, file: join(folder, 'clusters.yaml') };
 }
 
 describe('if a template is named like a replica', () => {
@@ -43,8 +43,8 @@ describe('if a template is named like a replica', () => {
     const cluster = await openCluster();
     const disks = [{ key: 'scsi0', storage: 'local-lvm', size: '8G' }];
     const guest = { vmid: 500, name: 'debian-12-replica-pve2', node: 'pve2', template: true, disks };
-    await cluster.field.control({ do: 'add-guest', guest });
-    await cluster.field.control({ do: 'broadcast' });
+    await cluster.scenario.control({ do: 'add-guest', guest });
+    await cluster.scenario.control({ do: 'broadcast' });
     const scan = async () => {
       await runHubInProcess(['scan'], cluster);
       return JSON.parse((await runHubInProcess(['template', 'show', '500', '--json'], cluster)).stdout);
@@ -77,8 +77,8 @@ describe('if a template is named like a replica', () => {
 
 describe('in a terminal', () => {
   test('`hub init` lets the user correct mistakes during the first-time setup', async () => {
-    const { field, folder, file, server } = await openCluster();
-    const send = await logIn(field);
+    const { scenario, folder, file, server } = await openCluster();
+    const send = await logIn(scenario);
     const runPrintedCommands = async (screen: string) => {
       let output = '';
       for (const [command] of screen.matchAll(/(?<=^ {2})pveum .*/gm)) {
@@ -120,7 +120,7 @@ describe('in a terminal', () => {
     expect(parse(readFileSync(file, 'utf8')).clusters).toMatchObject([
       { trust: { pools: ['templates'] }, replication: { templates: { include: { names: ['debian-12'] } } } },
     ]);
-    expect(field.state().counts.clones).toBe(0);
+    expect(scenario.state().counts.clones).toBe(0);
 
     const hub = startHub(['serve', '--port=0', '--json'], { folder, environment: { DASHBOARD: 'false' } });
     onTestFinished(async () => {
@@ -129,9 +129,9 @@ describe('in a terminal', () => {
     });
     await hub.waitFor(/replication planned: 1 copy, 8 GiB/);
     await expect
-      .poll(() => field.state().guests.find(({ vmid }) => vmid === 5000), { timeout: 90_000 })
+      .poll(() => scenario.state().guests.find(({ vmid }) => vmid === 5000), { timeout: 90_000 })
       .toMatchObject({ node: 'pve2', template: true });
-    expect(field.state().counts.clones).toBe(1);
+    expect(scenario.state().counts.clones).toBe(1);
   });
 
   test.each([

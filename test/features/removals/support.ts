@@ -1,8 +1,8 @@
-import type { Laboratory } from '../replication/support/laboratory.ts';
+import type { TestEnvironment } from '../../support/environment/environment.ts';
 
 /** Plans every cluster and approves all removals that wait for an administrator. */
-export async function approveAllRemovals(laboratory: Laboratory): Promise<void> {
-  const { replicator } = laboratory.boot();
-  for (const { clusterId } of (await laboratory.drive(replicator.plan({}))) ?? [])
+export async function approveAllRemovals(environment: TestEnvironment): Promise<void> {
+  const { replicator } = environment.boot();
+  for (const { clusterId } of (await environment.drive(replicator.plan({}))) ?? [])
     await replicator.approveRemovals({ clusterId, confirm: clusterId });
 }

@@ -1,11 +1,11 @@
-/** Extends a field with the actions that administrators and guest owners take. */
+/** Extends a scenario with the actions that administrators and guest owners take. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
-import { openField, type Field, type FieldOptions } from './open-field.ts';
+import { openCliEnvironment, type CliEnvironment, type CliEnvironmentOptions } from './cli-environment.ts';
 
-type ControlStep = Parameters<Field['control']>[0];
+type ControlStep = Parameters<CliEnvironment['control']>[0];
 type GuestInput = Extract<ControlStep, { do: 'add-guest' }>['guest'];
 
 /** The link between the two clusters of the `link*` worlds. */
@@ -26,45 +26,45 @@ export function familyOf(name: string, overrides: object = {}): object {
 }
 
 /** Opens a world and closes it when the current test finishes. Actions apply to cluster `lab` by default. */
-export async function openScenario(world: string, options: FieldOptions = {}) {
-  const field = await openField(world, options);
-  onTestFinished(() => field.close());
+export async function openScenario(world: string, options: CliEnvironmentOptions = {}) {
+  const scenario = await openCliEnvironment(world, options);
+  onTestFinished(() => scenario.close());
   return {
-    ...field,
-    ...createGuestActions(field),
-    run: (...args: string[]) => field.hub('replicate', 'run', ...args),
+    ...scenario,
+    ...createGuestActions(scenario),
+    run: (...args: string[]) => scenario.hub('replicate', 'run', ...args),
     /** Returns the VMID that `family@channel` resolves to on the node, or null if the lookup fails. */
     resolve: async (name: string, node: string) => {
-      const { code, stdout } = await field.hub('template', 'resolve', name, '--node', node);
+      const { code, stdout } = await scenario.hub('template', 'resolve', name, '--node', node);
       return code === 0 ? Number(stdout) : null;
     },
     /** Calls the Proxmox API as root, waits for the task if one starts, and returns the response data. */
     admin: async (method: string, path: string, parameters: Record<string, string> = {}, cluster = 'lab') => {
-      const data = await callAsRoot(field, { method, path, cluster }, parameters);
-      if (typeof data === 'string' && data.startsWith('UPID:')) await waitForTask(field, cluster, data);
-      await field.control({ do: 'broadcast', cluster });
+      const data = await callAsRoot(scenario, { method, path, cluster }, parameters);
+      if (typeof data === 'string' && data.startsWith('UPID:')) await waitForTask(scenario, cluster, data);
+      await scenario.control({ do: 'broadcast', cluster });
       return data;
     },
     /** Deletes the database, but not the secret key. */
     loseDatabase: () => {
       for (const suffix of ['', '-wal', '-shm'])
-        rmSync(join(field.folder, 'data', `template-hub.db${suffix}`), { force: true });
+        rmSync(join(scenario.folder, 'data', `template-hub.db${suffix}`), { force: true });
     },
   };
 }
 
-function createGuestActions(field: Field) {
+function createGuestActions(scenario: CliEnvironment) {
   let builds = 0;
   /** Runs a control step and makes its result visible in the resource lists. */
   const apply = async (step: ControlStep) => {
-    await field.control(step);
-    for (const { id } of field.simulator.state().clusters)
-      await field.control({ do: 'broadcast', cluster: id });
+    await scenario.control(step);
+    for (const { id } of scenario.simulator.state().clusters)
+      await scenario.control({ do: 'broadcast', cluster: id });
   };
   return {
     apply,
     guests: (cluster = 'lab') =>
-      field.simulator.state().clusters.find(({ id }) => id === cluster)?.guests ?? [],
+      scenario.simulator.state().clusters.find(({ id }) => id === cluster)?.guests ?? [],
     /** Adds a newly built template, by default on pve1. */
     add: (vmid: number, name: string, overrides: Partial<GuestInput> = {}, cluster = 'lab') => {
       builds += 1;
@@ -88,13 +88,13 @@ function createGuestActions(field: Field) {
 }
 
 async function callAsRoot(
-  field: Field,
+  scenario: CliEnvironment,
   { method, path, cluster }: { method: string; path: string; cluster: string },
   parameters: Record<string, string> = {},
 ): Promise<unknown> {
   const encoded = new URLSearchParams(parameters).toString();
   const hasBody = method === 'POST' || method === 'PUT';
-  const response = await field.simulator.handle({
+  const response = await scenario.simulator.handle({
     cluster,
     method,
     path: `/api2/json${path}${hasBody || !encoded ? '' : `?${encoded}`}`,
@@ -109,11 +109,13 @@ async function callAsRoot(
   return z.object({ data: z.unknown() }).parse(JSON.parse(response.body)).data;
 }
 
-async function waitForTask(field: Field, cluster: string, upid: string): Promise<void> {
+async function waitForTask(scenario: CliEnvironment, cluster: string, upid: string): Promise<void> {
   const path = `/nodes/${upid.split(':')[1]}/tasks/${encodeURIComponent(upid)}/status`;
   const { exitstatus } = await vi.waitFor(
     async () =>
-      z.object({ exitstatus: z.string() }).parse(await callAsRoot(field, { method: 'GET', path, cluster })),
+      z
+        .object({ exitstatus: z.string() })
+        .parse(await callAsRoot(scenario, { method: 'GET', path, cluster })),
     { timeout: 60_000 },
   );
   if (exitstatus !== 'OK') throw new Error(`Task ${upid} failed: ${exitstatus}`);

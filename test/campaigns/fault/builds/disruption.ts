@@ -1,6 +1,6 @@
 import type { ClusterState, GuestState } from '../../../../src/simulator/state.ts';
-import type { Laboratory } from '../../../features/replication/support/laboratory.ts';
 import { machine } from '../../../features/replication/support/small-world.ts';
+import type { TestEnvironment } from '../../../support/environment/environment.ts';
 import type { BuildOracle } from './oracle.ts';
 import { identify } from './world.ts';
 
@@ -14,7 +14,7 @@ export interface Disruption {
 }
 
 interface Surroundings {
-  readonly laboratory: Laboratory;
+  readonly environment: TestEnvironment;
   readonly oracle: BuildOracle;
   /** The number of guests that a build boots. */
   readonly boots: number;
@@ -76,9 +76,9 @@ export class Disruptor {
   }
 
   async #stop({ vmid, node, name }: GuestState): Promise<void> {
-    const { laboratory, log } = this.#surroundings;
-    const { control } = laboratory.simulator;
-    const now = Math.floor(laboratory.clock.now() / 1000);
+    const { environment, log } = this.#surroundings;
+    const { control } = environment.simulator;
+    const now = Math.floor(environment.clock.now() / 1000);
     log(`stop ${name}`);
     const task = { node, type: 'qmstop', id: String(vmid), startTime: now, endTime: now, exitStatus: 'OK' };
     await control({ do: 'add-task', task });
@@ -86,8 +86,8 @@ export class Disruptor {
   }
 
   async #delete(guest: GuestState): Promise<void> {
-    const { laboratory, oracle, log } = this.#surroundings;
-    const { control } = laboratory.simulator;
+    const { environment, oracle, log } = this.#surroundings;
+    const { control } = environment.simulator;
     const { vmid, node, name } = guest;
     if (guest.running) await this.#stop(guest);
     log(`${this.#disruption.kind} ${name}`);
@@ -100,11 +100,11 @@ export class Disruptor {
   }
 
   async #cutPower(node: string, ms: number): Promise<void> {
-    const { laboratory, log } = this.#surroundings;
-    const { control } = laboratory.simulator;
+    const { environment, log } = this.#surroundings;
+    const { control } = environment.simulator;
     log(`${this.#disruption.kind} of ${node}`);
     await control({ do: 'fault-on', fault: { kind: 'node-off', node } });
-    await laboratory.clock.sleep(ms);
+    await environment.clock.sleep(ms);
     await control({ do: 'fault-off', kind: 'node-off' });
   }
 }

@@ -2,8 +2,8 @@ import { latestChannel, resolveTemplate } from '../../../../src/features/familie
 import { readResolutionFacts } from '../../../../src/features/families/resolution-query.ts';
 import type { SimulatorRequest } from '../../../../src/simulator/http/message.ts';
 import type { ClusterState, GuestState } from '../../../../src/simulator/state.ts';
-import type { Laboratory } from '../../../features/replication/support/laboratory.ts';
 import { clusterId } from '../../../features/replication/support/small-world.ts';
+import type { TestEnvironment } from '../../../support/environment/environment.ts';
 import { findOrphanedVolumes } from '../support/audit.ts';
 import { family, findSystemDisk, identify, readCluster } from './world.ts';
 
@@ -22,7 +22,7 @@ export class BuildOracle {
   /** The identities of the guests that users own. */
   readonly foreign: Set<string | undefined>;
   readonly unverified = new Set<string>();
-  readonly #laboratory: Laboratory;
+  readonly #environment: TestEnvironment;
   readonly #requirements: Requirements;
   readonly #initial: ClusterState;
   /** The source of the last clone request, by new VMID. */
@@ -35,10 +35,10 @@ export class BuildOracle {
   readonly #tested = new Set<string | undefined>();
   #revision: string | undefined;
 
-  constructor(laboratory: Laboratory, requirements: Requirements) {
-    this.#laboratory = laboratory;
+  constructor(environment: TestEnvironment, requirements: Requirements) {
+    this.#environment = environment;
     this.#requirements = requirements;
-    this.#initial = readCluster(laboratory);
+    this.#initial = readCluster(environment);
     this.foreign = new Set(this.#initial.guests.map(identify));
   }
 
@@ -47,7 +47,7 @@ export class BuildOracle {
     const match = /\/qemu(?:\/(\d+)\/clone)?$/.exec(path);
     if (method !== 'POST' || match === null) return;
     const parameters = new URLSearchParams(body);
-    const source = readCluster(this.#laboratory).guests.find(({ vmid }) => String(vmid) === match[1]);
+    const source = readCluster(this.#environment).guests.find(({ vmid }) => String(vmid) === match[1]);
     this.#requested.set(
       Number(parameters.get('newid') ?? parameters.get('vmid')),
       source && identify(source),
@@ -70,7 +70,7 @@ export class BuildOracle {
   /** Checks what `latest` and every version resolve to, if the database has changed in a relevant way. */
   async checkLookups(): Promise<void> {
     if (!(await this.#hasChanged())) return;
-    const versions = await this.#laboratory.store.prisma.familyVersion.findMany({ select: { name: true } });
+    const versions = await this.#environment.store.prisma.familyVersion.findMany({ select: { name: true } });
     for (const channel of [latestChannel, ...versions.map(({ name }) => name)])
       for (const { defect } of await this.#lookUp(channel)) if (defect) this.unverified.add(defect);
   }
@@ -90,7 +90,7 @@ export class BuildOracle {
 
   /** Lists unfinished guests, and the volumes and staging files that no guest uses. */
   findOrphans(): string[] {
-    const cluster = readCluster(this.#laboratory);
+    const cluster = readCluster(this.#environment);
     const guests = cluster.guests.filter(
       (guest) => !this.#isForeign(guest) && (!guest.template || guest.lock !== undefined),
     );
@@ -102,7 +102,7 @@ export class BuildOracle {
 
   /** Lists the images that have more than one original. */
   findDuplicates(): string[] {
-    const cluster = readCluster(this.#laboratory);
+    const cluster = readCluster(this.#environment);
     const originals = cluster.guests.filter(
       (guest) => guest.template && this.#parents.get(identify(guest) ?? '') === undefined,
     );
@@ -112,7 +112,7 @@ export class BuildOracle {
   }
 
   findForeignDeleted(): string[] {
-    const present = new Set(readCluster(this.#laboratory).guests.map(identify));
+    const present = new Set(readCluster(this.#environment).guests.map(identify));
     return [...this.foreign.difference(present)].map(String);
   }
 
@@ -122,7 +122,7 @@ export class BuildOracle {
   }
 
   async #hasChanged(): Promise<boolean> {
-    const { changes } = this.#laboratory.store;
+    const { changes } = this.#environment.store;
     const after = this.#revision;
     const until = await changes.findEnd(after);
     this.#revision = until;
@@ -132,10 +132,10 @@ export class BuildOracle {
   }
 
   async #lookUp(channel: string): Promise<{ node: string; image?: string; defect?: string }[]> {
-    const { store, clock } = this.#laboratory;
+    const { store, clock } = this.#environment;
     const request = { family, channel, clusterId };
     const facts = await readResolutionFacts(store, request);
-    const cluster = readCluster(this.#laboratory);
+    const cluster = readCluster(this.#environment);
     this.observe(cluster);
     return cluster.nodes.map(({ name: node }) => {
       const { instance } = resolveTemplate({ ...request, node }, facts, clock.now());

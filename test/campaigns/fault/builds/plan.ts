@@ -1,6 +1,6 @@
 import type { Random } from '../../../../src/lib/clock.ts';
-import type { KillPoint, Life } from '../../../features/replication/support/life.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
+import type { KillPoint, ServerLifetime } from '../../../support/environment/server-lifetime.ts';
 import type { PlanOptions, RunPlan } from '../support/plan-runs.ts';
 import { disruptionKinds } from './disruption.ts';
 import { runBuilds, type BuildRun, type Stage } from './run.ts';
@@ -67,18 +67,18 @@ function pick<Item>(random: Random, items: readonly Item[]): Item | undefined {
 
 /** Profiles a successful build and a build that is rolled back. */
 async function findAwaitSites(seed: number, { customize }: { customize: boolean }): Promise<Profile[]> {
-  const lives: Life[] = [];
+  const lifetimes: ServerLifetime[] = [];
   const stages = (['good', 'hanging'] as const).map((image) => ({ image, killAt: [] }));
   await runBuilds(
     { kind: 'builds', seed, nodes: 2, share: 0, customize, bootTest: true, stages },
     {
-      observe: ({ life }) => {
-        life.locate = true;
-        lives.push(life);
+      observe: ({ lifetime }) => {
+        lifetime.locate = true;
+        lifetimes.push(lifetime);
       },
     },
   );
-  return lives.map(({ sites }) => ({
+  return lifetimes.map(({ sites }) => ({
     points: sites.length,
     sites: new Map(
       [...new Set(sites)]

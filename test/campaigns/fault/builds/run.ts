@@ -2,15 +2,15 @@ import { createFamilyService, reconcileFamilies } from '../../../../src/features
 import type { FamilyReconciler } from '../../../../src/features/families/reconciler.ts';
 import { createSimulatedImage } from '../../../../src/simulator/images.ts';
 import { createMirror, type Mirror } from '../../../features/builds/support/mirror.ts';
-import {
-  createLaboratory,
-  type Laboratory,
-  type LaboratoryOptions,
-  type LabServer,
-} from '../../../features/replication/support/laboratory.ts';
-import type { KillPoint } from '../../../features/replication/support/life.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
 import { clusterId } from '../../../features/replication/support/small-world.ts';
+import {
+  createTestEnvironment,
+  type TestEnvironment,
+  type EnvironmentOptions,
+  type TestServer,
+} from '../../../support/environment/environment.ts';
+import type { KillPoint } from '../../../support/environment/server-lifetime.ts';
 import { startFamilyReconciler } from '../families/run.ts';
 import { followAdvice, runCommand } from '../support/administrator.ts';
 import { emptyViolations, isClean } from '../support/audit.ts';
@@ -65,11 +65,11 @@ const dayMs = 86_400_000;
 
 interface Experiment {
   readonly run: BuildRun;
-  readonly laboratory: Laboratory;
+  readonly environment: TestEnvironment;
   readonly oracle: BuildOracle;
   readonly mirror: Mirror;
   readonly result: FaultRunResult;
-  readonly reconcilers: Map<LabServer, FamilyReconciler>;
+  readonly reconcilers: Map<TestServer, FamilyReconciler>;
   /** The tokens of the steps whose warning about staging files has been acted on. */
   readonly handled: Set<string>;
   /** The number of times that the current stage's last server has been asked to build. */
@@ -82,13 +82,13 @@ interface Experiment {
  */
 export async function runBuilds(
   run: BuildRun,
-  { observe, logger }: Pick<LaboratoryOptions, 'observe' | 'logger'> = {},
+  { observe, logger }: Pick<EnvironmentOptions, 'observe' | 'logger'> = {},
 ): Promise<FaultRunResult> {
   const { seed, share } = run;
   const mirror = await createMirror();
   const violations = emptyViolations();
-  const reconcilers = new Map<LabServer, FamilyReconciler>();
-  const laboratory = await createLaboratory({
+  const reconcilers = new Map<TestServer, FamilyReconciler>();
+  const environment = await createTestEnvironment({
     world: buildImageWorld(run.nodes),
     seed,
     mirror,
@@ -100,7 +100,7 @@ export async function runBuilds(
     onRequest: (request, { status }) => {
       if (status === 200) oracle.note(request);
     },
-    spoil: (transport) => {
+    injectFaults: (transport) => {
       const faulty = injector.wrap(transport);
       return (request) => {
         const mayFail =
@@ -110,11 +110,11 @@ export async function runBuilds(
     },
     observe: (server) => {
       reconcilers.set(server, startFamilyReconciler(server, violations.lost));
-      observe?.(server, laboratory);
+      observe?.(server, environment);
     },
   });
-  const oracle = new BuildOracle(laboratory, run);
-  const { control } = laboratory.simulator;
+  const oracle = new BuildOracle(environment, run);
+  const { control } = environment.simulator;
   const random = createRandom(seed);
   const injector = createFaultInjector({ random, share, cluster: clusterId, control, tasks: buildTasks });
   const counters = { repeated: 0, passes: 0, faults: injector.counts };
@@ -122,7 +122,7 @@ export async function runBuilds(
   const experiment: Experiment = {
     round: 0,
     run,
-    laboratory,
+    environment,
     oracle,
     mirror,
     result,
@@ -139,27 +139,27 @@ export async function runBuilds(
     violations.foreignDeleted.push(...oracle.findForeignDeleted());
     return { ...result, clean: isClean(violations) };
   } finally {
-    await laboratory.close();
+    await environment.close();
   }
 }
 
 async function runStage(experiment: Experiment, stage: Stage, index: number): Promise<void> {
-  const { run, laboratory, oracle, result, reconcilers } = experiment;
+  const { run, environment, oracle, result, reconcilers } = experiment;
   if (stage.image !== 'unchanged') await publish(experiment, stage, index);
   if (stage.losesDatabase) {
-    await laboratory.forgetDatabase();
+    await environment.forgetDatabase();
     oracle.forgetRevision();
   }
   if (index === 0 || stage.losesDatabase) await saveFamily(experiment);
   experiment.round = 0;
-  let server: LabServer;
+  let server: TestServer;
   const disruptor =
     stage.disruption &&
     new Disruptor(stage.disruption, {
-      laboratory,
+      environment,
       oracle,
       boots: Number(run.customize) + Number(run.bootTest),
-      cancel: () => void cancelBuilds(laboratory, server),
+      cancel: () => void cancelBuilds(environment, server),
       log: (event) => result.notes.push(event),
     });
   const drive = (work: Promise<unknown>) => driveObserved(experiment, { work, server, disruptor });
@@ -169,19 +169,19 @@ async function runStage(experiment: Experiment, stage: Stage, index: number): Pr
     await reconcilers.get(server)?.settled();
   };
   for (const killAt of stage.killAt) {
-    server = laboratory.boot({ killAt });
-    const { replicator, life } = server;
+    server = environment.boot({ killAt });
+    const { replicator, lifetime } = server;
     await drive(replicator.start().then(build).then(replicator.stop));
-    result.killedAt.push(life.killed ? (life.points.at(-1) ?? '') : 'not killed');
-    await driveObserved(experiment, { work: laboratory.clock.sleep(stage.downtimeMs ?? 0), disruptor });
+    result.killedAt.push(lifetime.killed ? (lifetime.points.at(-1) ?? '') : 'not killed');
+    await driveObserved(experiment, { work: environment.clock.sleep(stage.downtimeMs ?? 0), disruptor });
   }
-  server = laboratory.boot();
+  server = environment.boot();
   await drive(server.replicator.start());
   for (;;) {
     experiment.round += 1;
     await drive(build());
     if (disruptor) await drive(disruptor.settled());
-    await waitForTasks(laboratory);
+    await waitForTasks(environment);
     await removeReportedLeftovers(experiment);
     const missing = await oracle.findMissing();
     const orphans = oracle.findOrphans();
@@ -192,41 +192,42 @@ async function runStage(experiment: Experiment, stage: Stage, index: number): Pr
       break;
     }
     // Let Proxmox refresh its resource list, and then repeat the copies that an injected fault has rejected.
-    await drive(laboratory.clock.sleep(20_000));
+    await drive(environment.clock.sleep(20_000));
     await drive(server.replicator.request({ trigger: 'COMMAND', retry: true }));
   }
   await drive(server.replicator.stop().then(() => reconcilers.get(server)?.settled()));
 }
 
 /** Does what the messages of steps tell an administrator to do. Whatever remains has not been reported. */
-async function removeReportedLeftovers({ laboratory, handled }: Experiment): Promise<void> {
-  const { simulator, store } = laboratory;
+async function removeReportedLeftovers({ environment, handled }: Experiment): Promise<void> {
+  const { simulator, store } = environment;
   const access = { store, cluster: clusterId, control: simulator.control, state: () => simulator.state() };
   await followAdvice(access);
   for (const { token, targetNode, errorMessage } of await store.prisma.replicationStep.findMany()) {
     if (handled.has(token) || !errorMessage?.includes('Staging files may remain')) continue;
     handled.add(token);
-    for (const { volid, content } of readCluster(laboratory).volumes)
+    for (const { volid, content } of readCluster(environment).volumes)
       if (content !== 'images') await runCommand(access, `pvesm free ${volid}`, targetNode);
   }
 }
 
 /** Advances the clock until the work is done or the server is killed. The oracle sees every simulated instant. */
 async function driveObserved(
-  { laboratory, oracle }: Experiment,
-  { work, server, disruptor }: { work: Promise<unknown>; server?: LabServer; disruptor?: Disruptor },
+  { environment, oracle }: Experiment,
+  { work, server, disruptor }: { work: Promise<unknown>; server?: TestServer; disruptor?: Disruptor },
 ): Promise<void> {
-  let seen = server?.life.points.length ?? 0;
-  const hasWritten = () => server?.life.points.slice(seen).some((name) => lookupWrite.test(name)) === true;
+  let seen = server?.lifetime.points.length ?? 0;
+  const hasWritten = () =>
+    server?.lifetime.points.slice(seen).some((name) => lookupWrite.test(name)) === true;
   for (let isPaused = true; isPaused;) {
     isPaused = false;
-    await laboratory.drive(work, () => {
-      const cluster = readCluster(laboratory);
+    await environment.drive(work, () => {
+      const cluster = readCluster(environment);
       oracle.observe(cluster);
       disruptor?.observe(cluster);
-      if (server?.life.killed) return true;
+      if (server?.lifetime.killed) return true;
       isPaused = hasWritten();
-      seen = server?.life.points.length ?? 0;
+      seen = server?.lifetime.points.length ?? 0;
       return isPaused;
     });
     await oracle.checkLookups();
@@ -235,21 +236,21 @@ async function driveObserved(
 
 /** The mirror has no signatures, because they are verified in real time, which would make runs unrepeatable. */
 async function publish(
-  { laboratory, mirror, oracle }: Experiment,
+  { environment, mirror, oracle }: Experiment,
   { image: kind }: Stage,
   index: number,
 ): Promise<void> {
   const create = (name: string) =>
     createSimulatedImage({ name, behavior: kind === 'hanging' ? 'hangs' : 'boots' });
   const name = `${kind}-${index}`;
-  const date = new Date(laboratory.clock.now() - (kind === 'older' ? 20 : 10 - index) * dayMs);
+  const date = new Date(environment.clock.now() - (kind === 'older' ? 20 : 10 - index) * dayMs);
   const image = create(kind === 'tampered' ? 'authentic' : name);
   const publication = await mirror.publish(preset, { image, date });
   if (kind === 'tampered') mirror.files.set(publication.paths.image, create(name));
   if (kind === 'good') oracle.goodImages.push(name);
 }
 
-async function saveFamily({ laboratory, mirror, run }: Experiment): Promise<void> {
+async function saveFamily({ environment, mirror, run }: Experiment): Promise<void> {
   const { bootTest, customize } = run;
   const packages = customize ? ['qemu-guest-agent'] : [];
   const source = {
@@ -260,17 +261,17 @@ async function saveFamily({ laboratory, mirror, run }: Experiment): Promise<void
     packages,
     timeoutMinutes: 2,
   };
-  const service = createFamilyService(laboratory, () => reconcileFamilies(laboratory));
+  const service = createFamilyService(environment, () => reconcileFamilies(environment));
   await service.save({ family: { name: family, source } });
 }
 
 /** Cancels the unfinished builds. The request is lost if the server is killed while handling it. */
-async function cancelBuilds(laboratory: Laboratory, server: LabServer): Promise<void> {
-  const { store, replicator, life } = server.life.killed ? laboratory.boot() : server;
+async function cancelBuilds(environment: TestEnvironment, server: TestServer): Promise<void> {
+  const { store, replicator, lifetime } = server.lifetime.killed ? environment.boot() : server;
   const where = { kind: 'BUILD', status: { not: 'FINISHED' } } as const;
   try {
     for (const { id } of await store.prisma.replicationRun.findMany({ where })) await replicator.cancel(id);
   } catch (error) {
-    if (!life.killed) throw error;
+    if (!lifetime.killed) throw error;
   }
 }

@@ -1,7 +1,7 @@
 import type { ClusterState, GuestState, VolumeState } from '../../../../src/simulator/state.ts';
 import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
-import type { Laboratory } from '../../../features/replication/support/laboratory.ts';
 import { buildWorld } from '../../../features/replication/support/small-world.ts';
+import type { TestEnvironment } from '../../../support/environment/environment.ts';
 
 export const family = 'debian';
 
@@ -18,7 +18,7 @@ export function buildImageWorld(nodes: number): WorldInput {
   return { clusters: [{ ...cluster, storages, guests }] };
 }
 
-export function readCluster({ simulator }: Pick<Laboratory, 'simulator'>): ClusterState {
+export function readCluster({ simulator }: Pick<TestEnvironment, 'simulator'>): ClusterState {
   const [cluster] = simulator.state().clusters;
   if (cluster === undefined) throw new Error('The world has no cluster');
   return cluster;

@@ -1,7 +1,7 @@
 import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
 import type { SimulatorRequest } from '../../../../src/simulator/http/message.ts';
 import type { ClusterState } from '../../../../src/simulator/state.ts';
-import type { Laboratory } from '../../../features/replication/support/laboratory.ts';
+import type { TestEnvironment } from '../../../support/environment/environment.ts';
 import type { Ledger } from './ledger.ts';
 import { family } from './world.ts';
 
@@ -27,7 +27,7 @@ export function readDeletion({ method, path, cluster }: SimulatorRequest): Delet
  */
 export async function isRemovable(
   { clusterId, vmid }: Deletion,
-  { store, simulator, clock }: Laboratory,
+  { store, simulator, clock }: TestEnvironment,
   ledger: Ledger,
 ): Promise<boolean> {
   const version = ledger.builds.find(

@@ -1,5 +1,5 @@
-import type { KillPoint } from '../../../features/replication/support/life.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
+import type { KillPoint } from '../../../support/environment/server-lifetime.ts';
 import type { RunPlan } from '../support/plan-runs.ts';
 import { runFamilies } from './run.ts';
 import { weeks } from './world.ts';
@@ -45,10 +45,10 @@ async function findAwaitSites(seed: number): Promise<Week[]> {
   await runFamilies({
     seed,
     killAt: [],
-    observe: ({ life }, week) => {
+    observe: ({ lifetime }, week) => {
       if (first.has(week)) return;
-      life.locate = true;
-      first.set(week, life);
+      lifetime.locate = true;
+      first.set(week, lifetime);
     },
   });
   return Array.from({ length: weeks }, (_, index) => {

@@ -4,7 +4,7 @@ import {
   type Resolution,
 } from '../../../../src/features/families/plan/resolution.ts';
 import { readResolutionFacts } from '../../../../src/features/families/resolution-query.ts';
-import type { Laboratory } from '../../../features/replication/support/laboratory.ts';
+import type { TestEnvironment } from '../../../support/environment/environment.ts';
 import { listGuests, type Guest } from '../people/world.ts';
 import type { Ledger } from './ledger.ts';
 import { clusters, family, type Build } from './world.ts';
@@ -18,7 +18,7 @@ interface ResolutionSample {
 
 /** Resolves every channel and version on every node, and checks the results against the simulator's state. */
 export class ResolutionAuditor {
-  readonly #laboratory: Laboratory;
+  readonly #environment: TestEnvironment;
   readonly #ledger: Ledger;
   #guests = '';
   #until: string | undefined;
@@ -28,8 +28,8 @@ export class ResolutionAuditor {
   readonly wrong = new Set<string>();
   readonly deleted = new Set<string>();
 
-  constructor(laboratory: Laboratory, ledger: Ledger) {
-    this.#laboratory = laboratory;
+  constructor(environment: TestEnvironment, ledger: Ledger) {
+    this.#environment = environment;
     this.#ledger = ledger;
   }
 
@@ -65,7 +65,7 @@ export class ResolutionAuditor {
   }
 
   async #checkOnce(): Promise<void> {
-    const { simulator, store } = this.#laboratory;
+    const { simulator, store } = this.#environment;
     const before = simulator.state();
     const guests = before.clusters.flatMap(({ id, guests: list }) =>
       list.map(({ vmid, node, template }) => `${id} ${vmid} ${node} ${template}`),
@@ -86,11 +86,11 @@ export class ResolutionAuditor {
   }
 
   #listTemplates(): Guest[] {
-    return listGuests(this.#laboratory.simulator).filter(({ template }) => template);
+    return listGuests(this.#environment.simulator).filter(({ template }) => template);
   }
 
   /** Returns whether templates or families may have changed in the database since the last call. */
-  async #hasChanged({ changes }: Laboratory['store']): Promise<boolean> {
+  async #hasChanged({ changes }: TestEnvironment['store']): Promise<boolean> {
     const after = this.#until;
     const until = await changes.findEnd(after);
     this.#until = until;
@@ -101,7 +101,7 @@ export class ResolutionAuditor {
 
   /** Resolves the channels on every node, with one database read per channel. */
   async #resolve(channels: readonly string[]): Promise<ResolutionSample[]> {
-    const { store, clock } = this.#laboratory;
+    const { store, clock } = this.#environment;
     const samples: ResolutionSample[] = [];
     for (const channel of channels) {
       const request = { family: family.name, channel };

@@ -3,13 +3,13 @@ import {
   type FamilyReconciler,
 } from '../../../../src/features/families/reconciler.ts';
 import { cloneLinked, linkedVmid } from '../../../features/replication/support/clone-linked.ts';
-import {
-  createLaboratory,
-  type Laboratory,
-  type LabServer,
-} from '../../../features/replication/support/laboratory.ts';
-import type { KillPoint } from '../../../features/replication/support/life.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
+import {
+  createTestEnvironment,
+  type TestEnvironment,
+  type TestServer,
+} from '../../../support/environment/environment.ts';
+import type { KillPoint } from '../../../support/environment/server-lifetime.ts';
 import { emptyViolations, findUntrackedGuests, isClean } from '../support/audit.ts';
 import type { FaultRunResult } from '../support/run-in-process.ts';
 import { isRemovable, readDeletion, type Deletion } from './deletions.ts';
@@ -26,7 +26,7 @@ export interface FamilyRun {
   /** Defaults to 13. */
   readonly weeks?: number;
   /** Called for every server that starts. */
-  readonly observe?: (server: LabServer, week: number) => void;
+  readonly observe?: (server: TestServer, week: number) => void;
 }
 
 /**
@@ -48,28 +48,28 @@ export async function runFamilies({
 }: FamilyRun): Promise<FaultRunResult> {
   const random = createRandom(seed);
   const ledger = new Ledger();
-  const reconcilers = new Map<LabServer, FamilyReconciler>();
+  const reconcilers = new Map<TestServer, FamilyReconciler>();
   const errors: string[] = [];
   let week = 0;
-  let current: LabServer | undefined;
+  let current: TestServer | undefined;
   const deletions: Deletion[] = [];
   const inspect = async (): Promise<void> => {
-    const life = current?.life;
+    const lifetime = current?.lifetime;
     // Pause the simulated clock during the check.
-    if (life) life.pending += 1;
+    if (lifetime) lifetime.pending += 1;
     for (const deletion of deletions.splice(0))
-      if (await isRemovable(deletion, laboratory, ledger)) ledger.release(deletion);
+      if (await isRemovable(deletion, environment, ledger)) ledger.release(deletion);
     await auditor.check();
-    if (life) life.pending -= 1;
+    if (lifetime) lifetime.pending -= 1;
   };
-  const laboratory = await createLaboratory({
+  const environment = await createTestEnvironment({
     world: buildFamilyWorld(),
     seed,
     onRequest: (request, { status }) => {
       const deletion = status === 200 ? readDeletion(request) : undefined;
       if (deletion) deletions.push(deletion);
     },
-    spoil: (transport) => async (request) => {
+    injectFaults: (transport) => async (request) => {
       const response = await transport(request);
       await inspect();
       return response;
@@ -78,19 +78,19 @@ export async function runFamilies({
       current = server;
       reconcilers.set(server, startFamilyReconciler(server, errors));
       server.replicator.events.on('scan', ({ clusterId, reached }) => {
-        const cluster = laboratory.simulator.state().clusters.find(({ id }) => id === clusterId);
+        const cluster = environment.simulator.state().clusters.find(({ id }) => id === clusterId);
         if (reached && cluster) ledger.see(cluster);
       });
       observe?.(server, week);
     },
   });
-  const auditor = new ResolutionAuditor(laboratory, ledger);
-  const { simulator, clock } = laboratory;
+  const auditor = new ResolutionAuditor(environment, ledger);
+  const { simulator, clock } = environment;
   for (const { id, guests } of simulator.state().clusters)
     for (const { vmid } of guests) ledger.machines.add(`${id}/${vmid}`);
   const users = new SimulatedUsers({ simulator, ledger, random, now: () => clock.now() });
-  const runServer = async (killPoint?: KillPoint): Promise<LabServer> => {
-    const server = laboratory.boot({ killAt: killPoint });
+  const runServer = async (killPoint?: KillPoint): Promise<TestServer> => {
+    const server = environment.boot({ killAt: killPoint });
     const work = async (): Promise<void> => {
       await server.replicator.start();
       await server.replicator.settled();
@@ -100,11 +100,11 @@ export async function runFamilies({
       await server.replicator.stop();
       await reconcilers.get(server)?.settled();
     };
-    await laboratory.drive(work(), () => server.life.killed);
+    await environment.drive(work(), () => server.lifetime.killed);
     await inspect();
     return server;
   };
-  const servers: LabServer[] = [];
+  const servers: TestServer[] = [];
   const violations = emptyViolations();
   try {
     for (week = 1; week <= weeks; week += 1) {
@@ -114,8 +114,8 @@ export async function runFamilies({
       await users.act(week);
       const first = await runServer(killAt[week - 1]);
       servers.push(first);
-      if (first.life.killed) await runServer();
-      if (week === linked.from) await linkReplica(laboratory, ledger);
+      if (first.lifetime.killed) await runServer();
+      if (week === linked.from) await linkReplica(environment, ledger);
       if (week === linked.until) await users.removeMachine('lab', linkedVmid);
       await clock.advance(weekMs);
     }
@@ -125,29 +125,31 @@ export async function runFamilies({
     users.history.push(`retention removed ${ledger.removedOriginals} originals`);
     violations.wrongResolutions.push(...auditor.wrong, ...(await auditor.findMissing(['latest', 'stable'])));
     violations.foreignDeleted.push(...auditor.deleted);
-    violations.lost.push(...(await findLost(laboratory)), ...errors);
+    violations.lost.push(...(await findLost(environment)), ...errors);
     return {
       violations,
       clean: isClean(violations),
       repeated: 0,
       notes: users.history,
       passes: 1,
-      killedAt: servers.map(({ life }) => (life.killed ? (life.points.at(-1) ?? '') : 'not killed')),
-      points: servers.flatMap(({ life }) => life.points),
+      killedAt: servers.map(({ lifetime }) =>
+        lifetime.killed ? (lifetime.points.at(-1) ?? '') : 'not killed',
+      ),
+      points: servers.flatMap(({ lifetime }) => lifetime.points),
       faults: new Map(),
     };
   } finally {
-    await laboratory.close();
+    await environment.close();
   }
 }
 
 /** Connects a family reconciler to the replicator, as the application does. */
 export function startFamilyReconciler(
-  { store, clock, replicator, life }: LabServer,
+  { store, clock, replicator, lifetime }: TestServer,
   errors: string[],
 ): FamilyReconciler {
   const error = ({ err }: { err?: unknown }) => {
-    if (!life.killed) errors.push(`family reconciliation failed: ${String(err)}`);
+    if (!lifetime.killed) errors.push(`family reconciliation failed: ${String(err)}`);
   };
   const reconciler = createFamilyReconciler({ store, clock, logger: { error } });
   replicator.events.on('scan', reconciler.trigger);
@@ -158,10 +160,10 @@ export function startFamilyReconciler(
 }
 
 /** Creates a linked clone of a replica, which retention must then keep. */
-async function linkReplica(laboratory: Laboratory, { machines }: Ledger): Promise<void> {
-  const { nodes = [] } = laboratory.simulator.state().clusters.find(({ id }) => id === 'lab') ?? {};
+async function linkReplica(environment: TestEnvironment, { machines }: Ledger): Promise<void> {
+  const { nodes = [] } = environment.simulator.state().clusters.find(({ id }) => id === 'lab') ?? {};
   const onlineNodes = nodes.filter(({ online }) => online).map(({ name }) => name);
-  const replica = await laboratory.store.prisma.template.findFirst({
+  const replica = await environment.store.prisma.template.findFirst({
     where: {
       clusterId: 'lab',
       node: { in: onlineNodes },
@@ -171,11 +173,11 @@ async function linkReplica(laboratory: Laboratory, { machines }: Ledger): Promis
     },
   });
   if (!replica) return;
-  await cloneLinked(laboratory, laboratory.boot(), replica.vmid);
+  await cloneLinked(environment, environment.boot(), replica.vmid);
   machines.add(`lab/${linkedVmid}`);
 }
 
-async function findLost({ simulator, store }: Laboratory): Promise<string[]> {
+async function findLost({ simulator, store }: TestEnvironment): Promise<string[]> {
   const found: string[] = [];
   for (const cluster of simulator.state().clusters)
     found.push(...(await findUntrackedGuests(cluster, store)).map((guest) => `${guest} of ${cluster.id}`));

@@ -4,7 +4,7 @@ import { FamilyError } from '../../../../src/features/families/errors.ts';
 import { reconcileFamilies } from '../../../../src/features/families/reconciler.ts';
 import { createFamilyService, type FamilyService } from '../../../../src/features/families/service.ts';
 import type { Random } from '../../../../src/lib/clock.ts';
-import { silentLogger, type LabServer } from '../../../features/replication/support/laboratory.ts';
+import { silentLogger, type TestServer } from '../../../support/environment/environment.ts';
 import type { Ledger } from './ledger.ts';
 import { clusters, family } from './world.ts';
 
@@ -18,7 +18,7 @@ const revocations: ReadonlySet<number> = new Set([6, 11]);
 const className = 'Linux';
 
 /** Submits the user requests of one week. They can be repeated if the server is killed before it responds. */
-export async function submitWeeklyRequests(server: LabServer, context: WeeklyContext): Promise<void> {
+export async function submitWeeklyRequests(server: TestServer, context: WeeklyContext): Promise<void> {
   const { week } = context;
   if (week === 1) await createService(server).save({ family });
   if (week % 2 === 0) await promoteNewest(server, context);
@@ -29,11 +29,11 @@ export async function submitWeeklyRequests(server: LabServer, context: WeeklyCon
 }
 
 /** Creates a family service that reconciles after each change, as the application does. */
-function createService(server: LabServer): FamilyService {
+function createService(server: TestServer): FamilyService {
   return createFamilyService(server, () => reconcileFamilies(server));
 }
 
-async function promoteNewest(server: LabServer, { ledger }: WeeklyContext): Promise<void> {
+async function promoteNewest(server: TestServer, { ledger }: WeeklyContext): Promise<void> {
   const version = ledger.builds.findLast((item) => !ledger.revoked.has(item.version))?.version;
   if (version === undefined) return;
   const { stable, promoted } = ledger;
@@ -49,7 +49,7 @@ async function promoteNewest(server: LabServer, { ledger }: WeeklyContext): Prom
 }
 
 /** Revokes the current `stable` version and rolls the channel back. */
-async function revokeStable(server: LabServer, { ledger }: WeeklyContext): Promise<void> {
+async function revokeStable(server: TestServer, { ledger }: WeeklyContext): Promise<void> {
   const service = createService(server);
   const { versionId } =
     (await server.store.prisma.familyChannel.findFirst({ where: { name: 'stable' } })) ?? {};
@@ -74,7 +74,7 @@ async function revokeStable(server: LabServer, { ledger }: WeeklyContext): Promi
 }
 
 /** Deploys a class in week 3 and deletes it in a later week. */
-async function changeClass(server: LabServer, { week, random, ledger }: WeeklyContext): Promise<void> {
+async function changeClass(server: TestServer, { week, random, ledger }: WeeklyContext): Promise<void> {
   const service = createClassService({ ...server, random, logger: silentLogger });
   const finish = async ({ run }: Awaited<ReturnType<ClassService['deployClass']>>) => {
     if (run !== undefined) await server.replicator.finished(run.id);

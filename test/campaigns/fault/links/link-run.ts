@@ -1,6 +1,6 @@
 import type { FaultInput } from '../../../../src/simulator/faults.ts';
-import type { LabServer } from '../../../features/replication/support/laboratory.ts';
-import type { KillPoint } from '../../../features/replication/support/life.ts';
+import type { TestServer } from '../../../support/environment/environment.ts';
+import type { KillPoint } from '../../../support/environment/server-lifetime.ts';
 
 /** The phase and cause of a single transfer failure. */
 export type Break = Pick<Extract<FaultInput, { kind: 'transfer-breaks' }>, 'at' | 'by'>;
@@ -18,7 +18,7 @@ export interface LinkRun {
   /** Number of requests after which the clusters are temporarily partitioned. */
   readonly partitionAfter?: number;
   /** Called for every server that starts. */
-  readonly observe?: (server: LabServer) => void;
+  readonly observe?: (server: TestServer) => void;
   /** Logs each injected fault, for debugging. */
   readonly trace?: (message: string) => void;
 }

@@ -68,9 +68,9 @@ async function findAwaitSites(seed: number): Promise<{ sites: Site[]; points: nu
     killAt: [{ point: Number.MAX_SAFE_INTEGER }],
     losesDatabase: false,
     breaks: [],
-    observe: ({ life }) => {
-      life.locate = true;
-      seen.push(life.sites);
+    observe: ({ lifetime }) => {
+      lifetime.locate = true;
+      seen.push(lifetime.sites);
     },
   });
   const [first = []] = seen;

@@ -1,11 +1,11 @@
 import type { Transport } from '../../../../src/proxmox/http/transport.ts';
 import { northToSouth } from '../../../features/links/support/two-sites.ts';
-import {
-  createLaboratory,
-  type Laboratory,
-  type LabServer,
-} from '../../../features/replication/support/laboratory.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
+import {
+  createTestEnvironment,
+  type TestEnvironment,
+  type TestServer,
+} from '../../../support/environment/environment.ts';
 import { isClean } from '../support/audit.ts';
 import { createFaultInjector, injectedErrors, type FaultInjector } from '../support/injector.ts';
 import { noticeMs, waitForTasks, type FaultRunResult } from '../support/run-in-process.ts';
@@ -35,12 +35,12 @@ export async function runLinks(run: LinkRun): Promise<FaultRunResult> {
   const injectors: FaultInjector[] = [];
   let faultsStopped = false;
   const cutOff = countDown(run.partitionAfter, async () => {
-    const { control } = laboratory.simulator;
+    const { control } = environment.simulator;
     await control({ do: 'fault-on', cluster: 'north', fault: { kind: 'clusters-apart' }, id: 'apart' });
-    await laboratory.clock.sleep(random() * longestCutMs);
+    await environment.clock.sleep(random() * longestCutMs);
     await control({ do: 'fault-off', cluster: 'north', id: 'apart' });
   });
-  const laboratory = await createLaboratory({
+  const environment = await createTestEnvironment({
     world: await buildSites(),
     seed,
     // Poll less often than in production, because a run covers many simulated hours.
@@ -50,7 +50,7 @@ export async function runLinks(run: LinkRun): Promise<FaultRunResult> {
     links: [northToSouth()],
     observe,
     onRequest: cutOff,
-    spoil: (transport) => {
+    injectFaults: (transport) => {
       // Links create a new client for each check, so this also runs after the faults have stopped.
       if (faultsStopped) return transport;
       const created = ['north', 'south'].map((cluster) =>
@@ -58,14 +58,14 @@ export async function runLinks(run: LinkRun): Promise<FaultRunResult> {
           ...run,
           random,
           cluster,
-          control: (step) => laboratory.simulator.control(step),
+          control: (step) => environment.simulator.control(step),
         }),
       );
       injectors.push(...created);
       return injectIntoBoth(created, transport);
     },
   });
-  const { simulator } = laboratory;
+  const { simulator } = environment;
   const before = simulator.state();
   try {
     for (const item of breaks)
@@ -74,24 +74,24 @@ export async function runLinks(run: LinkRun): Promise<FaultRunResult> {
         cluster: 'north',
         fault: { kind: 'transfer-breaks', ...item, times: 1 },
       });
-    const servers: LabServer[] = [];
+    const servers: TestServer[] = [];
     for (const point of killAt) {
-      servers.push(await runUntilKilled(laboratory, point));
-      if (losesDatabase && servers.length === 1) await laboratory.forgetDatabase();
+      servers.push(await runUntilKilled(environment, point));
+      if (losesDatabase && servers.length === 1) await environment.forgetDatabase();
     }
-    const last = laboratory.boot();
-    await laboratory.settle(last);
+    const last = environment.boot();
+    await environment.settle(last);
     faultsStopped = true;
     for (const injector of injectors) injector.stop();
     for (const cluster of ['north', 'south']) await simulator.control({ do: 'fault-off', cluster });
-    await laboratory.drive(laboratory.clock.sleep(noticeMs));
-    await runRound(laboratory, last);
-    const { store } = laboratory;
+    await environment.drive(environment.clock.sleep(noticeMs));
+    await runRound(environment, last);
+    const { store } = environment;
     const findNow = () => findUnreported({ before, after: simulator.state(), store });
     let unreported = await findNow();
     if (unreported.length > 0) {
       // Leftovers of the last round are only reported in the next one.
-      await runRound(laboratory, last);
+      await runRound(environment, last);
       const still = await findNow();
       unreported = unreported.filter((leftover) => still.includes(leftover));
     }
@@ -109,32 +109,38 @@ export async function runLinks(run: LinkRun): Promise<FaultRunResult> {
         control: simulator.control,
         state: () => simulator.state(),
       });
-      await laboratory.drive(laboratory.clock.sleep(pauseMs));
-      await runRound(laboratory, last);
+      await environment.drive(environment.clock.sleep(pauseMs));
+      await runRound(environment, last);
       violations = await inspect();
     }
-    const reasons = violations.missing.length > 0 ? await readReasons(laboratory, last) : [];
-    await laboratory.drive(last.replicator.stop());
+    const reasons = violations.missing.length > 0 ? await readReasons(environment, last) : [];
+    await environment.drive(last.replicator.stop());
     return {
       violations,
       clean: isClean(violations),
       repeated: 0,
       notes: [...breaks.map(({ at, by }) => `${by} at ${at}`), `${advised} cleanup commands`, ...reasons],
       passes,
-      killedAt: servers.map(({ life }) => (life.killed ? (life.points.at(-1) ?? '') : 'not killed')),
-      points: servers[0]?.life.points ?? [],
+      killedAt: servers.map(({ lifetime }) =>
+        lifetime.killed ? (lifetime.points.at(-1) ?? '') : 'not killed',
+      ),
+      points: servers[0]?.lifetime.points ?? [],
       faults: new Map(),
     };
   } finally {
-    await laboratory.close();
+    await environment.close();
   }
 }
 
 /** Runs a server until it reaches the kill point or finishes. */
-async function runUntilKilled(laboratory: Laboratory, killAt: LinkRun['killAt'][number]): Promise<LabServer> {
-  const server = laboratory.boot({ killAt });
-  await laboratory.settle(server);
-  if (!server.life.killed) await laboratory.drive(server.replicator.stop(), () => server.life.killed);
+async function runUntilKilled(
+  environment: TestEnvironment,
+  killAt: LinkRun['killAt'][number],
+): Promise<TestServer> {
+  const server = environment.boot({ killAt });
+  await environment.settle(server);
+  if (!server.lifetime.killed)
+    await environment.drive(server.replicator.stop(), () => server.lifetime.killed);
   return server;
 }
 
@@ -142,7 +148,7 @@ async function runUntilKilled(laboratory: Laboratory, killAt: LinkRun['killAt'][
  * Runs one replication round on both clusters, and explicitly retries transfers that injected errors have
  * blocked.
  */
-async function runRound(laboratory: Laboratory, { replicator, links }: LabServer): Promise<void> {
+async function runRound(environment: TestEnvironment, { replicator, links }: TestServer): Promise<void> {
   const work = async (): Promise<void> => {
     const plans = (await links?.plan({})) ?? [];
     const rejected = plans
@@ -157,13 +163,13 @@ async function runRound(laboratory: Laboratory, { replicator, links }: LabServer
       );
     for (const { id } of runs) await replicator.finished(id);
   };
-  await laboratory.drive(work());
-  await waitForTasks(laboratory);
+  await environment.drive(work());
+  await waitForTasks(environment);
 }
 
 /** Returns the plan's reasons for templates that are not transferred. */
-async function readReasons(laboratory: Laboratory, { links }: LabServer): Promise<string[]> {
-  const plans = (links && (await laboratory.drive(links.plan({})))) ?? [];
+async function readReasons(environment: TestEnvironment, { links }: TestServer): Promise<string[]> {
+  const plans = (links && (await environment.drive(links.plan({})))) ?? [];
   return plans
     .flatMap(({ plan }) => plan.lines)
     .flatMap(({ sourceVmid, status, reason }) =>

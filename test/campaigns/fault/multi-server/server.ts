@@ -8,9 +8,9 @@ import { z } from 'zod';
 import { createJobServices } from '../../../../src/app/job-services.ts';
 import { createProxmoxClient } from '../../../../src/proxmox/client.ts';
 import { openStore } from '../../../../src/store/store.ts';
-import { silentLogger } from '../../../features/replication/support/laboratory.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
 import { password, user } from '../../../features/replication/support/small-world.ts';
+import { silentLogger } from '../../../support/environment/environment.ts';
 import { createScaledClock } from '../../../support/scaled-clock.ts';
 
 const optionsSchema = z.object({

@@ -22,13 +22,13 @@ import { backUpSqlite, restoreSqlite } from '../../../../src/store/sqlite/backup
 import { openStore, type Store } from '../../../../src/store/store.ts';
 import { createSilentLogger } from '../../../../src/telemetry/logger.ts';
 import { noTracing } from '../../../../src/telemetry/tracing.ts';
-import { driveUntil } from '../../../features/replication/support/drive-until.ts';
-import { Life, type KillPoint } from '../../../features/replication/support/life.ts';
 import {
   createSimulatorTransport,
   type RequestHandler,
 } from '../../../proxmox/support/simulator-transport.ts';
 import { createTestDatabase } from '../../../support/database.ts';
+import { driveUntil } from '../../../support/environment/drive-until.ts';
+import { ServerLifetime, type KillPoint } from '../../../support/environment/server-lifetime.ts';
 import { buildClustersFile, intendedRules, locations } from './world.ts';
 
 const schema = createSchema();
@@ -66,7 +66,7 @@ export class Hub {
   readonly #options: HubOptions;
   readonly #folder = mkdtempSync(join(tmpdir(), 'template-hub-people-'));
   readonly #files = { database: join(this.#folder, 'hub.db'), file: join(this.#folder, 'backup.db') };
-  #life = new Life();
+  #lifetime = new ServerLifetime();
   #database: { store: Store; executor: Executor } | undefined;
   #server: Server | undefined;
 
@@ -79,13 +79,13 @@ export class Hub {
 
   async start(killAt?: KillPoint): Promise<void> {
     this.#database ??= await this.#openDatabase();
-    this.#life = new Life(killAt);
-    await this.#drive(this.#boot(this.#life.watchStore(this.#database.store)));
+    this.#lifetime = new ServerLifetime(killAt);
+    await this.#drive(this.#boot(this.#lifetime.watchStore(this.#database.store)));
   }
 
   async stop(): Promise<void> {
-    if (this.#server && !this.#life.killed) await this.#drive(this.#server.clusters.stop());
-    this.#life.kill();
+    if (this.#server && !this.#lifetime.killed) await this.#drive(this.#server.clusters.stop());
+    this.#lifetime.kill();
     this.#server = undefined;
   }
 
@@ -107,7 +107,7 @@ export class Hub {
       await this.#settle();
       return userErrors[0]?.code;
     };
-    return this.#life.killed ? undefined : this.#drive(work());
+    return this.#lifetime.killed ? undefined : this.#drive(work());
   }
 
   /** Executes any operation as an administrator, waits for the work that it causes, and returns the response as JSON. */
@@ -137,7 +137,7 @@ export class Hub {
   }
 
   async close(): Promise<void> {
-    this.#life.kill();
+    this.#lifetime.kill();
     this.#options.clock.end();
     await this.#database?.store.close();
     rmSync(this.#folder, { recursive: true, force: true });
@@ -154,9 +154,9 @@ export class Hub {
   }
 
   async #boot(store: Store): Promise<void> {
-    const life = this.#life;
+    const lifetime = this.#lifetime;
     const { proxmox, random } = this.#options;
-    const clock = life.watchClock(this.#options.clock);
+    const clock = lifetime.watchClock(this.#options.clock);
     const folder = this.#folder;
     writeFileSync(join(folder, 'clusters.json'), JSON.stringify(buildClustersFile(this.rules)));
     const schemas = {
@@ -180,7 +180,7 @@ export class Hub {
           cluster: location?.clusterId,
           node: location?.node,
         });
-        return createProxmoxClient({ ...options, transport: life.watchTransport(transport) });
+        return createProxmoxClient({ ...options, transport: lifetime.watchTransport(transport) });
       },
     });
     const services = {
@@ -224,11 +224,14 @@ export class Hub {
 
   /** Advances the clock until the promise settles. Returns undefined if the server is killed first. */
   async #drive<Result>(promise: Promise<Result>): Promise<Result | undefined> {
-    const life = this.#life;
+    const lifetime = this.#lifetime;
     const unlessKilled = promise.catch((error: unknown) => {
-      if (!life.killed) throw error;
+      if (!lifetime.killed) throw error;
       return undefined;
     });
-    return driveUntil(this.#options.clock, [life], { promise: unlessKilled, over: () => life.killed });
+    return driveUntil(this.#options.clock, [lifetime], {
+      promise: unlessKilled,
+      over: () => lifetime.killed,
+    });
   }
 }

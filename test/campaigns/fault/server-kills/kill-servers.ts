@@ -52,14 +52,14 @@ export async function killServers({ kills, random, log }: KillOptions): Promise<
   };
   try {
     await prepare(temp.folder, tracker);
-    for (let life = 0; life <= kills; life += 1) {
+    for (let lifetime = 0; lifetime <= kills; lifetime += 1) {
       if (random() < interruptedStarts.share) await cutStart();
       const { hub, url } = await startServer(temp.folder);
       try {
         inspect();
         // The last server is started only for the check.
-        if (life === kills) break;
-        await writeUntilKilled(connectClient({ url, token, tracker }), { hub, life, random });
+        if (lifetime === kills) break;
+        await writeUntilKilled(connectClient({ url, token, tracker }), { hub, lifetime, random });
         report.kills += 1;
       } finally {
         await end(hub, 'SIGKILL');
@@ -103,19 +103,20 @@ async function prepare(folder: string, tracker: AckTracker): Promise<void> {
   }
 }
 
-interface Life {
+interface ServerLifetime {
   readonly hub: RunningHub;
-  readonly life: number;
+  readonly lifetime: number;
   readonly random: Random;
 }
 
 /** Runs all writers until the server is killed, which leaves their last writes unacknowledged. */
-async function writeUntilKilled(client: Client, { hub, life, random }: Life): Promise<void> {
+async function writeUntilKilled(client: Client, { hub, lifetime, random }: ServerLifetime): Promise<void> {
   const killing = new AbortController();
   const { signal: killed } = killing;
   const writeLoop = async (write: Writer): Promise<void> => {
     try {
-      for (let iteration = 0; ; iteration += 1) await write(client, `${life}-${life * 10_000 + iteration}`);
+      for (let iteration = 0; ; iteration += 1)
+        await write(client, `${lifetime}-${lifetime * 10_000 + iteration}`);
     } catch (error) {
       if (!killed.aborted || error instanceof RangeError) throw error;
     }

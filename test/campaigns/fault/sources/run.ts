@@ -2,7 +2,7 @@
 import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
 import type { ClusterState, GuestState } from '../../../../src/simulator/state.ts';
 import type { Store } from '../../../../src/store/store.ts';
-import { createLaboratory, type Laboratory } from '../../../features/replication/support/laboratory.ts';
+import { createTestEnvironment, type TestEnvironment } from '../../../support/environment/environment.ts';
 import { followAdvice } from '../support/administrator.ts';
 import {
   emptyViolations,
@@ -49,16 +49,16 @@ export async function runSourceFault(run: SourceRun): Promise<FaultRunResult> {
   const { cluster, prepare, submit, isResult } = workloads[run.workload];
   let requests = 0;
   let changed: GuestState | undefined;
-  const laboratory: Laboratory = await createLaboratory({
+  const environment: TestEnvironment = await createTestEnvironment({
     ...(await prepare()),
     seed: run.seed,
     intervals: { pollMs: 30_000 },
-    spoil: (transport) => (request) => disruptor.intercept(request, () => transport(request)),
+    injectFaults: (transport) => (request) => disruptor.intercept(request, () => transport(request)),
     onRequest: () => {
-      if (changed && requests++ === run.killAfter) first.life.kill();
+      if (changed && requests++ === run.killAfter) first.lifetime.kill();
     },
   });
-  const { simulator, clock, store } = laboratory;
+  const { simulator, clock, store } = environment;
   const disruptor = new SourceDisruptor({
     ...run,
     simulator,
@@ -67,36 +67,36 @@ export async function runSourceFault(run: SourceRun): Promise<FaultRunResult> {
     isIntermediate,
     onChange: (guest) => (changed = guest),
   });
-  const read = () => readCluster(laboratory, cluster);
+  const read = () => readCluster(environment, cluster);
   const before = read();
-  const first = laboratory.boot();
+  const first = environment.boot();
   let server = first;
   const runRound = async (): Promise<void> => {
-    const { life, replicator } = server;
-    if (!life.killed)
-      await laboratory.drive(
-        submit(server, laboratory).then(() => replicator.settled()),
-        () => life.killed,
+    const { lifetime, replicator } = server;
+    if (!lifetime.killed)
+      await environment.drive(
+        submit(server, environment).then(() => replicator.settled()),
+        () => lifetime.killed,
       );
   };
   const wrongResolutions = new Set<string>();
   try {
-    await laboratory.settle(server);
+    await environment.settle(server);
     if (!changed) await runRound();
     if (!changed) throw new Error('No copy was cloned from an intermediate source');
     // A kill that is still pending would hit the later rounds.
     requests = Number.POSITIVE_INFINITY;
-    if (first.life.killed) await laboratory.settle((server = laboratory.boot()));
+    if (first.lifetime.killed) await environment.settle((server = environment.boot()));
     for (const guest of findTampered(read(), changed)) wrongResolutions.add(guest);
-    const foreignDeleted = await removeTamperedSource(laboratory, { ...run, cluster, changed });
+    const foreignDeleted = await removeTamperedSource(environment, { ...run, cluster, changed });
     let violations: Violations;
     let passes = 0;
     do {
       passes += 1;
-      await laboratory.drive(clock.sleep(noticeMs));
+      await environment.drive(clock.sleep(noticeMs));
       await followAdvice({ store, cluster, control: simulator.control, state: () => simulator.state() });
       await runRound();
-      await waitForTasks(laboratory);
+      await waitForTasks(environment);
       for (const guest of findTampered(read(), changed)) wrongResolutions.add(guest);
       violations = await audit({ before, after: read(), store, isResult });
     } while (!isClean(violations) && passes < maxRounds);
@@ -112,12 +112,12 @@ export async function runSourceFault(run: SourceRun): Promise<FaultRunResult> {
         ...new Set(failed.flatMap(({ errorMessage }) => errorMessage ?? [])),
       ],
       passes,
-      killedAt: [first.life.killed ? (first.life.points.at(-1) ?? '') : 'not killed'],
+      killedAt: [first.lifetime.killed ? (first.lifetime.points.at(-1) ?? '') : 'not killed'],
       points: [],
       faults: new Map(),
     };
   } finally {
-    await laboratory.close();
+    await environment.close();
   }
 }
 
@@ -126,7 +126,7 @@ function isIntermediate({ config, vmid }: GuestState): boolean {
   return kind === 'replica' || kind === 'class-base';
 }
 
-function readCluster({ simulator }: Laboratory, cluster: string): ClusterState {
+function readCluster({ simulator }: TestEnvironment, cluster: string): ClusterState {
   const state = simulator.state().clusters.find(({ id }) => id === cluster);
   if (!state) throw new Error(`The world has no cluster ${cluster}`);
   return state;
@@ -148,13 +148,13 @@ function findTampered({ guests, volumes }: ClusterState, changed: GuestState): s
 
 /** Deletes an edited or replaced source, which only a person may do. Returns a violation if it is already gone. */
 async function removeTamperedSource(
-  laboratory: Laboratory,
+  environment: TestEnvironment,
   { change, cluster, changed }: Disruption & { cluster: string; changed: GuestState },
 ): Promise<string[]> {
   if (change !== 'edit' && change !== 'replace') return [];
-  if (!readCluster(laboratory, cluster).guests.some((guest) => isSameGuest(guest, changed)))
+  if (!readCluster(environment, cluster).guests.some((guest) => isSameGuest(guest, changed)))
     return [`changed source ${changed.vmid}`];
-  await laboratory.simulator.control({ do: 'remove-guest', cluster, vmid: changed.vmid, task: true });
+  await environment.simulator.control({ do: 'remove-guest', cluster, vmid: changed.vmid, task: true });
   return [];
 }
 

@@ -1,21 +1,21 @@
 import { createClassService } from '../../../../src/features/classes/service.ts';
 import type { GuestState } from '../../../../src/simulator/state.ts';
 import { northToSouth, readSites } from '../../../features/links/support/two-sites.ts';
+import { buildTemplate, buildWorld, clusterId } from '../../../features/replication/support/small-world.ts';
 import {
   silentLogger,
-  type Laboratory,
-  type LaboratoryOptions,
-  type LabServer,
-} from '../../../features/replication/support/laboratory.ts';
-import { buildTemplate, buildWorld, clusterId } from '../../../features/replication/support/small-world.ts';
+  type TestEnvironment,
+  type EnvironmentOptions,
+  type TestServer,
+} from '../../../support/environment/environment.ts';
 
 /** Work that spreads one template to enough nodes that copies become sources. */
 interface Workload {
   /** The cluster in which the template spreads. */
   readonly cluster: string;
-  prepare(): Promise<LaboratoryOptions>;
+  prepare(): Promise<EnvironmentOptions>;
   /** Submits the remaining work. */
-  submit(server: LabServer, laboratory: Laboratory): Promise<unknown>;
+  submit(server: TestServer, environment: TestEnvironment): Promise<unknown>;
   /** Selects the guests of which every node must have exactly one in the end. */
   isResult(guest: GuestState): boolean;
 }
@@ -43,7 +43,7 @@ export const workloads = {
   links: { ...replicate, cluster: 'south', prepare: prepareSites },
 } satisfies Record<string, Workload>;
 
-async function deployClass(server: LabServer, { random }: Laboratory): Promise<void> {
+async function deployClass(server: TestServer, { random }: TestEnvironment): Promise<void> {
   const service = createClassService({ ...server, random, logger: silentLogger });
   const { id } =
     (await server.store.prisma.class.findFirst()) ??
@@ -51,7 +51,7 @@ async function deployClass(server: LabServer, { random }: Laboratory): Promise<v
   await service.deployClass({ classId: id, trigger: 'COMMAND' });
 }
 
-async function prepareSites(): Promise<LaboratoryOptions> {
+async function prepareSites(): Promise<EnvironmentOptions> {
   const [north, south] = (await readSites()).clusters;
   if (!north || !south) throw new Error('A link needs two clusters');
   const added = Array.from({ length: nodes - 2 }, (_, index) => ({

@@ -1,5 +1,5 @@
-import type { KillPoint } from '../../../features/replication/support/life.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
+import type { KillPoint } from '../../../support/environment/server-lifetime.ts';
 import type { BuildRun } from '../builds/run.ts';
 import type { LinkRun } from '../links/link-run.ts';
 import { findScenario } from '../scenarios.ts';
@@ -78,9 +78,9 @@ async function findAwaitSites(scenario: string, seed: number): Promise<{ sites: 
     seed,
     share: 0,
     killAt: [{ point: Number.MAX_SAFE_INTEGER }],
-    observe: ({ life }) => {
-      life.locate = true;
-      seen.push(life.sites);
+    observe: ({ lifetime }) => {
+      lifetime.locate = true;
+      seen.push(lifetime.sites);
     },
   });
   return { sites: [...new Set(seen[0] ?? [])], points: points.length };

@@ -1,12 +1,12 @@
-import {
-  createLaboratory,
-  type Laboratory,
-  type LaboratoryOptions,
-  type LabServer,
-} from '../../../features/replication/support/laboratory.ts';
-import type { KillPoint } from '../../../features/replication/support/life.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
 import { clusterId } from '../../../features/replication/support/small-world.ts';
+import {
+  createTestEnvironment,
+  type TestEnvironment,
+  type EnvironmentOptions,
+  type TestServer,
+} from '../../../support/environment/environment.ts';
+import type { KillPoint } from '../../../support/environment/server-lifetime.ts';
 import { followAdvice } from './administrator.ts';
 import { isClean, type Audit, type Violations } from './audit.ts';
 import { CopyTracker } from './copy-tracker.ts';
@@ -22,8 +22,8 @@ export interface FaultRun {
   /** Fraction of simulator responses that fail. */
   share: number;
   /** Receives the servers' logs, for debugging. */
-  logger?: LaboratoryOptions['logger'];
-  observe?: (server: LabServer, laboratory: Laboratory) => void;
+  logger?: EnvironmentOptions['logger'];
+  observe?: (server: TestServer, environment: TestEnvironment) => void;
   trace?: (message: string) => void;
 }
 
@@ -59,20 +59,20 @@ export const interferenceSeed = 0x5eed;
 export async function runInProcess(options: FaultRun): Promise<FaultRunResult> {
   const { scenario, seed, share, logger, trace, observe } = options;
   const random = createRandom(seed);
-  const tracker = new CopyTracker(() => laboratory.simulator.state());
-  const laboratory = await createLaboratory({
+  const tracker = new CopyTracker(() => environment.simulator.state());
+  const environment = await createTestEnvironment({
     world: scenario.world,
     seed,
     logger,
     observe,
     policy: scenario.policy,
-    spoil: (transport) => injector.wrap(transport),
+    injectFaults: (transport) => injector.wrap(transport),
     onRequest: (request, response) => {
       tracker.note(request, response);
       void interference.tick();
     },
   });
-  const { simulator } = laboratory;
+  const { simulator } = environment;
   const { control } = simulator;
   const onFault = tracker.excuse.bind(tracker);
   const injector = createFaultInjector({ random, share, cluster: clusterId, control, trace, onFault });
@@ -86,24 +86,26 @@ export async function runInProcess(options: FaultRun): Promise<FaultRunResult> {
   const before = simulator.state();
   try {
     await interference.tick();
-    const servers = await runUntilKilled(laboratory, options, () => tracker.excuseAll());
-    const last = laboratory.boot();
-    await laboratory.settle(last);
-    const check = () => inspect(laboratory, { scenario, before, wasConfined: interference.wasConfined });
+    const servers = await runUntilKilled(environment, options, () => tracker.excuseAll());
+    const last = environment.boot();
+    await environment.settle(last);
+    const check = () => inspect(environment, { scenario, before, wasConfined: interference.wasConfined });
     const endRound = async (): Promise<void> => {
-      if (await interference.passed()) await laboratory.drive(laboratory.clock.sleep(noticeMs));
+      if (await interference.passed()) await environment.drive(environment.clock.sleep(noticeMs));
     };
     let violations = await check();
     let passes = 1;
     await endRound();
     for (; (interference.isActive || !isClean(violations)) && passes < maxRounds; passes += 1) {
-      await laboratory.drive(scenario.submit(last, laboratory));
+      await environment.drive(scenario.submit(last, environment));
       violations = await check();
       await endRound();
     }
-    await laboratory.drive(last.replicator.stop());
-    const killedAt = servers.map(({ life }) => (life.killed ? (life.points.at(-1) ?? '') : 'not killed'));
-    const repeated = await tracker.countRepeated(laboratory.store);
+    await environment.drive(last.replicator.stop());
+    const killedAt = servers.map(({ lifetime }) =>
+      lifetime.killed ? (lifetime.points.at(-1) ?? '') : 'not killed',
+    );
+    const repeated = await tracker.countRepeated(environment.store);
     return {
       violations,
       clean: isClean(violations) && repeated === 0,
@@ -111,27 +113,28 @@ export async function runInProcess(options: FaultRun): Promise<FaultRunResult> {
       notes: interference.history,
       passes,
       killedAt,
-      points: servers[0]?.life.points ?? [],
+      points: servers[0]?.lifetime.points ?? [],
       faults: injector.counts,
     };
   } finally {
-    await laboratory.close();
+    await environment.close();
   }
 }
 
 async function runUntilKilled(
-  laboratory: Laboratory,
+  environment: TestEnvironment,
   { killAt, scenario }: FaultRun,
   onDeath: () => void,
-): Promise<LabServer[]> {
-  const servers: LabServer[] = [];
+): Promise<TestServer[]> {
+  const servers: TestServer[] = [];
   for (const point of killAt) {
-    const server = laboratory.boot({ killAt: point });
+    const server = environment.boot({ killAt: point });
     servers.push(server);
-    await laboratory.settle(server);
-    if (!server.life.killed)
-      await laboratory.drive(scenario.submit(server, laboratory), () => server.life.killed);
-    if (!server.life.killed) await laboratory.drive(server.replicator.stop(), () => server.life.killed);
+    await environment.settle(server);
+    if (!server.lifetime.killed)
+      await environment.drive(scenario.submit(server, environment), () => server.lifetime.killed);
+    if (!server.lifetime.killed)
+      await environment.drive(server.replicator.stop(), () => server.lifetime.killed);
     onDeath();
   }
   return servers;
@@ -139,24 +142,24 @@ async function runUntilKilled(
 
 /** Waits for Proxmox tasks, runs the recommended cleanup commands, and audits the result. */
 async function inspect(
-  laboratory: Laboratory,
+  environment: TestEnvironment,
   { scenario, before, wasConfined }: { scenario: Scenario } & Pick<Audit, 'before' | 'wasConfined'>,
 ): Promise<Violations> {
-  const { simulator, store } = laboratory;
+  const { simulator, store } = environment;
   const { control } = simulator;
-  await waitForTasks(laboratory);
+  await waitForTasks(environment);
   await followAdvice({ store, cluster: clusterId, control, state: () => simulator.state() });
   return scenario.audit({ before, after: simulator.state(), store, wasConfined });
 }
 
 /** Waits until no Proxmox task is running. */
-export async function waitForTasks(laboratory: Laboratory): Promise<void> {
+export async function waitForTasks(environment: TestEnvironment): Promise<void> {
   const wait = async (): Promise<void> => {
-    while (isBusy(laboratory)) await laboratory.clock.sleep(1_000);
+    while (isBusy(environment)) await environment.clock.sleep(1_000);
   };
-  await laboratory.drive(wait());
+  await environment.drive(wait());
 }
 
-function isBusy({ simulator }: Laboratory): boolean {
+function isBusy({ simulator }: TestEnvironment): boolean {
   return simulator.state().clusters.some(({ tasks }) => tasks.some(({ status }) => status === 'running'));
 }

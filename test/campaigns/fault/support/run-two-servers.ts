@@ -1,6 +1,6 @@
 import type { SimulatorState } from '../../../../src/simulator/state.ts';
-import { createLaboratory } from '../../../features/replication/support/laboratory.ts';
 import { createRandom } from '../../../features/replication/support/random.ts';
+import { createTestEnvironment } from '../../../support/environment/environment.ts';
 import { isClean } from './audit.ts';
 import type { FaultRunResult } from './run-in-process.ts';
 import type { Scenario } from './scenario.ts';
@@ -20,29 +20,29 @@ export async function runTwoServers({ scenario, seed }: TwoServersRun): Promise<
   const random = createRandom(seed);
   const leaseMs = 6 * second;
   const { world, policy } = scenario;
-  const laboratory = await createLaboratory({
+  const environment = await createTestEnvironment({
     world,
     policy,
     seed,
     intervals: { leaseMs, pollMs: 2 * second },
   });
-  const before = laboratory.simulator.state();
+  const before = environment.simulator.state();
   const drawStall = () => ({ from: 1 + Math.floor(random() * 700), ms: leaseMs + random() * 20 * second });
   try {
-    const servers = [laboratory.boot({ stall: drawStall() }), laboratory.boot({ stall: drawStall() })];
+    const servers = [environment.boot({ stall: drawStall() }), environment.boot({ stall: drawStall() })];
     const offset = random() * 40 * second;
-    await laboratory.drive(
+    await environment.drive(
       Promise.all(
         servers.map(async ({ replicator }, index) => {
-          await laboratory.clock.sleep(index * offset);
+          await environment.clock.sleep(index * offset);
           await replicator.start();
           await replicator.settled();
         }),
       ),
     );
-    await laboratory.drive(Promise.all(servers.map(({ replicator }) => replicator.stop())));
-    const after = laboratory.simulator.state();
-    const violations = await scenario.audit({ before, after, store: laboratory.store, wasConfined: false });
+    await environment.drive(Promise.all(servers.map(({ replicator }) => replicator.stop())));
+    const after = environment.simulator.state();
+    const violations = await scenario.audit({ before, after, store: environment.store, wasConfined: false });
     const created = after.clusters[0]?.counts.clones ?? 0;
     const wanted = countReplicas(after) - countReplicas(before);
     if (created !== wanted) violations.duplicates.push(`${created} clones were made for ${wanted} replicas`);
@@ -56,7 +56,7 @@ export async function runTwoServers({ scenario, seed }: TwoServersRun): Promise<
     };
     return { ...result, points: [], faults: new Map() };
   } finally {
-    await laboratory.close();
+    await environment.close();
   }
 }
 

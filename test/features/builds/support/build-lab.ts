@@ -10,7 +10,7 @@ import {
 import type { RunRow } from '../../../../src/jobs/index.ts';
 import { createSimulatedImage, type SimulatedImageOptions } from '../../../../src/simulator/images.ts';
 import type { WorldInput } from '../../../../src/simulator/world/schema.ts';
-import { createLaboratory, type LaboratoryOptions } from '../../replication/support/laboratory.ts';
+import { createTestEnvironment, type EnvironmentOptions } from '../../../support/environment/environment.ts';
 import { password, user } from '../../replication/support/small-world.ts';
 import { createMirror, type Layout, type Signer } from './mirror.ts';
 
@@ -47,7 +47,7 @@ export function buildCluster(overrides: Partial<ClusterInput> = {}): ClusterInpu
   };
 }
 
-interface BuildLabOptions extends Pick<LaboratoryOptions, 'links' | 'spoil'> {
+interface BuildLabOptions extends Pick<EnvironmentOptions, 'links' | 'injectFaults'> {
   readonly layout?: Layout;
   readonly clusters?: ClusterInput[];
   /** Keys to add to the family's source. */
@@ -73,16 +73,16 @@ export async function openBuildLab({
     requestsOfServer.push(url);
     return mirror.download(url, signal);
   };
-  const laboratory = await createLaboratory({
+  const environment = await createTestEnvironment({
     ...options,
     world: { clusters },
     mirror: { ...mirror, download },
     secretKeys: ['a key of the build tests'],
     intervals: { pollMs: 60_000, leaseMs: 240_000 },
   });
-  onTestFinished(() => laboratory.close());
-  const { clock, simulator } = laboratory;
-  const context = () => ({ store: laboratory.store, clock });
+  onTestFinished(() => environment.close());
+  const { clock, simulator } = environment;
+  const context = () => ({ store: environment.store, clock });
   const publish = (name: string, { behavior, daysAgo = 0, signer }: Publishing = {}) =>
     mirror.publish(layout, {
       image: createSimulatedImage({ name, behavior }),
@@ -97,24 +97,24 @@ export async function openBuildLab({
   });
   const save = (source?: object) => createFamilyService(context()).save({ family: define(source) });
   await save();
-  let server = laboratory.boot();
+  let server = environment.boot();
   const state = (cluster = 'lab') => simulator.state().clusters.find(({ id }) => id === cluster) ?? fail();
   const builds = () => server.builds ?? fail();
-  const drive = async <Result>(promise: Promise<Result>) => (await laboratory.drive(promise)) ?? fail();
+  const drive = async <Result>(promise: Promise<Result>) => (await environment.drive(promise)) ?? fail();
   const lastRun = () =>
-    laboratory.store.prisma.replicationRun.findFirstOrThrow({
+    environment.store.prisma.replicationRun.findFirstOrThrow({
       where: { family: 'linux' },
       orderBy: { id: 'desc' },
     });
   const settle = async () => {
-    await laboratory.settle(server);
+    await environment.settle(server);
     await reconcileFamilies(context());
   };
   const request = (force = false, isAdmin = false) =>
     builds().build({ family: 'linux', trigger: 'COMMAND', force, isAdmin });
 
   return {
-    laboratory,
+    environment,
     requestsOfServer,
     mirror,
     first,
@@ -143,7 +143,7 @@ export async function openBuildLab({
     /** Requests a build and advances the clock until the condition holds. */
     buildUntil: async (condition: () => boolean) => {
       const run = await request();
-      await laboratory.drive(
+      await environment.drive(
         server.replicator.start().then(() => server.replicator.finished(run.id)),
         condition,
       );
@@ -151,17 +151,17 @@ export async function openBuildLab({
       return run;
     },
     restart: async ({ loseDatabase = false } = {}) => {
-      server.life.kill();
-      if (loseDatabase) await laboratory.forgetDatabase();
+      server.lifetime.kill();
+      if (loseDatabase) await environment.forgetDatabase();
       await save();
-      server = laboratory.boot();
+      server = environment.boot();
     },
     /** Returns the image that the channel's template really holds on each node. */
     served: (channel = 'latest', clusterId = 'lab') =>
       Promise.all(
         state(clusterId).nodes.map(async ({ name: node }) => {
           const { instance } = await lookUpTemplate(
-            laboratory.store,
+            environment.store,
             { family: 'linux', channel, node, clusterId },
             () => clock.now(),
           );
@@ -179,12 +179,12 @@ export async function openBuildLab({
         ...volumes.filter(({ vmid = 0 }) => !templates.includes(vmid)).map(({ volid }) => volid),
       ];
     },
-    newestVersion: async () => (await listBuilds(laboratory.store, 'linux'))[0]?.version ?? fail(),
+    newestVersion: async () => (await listBuilds(environment.store, 'linux'))[0]?.version ?? fail(),
     running: () => state().guests.find(({ running }) => running),
     countTasks: (type: string) => state().tasks.filter((task) => task.type === type).length,
   };
 }
 
 function fail(): never {
-  throw new Error('The laboratory is not in the expected state');
+  throw new Error('The environment is not in the expected state');
 }

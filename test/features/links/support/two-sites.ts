@@ -1,10 +1,10 @@
 import { linkRulesSchema, type Link } from '../../../../src/features/links/link.ts';
 import { findWorld, readWorld, type WorldInput } from '../../../../src/simulator/world/schema.ts';
 import {
-  createLaboratory,
-  type Laboratory,
-  type LaboratoryOptions,
-} from '../../replication/support/laboratory.ts';
+  createTestEnvironment,
+  type TestEnvironment,
+  type EnvironmentOptions,
+} from '../../../support/environment/environment.ts';
 import { password, user } from '../../replication/support/small-world.ts';
 
 const fingerprint = Array.from({ length: 32 }, () => 'AB').join(':');
@@ -44,15 +44,15 @@ export async function readSites(): Promise<WorldInput> {
 }
 
 /** Opens both clusters with a link. By default, templates are not replicated within a cluster. */
-export async function openSites(options: Partial<LaboratoryOptions> = {}): Promise<Laboratory> {
+export async function openSites(options: Partial<EnvironmentOptions> = {}): Promise<TestEnvironment> {
   const world = options.world ?? (await readSites());
   const policy = { mode: 'ON_DEMAND' };
   // Transfers take minutes, so polling at the default interval would dominate the run time.
   const intervals = { pollMs: 30_000 };
-  return createLaboratory({ world, policy, intervals, links: [northToSouth()], ...options });
+  return createTestEnvironment({ world, policy, intervals, links: [northToSouth()], ...options });
 }
 
-export function listGuests({ simulator }: Laboratory, site: 'north' | 'south') {
+export function listGuests({ simulator }: TestEnvironment, site: 'north' | 'south') {
   const guests = simulator.state().clusters.find(({ id }) => id === site)?.guests ?? [];
   return guests.map(({ vmid, name, node, template, lock }) => ({ vmid, name, node, template, lock }));
 }

@@ -15,7 +15,7 @@ export interface NoOpCall {
 
 /** Creates a transport wrapper that counts matching calls and responds with no-op tasks. */
 export function createNoOpTasks({ method, path, type }: NoOpCall): {
-  spoil: (transport: Transport) => Transport;
+  injectFaults: (transport: Transport) => Transport;
   count: () => number;
 } {
   let calls = 0;
@@ -37,7 +37,7 @@ export function createNoOpTasks({ method, path, type }: NoOpCall): {
     return ok(type === null ? null : `UPID:${node}:0000AAAA:0000AAAA:6B09E777:${type}:${vmid}:hub@pve:`);
   };
   return {
-    spoil: (transport) => async (request) => respond(request) ?? transport(request),
+    injectFaults: (transport) => async (request) => respond(request) ?? transport(request),
     count: () => calls,
   };
 }

@@ -1,0 +1,79 @@
+import { expect, test } from 'vitest';
+import { buildCluster, buildPrivileges, openBuildLab } from './support/build-lab.ts';
+
+const withoutPrivilege = (missing: string) => ({
+  roles: [{ id: 'Builder', privileges: buildPrivileges.filter((name) => name !== missing) }],
+});
+const disks = { id: 'local-lvm', type: 'lvmthin' as const };
+
+test.each([
+  { code: 'VERSION_UNSUPPORTED', cluster: { version: '8.3.5' } },
+  {
+    code: 'IMPORT_STORAGE_MISSING',
+    cluster: { storages: [disks, { id: 'local', type: 'dir' as const, content: ['iso' as const] }] },
+    command: 'pvesm set local --content iso,import',
+  },
+  { code: 'IMPORT_STORAGE_MISSING', source: { importStorage: 'other' }, command: 'pvesm add dir other' },
+  { code: 'STORAGE_UNAVAILABLE', source: { storage: 'staging' } },
+  { code: 'NODE_UNAVAILABLE', source: { node: 'pve9' } },
+  {
+    code: 'NO_SPACE',
+    cluster: {
+      storages: [
+        { id: 'staging', type: 'dir' as const, content: ['import' as const, 'iso' as const] },
+        { id: 'thick', type: 'lvm' as const, total: '15G' },
+      ],
+    },
+  },
+  {
+    code: 'PRIVILEGE_MISSING',
+    cluster: withoutPrivilege('Sys.AccessNetwork'),
+    command: 'pveum acl modify /nodes/pve1',
+  },
+  { code: 'PRIVILEGE_MISSING', cluster: withoutPrivilege('VM.PowerMgmt'), command: 'pveum acl modify /vms' },
+  { code: 'POOL_NOT_FOUND', source: { pool: 'images' }, command: 'pveum pool add images' },
+  { code: 'BRIDGE_MISSING', source: { options: { net0: 'virtio,bridge=vmbr7' } } },
+])(
+  'the plan and the doctor report $code before anything is downloaded',
+  async ({ code, cluster, source, command = '' }) => {
+    const lab = await openBuildLab({ clusters: [buildCluster(cluster)], source });
+
+    expect(await lab.build()).toMatchObject({
+      outcome: 'FAILED',
+      errorCode: code,
+      errorMessage: expect.stringContaining(command),
+    });
+    expect(lab.countTasks('download')).toBe(0);
+    const [check, ...others] = await lab.drive(lab.builds().diagnose('lab'));
+    expect([check?.level, others]).toEqual(['fail', []]);
+    expect(check?.commands?.join('\n') ?? '').toContain(command);
+  },
+);
+
+test('checking an unsaved definition reports the image and the placement without building', async () => {
+  const lab = await openBuildLab({ layout: 'rocky-9' });
+
+  const check = await lab.drive(
+    lab.builds().check({ definition: { ...lab.define({ node: 'pve2' }), name: 'trial' } }),
+  );
+
+  expect(check).toMatchObject({
+    release: { url: lab.first.url, verification: 'SIGNATURE' },
+    decision: { action: 'BUILD' },
+    placement: { node: 'pve2', disks: { name: 'local-lvm' }, imports: { name: 'staging' } },
+    checks: [],
+  });
+  expect(lab.state().tasks).toEqual([]);
+  expect(await lab.environment.store.prisma.family.count({ where: { name: 'trial' } })).toBe(0);
+});
+
+test('the guests of a build that was lost with the database are reported and kept', async () => {
+  const lab = await openBuildLab();
+  await lab.buildUntil(() => lab.running() !== undefined);
+
+  await lab.restart({ loseDatabase: true });
+  await lab.settle();
+
+  expect(await lab.served()).toEqual(['first', 'first']);
+  expect((await lab.check()).checks.map(({ code }) => code)).toEqual(['LEFTOVER_GUEST', 'LEFTOVER_GUEST']);
+});

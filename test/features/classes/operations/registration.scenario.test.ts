@@ -1,0 +1,244 @@
+import { afterEach, describe, expect, it } from 'vitest';
+import type { ClassRow } from '../../../../src/features/classes/model.ts';
+import { createClassService } from '../../../../src/features/classes/service.ts';
+import { createFamilyService } from '../../../../src/features/families/service.ts';
+import { parseMarker } from '../../../../src/inventory/lineage/marker.ts';
+import { openClassEnvironment, type ClassEnvironment } from '../support/class-environment.ts';
+import { clusterId, createGuestInput, original, unmanagedVmid } from '../support/class-world.ts';
+
+const base = 9100;
+
+let environment: ClassEnvironment;
+afterEach(() => environment.close());
+
+async function open(): Promise<ClassRow> {
+  environment = await openClassEnvironment({ nodes: 2 });
+  const guest = {
+    ...createGuestInput(base, { storage: 'data', bytes: 2 ** 20 }),
+    template: true,
+    name: 'by-hand',
+  };
+  await environment.simulator.control({ do: 'add-guest', guest });
+  return environment.drive(
+    environment.classes.createClass({ name: 'Linux', clusterId, sourceVmid: original, students: 2 }),
+  );
+}
+
+function register(classId: number, change: object = {}) {
+  const input = { classId, clusterId, vmid: base, sourceVmid: original, node: 'pve1', ...change };
+  return environment.drive(environment.classes.registerClassTemplate(input));
+}
+
+const scan = () => environment.drive(environment.replicator.scan(clusterId));
+const adopt = (vmid: number) =>
+  environment.drive(environment.replicator.adoptTemplate({ clusterId, vmid, asOriginal: true }));
+const findBase = () => environment.store.prisma.template.findFirstOrThrow({ where: { vmid: base } });
+const readNotes = () => environment.guests().find(({ vmid }) => vmid === base)?.config['description'];
+const released = {
+  state: 'PRESENT',
+  integrity: 'VERIFIED',
+  isClassTemplate: false,
+  isReplica: false,
+  sourceVmid: null,
+  classId: null,
+};
+
+describe('registerClassTemplate', () => {
+  it('registers an existing template and can safely be called again', async () => {
+    const { id } = await open();
+    expect(await register(id, { dryRun: true })).toBeNull();
+    const row = await register(id);
+    expect(row).toMatchObject({
+      name: 'by-hand',
+      isClassTemplate: true,
+      isReplica: true,
+      classId: id,
+      sourceVmid: original,
+    });
+    const countRegistered = () =>
+      environment.store.prisma.templateChange.count({ where: { kind: 'REGISTERED', vmid: base } });
+    expect(await countRegistered()).toBe(1);
+    expect((await register(id))?.id).toBe(row?.id);
+    expect(await countRegistered()).toBe(1);
+    expect(environment.guests().find(({ vmid }) => vmid === base)?.config['description']).toBeUndefined();
+  });
+
+  it('optionally writes a lineage marker so that a scan can restore the registration', async () => {
+    const { id } = await open();
+    await register(id, { writeMarker: true });
+    const description = environment.guests().find(({ vmid }) => vmid === base)?.config['description'];
+    expect(parseMarker(description, base)).toMatchObject({
+      kind: 'class-base',
+      source: original,
+      classId: id,
+    });
+    await environment.store.prisma.template.deleteMany();
+    await environment.drive(environment.replicator.scan(clusterId));
+    const row = await environment.store.prisma.template.findFirstOrThrow({ where: { vmid: base } });
+    expect(row).toMatchObject({ isClassTemplate: true, classId: id, sourceVmid: original });
+  });
+
+  it('makes the registered template the clone source for student VMs', async () => {
+    const { id } = await open();
+    await register(id, { writeMarker: true });
+    await environment.finish(
+      environment.classes.deployClass({ classId: id, students: 4, trigger: 'COMMAND' }),
+    );
+    const students = await environment.store.prisma.classMachine.findMany({
+      where: { classId: id, role: 'STUDENT' },
+    });
+    expect(students.filter(({ node }) => node === 'pve1').every(({ baseVmid }) => baseVmid === base)).toBe(
+      true,
+    );
+    await environment.finish(environment.classes.deleteClass({ classId: id, trigger: 'COMMAND' }));
+    expect(
+      environment
+        .guests()
+        .map(({ vmid }) => vmid)
+        .toSorted((a, b) => a - b),
+    ).toEqual([unmanagedVmid, original, base]);
+    expect((await environment.store.prisma.class.findUniqueOrThrow({ where: { id } })).state).toBe('DELETED');
+  });
+
+  it.each([true, false])('is undone by deleting the class (writeMarker: %s)', async (writeMarker) => {
+    const { id } = await open();
+    await register(id, { writeMarker });
+    await environment.finish(environment.classes.deployClass({ classId: id, trigger: 'COMMAND' }));
+    await environment.finish(environment.classes.deleteClass({ classId: id, trigger: 'COMMAND' }));
+    expect(await findBase()).toMatchObject(released);
+    await scan();
+    expect(await findBase()).toMatchObject(released);
+    const input = { name: 'Other', clusterId, sourceVmid: original } as const;
+    const other = await environment.drive(environment.classes.createClass(input));
+    expect(await register(other.id, { writeMarker })).toMatchObject({ classId: other.id });
+  });
+
+  it.each([true, false])('is undone by adoption (writeMarker: %s)', async (writeMarker) => {
+    const { id } = await open();
+    await register(id, { writeMarker });
+    const description = readNotes() ?? null;
+    const row = await adopt(base);
+    expect(row).toMatchObject({ ...released, buildId: row.generation });
+    expect(parseMarker(readNotes(), base)).toBeUndefined();
+    // The owner of the template cannot restore the registration from the old notes.
+    await environment.simulator.control({ do: 'set-guest', vmid: base, config: { description } });
+    await scan();
+    expect(await findBase()).toMatchObject(released);
+  });
+
+  it('is undone by adoption if an earlier release kept the base of a deleted class', async () => {
+    const { id } = await open();
+    await register(id, { writeMarker: true });
+    const registered = await findBase();
+    await environment.drive(environment.classes.deleteClass({ classId: id, trigger: 'COMMAND' }));
+    const data = { ...registered, classId: null };
+    await environment.store.prisma.template.update({ where: { id: registered.id }, data });
+    await scan();
+    expect(await findBase()).toMatchObject({ isClassTemplate: true });
+    expect(await adopt(base)).toMatchObject(released);
+  });
+
+  it('differs from a base that Template Hub cloned, which cannot be adopted', async () => {
+    const { id } = await open();
+    await environment.finish(environment.classes.deployClass({ classId: id, trigger: 'COMMAND' }));
+    const { vmid } = await environment.store.prisma.template.findFirstOrThrow({ where: { classId: id } });
+    await expect(adopt(vmid)).rejects.toMatchObject({ code: 'ADOPTION_NOT_POSSIBLE' });
+  });
+
+  it('rejects an untrusted template, but accepts the base of an imported class in any location', async () => {
+    const { id } = await open();
+    const { cluster, template } = environment.store.prisma;
+    const trust = JSON.stringify({ vmidRanges: [{ first: original, last: original }] });
+    await cluster.updateMany({ data: { trust } });
+    await expect(register(id, { writeMarker: true })).rejects.toMatchObject({ code: 'SOURCE_NOT_USABLE' });
+    await scan();
+    expect(await findBase()).toMatchObject({ integrity: 'UNTRUSTED', isClassTemplate: false });
+
+    await template.deleteMany({ where: { vmid: base } });
+    const lineage = { imported: true, isClassTemplate: true, classId: id, sourceVmid: original };
+    await template.create({ data: { clusterId, vmid: base, name: 'by-hand', node: 'pve1', ...lineage } });
+    expect(await register(id)).toMatchObject({ integrity: 'VERIFIED', classId: id });
+    expect(await adopt(base)).toMatchObject({ ...released, integrity: 'UNTRUSTED' });
+  });
+
+  it('unregisters the base template if the class is deleted without ever being deployed', async () => {
+    const { id } = await open();
+    await register(id);
+    await environment.drive(environment.classes.deleteClass({ classId: id, trigger: 'COMMAND' }));
+    expect(await environment.store.prisma.class.findUniqueOrThrow({ where: { id } })).toMatchObject({
+      state: 'DELETED',
+    });
+    expect(await environment.store.prisma.template.findFirstOrThrow({ where: { vmid: base } })).toMatchObject(
+      {
+        isClassTemplate: false,
+        classId: null,
+      },
+    );
+  });
+
+  it.each([
+    ['a guest that is not a template', { vmid: unmanagedVmid }, 'NOT_A_TEMPLATE'],
+    ['a guest on another node', { node: 'pve2' }, 'GUEST_NOT_FOUND'],
+    ['an unknown source', { sourceVmid: 4711 }, 'SOURCE_NOT_FOUND'],
+    ['a template as its own source', { sourceVmid: base }, 'INVALID_INPUT'],
+    ['an unknown class', { classId: 99 }, 'CLASS_NOT_FOUND'],
+    ['an unknown cluster', { clusterId: 'moon' }, 'CLUSTER_NOT_FOUND'],
+  ])('rejects %s', async (_title, change, code) => {
+    const { id } = await open();
+    await expect(register(id, change)).rejects.toMatchObject({ code });
+  });
+
+  it('rejects a base template that belongs to another class', async () => {
+    const { id } = await open();
+    await register(id);
+    const input = { name: 'Other', clusterId, sourceVmid: original } as const;
+    const other = await environment.drive(environment.classes.createClass(input));
+    await expect(register(other.id)).rejects.toMatchObject({ code: 'BELONGS_TO_ANOTHER_CLASS' });
+  });
+
+  it('registers a template in offline mode', async () => {
+    const { id } = await open();
+    const { store, clock } = environment;
+    const offline = createClassService({
+      store,
+      clock,
+      clients: new Map(),
+      random: Math.random,
+      logger: { info: () => undefined, warn: () => undefined },
+    });
+    const row = await offline.registerClassTemplate({
+      classId: id,
+      clusterId,
+      vmid: 777,
+      sourceVmid: original,
+      node: 'pve2',
+    });
+    expect(row).toMatchObject({
+      vmid: 777,
+      name: 'Linux-basetemplate',
+      clusterIp: 'lab.test',
+      isClassTemplate: true,
+    });
+    await expect(offline.deleteClass({ classId: id, trigger: 'COMMAND' })).rejects.toMatchObject({
+      code: 'OFFLINE',
+    });
+  });
+});
+
+it.each([
+  ['an original', {}],
+  ['a replica', { isReplica: true, sourceVmid: original }],
+])('registerClassTemplate rejects %s that belongs to a template family', async (_title, lineage) => {
+  const { id } = await open();
+  const { template } = environment.store.prisma;
+  await template.deleteMany({ where: { vmid: base } });
+  await template.create({ data: { clusterId, vmid: base, name: 'by-hand', node: 'pve1', ...lineage } });
+  const family = { name: 'linux', originals: { vmids: [original, base] }, version: { from: 'CREATED' } };
+  await createFamilyService(environment).save({ family });
+  await expect(register(id, { writeMarker: true })).rejects.toMatchObject({
+    code: 'INVALID_INPUT',
+    field: ['vmid'],
+  });
+  expect(await template.count({ where: { isClassTemplate: true } })).toBe(0);
+  expect(environment.guests().find(({ vmid }) => vmid === base)?.config['description']).toBeUndefined();
+});

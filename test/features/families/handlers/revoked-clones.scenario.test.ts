@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import { createFamilyService } from '../../../../src/features/families/service.ts';
+import { createTestEnvironment } from '../../../support/environment/environment.ts';
+import { cloneLinked, linkedVmid } from '../../replication/support/clone-linked.ts';
+import { buildTemplate, buildWorld, machine } from '../../replication/support/small-world.ts';
+
+const hour = 60 * 60_000;
+
+test('the list of clones of a revoked version is refreshed hourly', async () => {
+  const meta = 'creation-qemu=9.0.2,ctime=1730000000';
+  const storage = { storage: 'data', bytes: 2 ** 20 };
+  const template = buildTemplate(9100, 'pve1', storage);
+  const copy = machine(400, 'pve2', 'web-1');
+  const foreign = [
+    { ...template, config: { ...template.config, meta } },
+    { ...copy, config: { ...copy.config, meta } },
+    machine(401, 'pve2'),
+  ];
+  const environment = await createTestEnvironment({
+    world: buildWorld({ nodes: 2, local: 1, shared: 0, foreign }),
+  });
+  try {
+    const server = environment.boot();
+    await environment.settle(server);
+    const { store } = environment;
+    const service = createFamilyService(environment);
+    const version = { pattern: 'template-(?<version>.+)' };
+    await service.save({ family: { name: 'template', originals: { names: ['template-*'] }, version } });
+    const replica = await store.prisma.template.findFirstOrThrow({ where: { sourceVmid: 9100 } });
+    await cloneLinked(environment, server, replica.vmid);
+    const list = async () => {
+      await environment.drive(server.replicator.scan());
+      const clones = await store.prisma.versionClone.findMany({ orderBy: { vmid: 'asc' } });
+      return clones.map(({ vmid, node, linked }) => ({ vmid, node, linked }));
+    };
+    expect(await list()).toEqual([]);
+
+    await service.revoke({ family: 'template', version: '9100', reason: 'a key leaked', actor: 'anna' });
+    const linked = { vmid: linkedVmid, node: 'pve2', linked: true };
+    const full = { vmid: 400, node: 'pve2', linked: false };
+    expect(await list()).toEqual([linked, full]);
+
+    await environment.simulator.control({ do: 'remove-guest', cluster: 'lab', vmid: linkedVmid });
+    expect(await list()).toEqual([linked, full]);
+    await environment.clock.advance(hour);
+    expect(await list()).toEqual([full]);
+  } finally {
+    await environment.close();
+  }
+});

@@ -1,0 +1,53 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, test, vi } from 'vitest';
+import { createJobServices } from '../../../src/app/job-services.ts';
+import { createProxmoxClient } from '../../../src/proxmox/client.ts';
+import { startSimulator } from '../../../src/simulator/simulator.ts';
+import { openStore } from '../../../src/store/store.ts';
+import { startTcpProxy } from '../../campaigns/fault/multi-server/tcp-proxy.ts';
+import { createTestDatabase } from '../../support/database.ts';
+import { silentLogger } from '../../support/environment/environment.ts';
+import { createScaledClock } from '../../support/scaled-clock.ts';
+import { createRandom } from './support/random.ts';
+import { buildWorld, clusterId, password, user } from './support/small-world.ts';
+
+test('replication fails over to the second cluster address during a clone without creating duplicates', async () => {
+  const [clock, random] = [createScaledClock(20), createRandom(1)];
+  const world = buildWorld({ nodes: 3, local: 1, shared: 0, bytes: 8 * 1024 ** 3 });
+  const { simulator, addresses, close } = await startSimulator({ world, clock, random });
+  const port = addresses[0]?.port ?? 0;
+  const first = await startTcpProxy(port);
+  const host = '127.0.0.1';
+  const connection = { clusterId, host, port: first.port, alternatives: [{ host, port }], user, password };
+  const client = createProxmoxClient({
+    connection: { ...connection, tls: { mode: 'insecure' } },
+    clock,
+    random,
+    timeouts: { connectMs: 120_000, responseMs: 600_000 },
+  });
+  const folder = mkdtempSync(join(tmpdir(), 'hub-address-'));
+  const store = await openStore({ url: await createTestDatabase(join(folder, 'hub.db')) });
+  await store.prisma.cluster.create({ data: { id: clusterId, name: clusterId, host } });
+  const clients = new Map([[clusterId, client]]);
+  const tools = { store, clients, clock, random, logger: silentLogger };
+  const { replicator } = createJobServices({ ...tools, intervals: { runMs: 0, leaseMs: 240_000 } });
+  const readCluster = () => simulator.state().clusters[0];
+
+  await replicator.start();
+  const isCloning = () =>
+    readCluster()?.tasks.some(({ type, status }) => type === 'qmclone' && status === 'running');
+  await vi.waitUntil(isCloning, { timeout: 20_000, interval: 20 });
+  await first.die();
+  await replicator.settled();
+  const phases = await store.prisma.replicationStep.findMany({ select: { phase: true } });
+  expect(phases).toEqual([{ phase: 'DONE' }, { phase: 'DONE' }]);
+  expect(readCluster()?.counts.clones).toBe(2);
+
+  await replicator.stop();
+  await store.close();
+  client.close();
+  await close();
+  rmSync(folder, { recursive: true });
+}, 60_000);

@@ -1,0 +1,44 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { createFamilyService } from '../../../src/features/families/service.ts';
+import { createTestEnvironment } from '../../support/environment/environment.ts';
+import { watchStatements } from '../../support/watch-statements.ts';
+import { buildWorld } from './support/small-world.ts';
+
+const scanMs = 60_000;
+
+/** Excludes heartbeats and the no-op write that acquires the SQLite lock. */
+const writePattern = /^\s*(?:INSERT|UPDATE|DELETE)(?!.*WHERE 0$)(?!.*["`](?:leases|servers)["`])/is;
+
+const family = {
+  name: 'template',
+  originals: { names: ['template-*'] },
+  version: { pattern: 'template-(?<version>.+)' },
+  keep: { versions: 1 },
+};
+
+test('families and pending removals add no writes or requests to a scheduled scan without changes', async () => {
+  const counts = { requests: 0, writes: 0 };
+  const lab = await createTestEnvironment({
+    world: buildWorld({ nodes: 2, local: 2, shared: 0, bytes: 2 ** 20 }),
+    intervals: { scanMs },
+    onRequest: () => {
+      counts.requests += 1;
+    },
+  });
+  onTestFinished(() => lab.close());
+  const server = lab.boot();
+  await lab.settle(server);
+  await createFamilyService(lab).save({ family });
+  await lab.drive(server.replicator.plan({}));
+  await lab.drive(lab.clock.sleep(2.5 * scanMs));
+  expect(await lab.store.prisma.pendingRemoval.count()).toBe(1);
+
+  counts.requests = 0;
+  onTestFinished(
+    watchStatements((text) => {
+      if (writePattern.test(text)) counts.writes += 1;
+    }),
+  );
+  await lab.drive(lab.clock.sleep(scanMs));
+  expect(counts).toEqual({ requests: 3, writes: 2 });
+});

@@ -1,0 +1,224 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { z } from 'zod';
+import { formatMarker, unknownGeneration, type Marker } from '../../src/inventory/lineage/marker.ts';
+import { openStore } from '../../src/store/store.ts';
+import type { CliEnvironmentOptions } from './support/cli-environment.ts';
+import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
+
+async function open(world = 'one', options: CliEnvironmentOptions = {}) {
+  const lab = await openScenario(world, { families: [familyOf('debian')], ...options });
+  const file = join(lab.folder, 'data', 'template-hub.db');
+  return {
+    ...lab,
+    loseKey: () => rmSync(`${file}.key`),
+    vmids: (cluster?: string) =>
+      lab
+        .guests(cluster)
+        .map(({ vmid }) => vmid)
+        .sort((a, b) => a - b),
+    /** Reads the notes and identity of a guest on pve2. */
+    read: async (vmid: number) =>
+      z
+        .object({ description: z.string(), smbios1: z.string(), meta: z.string() })
+        .parse(await lab.admin('GET', `/nodes/pve2/qemu/${vmid}/config`)),
+    unverified: async () => {
+      const store = await openStore({ url: `file:${file}`, folder: lab.folder });
+      const rows = await store.prisma.template.findMany({
+        where: { integrity: 'UNVERIFIED' },
+        orderBy: { vmid: 'asc' },
+      });
+      await store.close();
+      return rows.map(({ vmid }) => vmid);
+    },
+  };
+}
+
+function forge(vmid: number, fields: Partial<Marker> = {}) {
+  return {
+    description: formatMarker({
+      kind: 'replica',
+      vmid,
+      source: 9000,
+      generation: unknownGeneration,
+      token: 'forged',
+      ...fields,
+    }),
+  };
+}
+
+describe('an unverified lineage marker or replica name', () => {
+  it('does not cause a guest to be treated as a replica', async () => {
+    const lab = await open();
+    await lab.run();
+    await lab.add(500, 'student', { node: 'pve2', config: forge(500) });
+    await lab.add(501, 'debian-1-0-0-replica-pve2', { node: 'pve2' });
+    await lab.add(502, 'debian-1.0.0-replica', { node: 'pve2', template: false, config: forge(502) });
+    for (let round = 0; round < 2; round += 1) {
+      await lab.run();
+      expect(await lab.unverified()).toEqual([500, 501]);
+      expect(lab.vmids()).toEqual([100, 500, 501, 502, 9000]);
+      expect(await lab.resolve('debian@latest', 'pve2')).toBe(100);
+      lab.loseDatabase();
+    }
+  });
+
+  it('does not let a template take the place of a cross-cluster copy', async () => {
+    const lab = await open('link', { links: [labToEdge] });
+    await lab.run();
+    await lab.run();
+    const before = lab.vmids('edge');
+    const config = forge(600, { kind: 'arrival', passage: { from: 'lab', to: 'edge', via: 999, at: 4e9 } });
+    await lab.add(600, 'debian-1.0.0', { node: 'edge1', config }, 'edge');
+    await lab.run();
+    expect(await lab.unverified()).toEqual([600]);
+    expect(lab.vmids('edge')).toEqual([...before, 600]);
+    expect(before).toContain(await lab.resolve('debian@latest', 'edge1'));
+  });
+
+  it('does not make a revoked build available again when a replica is restored from a backup', async () => {
+    const lab = await open();
+    await lab.run();
+    await lab.add(9001, 'debian-1.1.0');
+    await lab.run();
+    const config = await lab.read(101);
+    expect(await lab.hub('family', 'revoke', 'debian', '1.1.0', '--reason', 'broken')).toMatchObject({
+      code: 0,
+    });
+    await lab.add(150, 'debian-1.1.0-replica', { node: 'pve2', config });
+    await lab.run();
+    expect(await lab.unverified()).toEqual([150]);
+    expect(lab.vmids()).toEqual([100, 101, 150, 9000, 9001]);
+    expect(await lab.resolve('debian@latest', 'pve2')).toBe(100);
+  });
+
+  it('does not turn the restored backup of a container replica into an original', async () => {
+    const lab = await open();
+    const disks = [{ key: 'rootfs', storage: 'local-lvm', size: '1G' }];
+    const container = { type: 'lxc' as const, template: true, disks };
+    await lab.delete(9000);
+    await lab.apply({
+      do: 'add-guest',
+      cluster: 'lab',
+      guest: { ...container, node: 'pve1', vmid: 8000, name: 'debian-2' },
+    });
+    await lab.run();
+    const config = z
+      .object({ description: z.string() })
+      .parse(await lab.admin('GET', '/nodes/pve2/lxc/100/config'));
+    const guest = { ...container, node: 'pve2', vmid: 8500, name: 'debian-2-replica', config };
+    await lab.apply({ do: 'add-guest', cluster: 'lab', guest });
+    await lab.run();
+    expect(await lab.unverified()).toEqual([8500]);
+    expect(lab.vmids()).toEqual([100, 8000, 8500]);
+  });
+
+  it('does not cause an original template to be treated as a replica, even after the database is lost', async () => {
+    const lab = await open();
+    await lab.run();
+    await lab.set(9000, { description: (await lab.read(100)).description });
+    for (let round = 0; round < 2; round += 1) {
+      await lab.run();
+      expect(await lab.resolve('debian@latest', 'pve1')).toBe(9000);
+      lab.loseDatabase();
+    }
+  });
+});
+
+describe('the signed marker of a deleted replica', () => {
+  it.each(['kept', 'lost'])('is not accepted on another guest if the database is %s', async (database) => {
+    const lab = await open();
+    await lab.run();
+    const { description } = await lab.read(100);
+    await lab.delete(100);
+    await lab.add(100, 'debian-1.0.0-replica', { node: 'pve2', config: { description } });
+    if (database === 'lost') lab.loseDatabase();
+    await lab.run();
+    expect(await lab.unverified()).toEqual([100]);
+    expect(await lab.resolve('debian@latest', 'pve2')).toBe(101);
+  });
+
+  it('is not accepted on a guest with an identical configuration after a scan has recorded the deletion', async () => {
+    const lab = await open();
+    await lab.run();
+    const config = await lab.read(100);
+    await lab.delete(100);
+    await lab.hub('scan');
+    await lab.add(100, 'debian-1.0.0-replica', { node: 'pve2', config });
+    await lab.hub('scan');
+    await lab.hub('scan');
+    expect(await lab.unverified()).toEqual([100]);
+  });
+});
+
+describe('lineage recovery', () => {
+  it.each(['scan', 'replicate run'])(
+    'lists automatically trusted replicas only the first time that "%s" runs',
+    async (command) => {
+      const lab = await open();
+      await lab.add(300, 'debian-1-0-0-replica-pve2', { node: 'pve2' });
+      expect((await lab.hub(...command.split(' '))).stderr).toMatch(/first use.*300/s);
+      expect((await lab.hub(...command.split(' '))).stderr).not.toContain('first use');
+    },
+  );
+
+  it('trusts only the claims inside the trust rule on first use', async () => {
+    const lab = await open('three');
+    lab.configure({ trust: { vmidRanges: [{ first: 9000, last: 9099 }] } });
+    await lab.admin('POST', '/nodes/pve3/qemu/9000/clone', {
+      newid: '9050',
+      full: '1',
+      name: 'debian-1-0-0-replica-pve2',
+    });
+    await lab.admin('POST', '/nodes/pve3/qemu/9050/migrate', { target: 'pve2' });
+    await lab.admin('POST', '/nodes/pve2/qemu/9050/template');
+    await lab.add(500, 'debian-1-0-0-replica-pve1', { node: 'pve1' });
+    await lab.add(501, 'student', { node: 'pve1', config: forge(501) });
+    await lab.run();
+    expect(await lab.unverified()).toEqual([500, 501]);
+    expect(await lab.resolve('debian@latest', 'pve2')).toBe(9050);
+    expect(await lab.resolve('debian@latest', 'pve1')).toBe(100);
+  });
+
+  it('lets the doctor give advice about proven replicas only', async () => {
+    const lab = await open('pool');
+    lab.configure({ trust: { pools: ['Templates'] } });
+    await lab.add(500, 'debian-1-0-0-replica-pve2', { node: 'pve2' });
+    const advise = async () => (await lab.hub('doctor', '--json')).stdout.match(/(?<=--vms )[\d,]+/g);
+    expect(await advise()).toBeNull();
+    await lab.run();
+    expect(new Set(await advise())).toEqual(new Set(['100']));
+  });
+
+  it('trusts a replica whose node was offline during the first scan', async () => {
+    const lab = await open('three');
+    await lab.run();
+    const before = lab.vmids();
+    lab.loseDatabase();
+    lab.loseKey();
+    await lab.apply({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve2' } });
+    await lab.run();
+    await lab.apply({ do: 'fault-off' });
+    await lab.add(9500, 'student', { node: 'pve2', config: forge(9500) });
+    await lab.run();
+    expect(await lab.unverified()).toEqual([9500]);
+    expect(lab.vmids()).toEqual([...before, 9500]);
+    expect((await lab.hub('audit', '--action', 'trustOnFirstUse', '--json')).stdout).toContain('vmids');
+  });
+
+  it('still recognizes replicas after the signing key is rotated', async () => {
+    const lab = await open();
+    await lab.add(9001, 'rocky');
+    await lab.add(300, 'rocky-replica-pve2', { node: 'pve2' });
+    await lab.run();
+    await lab.hub('secret', 'rotate');
+    await lab.hub('secret', 'rotate');
+    await lab.run();
+    lab.loseDatabase();
+    await lab.add(500, 'student', { node: 'pve2', config: forge(500) });
+    await lab.run();
+    expect(await lab.unverified()).toEqual([500]);
+    expect(lab.vmids()).toEqual([100, 300, 500, 9000, 9001]);
+  });
+});

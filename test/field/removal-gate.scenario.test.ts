@@ -1,0 +1,174 @@
+import { expect, test } from 'vitest';
+import { z } from 'zod';
+import type { CliEnvironmentOptions } from './support/cli-environment.ts';
+import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
+
+const day = 24 * 60 * 60 * 1000;
+const keepOne = (overrides: object = {}) => [familyOf('debian', { keep: { versions: 1 }, ...overrides })];
+const trust = { vmidRanges: [{ first: 9000, last: 9999 }] };
+const pendingSchema = z.array(z.object({ reasonCode: z.string().nullable() }));
+
+async function open(world: string, options: CliEnvironmentOptions) {
+  const scenario = await openScenario(world, { families: keepOne(), ...options });
+  const runTwice = async () => {
+    await scenario.run();
+    await scenario.run();
+  };
+  return {
+    ...scenario,
+    runTwice,
+    /** Builds and replicates version 1.1.0. */
+    release: async () => {
+      await scenario.add(9001, 'debian-1.1.0');
+      await runTwice();
+    },
+    /** Counts the templates of version 1.0.0. */
+    countOld: (cluster?: string) =>
+      scenario.guests(cluster).filter(({ name }) => name?.startsWith('debian-1.0.0')).length,
+    reasons: async () =>
+      pendingSchema.parse(await scenario.hubJson('removal', 'list')).map(({ reasonCode }) => reasonCode),
+  };
+}
+
+test('routine retention cleanup removes replicas and cross-cluster copies without approval', async () => {
+  const scenario = await open('link', { links: [labToEdge] });
+  await scenario.runTwice();
+  expect(scenario.countOld('edge')).toBe(2);
+  await scenario.release();
+  await scenario.runTwice();
+  expect([scenario.countOld(), scenario.countOld('edge')]).toEqual([1, 0]);
+  expect(await scenario.reasons()).toEqual([]);
+});
+
+test('an old version is kept in a cluster until the next version is available there', async () => {
+  const scenario = await open('link', { links: [labToEdge] });
+  await scenario.runTwice();
+  scenario.configure({}, { links: [{ ...labToEdge, paused: true }] });
+  await scenario.release();
+  expect(scenario.countOld('edge')).toBe(2);
+  scenario.configure({}, { links: [] });
+  await scenario.runTwice();
+  expect(scenario.countOld('edge')).toBe(2);
+  expect(await scenario.reasons()).toContain('SUCCESSOR_NOT_READY');
+});
+
+test('a cross-cluster copy of a retired version is kept if no other copy of that build exists', async () => {
+  const scenario = await open('link', { links: [labToEdge] });
+  await scenario.runTwice();
+  await scenario.delete(9000);
+  await scenario.release();
+  await scenario.runTwice();
+  expect(scenario.countOld('edge')).toBe(1);
+  expect(await scenario.reasons()).toEqual(['LAST_COPY']);
+});
+
+test('renaming a family does not remove its stable version', async () => {
+  const scenario = await open('one', {});
+  await scenario.run();
+  await scenario.hub('family', 'promote', 'debian', '1.0.0', 'stable');
+  scenario.configure({}, { families: keepOne({ name: 'debain' }) });
+  await scenario.run();
+  await scenario.release();
+  expect(scenario.countOld()).toBe(2);
+  expect(await scenario.reasons()).toEqual(['RULES_CHANGED']);
+  scenario.configure({});
+  await scenario.run();
+  expect(await scenario.reasons()).toEqual([]);
+  expect(await scenario.resolve('debian@stable', 'pve2')).toBe(100);
+});
+
+test.each(['none', 'tags'])(
+  'the stable version is not removed after the database is lost if the `channels` option is "%s"',
+  async (channels) => {
+    const scenario = await open('one', { families: keepOne({ channels }) });
+    await scenario.run();
+    await scenario.hub('family', 'promote', 'debian', '1.0.0', 'stable');
+    await scenario.run();
+    scenario.loseDatabase();
+    await scenario.run();
+    await scenario.release();
+    expect(scenario.countOld()).toBe(2);
+  },
+);
+
+test('orphan removal keeps the replicas of a promoted build', async () => {
+  const scenario = await open('one', { policy: { orphans: 'remove' } });
+  await scenario.run();
+  await scenario.hub('family', 'promote', 'debian', '1.0.0', 'stable');
+  await scenario.delete(9000);
+  await scenario.runTwice();
+  expect(scenario.countOld()).toBe(1);
+  expect(await scenario.reasons()).toEqual(['STILL_WANTED']);
+});
+
+test('pending removals require approval after the database is restored', async () => {
+  const scenario = await open('one', { families: keepOne({ removeOriginals: true }) });
+  scenario.configure({ trust });
+  await scenario.run();
+  await scenario.release();
+  expect(await scenario.reasons()).toEqual(['IN_GRACE_PERIOD']);
+  await scenario.hub('backup', 'backup.db');
+  await scenario.advance(31 * day);
+  await scenario.hub('restore', 'backup.db');
+  await scenario.run();
+  expect(await scenario.reasons()).toEqual(['DATABASE_RECOVERED']);
+  expect(await scenario.hub('removal', 'approve', '--yes')).toMatchObject({ code: 0 });
+  await scenario.run();
+  expect(await scenario.reasons()).toEqual(['IN_GRACE_PERIOD']);
+  await scenario.advance(31 * day);
+  expect((await scenario.run()).stdout).toMatch(/^removed .*\(9000\).*retired/m);
+  expect(scenario.countOld()).toBe(0);
+});
+
+test('a lost database neither removes the stable version nor revives a revoked cross-cluster copy', async () => {
+  const rules = { channels: 'tags', removeOriginals: true, graceDays: 1 };
+  const scenario = await open('link', { families: [familyOf('debian', rules)], links: [labToEdge] });
+  scenario.configure({ trust });
+  await scenario.release();
+  await scenario.hub('family', 'promote', 'debian', '1.0.0', 'stable');
+  await scenario.hub('family', 'revoke', 'debian', '1.1.0', '--reason', 'Broken');
+  const stable = await scenario.resolve('debian@stable', 'edge2');
+  expect(stable).not.toBeNull();
+
+  scenario.loseDatabase();
+  scenario.configure({ trust }, { families: keepOne(rules) });
+  await scenario.run();
+  await scenario.advance(2 * day);
+  await scenario.run();
+  expect([scenario.countOld(), scenario.countOld('edge')]).toEqual([1, 2]);
+  expect(await scenario.resolve('debian@stable', 'edge2')).toBe(stable);
+  expect(await scenario.resolve('debian@latest', 'edge2')).toBe(stable);
+  expect(await scenario.resolve('debian@1.1.0', 'edge1')).toBeNull();
+});
+
+test("an administrator's revocation removes the version's cross-cluster copy", async () => {
+  const scenario = await open('link', {
+    families: [familyOf('debian', { keep: { versions: 2 } })],
+    links: [labToEdge],
+  });
+  await scenario.release();
+  expect(scenario.countOld('edge')).toBe(2);
+  await scenario.hub('family', 'revoke', 'debian', '1.0.0', '--reason', 'Broken');
+  await scenario.runTwice();
+  expect([scenario.countOld(), scenario.countOld('edge')]).toEqual([1, 0]);
+});
+
+test('templates that displace all versions at once remove no replicas without approval', async () => {
+  const scenario = await open('one', { families: [familyOf('debian', { keep: { versions: 3 } })] });
+  for (const minor of [1, 2]) await scenario.add(9000 + minor, `debian-1.${minor}.0`);
+  await scenario.run();
+  for (const minor of [0, 1, 2]) await scenario.add(500 + minor, `debian-99.${minor}.0`);
+  await scenario.runTwice();
+  expect(await scenario.reasons()).toEqual(['MANY_BUILDS', 'MANY_BUILDS', 'MANY_BUILDS']);
+  expect(scenario.guests()).toHaveLength(12);
+});
+
+test("a warning is reported if a family's most recent build is retired while an older build is kept", async () => {
+  const scenario = await open('one', {});
+  await scenario.run();
+  await scenario.add(9001, 'debian-1.0.0-2');
+  await scenario.run();
+  expect(await scenario.hubJson('family', 'show', 'debian')).toMatchObject({
+    warnings: [expect.stringContaining('debian-1.0.0-2 is the most recent build')],
+  });
+});

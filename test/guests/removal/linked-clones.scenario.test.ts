@@ -1,0 +1,76 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { inspectVmid } from '../../../src/guests/inspection.ts';
+import {
+  dependsOnTemplate,
+  findClonesOfOriginal,
+  findLinkedClones,
+} from '../../../src/guests/removal/linked-clones.ts';
+import { formatMarker } from '../../../src/inventory/lineage/marker.ts';
+import { cloneLinked, linkedVmid } from '../../features/replication/support/clone-linked.ts';
+import { buildGuestConfig } from '../../features/replication/support/inspections.ts';
+import { buildWorld, clusterId, machine } from '../../features/replication/support/small-world.ts';
+import { createTestEnvironment } from '../../support/environment/environment.ts';
+
+const description = formatMarker({
+  kind: 'replica',
+  vmid: 100,
+  source: 9000,
+  generation: '0123456789abcdef',
+  token: 't',
+});
+const meta = 'creation-qemu=9.0.2,ctime=1720000000';
+
+test.each([
+  [
+    'a linked clone on file storage',
+    { scsi0: 'nas:100/base-100-disk-0.qcow2/300/vm-300-disk-0.qcow2' },
+    true,
+  ],
+  ['a linked clone on ZFS', { scsi0: 'tank:base-100-disk-0/vm-300-disk-0' }, true],
+  ['a clone of another base', { scsi0: 'nas:1000/base-1000-disk-0.qcow2/300/vm-300-disk-0.qcow2' }, false],
+  ['a full clone that kept the notes', { scsi0: 'tank:vm-300-disk-0', description, meta }, false],
+  ['a guest with the marker on an opaque storage', { scsi0: 'opaque:vm-300-disk-0', description }, true],
+  ['a guest with the creation time on an opaque storage', { scsi0: 'opaque:vm-300-disk-0', meta }, true],
+  ['an unrelated guest on an opaque storage', { scsi0: 'opaque:vm-300-disk-0' }, false],
+  [
+    'a successor template on an opaque storage',
+    { scsi0: 'opaque:base-300-disk-0', description, meta, template: '1' },
+    false,
+  ],
+])('dependsOnTemplate judges %s', (_, options, expected) => {
+  const template = { vmid: 100, opaqueStorages: ['opaque'], createdAt: 1_720_000_000 };
+  const config = {
+    ...buildGuestConfig(options),
+    createdAt: 'meta' in options ? template.createdAt : undefined,
+  };
+  expect(dependsOnTemplate(config, template)).toBe(expected);
+});
+
+test('an offline node prevents the search for linked clones only on shared storage', async () => {
+  const world = buildWorld({ foreign: [machine(200, 'pve3')] });
+  const [cluster] = world.clusters;
+  const onThinPool = {
+    node: 'pve1',
+    config: { meta },
+    disks: [{ key: 'scsi0', storage: 'thin', size: '1G' }],
+  };
+  cluster?.storages?.push({ id: 'thin', type: 'lvmthin' });
+  cluster?.guests?.push({ ...onThinPool, vmid: 9100, template: true }, { ...onThinPool, vmid: 201 });
+  const environment = await createTestEnvironment({ world });
+  onTestFinished(() => environment.close());
+  const server = environment.boot();
+  await cloneLinked(environment, server, 9000);
+  const fault = { kind: 'node-off', node: 'pve3' } as const;
+  await environment.simulator.control({ do: 'fault-on', cluster: clusterId, fault });
+
+  for (const find of [findLinkedClones, findClonesOfOriginal]) {
+    const search = async (vmid: number) => {
+      const client = server.clients.get(clusterId);
+      const guest = client && (await inspectVmid(client, vmid));
+      return client && guest?.state === 'present' && find({ client }, guest);
+    };
+    expect(await environment.drive(search(9000))).toEqual([linkedVmid]);
+    expect(await environment.drive(search(9100))).toEqual([]);
+    await expect(environment.drive(search(9500))).rejects.toMatchObject({ code: 'NODE_UNREACHABLE' });
+  }
+});

@@ -1,0 +1,185 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createJobServices } from '../../../src/app/job-services.ts';
+import type { BuildService } from '../../../src/features/builds/index.ts';
+import type { Link } from '../../../src/features/links/link.ts';
+import type { LinkService } from '../../../src/features/links/service.ts';
+import type { ReplicationHooks, ReplicatorOptions } from '../../../src/features/replication/runtime.ts';
+import type { Replicator } from '../../../src/features/replication/types.ts';
+import type { JobLogger } from '../../../src/jobs/runtime.ts';
+import type { Clock, Random } from '../../../src/lib/clock.ts';
+import { ManualClock } from '../../../src/lib/manual-clock.ts';
+import { createProxmoxClient, type ProxmoxClient } from '../../../src/proxmox/client.ts';
+import type { Transport } from '../../../src/proxmox/http/transport.ts';
+import { createSimulator, type Simulator, type SimulatorOptions } from '../../../src/simulator/simulator.ts';
+import type { WorldInput } from '../../../src/simulator/world/schema.ts';
+import { openStore, type Store } from '../../../src/store/store.ts';
+import type { Mirror } from '../../features/builds/support/mirror.ts';
+import { createRandom } from '../../features/replication/support/random.ts';
+import { password, user } from '../../features/replication/support/small-world.ts';
+import { createSimulatorTransport } from '../../proxmox/support/simulator-transport.ts';
+import { createTestDatabase, secretKeys } from '../database.ts';
+import { driveUntil } from './drive-until.ts';
+import { ServerLifetime, type KillPoint, type Stall } from './server-lifetime.ts';
+
+export interface EnvironmentOptions {
+  world: WorldInput;
+  seed?: number;
+  /** Wraps the transport to the simulator, for example to corrupt responses. */
+  injectFaults?: (transport: Transport) => Transport;
+  logger?: JobLogger;
+  attempts?: number;
+  intervals?: ReplicatorOptions['intervals'];
+  policy?: unknown;
+  /** Called for every request that the simulator has handled. */
+  onRequest?: SimulatorOptions['onRequest'];
+  /** Called for each server that boots. */
+  observe?: (server: TestServer, environment: TestEnvironment) => void;
+  /** Called once per server with that server's clock. */
+  scanListeners?: (clock: Clock) => ReplicationHooks['scanListeners'];
+  /** Links between the simulated clusters. Endpoints are node IP addresses. */
+  links?: readonly Link[];
+  /** Keys that survive `forgetDatabase`. By default, each SQLite database generates its own key. */
+  secretKeys?: readonly string[];
+  /** Serves cloud images to the simulator, and checksum files to the servers. */
+  mirror?: Pick<Mirror, 'download' | 'fetch'>;
+}
+
+export interface TestServer {
+  lifetime: ServerLifetime;
+  replicator: Replicator;
+  store: Store;
+  clients: ReadonlyMap<string, ProxmoxClient>;
+  links?: LinkService;
+  builds?: BuildService;
+  /** Sleeps never resolve once the server is killed. */
+  clock: Clock;
+}
+
+/** A test environment in which servers share a simulator, a database and a manual clock. */
+export interface TestEnvironment {
+  clock: ManualClock;
+  simulator: Simulator;
+  random: Random;
+  /** Creates a server without starting it. */
+  boot(options?: { killAt?: KillPoint; stall?: Omit<Stall, 'clock'>; policy?: unknown }): TestServer;
+  /** Advances the clock until the promise settles or `over` returns true. */
+  drive<Result>(promise: Promise<Result>, over?: () => boolean): Promise<Result | undefined>;
+  /**
+   * Starts a server and waits for its runs to finish. First stops the server that the previous call started,
+   * which would otherwise compete for those runs.
+   */
+  settle(server: TestServer): Promise<void>;
+  /** Simulates database loss: kills all servers, and the next server gets an empty database. */
+  forgetDatabase(): Promise<void>;
+  store: Store;
+  close(): Promise<void>;
+}
+
+const silent = () => undefined;
+export const silentLogger: JobLogger = { debug: silent, info: silent, warn: silent, error: silent };
+
+export async function createTestEnvironment(options: EnvironmentOptions): Promise<TestEnvironment> {
+  const { world, seed = 1, injectFaults = (transport) => transport, logger = silentLogger } = options;
+  const random = createRandom(seed);
+  const clock = new ManualClock();
+  const { onRequest } = options;
+  const clusterIds = world.clusters.map(({ id }) => id);
+  const simulator = createSimulator({ world, clock, random, onRequest, download: options.mirror?.fetch });
+  const folder = mkdtempSync(join(tmpdir(), 'template-hub-lab-'));
+  const lifetimes: ServerLifetime[] = [];
+  let previous: TestServer | undefined;
+  const environment: TestEnvironment = {
+    clock,
+    simulator,
+    random,
+    store: await openFresh(folder, 1, options),
+    boot: ({ killAt, stall, policy = options.policy } = {}) => {
+      const lifetime = new ServerLifetime(killAt, stall && { ...stall, clock });
+      lifetimes.push(lifetime);
+      const store = lifetime.watchStore(environment.store);
+      const serverClock = lifetime.watchClock(clock);
+      const connect = (clusterId: string): ProxmoxClient => {
+        const transport = lifetime.watchTransport(
+          injectFaults(createSimulatorTransport(simulator, { cluster: clusterId })),
+        );
+        const host = hostOf(clusterId);
+        const connection = { clusterId, host, user, password, tls: { mode: 'insecure' } as const };
+        return createProxmoxClient({ connection, clock: serverClock, random, transport });
+      };
+      const clients = new Map(clusterIds.map((id) => [id, connect(id)]));
+      const policies = new Map(clusterIds.map((id) => [id, policy ?? {}]));
+      const { attempts, intervals } = options;
+      const owner = `server-${lifetimes.length}`;
+      const connectLink = ({ to, token }: Link, { host }: { host: string }): ProxmoxClient => {
+        const node = nodeAt(world, host);
+        const transport = lifetime.watchTransport(
+          injectFaults(createSimulatorTransport(simulator, { cluster: to, node })),
+        );
+        const connection = { clusterId: to, host, token: token.reveal(), tls: { mode: 'insecure' } as const };
+        return createProxmoxClient({ connection, clock: serverClock, random, transport, attempts: 1 });
+      };
+      const tools = { store, clients, clock: serverClock, random, logger };
+      const services = createJobServices({
+        ...tools,
+        policies,
+        owner,
+        attempts,
+        intervals: { runMs: 0, ...intervals },
+        links: options.links,
+        connect: connectLink,
+        download: options.mirror?.download,
+        scanListeners: options.scanListeners?.(serverClock),
+      });
+      const server = { ...services, lifetime, store, clients, clock: serverClock };
+      options.observe?.(server, environment);
+      return server;
+    },
+    drive: (promise, over) => driveUntil(clock, lifetimes, { promise, over }),
+    settle: async (server) => {
+      const { replicator, lifetime } = server;
+      if (previous && previous.lifetime !== lifetime) await stop(environment, previous);
+      previous = server;
+      const settling = replicator.start().then(() => replicator.settled());
+      await environment.drive(settling, () => lifetime.killed);
+    },
+    forgetDatabase: async () => {
+      for (const lifetime of lifetimes) lifetime.kill();
+      await environment.store.close();
+      environment.store = await openFresh(folder, lifetimes.length + 2, options);
+    },
+    close: async () => {
+      for (const lifetime of lifetimes) lifetime.kill();
+      clock.end();
+      await environment.store.close();
+      rmSync(folder, { recursive: true, force: true });
+    },
+  };
+  return environment;
+}
+
+async function stop(environment: TestEnvironment, { replicator, lifetime }: TestServer): Promise<void> {
+  if (!lifetime.killed) await environment.drive(replicator.stop(), () => lifetime.killed);
+}
+
+function nodeAt({ clusters }: WorldInput, host: string): string | undefined {
+  return clusters.flatMap(({ nodes }) => nodes).find(({ ip }) => ip === host)?.name;
+}
+
+function hostOf(clusterId: string): string {
+  return `${clusterId}.test`;
+}
+
+async function openFresh(folder: string, number: number, options: EnvironmentOptions): Promise<Store> {
+  const file = join(folder, `hub-${number}.db`);
+  const store = await openStore({
+    url: await createTestDatabase(file),
+    secretKeys: options.secretKeys ?? secretKeys,
+  });
+  // Families with `removeOriginals` require a trust rule.
+  const trust = JSON.stringify({ vmidRanges: [{ first: 100, last: 999_999_999 }] });
+  for (const { id } of options.world.clusters)
+    await store.prisma.cluster.create({ data: { id, name: id, host: hostOf(id), trust } });
+  return store;
+}
