@@ -59,7 +59,6 @@ const settings: Record<keyof Settings, string> = {
   INTROSPECTION: 'Allow schema introspection.',
   PERSISTED_OPERATIONS: 'JSON file that maps operation IDs to GraphQL documents.',
   PERSISTED_ONLY: 'Reject operations that are not in `PERSISTED_OPERATIONS`.',
-  SQL_PLANNER: 'Compile eligible queries to SQL. Disabling it is slower but gives the same results.',
   LOG_LEVEL: `One of ${logLevels.map(code).join(', ')}.`,
   LOG_FORMAT: '`json`, `pretty`, or `auto` (pretty on a terminal, otherwise JSON).',
 };

@@ -239,7 +239,6 @@ function readSettings(config: Config): ServerSettings {
     dashboard,
     graphiql,
     introspection,
-    sqlPlanner: config.sqlPlanner,
     persistedOperations,
     scanInterval,
     signOn,

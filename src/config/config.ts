@@ -109,8 +109,6 @@ export interface Config {
   /** Whether GraphiQL is served. */
   readonly graphiql: boolean;
   readonly introspection: boolean;
-  /** Whether eligible GraphQL queries are compiled to SQL instead of using resolvers. Defaults to true. */
-  readonly sqlPlanner?: boolean;
   readonly persistedOperations?: PersistedOperations;
   /** The server's TLS certificate and key. If set, the server uses HTTPS. */
   readonly certificate?: ServerTlsConfig;

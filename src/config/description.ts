@@ -42,7 +42,6 @@ const settingReaders: { readonly [Name in keyof Settings]: (config: Config) => S
   DASHBOARD: ({ dashboard }) => dashboard,
   GRAPHIQL: ({ graphiql }) => graphiql,
   INTROSPECTION: ({ introspection }) => introspection,
-  SQL_PLANNER: ({ sqlPlanner }) => sqlPlanner ?? true,
   PERSISTED_OPERATIONS: ({ persistedOperations }) =>
     persistedOperations && `${persistedOperations.documents.size} documents`,
   PERSISTED_ONLY: ({ persistedOperations }) => persistedOperations?.only ?? false,

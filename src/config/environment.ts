@@ -45,7 +45,6 @@ const environmentSchema = z.object({
   DASHBOARD: booleanField(true),
   GRAPHIQL: booleanField(true),
   INTROSPECTION: booleanField(true),
-  SQL_PLANNER: booleanField(true),
   PERSISTED_OPERATIONS: optionalString(),
   PERSISTED_ONLY: booleanField(false),
   TLS_CERT_FILE: optionalString(),

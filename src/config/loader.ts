@@ -110,7 +110,6 @@ function buildConfig(settings: Settings, clusters: ClusterConfig[], warnings: st
     dashboard: settings.DASHBOARD,
     graphiql: settings.GRAPHIQL,
     introspection: settings.INTROSPECTION,
-    sqlPlanner: settings.SQL_PLANNER,
     webhookAllow: settings.WEBHOOK_ALLOWED_HOSTS,
     trustProxy: settings.TRUST_PROXY,
     streams: { each: settings.MAX_STREAMS_PER_CLIENT, all: settings.MAX_STREAMS },

@@ -3,7 +3,6 @@ import type { AuditLog } from '../access/audit-log.ts';
 import type { Caller } from '../access/caller.ts';
 import type { ManualTrigger } from '../jobs/index.ts';
 import type { Clock } from '../lib/clock.ts';
-import { preferStandby } from '../store/backend.ts';
 import type { Store } from '../store/store.ts';
 import { createLoaders, type Loaders } from './loaders.ts';
 import type { ServerState } from './server-state.ts';
@@ -34,31 +33,10 @@ export interface ContextOptions {
 export interface GraphqlContext extends ContextOptions {
   readonly prisma: PrismaClient;
   readonly loaders: Loaders;
-  /** Response flags. Resolvers set `uncacheable` if a result depends on the time or the caller's identity. */
-  readonly response: { uncacheable: boolean };
-}
-
-/** Returns the current time in epoch milliseconds and marks the response as uncacheable. */
-export function readTimeUncached({ clock, response }: GraphqlContext): number {
-  response.uncacheable = true;
-  return clock.now();
-}
-
-/** Returns the caller's identity and marks the response as uncacheable. */
-export function readCallerUncached({ caller, response }: GraphqlContext): Caller {
-  response.uncacheable = true;
-  return caller;
 }
 
 export function createContext(options: ContextOptions): GraphqlContext {
   const { prisma } = options.store;
   const guarded = { ...options, services: guardServices(options.services, options) };
-  return { ...guarded, prisma, loaders: createLoaders(guarded), response: { uncacheable: false } };
-}
-
-/** Returns a context that reads from a standby database if one is available. */
-export function toQueryContext(context: GraphqlContext): GraphqlContext {
-  const store = preferStandby(context.store);
-  if (store === context.store) return context;
-  return { ...context, store, prisma: store.prisma, loaders: createLoaders({ ...context, store }) };
+  return { ...guarded, prisma, loaders: createLoaders(guarded) };
 }

@@ -53,14 +53,16 @@ export interface RestRoute {
 /** The REST routes: four from the legacy API and one that looks up the template of a release channel. */
 export type RestRoutes = Readonly<Record<'list' | 'nodes' | 'stats' | 'byName' | 'channel', RestRoute>>;
 
+const templateModels = ['Template', 'Cluster', 'Class', 'Node', 'FamilyVersion'];
+
 /** Creates the REST routes, each backed by a GraphQL document. */
 export function createRestRoutes(executor: Executor): RestRoutes {
   return {
-    list: createRoute(executor, documents.list, listTemplates),
-    nodes: createRoute(executor, documents.nodes, showNodes),
-    stats: createRoute(executor, documents.stats, showStats),
-    byName: createRoute(executor, documents.byName, listByName),
-    channel: createRoute(executor, documents.channel, showChannel),
+    list: createRoute(executor, documents.list, templateModels, listTemplates),
+    nodes: createRoute(executor, documents.nodes, templateModels, showNodes),
+    stats: createRoute(executor, documents.stats, templateModels, showStats),
+    byName: createRoute(executor, documents.byName, templateModels, listByName),
+    channel: createRoute(executor, documents.channel, [], showChannel),
   };
 }
 
@@ -73,6 +75,7 @@ type RunDocument = (variables: Record<string, unknown>, request: RestRequest) =>
 function createRoute(
   executor: Executor,
   source: string,
+  models: readonly string[],
   work: (run: RunDocument, request: RestRequest) => Promise<RestResponse>,
 ): RestRoute {
   const operation = executor.prepare(source);
@@ -81,7 +84,7 @@ function createRoute(
   const run: RunDocument = async (variables, { context, signal }) =>
     serializeResult(await executor.execute(operation, { variables, context, signal }));
   return {
-    models: operation.models,
+    models,
     handle: async (request) => {
       try {
         return await work(run, request);
@@ -94,7 +97,6 @@ function createRoute(
 }
 
 function serializeResult(result: OperationResult): string {
-  if ('json' in result) return result.json;
   const { errors } = result.result;
   if (errors?.some(({ extensions }) => extensions['code'] === 'CLUSTER_NOT_FOUND'))
     throw new UnknownClusterError();

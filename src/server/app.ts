@@ -10,7 +10,6 @@ import { createContext } from '../graphql/context.ts';
 import { createExecutor } from '../graphql/execution/executor.ts';
 import { createSchema } from '../graphql/schema/index.ts';
 import { createServerState } from '../graphql/server-state.ts';
-import { createPlanner } from '../graphql/sql/planner/planner.ts';
 import { createMigrationCheck } from '../store/migrations.ts';
 import { createScopedStore } from '../store/scoped-store.ts';
 import type { Store } from '../store/store.ts';
@@ -89,7 +88,6 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
     introspection: settings.introspection ?? true,
     logger,
     clock,
-    planner: (settings.sqlPlanner ?? true) ? createPlanner(schema, store) : undefined,
   });
   const graphiql = settings.graphiql ?? true;
   const server = createServerState({ store, clock, graphiql, settings: settings.shown });
@@ -111,7 +109,6 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
 
   const yoga = createHubYoga({ executor, persistedOperations, logger, mutations });
   void app.register(graphqlRoute, {
-    cache,
     clock,
     yoga,
     closing,

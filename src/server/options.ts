@@ -35,8 +35,6 @@ export interface ServerSettings {
   readonly graphiql?: boolean;
   /** Whether schema introspection is allowed. Default true. */
   readonly introspection?: boolean;
-  /** Whether eligible queries are compiled to SQL. If false, resolvers execute every query. Default true. */
-  readonly sqlPlanner?: boolean;
   /** Operations that clients can execute by ID. */
   readonly persistedOperations?: PersistedOperations;
   /** Maximum size of the response cache, in bytes. A value of 0 disables the cache. Default: 8 MB. */

@@ -71,7 +71,6 @@ describe('loadConfig with an empty environment', () => {
       dashboard: true,
       graphiql: true,
       introspection: true,
-      sqlPlanner: true,
       openFiles: [],
       secretKeys: [],
       warnings: [],

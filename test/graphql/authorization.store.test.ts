@@ -6,7 +6,6 @@ import { createTokenService } from '../../src/access/token-service.ts';
 import { createContext } from '../../src/graphql/context.ts';
 import { createSchema } from '../../src/graphql/schema/index.ts';
 import { createServerState } from '../../src/graphql/server-state.ts';
-import { createPlanner } from '../../src/graphql/sql/planner/planner.ts';
 import { systemClock as clock } from '../../src/lib/clock.ts';
 import { createScopedStore } from '../../src/store/scoped-store.ts';
 import { addAccessFixtures } from '../server/access/fixtures.ts';
@@ -46,7 +45,6 @@ const remote = {
 };
 
 let hub: StartedHub;
-let planner: ReturnType<typeof createPlanner>;
 /** One row of each Node type. Rows that have a cluster belong to cluster1. */
 let rows: Readonly<Record<string, { id: string | number }>>;
 
@@ -54,7 +52,6 @@ beforeAll(async () => {
   hub = await startHub();
   const { store } = hub;
   const { prisma } = store;
-  planner = createPlanner(schema, store);
   const { clusterId, classId, runId, templateId } = await addAccessFixtures(store, 'cluster1');
   const inCluster = { where: { clusterId } };
   const webhook = await prisma.webhook.create({ data: { url: 'http://127.0.0.1/', secret: 'x', clusterId } });
@@ -90,7 +87,7 @@ const globalId = (type: string) => encodeGlobalID(type, rows[type]?.id ?? expect
 const nodeQuery = (type: string, fields: string) =>
   `{ node(id: "${globalId(type)}") { ... on ${type} { ${fields} } } }`;
 
-async function runResolvers(query: string, caller: Caller, store = storeFor(caller)): Promise<unknown> {
+async function run(query: string, caller: Caller, store = storeFor(caller)): Promise<unknown> {
   const server = createServerState({ store: hub.store, clock });
   const request = {
     caller,
@@ -101,18 +98,6 @@ async function runResolvers(query: string, caller: Caller, store = storeFor(call
   } as const;
   const contextValue = createContext({ ...request, store, services: {}, clock, server });
   return execute({ schema, document: parse(query), contextValue });
-}
-
-/** Returns undefined if the planner leaves the query to the resolvers. */
-async function runPlanner(query: string, caller: Caller, store = storeFor(caller)): Promise<unknown> {
-  const json = await planner.execute({
-    document: parse(query),
-    variables: {},
-    store,
-    unlimited: false,
-    now: clock.now,
-  });
-  return json === undefined ? undefined : JSON.parse(json);
 }
 
 test('every Node type has an entry in the table of expected access rules', () => {
@@ -131,7 +116,7 @@ test.each(nodeTypes.filter((type) => requiredAccess[type] === 'hubAdmin'))(
   async (type) => {
     const query = nodeQuery(type, 'id');
     for (const caller of callers.filter((candidate) => !isUnrestrictedAdmin(candidate))) {
-      expect(await runResolvers(query, caller, hub.store), caller.name).toMatchObject({
+      expect(await run(query, caller, hub.store), caller.name).toMatchObject({
         data: { node: null },
         errors: [{ extensions: { code: 'FORBIDDEN' } }],
       });
@@ -139,10 +124,7 @@ test.each(nodeTypes.filter((type) => requiredAccess[type] === 'hubAdmin'))(
   },
 );
 
-describe.each([
-  ['the SQL planner', runPlanner],
-  ['the resolvers', runResolvers],
-])('authorization in %s', (_path, run) => {
+describe('authorization', () => {
   const restricted = createCaller('ADMIN', ['cluster1']);
   const permitted = [createCaller('VIEWER', null), createCaller('VIEWER', ['cluster1', 'cluster2'])];
 
@@ -221,10 +203,10 @@ describe('a family that spans clusters', () => {
 
   test('shows its `originals` rule only to callers who can access all clusters', async () => {
     const query = `{ family(name: "${name}") { rules } }`;
-    expect(await runResolvers(query, restricted)).toEqual({
+    expect(await run(query, restricted)).toEqual({
       data: { family: { rules: expect.not.stringContaining('originals') } },
     });
-    expect(await runResolvers(query, unrestricted)).toEqual({
+    expect(await run(query, unrestricted)).toEqual({
       data: { family: { rules: expect.stringContaining('originals') } },
     });
   });
@@ -236,13 +218,12 @@ describe('a family that spans clusters', () => {
     'does not reveal a version in an inaccessible cluster when the caller resolves "%s"',
     async (channel, reasonCode) => {
       const query = `{ resolveTemplate(family: "${name}", channel: "${channel}", clusterId: "cluster1") { version reasonCode reason } }`;
-      expect(await runPlanner(query, restricted)).toBeUndefined();
-      expect(await runResolvers(query, restricted)).toEqual({
+      expect(await run(query, restricted)).toEqual({
         data: {
           resolveTemplate: { version: null, reasonCode, reason: expect.not.stringContaining('confidential') },
         },
       });
-      expect(await runResolvers(query, unrestricted)).toMatchObject({
+      expect(await run(query, unrestricted)).toMatchObject({
         data: { resolveTemplate: { version: '2', reasonCode: 'REVOKED' } },
       });
     },

@@ -12,7 +12,6 @@ import type { StandbyOptions } from '../../src/store/backend.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
 import { createLogger, type Logger } from '../../src/telemetry/logger.ts';
 import { createTestDatabase, secretKeys } from '../support/database.ts';
-import { sqlPlanner } from '../support/sql-planner.ts';
 
 /** A running test server and its database. */
 export interface StartedHub {
@@ -76,7 +75,7 @@ export async function startHub(options: StartOptions = {}): Promise<StartedHub> 
     await importLegacy({ file, store, clusters, clock });
   }
   const server = createHubServer({
-    settings: { host: '127.0.0.1', port: 0, sqlPlanner, ...options.settings },
+    settings: { host: '127.0.0.1', port: 0, ...options.settings },
     store,
     services: options.createServices?.(store) ?? options.services ?? {},
     logger: options.logger ?? createLogger({ level: 'fatal', format: 'json' }),

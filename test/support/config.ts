@@ -1,5 +1,4 @@
 import type { Config } from '../../src/config/config.ts';
-import { sqlPlanner } from './sql-planner.ts';
 
 /** Creates a configuration for a loopback server with background jobs and logging disabled. */
 export function createTestConfig(
@@ -8,7 +7,6 @@ export function createTestConfig(
   return {
     host: '127.0.0.1',
     port: 0,
-    sqlPlanner,
     offline: false,
     replicateAtStart: false,
     auditKeep: 0,

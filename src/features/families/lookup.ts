@@ -20,10 +20,9 @@ import { listVisibleFamilies, listVisibleVersions } from './views.ts';
 export async function lookUpTemplate(
   store: Store,
   request: ResolutionRequest,
-  readTime: (revokedFrom: readonly (Date | null)[]) => number,
+  now: number,
 ): Promise<Resolution> {
   const facts = await readResolutionFacts(store, request);
-  const now = readTime([facts.pointer?.revokedFrom ?? null]);
   const resolution = resolveTemplate(request, facts, now);
   const { reasonCode, reason } = resolution;
   if (reasonCode !== 'CHANNEL_EMPTY' && reasonCode !== 'NOT_ON_NODE' && reasonCode !== 'NOT_IN_CLUSTER')

@@ -16,7 +16,6 @@ import {
 import { LRUCache } from 'lru-cache';
 import { isStorable, unstorableMessage } from '../../lib/validation.ts';
 import { RequestError } from '../errors.ts';
-import { findModels } from '../sql/table-dependencies.ts';
 import { redactErrorMessage } from './error-masking.ts';
 import { createLimitCheck, limits } from './limits.ts';
 
@@ -25,8 +24,6 @@ export interface PreparedOperation {
   readonly kind: 'query' | 'mutation' | 'subscription';
   /** A document that contains only this operation and the fragment definitions. */
   readonly document: DocumentNode;
-  /** Prisma models that the operation reads. */
-  readonly models: readonly string[];
   /** Number of root fields in a mutation; 0 for other operations. */
   readonly changes: number;
 }
@@ -129,7 +126,7 @@ function prepare(
   if (!introspection) rules.push(NoSchemaIntrospectionCustomRule);
   const errors = check(rules);
   if (errors.length > 0) return { errors };
-  return { document, operations: splitOperations(document, schema) };
+  return { document, operations: splitOperations(document) };
 }
 
 /** Rejects string literals that the database cannot store. Variables are validated earlier. */
@@ -139,7 +136,7 @@ const storableStringsRule: ValidationRule = (context) => ({
   },
 });
 
-function splitOperations(document: DocumentNode, schema: GraphQLSchema): Map<string, PreparedOperation> {
+function splitOperations(document: DocumentNode): Map<string, PreparedOperation> {
   const fragments = document.definitions.filter(({ kind }) => kind === Kind.FRAGMENT_DEFINITION);
   const operations = document.definitions.filter(
     (definition) => definition.kind === Kind.OPERATION_DEFINITION,
@@ -147,9 +144,8 @@ function splitOperations(document: DocumentNode, schema: GraphQLSchema): Map<str
   return new Map(
     operations.map((operation) => {
       const single = { ...document, definitions: [operation, ...fragments] };
-      const models = findModels(schema, single);
       const changes = operation.operation === 'mutation' ? countRootFields(single) : 0;
-      return [operation.name?.value ?? '', { kind: operation.operation, document: single, models, changes }];
+      return [operation.name?.value ?? '', { kind: operation.operation, document: single, changes }];
     }),
   );
 }

@@ -9,9 +9,8 @@ import {
 } from 'graphql';
 import type { Clock } from '../../lib/clock.ts';
 import type { Logger } from '../../telemetry/logger.ts';
-import { readTimeUncached, toQueryContext, type GraphqlContext } from '../context.ts';
+import type { GraphqlContext } from '../context.ts';
 import { RequestError } from '../errors.ts';
-import type { Planner } from '../sql/planner/planner.ts';
 import {
   createPreparer,
   selectOperation,
@@ -32,8 +31,8 @@ export interface ExecuteOptions {
   readonly signal?: AbortSignal;
 }
 
-/** Serialized JSON from the SQL planner, or an execution result from the resolvers. */
-export type OperationResult = ({ readonly json: string } | { readonly result: ExecutionResult }) & {
+export type OperationResult = {
+  readonly result: ExecutionResult;
   readonly cost?: number;
 };
 
@@ -64,8 +63,6 @@ export interface ExecutorOptions {
   readonly introspection: boolean;
   readonly logger: Logger;
   readonly clock: Clock;
-  /** The SQL planner. If omitted, all queries are executed by the resolvers. */
-  readonly planner?: Planner;
 }
 
 interface ExecutorState extends ExecutorOptions {
@@ -103,51 +100,12 @@ export function createExecutor(input: ExecutorOptions): Executor {
 
 async function executeOperation(
   operation: PreparedOperation,
-  input: ExecuteOptions,
+  request: ExecuteOptions,
   options: ExecutorState,
 ): Promise<OperationResult> {
-  const request = operation.kind === 'query' ? { ...input, context: toQueryContext(input.context) } : input;
   const { cost, error } = checkOperationCost(operation, request, options);
   if (error) return { result: { errors: [error] }, cost };
-  const { planner } = options;
-  if (planner && operation.kind === 'query') {
-    const planned = await tryPlanner(planner, operation, request, options);
-    if (planned) return { ...planned, cost };
-  }
   return { result: await resolveOperation(operation, request, options), cost };
-}
-
-/** Executes a query with the SQL planner. Returns undefined if the resolvers must execute it instead. */
-async function tryPlanner(
-  planner: Planner,
-  { document }: PreparedOperation,
-  { variables, context }: ExecuteOptions,
-  { deadlines, logger }: ExecutorState,
-): Promise<OperationResult | undefined> {
-  const timeout = Promise.withResolvers<never>();
-  const release = deadlines.watch(timeLimits.query, () => timeout.reject(timeoutError('query')));
-  try {
-    const { unlimited } = context;
-    const work = planner.execute({
-      document,
-      variables,
-      store: context.store,
-      unlimited,
-      now: () => readTimeUncached(context),
-    });
-    const json = await Promise.race([work, timeout.promise]);
-    return json === undefined ? undefined : { json };
-  } catch (error) {
-    if (error instanceof RequestError) return { result: { errors: [error] } };
-    // The resolvers either succeed or report the same error.
-    logger.warn(
-      { err: error, requestId: context.requestId },
-      'The SQL planner failed; falling back to resolvers',
-    );
-    return undefined;
-  } finally {
-    release();
-  }
 }
 
 async function resolveOperation(

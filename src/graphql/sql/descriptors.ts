@@ -163,3 +163,10 @@ export const plainType = { [plainTypeExtension]: true } as const;
 export function isPlainType({ extensions }: GraphQLObjectType): boolean {
   return extensions[plainTypeExtension] === true;
 }
+
+declare module 'graphql' {
+  interface GraphQLObjectTypeExtensions {
+    /** The Prisma model that stores this type. */
+    model?: keyof import('../../../prisma/generated/pothos/types.ts').default;
+  }
+}

@@ -2,7 +2,7 @@ import type PrismaTypes from '../../../prisma/generated/pothos/types.ts';
 import { canAccessCluster } from '../../access/caller.ts';
 import { crossClusterColumns } from '../../store/sql/access-scope.ts';
 import { all, type SqlValue } from '../../store/sql/sql.ts';
-import { readTimeUncached, type GraphqlContext } from '../context.ts';
+import type { GraphqlContext } from '../context.ts';
 import { RequestError } from '../errors.ts';
 import { parseIdArguments, type IdArguments, parseRowId } from '../ids.ts';
 import { describeField, exposesColumn, type ColumnValues, type RowsRead } from './descriptors.ts';
@@ -10,7 +10,7 @@ import { equalColumns } from './rows.ts';
 
 /**
  * Returns Pothos options for a field that is computed from the selected columns. `compute` can call `now` to
- * get the time in epoch milliseconds, which makes the response uncacheable.
+ * get the time in epoch milliseconds.
  */
 export function computed<Row, Value>(
   select: { readonly [Column in keyof Row]: true },
@@ -19,7 +19,7 @@ export function computed<Row, Value>(
   return {
     select,
     resolve: (parent: Row, _args: object, context: GraphqlContext) =>
-      compute(parent, () => readTimeUncached(context)),
+      compute(parent, () => context.clock.now()),
     extensions: describeField({
       kind: 'computed',
       columns: Object.keys(select),

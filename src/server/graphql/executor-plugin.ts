@@ -13,11 +13,8 @@ export interface YogaContext {
     readonly closing: AbortSignal;
     /** Controller used to end a subscription normally. Undefined for queries and mutations. */
     ended?: AbortController;
-    cacheable: boolean;
     /** Query cost, once it has been computed. */
     cost?: number;
-    /** Prisma models that the response was read from. */
-    models: readonly string[];
   };
 }
 
@@ -75,14 +72,8 @@ export function useExecutor(executor: Executor, mutations: RateLimiter): Plugin<
             if (context.signal?.aborted) return { result: clientDisconnectedResult, cost: undefined };
             throw error;
           });
-        const isSerialized = 'json' in outcome;
         args.contextValue.hub.cost = outcome.cost;
-        args.contextValue.hub.models = operation.models;
-        args.contextValue.hub.cacheable =
-          operation.kind === 'query' &&
-          (isSerialized || outcome.result.errors === undefined) &&
-          !context.response.uncacheable;
-        return isSerialized ? { stringify: () => outcome.json } : outcome.result;
+        return outcome.result;
       });
     },
     onSubscribe({ args, setSubscribeFn }) {

@@ -2,7 +2,6 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { GraphqlContext } from '../../graphql/context.ts';
 import type { Clock } from '../../lib/clock.ts';
 import type { StreamGuard } from '../auth/stream-guard.ts';
-import { responseCacheKey, type ResponseCache, type CacheableReply } from '../cache/response-cache.ts';
 import type { YogaContext } from '../graphql/executor-plugin.ts';
 import type { HubYoga } from '../graphql/yoga.ts';
 import type { StreamLimiter } from '../limits.ts';
@@ -13,7 +12,6 @@ import { rejectOtherMethods } from './methods.ts';
 
 export interface GraphqlRouteOptions {
   readonly yoga: HubYoga;
-  readonly cache: ResponseCache;
   readonly clock: Clock;
   /** Signals server shutdown, which ends all streams. */
   readonly closing: AbortSignal;
@@ -36,9 +34,7 @@ export async function graphqlRoute(app: FastifyInstance, options: GraphqlRouteOp
     if (options.graphiql && isBrowserNavigation(request))
       return sendReply(reply, redirectToGraphiql(request));
     const signal = createDisconnectSignal(reply);
-    const response = await options.cache.compute<EventStream>(responseCacheKey(request), () =>
-      fetchFromYoga(request, signal, options),
-    );
+    const response = await fetchFromYoga(request, signal, options);
     if (!('end' in response)) return sendReply(reply, response);
     const releaseSlot = options.streamLimiter.take(request.caller, request.ip);
     if (!releaseSlot || request.method === 'HEAD') await discardStream(response);
@@ -83,9 +79,9 @@ async function fetchFromYoga(
   request: FastifyRequest,
   signal: AbortSignal,
   { yoga, createContext, closing }: GraphqlRouteOptions,
-): Promise<CacheableReply | EventStream> {
+): Promise<Reply | EventStream> {
   const context = createContext(request, signal);
-  const yogaContext: YogaContext = { hub: { context, closing, cacheable: false, models: [] } };
+  const yogaContext: YogaContext = { hub: { context, closing } };
   const response = await yoga.fetch(`http://localhost${request.url}`, toRequestInit(request), yogaContext);
   const headers: Record<string, string> = {};
   response.headers.forEach((value, key) => {
@@ -93,7 +89,7 @@ async function fetchFromYoga(
     // These headers are set when the response is sent, possibly compressed or from the cache.
     if (name !== 'content-length' && name !== 'connection') headers[name] = value;
   });
-  const { cacheable, models, ended, cost } = yogaContext.hub;
+  const { ended, cost } = yogaContext.hub;
   if (/^(text\/event-stream|multipart\/mixed)/.test(headers['content-type'] ?? '') && response.body)
     return {
       headers: { 'x-accel-buffering': 'no', ...headers },
@@ -101,7 +97,7 @@ async function fetchFromYoga(
       end: () => ended?.abort(),
     };
   if (cost !== undefined) headers['x-query-cost'] = String(cost);
-  return { status: response.status, headers, body: await response.text(), cacheable, models };
+  return { status: response.status, headers, body: await response.text() };
 }
 
 function toRequestInit({

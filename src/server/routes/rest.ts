@@ -62,7 +62,7 @@ async function executeRoute(
   if (typeof json !== 'string') return { chunks: json };
   const response =
     text === undefined ? replyJsonText(status, json, headers) : replyText(status, text, headers);
-  return { ...response, cacheable: status === 200 && !context.response.uncacheable, models: route.models };
+  return { ...response, cacheable: status === 200 && route.models.length > 0, models: route.models };
 }
 
 /** Appends a newline for compatibility with the legacy application. */

@@ -32,9 +32,6 @@ export function isOneOf(column: Sql, values: readonly SqlValue[]): Sql {
   return values.length === 0 ? sql`FALSE` : sql`${column} IN (${join([...values])})`;
 }
 
-/** Prefix of statements that the SQLite adapter prepares once and caches. */
-export const preparedStatementMarker = '/* kept */ ';
-
 /** Dialect-specific SQL text with placeholders. */
 export interface PreparedStatement {
   readonly text: string;
@@ -48,7 +45,7 @@ export function prepareStatement(statement: Sql, provider: DatabaseLocation['pro
   const isSqlite = provider === 'sqlite';
   return {
     // SQLite plans a statement again for each new value of `?`. A unary plus hides the value from its optimizer.
-    text: preparedStatementMarker + (isSqlite ? statement.strings.join('+?') : statement.text),
+    text: isSqlite ? statement.strings.join('+?') : statement.text,
     bind: (args) =>
       values.map((value) => {
         const resolved = value instanceof Parameter ? args[value.index] : value;

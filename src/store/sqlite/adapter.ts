@@ -1,20 +1,16 @@
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
-import {
-  ColumnTypeEnum,
-  type IsolationLevel,
-  type SqlDriverAdapter,
-  type SqlDriverAdapterFactory,
-  type SqlQuery,
-  type SqlResultSet,
-  type Transaction,
+import type {
+  IsolationLevel,
+  SqlDriverAdapter,
+  SqlDriverAdapterFactory,
+  SqlQuery,
+  SqlResultSet,
+  Transaction,
 } from '@prisma/driver-adapter-utils';
-import Database from 'better-sqlite3';
-import { LRUCache } from 'lru-cache';
 import { z } from 'zod';
 import { computeBackoff } from '../../lib/backoff.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { unwritableSqliteCodes } from '../errors.ts';
-import { preparedStatementMarker } from '../sql/sql.ts';
 
 export interface SqliteAdapterOptions {
   /** Path of an existing database in WAL mode. */
@@ -67,7 +63,6 @@ class SerializedAdapter implements SqlDriverAdapter {
   readonly adapterName: string;
   readonly #driver: SqlDriverAdapter;
   readonly #options: SqliteAdapterOptions;
-  #planner: PlannerConnection | undefined;
   #lastInQueue = Promise.resolve();
 
   constructor(driver: SqlDriverAdapter, options: SqliteAdapterOptions) {
@@ -80,15 +75,7 @@ class SerializedAdapter implements SqlDriverAdapter {
     return { supportsRelationJoins: false, maxBindValues };
   }
 
-  async queryRaw(query: SqlQuery): Promise<SqlResultSet> {
-    if (query.sql.startsWith(preparedStatementMarker)) {
-      try {
-        this.#planner ??= openPlannerConnection(this.#options.file, limitPageCache);
-        return this.#planner.query(query);
-      } catch {
-        // The main connection waits if the database is busy, and reports other failures as Prisma errors.
-      }
-    }
+  queryRaw(query: SqlQuery): Promise<SqlResultSet> {
     return this.#runExclusive(() => this.#driver.queryRaw(query));
   }
 
@@ -117,10 +104,7 @@ class SerializedAdapter implements SqlDriverAdapter {
   }
 
   dispose(): Promise<void> {
-    return this.#runExclusive(() => {
-      this.#planner?.close();
-      return this.#driver.dispose();
-    });
+    return this.#runExclusive(() => this.#driver.dispose());
   }
 
   #wrapTransaction(transaction: Transaction, release: () => void): Transaction {
@@ -188,47 +172,4 @@ const driverError = z.object({ cause: z.object({ originalCode: z.string() }) });
 
 function readSqliteCode(error: unknown): string {
   return driverError.safeParse(error).data?.cause.originalCode ?? '';
-}
-
-/** A read-only connection that caches the SQL planner's prepared statements. It sees committed data only. */
-export interface PlannerConnection {
-  /** Executes a statement whose columns are strings or integers. */
-  query(query: SqlQuery): SqlResultSet;
-  close(): void;
-}
-
-interface CachedStatement {
-  readonly statement: Database.Statement<unknown[], unknown[]>;
-  readonly columnNames: string[];
-}
-
-/** The capacity of the statement cache. Each statement uses tens of kilobytes of native memory. */
-const maxCachedStatements = 100;
-/** The maximum length of SQL text to cache. Longer statements are rarely executed more than once. */
-const maxCachedLength = 50_000;
-
-/** Opens a read-only connection with a statement cache, and runs the `setup` SQL. */
-function openPlannerConnection(file: string, setup: string): PlannerConnection {
-  const connection = new Database(file, { readonly: true, timeout: 0 }).exec(setup);
-  const cache = new LRUCache<string, CachedStatement>({ max: maxCachedStatements });
-  const prepare = (sql: string): CachedStatement => {
-    const statement = connection.prepare<unknown[], unknown[]>(sql).raw();
-    const prepared = { statement, columnNames: statement.columns().map(({ name }) => name) };
-    if (sql.length <= maxCachedLength) cache.set(sql, prepared);
-    return prepared;
-  };
-  return {
-    query: ({ sql, args, argTypes }) => {
-      const { statement, columnNames } = cache.get(sql) ?? prepare(sql);
-      const values = args.map((value, index) =>
-        argTypes[index]?.scalarType === 'bigint' ? BigInt(String(value)) : value,
-      );
-      const rows = statement.all(...values);
-      const columnTypes = columnNames.map((_name, index) =>
-        typeof rows[0]?.[index] === 'number' ? ColumnTypeEnum.Int64 : ColumnTypeEnum.Text,
-      );
-      return { columnNames, columnTypes, rows };
-    },
-    close: () => void connection.close(),
-  };
 }

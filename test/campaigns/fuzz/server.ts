@@ -13,7 +13,6 @@ import { createHubServer } from '../../../src/server/server.ts';
 import { openStore } from '../../../src/store/store.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
 import { createTestDatabase, secretKeys } from '../../support/database.ts';
-import { sqlPlanner } from '../../support/sql-planner.ts';
 
 const clusters = [
   { id: 'cluster1', name: 'Main', host: '10.220.15.249', port: 8006 },
@@ -35,7 +34,6 @@ const server = createHubServer({
   settings: {
     host: '127.0.0.1',
     port: 0,
-    sqlPlanner,
     cacheBytes: 4_000_000,
     perMinute: { requests: 0, mutations: 0 },
   },

@@ -48,7 +48,6 @@ function createStuckExecutor() {
     const operation = executor.prepare(source);
     if ('errors' in operation) throw new AggregateError(operation.errors);
     const response = await executor.execute(operation, { variables: {}, context, signal });
-    if ('json' in response) throw new TypeError('Unexpected SQL planner result');
     return response.result;
   };
   return { clock, execute, signals };

@@ -10,7 +10,6 @@ import { createHubServer } from '../../../src/server/server.ts';
 import { openStore, type Store } from '../../../src/store/store.ts';
 import { createLogger } from '../../../src/telemetry/logger.ts';
 import { startPostgres } from '../../support/postgres.ts';
-import { sqlPlanner } from '../../support/sql-planner.ts';
 
 vi.setConfig({ testTimeout: 90_000 });
 
@@ -62,7 +61,7 @@ async function serveDisconnectingClients(url: string): Promise<string> {
   const output = new PassThrough();
   let log = '';
   output.on('data', (chunk: Buffer) => (log += chunk.toString()));
-  const settings = { host: '127.0.0.1', port: 0, sqlPlanner, cacheBytes: 0 };
+  const settings = { host: '127.0.0.1', port: 0, cacheBytes: 0 };
   const logger = createLogger({ level: 'warn', format: 'json', output });
   const server = createHubServer({ settings, store, services: {}, logger, clock: systemClock });
   const { port } = await server.listen();

@@ -2,7 +2,6 @@ import * as stored from '../../../../prisma/generated/sqlite/enums.ts';
 import { localAdmin, type Caller } from '../../../access/caller.ts';
 import { getTokenState, parseTokenClusters } from '../../../access/token.ts';
 import { all, sql } from '../../../store/sql/sql.ts';
-import { readCallerUncached, readTimeUncached } from '../../context.ts';
 import { nodeOptions } from '../../sql/fields.ts';
 import { writeOperators } from '../../sql/filters.ts';
 import { pageComplexity, totalCountField, type PageArguments, type PagedList } from '../../sql/pagination.ts';
@@ -52,7 +51,7 @@ export const ApiTokenRef = builder.prismaNode('ApiToken', {
       type: ApiTokenState,
       select: { revokedAt: true, expiresAt: true },
       description: 'Whether the token is currently valid, expired or revoked.',
-      resolve: (token, _args, context) => getTokenState(token, readTimeUncached(context)),
+      resolve: (token, _args, context) => getTokenState(token, context.clock.now()),
     }),
     createdAt: t.expose('createdAt', { type: 'DateTime', description: 'Creation time.' }),
     expiresAt: t.expose('expiresAt', {
@@ -124,7 +123,7 @@ builder.queryField('viewer', (t) =>
   t.field({
     type: ViewerRef,
     description: 'Returns the identity and permissions of the caller.',
-    resolve: (_parent, _args, context) => readCallerUncached(context),
+    resolve: (_parent, _args, context) => context.caller,
   }),
 );
 

@@ -3,12 +3,11 @@ import { canManage } from '../../../access/caller.ts';
 import { findIncompleteGuests, formatRoster, parseClassSettings } from '../../../features/classes/index.ts';
 import { readClassFailures, type ClassFailure } from '../../../features/status/index.ts';
 import { sql } from '../../../store/sql/sql.ts';
-import { readCallerUncached, type GraphqlContext } from '../../context.ts';
+import type { GraphqlContext } from '../../context.ts';
 import { describeField, describeRoot, exposesColumn, type RowsRead } from '../../sql/descriptors.ts';
 import { belongsTo, computed, defineLookupById, related, nodeOptions } from '../../sql/fields.ts';
 import { resolveList, resolveOne } from '../../sql/resolvers.ts';
 import { numberKeys } from '../../sql/rows.ts';
-import { alsoReads } from '../../sql/table-dependencies.ts';
 import { builder } from '../builder.ts';
 import { splitList } from '../conversions.ts';
 import { ClassState, MachineRole, MachineState } from '../enums.ts';
@@ -42,7 +41,6 @@ const ClassFailureRef = builder.objectRef<ClassFailure>('ClassFailure').implemen
 
 /** Reads the live status of a VM. The VMs of a class share one lookup. */
 async function readStatus({ id, classId }: { id: number; classId: number }, context: GraphqlContext) {
-  context.response.uncacheable = true;
   return (await context.loaders.classStatus.load(classId))?.get(id);
 }
 
@@ -170,7 +168,6 @@ export const ClassRef = builder.prismaNode('Class', {
     }),
     incompleteGuests: t.field({
       type: [IncompleteGuestRef],
-      extensions: alsoReads('ReplicationRun/still', 'ReplicationStep/still'),
       select: { id: true },
       description:
         'Guests that earlier runs created only partially. The next run for the class deletes these guests.',
@@ -195,7 +192,7 @@ builder.prismaObjectFields('Class', (t) => ({
   canManage: t.boolean({
     select: { ownerId: true },
     description: 'Whether the caller may change the class, as its owner or as an administrator.',
-    resolve: (row, _args, context) => canManage(readCallerUncached(context), row),
+    resolve: (row, _args, context) => canManage(context.caller, row),
   }),
   start: t.boolean({
     description: 'Whether student VMs are started after creation.',
@@ -210,17 +207,14 @@ builder.prismaObjectFields('Class', (t) => ({
   }),
   failures: t.field({
     type: [ClassFailureRef],
-    extensions: alsoReads('ReplicationRun/still', 'ReplicationStep/still'),
     select: { id: true },
     description: 'Causes of failure in the latest run, grouped by error code.',
     resolve: ({ id }, _args, { prisma }) => readClassFailures(prisma, id),
   }),
   csv: t.string({
-    extensions: alsoReads('ClassMachine', 'Cluster'),
     select: { id: true },
     description: 'The students and their VMs as CSV. Selecting this field queries Proxmox.',
-    resolve: async ({ id }, _args, { prisma, loaders, response }) => {
-      response.uncacheable = true;
+    resolve: async ({ id }, _args, { prisma, loaders }) => {
       const students = await prisma.classMachine.findMany({
         where: { classId: id, role: 'STUDENT' },
         orderBy: byNumber,

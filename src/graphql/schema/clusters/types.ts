@@ -6,7 +6,6 @@ import { describeField, describeRoot, exposesColumn, type RowsRead } from '../..
 import { belongsTo, related, nodeOptions } from '../../sql/fields.ts';
 import { resolveList, resolveOne } from '../../sql/resolvers.ts';
 import { stringKeys } from '../../sql/rows.ts';
-import { alsoReads } from '../../sql/table-dependencies.ts';
 import { builder } from '../builder.ts';
 import { ClusterStatus, GuestKind, LeftoverGuestRole, LeftoverGuestState, NodeState } from '../enums.ts';
 import { ReplicationPolicyRef } from '../replication/policy.ts';
@@ -28,7 +27,6 @@ function measurementField<Value>(getValue: (measure: Measurement) => Value) {
   return {
     resolve: ({ cluster, ...row }: MeasuredRow) => getValue(findMeasurement(cluster.measures, row)),
     extensions: {
-      ...alsoReads('Cluster'),
       ...describeField({
         kind: 'subquery',
         write: writeMeasure,
@@ -145,7 +143,6 @@ builder.prismaObjectFields('Cluster', (t) => ({
   replicationPolicy: t.field({
     type: ReplicationPolicyRef,
     nullable: true,
-    extensions: alsoReads('ReplicationPolicy'),
     select: { id: true },
     description:
       'The effective replication policy. Null if the server is in offline mode or the cluster is no longer configured.',
@@ -162,7 +159,6 @@ builder.prismaObjectFields('Cluster', (t) => ({
   templateCount: t.relationCount('templates', {
     where: presentTemplates,
     extensions: {
-      ...alsoReads('Template'),
       ...describeField({ kind: 'count', relation: 'templates', where: presentTemplates }),
     },
     description:

@@ -15,8 +15,6 @@ import {
   type SourceStatus,
 } from '../../../features/families/index.ts';
 import type { RunRow } from '../../../jobs/index.ts';
-import { readTimeUncached } from '../../context.ts';
-import { alsoReads } from '../../sql/table-dependencies.ts';
 import { builder } from '../builder.ts';
 import { StepPhase } from '../enums.ts';
 import { inputArgument } from '../inputs.ts';
@@ -93,7 +91,6 @@ const ImageBuildRef = builder.objectRef<BuildView>('ImageBuild').implement({
     phase: t.field({
       type: StepPhase,
       nullable: true,
-      extensions: alsoReads('ReplicationStep/still'),
       description: 'The current phase of the build. Null unless the state is BUILDING.',
       resolve: async ({ state, token }, _args, { prisma }) =>
         state === 'BUILDING' ? (await prisma.replicationStep.findFirst({ where: { token } }))?.phase : null,
@@ -158,8 +155,7 @@ const FamilySourceRef = builder.objectRef<SourceStatus>('FamilySource').implemen
     }),
     isStale: t.boolean({
       description: 'Whether the image of the `latest` version is older than `staleAfterDays`.',
-      resolve: ({ staleAt }, _args, context) =>
-        staleAt !== null && staleAt.getTime() <= readTimeUncached(context),
+      resolve: ({ staleAt }, _args, context) => staleAt !== null && staleAt.getTime() <= context.clock.now(),
     }),
   }),
 });
@@ -171,7 +167,6 @@ builder.objectFields(FamilyRef, (t) => ({
     type: FamilySourceRef,
     nullable: true,
     complexity: 4,
-    extensions: alsoReads('ImageBuild', 'ReplicationRun/still'),
     description:
       "The family's cloud image. Null if the family has no source, or if the caller cannot access the cluster that builds it.",
     resolve: ({ spec }, _args, { store }) => readSourceStatus(store, spec),
@@ -179,7 +174,6 @@ builder.objectFields(FamilyRef, (t) => ({
   builds: t.field({
     type: [ImageBuildRef],
     complexity: { field: 2, multiplier: maxListedBuilds },
-    extensions: alsoReads('ImageBuild'),
     description: `The last ${maxListedBuilds} builds of the family, newest first.`,
     resolve: async ({ name }, _args, { store }) => (await listBuilds(store, name)).slice(0, maxListedBuilds),
   }),
@@ -189,7 +183,6 @@ builder.objectField(FamilyVersionRef, 'provenance', (t) =>
   t.field({
     type: ImageBuildRef,
     nullable: true,
-    extensions: alsoReads('ImageBuild'),
     description:
       'The build that created the version. Null if Template Hub did not build the version, or if the caller cannot access the cluster that built it.',
     resolve: ({ family, name: version }, _args, { prisma }) =>
@@ -208,7 +201,6 @@ const ImagePresetRef = builder.objectRef<{ name: string; title: string }>('Image
 builder.queryField('imagePresets', (t) =>
   t.field({
     type: [ImagePresetRef],
-    extensions: alsoReads(),
     description: 'Lists the distributions that a family can name as its source.',
     resolve: () => imagePresetNames.map((name) => ({ name, title: imagePresets[name].title })),
   }),

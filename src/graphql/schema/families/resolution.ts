@@ -11,10 +11,8 @@ import {
 } from '../../../features/families/index.ts';
 import { RequestError } from '../../errors.ts';
 import { describeRoot, plainType, type AggregateRead } from '../../sql/descriptors.ts';
-import { alsoReads } from '../../sql/table-dependencies.ts';
 import { builder } from '../builder.ts';
 import { TemplateRef } from '../templates/types.ts';
-import { readTimeForRevocations } from './types.ts';
 
 const resolutionModels = [
   'Family',
@@ -125,14 +123,11 @@ builder.queryField('resolveTemplate', (t) =>
       }),
     },
     extensions: {
-      ...alsoReads(...resolutionModels, 'PlacementDecision', 'LinkState'),
       ...describeRoot(templateResolution),
     },
     description:
       'Returns the template to clone on a node for the given family and channel. If that node has no copy and cannot use the template on shared storage, the result gives the reason.',
     resolve: (_parent, args, context) =>
-      lookUpTemplate(context.store, templateResolution.read(args), (times) =>
-        readTimeForRevocations(context, times),
-      ),
+      lookUpTemplate(context.store, templateResolution.read(args), context.clock.now()),
   }),
 );

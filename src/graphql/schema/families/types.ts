@@ -12,8 +12,6 @@ import {
   type VersionBlocker,
   type VersionView,
 } from '../../../features/families/index.ts';
-import { readTimeUncached, type GraphqlContext } from '../../context.ts';
-import { alsoReads } from '../../sql/table-dependencies.ts';
 import { builder } from '../builder.ts';
 
 const FamilyVersionState = builder.enumType('FamilyVersionState', {
@@ -29,18 +27,6 @@ const FamilyVersionState = builder.enumType('FamilyVersionState', {
     GONE: { description: 'The original templates of this version no longer exist.' },
   } as const,
 });
-
-/**
- * Returns the current time in epoch milliseconds. Marks the response as uncacheable only if a revocation is
- * scheduled for the future.
- */
-export function readTimeForRevocations(
-  context: GraphqlContext,
-  revokedFrom: readonly (Date | null)[],
-): number {
-  const now = context.clock.now();
-  return revokedFrom.some((from) => from !== null && from.getTime() > now) ? readTimeUncached(context) : now;
-}
 
 const VersionCloneRef = builder.objectRef<VersionClone>('VersionClone').implement({
   description: 'A guest that was cloned from a revoked version.',
@@ -78,17 +64,15 @@ export const FamilyVersionRef = builder.objectRef<VersionView>('FamilyVersion').
     state: t.field({
       type: FamilyVersionState,
       description: 'Lifecycle state of the version.',
-      resolve: (version, _args, context) =>
-        computeVersionState(version, readTimeForRevocations(context, [version.revokedFrom])),
+      resolve: (version, _args, context) => computeVersionState(version, context.clock.now()),
     }),
     blockers: t.field({
       type: [VersionBlockerRef],
       complexity: { field: 2, multiplier: 4 },
-      extensions: alsoReads('Node', 'PlacementDecision', 'LinkState'),
       description:
         'The nodes and linked clusters where the version must become available before it is READY. The list is empty unless the state is REPLICATING.',
       resolve: (version, _args, context) =>
-        computeVersionState(version, readTimeForRevocations(context, [version.revokedFrom])) === 'REPLICATING'
+        computeVersionState(version, context.clock.now()) === 'REPLICATING'
           ? readVersionBlockers(context.store, version.id)
           : [],
     }),
@@ -212,14 +196,12 @@ export const FamilyRef = builder.objectRef<FamilyView>('Family').implement({
     versions: t.field({
       type: [FamilyVersionRef],
       complexity: { field: 2, multiplier: 20 },
-      extensions: alsoReads('FamilyVersion', 'Template', 'VersionClone'),
       description: "The family's versions, newest first.",
       resolve: (family, _args, { store }) => listVisibleVersions(store, family),
     }),
     moves: t.field({
       type: [ChannelMoveRef],
       complexity: { field: 2, multiplier: 20 },
-      extensions: alsoReads('ChannelMove'),
       description:
         "The last 100 changes to the versions that the family's channels point to, newest first. Reading this field requires access to all clusters.",
       resolve: ({ id }, _args, { store }) => listVisibleChannelMoves(store, id),
@@ -227,12 +209,9 @@ export const FamilyRef = builder.objectRef<FamilyView>('Family').implement({
   }),
 });
 
-const readsFamilies = alsoReads('Family', 'FamilyChannel', 'FamilyVersion', 'Template', 'AppliedTags');
-
 builder.queryFields((t) => ({
   families: t.field({
     type: [FamilyRef],
-    extensions: readsFamilies,
     description: 'Lists template families, sorted by name.',
     resolve: (_parent, _args, { store }) => listVisibleFamilies(store),
   }),
@@ -240,7 +219,6 @@ builder.queryFields((t) => ({
     type: FamilyRef,
     nullable: true,
     args: { name: t.arg.string({ required: true, description: 'Exact name of the family.' }) },
-    extensions: readsFamilies,
     description: 'Returns a family by name, or null if not found.',
     resolve: async (_parent, { name }, { store }) => (await listVisibleFamilies(store, { name }))[0],
   }),

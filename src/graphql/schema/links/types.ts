@@ -1,6 +1,5 @@
 import { mapName, type Link } from '../../../features/links/index.ts';
 import { finalPhases } from '../../../jobs/index.ts';
-import { alsoReads } from '../../sql/table-dependencies.ts';
 import { builder } from '../builder.ts';
 import { OutdatedRule, policyFields, QuietHours, TemplateSelection } from '../replication/policy.ts';
 
@@ -75,7 +74,6 @@ export const LinkRef = builder.objectRef<Link>('ClusterLink').implement({
 builder.objectFields(LinkRef, (t) => ({
   copies: t.prismaField({
     type: ['Template'],
-    extensions: alsoReads('Template'),
     description: 'Existing copies transferred over the link, sorted by VMID.',
     resolve: (query, { from, to }, _args, { prisma }) =>
       prisma.template.findMany({
@@ -86,7 +84,6 @@ builder.objectFields(LinkRef, (t) => ({
   }),
   transfers: t.prismaField({
     type: ['ReplicationStep'],
-    extensions: alsoReads('ReplicationStep/still'),
     description: 'Planned and running transfers.',
     resolve: (query, { from, to }, _args, { prisma }) =>
       prisma.replicationStep.findMany({
@@ -97,7 +94,6 @@ builder.objectFields(LinkRef, (t) => ({
   }),
   leftovers: t.prismaField({
     type: ['LeftoverGuest'],
-    extensions: alsoReads('LeftoverGuest'),
     description: 'Guests left in the target cluster by failed transfers, with cleanup instructions.',
     resolve: (query, { to }, _args, { prisma }) =>
       prisma.leftoverGuest.findMany({
@@ -117,7 +113,6 @@ builder.queryField('links', (t) =>
     type: [LinkRef],
     description:
       'Lists the replication links between clusters in the order in which the clusters file defines them. Empty if the server is in offline mode.',
-    extensions: alsoReads('LinkState'),
     resolve: async (_parent, _args, { services }) => [...((await services.links?.list()) ?? [])],
   }),
 );

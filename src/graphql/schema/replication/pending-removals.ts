@@ -1,7 +1,6 @@
 import type { PendingRemoval } from '../../../../prisma/generated/sqlite/client.ts';
 import { listPendingRemovals } from '../../../features/removals/index.ts';
 import { removalCauseSchema } from '../../../guests/index.ts';
-import { alsoReads } from '../../sql/table-dependencies.ts';
 import { builder } from '../builder.ts';
 import { confirmDescription, inputArgument } from '../inputs.ts';
 import { definePayload, requireService, runMutation } from '../payloads.ts';
@@ -36,7 +35,6 @@ builder.queryField('pendingRemovals', (t) =>
     type: [PendingRemovalRef],
     description: 'Lists the automatic removals that are pending, as of the last replication plan or run.',
     args: { clusterId: t.arg.string({ description: 'Cluster ID. Defaults to all configured clusters.' }) },
-    extensions: alsoReads('PendingRemoval', 'Cluster'),
     resolve: (_parent, { clusterId }, { prisma }) => listPendingRemovals(prisma, clusterId ?? undefined),
   }),
 );

@@ -2,7 +2,6 @@ import { resolveAggregate } from '../../sql/aggregates.ts';
 import { describeField, describeRoot, plainType } from '../../sql/descriptors.ts';
 import { placementCounts, type PlacementCount } from '../../sql/reads/placement-counts.ts';
 import { placements, type Placement } from '../../sql/reads/placements.ts';
-import { alsoReads } from '../../sql/table-dependencies.ts';
 import { builder } from '../builder.ts';
 import { requireCluster } from '../clusters/arguments.ts';
 
@@ -97,7 +96,6 @@ builder.prismaObjectField('Template', 'placements', (t) =>
     // One statement reads all placements of a page. `Placement.template` carries the cost of nested fields.
     complexity: { field: 1, multiplier: 1 },
     extensions: {
-      ...alsoReads('Template', 'Node', 'ReplicationStep/still', 'PlacementDecision'),
       ...describeField(placements),
     },
     description:
@@ -124,7 +122,6 @@ builder.queryField('placementCounts', (t) =>
     type: [PlacementCountRef],
     args: { clusterId: t.arg.string({ description: 'Filter by cluster ID.' }) },
     extensions: {
-      ...alsoReads('Template', 'Node', 'ReplicationStep/still', 'PlacementDecision', 'Cluster'),
       ...describeRoot(placementCounts),
     },
     description:

@@ -2,10 +2,9 @@ import type { ReplicationRun, ReplicationStep } from '../../../../prisma/generat
 import type { RunWait } from '../../../features/replication/index.ts';
 import { estimateEnd, estimateRunEnd, measureRate, measureRun, measureStep } from '../../../jobs/index.ts';
 import { isUnchanged, type TableVersions } from '../../../store/revision.ts';
-import { readTimeUncached, type GraphqlContext } from '../../context.ts';
+import type { GraphqlContext } from '../../context.ts';
 import { parseId } from '../../ids.ts';
 import { computed } from '../../sql/fields.ts';
-import { alsoReads } from '../../sql/table-dependencies.ts';
 import { runTables, type RunState } from '../../subscriptions/shared-reads.ts';
 import { watch } from '../../subscriptions/watch.ts';
 import { builder } from '../builder.ts';
@@ -147,13 +146,11 @@ builder.prismaObjectField('ReplicationRun', 'waitingFor', (t) =>
   t.field({
     type: RunWaitRef,
     nullable: true,
-    extensions: alsoReads('Cluster', 'Lease', 'ReplicationPolicy', 'ReplicationRun', 'ReplicationStep'),
     select: { id: true, status: true },
     description:
       'The reason why the run is waiting. Null if the run has finished, is executing or is about to start.',
     resolve: ({ id, status }, _args, context) => {
       if (status === 'FINISHED') return null;
-      readTimeUncached(context);
       return context.loaders.runWait.load(id);
     },
   }),

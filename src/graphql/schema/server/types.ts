@@ -1,10 +1,9 @@
 import manifest from '../../../../package.json' with { type: 'json' };
 import type { Schedule } from '../../../features/replication/index.ts';
 import { readServers, type ServerInstance } from '../../../jobs/index.ts';
-import { readTimeUncached, type GraphqlContext } from '../../context.ts';
+import type { GraphqlContext } from '../../context.ts';
 import { RequestError } from '../../errors.ts';
 import type { SettingView } from '../../server-state.ts';
-import { alsoReads } from '../../sql/table-dependencies.ts';
 import { builder } from '../builder.ts';
 import { toDate } from '../conversions.ts';
 
@@ -111,10 +110,9 @@ const ServerRef = builder.objectRef<ServerSnapshot>('Server').implement({
 builder.queryField('server', (t) =>
   t.field({
     type: ServerRef,
-    extensions: alsoReads('Cluster', 'ReplicationPolicy', 'ReplicationRun/still'),
     description: 'Returns information about the Template Hub server that is handling the current request.',
     resolve: async (_parent, _args, context) => ({
-      now: readTimeUncached(context),
+      now: context.clock.now(),
       schedule: await readSchedule(context),
     }),
   }),
@@ -154,7 +152,6 @@ const ServerInstanceRef = builder.objectRef<ServerInstance>('ServerInstance').im
     }),
     clusters: t.prismaField({
       type: ['Cluster'],
-      extensions: alsoReads('Cluster'),
       description: 'The clusters that this instance scans and replicates.',
       resolve: (query, { holds }, _args, { prisma }) =>
         prisma.cluster.findMany({ ...query, where: { id: { in: [...holds] } }, orderBy: { id: 'asc' } }),
@@ -165,9 +162,8 @@ const ServerInstanceRef = builder.objectRef<ServerInstance>('ServerInstance').im
 builder.queryField('servers', (t) =>
   t.field({
     type: [ServerInstanceRef],
-    extensions: alsoReads('Server'),
     description:
       'Lists the server instances that share this database, oldest first. A crashed instance is dropped from the list after 25 seconds.',
-    resolve: (_parent, _args, context) => readServers(context.prisma, readTimeUncached(context)),
+    resolve: (_parent, _args, context) => readServers(context.prisma, context.clock.now()),
   }),
 );

@@ -1,6 +1,4 @@
-import { listProblems, problemModels, type Problem } from '../../../features/status/index.ts';
-import { readTimeUncached } from '../../context.ts';
-import { alsoReads } from '../../sql/table-dependencies.ts';
+import { listProblems, type Problem } from '../../../features/status/index.ts';
 import { builder } from '../builder.ts';
 import { requireCluster } from '../clusters/arguments.ts';
 
@@ -72,16 +70,11 @@ builder.queryField('problems', (t) =>
         description: 'ID of the cluster to filter by. Problems in other clusters are omitted.',
       }),
     },
-    extensions: alsoReads(...problemModels),
     description:
       'Lists the problems found by the last scan and run, most severe first. Examples are blocked or pending operations and modified, unverified or duplicate templates.',
     resolve: async (_parent, args, context) => {
       await requireCluster(context.prisma, args);
-      return listProblems(
-        context.store,
-        { now: () => readTimeUncached(context) },
-        args.clusterId ?? undefined,
-      );
+      return listProblems(context.store, context.clock, args.clusterId ?? undefined);
     },
   }),
 );

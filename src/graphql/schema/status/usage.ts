@@ -4,7 +4,6 @@ import {
   type RunTotals,
   type StorageUsage,
 } from '../../../features/status/index.ts';
-import { alsoReads } from '../../sql/table-dependencies.ts';
 import { builder } from '../builder.ts';
 
 const StorageUsageRef = builder.objectRef<StorageUsage>('StorageUsage').implement({
@@ -48,7 +47,6 @@ const RunTotalsRef = builder.objectRef<RunTotals>('RunTotals').implement({
 builder.queryFields((t) => ({
   storageUsage: t.field({
     type: [StorageUsageRef],
-    extensions: alsoReads('Cluster', 'Template', 'ReplicationStep/still'),
     description: 'Returns the total size of the templates in each configured cluster.',
     resolve: (_parent, _args, { store }) => readStorageUsage(store),
   }),
@@ -61,7 +59,6 @@ builder.queryFields((t) => ({
         description: 'Start of the first one-hour interval to return.',
       }),
     },
-    extensions: alsoReads('ReplicationRun/still'),
     description:
       'Returns hourly totals of finished runs for up to 31 days, oldest first. Hours without runs are omitted.',
     resolve: (_parent, { since }, { store }) => readRunHistory(store, since),

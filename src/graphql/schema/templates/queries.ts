@@ -11,7 +11,6 @@ import {
 import { templateLookup, templatesByName } from '../../sql/reads/templates.ts';
 import { resolveList, resolveOne, resolvePage } from '../../sql/resolvers.ts';
 import { numberKeys } from '../../sql/rows.ts';
-import { alsoReads } from '../../sql/table-dependencies.ts';
 import { builder } from '../builder.ts';
 import { clusterArguments, requireCluster, requireNode } from '../clusters/arguments.ts';
 import { readOrder, templateFilter, TemplateOrder, TemplateWhere } from './filters.ts';
@@ -67,7 +66,6 @@ builder.queryFields((t) => ({
         }),
       },
       extensions: {
-        ...alsoReads('Cluster', 'Class', 'Node'),
         ...describeRoot({ kind: 'page', list: templateList }),
       },
       description:
@@ -91,7 +89,7 @@ builder.queryFields((t) => ({
     complexity: { field: 1, multiplier: 20 },
     description:
       'Lists the templates with a given name, and the replicas of originals with that name. Revoked builds, outdated replicas and templates that are not verified are excluded.',
-    extensions: { ...alsoReads('FamilyVersion'), ...describeRoot(templatesByName) },
+    extensions: describeRoot(templatesByName),
     resolve: (query, _parent, args, { prisma, store }) =>
       resolveList(templatesByName, { args, store, keys: numberKeys }, (rows) =>
         prisma.template.findMany({ ...query, ...rows }),
@@ -110,7 +108,7 @@ builder.queryFields((t) => ({
     },
     description:
       'Returns the template (original or replica) that is the best source for a clone on the given node, or null if none exists. Revoked builds, outdated replicas and templates that are not verified are excluded.',
-    extensions: { ...alsoReads('Node', 'Cluster', 'FamilyVersion'), ...describeRoot(nearestTemplate) },
+    extensions: describeRoot(nearestTemplate),
     resolve: async (_parent, args, { prisma, store }) => {
       await requireCluster(prisma, args);
       const found = await resolveAggregate(nearestTemplate, args, store);
@@ -199,7 +197,7 @@ builder.queryField('nodeDistribution', (t) =>
     },
     description:
       'Returns the nodes that host an original template or its replicas, or null if the original is not found. If the VMID exists in several clusters, the original with the oldest database record is used. Revoked builds, outdated replicas and templates that are not verified are excluded.',
-    extensions: { ...alsoReads('Template', 'Cluster', 'FamilyVersion'), ...describeRoot(distribution) },
+    extensions: describeRoot(distribution),
     resolve: (_parent, args, { store }) => resolveAggregate(distribution, args, store),
   }),
 );

@@ -8,7 +8,6 @@ import {
   type TemplateCount,
   type TemplateGroup,
 } from '../../sql/reads/template-counts.ts';
-import { alsoReads } from '../../sql/table-dependencies.ts';
 import { builder } from '../builder.ts';
 import { clusterArguments, requireCluster } from '../clusters/arguments.ts';
 import { TemplateState } from '../enums.ts';
@@ -154,7 +153,7 @@ builder.queryField('stats', (t) =>
     type: Stats,
     args: clusterArguments,
     description: 'Returns template statistics for one or all clusters.',
-    extensions: { ...alsoReads('Template'), ...describeRoot(templateCounts) },
+    extensions: describeRoot(templateCounts),
     resolve: async (_parent, args, { prisma, store }) => {
       await requireCluster(prisma, args);
       return (await resolveAggregate(templateCounts, args, store)) ?? { present: [], missing: [] };

@@ -14,7 +14,6 @@ import { createContext, type ContextOptions } from '../../../../src/graphql/cont
 import { createExecutor, type Executor } from '../../../../src/graphql/execution/executor.ts';
 import { createSchema } from '../../../../src/graphql/schema/index.ts';
 import { createServerState } from '../../../../src/graphql/server-state.ts';
-import { createPlanner } from '../../../../src/graphql/sql/planner/planner.ts';
 import type { Random } from '../../../../src/lib/clock.ts';
 import { ManualClock } from '../../../../src/lib/manual-clock.ts';
 import { createProxmoxClient } from '../../../../src/proxmox/client.ts';
@@ -147,10 +146,9 @@ export class Hub {
     const store = await openStore({ url: await createTestDatabase(this.#files.database), secretKeys });
     // Simulated crashes do not affect the operating system, so commits need not wait for the disk.
     await store.prisma.$queryRawUnsafe('PRAGMA synchronous = OFF');
-    const planner = createPlanner(schema, store);
     // The executor's clock never advances, so requests do not time out.
     const clock = new ManualClock();
-    return { store, executor: createExecutor({ schema, introspection: true, logger, clock, planner }) };
+    return { store, executor: createExecutor({ schema, introspection: true, logger, clock }) };
   }
 
   async #boot(store: Store): Promise<void> {
@@ -219,7 +217,7 @@ export class Hub {
       requestId: 'people',
     });
     const response = await executor.execute(operation, { variables, context });
-    return 'json' in response ? response.json : JSON.stringify(response.result);
+    return JSON.stringify(response.result);
   }
 
   /** Advances the clock until the promise settles. Returns undefined if the server is killed first. */

@@ -7,8 +7,8 @@ import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { importLegacy } from '../../../../src/features/legacy-import/service.ts';
 import { systemClock } from '../../../../src/lib/clock.ts';
 import { openStore, type Store } from '../../../../src/store/store.ts';
-import { seedStore } from '../../../graphql/sql/planner/seed.ts';
 import { startPostgres, type PostgresServer } from '../../../support/postgres.ts';
+import { seedStore } from '../../../support/seed.ts';
 import { findSample, createTempFolder, runHubInProcess } from '../../support.ts';
 
 const temp = createTempFolder();

@@ -9,7 +9,6 @@ import {
   type ClassEnvironment,
 } from '../../../features/classes/support/class-environment.ts';
 import { clusterId, original, unmanagedVmid } from '../../../features/classes/support/class-world.ts';
-import { sqlPlanner } from '../../../support/sql-planner.ts';
 
 let environment: ClassEnvironment;
 let server: HubServer;
@@ -20,7 +19,7 @@ beforeAll(async () => {
   environment = await openClassEnvironment({ storage: 'nas', nodes: 2, bytes: 2 ** 20 });
   const { replicator, classes, store, clock } = environment;
   const logger = createLogger({ level: 'fatal', format: 'json' });
-  const settings = { host: '127.0.0.1', port: 0, sqlPlanner };
+  const settings = { host: '127.0.0.1', port: 0 };
   server = createHubServer({ settings, store, services: { replicator, classes }, logger, clock });
   await server.listen();
   pump = driveClock();

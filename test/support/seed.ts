@@ -1,7 +1,7 @@
-import type { Store } from '../../../../src/store/store.ts';
+import type { Store } from '../../src/store/store.ts';
 
-/** Strings that the planner must escape exactly as JSON.stringify does. */
-export const edgeCaseStrings = [
+/** Strings that need escaping in JSON or SQL. */
+const edgeCaseStrings = [
   '"',
   '\\',
   "'",
