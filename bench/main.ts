@@ -13,8 +13,6 @@ const sources = ['generate.ts'];
 const server = [...sources, 'build.ts'];
 const federation = '--clusters 1000 --nodes 3 --templates 10 --servers 4 --interval 100'.split(' ');
 const benchmarks = new Map<string, Benchmark>([
-  ['read', { file: './read.ts', builds: server }],
-  ['clients', { file: './clients.ts', builds: server }],
   ['families', { file: './families.ts', builds: server }],
   ['busy', { file: './busy.ts', builds: server }],
   ['dashboard', { file: './dashboard.ts', builds: [...server, 'build-dashboard.ts'] }],

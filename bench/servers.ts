@@ -1,5 +1,5 @@
 /**
- * `npm run -s bench -- servers [--servers 4]`: measures how cached reads scale across servers that share one
+ * `npm run -s bench -- servers [--servers 4]`: measures how cached REST reads scale across servers that share one
  * PostgreSQL database. The servers share a CPU here, so they are loaded one at a time to imitate separate
  * hosts with separate CPU caches. The CPU time of idle servers is included. The result is the projected
  * throughput with one CPU per server, relative to a single server.
@@ -9,10 +9,9 @@ import { z } from 'zod';
 import { chunk } from '../src/store/chunk.ts';
 import { openStore } from '../src/store/store.ts';
 import { startPostgres } from '../test/support/postgres.ts';
-import { benchCases } from './read/cases.ts';
-import { measure, type BenchRequest } from './read/measure.ts';
-import { pin, startPinned, type PinnedServer } from './read/pinned-server.ts';
+import { measure, type BenchRequest } from './support/measure.ts';
 import { median } from './support/median.ts';
+import { pin, startPinned, type PinnedServer } from './support/pinned-server.ts';
 import { hubServer, serverFlags } from './support/server-command.ts';
 
 const { values } = parseArgs({ options: { servers: { type: 'string', default: '4' } } });
@@ -21,8 +20,7 @@ const [rounds, seconds, warmUpSeconds] = [5, 2, 8];
 /** Required fraction of linear scaling. */
 const minShare = 3.5 / 4;
 
-const request = benchCases.find(({ name }) => name === 'hot_list')?.hub;
-if (!request) throw new Error('The benchmark case hot_list is missing');
+const request: BenchRequest = { method: 'GET', path: '/api/templates?node=pve1' };
 const postgres = await startPostgres();
 const servers: PinnedServer[] = [];
 try {

@@ -8,4 +8,4 @@ export const serverFlags = manifest.config.nodeFlags.split(' ');
 export const cli = join(import.meta.dirname, '..', '..', 'dist', 'src', 'cli', 'main.js');
 
 /** Script that runs only the HTTP server. Start it with `startPinned`. */
-export const hubServer = join(import.meta.dirname, '..', 'read', 'hub-server.mjs');
+export const hubServer = join(import.meta.dirname, 'hub-server.mjs');

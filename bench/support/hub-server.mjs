@@ -1,10 +1,9 @@
+// Runs the built server without clusters on the given database URL. This file is JavaScript because Node's
+// TypeScript support adds about 40 MB of memory.
 import { systemClock } from '../../dist/src/lib/clock.js';
 import { createHubServer } from '../../dist/src/server/server.js';
 import { openStore } from '../../dist/src/store/store.js';
-// Runs the built server without clusters on the given database URL. This file is JavaScript because Node's
-// TypeScript support adds about 40 MB of memory.
 import { createLogger } from '../../dist/src/telemetry/logger.js';
-import { announce } from './report-usage.mjs';
 
 const store = await openStore({ url: process.argv[2] ?? '' });
 const server = createHubServer({
@@ -14,4 +13,10 @@ const server = createHubServer({
   logger: createLogger({ level: 'error', format: 'json' }),
   clock: systemClock,
 });
-announce(await server.listen());
+const { port } = await server.listen();
+process.on('message', () => {
+  const { user, system } = process.cpuUsage();
+  process.send?.({ cpuMicroseconds: user + system, rss: process.memoryUsage.rss() });
+});
+process.on('disconnect', () => process.exit(0));
+process.send?.({ port });
