@@ -15,7 +15,7 @@ import { listVisibleFamilies, listVisibleVersions } from './views.ts';
  * Finds the template to clone, within the caller's access scope. If the requested node has no template of its
  * own, the result is a template on shared storage or the reason why the version is not available.
  *
- * @param readTime - Returns the current time in epoch milliseconds, given the revocations that depend on it.
+ * @param now - The current time in epoch milliseconds.
  */
 export async function lookUpTemplate(
   store: Store,

@@ -50,9 +50,7 @@ async function resolveSource(
       field,
     });
   const [family = '', channel = ''] = source.split('@');
-  const { instance, reasonCode } = await lookUpTemplate(store, { family, channel, clusterId }, () =>
-    clock.now(),
-  );
+  const { instance, reasonCode } = await lookUpTemplate(store, { family, channel, clusterId }, clock.now());
   if (instance) return instance.vmid;
   // The lookup's own message is not used, because it can describe clusters that the caller may not access.
   const message = `${source} has no usable template in cluster "${clusterId}". Check the family's channels with "hub family show ${family}".`;

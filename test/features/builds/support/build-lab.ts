@@ -163,7 +163,7 @@ export async function openBuildLab({
           const { instance } = await lookUpTemplate(
             environment.store,
             { family: 'linux', channel, node, clusterId },
-            () => clock.now(),
+            clock.now(),
           );
           return state(clusterId).volumes.find(
             ({ vmid, image }) => vmid === instance?.vmid && image && instance,
