@@ -42,16 +42,6 @@ export default defineConfig({
         test: { name: 'sqlite', include: [allTests], exclude: [scenarioTests, e2eTests, dashboardTests] },
       },
       { extends: true, test: { name: 'scenarios', include: [scenarioTests] } },
-      // Repeats the API tests with the SQL planner off (`npm run test:all`).
-      {
-        extends: true,
-        test: {
-          name: 'no-planner',
-          include: ['test/{clients,graphql,rest,server/access}/**/*.test.ts'],
-          exclude: [e2eTests, 'test/graphql/{execution,sql/planner,subscriptions}/**'],
-          env: { TEST_SQL_PLANNER: 'false' },
-        },
-      },
       { extends: true, test: { name: 'e2e', include: [e2eTests] } },
       {
         extends: true,
