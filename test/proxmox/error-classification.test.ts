@@ -87,6 +87,12 @@ const exits: readonly (readonly [string, readonly string[], ProxmoxErrorCode])[]
   ["'storage-nfs'-locked command timed out - aborting", [], 'STORAGE_LOCK_TIMEOUT'],
   ["clone failed: lvcreate 'pve/vm-1' error: not enough free space (10 < 20)", [], 'STORAGE_FULL'],
   ["clone failed: zfs error: cannot create 'x': out of space", [], 'STORAGE_FULL'],
+  [`clone failed: lvcreate 'pve/vm-1' error: Volume group "pve" not found`, [], 'STORAGE_UNAVAILABLE'],
+  [
+    'migration aborted',
+    ["ERROR: dd: error writing '/dev/pve/vm-1': No space left on device"],
+    'STORAGE_FULL',
+  ],
   ['clone failed: interrupted by signal', [], 'INTERRUPTED'],
   ["Template feature is not available for 'lvm:vm-1'", [], 'TEMPLATE_UNSUPPORTED'],
   [

@@ -1,8 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { formatMarker, parseMarker, type Marker } from '../../../src/inventory/lineage/marker.ts';
-import { hashClaim, isMarkerProven, proveTemplate, type Claim } from '../../../src/inventory/proof/rules.ts';
+import {
+  hashClaim,
+  isMarkerProven,
+  proveTemplate,
+  type Claim,
+  type Evidence,
+} from '../../../src/inventory/proof/rules.ts';
 import { createMarkerSigner, signMarker, verifyMarker } from '../../../src/inventory/proof/signature.ts';
 import { createVault } from '../../../src/lib/vault.ts';
+import { templateRow } from '../support/template-row.ts';
 
 const [identity, other, generation] = ['a'.repeat(16), 'b'.repeat(16), 'c'.repeat(16)];
 const marker: Marker = { kind: 'replica', vmid: 100, source: 9000, generation, token: 'token' };
@@ -54,5 +61,76 @@ describe('without a signing key', () => {
   it('a marker that was trusted on first use is rejected on a restored backup', () => {
     const restored = { ...claim, vmid: 150, marker: undefined, inherited: marker };
     expect(proveTemplate(restored, { steps: [], pin: hashClaim(restored) }).problem).toContain('guest 100');
+  });
+});
+
+describe('proveTemplate', () => {
+  const signed = { marker: { ...marker, guest: identity } };
+  const named = { marker: undefined, name: 'debian-replica-pve2', legacySource: 9000 };
+  const restored = { vmid: 150, marker: undefined, inherited: signed.marker };
+  const original = templateRow({ name: claim.name, generation });
+  const replica = { ...original, isReplica: true, sourceVmid: 9000, sourceGeneration: generation };
+  const step = { token: 'token', sourceVmid: 9000, vmid: 100, isDone: true, identity };
+  const passage = { from: 'lab', to: 'edge', via: 999, at: 4e9 };
+  const adopted = { marker: { ...marker, kind: 'original', token: `original-${generation}` } } as const;
+
+  it.each<[string, string, Partial<Claim>, Partial<Evidence>]>([
+    ['original', 'a template that claims nothing', { marker: undefined }, {}],
+    ['marker', 'a signed marker without a database', signed, { key: 'current' }],
+    ['marker', 'a marker that the previous key signed', signed, { key: 'previous' }],
+    ['marker', 'an unsigned marker that matches its row', {}, { row: replica }],
+    ['marker', 'a signed adoption', adopted, { key: 'current' }],
+    ['row', 'a recorded replica whose notes were deleted', { marker: undefined }, { row: replica }],
+    [
+      'row',
+      'a recorded replica whose marker was edited',
+      { marker: { ...marker, source: 1 } },
+      { row: replica },
+    ],
+    [
+      'name',
+      'a legacy name that was trusted on first use',
+      named,
+      { pin: hashClaim({ ...claim, ...named }) },
+    ],
+    ['unverified', 'a forged marker', {}, {}],
+    ['unverified', 'a forged link copy', { marker: { ...marker, kind: 'arrival', passage } }, {}],
+    ['unverified', 'a forged adoption', adopted, {}],
+    ['unverified', 'an adoption of other disks', { ...adopted, generation: other }, { key: 'current' }],
+    ['unverified', 'a legacy name that appeared later', named, {}],
+    ['unverified', 'a restored backup', restored, {}],
+    ['unverified', 'a restored backup of a container', { ...restored, identity: undefined }, {}],
+    ['unverified', 'a signed marker on another guest', { ...signed, identity: other }, { key: 'current' }],
+    [
+      'unverified',
+      'a signed marker on the guest that replaced a recorded replica',
+      { ...signed, identity: other, generation: other },
+      { key: 'current', row: replica, steps: [step] },
+    ],
+    [
+      'unverified',
+      'the twin of a replica whose deletion was recorded',
+      signed,
+      { key: 'current', steps: [step] },
+    ],
+    [
+      'unverified',
+      'a marker that was rejected before',
+      {},
+      { row: { ...original, integrity: 'UNVERIFIED' } },
+    ],
+    ['original', 'a recorded original with a signed marker', signed, { key: 'current', row: original }],
+    ['original', "a recorded original with a replica's notes", restored, { row: original }],
+    ['original', "the source of proven copies with a replica's notes", restored, { hasCopies: true }],
+  ])('gives the result "%s" for %s', (expected, _name, change, evidence) => {
+    const { basis, problem } = proveTemplate({ ...claim, ...change }, { steps: [], ...evidence });
+    expect(problem ? 'unverified' : basis).toBe(expected === 'original' ? 'none' : expected);
+  });
+
+  it.each([
+    ['current', undefined],
+    ['previous', signed.marker],
+  ] as const)('requests a new signature only for an old key (key: %s)', (key, unsigned) => {
+    expect(proveTemplate({ ...claim, ...signed }, { steps: [], key }).unsigned).toEqual(unsigned);
   });
 });

@@ -54,3 +54,46 @@ test.each([
 ])('a confirmed adoption as a copy succeeds if %s', (_condition, replica) => {
   expect(adopt(confirmed, replica).columns).toMatchObject({ isReplica: true, sourceVmid: 9000 });
 });
+
+const orphan = templateRow({
+  name: 'debian-replica',
+  state: 'ORPHANED',
+  isReplica: true,
+  sourceVmid: 9000,
+  buildId: 'b1',
+});
+
+/** Adopts replica 100 as the original. Its original 9000 is missing by default. */
+function adoptAsOriginal(change: Partial<TemplateRow>, original: Partial<TemplateRow> = {}) {
+  const replica = { ...orphan, ...change };
+  const claim = { vmid: 100, name: replica.name, template: true, identity: 'i1', generation: 'g2' };
+  const rows = [replica, templateRow({ vmid: 9000, name: 'debian-1', buildId: 'b1', ...gone, ...original })];
+  return planAdoption({ row: replica, claim, rows, asOriginal: true, token: 't2', now: new Date(0) });
+}
+
+test.each<[string, Partial<TemplateRow>, Partial<TemplateRow>]>([
+  ['the original exists', { state: 'PRESENT' }, { state: 'PRESENT' }],
+  ['another original has the same build', {}, { vmid: 9001, state: 'PRESENT' }],
+  ['the replica was edited', { integrity: 'MODIFIED' }, {}],
+  ['the replica is untrusted', { integrity: 'UNTRUSTED' }, {}],
+  ['the replica has lost a disk', { integrity: 'DISK_MISSING' }, {}],
+  ['the replica belongs to a class', { classId: 1 }, {}],
+  ['the template is already an original', { isReplica: false, sourceVmid: null }, {}],
+])('adoption as the original is rejected if %s', (_condition, change, original) => {
+  expect(() => adoptAsOriginal(change, original)).toThrow(
+    expect.objectContaining({ code: 'ADOPTION_NOT_POSSIBLE' }),
+  );
+});
+
+test('a replica that replaces its original keeps the build, and thus its promotions and revocations', () => {
+  const { columns, marker } = adoptAsOriginal({});
+  expect({ ...orphan, ...columns }).toMatchObject({ name: 'debian-1', isReplica: false, buildId: 'b1' });
+  expect(marker).toMatchObject({ kind: 'original', source: 9000, build: 'b1' });
+});
+
+test('an unverified template that is adopted as an original loses the markers of its build', () => {
+  expect(adopt({ asOriginal: true }, gone)).toEqual({
+    columns: { integrity: 'VERIFIED', integrityDetail: null },
+    marker: null,
+  });
+});

@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest';
+import { assignBuilds } from '../../../../src/features/families/plan/builds.ts';
+import { findRecoveries } from '../../../../src/features/families/plan/recovery.ts';
+import { computeRevocationTags } from '../../../../src/features/families/plan/tags.ts';
+import { familySchema } from '../../../../src/features/families/spec.ts';
+
+const revokedFrom = new Date(5000);
+
+/** Builds the original of a version. */
+function original(id: number, ...tags: string[]) {
+  return {
+    id,
+    vmid: id,
+    name: `debian-${id}`,
+    tags,
+    clusterId: 'lab',
+    sourceClusterId: null,
+    versionId: null,
+    buildId: `build-${id}`,
+    machineId: String(id).repeat(16),
+    generation: null,
+    ctime: id,
+    builtAt: new Date(id),
+    isMerged: false,
+    isFromFirstScan: true,
+  };
+}
+
+const revocation = { revokedFrom, revokesLater: false, unrevokedAt: null };
+const [revoked = ''] = computeRevocationTags(original(1), revocation).wanted;
+const stable = 'channel-stable';
+
+test.each([
+  ['a channel tag', 'tags', [original(1, stable), original(2)], [{ version: '1', channels: ['stable'] }]],
+  ['a channel tag on two versions', 'tags', [original(1, stable), original(2, stable)], []],
+  ['a channel tag in a family without channel tags', 'none', [original(1, stable)], []],
+  ['the tag of the latest channel', 'tags', [original(1, 'channel-latest')], []],
+  ['a revocation tag', 'none', [original(1, revoked)], [{ version: '1', revokedFrom, channels: [] }]],
+  ['a revocation tag that was copied to another template', 'tags', [original(2, revoked)], []],
+])('what an empty database recovers from %s', (_name, channels, originals, expected) => {
+  const spec = familySchema.parse({
+    name: 'debian',
+    originals: { names: ['debian-*'] },
+    version: { pattern: 'debian-(?<version>.+)' },
+    channels,
+  });
+  const families = [
+    { id: 1, name: 'debian', spec, fromFile: true, warnings: '[]', versions: [], channels: [] },
+  ];
+  const decisions = assignBuilds({ families, originals, now: 0 });
+  expect(findRecoveries(families, decisions, originals)).toMatchObject(expected);
+});

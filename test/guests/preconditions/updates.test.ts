@@ -1,0 +1,44 @@
+import { assert, expect, test } from 'vitest';
+import { planUpdate } from '../../../src/guests/index.ts';
+import { template } from '../../features/replication/plan/support/observed.ts';
+
+type Config = Record<string, string>;
+
+function observe(vmid: number, config: Config) {
+  const { details, ...seen } = template({ vmid, node: 'pve1', config: { memory: '1024', ...config } });
+  assert(details);
+  return { ...seen, details };
+}
+
+/** Plans the update of a copy after `change` was made to its original. */
+function plan(change: Config, privilege: string, rejected?: ReadonlySet<string>) {
+  const source = observe(9000, change);
+  const permissions = { '/vms': { [`VM.Config.${privilege}`]: true } };
+  return planUpdate({
+    source,
+    copy: observe(100, {}),
+    expected: source.details.settings,
+    permissions,
+    rejected,
+  });
+}
+
+test.each<[Config, string, string[] | undefined]>([
+  [{ memory: '2048' }, 'Memory', ['memory']],
+  [{ ciuser: 'anna' }, 'Cloudinit', ['ciuser']],
+  [{ ciuser: 'anna' }, 'Network', ['ciuser']],
+  [{ memory: '2048' }, 'Options', undefined],
+  [{ memory: '2048', cores: '4' }, 'Memory', undefined],
+  [{ memory: '2048', cipassword: '**********' }, 'Memory', undefined],
+  [{ serial0: 'socket' }, 'HWType', undefined],
+  [{ ide2: 'thin:vm-9000-cloudinit,media=cdrom' }, 'Disk', undefined],
+  [{}, 'Memory', undefined],
+])('after the change %j, an account with VM.Config.%s updates %j in place', (change, privilege, keys) => {
+  expect(plan(change, privilege)?.recipe.keys).toEqual(keys);
+});
+
+test('a rejected update is planned again only for other settings', () => {
+  const rejected = new Set([plan({ memory: '2048' }, 'Memory')?.basis ?? '']);
+  expect(plan({ memory: '2048' }, 'Memory', rejected)).toBeUndefined();
+  expect(plan({ memory: '4096' }, 'Memory', rejected)).toBeDefined();
+});
