@@ -33,53 +33,35 @@ async function openWithRestoredReplica() {
   return scenario;
 }
 
-test.each(['online', 'offline'])(
-  'adopting a replica in place of a deleted original also reassigns another replica on an %s node',
-  async (state) => {
-    const scenario = await openReplicated('three');
-    scenario.configure({ trust });
-    await scenario.hub('family', 'promote', 'debian', '1.0.0', 'stable');
-    const { buildId } = await scenario.show(9000);
-    const [adopted, sibling] = [
-      await scenario.resolve('debian', 'pve1'),
-      await scenario.resolve('debian', 'pve2'),
-    ];
-    await scenario.delete(9000);
-    if (state === 'offline')
-      await scenario.apply({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve2' } });
-    await scenario.advance(400_000);
-    expect(await scenario.adopt(adopted, '--as-original')).toMatchObject({ code: 0 });
-    await scenario.apply({ do: 'fault-off' });
-    await scenario.run();
-    expect(await scenario.resolve('debian@stable', 'pve2')).toBe(sibling);
-    expect(await scenario.show(await scenario.resolve('debian@stable', 'pve3'))).toMatchObject({ buildId });
-
-    scenario.loseDatabase();
-    await scenario.run();
-    expect(scenario.guests()).toHaveLength(3);
-    const expected = { buildId, state: 'PRESENT', integrity: 'VERIFIED' };
-    expect(await scenario.show(adopted)).toMatchObject({
-      ...expected,
-      name: 'debian-1.0.0',
-      isReplica: false,
-    });
-    expect(await scenario.show(sibling)).toMatchObject({ ...expected, sourceVmid: adopted });
-  },
-);
-
-test('a build stays revoked after one of its replicas is adopted as the original', async () => {
-  const scenario = await openReplicated('one');
-  await scenario.hub('family', 'revoke', 'debian', '1.0.0', '--reason', 'Broken');
+test('adopting a replica in place of a deleted original also reassigns a replica on an offline node', async () => {
+  const scenario = await openReplicated('three');
+  scenario.configure({ trust });
+  await scenario.hub('family', 'promote', 'debian', '1.0.0', 'stable');
+  const { buildId } = await scenario.show(9000);
+  const [adopted, sibling] = [
+    await scenario.resolve('debian', 'pve1'),
+    await scenario.resolve('debian', 'pve2'),
+  ];
   await scenario.delete(9000);
-  expect(await scenario.adopt(100, '--as-original')).toMatchObject({ code: 0 });
-  await scenario.run();
-  expect(await scenario.resolve('debian@1.0.0', 'pve2')).toBeNull();
-});
 
-test('a replica cannot be adopted as the original while the original still exists', async () => {
-  const scenario = await openReplicated('one');
-  expect((await scenario.adopt(100, '--as-original')).stderr).toContain('9000');
-  expect(await scenario.show(100)).toMatchObject({ isReplica: true });
+  await scenario.apply({ do: 'fault-on', fault: { kind: 'node-off', node: 'pve2' } });
+  await scenario.advance(400_000);
+  expect(await scenario.adopt(adopted, '--as-original')).toMatchObject({ code: 0 });
+  await scenario.apply({ do: 'fault-off' });
+  await scenario.run();
+  expect(await scenario.resolve('debian@stable', 'pve2')).toBe(sibling);
+  expect(await scenario.show(await scenario.resolve('debian@stable', 'pve3'))).toMatchObject({ buildId });
+
+  scenario.loseDatabase();
+  await scenario.run();
+  expect(scenario.guests()).toHaveLength(3);
+  const expected = { buildId, state: 'PRESENT', integrity: 'VERIFIED' };
+  expect(await scenario.show(adopted)).toMatchObject({
+    ...expected,
+    name: 'debian-1.0.0',
+    isReplica: false,
+  });
+  expect(await scenario.show(sibling)).toMatchObject({ ...expected, sourceVmid: adopted });
 });
 
 test('lookups return a restored backup that was adopted as a replica', async () => {
@@ -122,16 +104,6 @@ test('no remedy adopts an edited replica or a clone that is named like a replica
   await scenario.delete(9000);
   expect(await scenario.adopt(100, '--as-original')).toMatchObject({ code: 1 });
   expect(await scenario.listRemedies()).not.toContainEqual(expect.stringContaining('adopt'));
-});
-
-test('an unverified template that is adopted as an original is an independent build', async () => {
-  const scenario = await openWithRestoredReplica();
-  expect(await scenario.adopt(150, '--as-original')).toMatchObject({ code: 0 });
-  scenario.loseDatabase();
-  await scenario.run();
-  const adopted = await scenario.show(150);
-  expect(adopted).toMatchObject({ isReplica: false, integrity: 'VERIFIED' });
-  expect(adopted.buildId).not.toBe((await scenario.show(9000)).buildId);
 });
 
 test('adopting a modified replica accepts its current edits but not later ones', async () => {

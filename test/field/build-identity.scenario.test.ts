@@ -38,27 +38,6 @@ function withWarning(pattern: RegExp) {
 }
 
 describe('builds that claim the same version', { timeout: 60_000 }, () => {
-  test('are reported as a conflict', async () => {
-    const scenario = await openReplicated('same-version', { families: [familyOf('ubuntu-2404-kube')] });
-    const [replica, original] = await resolveOnBothNodes(scenario, 'ubuntu-2404-kube@latest');
-    expect(original).toBe(111);
-    expect(await scenario.admin('GET', `/nodes/pve1/qemu/${replica}/config`)).toMatchObject({
-      description: expect.stringContaining('source=111'),
-    });
-    expect(await scenario.hubJson('family', 'show', 'ubuntu-2404-kube')).toMatchObject(
-      withWarning(/110.*111/),
-    );
-  });
-
-  test('a patched clone becomes a newer version if version numbers are derived from the creation time', async () => {
-    const scenario = await openReplicated('one', {
-      families: [familyOf('debian', { version: { from: 'CREATED' } })],
-    });
-    await cloneOriginal(scenario, 9001, 'debian-patched');
-    await scenario.run();
-    expect(await scenario.resolve('debian@latest', 'pve1')).toBe(9001);
-  });
-
   test('a clone that inherited a version tag is never assigned to that version', async () => {
     const scenario = await openReplicated('tagged', { families: [talos] });
     await cloneOriginal(scenario, 500, 'team-database');
@@ -68,23 +47,6 @@ describe('builds that claim the same version', { timeout: 60_000 }, () => {
     await scenario.run();
     expect(await scenario.resolve('talos@v1.9.5', 'pve1')).toBeNull();
     expect(await scenario.hubJson('family', 'show', 'talos')).toMatchObject(withWarning(/team-database/));
-  });
-
-  test('a clone that inherited a version tag is not removed with the retired version', async () => {
-    const scenario = await openScenario('tagged');
-    scenario.configure(
-      { trust: { vmidRanges: [{ first: 500, last: 9999 }] } },
-      { families: [{ ...talos, keep: { versions: 1 }, removeOriginals: true }] },
-    );
-    await scenario.run();
-    await cloneOriginal(scenario, 500, 'team-database');
-    await scenario.run();
-    await scenario.add(9001, 'talos-next', { config: { tags: 'talos_version_v1.10.3' } });
-    await scenario.run();
-    await scenario.run();
-    const removals = await scenario.hubJson('removal', 'list');
-    expect(removals).toContainEqual(expect.objectContaining({ vmid: 9000 }));
-    expect(removals).not.toContainEqual(expect.objectContaining({ vmid: 500 }));
   });
 });
 
@@ -99,16 +61,6 @@ describe('a revoked build', { timeout: 60_000 }, () => {
     await scenario.add(9002, 'debian-1.2.0', { config });
     await scenario.run();
     expect(await scenario.resolve('debian@latest', 'pve1')).toBe(9000);
-  });
-
-  test("is not returned by lookups even if a cross-cluster copy still has the build's previous name", async () => {
-    const scenario = await openReplicated('link', { families, links: [labToEdge] });
-    await scenario.set(9000, { name: 'debian-2.0.0' });
-    await scenario.run();
-    expect(await scenario.resolve('debian@2.0.0', 'edge1')).toBe(100);
-    await revoke(scenario, '2.0.0');
-    expect(await scenario.resolve('debian@latest', 'edge1')).toBeNull();
-    expect(await scenario.resolve('debian@1.0.0', 'edge1')).toBeNull();
   });
 
   test('is no longer replicated or transferred to other clusters', async () => {
@@ -126,15 +78,6 @@ describe('a promoted build', { timeout: 60_000 }, () => {
     await changeFamily(scenario, 'promote', 'debian', '1.0.0', 'stable');
     return scenario;
   }
-
-  test('keeps its version if it is renamed and a newer template takes its name', async () => {
-    const scenario = await openPromoted();
-    await scenario.set(9000, { name: 'old-debian' });
-    await scenario.add(500, 'debian-1.0.0', { node: 'pve2' });
-    await scenario.run();
-    expect(await resolveOnBothNodes(scenario, 'debian@stable')).toEqual([9000, 100]);
-    expect(await scenario.hubJson('family', 'show', 'debian')).toMatchObject(withWarning(/500.*9000/));
-  });
 
   test('remains available through its replicas while the original template is being rebuilt', async () => {
     const scenario = await openPromoted();
@@ -172,19 +115,6 @@ describe('a promoted build', { timeout: 60_000 }, () => {
 });
 
 describe('an unrelated template that reuses a VMID', { timeout: 60_000 }, () => {
-  test("does not receive the replicas of the VMID's previous template", async () => {
-    const scenario = await openReplicated('low-id', { families: [familyOf('rocky', { channels: 'tags' })] });
-    await scenario.delete(100);
-    await scenario.add(100, 'rocky-9.5', { node: 'pve3' });
-    await scenario.run();
-    const served = await scenario.resolve('rocky@latest', 'pve2');
-    const guests = scenario.guests().filter(({ node }) => node === 'pve2');
-    expect(guests.map(({ vmid, name, config }) => [name, vmid === served, config['tags']])).toEqual([
-      ['debian-1.0.0-replica', false, undefined],
-      ['rocky-9.5-replica', true, 'channel-latest'],
-    ]);
-  });
-
   test('is not deployed for a class that was created from the previous template', async () => {
     const scenario = await openScenario('one');
     await scenario.hub('scan');

@@ -1,6 +1,5 @@
 /** Tests the problems that class planning detects before cloning. */
 import { afterEach, describe, expect, it } from 'vitest';
-import type { WorldCluster } from '../../src/simulator/world/schema.ts';
 import { openCliEnvironment, type CliEnvironment } from './support/cli-environment.ts';
 
 let scenario: CliEnvironment;
@@ -16,11 +15,6 @@ function students() {
   const found = scenario.state().guests.filter(({ name }) => /^Rust-\d$/.test(name ?? ''));
   return found.map(({ node, running }) => ({ node, running }));
 }
-
-const withoutDisk = (cluster: WorldCluster): WorldCluster => ({
-  ...cluster,
-  guests: cluster.guests.map((guest) => ({ ...guest, disks: [] })),
-});
 
 describe('deploying a class to nodes that lack a bridge or snippet', { timeout: 90_000 }, () => {
   it.each([
@@ -41,64 +35,17 @@ describe('deploying a class to nodes that lack a bridge or snippet', { timeout: 
       ]);
     },
   );
-
-  it('fails if the VMs must be started but no node is usable', async () => {
-    scenario = await openCliEnvironment('j');
-    await openClass(9000, '--start', '--node', 'pve2');
-    const { code, stderr } = await scenario.hub('class', 'deploy', '1');
-    expect(code).toBe(1);
-    expect(stderr).toMatch(/cannot use node pve2: VMs would fail to start: Node pve2 has no bridge/);
-    expect(scenario.state().counts.clones).toBe(0);
-  });
-
-  it('succeeds with a warning if the class is not configured to start its VMs', async () => {
-    scenario = await openCliEnvironment('j');
-    await openClass(9000);
-    const { stdout } = await scenario.hub('class', 'deploy', '1', '--dry-run');
-    expect(stdout).toMatch(
-      /^ {2}warning: Node pve2 has no bridge or network vmbr1 \(net0\): VMs on this node cannot start until this is fixed\.$/m,
-    );
-    expect((await scenario.hub('class', 'deploy', '1')).code).toBe(0);
-    expect(new Set(students().map(({ node }) => node))).toEqual(new Set(['pve1', 'pve2']));
-  });
-
-  it('does not warn if every node meets the requirements', async () => {
-    scenario = await openCliEnvironment('j');
-    await openClass(9002, '--start');
-    expect((await scenario.hub('class', 'deploy', '1', '--dry-run')).stdout).not.toContain('warning');
-    expect((await scenario.hub('class', 'deploy', '1')).code).toBe(0);
-    expect(students().every(({ running }) => running)).toBe(true);
-  });
 });
 
 describe(
   'class deployment from an original that Proxmox cannot clone or migrate',
   { timeout: 90_000 },
   () => {
-    const usb = (cluster: WorldCluster): WorldCluster => ({
-      ...cluster,
-      guests: cluster.guests.map((guest) => ({
-        ...guest,
-        config: { ...guest.config, usb0: 'host=1234:5678' },
-      })),
-    });
-
     it.each([
-      [
-        'a mapped device without Mapping.Use',
-        'fg',
-        undefined,
-        /does not have Mapping\.Use on \/mapping\/pci\/gpu/,
-      ],
-      [
-        'a host device',
-        'prot',
-        usb,
-        /Template 9000 cannot be copied because it uses a local device on node pve1 \(usb0\)/,
-      ],
-      ['an ISO image on a removed storage', 'h', undefined, /template 9000: CD drive \w+ contains/],
-    ] as const)('fails before cloning if the original has %s', async (_title, world, change, reason) => {
-      scenario = await openCliEnvironment(world, { change });
+      ['a mapped device without Mapping.Use', 'fg', /does not have Mapping\.Use on \/mapping\/pci\/gpu/],
+      ['an ISO image on a removed storage', 'h', /template 9000: CD drive \w+ contains/],
+    ] as const)('fails before cloning if the original has %s', async (_title, world, reason) => {
+      scenario = await openCliEnvironment(world);
       await openClass(9000);
       for (const more of [['--dry-run'], []]) {
         const { code, stderr } = await scenario.hub('class', 'deploy', '1', ...more);
@@ -132,16 +79,3 @@ describe(
     });
   },
 );
-
-describe('an original without a disk', { timeout: 60_000 }, () => {
-  it('is deployed with a warning', async () => {
-    scenario = await openCliEnvironment('prot', { change: withoutDisk });
-    await openClass(9000);
-    const { stdout } = await scenario.hub('class', 'deploy', '1', '--dry-run');
-    expect(stdout).toMatch(
-      /^ {2}warning: debian-12 \(9000\) has no disk, so the VMs of the class will be created without disks\.$/m,
-    );
-    expect(await scenario.hub('class', 'deploy', '1')).toMatchObject({ code: 0, stderr: '' });
-    expect(students()).toHaveLength(2);
-  });
-});

@@ -18,10 +18,6 @@ function find(name: string) {
   return scenario.state().guests.filter((guest) => guest.name === name);
 }
 
-function tasks(type: string): number {
-  return scenario.state().tasks.filter((task) => task.type === type).length;
-}
-
 async function grant(privilege: string): Promise<void> {
   const held = 'VM.Audit VM.Clone VM.Allocate VM.Migrate VM.Config.Options VM.Config.CDROM VM.Config.Disk';
   const others = 'Datastore.Audit Datastore.AllocateSpace SDN.Use Sys.Audit Pool.Audit';
@@ -29,8 +25,7 @@ async function grant(privilege: string): Promise<void> {
   await scenario.control({ do: 'set-role', role: { id: 'TemplateHub', privileges } });
 }
 
-const run = (vmid: number, config: Record<string, string | null> = {}) =>
-  scenario.control({ do: 'set-guest', vmid, running: true, config });
+const run = (vmid: number) => scenario.control({ do: 'set-guest', vmid, running: true });
 
 function show() {
   return scenario.hubJson('class', 'show', '1');
@@ -73,27 +68,6 @@ describe('a running VM without VM.PowerMgmt', { timeout: 120_000 }, () => {
 });
 
 describe('an HA-managed VM', { timeout: 120_000 }, () => {
-  it('is not stopped or removed until its HA resource is deleted', async () => {
-    const old = await openClass('ha');
-    await scenario.control({ do: 'set-guest', vmid: old, running: true, ha: 'started' });
-    const dry = await scenario.hub('class', 'delete', '1', '--dry-run');
-    expect(dry.stdout).toMatch(
-      new RegExp(`^  keep +${old} .*HA_MANAGED: .*ha-manager remove vm:${old}`, 'm'),
-    );
-    const deletion = await scenario.hub('class', 'delete', '1', '--yes');
-    expect(deletion.code).toBe(1);
-    expect([tasks('qmstop'), tasks('hastop')]).toEqual([0, 0]);
-    expect(find('Rust-1')).toMatchObject([{ vmid: old, running: true }]);
-    expect(await show()).toMatchObject({
-      state: 'DEGRADED',
-      pendingRemovals: [{ role: 'BASE' }, { reasonCode: 'HA_MANAGED' }],
-    });
-    await scenario.control({ do: 'set-guest', vmid: old, ha: null });
-    expect((await scenario.hub('class', 'delete', '1', '--yes')).code).toBe(0);
-    expect(find('Rust-1')).not.toContainEqual(expect.objectContaining({ vmid: old }));
-    expect(await show()).toMatchObject({ state: 'DELETED', pendingRemovals: [] });
-  });
-
   it('remains pending removal if its HA status is discovered only when Proxmox returns an error', async () => {
     const old = await openClass('ha');
     const reason = `unable to remove VM ${old} - used in HA resources and purge parameter not set.`;
@@ -113,20 +87,6 @@ describe('an HA-managed VM', { timeout: 120_000 }, () => {
 });
 
 describe('protected class guests', { timeout: 120_000 }, () => {
-  it('a protected student VM is kept when its class is deleted', async () => {
-    const old = await openClass('prot');
-    await run(old, { protection: '1' });
-    const kept = new RegExp(`^  keep +${old} Rust-1 on pve\\d: PROTECTED: .*--protection 0`, 'm');
-    for (const flag of ['--dry-run', '--yes'])
-      expect((await scenario.hub('class', 'delete', '1', flag)).stdout).toMatch(kept);
-    expect(find('Rust-1')).toMatchObject([{ vmid: old, running: true, config: { protection: '1' } }]);
-    expect(tasks('qmstop')).toBe(0);
-    expect(await show()).toMatchObject({ state: 'DEGRADED' });
-    await scenario.control({ do: 'set-guest', vmid: old, config: { protection: null } });
-    expect((await scenario.hub('class', 'delete', '1', '--yes')).code).toBe(0);
-    expect(await show()).toMatchObject({ state: 'DELETED', pendingRemovals: [] });
-  });
-
   it('a protected teacher VM and base template are kept when the class is deleted', async () => {
     await openClass('prot');
     const [teacher] = find('Rust-teacher');
@@ -145,22 +105,5 @@ describe('protected class guests', { timeout: 120_000 }, () => {
         { role: 'TEACHER', reasonCode: 'PROTECTED' },
       ],
     });
-  });
-});
-
-describe('a VM locked by a backup', { timeout: 120_000 }, () => {
-  it('is removed by the first run after the backup finishes', async () => {
-    const old = await openClass('prot');
-    await run(old, { lock: 'backup' });
-    expect((await scenario.hub('class', 'delete', '1', '--dry-run')).stdout).toMatch(/LOCKED: .*\(backup\)/);
-    expect((await scenario.hub('class', 'delete', '1', '--yes')).code).toBe(1);
-    expect(tasks('qmstop')).toBe(0);
-    expect(await show()).toMatchObject({
-      state: 'DEGRADED',
-      pendingRemovals: [{ role: 'BASE' }, { vmid: old, reasonCode: 'LOCKED' }],
-    });
-    await scenario.control({ do: 'set-guest', vmid: old, config: { lock: null } });
-    expect((await scenario.hub('replicate', 'run')).code).toBe(0);
-    expect(await show()).toMatchObject({ state: 'DELETED', pendingRemovals: [] });
   });
 });

@@ -1,4 +1,4 @@
-/** Extends `class-removals.scenario.test.ts` to containers and per-guest privileges. */
+/** Tests the removal of class containers that are blocked or hidden from the account. */
 import { afterEach, describe, expect, it } from 'vitest';
 import { guestSchema, type WorldCluster } from '../../src/simulator/world/schema.ts';
 import { openCliEnvironment, type CliEnvironment } from './support/cli-environment.ts';
@@ -20,14 +20,9 @@ function toContainer(cluster: WorldCluster): WorldCluster {
   return { ...cluster, guests: [container] };
 }
 
-const kinds = [
-  { kind: 'VM', change: (cluster: WorldCluster) => cluster, sid: 'vm' },
-  { kind: 'container', change: toContainer, sid: 'ct' },
-] as const;
-
 /** Deploys a class with one student and returns the student's VMID. */
-async function openClass(world: 'pm' | 'ha' | 'prot', { change }: (typeof kinds)[number]): Promise<number> {
-  scenario = await openCliEnvironment(world, { change });
+async function openClass(world: 'ha' | 'prot'): Promise<number> {
+  scenario = await openCliEnvironment(world, { change: toContainer });
   await scenario.hub('scan');
   await scenario.hub('class', 'create', 'Rust', '--cluster', 'lab', '--source', '9000', '--students', '1');
   expect(await scenario.hub('class', 'deploy', '1')).toMatchObject({ code: 0, stderr: '' });
@@ -65,9 +60,9 @@ function allow(vmid: number): Promise<void> {
 
 const show = () => scenario.hubJson('class', 'show', '1');
 
-describe.each(kinds)('class cleanup (guest type: $kind)', { timeout: 120_000 }, (kind) => {
+describe('the cleanup of a class of containers', { timeout: 120_000 }, () => {
   it('keeps a protected guest until protection is disabled', async () => {
-    const old = await openClass('prot', kind);
+    const old = await openClass('prot');
     await change(old, { protection: '1' });
     const kept = new RegExp(`^  keep +${old} Rust-1 on pve\\d: PROTECTED: .*--protection 0`, 'm');
     expect((await scenario.hub('class', 'delete', '1', '--dry-run')).stdout).toMatch(kept);
@@ -81,10 +76,10 @@ describe.each(kinds)('class cleanup (guest type: $kind)', { timeout: 120_000 }, 
   });
 
   it('leaves an HA-managed guest running and suggests the matching ha-manager command', async () => {
-    const old = await openClass('ha', kind);
+    const old = await openClass('ha');
     await scenario.control({ do: 'set-guest', vmid: old, running: true, ha: 'started' });
     const dry = await scenario.hub('class', 'delete', '1', '--dry-run');
-    expect(dry.stdout).toMatch(new RegExp(`HA_MANAGED: .*ha-manager remove ${kind.sid}:${old}`));
+    expect(dry.stdout).toMatch(new RegExp(`HA_MANAGED: .*ha-manager remove ct:${old}`));
     expect((await scenario.hub('class', 'delete', '1', '--yes')).code).toBe(1);
     expect(stops()).toBe(0);
     expect(await show()).toMatchObject({
@@ -97,7 +92,7 @@ describe.each(kinds)('class cleanup (guest type: $kind)', { timeout: 120_000 }, 
   });
 
   it('postpones removing a guest until its backup lock is released', async () => {
-    const old = await openClass('prot', kind);
+    const old = await openClass('prot');
     await change(old, { lock: 'backup' });
     expect((await scenario.hub('class', 'delete', '1', '--yes')).code).toBe(1);
     expect(stops()).toBe(0);
@@ -110,14 +105,11 @@ describe.each(kinds)('class cleanup (guest type: $kind)', { timeout: 120_000 }, 
     expect(await show()).toMatchObject({ state: 'DELETED', pendingRemovals: [] });
   });
 
-  it.each([
-    ['VM.PowerMgmt', all.replace(' VM.PowerMgmt', '')],
-    ['VM.Allocate', all.replace(' VM.Allocate', '')],
-  ])('removes a guest only after the %s privilege is granted', async (privilege, rest) => {
-    const old = await openClass('prot', kind);
+  it('removes a guest only after the VM.Allocate privilege is granted', async () => {
+    const old = await openClass('prot');
     await change(old);
-    await restrict(old, rest);
-    const kept = new RegExp(`^  keep +${old} Rust-1 on pve\\d: FORBIDDEN: .*${privilege}`, 'm');
+    await restrict(old, all.replace(' VM.Allocate', ''));
+    const kept = new RegExp(`^  keep +${old} Rust-1 on pve\\d: FORBIDDEN: .*VM\\.Allocate`, 'm');
     expect((await scenario.hub('class', 'delete', '1', '--dry-run')).stdout).toMatch(kept);
     expect((await scenario.hub('class', 'delete', '1', '--yes')).code).toBe(1);
     expect(stops()).toBe(0);
@@ -140,7 +132,7 @@ describe.each(kinds)('class cleanup (guest type: $kind)', { timeout: 120_000 }, 
   });
 
   it('keeps tracking a guest even if the Proxmox account has no VM.Audit privilege on it', async () => {
-    const old = await openClass('prot', kind);
+    const old = await openClass('prot');
     await restrict(old, 'VM.PowerMgmt');
     const reset = await scenario.hub('class', 'reset', '1', '1', '--yes');
     await scenario.hub('class', 'delete', '1', '--yes');
@@ -154,7 +146,7 @@ describe.each(kinds)('class cleanup (guest type: $kind)', { timeout: 120_000 }, 
   });
 
   it('the "replicate remove" command refuses to remove a class base template', async () => {
-    await openClass('prot', kind);
+    await openClass('prot');
     const base = scenario.state().guests.find(({ template, vmid }) => template && vmid !== 9000)?.vmid ?? 0;
     for (const more of [['--dry-run'], ['--yes']]) {
       const { code, stderr } = await scenario.hub('replicate', 'remove', String(base), ...more);

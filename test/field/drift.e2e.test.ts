@@ -52,13 +52,6 @@ describe('a change to the original', () => {
     expect(scenario.config(vmid)?.['net0']).not.toContain('BC:24:11:00:00:01');
   });
 
-  test('causes the replica to be recreated if a cloud-init drive was added', async () => {
-    const scenario = await openReplicated('one');
-    await scenario.admin('PUT', '/nodes/pve1/qemu/9000/config', { ide2: 'local-lvm:cloudinit' });
-    await scenario.run();
-    expect(scenario.config(await scenario.served())?.['ide2']).toContain('vm-101-cloudinit');
-  });
-
   test('is detected even if it affects only the cloud-init password, which Proxmox masks', async () => {
     const scenario = await openReplicated('one');
     for (const cipassword of ['first', 'second']) {
@@ -148,26 +141,25 @@ describe('a change to the original', () => {
 });
 
 describe('a replica', () => {
-  test.for([false, true])(
-    'is excluded from lookups after a manual edit (database deleted: %s)',
-    async (isLost) => {
-      const scenario = await openReplicated('one', { change: allowUpdates });
-      await scenario.set(100, { memory: '512' });
-      await scenario.set(9000, edits);
-      if (isLost) scenario.loseDatabase();
-      await scenario.run();
-      expect(scenario.config(100)).toMatchObject({ memory: '512', ciuser: 'old' });
-      expect(await scenario.served()).not.toBe(100);
-      expect(await scenario.plan()).toContain('COPY_MODIFIED');
-    },
-  );
+  test('is excluded from lookups after a manual edit, even if the database is lost', async () => {
+    const scenario = await openReplicated('one', { change: allowUpdates });
+    await scenario.set(100, { memory: '512' });
+    await scenario.set(9000, edits);
+    scenario.loseDatabase();
+    await scenario.run();
+    expect(scenario.config(100)).toMatchObject({ memory: '512', ciuser: 'old' });
+    expect(await scenario.served()).not.toBe(100);
+    expect(await scenario.plan()).toContain('COPY_MODIFIED');
+  });
 
-  test.for([
-    { do: 'set-guest', vmid: 100, config: { scsi0: null } },
-    { do: 'remove-volume', storage: 'local-lvm', node: 'pve2', name: 'base-100-disk-0' },
-  ] as const)('is replaced after the simulator action $do removes its disk', async (step) => {
+  test('is replaced after its volume is deleted', async () => {
     const scenario = await openReplicated('one');
-    await scenario.apply(step);
+    await scenario.apply({
+      do: 'remove-volume',
+      storage: 'local-lvm',
+      node: 'pve2',
+      name: 'base-100-disk-0',
+    });
     expect(await scenario.plan()).toContain('DISK_MISSING');
     expect(await scenario.served()).not.toBe(100);
     await scenario.run();

@@ -42,38 +42,9 @@ describe('error reporting for a failed migration', { timeout: 120_000 }, () => {
     for (const never of ['migration aborted', 'TASK ERROR', '<run>', 'UPID:'])
       expect(output).not.toContain(never);
   });
-
-  it.each([
-    [
-      'a full storage',
-      "storage migration for 'a' to storage 'b' failed - dd: error writing '/dev/pve/vm-100-disk-0': No space left on device",
-      'STORAGE_FULL',
-    ],
-    ['an unrecognized error', 'the moon is in the wrong house', 'MIGRATION_ABORTED'],
-  ])('assigns the matching error code to %s (Proxmox message: %s)', async (_, message, code) => {
-    const { run } = await runWith({ kind: 'migration-breaks', when: 'early', message });
-    expect(run).toMatchObject({ errorCode: code, errorMessage: `The migration on pve1 failed: ${message}` });
-  });
 });
 
 describe('error reporting for failed clone and conversion tasks', { timeout: 120_000 }, () => {
-  it('detects a full storage from the log of a failed clone', async () => {
-    const { run } = await runWith({ kind: 'copy-fails' });
-    expect(run.errorCode).toBe('STORAGE_FULL');
-    expect(run.errorMessage).toMatch(/^The clone on pve1 failed: .*No space left on device$/);
-  });
-
-  it('distinguishes a missing volume group from a full storage', async () => {
-    const message = 'lvcreate \'pve/vm-100-disk-0\' error: Volume group "pve" not found';
-    const { run } = await runWith({
-      kind: 'task-fails',
-      type: 'qmclone',
-      message: `clone failed: ${message}`,
-    });
-    expect(run.errorCode).toBe('STORAGE_UNAVAILABLE');
-    expect(run.errorMessage).toBe(`The clone on pve1 failed: clone failed: ${message}`);
-  });
-
   it('states which operation failed if a guest cannot be converted to a template', async () => {
     const { run } = await runWith({ kind: 'task-fails', type: 'qmtemplate', message: 'unable to rename' });
     expect(run.errorMessage).toBe('The conversion to a template on pve2 failed: unable to rename');

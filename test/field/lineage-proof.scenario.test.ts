@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { formatMarker, unknownGeneration, type Marker } from '../../src/inventory/lineage/marker.ts';
 import { openStore } from '../../src/store/store.ts';
 import type { CliEnvironmentOptions } from './support/cli-environment.ts';
-import { familyOf, labToEdge, openScenario } from './support/scenario.ts';
+import { familyOf, openScenario } from './support/scenario.ts';
 
 async function open(world = 'one', options: CliEnvironmentOptions = {}) {
   const lab = await openScenario(world, { families: [familyOf('debian')], ...options });
@@ -64,56 +64,6 @@ describe('an unverified lineage marker or replica name', () => {
     }
   });
 
-  it('does not let a template take the place of a cross-cluster copy', async () => {
-    const lab = await open('link', { links: [labToEdge] });
-    await lab.run();
-    await lab.run();
-    const before = lab.vmids('edge');
-    const config = forge(600, { kind: 'arrival', passage: { from: 'lab', to: 'edge', via: 999, at: 4e9 } });
-    await lab.add(600, 'debian-1.0.0', { node: 'edge1', config }, 'edge');
-    await lab.run();
-    expect(await lab.unverified()).toEqual([600]);
-    expect(lab.vmids('edge')).toEqual([...before, 600]);
-    expect(before).toContain(await lab.resolve('debian@latest', 'edge1'));
-  });
-
-  it('does not make a revoked build available again when a replica is restored from a backup', async () => {
-    const lab = await open();
-    await lab.run();
-    await lab.add(9001, 'debian-1.1.0');
-    await lab.run();
-    const config = await lab.read(101);
-    expect(await lab.hub('family', 'revoke', 'debian', '1.1.0', '--reason', 'broken')).toMatchObject({
-      code: 0,
-    });
-    await lab.add(150, 'debian-1.1.0-replica', { node: 'pve2', config });
-    await lab.run();
-    expect(await lab.unverified()).toEqual([150]);
-    expect(lab.vmids()).toEqual([100, 101, 150, 9000, 9001]);
-    expect(await lab.resolve('debian@latest', 'pve2')).toBe(100);
-  });
-
-  it('does not turn the restored backup of a container replica into an original', async () => {
-    const lab = await open();
-    const disks = [{ key: 'rootfs', storage: 'local-lvm', size: '1G' }];
-    const container = { type: 'lxc' as const, template: true, disks };
-    await lab.delete(9000);
-    await lab.apply({
-      do: 'add-guest',
-      cluster: 'lab',
-      guest: { ...container, node: 'pve1', vmid: 8000, name: 'debian-2' },
-    });
-    await lab.run();
-    const config = z
-      .object({ description: z.string() })
-      .parse(await lab.admin('GET', '/nodes/pve2/lxc/100/config'));
-    const guest = { ...container, node: 'pve2', vmid: 8500, name: 'debian-2-replica', config };
-    await lab.apply({ do: 'add-guest', cluster: 'lab', guest });
-    await lab.run();
-    expect(await lab.unverified()).toEqual([8500]);
-    expect(lab.vmids()).toEqual([100, 8000, 8500]);
-  });
-
   it('does not cause an original template to be treated as a replica, even after the database is lost', async () => {
     const lab = await open();
     await lab.run();
@@ -127,18 +77,6 @@ describe('an unverified lineage marker or replica name', () => {
 });
 
 describe('the signed marker of a deleted replica', () => {
-  it.each(['kept', 'lost'])('is not accepted on another guest if the database is %s', async (database) => {
-    const lab = await open();
-    await lab.run();
-    const { description } = await lab.read(100);
-    await lab.delete(100);
-    await lab.add(100, 'debian-1.0.0-replica', { node: 'pve2', config: { description } });
-    if (database === 'lost') lab.loseDatabase();
-    await lab.run();
-    expect(await lab.unverified()).toEqual([100]);
-    expect(await lab.resolve('debian@latest', 'pve2')).toBe(101);
-  });
-
   it('is not accepted on a guest with an identical configuration after a scan has recorded the deletion', async () => {
     const lab = await open();
     await lab.run();

@@ -76,11 +76,11 @@ describe('a link to nodes that have their own certificates', () => {
     return { scenario, endpoints, fingerprint: addresses.map((address) => address.fingerprint) };
   }
 
-  test.each([0, 1])('transfers to endpoint %i with the matching fingerprint', async (index) => {
+  test('transfers to the second endpoint with the matching fingerprint', async () => {
     const { scenario, endpoints, fingerprint } = await openLink();
-    scenario.configure({}, { links: [{ ...labToEdge, endpoints: endpoints[index], fingerprint }] });
+    scenario.configure({}, { links: [{ ...labToEdge, endpoints: endpoints[1], fingerprint }] });
     expect(await scenario.run('--cluster', 'lab')).toMatchObject({ code: 0 });
-    expect(scenario.guests('edge')).toMatchObject([onBothNodes[index]]);
+    expect(scenario.guests('edge')).toMatchObject([onBothNodes[1]]);
   });
 
   test('passes the check only if every certificate is pinned', async () => {

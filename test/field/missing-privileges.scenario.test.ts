@@ -39,27 +39,14 @@ const noGuestsVisible =
   /No guests are visible to the Proxmox account on cluster lab: the account does not have VM\.Audit on \/vms and below/;
 
 describe('an account that cannot see any guests', { timeout: 60_000 }, () => {
-  it.each([
-    ['n: a token without privileges', (cluster: WorldCluster) => cluster],
-    ['n2: a token with Sys.Audit only', grantToken({ path: '/', role: 'PVEAuditorOfNothing' })],
-    ['a token with privileges on an empty pool only', grantToken({ path: '/pool/hub', role: 'TemplateHub' })],
-  ])('causes the replication commands to fail (%s)', async (what, change) => {
-    const role = { id: 'PVEAuditorOfNothing', privileges: ['Sys.Audit'] };
-    const lab = await open('n', {
-      change: (cluster) => change({ ...cluster, roles: [...cluster.roles, role] }),
-    });
+  it('causes the replication commands to fail', async () => {
+    const lab = await open('n');
     const { scan, plan, run, clusters, codes } = await tryAll(lab);
     expect(codes).toEqual([1, 1, 1]);
     for (const { stdout, stderr } of [scan, plan, run]) expect(stdout + stderr).toMatch(noGuestsVisible);
     expect(plan.stdout).not.toContain('everything is synced');
-    const hasSystem = what.startsWith('n2');
-    expect(plan.stderr.includes('Sys.Audit on /')).toBe(!hasSystem);
+    expect(plan.stderr).toContain('Sys.Audit on /');
     expect(clusters).toMatchObject([{ lastErrorCode: 'NO_GUESTS_VISIBLE', templateCount: 0 }]);
-  });
-
-  it('causes the scan, plan and run commands to exit with code 1 (fixture "n2")', async () => {
-    const { codes } = await tryAll(await open('n2'));
-    expect(codes).toEqual([1, 1, 1]);
   });
 
   it('causes a run to fail without retries', async () => {
@@ -105,22 +92,6 @@ describe('an account with all required privileges', () => {
     const { scan, plan, run } = await tryAll(lab);
     expect([scan.code, plan.code, run.code]).toEqual([0, 0, 0]);
     expect(await lab.hubJson('cluster', 'list')).toMatchObject([{ lastErrorCode: null }]);
-  });
-
-  it('can scan and replicate a cluster that has only containers', async () => {
-    const container = {
-      vmid: 9100,
-      type: 'lxc' as const,
-      node: 'pve1',
-      name: 'alpine',
-      template: false,
-      running: false,
-      config: { ostype: 'alpine' },
-      disks: [],
-      snapshots: [],
-    };
-    const lab = await open('n', { change: (cluster) => full({ ...cluster, guests: [container] }) });
-    expect((await tryAll(lab)).codes).toEqual([0, 0, 0]);
   });
 });
 

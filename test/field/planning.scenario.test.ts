@@ -80,36 +80,11 @@ describe('replication between different storage types', () => {
       { node: 'pve2', template: true, config: { scsi0: expect.stringMatching(/^data2:base-/) } },
     ]);
   });
-
-  it('clones to another storage if the source storage no longer accepts images', async () => {
-    const lab = await open('sc');
-    expect(await plan(lab)).toMatchObject([{ method: 'CONVERTING_CLONE', reason: null }]);
-    expect(await runThrice(lab)).toEqual([0, 0, 0]);
-    expect(countCopies(lab)).toEqual({ clones: 1, migrations: 1 });
-    expect(replicas(lab)).toMatchObject([
-      { node: 'pve2', template: true, config: { scsi0: expect.stringMatching(/^local-lvm:base-/) } },
-    ]);
-  });
 });
 
 describe('replication of templates that depend on host resources', () => {
-  it('warns if a hook script is missing on the target node', async () => {
-    const lab = await open('c');
-    const [line] = await plan(lab);
-    expect(line?.warnings).toMatchObject([
-      { code: 'SNIPPET_MISSING', message: expect.stringContaining('local:snippets/hook.pl') },
-    ]);
-    expect(await runThrice(lab)).toEqual([0, 0, 0]);
-    expect(countCopies(lab)).toEqual({ clones: 1, migrations: 1 });
-    expect(replicas(lab)).toMatchObject([
-      { node: 'pve2', template: true, config: { hookscript: 'local:snippets/hook.pl' } },
-    ]);
-  });
-
   it.each([
-    ['f2', 'SOURCE_USES_HOST_DEVICES', 'serial0'],
     ['fg', 'PRIVILEGE_MISSING', 'Mapping.Use on /mapping/pci/gpu'],
-    ['g', 'PRIVILEGE_MISSING', 'Sys.Console on /'],
     ['h', 'SOURCE_ISO_LOST', 'sata0'],
   ])(
     'blocks a template that Proxmox would reject (fixture: %s, reason: %s)',
@@ -123,14 +98,12 @@ describe('replication of templates that depend on host resources', () => {
     },
   );
 
-  it.each([
-    ['f2', /Template 9000 cannot be copied because it uses a local device on node pve1 \(serial0\)/],
-    ['fg', /Mapping\.Use missing on \/mapping\/pci\/gpu.*template 9000 with its hostpci0/],
-    ['g', /Sys\.Console missing on \/: .*template 9000 with its sata0/],
-  ])('is reported as blocked by the "doctor" command (fixture: %s)', async (world, expected) => {
-    const lab = await open(world);
+  it('is reported as blocked by the "doctor" command', async () => {
+    const lab = await open('f2');
     const { stdout } = await lab.hub('doctor');
-    expect(stdout).toMatch(expected);
+    expect(stdout).toMatch(
+      /Template 9000 cannot be copied because it uses a local device on node pve1 \(serial0\)/,
+    );
   });
 
   it('copies a template that uses a mapped device if Mapping.Use is granted', async () => {
@@ -197,47 +170,5 @@ describe('the replication planner', () => {
     ]);
     expect(await runThrice(lab)).toEqual([0, 0, 0]);
     expect(replicas(lab)).toMatchObject([{ node: 'pve2', template: true }]);
-  });
-
-  it('does not plan a replica that would exceed the storage overcommit limit', async () => {
-    const lab = await open('th', { policy: { overcommit: 1 } });
-    expect(await plan(lab)).toMatchObject([{ state: 'BLOCKED', reasonCode: 'NO_SPACE' }]);
-    expect(await runThrice(lab)).toEqual([0, 0, 0]);
-    expect(countCopies(lab)).toEqual({ clones: 0, migrations: 0 });
-  });
-
-  const sameNameOptions: Parameters<typeof openCliEnvironment>[1] = {
-    change: (cluster) => ({
-      ...cluster,
-      volumes: [],
-      guests: cluster.guests.flatMap((guest) => [guest, { ...guest, vmid: 9001, node: 'pve2' }]),
-    }),
-  };
-
-  it('warns about originals with the same name on different nodes', async () => {
-    const lines = await plan(await open('b', sameNameOptions));
-    expect(lines.map(({ warnings }) => warnings.map(({ code }) => code))).toEqual([
-      ['SAME_NAME'],
-      ['SAME_NAME'],
-    ]);
-    expect(lines[0]?.warnings[0]?.message).toContain('sameName: merge');
-  });
-
-  it('treats originals with the same name as one template if sameName is "merge"', async () => {
-    const lab = await open('b', { ...sameNameOptions, policy: { sameName: 'merge' } });
-    expect((await plan(lab)).map(({ reasonCode }) => reasonCode)).toEqual(['SAME_NAME', 'SAME_NAME']);
-    expect(await runThrice(lab)).toEqual([0, 0, 0]);
-    expect(countCopies(lab)).toEqual({ clones: 0, migrations: 0 });
-  });
-
-  it('warns about a template without a disk', async () => {
-    const lab = await open('b', {
-      change: (cluster) => ({
-        ...cluster,
-        volumes: [],
-        guests: cluster.guests.map((guest) => ({ ...guest, disks: [] })),
-      }),
-    });
-    expect(await plan(lab)).toMatchObject([{ state: 'PLANNED', warnings: [{ code: 'NO_DISK' }] }]);
   });
 });

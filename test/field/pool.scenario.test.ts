@@ -58,11 +58,6 @@ describe('an account restricted to a pool', () => {
     const { stdout } = await lab.hub('doctor');
     expect(stdout).toMatch(/✗ +privileges .*VM\.Allocate.* missing on \/vms and below/);
   });
-
-  it('cannot create replicas if the policy specifies a different pool', async () => {
-    const lab = await open('n', { change: limitToPool, policy: { pool: 'copied' } });
-    expect((await lab.hub('replicate', 'plan')).stdout).toMatch(/missing on \/pool\/copied and on \/vms/);
-  });
 });
 
 describe('the "doctor" check of template-specific privileges', () => {

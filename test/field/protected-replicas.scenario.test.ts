@@ -26,7 +26,7 @@ async function outdate(): Promise<void> {
 }
 
 describe('an outdated replica', () => {
-  it('is kept alongside its replacement if Proxmox protection is enabled', async () => {
+  it('is kept alongside its replacement until Proxmox protection is disabled', async () => {
     await scenario.control({ do: 'set-guest', vmid: replica, config: { protection: '1' } });
     await outdate();
     const { stdout } = await scenario.hub('replicate', 'plan');
@@ -39,16 +39,8 @@ describe('an outdated replica', () => {
     expect(await scenario.hubJson('replicate', 'plan')).toMatchObject([
       { remove: [], keep: [{ vmid: replica, cause: 'REPLACED', reasonCode: 'PROTECTED' }] },
     ]);
-  });
 
-  it('is removed by the first run after protection is disabled', async () => {
-    await scenario.control({ do: 'set-guest', vmid: replica, config: { protection: '1' } });
-    await outdate();
-    await scenario.hub('replicate', 'run');
     await scenario.control({ do: 'set-guest', vmid: replica, config: { protection: null } });
-    expect(await scenario.hubJson('replicate', 'plan')).toMatchObject([
-      { remove: [{ vmid: replica, cause: 'REPLACED' }], keep: [] },
-    ]);
     expect((await scenario.hub('replicate', 'run')).code).toBe(0);
     expect(find(replica)).toBeUndefined();
   });

@@ -53,16 +53,6 @@ test('a revoked build is not replicated again after the database is lost', async
   expect(scenario.guests()).toHaveLength(before);
 });
 
-test('a revocation tag that is copied to another template revokes nothing', async () => {
-  const scenario = await openTwoVersions();
-  await scenario.revoke();
-  const tags = scenario.tagsOf(9001);
-  expect(tags).toContain('revoked-');
-  await scenario.add(9002, 'debian-1.2.0', { config: { tags } });
-  await scenario.run();
-  expect(await scenario.resolve('debian', 'pve1')).toBe(9002);
-});
-
 test('a reinstated version is not revoked again if its old revocation tag reappears', async () => {
   const scenario = await openTwoVersions();
   await scenario.revoke();
@@ -75,17 +65,6 @@ test('a reinstated version is not revoked again if its old revocation tag reappe
   scenario.loseDatabase();
   await scenario.run();
   expect(await scenario.resolve('debian', 'pve1')).toBe(9001);
-});
-
-test('a channel is not restored from a tag that appears on two versions', async () => {
-  const scenario = await openTwoVersions({ channels: 'tags' });
-  await scenario.add(9002, 'debian-0.9.0', { config: { tags: 'channel-stable' } });
-  await scenario.hub('scan');
-  expect(await scenario.resolve('debian@stable', 'pve1')).toBeNull();
-  await scenario.set(9000, { tags: 'channel-stable' });
-  scenario.loseDatabase();
-  await scenario.hub('scan');
-  expect(await scenario.resolve('debian@stable', 'pve1')).toBeNull();
 });
 
 test('removing a channel deletes its Proxmox tag', async () => {

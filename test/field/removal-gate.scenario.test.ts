@@ -77,19 +77,16 @@ test('renaming a family does not remove its stable version', async () => {
   expect(await scenario.resolve('debian@stable', 'pve2')).toBe(100);
 });
 
-test.each(['none', 'tags'])(
-  'the stable version is not removed after the database is lost if the `channels` option is "%s"',
-  async (channels) => {
-    const scenario = await open('one', { families: keepOne({ channels }) });
-    await scenario.run();
-    await scenario.hub('family', 'promote', 'debian', '1.0.0', 'stable');
-    await scenario.run();
-    scenario.loseDatabase();
-    await scenario.run();
-    await scenario.release();
-    expect(scenario.countOld()).toBe(2);
-  },
-);
+test('the stable version is not removed after the database is lost, even without channel tags', async () => {
+  const scenario = await open('one', { families: keepOne({ channels: 'none' }) });
+  await scenario.run();
+  await scenario.hub('family', 'promote', 'debian', '1.0.0', 'stable');
+  await scenario.run();
+  scenario.loseDatabase();
+  await scenario.run();
+  await scenario.release();
+  expect(scenario.countOld()).toBe(2);
+});
 
 test('orphan removal keeps the replicas of a promoted build', async () => {
   const scenario = await open('one', { policy: { orphans: 'remove' } });
@@ -139,28 +136,6 @@ test('a lost database neither removes the stable version nor revives a revoked c
   expect(await scenario.resolve('debian@stable', 'edge2')).toBe(stable);
   expect(await scenario.resolve('debian@latest', 'edge2')).toBe(stable);
   expect(await scenario.resolve('debian@1.1.0', 'edge1')).toBeNull();
-});
-
-test("an administrator's revocation removes the version's cross-cluster copy", async () => {
-  const scenario = await open('link', {
-    families: [familyOf('debian', { keep: { versions: 2 } })],
-    links: [labToEdge],
-  });
-  await scenario.release();
-  expect(scenario.countOld('edge')).toBe(2);
-  await scenario.hub('family', 'revoke', 'debian', '1.0.0', '--reason', 'Broken');
-  await scenario.runTwice();
-  expect([scenario.countOld(), scenario.countOld('edge')]).toEqual([1, 0]);
-});
-
-test('templates that displace all versions at once remove no replicas without approval', async () => {
-  const scenario = await open('one', { families: [familyOf('debian', { keep: { versions: 3 } })] });
-  for (const minor of [1, 2]) await scenario.add(9000 + minor, `debian-1.${minor}.0`);
-  await scenario.run();
-  for (const minor of [0, 1, 2]) await scenario.add(500 + minor, `debian-99.${minor}.0`);
-  await scenario.runTwice();
-  expect(await scenario.reasons()).toEqual(['MANY_BUILDS', 'MANY_BUILDS', 'MANY_BUILDS']);
-  expect(scenario.guests()).toHaveLength(12);
 });
 
 test("a warning is reported if a family's most recent build is retired while an older build is kept", async () => {

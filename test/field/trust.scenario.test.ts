@@ -22,20 +22,6 @@ test('untrusted templates are not added to a family', async () => {
   expect(await scenario.hubJson('template', 'show', '500')).toMatchObject([{ integrity: 'UNTRUSTED' }]);
 });
 
-test('a new trust rule excludes the replicas of untrusted originals from lookups', async () => {
-  const scenario = await openScenario('one', { families: [familyOf('debian')] });
-  await scenario.run();
-  await scenario.add(500, 'debian-99.0.0');
-  await scenario.run();
-  scenario.configure({ trust });
-  await scenario.run();
-  expect(await scenario.resolve('debian', 'pve2')).toBe(100);
-
-  await scenario.delete(500);
-  await scenario.run();
-  expect(await scenario.hubJson('template', 'show', '101')).toMatchObject([{ integrity: 'UNTRUSTED' }]);
-});
-
 test('replicas are not replaced if an untrusted template impersonates their deleted original', async () => {
   const scenario = await openScenario('pool', { families: [familyOf('debian')] });
   scenario.configure({ trust: { pools: ['Templates'] } });

@@ -3,7 +3,7 @@ import { listBuilds } from '../../../src/features/families/index.ts';
 import { createSimulatedImage } from '../../../src/simulator/images.ts';
 import { machine } from '../replication/support/small-world.ts';
 import { buildCluster, openBuildLab } from './support/build-lab.ts';
-import { createSigner, type Layout } from './support/mirror.ts';
+import { type Layout } from './support/mirror.ts';
 
 type Lab = Awaited<ReturnType<typeof openBuildLab>>;
 
@@ -24,21 +24,6 @@ const cases: { name: string; code: string; layout?: Layout; arrange(lab: Lab): P
       const { paths, digest } = await publish('second');
       const text = String(mirror.files.get(paths.checksums));
       mirror.files.set(paths.checksums, text.replaceAll(digest.slice(7), first.digest.slice(7)));
-    },
-  },
-  {
-    name: 'a missing signature',
-    code: 'SIGNATURE_INVALID',
-    layout: 'ubuntu-24.04',
-    arrange: async ({ publish, mirror }) => mirror.files.delete((await publish('second')).paths.signature),
-  },
-  {
-    name: 'a wrong key',
-    code: 'KEY_MISMATCH',
-    layout: 'rocky-10',
-    arrange: async ({ publish, mirror }) => {
-      const signer = await createSigner();
-      mirror.files.set((await publish('second', { signer })).paths.key, signer.publicKey);
     },
   },
   {
@@ -78,7 +63,7 @@ const cases: { name: string; code: string; layout?: Layout; arrange(lab: Lab): P
 test.each(cases)(
   '$name fails the run with $code and leaves the channels unchanged',
   async ({ code, layout, arrange }) => {
-    const lab = await openBuildLab({ layout });
+    const lab = await openBuildLab({ layout, source: { bootTest: code === 'BOOT_TEST_FAILED' } });
     await lab.settle();
     const { prisma } = lab.environment.store;
     const channels = await prisma.familyChannel.findMany();

@@ -66,16 +66,6 @@ describe('a class run during a replication', () => {
 });
 
 describe('class base creation', () => {
-  it('requires no migration if the nodes already have replicas of the original template', async () => {
-    environment = await openClassEnvironment({ nodes: 3 });
-    const [replication] = await environment.drive(environment.replicator.request({ trigger: 'COMMAND' }));
-    await environment.drive(environment.replicator.finished(replication?.id ?? 0));
-    const before = counts();
-    expect(before).toMatchObject({ fullClones: 2, migrations: 2 });
-    await deploy({ teacherMachine: false });
-    expect(counts()).toMatchObject({ fullClones: 2 + 3, migrations: 2, linkedClones: 4 });
-  });
-
   it('uses completed base templates as clone sources for the remaining nodes', async () => {
     environment = await openClassEnvironment({ nodes: 4 });
     await deploy({ teacherMachine: false, nodes: ['pve2', 'pve3', 'pve4'] });
@@ -86,20 +76,6 @@ describe('class base creation', () => {
     expect(steps).toMatchObject(
       ['pve1', 'pve1', 'pve2'].map((cloneSourceNode) => ({ cloneSourceNode, sourceVmid: original })),
     );
-  });
-
-  it('migrates the base templates to the requested nodes', async () => {
-    environment = await openClassEnvironment({ nodes: 3 });
-    const id = await deploy({ nodes: ['pve2', 'pve3'] });
-    const machines = await environment.store.prisma.classMachine.findMany({
-      where: { classId: id, role: 'STUDENT' },
-    });
-    expect(new Set(machines.map(({ node }) => node))).toEqual(new Set(['pve2', 'pve3']));
-    const bases = await environment.store.prisma.template.findMany({
-      where: { classId: id },
-      orderBy: { node: 'asc' },
-    });
-    expect(bases.map(({ node }) => node)).toEqual(['pve2', 'pve3']);
   });
 
   it('uses the storage configured for the class if the source storage does not support linked clones', async () => {

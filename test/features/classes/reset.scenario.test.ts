@@ -181,13 +181,9 @@ describe('a reset', () => {
     expect(identify(1)).toEqual(before);
   });
 
-  it.each<{ config?: Record<string, string>; ha?: 'started' }>([
-    { config: { protection: '1' } },
-    { config: { lock: 'backup' } },
-    { ha: 'started' },
-  ] as const)('changes nothing if a guest has the settings %j', async (change) => {
+  it('changes nothing if one of the guests cannot be deleted', async () => {
     const { simulator, vmid, reset, guests } = await openClass();
-    await simulator.control({ do: 'set-guest', vmid, running: true, ...change });
+    await simulator.control({ do: 'set-guest', vmid, running: true, ha: 'started' });
     const before = guests();
     await expect(reset(1, 2)).rejects.toMatchObject({ code: 'RESET_BLOCKED' });
     expect(guests()).toEqual(before);

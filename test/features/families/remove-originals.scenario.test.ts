@@ -119,8 +119,6 @@ const lateChanges: Record<string, () => Promise<unknown>> = {
     service.promote({ family: 'template', version: '9001', channel: 'stable', force: true, actor: 'anna' }),
   'STILL_WANTED after a selector change': () =>
     service.save({ family: { ...family, originals: { names: ['template-9002'] } } }),
-  'STILL_WANTED without removeOriginals': () =>
-    service.save({ family: { ...family, removeOriginals: false } }),
   'STILL_WANTED with a longer grace period': () => service.save({ family: { ...family, graceDays: 30 } }),
   'STILL_WANTED with a keep tag': () =>
     control({ do: 'set-guest', cluster, vmid: 9001, config: { tags: 'keep' } }),

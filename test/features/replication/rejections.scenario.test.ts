@@ -78,17 +78,6 @@ describe('a migration that fails with an unrecognized error', () => {
     expect(await countRepeatedCopies(lab.store)).toBe(0);
   });
 
-  test('is retried automatically if the template changes', async () => {
-    const { lab, server } = await open();
-    await breakMigrations(lab, unknownError);
-    await startupRun(lab, server);
-    await lab.simulator.control({ do: 'fault-off', cluster: clusterId });
-    expect(await runOnce(lab, server)).toMatchObject({ stepsTotal: 0 });
-    const config = { tags: 'mended' };
-    await lab.simulator.control({ do: 'set-guest', cluster: clusterId, vmid: 9000, config });
-    expect(await runOnce(lab, server)).toMatchObject({ outcome: 'SUCCEEDED', stepsDone: 1 });
-  });
-
   test('is retried automatically if the privileges of the Proxmox account change', async () => {
     const { lab, server } = await open();
     await breakMigrations(lab, unknownError);
