@@ -22,7 +22,6 @@ import { createProxmoxClient, type ProxmoxClient } from '../proxmox/client.ts';
 import type { ObservedCall } from '../proxmox/http/requester.ts';
 import type { Store } from '../store/store.ts';
 import type { Logger } from '../telemetry/logger.ts';
-import type { Tracing } from '../telemetry/tracing.ts';
 import { runConfigSync, listFamilyNames } from './config-sync.ts';
 import type { HealthLog } from './health-log.ts';
 import { createJobServices } from './job-services.ts';
@@ -36,7 +35,6 @@ export interface ClusterServicesOptions {
   readonly logger: Logger;
   readonly clock: Clock;
   readonly random: Random;
-  readonly tracing: Tracing;
   /** Lease duration in milliseconds. Another server takes over when the lease expires. */
   readonly leaseMs?: number;
   /** Creates the Proxmox clients. Defaults to clients that use HTTPS. */
@@ -72,9 +70,9 @@ export interface ClusterServices {
 
 /** Creates the clients and services for the configured clusters, without sending any request. */
 export function createClusterServices(options: ClusterServicesOptions): ClusterServices {
-  const { config, store, logger, clock, random, tracing, healthLog, onTemplate } = options;
+  const { config, store, logger, clock, random, healthLog, onTemplate } = options;
   const { clients, duplicates } = connectClusters(options);
-  const dependencies = { store, clients, clock, random, tracing, logger };
+  const dependencies = { store, clients, clock, random, logger };
   const jobs = config.offline
     ? undefined
     : createJobServices({
@@ -167,7 +165,7 @@ function connectClusters({ config, store, clock, ...dependencies }: ClusterServi
   clients: ReadonlyMap<string, ProxmoxClient>;
   duplicates: DuplicateClusterGuard;
 } {
-  const { logger, random, tracing, observe, createClient = createProxmoxClient } = dependencies;
+  const { logger, random, observe, createClient = createProxmoxClient } = dependencies;
   const limiter = createLimiter(maxInFlight);
   const connect = (cluster: ClusterConfig) =>
     createClient({
@@ -176,7 +174,6 @@ function connectClusters({ config, store, clock, ...dependencies }: ClusterServi
       random,
       logger,
       observe,
-      tracing,
       limiter,
     });
   const entries = config.offline ? [] : config.clusters;

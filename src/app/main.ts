@@ -16,7 +16,6 @@ import type { StandbyOptions } from '../store/backend.ts';
 import { createHistoryPruner } from '../store/history-pruner.ts';
 import { openStore, type Store } from '../store/store.ts';
 import type { Logger } from '../telemetry/logger.ts';
-import { noTracing, type Tracing } from '../telemetry/tracing.ts';
 import { encryptWebhookSecretsAtStartup } from '../webhooks/secrets.ts';
 import { createWebhookSender, type WebhookSenderOptions } from '../webhooks/sender.ts';
 import { createWebhookService } from '../webhooks/service.ts';
@@ -34,8 +33,6 @@ export interface TemplateHubOptions {
   readonly random?: Random;
   /** Lease duration in milliseconds. Must be less than five minutes. Defaults to 25 seconds. */
   readonly leaseMs?: number;
-  /** Optional tracer for HTTP requests, runs and Proxmox calls. The caller must close the tracer. */
-  readonly tracing?: Tracing;
   /** Aborts startup while the server is waiting for an unresponsive database. */
   readonly signal?: AbortSignal;
   /** Whether to upgrade a database from an older version, as `hub serve` does. Default: true. */
@@ -60,7 +57,7 @@ export interface TemplateHub {
 
 /** Opens the database and creates the Proxmox clients, services and HTTP server. */
 export async function createTemplateHub(options: TemplateHubOptions): Promise<TemplateHub> {
-  const { config, logger, clock = systemClock, random = Math.random, tracing = noTracing } = options;
+  const { config, logger, clock = systemClock, random = Math.random } = options;
   const store = await openConfigured(options);
   await recordConfigured({ store, clock }, config);
   const dependencies = { store, clock, random, logger, leaseMs: options.leaseMs };
@@ -77,7 +74,6 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
   const clusters = createReloadableServices(config, (nextConfig) =>
     createClusterServices({
       ...dependencies,
-      tracing,
       config: nextConfig,
       observe,
       healthLog,
@@ -86,7 +82,7 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
   );
   const services = createServices(dependencies, clusters.current, webhooks);
   const settings = readSettings(config);
-  const server = createHubServer({ settings, store, services, logger, clock, registry, tracing });
+  const server = createHubServer({ settings, store, services, logger, clock, registry });
   return {
     store,
     get replicator() {

@@ -14,6 +14,7 @@ import type { GuestAddress } from '../proxmox/guests/address.ts';
 import { findFailureReason } from '../proxmox/tasks/failure-reason.ts';
 import { waitForTask, type TaskProgress, type TaskResult } from '../proxmox/tasks/polling.ts';
 import { parseUpid } from '../proxmox/tasks/upid.ts';
+import { withSpan } from '../telemetry/tracing.ts';
 import { countDone, createCopySum, createRateMeter } from './copy-progress.ts';
 
 /**
@@ -35,7 +36,7 @@ export async function awaitTask(
       `Cannot poll the task because its node is unreachable: ${reason}`,
     );
   try {
-    return await context.tracing.withSpan({ name: 'task', about: { upid, vmid: step.vmid } }, () =>
+    return await withSpan({ name: 'task', about: { upid, vmid: step.vmid } }, () =>
       waitForTask(client, { upid, signal, onProgress, onPoll, onUnreachable }),
     );
   } finally {

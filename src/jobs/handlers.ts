@@ -2,7 +2,6 @@ import type { Clock, Random } from '../lib/clock.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import type { Database } from '../store/database.ts';
 import type { Store } from '../store/store.ts';
-import type { Tracing } from '../telemetry/tracing.ts';
 import type { Journal, ProgressTracker, StepChange } from './journal.ts';
 import type { Lease } from './lease.ts';
 import type { StepKind, RunKind, StepRow, StepPhase, RunRow, ManualTrigger } from './rows.ts';
@@ -141,7 +140,6 @@ export interface StepContext {
   clock: Clock;
   random: Random;
   logger: JobLogger;
-  tracing: Tracing;
   settings: StepSettings;
   /** Aborted on shutdown or loss of the lease, and on cancellation if the phase is interruptible. */
   signal: AbortSignal;

@@ -5,7 +5,6 @@ import { createWakeSignal, type WakeSignal } from '../lib/concurrency.ts';
 import { describeUnknownCluster } from '../lib/suggestions.ts';
 import type { ProxmoxClient } from '../proxmox/client.ts';
 import type { Store } from '../store/store.ts';
-import { noTracing, type Tracing } from '../telemetry/tracing.ts';
 import { JobError } from './errors.ts';
 import { JobEvents } from './events.ts';
 import { createOwnerId } from './identifiers.ts';
@@ -50,8 +49,6 @@ export interface JobRuntimeOptions {
   clock: Clock;
   random: Random;
   logger: JobLogger;
-  /** Traces runs, steps and scans. Disabled by default. */
-  tracing?: Tracing;
   /** The ID that identifies this server as a lease owner. If omitted, an ID is generated. */
   owner?: string;
 }
@@ -66,7 +63,6 @@ export interface JobRuntime {
   clock: Clock;
   random: Random;
   logger: JobLogger;
-  tracing: Tracing;
   events: JobEvents;
   owner: string;
   /**
@@ -114,7 +110,6 @@ export function createJobRuntime(options: JobRuntimeOptions): JobRuntime {
     clock,
     random,
     logger,
-    tracing: options.tracing ?? noTracing,
     events: new JobEvents(),
     owner: options.owner ?? createOwnerId(random),
     startedAt: clock.now(),

@@ -1,3 +1,4 @@
+import { withSpan } from '../telemetry/tracing.ts';
 import {
   Stopped,
   type ConcurrencyGroup,
@@ -206,25 +207,22 @@ function startStep(execution: Execution, step: StepRow): void {
 function traceStep({ context, cancelled, signal }: Execution, step: StepRow): Promise<void> {
   const { id, kind, vmid, sourceVmid } = step;
   const details = { 'template_hub.source_vmid': sourceVmid ?? undefined };
-  return context.engine.tracing.withSpan(
-    { name: `step ${kind}`, about: { step: id, vmid }, details },
-    async (annotate) => {
-      const handler = context.engine.handlers.steps[kind];
-      const ended = await runStep({
-        context: { ...toStepContext(context), signal },
-        step,
-        cancelled,
-        handler,
-      });
-      annotate({ about: { vmid: ended.vmid }, details: { 'template_hub.phase': ended.phase } });
-    },
-  );
+  return withSpan({ name: `step ${kind}`, about: { step: id, vmid }, details }, async (annotate) => {
+    const handler = context.engine.handlers.steps[kind];
+    const ended = await runStep({
+      context: { ...toStepContext(context), signal },
+      step,
+      cancelled,
+      handler,
+    });
+    annotate({ about: { vmid: ended.vmid }, details: { 'template_hub.phase': ended.phase } });
+  });
 }
 
 function toStepContext({ engine, cluster, lease, journal, progress, signal }: RunContext): StepContext {
-  const { store, clock, random, logger, tracing, step: settings } = engine;
+  const { store, clock, random, logger, step: settings } = engine;
   const client = guardClient(cluster.client, lease);
-  return { client, store, journal, progress, lease, clock, random, logger, tracing, settings, signal };
+  return { client, store, journal, progress, lease, clock, random, logger, settings, signal };
 }
 
 export function readSteps({ engine }: RunContext, { id }: RunRow): Promise<StepRow[]> {

@@ -1,4 +1,5 @@
 import { computeBackoff } from '../lib/backoff.ts';
+import { withSpan } from '../telemetry/tracing.ts';
 import type { Engine, RunContext } from './handlers.ts';
 import { withHeartbeat } from './heartbeat.ts';
 import { createJournal, createProgressTracker } from './journal.ts';
@@ -99,7 +100,7 @@ async function traceRun(context: RunContext, run: RunRow): Promise<void> {
   const { engine, cluster } = context;
   const { id, kind } = run;
   const span = { name: `run ${kind}`, isRoot: true, about: { run: id, cluster: cluster.id } };
-  await engine.tracing.withSpan(span, async (annotate) => {
+  await withSpan(span, async (annotate) => {
     const { status, outcome } = await executeRun(context, run);
     annotate({ details: { 'template_hub.outcome': outcome ?? status } });
   });

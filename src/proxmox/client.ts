@@ -3,7 +3,6 @@ import type { Clock, Random } from '../lib/clock.ts';
 import { createLimiter, type Limiter } from '../lib/concurrency.ts';
 import { HubError } from '../lib/hub-error.ts';
 import type { Log } from '../lib/log.ts';
-import type { Tracing } from '../telemetry/tracing.ts';
 import { isProxmoxError, type ProxmoxErrorCode } from './errors.ts';
 import type { Call } from './http/call.ts';
 import type { ProxmoxConnection } from './http/connection.ts';
@@ -26,7 +25,6 @@ export interface ProxmoxClientOptions {
   logger?: Log<'debug' | 'warn'>;
   /** Called after each request finishes. */
   observe?: (call: ObservedCall) => void;
-  tracing?: Tracing;
   /** Maximum concurrent requests to this cluster. Default: 5. */
   maxInFlight?: number;
   /** Limits concurrent requests across all clusters. */
@@ -101,13 +99,12 @@ class Client implements ProxmoxClient {
     const { transport, close } = options.transport
       ? { transport: options.transport, close: () => {} }
       : createHttpsTransport({ connection, clock, connectMs, maxSockets: maxInFlight, onCertificate });
-    const { logger, observe, tracing } = options;
+    const { logger, observe } = options;
     this.#requester = new Requester({
       clusterId,
       clock,
       logger,
       observe,
-      tracing,
       transport,
       timeouts,
       limiters,

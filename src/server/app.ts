@@ -13,7 +13,6 @@ import { createServerState } from '../graphql/server-state.ts';
 import { createMigrationCheck } from '../store/migrations.ts';
 import { createScopedStore } from '../store/scoped-store.ts';
 import type { Store } from '../store/store.ts';
-import { noTracing } from '../telemetry/tracing.ts';
 import { installAuthentication } from './auth/hooks.ts';
 import { createStreamGuard } from './auth/stream-guard.ts';
 import { installCacheHooks } from './cache/hooks.ts';
@@ -74,7 +73,7 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
   installRawBodyParser(app);
   installErrorHandlers(app, logger);
   metrics.install(app);
-  traceRequests(app, options.tracing ?? noTracing);
+  traceRequests(app);
   const limits = settings.perMinute ?? defaultLimits.perMinute;
   const mutations = createRateLimiter(limits.mutations, clock);
   const requests = createRateLimiter(limits.requests, clock);

@@ -6,7 +6,6 @@ import type { Services } from '../graphql/services.ts';
 import type { Clock } from '../lib/clock.ts';
 import type { Store } from '../store/store.ts';
 import type { Logger } from '../telemetry/logger.ts';
-import type { Tracing } from '../telemetry/tracing.ts';
 import type { RequestLimits, StreamLimits } from './limits.ts';
 
 export interface ServerSettings {
@@ -53,6 +52,4 @@ export interface HubServerOptions {
   readonly clock: Clock;
   /** Shared Prometheus registry. Defaults to a new registry. */
   readonly registry?: Registry;
-  /** The tracer that records spans for requests. If omitted, tracing is disabled. */
-  readonly tracing?: Tracing;
 }

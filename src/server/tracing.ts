@@ -1,35 +1,29 @@
-import { AsyncLocalStorage } from 'node:async_hooks';
+import { context, type Context } from '@opentelemetry/api';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-import type { AnnotateSpan, Tracing } from '../telemetry/tracing.ts';
+import { withSpan, type AnnotateSpan } from '../telemetry/tracing.ts';
 import { classifyRoute } from './paths.ts';
 
 /** The route classes to trace. Health probes and dashboard pages are excluded to reduce noise. */
 const tracedRouteClasses = new Set(['graphql', 'rest']);
 
-/** Creates a span for each API request. Installs no hooks if tracing is disabled. */
-export function traceRequests(app: FastifyInstance, tracing: Tracing): void {
-  if (!tracing.isEnabled) return;
-  /** Per-request functions that restore the span context, which is lost while Node reads the body. */
-  const spanContexts = new WeakMap<FastifyRequest, (work: () => void) => void>();
+/** Creates a span for each API request. */
+export function traceRequests(app: FastifyInstance): void {
+  /** The span context of each request, which is lost while Node reads the body. */
+  const spanContexts = new WeakMap<FastifyRequest, Context>();
   app.addHook('onRequest', (request, reply, next) => {
     const { method, headers } = request;
     const route = request.routeOptions.url;
     const kind = classifyRoute(route);
     if (!tracedRouteClasses.has(kind)) return next();
     const details = { 'http.request.method': method, 'http.route': route, 'template_hub.route_class': kind };
-    void tracing.withSpan(
-      { name: `${method} ${route}`, kind: 'SERVER', headers, details },
-      async (annotate) => {
-        spanContexts.set(request, AsyncLocalStorage.snapshot());
-        next();
-        await waitForEnd(reply, annotate);
-      },
-    );
+    void withSpan({ name: `${method} ${route}`, kind: 'SERVER', headers, details }, async (annotate) => {
+      spanContexts.set(request, context.active());
+      next();
+      await waitForEnd(reply, annotate);
+    });
   });
   app.addHook('preHandler', (request, _reply, next) => {
-    const enter = spanContexts.get(request);
-    if (enter) enter(() => next());
-    else next();
+    context.with(spanContexts.get(request) ?? context.active(), () => next());
   });
 }
 

@@ -1,3 +1,16 @@
+/** Spans through the OpenTelemetry API. Nothing is recorded unless the user has preloaded an SDK. */
+import {
+  context,
+  createContextKey,
+  propagation,
+  ROOT_CONTEXT,
+  SpanKind,
+  SpanStatusCode,
+  trace,
+  type Attributes,
+  type Context,
+} from '@opentelemetry/api';
+
 /** The IDs of the resources involved in a traced operation. Child spans inherit these IDs by default. */
 export interface SpanSubject {
   readonly run?: number;
@@ -30,20 +43,52 @@ export type AnnotateSpan = (more: {
   readonly details?: SpanAttributes;
 }) => void;
 
-/** A minimal tracing interface, implemented with OpenTelemetry. */
-export interface Tracing {
-  /** Whether tracing is enabled. If not, callers can skip computing span attributes. */
-  readonly isEnabled: boolean;
-  /** Runs `work` in a span. Any span that `work` starts, even asynchronously, becomes a child span. */
-  withSpan<Result>(span: SpanOptions, work: (annotate: AnnotateSpan) => Promise<Result>): Promise<Result>;
-  /** Flushes pending spans, subject to the export timeout. */
-  close(): Promise<void>;
+const tracer = trace.getTracer('template-hub');
+
+/** The context entry that holds the attributes that child spans inherit. */
+const subjectKey = createContextKey('template-hub span subject');
+
+/** Runs `work` in a span. Any span that `work` starts, even asynchronously, becomes a child span. */
+export async function withSpan<Result>(
+  options: SpanOptions,
+  work: (annotate: AnnotateSpan) => Promise<Result>,
+): Promise<Result> {
+  const parent = findParentContext(options);
+  const subject: Attributes = Object.assign({}, parent.getValue(subjectKey), toAttributes(options.about));
+  const attributes = { ...subject, ...options.details };
+  const span = tracer.startSpan(
+    options.name,
+    { kind: SpanKind[options.kind ?? 'INTERNAL'], attributes },
+    parent,
+  );
+  const annotate: AnnotateSpan = ({ about, details }) => {
+    span.setAttributes({ ...toAttributes(about), ...details });
+  };
+  try {
+    return await context.with(trace.setSpan(parent, span).setValue(subjectKey, subject), () =>
+      work(annotate),
+    );
+  } catch (error) {
+    // Omit the error message, which may contain user input.
+    span.setAttribute('error.type', getErrorType(error)).setStatus({ code: SpanStatusCode.ERROR });
+    throw error;
+  } finally {
+    span.end();
+  }
 }
 
-const ignoreAnnotation: AnnotateSpan = () => {};
+function findParentContext({ headers, isRoot }: SpanOptions): Context {
+  if (headers) return propagation.extract(ROOT_CONTEXT, headers);
+  return isRoot ? ROOT_CONTEXT : context.active();
+}
 
-export const noTracing: Tracing = {
-  isEnabled: false,
-  withSpan: (_span, work) => work(ignoreAnnotation),
-  close: () => Promise.resolve(),
-};
+function toAttributes(about: SpanSubject = {}): Attributes {
+  const known = Object.entries(about).filter(([, value]) => value !== null && value !== undefined);
+  return Object.fromEntries(known.map(([name, value]) => [`template_hub.${name}`, value]));
+}
+
+/** Returns the error's code, falling back to its name. */
+function getErrorType(error: unknown): string {
+  if (!(error instanceof Error)) return 'unknown';
+  return 'code' in error && typeof error.code === 'string' ? error.code : error.name;
+}

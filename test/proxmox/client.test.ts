@@ -16,7 +16,6 @@ import {
   type TransportRequest,
   type TransportResponse,
 } from '../../src/proxmox/http/transport.ts';
-import type { Tracing } from '../../src/telemetry/tracing.ts';
 
 const minute = 60_000;
 const version = { version: '8.4.21', release: '8.4', repoid: 'ab' };
@@ -260,21 +259,6 @@ test('the Proxmox client notifies its observer when a request finishes', async (
   await expect(getVersion(client, { signal })).rejects.toThrow(/aborted/);
   expect(reported.map(({ code }) => code)).toEqual(['OK', 'FORBIDDEN', 'MALFORMED_RESPONSE']);
   expect(reported[0]).toEqual({ clusterId: 'lab', method: 'GET', path: '/version', code: 'OK', seconds: 0 });
-});
-
-test('the Proxmox client adds the UPID to the tracing span if a request starts a task', async () => {
-  const reported: unknown[] = [];
-  const tracing: Tracing = {
-    isEnabled: true,
-    withSpan: (_span, work) => work((more) => reported.push(more)),
-    close: () => Promise.resolve(),
-  };
-  const { client } = withToken(async ({ method }) => okResponse(method === 'GET' ? version : template), {
-    tracing,
-  });
-  await getVersion(client);
-  await convertToTemplate(client, guest);
-  expect(reported).toEqual([{ about: { upid: template } }]);
 });
 
 test.each([

@@ -13,6 +13,7 @@ afterAll(async () => {
   temp.remove();
 });
 
+const preload = { NODE_OPTIONS: `--import=${new URL('support/preload-sdk.ts', import.meta.url).href}` };
 const longTimeout = { timeout: 120_000 };
 
 /** Returns the span names from the root of the trace to this span. */
@@ -22,7 +23,7 @@ function listAncestry(span: ReceivedSpan): string[] {
 }
 
 it('the tracing span of a Proxmox request is nested under the span of its run', longTimeout, async () => {
-  const environment = { OTEL_EXPORTER_OTLP_ENDPOINT: receiver.url, OTEL_SERVICE_NAME: 'my-hub' };
+  const environment = { ...preload, OTEL_EXPORTER_OTLP_ENDPOINT: receiver.url };
   const { code, stderr } = await runHub(['demo', '--exit-when-settled', '--port', '0'], {
     folder: temp.folder,
     environment,
@@ -51,7 +52,6 @@ it('the tracing span of a Proxmox request is nested under the span of its run', 
     expect(polls.map(({ name }) => name)).toContain('GET /nodes/{node}/tasks/{upid}/status');
     for (const { attributes } of polls) expect(attributes['template_hub.upid']).toBe(upid);
   }
-  expect(receiver.text()).toContain('my-hub');
   expect(receiver.text()).not.toMatch(/password|PVEAuthCookie|PVE:root@pam:|CSRF/i);
 });
 
@@ -59,6 +59,7 @@ it("the server adds its spans to the client's trace", longTimeout, async () => {
   const apiToken = 'a-token-that-no-trace-may-ever-tell';
   await runHubInProcess(['import', findSample('lab_portal')], { folder: temp.folder });
   const environment = {
+    ...preload,
     OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: `${receiver.url}/v1/traces`,
     OFFLINE: 'true',
     PORT: '0',
@@ -98,23 +99,4 @@ it("the server adds its spans to the client's trace", longTimeout, async () => {
     ['GET /api/templates', '0123456789abcdef', 'rest', 401],
   ]);
   expect(receiver.text()).not.toMatch(new RegExp(`${apiToken}|a-name-that-is-asked-for|another-name`));
-});
-
-it('the server logs only once that the trace collector is unreachable', longTimeout, async () => {
-  const environment = {
-    OTEL_EXPORTER_OTLP_ENDPOINT: 'http://127.0.0.1:9',
-    OTEL_BSP_SCHEDULE_DELAY: '100',
-    OFFLINE: 'true',
-    PORT: '0',
-    LOG_FORMAT: 'json',
-  };
-  const server = startHub(['serve'], { folder: temp.folder, environment });
-  const [, url = ''] = await server.waitFor(/"url":"([^"]+)"/);
-  await (await fetch(`${url}/api/templates`)).text();
-  await server.waitFor(/Trace export failed/);
-  await (await fetch(`${url}/api/templates`)).text();
-  server.kill();
-  const { code, stdout } = await server.ended;
-  expect(code).toBe(0);
-  expect(stdout.match(/Trace export failed/g)).toHaveLength(1);
 });

@@ -7,7 +7,6 @@ import { describeError, HubError } from '../../lib/hub-error.ts';
 import type { StartupServer } from '../../server/startup-server.ts';
 import { explainStoreError } from '../../store/errors.ts';
 import { createLogger, type Logger } from '../../telemetry/logger.ts';
-import { loadTracing } from '../../telemetry/tracing-loader.ts';
 import { waitForAbort, type CliContext } from '../context.ts';
 import { noClustersError } from '../errors.ts';
 import { writeJson } from '../output/writer.ts';
@@ -35,9 +34,8 @@ async function serve(options: SettingOptions, context: CliContext): Promise<void
   const logger = createLogger({ level: config.log.level, format, output: context.stdout, explain });
   const { createTemplateHub } = await import('../../app/main.ts');
   const { signal } = context;
-  const tracing = await loadTracing(context.environment, logger);
   const open = (settings: Config) =>
-    createTemplateHub({ config: settings, logger, folder, clock, random, tracing, signal });
+    createTemplateHub({ config: settings, logger, folder, clock, random, signal });
   const hub = await openWithRetry({ config, logger, clock, random, signal, open });
   try {
     if (!hub) return;
@@ -52,7 +50,6 @@ async function serve(options: SettingOptions, context: CliContext): Promise<void
     logger.info('Template Hub is shutting down');
   } finally {
     await hub?.stop();
-    await tracing.close();
   }
 }
 

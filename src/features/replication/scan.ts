@@ -16,6 +16,7 @@ import { isProxmoxError } from '../../proxmox/errors.ts';
 import { chunk } from '../../store/chunk.ts';
 import { readTrustRule } from '../../store/clusters.ts';
 import type { Database } from '../../store/database.ts';
+import { withSpan } from '../../telemetry/tracing.ts';
 import { readPolicy } from './effective-policy.ts';
 import { diffPlacementDecisions } from './plan/decisions.ts';
 import { planReplication } from './plan/planner.ts';
@@ -109,7 +110,7 @@ export function scanOnce(
   options: ScanOptions,
 ): Promise<{ observation: ClusterObservation; summary: RecordSummary }> {
   const { engine, cluster } = options;
-  return engine.tracing.withSpan({ name: 'scan', about: { cluster: cluster.id } }, async () => {
+  return withSpan({ name: 'scan', about: { cluster: cluster.id } }, async () => {
     const observation = await observe(options);
     return { observation, summary: await record(options, observation) };
   });

@@ -1,7 +1,7 @@
 import type { Clock } from '../../lib/clock.ts';
 import type { Limiter } from '../../lib/concurrency.ts';
 import type { Log } from '../../lib/log.ts';
-import { noTracing, type SpanOptions, type Tracing } from '../../telemetry/tracing.ts';
+import { withSpan, type SpanOptions } from '../../telemetry/tracing.ts';
 import {
   classifyFailure,
   classifyMalformedResponse,
@@ -36,7 +36,6 @@ export interface RequesterOptions {
   logger?: Log<'debug' | 'warn'>;
   /** Called after each request finishes. */
   observe?: (call: ObservedCall) => void;
-  tracing?: Tracing;
   transport: Transport;
   timeouts: ClientTimeouts;
   /** Secret headers to add to every request. */
@@ -57,9 +56,8 @@ export class Requester {
   }
 
   send<Result>(call: Call<Result>, authorization: Authorization): Promise<Result> {
-    const { clusterId, tracing = noTracing } = this.#options;
-    if (!tracing.isEnabled) return this.#observe(call, authorization);
-    return tracing.withSpan(describeCallSpan(clusterId, call.method, call.path), async (report) => {
+    const { clusterId } = this.#options;
+    return withSpan(describeCallSpan(clusterId, call.method, call.path), async (report) => {
       const result = await this.#observe(call, authorization);
       if (typeof result === 'string' && isUpid(result)) report({ about: { upid: result } });
       return result;

@@ -15,7 +15,6 @@ import { defaultLimits, type Config } from '../../../config/config.ts';
 import { privateDirectoryMode, privateFileMode } from '../../../lib/file-permissions.ts';
 import { findWorld, readWorld, type World } from '../../../simulator/world/schema.ts';
 import { createLogger } from '../../../telemetry/logger.ts';
-import { loadTracing } from '../../../telemetry/tracing-loader.ts';
 import type { CliContext } from '../../context.ts';
 import { addExampleVersions, listExampleFamilies } from './examples.ts';
 import { simulatedClusterConfigs, simulatedLinkConfigs, type SimulatedAddress } from './simulated-config.ts';
@@ -41,16 +40,14 @@ export async function startDemoServer(options: DemoServerOptions): Promise<DemoS
   const output = createWriteStream(directory.logFile, { flags: 'a', mode: privateFileMode });
   await once(output, 'open');
   const logger = createLogger({ level: 'debug', format: 'json', output });
-  const { clock, random, environment } = context;
-  const tracing = await loadTracing(environment, logger);
-  const hub = await createTemplateHub({ config: buildConfig(options), logger, clock, random, tracing });
+  const { clock, random } = context;
+  const hub = await createTemplateHub({ config: buildConfig(options), logger, clock, random });
   const { url } = await hub.start();
   return {
     hub,
     url,
     stop: async () => {
       await hub.stop();
-      await tracing.close();
       output.end();
       await once(output, 'close');
     },

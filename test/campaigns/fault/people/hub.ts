@@ -20,7 +20,6 @@ import { createProxmoxClient } from '../../../../src/proxmox/client.ts';
 import { backUpSqlite, restoreSqlite } from '../../../../src/store/sqlite/backup.ts';
 import { openStore, type Store } from '../../../../src/store/store.ts';
 import { createSilentLogger } from '../../../../src/telemetry/logger.ts';
-import { noTracing } from '../../../../src/telemetry/tracing.ts';
 import {
   createSimulatorTransport,
   type RequestHandler,
@@ -168,7 +167,6 @@ export class Hub {
     const clusters = createClusterServices({
       ...dependencies,
       config,
-      tracing: noTracing,
       healthLog: new HealthLog(logger, clock),
       observe: () => undefined,
       onTemplate: () => undefined,
