@@ -76,8 +76,8 @@ function noteBaseline(step: StepRow, { options }: GuestConfig, description = '')
 export function describeLineage(step: StepRow, generation: string): Marker {
   const { remoteVmid, remoteClusterId: to, clusterId: from, sourceVmid: source, token, startedAt } = step;
   if (remoteVmid !== null && to !== null) {
-    const passage = { from, to, via: requireVmid(step), at: Math.floor((startedAt?.getTime() ?? 0) / 1000) };
-    return { kind: 'arrival', vmid: remoteVmid, source, generation, passage, token };
+    const transfer = { from, to, via: requireVmid(step), at: Math.floor((startedAt?.getTime() ?? 0) / 1000) };
+    return { kind: 'link-copy', vmid: remoteVmid, source, generation, transfer, token };
   }
   const classPart = step.classId === null ? {} : { classId: step.classId };
   const lineage = { vmid: requireVmid(step), source: step.sourceVmid, generation, token: step.token };
@@ -211,7 +211,7 @@ export function withResult(step: StepRow, template: Guest): string {
 
 function toMarkerKind(kind: StepKind): MarkerKind {
   const kinds: Partial<Record<StepKind, MarkerKind>> = {
-    TRANSFER: 'arrival',
+    TRANSFER: 'link-copy',
     CLASS_BASE: 'class-base',
     CLASS_TEACHER: 'teacher',
     CLASS_STUDENT: 'student',

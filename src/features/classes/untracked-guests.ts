@@ -50,7 +50,7 @@ async function readMarkedGuest(
     if (inspection.state !== 'present' || inspection.marker === undefined) return undefined;
     const { marker } = inspection;
     // Guests created by cross-cluster transfers are tracked by the links feature.
-    if (marker.passage !== undefined) return undefined;
+    if (marker.transfer !== undefined) return undefined;
     return { ...inspection, marker, isProven: await hasProvenMarker(store, client.clusterId, inspection) };
   } catch (error) {
     if (isProxmoxError(error)) return undefined;
@@ -183,7 +183,7 @@ const roles = {
   'class-base': 'BASE',
   teacher: 'TEACHER',
   student: 'STUDENT',
-  arrival: 'TRANSFER',
+  'link-copy': 'TRANSFER',
   transit: 'TRANSFER',
 } as const;
 

@@ -9,7 +9,7 @@ import type { Store } from '../../store/store.ts';
 
 /** A guest that a transfer created in the source or target cluster. */
 export interface TransferClone extends PresentGuest {
-  marker: Marker & { passage: NonNullable<Marker['passage']> };
+  marker: Marker & { transfer: NonNullable<Marker['transfer']> };
 }
 
 /** A clone left by a transfer that is no longer running because it failed or the database was lost. */
@@ -70,7 +70,7 @@ async function inspectClone(search: CloneSearch, vmid: number): Promise<Transfer
 export function toTransferClone(inspection: GuestInspection): TransferClone | undefined {
   if (inspection.state !== 'present' || inspection.config.template) return undefined;
   const { marker } = inspection;
-  return marker?.passage && { ...inspection, marker: { ...marker, passage: marker.passage } };
+  return marker?.transfer && { ...inspection, marker: { ...marker, transfer: marker.transfer } };
 }
 
 /**

@@ -196,7 +196,7 @@ function identifyRow({
 function lineageFromMarker({ details }: LineageTemplate): Lineage | undefined {
   const marker = details?.marker;
   if (marker?.kind === 'original') return { role: 'original', marked: true };
-  if (marker?.kind === 'arrival' && marker.passage) return lineageFromTransfer(marker, marker.passage);
+  if (marker?.kind === 'link-copy' && marker.transfer) return lineageFromTransfer(marker, marker.transfer);
   if (!marker || (marker.kind !== 'replica' && marker.kind !== 'class-base')) return undefined;
   return {
     role: marker.kind,

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 
-const markerKinds = ['replica', 'class-base', 'teacher', 'student', 'arrival', 'original'] as const;
+const markerKinds = ['replica', 'class-base', 'teacher', 'student', 'link-copy', 'original'] as const;
 
 /**
- * The role of a guest that has a lineage marker. `arrival` is a copy transferred from another cluster.
+ * The role of a guest that has a lineage marker. `link-copy` is a copy transferred from another cluster.
  * `original` is a former replica that replaces a lost original.
  * `transit` is the temporary clone used for such a transfer; this kind is inferred and never stored.
  */
@@ -36,7 +36,7 @@ export interface Marker {
   build?: string;
   classId?: number;
   /** The transfer that brought the guest from another cluster; undefined for local copies. */
-  passage?: MarkerTransfer;
+  transfer?: MarkerTransfer;
   /** Token of the step that created the guest: up to 64 letters, digits, `-` and `_`. */
   token: string;
   /** The marked guest's identity (see `fingerprintIdentity`). Added when the guest becomes a template. */
@@ -67,11 +67,11 @@ const anyMarkerLine = /^\s*template-hub: v\d/;
 
 /** Formats a marker as one line, with a checksum to detect corruption. */
 export function formatMarker(marker: Marker): string {
-  const { kind, vmid, source, generation, build, classId, passage, token } = marker;
+  const { kind, vmid, source, generation, build, classId, transfer, token } = marker;
   const buildPart = build === undefined ? '' : ` build=${build}`;
   const classPart = classId === undefined ? '' : ` class=${classId}`;
-  const transferPart = passage === undefined ? '' : ` ${formatTransfer(passage)}`;
-  const text = `template-hub: v1 kind=${kind} vmid=${vmid} source=${source} generation=${generation}${buildPart}${classPart}${transferPart} token=${token}${formatProof(marker)}`;
+  const transferPart = transfer === undefined ? '' : ` ${formatTransfer(transfer)}`;
+  const text = `template-hub: v1 kind=${formatKind(kind)} vmid=${vmid} source=${source} generation=${generation}${buildPart}${classPart}${transferPart} token=${token}${formatProof(marker)}`;
   return `${text} check=${checksum(text)}`;
 }
 
@@ -99,7 +99,7 @@ export function parseTransitMarker(
   { vmid, clusterId }: { vmid: number; clusterId: string },
 ): Marker | undefined {
   const found = findMarkers(description).findLast(
-    ({ passage }) => passage?.via === vmid && passage.from === clusterId,
+    ({ transfer }) => transfer?.via === vmid && transfer.from === clusterId,
   );
   return found && { ...found, kind: 'transit' };
 }
@@ -135,7 +135,7 @@ function parseLine(line: string): Marker[] {
   const [
     ,
     text,
-    kind,
+    kindText,
     vmid,
     source,
     generation,
@@ -150,25 +150,27 @@ function parseLine(line: string): Marker[] {
     signature,
     check,
   ] = markerLine.exec(line) ?? [];
-  if (text === undefined || !isMarkerKind(kind) || check !== checksum(text)) return [];
-  if ((kind === 'arrival') !== (from !== undefined)) return [];
+  const kind = markerKinds.find((candidate) => formatKind(candidate) === kindText);
+  if (text === undefined || kind === undefined || check !== checksum(text)) return [];
+  if ((kind === 'link-copy') !== (from !== undefined)) return [];
   const ids = { vmid: Number(vmid), source: Number(source), ...(build !== undefined && { build }) };
-  const passage =
-    from === undefined ? {} : { passage: { from, to: String(to), via: Number(via), at: Number(at) } };
+  const transfer =
+    from === undefined ? {} : { transfer: { from, to: String(to), via: Number(via), at: Number(at) } };
   const proof = { ...(guest && { guest }), ...(signature && { signature }) };
   const lineage = {
     kind,
     ...ids,
     generation: String(generation),
-    ...passage,
+    ...transfer,
     token: String(token),
     ...proof,
   };
   return [classId === undefined ? lineage : { ...lineage, classId: Number(classId) }];
 }
 
-function isMarkerKind(kind: string | undefined): kind is (typeof markerKinds)[number] {
-  return markerKinds.some((candidate) => candidate === kind);
+/** Link copies are stored as `arrival`. Existing markers and their signatures depend on that text. */
+function formatKind(kind: MarkerKind): string {
+  return kind === 'link-copy' ? 'arrival' : kind;
 }
 
 function checksum(text: string): string {

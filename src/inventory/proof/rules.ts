@@ -69,7 +69,7 @@ export interface Evidence {
   hasCopies?: boolean;
 }
 
-const copyKinds: ReadonlySet<MarkerKind> = new Set(['replica', 'class-base', 'arrival']);
+const copyKinds: ReadonlySet<MarkerKind> = new Set(['replica', 'class-base', 'link-copy']);
 
 /** Hashes a claim, so that trust on first use does not extend to later edits or to another guest. */
 export function hashClaim({ marker, name, identity }: Claim): string {
@@ -172,12 +172,12 @@ function findOwnRow(
   return (step?.identity ?? identity) === identity ? row : undefined;
 }
 
-function matchesRow({ kind, source, generation, passage }: Marker, row: EvidenceRow): boolean {
+function matchesRow({ kind, source, generation, transfer }: Marker, row: EvidenceRow): boolean {
   if (row.imported || generation !== (row.sourceGeneration ?? unknownGeneration)) return false;
   if (!copyKinds.has(kind) || (kind === 'class-base') !== row.isClassTemplate) return false;
   // A superseded link copy and its replicas are recorded as outdated replicas of the newer copy.
   if (row.isReplica && row.state === 'OUTDATED') return true;
-  return source === row.sourceVmid && (passage?.from ?? null) === row.sourceClusterId;
+  return source === row.sourceVmid && (transfer?.from ?? null) === row.sourceClusterId;
 }
 
 export function isCopy({ isReplica, isClassTemplate, sourceClusterId }: EvidenceRow): boolean {

@@ -10,7 +10,7 @@ export function createMarkerSigner(vault: Vault): Signer {
  * `guest` to be accepted. Without a secret key, the marker is returned unsigned.
  */
 export function signMarker(vault: Vault, clusterId: string, marker: Marker): Marker {
-  const text = formatSignedText(marker.passage?.to ?? clusterId, marker);
+  const text = formatSignedText(marker.transfer?.to ?? clusterId, marker);
   return { ...marker, signature: createMarkerSigner(vault).sign(text) };
 }
 
@@ -20,12 +20,12 @@ export function verifyMarker(
   clusterId: string,
   marker: Marker,
 ): ReturnType<Signer['verify']> {
-  const { kind, passage, signature } = marker;
+  const { kind, transfer, signature } = marker;
   if (signature === undefined) return undefined;
   // The temporary clone of a transfer carries the marker of the guest that it will become.
   const text =
-    kind === 'transit' && passage
-      ? formatSignedText(passage.to, { ...marker, kind: 'arrival' })
+    kind === 'transit' && transfer
+      ? formatSignedText(transfer.to, { ...marker, kind: 'link-copy' })
       : formatSignedText(clusterId, marker);
   return signer.verify(text, signature);
 }

@@ -135,7 +135,7 @@ async function observeGuests(
 /** Lists the source VMIDs recorded in the guests' lineage markers, except for sources in other clusters. */
 function listMarkerSources(read: readonly GuestReadResult[]): number[] {
   const markers = read.flatMap(({ read }) => read?.details?.marker ?? []);
-  return markers.flatMap(({ source, passage }) => (passage === undefined ? source : []));
+  return markers.flatMap(({ source, transfer }) => (transfer === undefined ? source : []));
 }
 
 /** Evicts cached guests that are no longer listed, and stops treating listed VMIDs as free. */

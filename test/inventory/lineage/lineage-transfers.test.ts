@@ -9,11 +9,11 @@ import {
 import { template } from '../../features/replication/plan/support/observed.ts';
 
 const marker: Marker = {
-  kind: 'arrival',
+  kind: 'link-copy',
   vmid: 700,
   source: 9000,
   generation: 'ab12cd34ab12cd34',
-  passage: { from: 'north', to: 'south', via: 105, at: 1_766_290_000 },
+  transfer: { from: 'north', to: 'south', via: 105, at: 1_766_290_000 },
   token: 'k3J_9-x',
 };
 
@@ -31,7 +31,7 @@ const arrival = (vmid: number, at: number) =>
   template({
     vmid,
     node: 'pve1',
-    marker: { ...marker, vmid, passage: { from: 'north', to: 'south', via: 105, at } },
+    marker: { ...marker, vmid, transfer: { from: 'north', to: 'south', via: 105, at } },
   });
 
 it('resolveLineage treats the newest transferred copy as the original of older copies', () => {

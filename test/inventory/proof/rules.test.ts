@@ -71,7 +71,7 @@ describe('proveTemplate', () => {
   const original = templateRow({ name: claim.name, generation });
   const replica = { ...original, isReplica: true, sourceVmid: 9000, sourceGeneration: generation };
   const step = { token: 'token', sourceVmid: 9000, vmid: 100, isDone: true, identity };
-  const passage = { from: 'lab', to: 'edge', via: 999, at: 4e9 };
+  const transfer = { from: 'lab', to: 'edge', via: 999, at: 4e9 };
   const adopted = { marker: { ...marker, kind: 'original', token: `original-${generation}` } } as const;
 
   it.each<[string, string, Partial<Claim>, Partial<Evidence>]>([
@@ -94,7 +94,7 @@ describe('proveTemplate', () => {
       { pin: hashClaim({ ...claim, ...named }) },
     ],
     ['unverified', 'a forged marker', {}, {}],
-    ['unverified', 'a forged link copy', { marker: { ...marker, kind: 'arrival', passage } }, {}],
+    ['unverified', 'a forged link copy', { marker: { ...marker, kind: 'link-copy', transfer } }, {}],
     ['unverified', 'a forged adoption', adopted, {}],
     ['unverified', 'an adoption of other disks', { ...adopted, generation: other }, { key: 'current' }],
     ['unverified', 'a legacy name that appeared later', named, {}],

@@ -60,8 +60,12 @@ describe('a replica', () => {
   });
 
   it('uses a newer transferred copy as its source even if the node of that copy is offline', () => {
-    const passage = { from: 'north', to: 'lab', via: 105, at: 1 };
-    const former = template({ vmid: 700, node: 'pve1', marker: { kind: 'arrival', source: 9000, passage } });
+    const transfer = { from: 'north', to: 'lab', via: 105, at: 1 };
+    const former = template({
+      vmid: 700,
+      node: 'pve1',
+      marker: { kind: 'link-copy', source: 9000, transfer },
+    });
     const later = template({ vmid: 701, name: former.name, node: 'pve2', more: { seen: false } });
     const origin = { sourceClusterId: 'north', sourceVmid: 9000, copiedAt: new Date(2000) };
     const { creates } = reconcile([former, later], [templateRow({ id: 2, vmid: 701, ...origin })]);
@@ -69,8 +73,8 @@ describe('a replica', () => {
   });
 
   it('has a null sourceGeneration if its transfer marker specifies no generation', () => {
-    const passage = { from: 'north', to: 'lab', via: 105, at: 1 };
-    const marker = { kind: 'arrival', source: 9000, generation: '0'.repeat(16), passage } as const;
+    const transfer = { from: 'north', to: 'lab', via: 105, at: 1 };
+    const marker = { kind: 'link-copy', source: 9000, generation: '0'.repeat(16), transfer } as const;
     const arrived = template({ vmid: 100, node: 'pve1', marker });
     const written = write(arrived, { sourceGeneration: 'old' });
     expect(written).toMatchObject({ sourceClusterId: 'north', sourceVmid: 9000, sourceGeneration: null });

@@ -29,12 +29,12 @@ export async function planTransferSteps(
   const clones = await findLeftoverClones({ client, store, observation, names, signal });
   const planned: PlannerResult[] = [];
   for (const link of links) {
-    const sourceClones = clones.filter(({ marker }) => marker.passage.to === link.to);
+    const sourceClones = clones.filter(({ marker }) => marker.transfer.to === link.to);
     planned.push(await planStepsForLink(context, link, { planner, sourceClones, names }));
   }
   const targetIds = new Set(links.map(({ to }) => to));
   const orphaned = clones.filter(
-    ({ marker, config }) => !targetIds.has(marker.passage.to) && config.lock === undefined,
+    ({ marker, config }) => !targetIds.has(marker.transfer.to) && config.lock === undefined,
   );
   return {
     steps: [
@@ -97,7 +97,7 @@ async function planStepsForLink(
     const client = getClient(context, link.to);
     const received = await findLeftoverClones({ client, store, observation: target, names, signal });
     const targetCopies = received.filter(
-      ({ marker }) => marker.kind === 'arrival' && marker.passage.from === link.from,
+      ({ marker }) => marker.kind === 'link-copy' && marker.transfer.from === link.from,
     );
     const canStart = plan.blocker === undefined && isDue;
     // Copies that have already arrived are converted regardless of blockers and schedule.

@@ -84,7 +84,7 @@ function findLeftovers(first: ClusterState, last: ClusterState): GuestState[] {
 }
 
 function isArrival(guest: GuestState): boolean {
-  return guest.template && parseMarker(guest.config['description'], guest.vmid)?.kind === 'arrival';
+  return guest.template && parseMarker(guest.config['description'], guest.vmid)?.kind === 'link-copy';
 }
 
 function getSourceVmid({ config, vmid }: GuestState): number | undefined {

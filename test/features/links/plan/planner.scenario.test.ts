@@ -58,11 +58,11 @@ function plan(
 /** Creates the transferred copy of an original. */
 function arrival(vmid: number, original: ObservedTemplate, more: { generation?: string; at?: number } = {}) {
   const { generation = original.details?.generation ?? '', at = 1 } = more;
-  const passage = { from: 'north', to: 'south', via: 999, at };
+  const transfer = { from: 'north', to: 'south', via: 999, at };
   return template({
     vmid,
     node: 'pve1',
-    marker: { kind: 'arrival', source: original.vmid, generation, passage },
+    marker: { kind: 'link-copy', source: original.vmid, generation, transfer },
   });
 }
 
@@ -103,7 +103,7 @@ describe('the transfer planner', () => {
     const transferred = template({
       vmid: 300,
       node: 'pve1',
-      marker: { kind: 'arrival', source: 5000, passage: { from: 'south', to: 'north', via: 1, at: 1 } },
+      marker: { kind: 'link-copy', source: 5000, transfer: { from: 'south', to: 'north', via: 1, at: 1 } },
     });
     const replica = template({ vmid: 301, node: 'pve2', marker: { source: 9000 } });
     expect(plan([original, transferred, replica]).steps.map(({ sourceVmid }) => sourceVmid)).toEqual([9000]);

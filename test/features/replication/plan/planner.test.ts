@@ -351,8 +351,8 @@ describe('planReplication for a rebuilt original', () => {
 
 describe('a superseded copy from another cluster', () => {
   const arrival = (vmid: number, at: number) => {
-    const passage = { from: 'north', to: 'lab', via: 105, at };
-    return template({ vmid, node: 'pve1', marker: { kind: 'arrival', source: 9000, passage } });
+    const transfer = { from: 'north', to: 'lab', via: 105, at };
+    return template({ vmid, node: 'pve1', marker: { kind: 'link-copy', source: 9000, transfer } });
   };
   const last = arrival(701, 2);
   const current = template({

@@ -43,7 +43,7 @@ function defaultName(vmid: number, marker: Partial<Marker> | undefined): string 
   if (marker === undefined) return `t${vmid}`;
   const { kind = 'replica', source = 100 } = marker;
   if (kind === 'replica') return `t${source}-replica`;
-  return `t${kind === 'arrival' ? source : vmid}`;
+  return `t${kind === 'link-copy' ? source : vmid}`;
 }
 
 export function template({
