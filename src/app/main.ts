@@ -69,7 +69,7 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
   const pruner = createHistoryPruner({
     ...dependencies,
     historyMs: config.historyRetention,
-    auditMs: config.auditKeep,
+    auditMs: config.auditRetention,
   });
   const clusters = createReloadableServices(config, (nextConfig) =>
     createClusterServices({
@@ -121,7 +121,7 @@ function createWebhooks(
   config: Config,
   getUrl: () => string | undefined,
 ) {
-  const send = createWebhookTransport(createAddressRule(config.webhookAllow));
+  const send = createWebhookTransport(createAddressRule(config.webhookAllowedHosts));
   const options = { ...dependencies, send, getDashboardUrl: config.dashboard ? getUrl : undefined };
   return { sender: createWebhookSender(options), webhooks: createWebhookService(options) };
 }
@@ -228,7 +228,7 @@ const openWarning =
 
 function readSettings(config: Config): ServerSettings {
   const { host, port, dashboard, graphiql, introspection, persistedOperations, scanInterval } = config;
-  const { apiToken, signOn, certificate, trustProxy, streams, connections, perMinute } = config;
+  const { apiToken, oidc, certificate, trustProxy, streams, connections, perMinute } = config;
   return {
     host,
     port,
@@ -237,7 +237,7 @@ function readSettings(config: Config): ServerSettings {
     introspection,
     persistedOperations,
     scanInterval,
-    signOn,
+    oidc,
     certificate,
     trustProxy,
     publicUrl: config.publicUrl,
@@ -245,7 +245,7 @@ function readSettings(config: Config): ServerSettings {
     connections,
     perMinute,
     apiToken: apiToken?.reveal(),
-    shown: describeSettings(config),
+    displayedSettings: describeSettings(config),
   };
 }
 

@@ -82,7 +82,7 @@ export interface Config {
   readonly port: number;
   /** A static admin token, accepted in addition to the tokens in the database. */
   readonly apiToken?: Secret;
-  readonly signOn?: OidcConfig;
+  readonly oidc?: OidcConfig;
   /** The database URL. It may contain a password, so call `redactUrl` before displaying it. */
   readonly databaseUrl: string;
   /** URL of a standby database for read queries. May contain a password. */
@@ -98,7 +98,7 @@ export interface Config {
   readonly offline: boolean;
   readonly replicateAtStart: boolean;
   /** Audit log retention in milliseconds. 0 keeps events forever. */
-  readonly auditKeep: number;
+  readonly auditRetention: number;
   /** Retention period for finished runs and template changes, in milliseconds. 0 keeps them forever. */
   readonly historyRetention: number;
   readonly scanInterval: number;
@@ -123,7 +123,7 @@ export interface Config {
   /** Proxy addresses and networks whose forwarding headers are trusted. */
   readonly trustProxy: readonly string[];
   /** Private addresses, networks and host names that are allowed as webhook targets. */
-  readonly webhookAllow: readonly string[];
+  readonly webhookAllowedHosts: readonly string[];
   /** Paths of files that contain secrets but are readable by every local user. */
   readonly openFiles?: readonly string[];
   /** Non-fatal problems to log at startup. */

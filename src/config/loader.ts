@@ -95,14 +95,14 @@ function buildConfig(settings: Settings, clusters: ClusterConfig[], warnings: st
     port: settings.PORT,
     publicUrl: settings.PUBLIC_URL,
     apiToken: settings.API_TOKEN,
-    signOn: buildOidcConfig(settings),
+    oidc: buildOidcConfig(settings),
     databaseUrl: settings.DATABASE_URL,
     databaseReadUrl: settings.DATABASE_READ_URL,
     secretKeys: listSecretKeys(settings),
     clusters,
     offline: settings.OFFLINE,
     replicateAtStart: settings.REPLICATE_AT_START,
-    auditKeep: settings.AUDIT_RETENTION,
+    auditRetention: settings.AUDIT_RETENTION,
     historyRetention: settings.HISTORY_RETENTION,
     scanInterval: settings.SCAN_INTERVAL,
     replicationInterval: settings.REPLICATION_INTERVAL,
@@ -110,7 +110,7 @@ function buildConfig(settings: Settings, clusters: ClusterConfig[], warnings: st
     dashboard: settings.DASHBOARD,
     graphiql: settings.GRAPHIQL,
     introspection: settings.INTROSPECTION,
-    webhookAllow: settings.WEBHOOK_ALLOWED_HOSTS,
+    webhookAllowedHosts: settings.WEBHOOK_ALLOWED_HOSTS,
     trustProxy: settings.TRUST_PROXY,
     streams: { each: settings.MAX_STREAMS_PER_CLIENT, all: settings.MAX_STREAMS },
     connections: settings.MAX_CONNECTIONS,
@@ -189,7 +189,7 @@ const namedClusterSchema = clusterEntrySchema.pick({ id: true, name: true, host:
 export function loadStoreConfig(options: { environment: Environment; folder: string }): {
   readonly databaseUrl: string;
   readonly publicUrl: string | undefined;
-  readonly webhookAllow: readonly string[];
+  readonly webhookAllowedHosts: readonly string[];
   readonly secretKeys: readonly Secret[];
   readonly clusters: readonly NamedCluster[];
 } {
@@ -205,8 +205,12 @@ export function loadStoreConfig(options: { environment: Environment; folder: str
   const settings = readSettings(variables, issues);
   const clusters = readNamedClusters(options, issues);
   if (!settings || issues.length > 0) throw new ConfigError(issues);
-  const { DATABASE_URL: databaseUrl, WEBHOOK_ALLOWED_HOSTS: webhookAllow, PUBLIC_URL: publicUrl } = settings;
-  return { databaseUrl, publicUrl, webhookAllow, secretKeys: listSecretKeys(settings), clusters };
+  const {
+    DATABASE_URL: databaseUrl,
+    WEBHOOK_ALLOWED_HOSTS: webhookAllowedHosts,
+    PUBLIC_URL: publicUrl,
+  } = settings;
+  return { databaseUrl, publicUrl, webhookAllowedHosts, secretKeys: listSecretKeys(settings), clusters };
 }
 
 /** Loads the database URL without validating other settings. @throws {ConfigError} */

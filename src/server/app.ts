@@ -89,7 +89,7 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
     clock,
   });
   const graphiql = settings.graphiql ?? true;
-  const server = createServerState({ store, clock, graphiql, settings: settings.shown });
+  const server = createServerState({ store, clock, graphiql, settings: settings.displayedSettings });
   const storeFor = createScopedStoreCache(store);
   const createContextFor = (unlimited: boolean) => (request: FastifyRequest, signal: AbortSignal) =>
     createContext({

@@ -17,7 +17,7 @@ export interface ServerSettings {
   /** A static token that grants the administrator role. */
   readonly apiToken?: string;
   /** OIDC settings. If omitted, single sign-on is disabled. */
-  readonly signOn?: OidcConfig;
+  readonly oidc?: OidcConfig;
   /** TLS certificate and key. If omitted, the server uses plain HTTP. */
   readonly certificate?: ServerTlsConfig;
   /** Maximum concurrent streams. Default 1000 per caller and 2000 in total. */
@@ -39,7 +39,7 @@ export interface ServerSettings {
   /** Maximum size of the response cache, in bytes. A value of 0 disables the cache. Default: 8 MB. */
   readonly cacheBytes?: number;
   /** The configuration shown to administrators, with secrets redacted. */
-  readonly shown?: readonly SettingView[];
+  readonly displayedSettings?: readonly SettingView[];
   /** Scan interval in milliseconds. Default 0, meaning no periodic scans. */
   readonly scanInterval?: number;
 }

@@ -66,10 +66,10 @@ export function createHubServer(options: HubServerOptions): HubServer {
 
 /** Returns true if neither `API_TOKEN` nor OIDC is configured and no token has ever been created. */
 export async function isAuthUnconfigured(
-  { apiToken, signOn }: { readonly apiToken?: unknown; readonly signOn?: unknown },
+  { apiToken, oidc }: { readonly apiToken?: unknown; readonly oidc?: unknown },
   { prisma }: Pick<HubServerOptions['store'], 'prisma'>,
 ): Promise<boolean> {
-  return apiToken === undefined && signOn === undefined && (await prisma.apiToken.count()) === 0;
+  return apiToken === undefined && oidc === undefined && (await prisma.apiToken.count()) === 0;
 }
 
 export function getListeningPort(address: AddressInfo | string | null): number {

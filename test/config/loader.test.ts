@@ -58,12 +58,12 @@ describe('loadConfig with an empty environment', () => {
       clusters: [],
       offline: false,
       replicateAtStart: true,
-      webhookAllow: [],
+      webhookAllowedHosts: [],
       trustProxy: [],
       streams: { each: 1000, all: 2000 },
       connections: 10_000,
       perMinute: { requests: 6000, mutations: 120 },
-      auditKeep: 34_560_000_000,
+      auditRetention: 34_560_000_000,
       historyRetention: 7_776_000_000,
       scanInterval: 300_000,
       replicationInterval: 1_800_000,
@@ -214,7 +214,7 @@ describe('configuration validation', () => {
     expect(findIssues({ WEBHOOK_ALLOWED_HOSTS: '10.0.0.0/8, http://hooks.lan' })).toEqual([
       'WEBHOOK_ALLOWED_HOSTS: each entry must be an address, a network (10.1.0.0/16) or a host name, not "http://hooks.lan"',
     ]);
-    expect(load({ WEBHOOK_ALLOWED_HOSTS: '10.0.0.0/8, hooks.lan ::1' }).webhookAllow).toEqual([
+    expect(load({ WEBHOOK_ALLOWED_HOSTS: '10.0.0.0/8, hooks.lan ::1' }).webhookAllowedHosts).toEqual([
       '10.0.0.0/8',
       'hooks.lan',
       '::1',

@@ -18,18 +18,18 @@ function findIssues(environment: Record<string, string>): string[] {
 }
 
 it('the configuration loader disables OIDC if no issuer is set', () => {
-  expect(load({}).signOn).toBeUndefined();
+  expect(load({}).oidc).toBeUndefined();
 });
 
 it('the configuration loader parses the OIDC settings, including group names with spaces', () => {
-  const { signOn } = load({
+  const { oidc } = load({
     ...validSettings,
     OIDC_AUDIENCE: 'urn:hub',
     OIDC_CLIENT_SECRET: 'hidden',
     OIDC_VIEWERS: 'Domain Users, guests,',
     OIDC_CLUSTERS_CLAIM: 'clusters',
   });
-  expect(signOn).toMatchObject({
+  expect(oidc).toMatchObject({
     issuer,
     audience: ['urn:hub'],
     client: { id: 'hub', scope: 'openid profile email' },
@@ -37,7 +37,7 @@ it('the configuration loader parses the OIDC settings, including group names wit
     roles: { VIEWER: ['Domain Users', 'guests'], OPERATOR: [], ADMIN: ['hub-admins'] },
     clustersClaim: 'clusters',
   });
-  expect(JSON.stringify(signOn)).not.toContain('hidden');
+  expect(JSON.stringify(oidc)).not.toContain('hidden');
 });
 
 it('the configuration loader allows a non-loopback HOST with OIDC configured', () => {

@@ -14,7 +14,7 @@ describe('the dashboard', { timeout: 120_000 }, () => {
       received.push(String(request.headers['x-template-hub-event']));
       response.writeHead(204).end();
     }).listen(0, '127.0.0.1');
-    dashboard = await openDashboard({ speed: 5, config: { webhookAllow: ['127.0.0.1'] } });
+    dashboard = await openDashboard({ speed: 5, config: { webhookAllowedHosts: ['127.0.0.1'] } });
     page = await dashboard.open('/');
   });
   afterAll(async () => {

@@ -18,7 +18,7 @@ describe('the dashboard layout', { timeout: 60_000 }, () => {
   let dashboard: Dashboard;
   let page: Page;
   beforeAll(async () => {
-    dashboard = await openDashboard({ speed: 200, config: { webhookAllow: ['127.0.0.1'] } });
+    dashboard = await openDashboard({ speed: 200, config: { webhookAllowedHosts: ['127.0.0.1'] } });
     await dashboard.hub().replicator?.settled();
     page = await dashboard.open('/settings');
   });

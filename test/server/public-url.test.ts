@@ -61,7 +61,7 @@ test('the single sign-on and GraphiQL URLs include the sub-path of the public UR
   issuer.user = 'ada';
   const port = await reservePort();
   const base = `http://127.0.0.1:${port}/hub/`;
-  await start({ port, publicUrl: base, signOn: createOidcConfig(issuer) });
+  await start({ port, publicUrl: base, oidc: createOidcConfig(issuer) });
   const { url, text, way } = await new Browser().open(`${base}graphql`);
   expect(url).toBe(`${base}graphiql`);
   expect(text.slice(-20_000)).toContain('"endpoint":"/hub/graphql"');

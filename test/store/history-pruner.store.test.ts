@@ -232,7 +232,7 @@ it('an idle server prunes the history and the audit log using separate retention
   await addRun();
   await addAuditEvent(300 * hour);
   const recent = await addAuditEvent(100 * hour);
-  const settings = { historyRetention: retention.historyMs, auditKeep: retention.auditMs };
+  const settings = { historyRetention: retention.historyMs, auditRetention: retention.auditMs };
   const hub = await createTemplateHub({
     config: createTestConfig({ databaseUrl: url, clusters: [], offline: true, ...settings }),
     logger: createLogger({ level: 'fatal', format: 'json' }),

@@ -67,7 +67,7 @@ async function openApi(options: ApiOptions, context: CliContext & ApiRequirement
 /** Creates an API client that uses only the database and needs no cluster credentials. */
 async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promise<ApiClient> {
   const environment = overrideEnvironment(context.environment, options);
-  const { databaseUrl, webhookAllow, secretKeys, publicUrl } = loadStoreConfig({
+  const { databaseUrl, webhookAllowedHosts, secretKeys, publicUrl } = loadStoreConfig({
     environment,
     folder: context.folder,
   });
@@ -84,7 +84,7 @@ async function openStoreOnlyApi(options: ApiOptions, context: CliContext): Promi
     secretKeys: secretKeys.map((key) => key.reveal()),
   });
   const { clock } = context;
-  const send = createWebhookTransport(createAddressRule(webhookAllow));
+  const send = createWebhookTransport(createAddressRule(webhookAllowedHosts));
   const services = {
     webhooks: createWebhookService({ store, clock, send, getDashboardUrl: () => publicUrl }),
     tokens: createTokenService({ store, clock }),

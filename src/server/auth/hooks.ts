@@ -32,7 +32,7 @@ export function installAuthentication(
   const tokenCache = createTokenCache({ store, revision, clock, logger });
   app.addHook('onClose', () => tokenCache.flush());
   const sessions = createSessionService({ store, clock });
-  const oidc = createOidc(settings.signOn, { clock, logger });
+  const oidc = createOidc(settings.oidc, { clock, logger });
   const { apiToken } = settings;
   const authenticate = createAuthenticator({
     apiToken,

@@ -23,7 +23,7 @@ beforeAll(async () => {
   issuer = await startIssuer();
   // These tests would exceed the default rate limits.
   const perMinute = { requests: 0, mutations: 0 };
-  const settings = { apiToken, perMinute, signOn: createOidcConfig(issuer) };
+  const settings = { apiToken, perMinute, oidc: createOidcConfig(issuer) };
   hub = await startHub({ settings, services: createStubServices() });
   fixtures = {
     cluster1: await addAccessFixtures(hub.store, 'cluster1'),
@@ -98,7 +98,7 @@ describe('the documented permission table', () => {
   });
 
   test('lists exactly the registered routes', async () => {
-    const settings = { host: '127.0.0.1', port: 0, signOn: createOidcConfig(issuer) };
+    const settings = { host: '127.0.0.1', port: 0, oidc: createOidcConfig(issuer) };
     const logger = createLogger({ level: 'fatal', format: 'json' });
     const closing = new AbortController();
     const options = { settings, store: hub.store, services: {}, logger, clock: systemClock };

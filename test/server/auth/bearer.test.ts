@@ -12,7 +12,7 @@ let issuer: TestIssuer;
 let hub: StartedHub;
 beforeAll(async () => {
   issuer = await startIssuer();
-  hub = await startHub({ settings: { apiToken, signOn: createOidcConfig(issuer) } });
+  hub = await startHub({ settings: { apiToken, oidc: createOidcConfig(issuer) } });
 });
 afterAll(async () => {
   await hub.close();
@@ -95,7 +95,7 @@ describe('OIDC bearer authentication', () => {
     let now = Date.now();
     const clock = { now: () => now, sleep: () => new Promise<void>(() => undefined) };
     const other = await startHub({
-      settings: { apiToken, signOn: createOidcConfig(issuer) },
+      settings: { apiToken, oidc: createOidcConfig(issuer) },
       clock,
       empty: true,
     });
@@ -107,8 +107,8 @@ describe('OIDC bearer authentication', () => {
   });
 
   it('rejects tokens if no audience is configured', async () => {
-    const signOn = createOidcConfig(issuer, { audience: [] });
-    const other = await startHub({ settings: { signOn }, empty: true });
+    const oidc = createOidcConfig(issuer, { audience: [] });
+    const other = await startHub({ settings: { oidc }, empty: true });
     expect((await readSession(await issuer.sign({ ...admin, aud: 'hub' }), other)).status).toBe(401);
     await other.close();
   });
@@ -164,7 +164,7 @@ describe('JWT verification', () => {
 
 it('the server accepts only the new signing key after an OIDC key rotation', async () => {
   const own = await startIssuer();
-  const other = await startHub({ settings: { apiToken, signOn: createOidcConfig(own) }, empty: true });
+  const other = await startHub({ settings: { apiToken, oidc: createOidcConfig(own) }, empty: true });
   expect((await readSession(await own.sign(admin), other)).status).toBe(200);
   const oldToken = await own.sign({ ...admin, sub: 'ben' });
   await own.rotate();
@@ -192,7 +192,7 @@ it('the server still accepts API tokens while the OIDC issuer is down', async ()
   });
   const logger = createLogger({ level: 'info', format: 'json', output });
   const other = await startHub({
-    settings: { apiToken, signOn: createOidcConfig(gone) },
+    settings: { apiToken, oidc: createOidcConfig(gone) },
     logger,
     empty: true,
   });

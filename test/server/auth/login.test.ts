@@ -19,7 +19,7 @@ beforeAll(async () => {
     eve: { groups: ['hub-admins '], clusters: '*' },
   };
   issuer = await startIssuer({ accounts });
-  hub = await startHub({ settings: { apiToken, signOn: createOidcConfig(issuer) } });
+  hub = await startHub({ settings: { apiToken, oidc: createOidcConfig(issuer) } });
 });
 afterAll(async () => {
   await hub.close();
@@ -122,7 +122,7 @@ describe('OIDC login', () => {
   });
 
   it('counts a login toward the mutation rate limit', async () => {
-    const settings = { signOn: createOidcConfig(issuer), perMinute: { requests: 0, mutations: 1 } };
+    const settings = { oidc: createOidcConfig(issuer), perMinute: { requests: 0, mutations: 1 } };
     const limited = await startHub({ settings, empty: true });
     onTestFinished(() => limited.close());
     const login = async () => (await new Browser().open(`${limited.url}/auth/login?to=/health/live`)).status;
@@ -153,7 +153,7 @@ describe('OIDC login', () => {
 
 describe('a server behind a TLS-terminating proxy', () => {
   it('sets the Secure attribute on cookies', async () => {
-    const settings = { apiToken, signOn: createOidcConfig(issuer), trustProxy: ['127.0.0.1'] };
+    const settings = { apiToken, oidc: createOidcConfig(issuer), trustProxy: ['127.0.0.1'] };
     const other = await startHub({ settings, empty: true });
     const proxied = { 'x-forwarded-proto': 'https', 'x-forwarded-host': 'hub.example.org' };
     const browser = new Browser();
@@ -184,7 +184,7 @@ describe('a session', () => {
     const clock = { now: () => now, sleep: systemClock.sleep };
     const folder = mkdtempSync(join(tmpdir(), 'template-hub-'));
     const databaseUrl = `file:${join(folder, 'hub.db')}`;
-    const settings = { apiToken, signOn: createOidcConfig(issuer) };
+    const settings = { apiToken, oidc: createOidcConfig(issuer) };
     const start = () => startHub({ settings, clock, databaseUrl, empty: true });
     const first = await start();
     const browser = new Browser();
