@@ -126,7 +126,7 @@ export interface PlanFailure {
 
 /** Step columns that record that Proxmox permanently rejected a copy, so that later runs do not retry it. */
 export interface RejectionRecord {
-  refusedAt?: Date;
+  rejectedAt?: Date;
   basis?: string;
 }
 

@@ -72,7 +72,7 @@ async function repeatSteps(engine: Engine, run: RunRow, trigger: ManualTrigger):
 /** Resets a step for a retry, starting with a rollback if the step left a guest behind. */
 function resetStep(step: StepRow, { createsGuest }: StepHandler): StepChange {
   const reset = { attempts: 0, notBefore: null, upid: null, bytesDone: 0n, finishedAt: null };
-  const reason = { errorCode: null, errorMessage: null, errorDetail: null, refusedAt: null };
+  const reason = { errorCode: null, errorMessage: null, errorDetail: null, rejectedAt: null };
   if (!createsGuest) return { ...reset, ...reason, phase: 'PLANNED' };
   const leftover = step.vmid !== null && step.startedAt !== null;
   const parameters = updateRollbackState(step, {

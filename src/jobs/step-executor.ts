@@ -179,7 +179,7 @@ async function describeRejection(
   step: StepRow,
   handler: StepHandler,
 ): Promise<RejectionRecord> {
-  return handler.describeRejection?.(context, step) ?? { refusedAt: new Date(context.clock.now()) };
+  return handler.describeRejection?.(context, step) ?? { rejectedAt: new Date(context.clock.now()) };
 }
 
 /** Moves the step to ROLLING_BACK and records whether to retry, fail or cancel the step afterwards. */
@@ -188,7 +188,7 @@ function beginRollback(
   step: StepRow,
   { verdict, reason }: { verdict: RollbackOutcome; reason: ErrorColumns },
 ): Promise<StepRow> {
-  const { refusedAt: _refusedAt, ...because } = reason;
+  const { rejectedAt: _rejectedAt, ...because } = reason;
   const parameters = updateRollbackState(step, { verdict, because });
   return journal.writeStep(step, { phase: 'ROLLING_BACK', attempts: 0, parameters, ...reason });
 }

@@ -90,7 +90,7 @@ const stepFields = {
   remoteVmid: true,
   sourceVmid: true,
   targetNode: true,
-  refusedAt: true,
+  rejectedAt: true,
 } as const;
 type Step = Prisma.ReplicationStepGetPayload<{ select: typeof stepFields }>;
 
@@ -170,8 +170,8 @@ function hasPendingWork({ kind, phase, vmid }: Step): boolean {
   return phase !== 'DONE';
 }
 
-function isRejected({ refusedAt }: Step): boolean {
-  return refusedAt !== null;
+function isRejected({ rejectedAt }: Step): boolean {
+  return rejectedAt !== null;
 }
 
 /** Identifies the guest that a step creates or removes. */

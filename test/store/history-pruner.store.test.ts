@@ -129,7 +129,7 @@ it('pruning keeps the most recent steps that created or removed each tracked tem
 
 it('pruning keeps the record of a permanently rejected copy until a later copy succeeds', async () => {
   await addTemplate(100);
-  const rejected = await addStep({ phase: 'FAILED', refusedAt: old });
+  const rejected = await addStep({ phase: 'FAILED', rejectedAt: old });
   await prune();
   expect(await readRuns()).toEqual([rejected]);
   await addStep({ vmid: 200 });

@@ -70,7 +70,7 @@ export async function saveFamily(
   await store.transaction(async (database) => {
     await lockFamilies(database);
     // A dormant family came from the clusters file. Once overwritten, it is managed through the API.
-    const data = { spec: formatFamily(spec), place: apiFamilyPosition, fromFile: false, dormant: false };
+    const data = { spec: formatFamily(spec), priority: apiFamilyPriority, fromFile: false, dormant: false };
     await database.family.upsert({ where: { name }, create: { name, ...data }, update: data });
   });
   await reconcileFamilies(context);
@@ -78,7 +78,7 @@ export async function saveFamily(
 }
 
 /** The sort position that places API-created families after families from the clusters file. */
-const apiFamilyPosition = 1_000_000;
+const apiFamilyPriority = 1_000_000;
 
 /**
  * Deletes a family with its versions, channels and history. Its originals are kept.
@@ -185,7 +185,7 @@ export async function recordConfiguredFamilies(
   const ownNames = new Set(configured.map(({ name }) => name));
   const stored = await store.prisma.family.findMany({
     where: { fromFile: true, dormant: false },
-    orderBy: [{ place: 'asc' }, { id: 'asc' }],
+    orderBy: [{ priority: 'asc' }, { id: 'asc' }],
   });
   const serialize = (list: readonly { name: string; spec: string }[]) =>
     JSON.stringify(list.map(({ name, spec }) => [name, spec]));
@@ -197,8 +197,8 @@ export async function recordConfiguredFamilies(
   await store.transaction(async (database) => {
     await lockFamilies(database);
     await markDormant(database, [...ownNames, ...others]);
-    for (const [place, { name, spec }] of configured.entries()) {
-      const data = { spec, place, fromFile: true, dormant: false };
+    for (const [priority, { name, spec }] of configured.entries()) {
+      const data = { spec, priority, fromFile: true, dormant: false };
       await database.family.upsert({ where: { name }, create: { name, ...data }, update: data });
     }
   });

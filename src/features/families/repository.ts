@@ -28,7 +28,7 @@ export async function readFamilies(
 ): Promise<StoredFamily[]> {
   const rows = await database.family.findMany({
     where: { dormant: false, name: names && { in: [...names] } },
-    orderBy: [{ place: 'asc' }, { id: 'asc' }],
+    orderBy: [{ priority: 'asc' }, { id: 'asc' }],
     include: { versions: { orderBy: { id: 'asc' } }, channels: { orderBy: { name: 'asc' } } },
   });
   return rows.map(({ spec, ...row }) => ({ ...row, spec: parseStoredFamily(spec) }));
@@ -176,7 +176,7 @@ export async function loadFamilyLookup(
 ): Promise<FamilyLookup> {
   const rows = await database.family.findMany({
     where: { dormant: false },
-    orderBy: [{ place: 'asc' }, { id: 'asc' }],
+    orderBy: [{ priority: 'asc' }, { id: 'asc' }],
     select: { spec: true },
   });
   const specs = rows.map(({ spec }) => parseStoredFamily(spec));

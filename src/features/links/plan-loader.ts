@@ -170,11 +170,11 @@ async function readRejectedTransfers(
   });
   const last = new Map(steps.map((step) => [step.sourceVmid, step]));
   return [...last.values()].flatMap((step) => {
-    const { sourceVmid, runId, errorMessage, refusedAt, phase } = step;
+    const { sourceVmid, runId, errorMessage, rejectedAt, phase } = step;
     const basis = readCloneState(step).recipe.crossing?.basis;
     // STORAGE_FULL is not remembered, because the planner checks free space itself.
     const isResolved = phase !== 'FAILED' || readFailureCode(step) === 'STORAGE_FULL';
-    if (isResolved || refusedAt === null || basis === undefined) return [];
+    if (isResolved || rejectedAt === null || basis === undefined) return [];
     return [{ sourceVmid, runId, message: errorMessage ?? 'Proxmox rejected the transfer', basis }];
   });
 }

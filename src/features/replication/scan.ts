@@ -238,7 +238,7 @@ async function readRejections(
   clusterId: string,
 ): Promise<PastRejection[]> {
   const rejected = await database.replicationStep.findMany({
-    where: { clusterId, kind: 'REPLICA', refusedAt: { not: null }, basis: { not: null } },
+    where: { clusterId, kind: 'REPLICA', rejectedAt: { not: null }, basis: { not: null } },
     orderBy: { id: 'asc' },
   });
   if (rejected.length === 0) return [];

@@ -268,14 +268,14 @@ function resumeStep(
   { runId, plan, demand }: { runId: number; plan: Plan; demand: 'PLANNED' | 'EXCLUDED' },
 ): Reopening {
   const state = readCloneState(step);
-  const reset = { runId, attempts: 0, notBefore: null, upid: null, finishedAt: null, refusedAt: null };
+  const reset = { runId, attempts: 0, notBefore: null, upid: null, finishedAt: null, rejectedAt: null };
   if (demand === 'PLANNED' && state.verdict === undefined)
     return { step, change: { ...reset, ...renew(step, plan), phase: 'CLONING' }, active: true };
   // If the copy method has changed, only roll back. The newly planned step creates the replica.
   const shouldRetry = demand === 'PLANNED' && !hasMethodChanged(step, plan);
   const parameters = formatCloneState({ ...state, verdict: shouldRetry ? 'RETRY' : 'CANCEL', rounds: 0 });
   // A step that only rolls back keeps its rejection record and copies no data.
-  const retained = shouldRetry ? renew(step, plan) : { refusedAt: step.refusedAt, bytesTotal: 0n };
+  const retained = shouldRetry ? renew(step, plan) : { rejectedAt: step.rejectedAt, bytesTotal: 0n };
   const change = { ...reset, ...retained, phase: 'ROLLING_BACK', parameters } as const;
   return { step, change, active: shouldRetry || demand !== 'PLANNED' };
 }

@@ -45,12 +45,12 @@ const maxReadAttempts = 5;
  * have caused the failure. Inputs that the account cannot read count as unchanged.
  */
 async function describeRejection(context: StepContext, step: StepRow): Promise<RejectionRecord> {
-  const refusedAt = new Date(context.clock.now());
-  if (step.basis === null) return { refusedAt };
+  const rejectedAt = new Date(context.clock.now());
+  if (step.basis === null) return { rejectedAt };
   const basis = parseBasis(step.basis);
   const current = await readCurrentBasis(context, step);
   if (current === undefined || hasBasisChanged(basis, current)) return {};
-  return { refusedAt, basis: formatBasis({ ...basis, rights: basis.rights ?? current.rights }) };
+  return { rejectedAt, basis: formatBasis({ ...basis, rights: basis.rights ?? current.rights }) };
 }
 
 /** Reads fingerprints of a step's template, storages and privileges. Returns undefined on failure. */

@@ -162,7 +162,7 @@ export async function findUntrackedGuests(
  */
 export async function countRepeatedCopies({ prisma }: Pick<Store, 'prisma'>): Promise<number> {
   const steps = await prisma.replicationStep.findMany({
-    where: { kind: 'REPLICA', refusedAt: { not: null } },
+    where: { kind: 'REPLICA', rejectedAt: { not: null } },
     orderBy: { id: 'asc' },
     include: { run: { select: { request: true } } },
   });

@@ -36,7 +36,7 @@ export function buildStep(overrides: Partial<StepRow> = {}, recipe: CloneOptions
     replacesVmid: null,
     parameters: formatInitialState(cloneOptionsSchema.parse(recipe)),
     basis: null,
-    refusedAt: null,
+    rejectedAt: null,
     attempts: 0,
     notBefore: null,
     bytesTotal: 0n,
