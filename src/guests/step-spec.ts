@@ -81,13 +81,15 @@ export type StepSpec = CloneStepSpec | RemoveStepSpec | UpdateStepSpec;
 export interface RemovalTarget
   extends
     Pick<RemoveStepSpec, 'vmid' | 'node' | 'name' | 'sourceVmid'>,
-    Pick<RemoveOptionsInput, 'made' | 'original' | 'cause'> {
+    Pick<RemoveOptionsInput, 'original' | 'cause'> {
+  /** The token that the guest's lineage marker must contain. */
+  markerToken?: string;
   guestKind: GuestAddress['kind'];
 }
 
 /** Builds the spec of a step that removes a replica or the original template of a retired version. */
 export function toRemoveStepSpec(
-  { guestKind, vmid, node, name, sourceVmid, made, original, cause }: RemovalTarget,
+  { guestKind, vmid, node, name, sourceVmid, markerToken, original, cause }: RemovalTarget,
   token: string,
   recipe: RemoveOptionsInput = {},
 ): RemoveStepSpec {
@@ -99,7 +101,7 @@ export function toRemoveStepSpec(
     node,
     name,
     sourceVmid,
-    recipe: { ...recipe, made, original, cause },
+    recipe: { ...recipe, made: markerToken, original, cause },
   };
 }
 

@@ -105,7 +105,7 @@ export const removeOptionsSchema = z.object({
   stop: z.boolean().default(false),
   /** The class ID expected in the guest's lineage marker. */
   classId: z.int().optional(),
-  /** The token that the lineage marker must contain. Guards against VMID reuse. */
+  /** The token that the lineage marker must contain. Guards against VMID reuse. Stored steps use this key. */
   made: z.string().optional(),
   /** Whether the guest was only partially created. If so, its inherited protection flag is cleared. */
   halfMade: z.boolean().default(false),

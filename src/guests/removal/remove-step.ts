@@ -198,13 +198,13 @@ function finish(context: StepContext, step: StepRow, hooks: RemovalHooks): Promi
  */
 async function checkMarker(context: StepContext, step: StepRow, guest: PresentGuest): Promise<void> {
   const { marker } = guest;
-  const { classId, made: expectedToken, halfMade } = readRemoveOptions(step);
+  const { classId, made: markerToken, halfMade } = readRemoveOptions(step);
   if (marker === undefined) throw notManaged(step, 'it has no Template Hub lineage marker');
   if (step.sourceVmid !== 0 && marker.source !== step.sourceVmid)
     throw notManaged(step, 'its lineage marker refers to a different source');
-  if (expectedToken !== undefined && marker.token !== expectedToken)
+  if (markerToken !== undefined && marker.token !== markerToken)
     throw notManaged(step, 'its VMID now belongs to a different copy');
-  if (expectedToken === undefined && (await isNewerCopy(context.store.prisma, step, marker.token)))
+  if (markerToken === undefined && (await isNewerCopy(context.store.prisma, step, marker.token)))
     throw notManaged(step, 'its VMID now belongs to a copy that was created after the removal was requested');
   if (classId !== undefined && marker.classId !== classId)
     throw notManaged(step, 'its lineage marker refers to a different class');

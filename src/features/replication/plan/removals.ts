@@ -65,8 +65,8 @@ function decideRemoval(
   if (!model.nodes.some((candidate) => candidate.name === node && candidate.state === 'ONLINE'))
     return undefined;
   // Use the source that the marker names, because the resolved lineage may point to a newer source.
-  const { source: marked, token: made } = marker;
-  const removal = { kind: 'REMOVE', guestKind, vmid, node, name, sourceVmid: marked, made } as const;
+  const { source: marked, token: markerToken } = marker;
+  const removal = { kind: 'REMOVE', guestKind, vmid, node, name, sourceVmid: marked, markerToken } as const;
   if (lineage.sourceReused) {
     if (policy.orphans !== 'remove' || lineage.classId !== undefined) return undefined;
     const isConfirmed = input.observation.templates.some(
@@ -101,9 +101,9 @@ function decideLinkCopyRemoval(
   const { node, kind: guestKind } = seen;
   const isOnline = model.nodes.some((candidate) => candidate.name === node && candidate.state === 'ONLINE');
   if (!isOnline || !isRequested(input.request, { source: copy, node })) return undefined;
-  const { source: sourceVmid, token: made } = marker;
+  const { source: sourceVmid, token: markerToken } = marker;
   return {
-    removal: { kind: 'REMOVE', guestKind, vmid, node, name, sourceVmid, made, cause: 'RETIRED' },
+    removal: { kind: 'REMOVE', guestKind, vmid, node, name, sourceVmid, markerToken, cause: 'RETIRED' },
     when: 'NOW',
   };
 }

@@ -133,7 +133,7 @@ export interface PlannedRemoval {
   /** VMID of the replica's source or, if an original is being removed, of the original itself. */
   sourceVmid: number;
   /** The token expected in the replica's lineage marker. A mismatch means that the VMID was reused. */
-  made?: string | undefined;
+  markerToken?: string | undefined;
   cause: 'REPLACED' | 'ORPHANED' | 'RETIRED' | 'RETIRED_ORIGINAL';
   /** The expected name and generation of the original, verified just before removal. */
   original?: RetiredOriginal;
