@@ -19,6 +19,7 @@ const marker: Marker = {
 
 it('a transfer marker identifies the copied guest in both clusters', () => {
   const line = formatMarker(marker);
+  expect(line).toContain(' kind=arrival ');
   expect(line).toContain(' from=north to=south via=105 at=1766290000 token=');
   expect(parseMarker(line, 700)).toEqual(marker);
   expect(parseMarker(line, 105)).toBeUndefined();
