@@ -2,6 +2,7 @@ import {
   buildStepHandler,
   createBuildJobs,
   createDownloader,
+  restoreBuilds,
   type BuildService,
   type Downloader,
 } from '../features/builds/index.ts';
@@ -57,7 +58,7 @@ import {
   type Replicator,
   type ReplicatorOptions,
 } from '../features/replication/index.ts';
-import { createRemoveStepHandler, createUpdateStepHandler } from '../guests/index.ts';
+import { createRemoveStepHandler, createUpdateStepHandler, type RemovalHooks } from '../guests/index.ts';
 import type { JobHandlers, RunHandler } from '../jobs/index.ts';
 import type { NodeEndpoint } from '../lib/endpoint.ts';
 import { type ProxmoxClient, createProxmoxClient } from '../proxmox/client.ts';
@@ -80,48 +81,74 @@ export function createJobServices(options: JobServicesOptions): {
 } {
   const {
     store,
-    clock,
     links = [],
     connect = createLinkClientFactory(options),
-    scanListeners = [],
     download = createDownloader(),
   } = options;
-  const now = () => new Date(clock.now());
-  const families = { loadFamilyLookup: (clusterId: string) => loadFamilyLookup(store.prisma, clusterId) };
-  const linkContext: LinkContext = createLinkContext({
+  const linkContext = createLinkContext({
     ...options,
-    ...families,
     links,
     connect,
-    readPolicy: (clusterId) => readPolicy(runtime, clusterId),
+    loadFamilyLookup: (clusterId) => loadFamilyLookup(store.prisma, clusterId),
+    readPolicy: (clusterId) => readPolicy(options, clusterId),
   });
-  const runtime: ReplicationRuntime = createReplicationRuntime(options, {
-    ...families,
-    recoverRevocations: (clusterId) => recoverRevocations(options, clusterId),
-    listOriginalRemovals: (clusterId) => listOriginalRemovals(options, clusterId),
-    gateRemovals: (clusterId, removals) => gateRemovals(options, clusterId, removals),
-    approveRemovals: (request) => approveRemovals(store, request),
+  const runtime = createReplicationRuntime(options, createPlanningHooks(options, linkContext));
+  // Builds queue their runs with the replicator, which in turn needs their handler.
+  const builds = createBuildJobs({ engine: runtime, download, submit: (run) => replicator.submit(run) });
+  const replicator: Replicator = createReplicator(runtime, {
+    handlers: createJobHandlers(runtime, linkContext, builds.runHandler),
     runTimers: (clusterId) => builds.runTimers(clusterId),
+    approveRemovals: (request) => approveRemovals(store, request),
+  });
+  return { replicator, links: createLinkService(linkContext), builds: builds.service };
+}
+
+/**
+ * Lists what the other features do while a replication run is planned, in order. Stages 1 to 4 repeat if the
+ * plan must be confirmed, and a standalone scan ends after stage 2. The run then executes its steps.
+ */
+function createPlanningHooks(options: JobServicesOptions, links: LinkContext): ReplicationHooks {
+  const { store, clock, random, scanListeners = [] } = options;
+  const now = () => new Date(clock.now());
+  return {
+    // 1. The cluster is scanned, and the scan is recorded.
+    loadFamilyLookup: (clusterId) => loadFamilyLookup(store.prisma, clusterId),
+    // 2. The features update their own records from the scan.
     scanListeners: [
-      (scan) => builds.onScan(scan),
+      (scan) => restoreBuilds(options, scan),
       (scan) => recordRecovery(scan, now()),
-      (scan) => reconcileUntrackedGuests(scan, now(), options.random),
+      (scan) => reconcileUntrackedGuests(scan, now(), random),
       createRevokedCloneTracker({ clock }),
       (scan) => recordStaleLocks(scan, now()),
       ...scanListeners,
     ],
+    // 3. Copies, updates and removals are planned.
+    recoverRevocations: (clusterId) => recoverRevocations(options, clusterId),
+    listOriginalRemovals: (clusterId) => listOriginalRemovals(options, clusterId),
+    // 4. The removal gate defers some of the planned removals.
+    gateRemovals: (clusterId, removals) => gateRemovals(options, clusterId, removals),
+    // 5. Classes and links add their steps, and all steps are stored.
     planners: [
       async (input) => ({ steps: await planPendingRemovals(input, now()) }),
-      (input) => planTransferSteps(linkContext, input),
+      (input) => planTransferSteps(links, input),
     ],
-  });
-  const builds = createBuildJobs({ engine: runtime, download, submit: (run) => replicator.submit(run) });
-  const replicator: Replicator = createReplicator(
-    runtime,
-    createJobHandlers(runtime, linkContext, builds.runHandler),
-  );
-  return { replicator, links: createLinkService(linkContext), builds: builds.service };
+  };
 }
+
+/** What the other features do during a REMOVE step, in order. */
+const removalHooks: RemovalHooks = {
+  // 1. The guest is inspected.
+  isClaimed: isAttached,
+  // 2. The last checks run just before the delete request.
+  passGate: async (context, step, guest) => {
+    await authorizeRemoval(context, step, guest);
+    await saveStudentIdentity(context, step, guest);
+  },
+  authorizeOriginal: authorizeOriginalRemoval,
+  // 3. The result is recorded.
+  onRemoved: [auditOriginalRemoved, deleteGuestRecords, deletePendingRemoval],
+  onFailed: auditOriginalFailure,
+};
 
 /** Creates a handler for each job kind. To add a kind, extend the Prisma enum and register a handler here. */
 function createJobHandlers(
@@ -142,16 +169,7 @@ function createJobHandlers(
       CLASS_BASE: classBaseStepHandler,
       CLASS_TEACHER: classTeacherStepHandler,
       CLASS_STUDENT: classStudentStepHandler,
-      REMOVE: createRemoveStepHandler({
-        isClaimed: isAttached,
-        authorizeOriginal: authorizeOriginalRemoval,
-        passGate: async (context, step, guest) => {
-          await authorizeRemoval(context, step, guest);
-          await saveStudentIdentity(context, step, guest);
-        },
-        onFailed: auditOriginalFailure,
-        onRemoved: [auditOriginalRemoved, deleteGuestRecords, deletePendingRemoval],
-      }),
+      REMOVE: createRemoveStepHandler(removalHooks),
     },
     runs: {
       REPLICATION: { ...createReplicationRunHandler(runtime), onFinished },

@@ -99,7 +99,7 @@ export {
 export { findConfirmationError, maxUnconfirmedRemovals } from './removal/confirmation.ts';
 export { beginDeletion } from './removal/deletion.ts';
 export { findLinkedClones, isCloneOf, referencesBase } from './removal/linked-clones.ts';
-export { createRemoveStepHandler } from './removal/remove-step.ts';
+export { createRemoveStepHandler, type RemovalHooks } from './removal/remove-step.ts';
 export { withSourceFailover } from './source-failover.ts';
 export { groupSources, type PlannedSource } from './source-selection.ts';
 export {

@@ -12,4 +12,4 @@ export { buildStepHandler } from './handlers/build-step.ts';
 export { listOperatorBuilds } from './handlers/job.ts';
 export type { BuildCheck } from './plan/placement.ts';
 export { publishRecipeHash } from './provenance.ts';
-export { createBuildJobs, type BuildService } from './service.ts';
+export { createBuildJobs, restoreBuilds, type BuildService } from './service.ts';

@@ -53,8 +53,6 @@ export interface BuildJobs {
   readonly runHandler: RunHandler;
   /** Queues the checks that are due. Returns the next due time in epoch milliseconds, or Infinity. */
   runTimers(clusterId: string): Promise<number>;
-  /** Restores the builds that are recorded in template notes but missing from the database. */
-  onScan(scan: RecordedScan): Promise<void>;
 }
 
 export interface BuildOptions extends BuildContext {
@@ -103,10 +101,15 @@ export function createBuildJobs(options: BuildOptions): BuildJobs {
       }
       return next;
     },
-    onScan: async (scan) => {
-      if (await recoverBuilds(scan)) await reconcileFamilies(engine);
-    },
   };
+}
+
+/** Restores the builds that are recorded in template notes but missing from the database. */
+export async function restoreBuilds(
+  dependencies: Pick<BuildContext['engine'], 'store' | 'clock'>,
+  scan: RecordedScan,
+): Promise<void> {
+  if (await recoverBuilds(scan)) await reconcileFamilies(dependencies);
 }
 
 function requireSource({ name: family, source }: FamilySpec): Pick<BuildRequest, 'family' | 'source'> {

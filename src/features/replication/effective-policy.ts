@@ -2,10 +2,13 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Database } from '../../store/database.ts';
 import { replicationPolicySchema, type EffectivePolicy, type ReplicationPolicy } from './policy/policy.ts';
 import { inQuietHours } from './policy/timing.ts';
-import type { ReplicationRuntime } from './runtime.ts';
+import type { ReplicationRuntime, ReplicatorOptions } from './runtime.ts';
+
+/** The stored policies, and those from the clusters file. */
+type PolicySources = Pick<ReplicatorOptions, 'store' | 'policies' | 'logger'>;
 
 /** Returns a cluster's effective policy, with `paused` set if the cluster itself is paused. */
-export async function readPolicy(engine: ReplicationRuntime, clusterId: string): Promise<ReplicationPolicy> {
+export async function readPolicy(engine: PolicySources, clusterId: string): Promise<ReplicationPolicy> {
   const { prisma } = engine.store;
   const [stored, paused] = await Promise.all([
     prisma.replicationPolicy.findUnique({ where: { clusterId } }),
@@ -43,11 +46,11 @@ export async function applyPause(
 
 /** Returns a stored policy with `paused` set if the clusters file pauses the cluster. */
 export function applyFilePause(
-  engine: ReplicationRuntime,
+  engine: PolicySources,
   clusterId: string,
   policy: ReplicationPolicy,
 ): ReplicationPolicy {
-  const { paused } = replicationPolicySchema.parse(engine.policies.get(clusterId) ?? {});
+  const { paused } = replicationPolicySchema.parse(engine.policies?.get(clusterId) ?? {});
   return paused ? { ...policy, paused } : policy;
 }
 
@@ -86,7 +89,7 @@ interface StoredPolicy {
 }
 
 function choosePolicy(
-  engine: ReplicationRuntime,
+  engine: PolicySources,
   clusterId: string,
   stored: StoredPolicy | null,
 ): EffectivePolicy {
@@ -99,12 +102,12 @@ function choosePolicy(
       storedAt: stored.updatedAt,
     };
   }
-  const configured = engine.policies.get(clusterId);
+  const configured = engine.policies?.get(clusterId);
   const source = configured === undefined ? 'DEFAULT' : 'CLUSTERS_FILE';
   return { clusterId, policy: replicationPolicySchema.parse(configured ?? {}), source };
 }
 
-function parseStored(engine: ReplicationRuntime, stored: StoredPolicy): ReplicationPolicy | undefined {
+function parseStored(engine: PolicySources, stored: StoredPolicy): ReplicationPolicy | undefined {
   const parsed = replicationPolicySchema.safeParse(JSON.parse(stored.policy));
   if (parsed.success) return parsed.data;
   const { clusterId } = stored;

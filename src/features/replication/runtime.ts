@@ -17,7 +17,6 @@ import type { Database } from '../../store/database.ts';
 import type { Store } from '../../store/store.ts';
 import type { PlanFinding } from './findings.ts';
 import type { PendingOriginalRemoval, DeferralReason, PlanRequest, SelectedRemoval } from './plan/types.ts';
-import type { Replicator } from './types.ts';
 
 export interface ReplicationIntervals extends JobIntervals {
   /** Interval between automatic runs if the policy has no schedule; 0 disables them. Default 15 minutes. */
@@ -34,28 +33,25 @@ export interface ReplicatorOptions extends JobRuntimeOptions {
   runAtStart?: boolean;
 }
 
-/** Hooks through which other features take part in scanning and planning. */
+/** Hooks through which other features take part in scanning and planning, in the order in which they run. */
 export interface ReplicationHooks {
-  /** Listeners that are called in order after a scan of a reachable cluster has been recorded. */
-  readonly scanListeners: readonly ((scan: RecordedScan) => Promise<void>)[];
-  /** Functions that add extra steps to each replication run. */
-  readonly planners: readonly ((input: PlannerContext) => Promise<PlannerResult>)[];
-  /** Queues the periodic work of other features. Returns the next due time in epoch milliseconds, or Infinity. */
-  runTimers(clusterId: string): Promise<number>;
   /**
    * Loads the family membership of templates, which determines whether one template may replace another
    * template's copies.
    */
   loadFamilyLookup(clusterId: string): Promise<FamilyLookup>;
+  /** Listeners that are called in order after a scan of a reachable cluster has been recorded. */
+  readonly scanListeners: readonly ((scan: RecordedScan) => Promise<void>)[];
   /** Restores revocations that are recorded in template tags but missing from the database. */
   recoverRevocations(clusterId: string): Promise<void>;
-  /** Decides which of the removals that a cluster's plan has selected must wait. */
-  gateRemovals(clusterId: string, removals: readonly SelectedRemoval[]): Promise<GateDecision>;
-  readonly approveRemovals: Replicator['approveRemovals'];
   /** Lists the original templates scheduled for removal, with any reasons why they must be kept for now. */
   listOriginalRemovals(
     clusterId: string,
   ): Promise<readonly (PendingOriginalRemoval & { blocker?: DeferralReason })[]>;
+  /** Decides which of the removals that a cluster's plan has selected must wait. */
+  gateRemovals(clusterId: string, removals: readonly SelectedRemoval[]): Promise<GateDecision>;
+  /** Functions that add extra steps to each replication run. They run concurrently. */
+  readonly planners: readonly ((input: PlannerContext) => Promise<PlannerResult>)[];
 }
 
 export interface GateDecision {

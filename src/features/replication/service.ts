@@ -27,9 +27,16 @@ import { refreshPlan, scanOnce } from './scan.ts';
 import { readSchedule, runTimers } from './timers.ts';
 import type { Replicator, ScanReport } from './types.ts';
 
+/** The parts of the replicator that other features implement. */
+interface ReplicatorParts extends Pick<Replicator, 'approveRemovals'> {
+  readonly handlers: JobHandlers;
+  /** Queues the periodic work of other features. Returns the next due time in epoch milliseconds, or Infinity. */
+  runTimers(clusterId: string): Promise<number>;
+}
+
 /** Creates the replication service. It executes no runs until `start` is called. */
-export function createReplicator(runtime: ReplicationRuntime, handlers: JobHandlers): Replicator {
-  const engine = { ...runtime, handlers, scheduler: createScheduler(runtime) };
+export function createReplicator(runtime: ReplicationRuntime, parts: ReplicatorParts): Replicator {
+  const engine = { ...runtime, handlers: parts.handlers, scheduler: createScheduler(runtime, parts) };
   const lifecycle = createLifecycle(engine);
   return {
     events: engine.events,
@@ -50,7 +57,7 @@ export function createReplicator(runtime: ReplicationRuntime, handlers: JobHandl
     removeReplicas: (request) => removeReplicas(engine, request),
     adoptTemplate: (request) => adoptTemplate(engine, request),
     approveRemovals: async (request) =>
-      engine.hooks.approveRemovals({ ...request, clusterId: getCluster(engine, request.clusterId).id }),
+      parts.approveRemovals({ ...request, clusterId: getCluster(engine, request.clusterId).id }),
     submit: async (run) => submitRun(engine, { ...run, steps: run.steps.map(toNewStep) }),
     progress: (runId) => readProgress(engine, runId),
     findRunWaits: (runIds) => findRunWaits(engine, runIds),
@@ -61,7 +68,7 @@ export function createReplicator(runtime: ReplicationRuntime, handlers: JobHandl
   };
 }
 
-function createScheduler(engine: ReplicationRuntime): ClusterScheduler {
+function createScheduler(engine: ReplicationRuntime, parts: ReplicatorParts): ClusterScheduler {
   return {
     isPaused: (clusterId) => isPausedOrQuiet(engine, clusterId),
     readLimits: async (clusterId) => {
@@ -72,7 +79,7 @@ function createScheduler(engine: ReplicationRuntime): ClusterScheduler {
       return { ...limits, perCluster };
     },
     runTimers: async (cluster, signal) =>
-      Math.min(await runTimers(engine, cluster, signal), await engine.hooks.runTimers(cluster.id)),
+      Math.min(await runTimers(engine, cluster, signal), await parts.runTimers(cluster.id)),
     onPolicyChanged: (context) => refreshPlan({ ...context, engine }),
   };
 }
