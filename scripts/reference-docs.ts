@@ -28,7 +28,6 @@ const settings: Record<keyof Settings, string> = {
   PUBLIC_URL: 'URL at which users reach the server, such as `https://example.org/hub`.',
   TRUST_PROXY: 'Proxy addresses and networks whose `X-Forwarded-*` headers are trusted.',
   DATABASE_URL: '`file:<path>` for SQLite, or a `postgresql://` URL.',
-  DATABASE_READ_URL: 'URL of a PostgreSQL standby that serves queries.',
   SECRET_KEY: 'Encryption key, at least 32 random characters. SQLite defaults to a key file.',
   SECRET_KEY_PREVIOUS: 'Previous encryption key, during key rotation.',
   AUDIT_RETENTION: 'How long to keep audit events. `0` keeps them forever.',

@@ -12,7 +12,6 @@ import { redactUrl } from '../lib/url-redaction.ts';
 import { createProxmoxMetrics } from '../proxmox/metrics.ts';
 import type { ServerSettings } from '../server/options.ts';
 import { createHubServer, isAuthUnconfigured, type HubServer } from '../server/server.ts';
-import type { StandbyOptions } from '../store/backend.ts';
 import { createHistoryPruner } from '../store/history-pruner.ts';
 import { openStore, type Store } from '../store/store.ts';
 import type { Logger } from '../telemetry/logger.ts';
@@ -137,7 +136,6 @@ async function openConfigured({
   const store = await openStore({
     url: config.databaseUrl,
     folder,
-    standby: describeStandby(config, logger),
     signal,
     upgrade,
     warn: (message) => logger.warn(message),
@@ -150,21 +148,6 @@ async function openConfigured({
   for (const warning of config.warnings) logger.warn(warning);
   await encryptWebhookSecretsAtStartup(store, logger);
   return store;
-}
-
-function describeStandby(
-  { databaseReadUrl: standbyUrl }: Config,
-  logger: Logger,
-): StandbyOptions | undefined {
-  if (standbyUrl === undefined) return undefined;
-  const standby = redactUrl(standbyUrl);
-  return {
-    standbyUrl,
-    onStatusChange: (reason) => {
-      if (reason === undefined) logger.info({ standby }, 'Reading from the standby database');
-      else logger.warn({ standby, reason }, 'Standby is unavailable; reading from DATABASE_URL');
-    },
-  };
 }
 
 /** Holds the active cluster services and replaces them on reload. */

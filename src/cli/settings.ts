@@ -63,13 +63,9 @@ export function overrideEnvironment(environment: Environment, options: SettingOp
   return {
     ...environment,
     ...Object.fromEntries(values),
-    ...(options.database !== undefined && withoutStandby),
     ...(options.offline && { OFFLINE: 'true' }),
   };
 }
-
-/** Unsets the standby URL when `--database` is used, because the standby is a copy of DATABASE_URL. */
-const withoutStandby = { DATABASE_READ_URL: undefined, DATABASE_READ_URL_FILE: undefined };
 
 /**
  * Loads the configuration from the environment, clusters file and command line.

@@ -85,8 +85,6 @@ export interface Config {
   readonly oidc?: OidcConfig;
   /** The database URL. It may contain a password, so call `redactUrl` before displaying it. */
   readonly databaseUrl: string;
-  /** URL of a standby database for read queries. May contain a password. */
-  readonly databaseReadUrl?: string;
   /** Encryption keys for stored secrets, with the current key first. */
   readonly secretKeys?: readonly Secret[];
   readonly clusters: readonly ClusterConfig[];

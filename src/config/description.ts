@@ -30,7 +30,6 @@ const settingReaders: { readonly [Name in keyof Settings]: (config: Config) => S
   SECRET_KEY: ({ secretKeys }) => ({ secret: secretKeys?.[0] }),
   SECRET_KEY_PREVIOUS: ({ secretKeys }) => ({ secret: secretKeys?.[1] }),
   DATABASE_URL: ({ databaseUrl }) => redactUrl(databaseUrl),
-  DATABASE_READ_URL: ({ databaseReadUrl }) => databaseReadUrl && redactUrl(databaseReadUrl),
   OFFLINE: ({ offline }) => offline,
   REPLICATE_AT_START: ({ replicateAtStart }) => replicateAtStart,
   AUDIT_RETENTION: ({ auditRetention }) => formatDuration(auditRetention),
@@ -120,7 +119,6 @@ const startupSettings: readonly (readonly [string, (config: Config) => unknown])
   ['API_TOKEN', ({ apiToken }) => apiToken?.reveal()],
   ['SECRET_KEY', ({ secretKeys }) => secretKeys?.map((key) => key.reveal())],
   ['DATABASE_URL', ({ databaseUrl }) => databaseUrl],
-  ['DATABASE_READ_URL', ({ databaseReadUrl }) => databaseReadUrl],
   ['PERSISTED_OPERATIONS', ({ persistedOperations }) => persistedOperations],
 ];
 

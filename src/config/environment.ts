@@ -30,10 +30,6 @@ const environmentSchema = z.object({
       (url) => /^file:.+/.test(url) || isPostgresqlUrl(url),
       'must be file:<path> for SQLite or postgresql://… for PostgreSQL',
     ),
-  DATABASE_READ_URL: optionalString().refine(
-    (url) => url === undefined || isPostgresqlUrl(url),
-    'must be the postgresql://… URL of a standby database server',
-  ),
   OFFLINE: booleanField(false),
   REPLICATE_AT_START: booleanField(true),
   AUDIT_RETENTION: durationField(400 * 86_400_000),
@@ -73,7 +69,6 @@ export function readSettings(environment: Environment, issues: ConfigIssue[]): S
   const validFields = Object.entries(environment).filter(([name]) => !invalidKeys.has(name));
   const settings = environmentSchema.parse(Object.fromEntries(validFields));
   checkPersisted(settings, issues);
-  if (!invalidKeys.has('DATABASE_URL')) checkStandby(settings, issues);
   validateOidcSettings(settings, issues);
   return result.success ? settings : undefined;
 }
@@ -167,18 +162,6 @@ function checkPersisted(settings: Settings, issues: ConfigIssue[]): void {
 
 function isPostgresqlUrl(url: string): boolean {
   return /^postgres(ql)?:\/\/.+/.test(url);
-}
-
-function checkStandby(
-  { DATABASE_URL: url, DATABASE_READ_URL: standby }: Settings,
-  issues: ConfigIssue[],
-): void {
-  if (standby === undefined || isPostgresqlUrl(url)) return;
-  issues.push({
-    where: 'DATABASE_READ_URL',
-    message:
-      'requires PostgreSQL, but DATABASE_URL is a SQLite file; unset DATABASE_READ_URL, or set DATABASE_URL to the URL of the PostgreSQL primary',
-  });
 }
 
 function enumField<const Values extends readonly [string, ...string[]]>(

@@ -97,7 +97,6 @@ function buildConfig(settings: Settings, clusters: ClusterConfig[], warnings: st
     apiToken: settings.API_TOKEN,
     oidc: buildOidcConfig(settings),
     databaseUrl: settings.DATABASE_URL,
-    databaseReadUrl: settings.DATABASE_READ_URL,
     secretKeys: listSecretKeys(settings),
     clusters,
     offline: settings.OFFLINE,

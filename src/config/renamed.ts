@@ -1,6 +1,6 @@
 /**
- * Settings that were renamed in version 0.2.0. Using an old name is an error, because ignoring it would
- * silently restore the default value.
+ * Settings that were renamed in version 0.2.0, or removed later. Using an old name is an error, because
+ * ignoring it would silently restore the default value.
  */
 
 const renamedVariables: ReadonlyMap<string, string> = new Map([
@@ -13,6 +13,12 @@ const renamedVariables: ReadonlyMap<string, string> = new Map([
   ['WEBHOOK_ALLOW', 'WEBHOOK_ALLOWED_HOSTS'],
 ]);
 
+const removedVariables: ReadonlySet<string> = new Set([
+  'DATABASE_READ_URL',
+  'DATABASE_READ_URL_FILE',
+  'SQL_PLANNER',
+]);
+
 const renamedKeys: ReadonlyMap<string, string> = new Map([
   ['atOnce', 'concurrency'],
   ['entry', 'endpoints'],
@@ -22,6 +28,7 @@ const renamedKeys: ReadonlyMap<string, string> = new Map([
 /** Returns a configuration issue for each environment variable or systemd credential that has an old name. */
 export function findRenamedVariables(names: readonly string[]): { where: string; message: string }[] {
   return names.flatMap((name) => {
+    if (removedVariables.has(name)) return [{ where: name, message: 'is no longer supported. Unset it.' }];
     const replacement = renamedVariables.get(name);
     return replacement ? [{ where: name, message: describeRename(replacement) }] : [];
   });

@@ -11,7 +11,6 @@ import { readTextFile } from './text-file.ts';
 /** Settings that contain a secret. */
 const secretNames = [
   'API_TOKEN',
-  'DATABASE_READ_URL',
   'DATABASE_URL',
   'OIDC_CLIENT_SECRET',
   'PVE_ADMIN_PASS',

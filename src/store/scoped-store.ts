@@ -19,13 +19,12 @@ const readOperations: ReadonlySet<string> = new Set([
  * Creates a read-only store whose Prisma queries and generated SQL return only rows within the access scope.
  */
 export function createScopedStore(store: Store, scope: AccessScope): Store {
-  const { prisma, queries, tables } = store;
+  const { prisma, tables } = store;
   const context = { tables, scope };
   return {
     ...store,
     scope,
     prisma: createScopedClient(prisma, context),
-    queries: queries && { ...queries, prisma: createScopedClient(queries.prisma, context) },
   };
 }
 

@@ -1,13 +1,7 @@
 import { existsSync } from 'node:fs';
 import type { PrismaClient } from '../../prisma/generated/sqlite/client.ts';
 import { createVault, openKeyFile, type KeySource, type Vault } from '../lib/vault.ts';
-import {
-  noNotifications,
-  type Notifications,
-  type StandbyOptions,
-  type StandbyReader,
-  type StoreBackend,
-} from './backend.ts';
+import { noNotifications, type Notifications, type StoreBackend } from './backend.ts';
 import type { ChangeFeed } from './change-feed.ts';
 import { parseDatabaseUrl, type DatabaseLocation } from './database-url.ts';
 import type { Database } from './database.ts';
@@ -21,8 +15,6 @@ import { readTables, type Tables } from './sql/tables.ts';
 /** An open Template Hub database. */
 export interface Store {
   readonly prisma: PrismaClient;
-  /** The client for reading from a PostgreSQL standby, if one is configured. See `preferStandby`. */
-  readonly queries?: StandbyReader;
   readonly provider: DatabaseLocation['provider'];
   /** Table metadata for generating SQL. */
   readonly tables: Tables;
@@ -72,8 +64,6 @@ export interface OpenStoreOptions {
    * database when needed, and a PostgreSQL store cannot save secrets.
    */
   readonly secretKeys?: readonly string[];
-  /** Options for a PostgreSQL read standby. The connection is opened in the background. */
-  readonly standby?: StandbyOptions;
   /** Cancels the initial connection to PostgreSQL. */
   readonly signal?: AbortSignal;
   /** Receives warnings about the database's setup. */
@@ -96,10 +86,9 @@ export async function openStore(options: OpenStoreOptions): Promise<Store> {
   const location = parseDatabaseUrl(options.url, options.folder);
   if (options.mustExist) requireFile(location);
   const backend = await openBackend(location, options);
-  const { prisma, queries, revision, changes, notifications, appliedMigrations, writes } = backend;
+  const { prisma, revision, changes, notifications, appliedMigrations, writes } = backend;
   return {
     prisma,
-    queries,
     provider: location.provider,
     tables: readTables(),
     appliedMigrations,
@@ -129,7 +118,6 @@ export async function openStore(options: OpenStoreOptions): Promise<Store> {
       await prisma.$queryRawUnsafe('PRAGMA wal_checkpoint(TRUNCATE)');
     },
     close: async () => {
-      await queries?.close();
       await prisma.$disconnect();
       await revision.close();
     },
@@ -157,7 +145,7 @@ async function probeWrite(prisma: PrismaClient): Promise<boolean> {
 /** Imports and opens only the selected backend, because each Prisma client uses megabytes of memory. */
 async function openBackend(
   location: DatabaseLocation,
-  { signal, standby, warn, migrate = true, upgrade = false }: OpenStoreOptions,
+  { signal, warn, migrate = true, upgrade = false }: OpenStoreOptions,
 ): Promise<StoreBackend> {
   const migrations = migrate ? readBundledMigrations(location.provider) : undefined;
   if (location.provider === 'sqlite') {
@@ -167,11 +155,9 @@ async function openBackend(
     });
   }
   const { openPostgresql } = await import('./postgresql/backend.ts');
-  return openPostgresql(location.url, { migrations, upgrade, signal, standby, warn }).catch(
-    (error: unknown) => {
-      throw explainPostgresqlError(location.url, error);
-    },
-  );
+  return openPostgresql(location.url, { migrations, upgrade, signal, warn }).catch((error: unknown) => {
+    throw explainPostgresqlError(location.url, error);
+  });
 }
 
 function selectKeySource(location: DatabaseLocation, keys: readonly string[] = []): KeySource | undefined {

@@ -13,7 +13,6 @@ test.each<[string, Partial<Config>]>([
   ['API_TOKEN', { apiToken: new Secret('a new token') }],
   ['SECRET_KEY', { secretKeys: [new Secret('a new token')] }],
   ['DATABASE_URL', { databaseUrl: 'postgresql://hub:hunter2@db/hub' }],
-  ['DATABASE_READ_URL', { databaseReadUrl: 'postgresql://hub:hunter2@standby/hub' }],
 ])('a configuration reload reports that changing %s requires a restart', (name, change) => {
   const expected = `${name}: restart required to apply the change`;
   expect(describeRestartRequired(config, { ...config, ...change })).toEqual([expected]);

@@ -47,7 +47,6 @@ test('describeSettings shows whether secrets are set without revealing their val
   const shown = describeWith({
     ...secrets,
     DATABASE_URL: 'postgresql://hub:pass-of-the-database@db.example.org/hub',
-    DATABASE_READ_URL: 'postgresql://hub:pass-of-the-standby@standby.example.org/hub',
     OIDC_ISSUER: 'https://login.example.org',
     OIDC_CLIENT_ID: 'hub',
     OIDC_ADMINS: 'admins, hub admins',
@@ -60,7 +59,6 @@ test('describeSettings shows whether secrets are set without revealing their val
   for (const name of Object.keys(secrets)) expect(shown[name], name).toBe('set');
   expect(shown).toMatchObject({
     DATABASE_URL: 'postgresql://hub:***@db.example.org/hub',
-    DATABASE_READ_URL: 'postgresql://hub:***@standby.example.org/hub',
     OIDC_ADMINS: 'admins, hub admins',
     OIDC_CLIENT_ID: 'hub',
   });

@@ -269,21 +269,6 @@ describe('configuration validation', () => {
     }
   });
 
-  it('accepts DATABASE_READ_URL only with PostgreSQL', () => {
-    const standby = 'postgresql://hub:hunter2@standby/hub';
-    const [issue, ...others] = findIssues({ DATABASE_READ_URL: standby });
-    expect(issue).toMatch(
-      /^DATABASE_READ_URL: requires PostgreSQL.*unset DATABASE_READ_URL, or set DATABASE_URL to/,
-    );
-    expect(issue).not.toContain('hunter2');
-    expect(others).toEqual([]);
-    expect(findIssues({ DATABASE_READ_URL: 'mysql://a', DATABASE_URL: 'postgresql://db/hub' })).toEqual([
-      'DATABASE_READ_URL: must be the postgresql://… URL of a standby database server',
-    ]);
-    const environment = { DATABASE_READ_URL: standby, DATABASE_URL: 'postgresql://db/hub' };
-    expect(load(environment).databaseReadUrl).toBe(standby);
-  });
-
   it('lists the issues in the error message', () => {
     expect(() => load({ PORT: 'x', DATABASE_URL: 'mysql://a' })).toThrow(
       'The configuration has 2 errors:\n  PORT: must be a port from 0 to 65535, not "x"',

@@ -60,3 +60,12 @@ test('the configuration loader accepts the new names of renamed settings', () =>
     links: [{ endpoints: [{ host: 'gateway.test' }], rules: { concurrency: 3 } }],
   });
 });
+
+it.each(['DATABASE_READ_URL', 'DATABASE_READ_URL_FILE', 'SQL_PLANNER'])(
+  'the removed setting %s is rejected',
+  (name) => {
+    expect(() => load({ environment: { [name]: 'value' } })).toThrow(
+      expect.objectContaining({ code: 'CONFIG_INVALID', issues: [expect.objectContaining({ where: name })] }),
+    );
+  },
+);

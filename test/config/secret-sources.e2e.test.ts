@@ -59,17 +59,6 @@ it('database-only commands read the database URL from DATABASE_URL_FILE', async 
   expect(stdout).toMatch(/^databaseUrl +file:\.\/given\.db$/m);
 });
 
-it('`hub config print` redacts the password of the standby database', async () => {
-  const environment = {
-    DATABASE_URL: 'postgresql://db/hub',
-    DATABASE_READ_URL_FILE: write('standby', 'postgresql://hub:hunter2@standby/hub\n'),
-  };
-  const print = async (...more: string[]) =>
-    (await runHub(['config', 'print', ...more], { folder, environment })).stdout;
-  expect(await print()).toMatch(/^databaseReadUrl +postgresql:\/\/hub:\*\*\*@standby\/hub$/m);
-  expect(await print('--database', 'file:./given.db')).toMatch(/^(?![^]*databaseReadUrl)[^]*given\.db/);
-});
-
 it('the secret loader finds the credentials of a cluster by its ID', () => {
   const entries = ['lab-1', 'lab.2', 'three', 'own'].map((id, index) => ({
     id,

@@ -8,7 +8,6 @@ import type { Services } from '../../src/graphql/services.ts';
 import { systemClock, type Clock } from '../../src/lib/clock.ts';
 import type { ServerSettings } from '../../src/server/options.ts';
 import { createHubServer } from '../../src/server/server.ts';
-import type { StandbyOptions } from '../../src/store/backend.ts';
 import { openStore, type Store } from '../../src/store/store.ts';
 import { createLogger, type Logger } from '../../src/telemetry/logger.ts';
 import { createTestDatabase, secretKeys } from '../support/database.ts';
@@ -49,7 +48,6 @@ export interface StartOptions {
   readonly clock?: Clock;
   /** Defaults to a new temporary database. */
   readonly databaseUrl?: string;
-  readonly standby?: StandbyOptions;
   /** Skips importing the sample database. */
   readonly empty?: boolean;
   readonly registry?: Registry;
@@ -68,7 +66,7 @@ export async function startHub(options: StartOptions = {}): Promise<StartedHub> 
   const url = options.databaseUrl ?? (await createTestDatabase(join(folder, 'hub.db')));
   // The test keys are not applied to a database that the caller supplies.
   const keys = options.databaseUrl === undefined ? secretKeys : undefined;
-  const store = await openStore({ url, standby: options.standby, secretKeys: keys });
+  const store = await openStore({ url, secretKeys: keys });
   const clock = options.clock ?? systemClock;
   if (!options.empty) {
     const file = join(import.meta.dirname, '..', 'data', 'lab_portal.db');

@@ -1,14 +1,5 @@
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
-import {
-  chmodSync,
-  chownSync,
-  cpSync,
-  existsSync,
-  mkdtempSync,
-  readdirSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { chownSync, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -22,17 +13,7 @@ export interface PostgresServer {
   createDatabase(name: string): Promise<string>;
   /** Stops the server and keeps its data. Returns a function that restarts it on the same port. */
   pause(): Promise<() => Promise<void>>;
-  /**
-   * Starts a standby. The primary is stopped briefly to copy its data. Stop the standby before the primary.
-   */
-  startStandby(): Promise<PostgresStandby>;
   stop(): Promise<void>;
-}
-
-/** An asynchronous streaming standby. */
-export interface PostgresStandby extends Pick<PostgresServer, 'pause' | 'stop'> {
-  /** Rewrites a URL of the primary to connect to the standby. */
-  place(url: string): string;
 }
 
 /** UID of the unprivileged user. PostgreSQL and PgBouncer cannot run as root. */
@@ -71,40 +52,16 @@ export async function startPostgres(): Promise<PostgresServer> {
   chownToNobody(folder);
   const data = join(folder, 'data');
   initialise(join(binaries, 'initdb'), data, folder);
-  const first = await runServer({ binaries, folder, data });
+  const server = await runServer({ binaries, folder, data });
   return {
     createDatabase: async (name) => {
-      await execute(first.name('postgres'), `CREATE DATABASE "${name}"`);
-      return first.name(name);
+      await execute(server.name('postgres'), `CREATE DATABASE "${name}"`);
+      return server.name(name);
     },
-    pause: first.pause,
-    startStandby: async () => {
-      const resume = await first.pause();
-      const copy = join(folder, 'standby');
-      cpSync(data, copy, { recursive: true, preserveTimestamps: true });
-      // PostgreSQL requires this mode, and cpSync does not preserve it on every Node version.
-      chmodSync(copy, 0o700);
-      const files = readdirSync(copy, { recursive: true, encoding: 'utf8' });
-      chownToNobody(copy, ...files.map((file) => join(copy, file)));
-      await resume();
-      return startStandby(first, { binaries, folder, data: copy });
-    },
+    pause: server.pause,
     stop: async () => {
-      await first.pause();
+      await server.pause();
       rmSync(folder, { recursive: true, force: true });
-    },
-  };
-}
-
-async function startStandby(first: RunningServer, location: ServerLocation): Promise<PostgresStandby> {
-  writeFileSync(join(location.data, 'standby.signal'), '');
-  const source = `primary_conninfo=host=127.0.0.1 port=${first.port} user=hub`;
-  const standby = await runServer(location, ['-c', source]);
-  return {
-    place: (url) => url.replace(`:${first.port}/`, `:${standby.port}/`),
-    pause: standby.pause,
-    stop: async () => {
-      await standby.pause();
     },
   };
 }
@@ -117,7 +74,6 @@ interface ServerLocation {
 }
 
 interface RunningServer extends Pick<PostgresServer, 'pause'> {
-  readonly port: number;
   /** Returns the URL of a database. */
   name(database: string): string;
 }
@@ -125,15 +81,12 @@ interface RunningServer extends Pick<PostgresServer, 'pause'> {
 /** Test databases are disposable, and autovacuum would keep visiting hundreds of them. */
 const fastSettings = ['--fsync=off', '--full_page_writes=off', '--autovacuum=off'];
 
-async function runServer(
-  { binaries, folder, data }: ServerLocation,
-  more: readonly string[] = [],
-): Promise<RunningServer> {
+async function runServer({ binaries, folder, data }: ServerLocation): Promise<RunningServer> {
   const port = await reservePort();
   const settings = ['-D', data, '-p', String(port), '-h', '127.0.0.1', '-k', folder, ...fastSettings];
   const name = (database: string) => `postgresql://hub@127.0.0.1:${port}/${database}`;
   const start = async () => {
-    const started = spawn(join(binaries, 'postgres'), [...settings, ...more], {
+    const started = spawn(join(binaries, 'postgres'), settings, {
       ...asNobody,
       cwd: folder,
       stdio: 'ignore',
@@ -143,7 +96,6 @@ async function runServer(
   };
   let server = await start();
   return {
-    port,
     name,
     pause: async () => {
       await end(server);

@@ -117,8 +117,6 @@ export async function openApplication(
   const settings = loadSettings(context, options);
   const config = {
     ...settings,
-    // Monitoring a standby database is not worthwhile for a single command.
-    databaseReadUrl: undefined,
     replicateAtStart: false,
     scanInterval: 0,
     replicationInterval: 0,

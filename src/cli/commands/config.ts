@@ -42,11 +42,9 @@ async function checkConfig(options: SettingOptions, context: CliContext): Promis
 
 function printConfig(options: SettingOptions, context: CliContext): void {
   const config = loadSettings(context, options);
-  const { databaseUrl, databaseReadUrl } = config;
   const redacted = {
     ...config,
-    databaseUrl: redactUrl(databaseUrl),
-    databaseReadUrl: databaseReadUrl && redactUrl(databaseReadUrl),
+    databaseUrl: redactUrl(config.databaseUrl),
     families: config.families?.map((family): unknown =>
       JSON.parse(formatFamily(hideCloudConfig(familySchema.parse(family)))),
     ),

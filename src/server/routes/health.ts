@@ -51,8 +51,6 @@ export interface HealthReport {
 }
 
 const unwritableMessage = 'The database is not writable. See the server log for details.';
-const standbyUnavailableMessage =
-  'The standby at DATABASE_READ_URL is not serving queries. See the server log for details.';
 
 /**
  * Registers /livez and /readyz. The server is ready if the database is reachable and migrated. If scans have
@@ -78,7 +76,7 @@ async function checkHealth(options: HealthOptions): Promise<HealthReport> {
     const mismatch = await options.checkMigrations();
     if (mismatch?.kind === 'wrong') return { status: 'unavailable', clusters: [], reason: mismatch.reason };
     const clusters = await readClusterScanStates(store.prisma);
-    const reason = mismatch?.reason ?? (await findDatabaseProblem(store));
+    const reason = mismatch?.reason ?? ((await store.canWrite()) ? undefined : unwritableMessage);
     const monitored = services.replicator ? clusters : [];
     const status = computeClusterHealth(monitored, { now: clock.now(), scanInterval });
     return { status: reason === undefined ? status : 'degraded', clusters, reason };
@@ -86,11 +84,6 @@ async function checkHealth(options: HealthOptions): Promise<HealthReport> {
     if (!(error instanceof Error)) throw error;
     return { status: 'unavailable', clusters: [], reason: 'The database is unavailable.' };
   }
-}
-
-async function findDatabaseProblem(store: Store): Promise<string | undefined> {
-  if (!(await store.canWrite())) return unwritableMessage;
-  return store.queries?.isHealthy() === false ? standbyUnavailableMessage : undefined;
 }
 
 function replyHealth(status: HealthReport['status'], details: object): Reply {

@@ -2,7 +2,7 @@ import { PrismaPg } from '@prisma/adapter-pg';
 import type { SqlDriverAdapterFactory } from '@prisma/driver-adapter-utils';
 import { PrismaClient as PostgresqlClient } from '../../../prisma/generated/postgresql/client.ts';
 import type { PrismaClient } from '../../../prisma/generated/sqlite/client.ts';
-import type { StandbyOptions, StoreBackend } from '../backend.ts';
+import type { StoreBackend } from '../backend.ts';
 import type { Migration, MigrationOptions } from '../migrations.ts';
 import { retryRead } from '../retry.ts';
 import type { Revision } from '../revision.ts';
@@ -10,14 +10,11 @@ import { createPostgresqlFeed } from './change-feed.ts';
 import { createPoolConfig } from './connection.ts';
 import { createPostgresqlNotifications, createPostgresqlRevision, openNotifyListener } from './listener.ts';
 import { migratePostgresql } from './migrations.ts';
-import { openStandby } from './standby-adapter.ts';
-import type { StandbyMonitorOptions } from './standby-monitor.ts';
 
 export interface PostgresqlOptions extends MigrationOptions {
   readonly migrations: readonly Migration[] | undefined;
   /** Cancels the initial connection attempt. */
   readonly signal?: AbortSignal;
-  readonly standby?: StandbyOptions;
 }
 
 /** Migrates and opens a PostgreSQL database. */
@@ -30,27 +27,10 @@ export async function openPostgresql(url: string, options: PostgresqlOptions): P
   const prisma = createClient(new PrismaPg(createPoolConfig(url)), revision);
   return {
     prisma,
-    queries: options.standby && openStandbyReader({ ...options.standby, url, listener }, revision),
     revision: { ...revision, close: listener.close },
     changes: createPostgresqlFeed(prisma),
     notifications: createPostgresqlNotifications(listener, prisma),
     appliedMigrations,
-  };
-}
-
-function openStandbyReader(
-  options: StandbyMonitorOptions,
-  revision: Pick<Revision, 'bump'>,
-): StoreBackend['queries'] {
-  const { monitor, adapter } = openStandby(options);
-  const prisma = createClient(adapter, revision);
-  return {
-    prisma,
-    isHealthy: monitor.isHealthy,
-    close: async () => {
-      await prisma.$disconnect();
-      await monitor.close();
-    },
   };
 }
 
