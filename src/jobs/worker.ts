@@ -97,7 +97,7 @@ function withRunContext(
 
 /** Executes a run in its own root span, because the run outlives the request that queued it. */
 async function traceRun(context: RunContext, run: RunRow): Promise<void> {
-  const { engine, cluster } = context;
+  const { cluster } = context;
   const { id, kind } = run;
   const span = { name: `run ${kind}`, isRoot: true, about: { run: id, cluster: cluster.id } };
   await withSpan(span, async (annotate) => {

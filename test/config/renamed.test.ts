@@ -61,7 +61,7 @@ test('the configuration loader accepts the new names of renamed settings', () =>
   });
 });
 
-it.each(['DATABASE_READ_URL', 'DATABASE_READ_URL_FILE', 'SQL_PLANNER'])(
+test.each(['DATABASE_READ_URL', 'DATABASE_READ_URL_FILE', 'SQL_PLANNER'])(
   'the removed setting %s is rejected',
   (name) => {
     expect(() => load({ environment: { [name]: 'value' } })).toThrow(

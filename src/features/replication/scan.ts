@@ -109,7 +109,7 @@ async function readFacts(
 export function scanOnce(
   options: ScanOptions,
 ): Promise<{ observation: ClusterObservation; summary: RecordSummary }> {
-  const { engine, cluster } = options;
+  const { cluster } = options;
   return withSpan({ name: 'scan', about: { cluster: cluster.id } }, async () => {
     const observation = await observe(options);
     return { observation, summary: await record(options, observation) };
