@@ -48,12 +48,12 @@ export {
 export { finishRollback, rollbackPhase } from './phases/rollback.ts';
 export { startPhase } from './phases/start.ts';
 export {
-  findHostBlocker,
-  findNodeBlocker,
   findPrivilegeBlocker,
-  findStartBlockers,
   lacksGuestPrivilege,
+  type NodeRequest,
+  type TargetCluster,
 } from './preconditions/blockers.ts';
+export { checkNode, findBlocker, type NodeCheck } from './preconditions/check.ts';
 export { digestContent, selectSubstitutes, type InheritedContent } from './preconditions/content.ts';
 export {
   describeDependentCopies,
@@ -78,9 +78,10 @@ export {
   type SpacePolicy,
 } from './preconditions/space.ts';
 export {
-  acceptsDisks,
   canMigrateVolume,
   createStorageMap,
+  findStorageBlockers,
+  getLinkedCloneSupport,
   getStorageKey,
   isFileStorage,
   isThinStorage,

@@ -14,7 +14,7 @@ import type { ObservedStorage } from './observation.ts';
  * either not requested or could not be read.
  */
 export interface ClusterFacts {
-  /** Bridge and SDN network names by node. */
+  /** The bridges and SDN networks that the account may use, by node. */
   bridges: ReadonlyMap<string, ReadonlySet<string>>;
   /** The volume IDs of the snippet files on each storage, keyed by `node/storage`. */
   files: ReadonlyMap<string, ReadonlySet<string>>;
@@ -79,7 +79,7 @@ export async function readClusterFacts(request: FactsRequest): Promise<ClusterFa
     ],
   );
   return {
-    bridges: new Map([...bridges].filter(([, names]) => names.size > 0)),
+    bridges,
     files,
     machines: await readMachineVersions(request),
     missingStorages,

@@ -67,9 +67,9 @@ it('readClusterFacts returns empty results if Proxmox denies every request', asy
   expect(await read({})).toEqual(empty);
 });
 
-it('readClusterFacts treats empty bridge and storage lists as unknown', async () => {
+it('readClusterFacts keeps an empty bridge list, and treats an empty storage list as unknown', async () => {
   const partial = { '/nodes/pve1/network?type=any_bridge': [], '/storage': [] };
-  expect(await read(partial)).toEqual(empty);
+  expect(await read(partial)).toEqual({ ...empty, bridges: new Map([['pve1', new Set()]]) });
 });
 
 it('readClusterFacts rejects with the abort reason if its signal is aborted', async () => {

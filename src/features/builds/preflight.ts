@@ -1,8 +1,9 @@
 /** Checks whether a cluster can build a family's image, without changing anything. */
-import type { ClusterObservation } from '../../inventory/observation.ts';
+import { readClusterFacts } from '../../inventory/cluster-facts.ts';
+import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
 import { listPools, readPrivileges } from '../../proxmox/endpoints/access.ts';
-import { getNodeVersion, listBridges } from '../../proxmox/endpoints/nodes.ts';
+import { getNodeVersion } from '../../proxmox/endpoints/nodes.ts';
 import { getUrlSize } from '../../proxmox/endpoints/storages.ts';
 import { isProxmoxError } from '../../proxmox/errors.ts';
 import { newGuestPath, requiredTo } from '../../proxmox/privileges.ts';
@@ -12,14 +13,15 @@ import type { ReplicationPolicy } from '../replication/index.ts';
 import { listStagingFiles } from './handlers/staging.ts';
 import { isNamedLikeBuild } from './plan/decision.ts';
 import {
+  getBuildRequirements,
   isStagingOnly,
   listBuildRequirements,
   placeBuild,
   supportsImport,
   type BuildCheck,
   type BuildPlacement,
+  type PlacementInput,
 } from './plan/placement.ts';
-import { createRecipe } from './plan/recipe.ts';
 
 export interface PreflightInput {
   readonly client: ProxmoxClient;
@@ -48,9 +50,16 @@ export interface Preflight {
 export async function checkPreconditions(input: PreflightInput): Promise<Preflight> {
   const blocker = findClusterBlocker(input.observation);
   if (blocker) return { checks: [{ level: 'fail', ...blocker }] };
-  const result = placeBuild({ ...input, imageBytes: await readImageSize(input) });
+  const { client, source, observation, signal } = input;
+  const facts = await readClusterFacts({
+    client,
+    guests: [getBuildRequirements(source)],
+    nodes: listOnlineNodes(observation),
+    storages: observation.storages,
+    signal,
+  });
+  const result = placeBuild({ ...input, facts, imageBytes: await readImageSize({ ...input, facts }) });
   const placement = 'placement' in result ? result.placement : undefined;
-  const { client, observation, signal } = input;
   const version = placement
     ? (await getNodeVersion(client, placement.node, { signal })).version
     : observation.version;
@@ -60,7 +69,7 @@ export async function checkPreconditions(input: PreflightInput): Promise<Preflig
     return { checks: [{ level: 'fail', code: 'VERSION_UNSUPPORTED', message }] };
   }
   if ('failure' in result) return { checks: [result.failure] };
-  const checks = await checkPlacement(input, result.placement);
+  const checks = [...(await checkPlacement(input, result.placement)), ...result.checks];
   return { checks, placement: checks.some(({ level }) => level === 'fail') ? undefined : placement };
 }
 
@@ -71,7 +80,12 @@ function findClusterBlocker({ reachable, failure, guestsHidden, quorate }: Clust
 }
 
 /** Failures are ignored: some mirrors reject HEAD requests, and the download reports any real problem. */
-async function readImageSize({ client, url, signal, ...input }: PreflightInput): Promise<number | undefined> {
+async function readImageSize({
+  client,
+  url,
+  signal,
+  ...input
+}: PreflightInput & PlacementInput): Promise<number | undefined> {
   const draft = placeBuild({ ...input, imageBytes: 0 });
   if (url === undefined || !('placement' in draft)) return undefined;
   try {
@@ -89,7 +103,6 @@ async function checkPlacement(input: PreflightInput, placement: BuildPlacement):
   return [
     ...checks,
     ...(await checkPool(input, placement)),
-    ...(await checkBridge(input, placement)),
     ...(await checkStagingFiles(input, placement)),
     ...checkUnfinishedGuests(input),
   ];
@@ -136,17 +149,6 @@ async function checkPool(
       commands: [`pveum pool add ${pool}`],
     },
   ];
-}
-
-async function checkBridge(
-  { client, source, signal }: PreflightInput,
-  { node }: BuildPlacement,
-): Promise<BuildCheck[]> {
-  const bridge = /bridge=([^,]+)/.exec(String(createRecipe(source).options['net0']))?.[1];
-  const bridges = await listBridges(client, node, { signal });
-  if (bridge === undefined || bridges.includes(bridge)) return [];
-  const message = `Bridge ${bridge} does not exist on node ${node}, or the account lacks ${requiredTo.useBridges} on it. Grant that privilege, or set source.options.net0, for example to "virtio,bridge=${bridges[0] ?? 'vmbr1'}"`;
-  return [{ level: 'fail', code: 'BRIDGE_MISSING', message }];
 }
 
 async function checkStagingFiles(

@@ -1,17 +1,7 @@
-import {
-  createStorageMap,
-  findHostBlocker,
-  findPrivilegeBlocker,
-  findStartBlockers,
-  lacksGuestPrivilege,
-  readReservedVmids,
-} from '../../guests/index.ts';
+import { readReservedVmids } from '../../guests/index.ts';
 import { readClusterFacts } from '../../inventory/cluster-facts.ts';
 import { findMeasurement } from '../../inventory/measurements.ts';
-import type { ObservedStorage } from '../../inventory/observation.ts';
 import type { ProxmoxClient } from '../../proxmox/client.ts';
-import type { GuestKind } from '../../proxmox/guests/address.ts';
-import { requiredTo } from '../../proxmox/privileges.ts';
 import type { Database } from '../../store/database.ts';
 import { defaultPolicy } from '../replication/index.ts';
 import { findManagedBaseVmids, readBases } from './bases.ts';
@@ -21,6 +11,7 @@ import { inspectPendingRemovals } from './leftover-guests.ts';
 import { hasTeacher, listReservedVmids, listStudents, syncMachines } from './machines.ts';
 import { parseClassSettings, splitList } from './model.ts';
 import type { BaseFacts, ClassFacts, ClassSpec, NodeFacts, SourceFacts } from './plan/facts.ts';
+import { listNodeStorages } from './plan/storage.ts';
 import { assertSameSource, readSource, readFallbackSource } from './source.ts';
 
 /**
@@ -35,15 +26,14 @@ export async function loadClassFacts(context: ClassContext, classRow: Deployable
   const client = getRetryingClient(context, clusterId);
   await refreshInventory(context, clusterId);
   const policy = (await context.replicator.readPolicies([clusterId])).get(clusterId)?.policy ?? defaultPolicy;
-  const original = await readOriginal(context, client, { ...classRow, copyFrom: policy.copyFrom });
-
-  const { nodes, cloneBlocker, lacksStartPrivilege } = await readNodeFacts(
-    prisma,
+  const source = await readOriginal(context, client, { ...classRow, copyFrom: policy.copyFrom });
+  const nodes = await readNodes(prisma, clusterId);
+  const cluster = await readClusterFacts({
     client,
-    classRow,
-    original,
-  );
-  const source = { ...original, cloneBlocker };
+    guests: [source.guest],
+    nodes: nodes.filter(({ state }) => state === 'ONLINE').map(({ name }) => name),
+    storages: listNodeStorages(nodes),
+  });
   const { machines, taken } = await syncMachines(context.store, client, classRow.id);
   const claimed = await readReservedVmids(prisma, clusterId);
   const pendingRemovals = await inspectPendingRemovals(context.store, client, classRow.id);
@@ -54,7 +44,7 @@ export async function loadClassFacts(context: ClassContext, classRow: Deployable
     spec: toClassSpec(classRow),
     source,
     nodes,
-    lacksStartPrivilege,
+    cluster,
     taken: new Set([...taken, ...claimed]),
     reservedVmids: listReservedVmids(machines),
     teacherPresent: hasTeacher(machines),
@@ -103,6 +93,7 @@ function toClassSpec(classRow: DeployableClass): ClassSpec {
     teacher: classRow.teacher,
     namePattern: classRow.namePattern,
     vmids: { first: classRow.vmidFirst, last: classRow.vmidLast },
+    pool: classRow.pool ?? undefined,
     nodes: splitList(classRow.nodes),
     storage,
     snapshot,
@@ -129,16 +120,14 @@ async function readBaseFacts(database: Database, classRow: DeployableClass): Pro
 export async function readNodes(
   database: Pick<Database, 'cluster' | 'node' | 'storage'>,
   clusterId: string,
-  kind: GuestKind,
-): Promise<Omit<NodeFacts, 'startBlockers' | 'migrationBlocker'>[]> {
+): Promise<NodeFacts[]> {
   const nodes = await database.node.findMany({ where: { clusterId }, orderBy: { name: 'asc' } });
   const storages = await database.storage.findMany({ where: { clusterId }, orderBy: { name: 'asc' } });
   const cluster = await database.cluster.findUnique({ where: { id: clusterId }, select: { measures: true } });
   const measures = cluster?.measures;
-  const content = kind === 'qemu' ? 'images' : 'rootdir';
   return nodes.map(({ name, state, memoryTotal }) => ({
     name,
-    online: state === 'ONLINE',
+    state,
     freeMemory: subtract(memoryTotal, findMeasurement(measures, { name }).used),
     storages: storages
       .filter(({ node }) => node === name)
@@ -146,7 +135,8 @@ export async function readNodes(
         name: storage.name,
         type: storage.type,
         shared: storage.shared,
-        usable: storage.active && storage.enabled && splitList(storage.content).includes(content),
+        content: splitList(storage.content),
+        active: storage.active && storage.enabled,
         total: findMeasurement(measures, storage).total ?? undefined,
         available: findMeasurement(measures, storage).available ?? undefined,
       })),
@@ -155,52 +145,4 @@ export async function readNodes(
 
 function subtract(total: bigint | null, used: number | null | undefined): number | undefined {
   return total === null || used === null || used === undefined ? undefined : Number(total) - used;
-}
-
-/**
- * Reads the nodes and predicts which clone, migration and start requests Proxmox would reject. Conditions
- * that cannot be checked are not reported.
- */
-async function readNodeFacts(
-  database: Database,
-  client: ProxmoxClient,
-  { clusterId, pool, vmidFirst: first, vmidLast: last }: DeployableClass,
-  source: SourceFacts,
-): Promise<Pick<ClassFacts, 'nodes' | 'lacksStartPrivilege'> & Pick<SourceFacts, 'cloneBlocker'>> {
-  const { kind, guest } = source;
-  const { vmid, node: sourceNode } = source.substitute ?? source;
-  const rows = await readNodes(database, clusterId, kind);
-  const nodes = rows.filter(({ online }) => online).map(({ name }) => name);
-  const storages = await readStorages(database, clusterId);
-  const facts = await readClusterFacts({ client, guests: [guest], nodes, storages });
-  const map = createStorageMap(storages);
-  const findBlocker = (target: string, migrates: boolean) =>
-    findHostBlocker({ vmid, guest, node: sourceNode, target, migrates, facts })?.message;
-  const location = { pool: pool ?? undefined, vmidRange: { first, last } };
-  const privilegeBlocker = findPrivilegeBlocker(facts, location);
-  return {
-    lacksStartPrivilege: lacksGuestPrivilege(facts, requiredTo.startGuests, location),
-    cloneBlocker: privilegeBlocker?.message ?? findBlocker(sourceNode, false),
-    nodes: rows.map((node) => {
-      if (!node.online) return { ...node, startBlockers: [] };
-      const missing = findStartBlockers({ guest, node: node.name, facts, storages: map });
-      const startBlockers = missing.map(({ message }) => message);
-      return { ...node, startBlockers, migrationBlocker: findBlocker(node.name, true) };
-    }),
-  };
-}
-
-async function readStorages(
-  database: Pick<Database, 'storage'>,
-  clusterId: string,
-): Promise<ObservedStorage[]> {
-  const rows = await database.storage.findMany({ where: { clusterId }, orderBy: { name: 'asc' } });
-  return rows.map(({ node, name, type, shared, content, active }) => ({
-    node,
-    name,
-    type,
-    shared,
-    content: splitList(content),
-    active,
-  }));
 }

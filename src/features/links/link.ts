@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { NodeEndpoint } from '../../lib/endpoint.ts';
+import type { NetworkDevice } from '../../proxmox/guests/host-requirements.ts';
 import { InvalidPolicyError, replicationPolicySchema } from '../replication/index.ts';
 
 /**
@@ -71,4 +72,12 @@ export function parseLinkRules(input: unknown): LinkRules {
   throw new InvalidPolicyError(
     result.error.issues.map(({ path, message }) => ({ path: path.map(String), message })),
   );
+}
+
+/** Returns the network devices with the bridges that they use in the link's target cluster. */
+export function mapNetworkDevices(
+  { bridge }: Pick<Link, 'bridge'>,
+  devices: readonly NetworkDevice[],
+): NetworkDevice[] {
+  return devices.map((device) => ({ ...device, bridge: mapName(bridge, device.bridge) }));
 }

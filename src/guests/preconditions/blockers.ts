@@ -1,3 +1,4 @@
+/** The rules that `checkNode` applies. Each one reports problems; `check.ts` decides what they mean for a purpose. */
 import {
   listClonePrivileges,
   type ClusterFacts,
@@ -7,95 +8,118 @@ import type { ObservedNode } from '../../inventory/observation.ts';
 import { isOlderVersion } from '../../lib/compare.ts';
 import type { RequiredFile } from '../../proxmox/guests/host-requirements.ts';
 import { requiredTo } from '../../proxmox/privileges.ts';
-import type { Reason, Warning } from './reasons.ts';
-import type { StorageMap } from './storage.ts';
+import type { Reason } from './reasons.ts';
+import type { DiskRequest, StorageMap } from './storage.ts';
 
-export interface HostBlockerInput {
-  vmid: number;
-  guest: GuestRequirements;
-  /** The guest's current node. */
+/**
+ * What a node is needed for: a clone within the cluster that stays stopped, a copy from another cluster, a
+ * guest that must run, or an image build.
+ */
+export type Purpose = 'copy' | 'transfer' | 'start' | 'build';
+
+type NodeStatus = Pick<ObservedNode, 'name' | 'state' | 'failure'> & Partial<Pick<ObservedNode, 'listed'>>;
+
+/** What is known about the cluster of the node to check. */
+export interface TargetCluster {
+  nodes: readonly NodeStatus[];
+  storages: StorageMap;
+  facts?: ClusterFacts;
+}
+
+export interface NodeRequest {
   node: string;
-  target: string;
-  /** Whether the copy must be migrated. A guest with local devices cannot be migrated. */
-  migrates: boolean;
+  purpose: Purpose;
+  /** What the guest needs on the node. */
+  guest?: GuestRequirements;
+  /** The template that is cloned to create the guest. */
+  source?: {
+    vmid: number;
+    node: string;
+    /** Whether the clone must be migrated to the node. */
+    migrates: boolean;
+    /** Where the clone is created. */
+    location?: NewGuestLocation;
+    /** The facts of the template's cluster, if that is not the node's cluster. */
+    facts?: ClusterFacts;
+  };
+  disks?: DiskRequest;
+}
+
+interface RuleInput extends NodeRequest {
+  /** Undefined if the cluster has no such node. */
+  status: NodeStatus | undefined;
+  storages: StorageMap;
   facts: ClusterFacts;
 }
 
-/**
- * Checks whether the host resources that a guest uses would make Proxmox reject a clone or migration. Returns
- * the reason, or undefined if no problem is known.
- */
-export function findHostBlocker(input: HostBlockerInput): Reason | undefined {
-  return (
-    findLocalDevice(input) ??
-    findMissingPrivilege(input) ??
-    findMissingMapping(input) ??
-    findMissingIso(input)
-  );
-}
+export type Rule = (input: RuleInput) => Reason[];
 
-function findLocalDevice({ vmid, guest, node, migrates, facts }: HostBlockerInput): Reason | undefined {
-  const device = guest.needs.devices.find(
-    ({ rootOnly, local }) => (rootOnly && !facts.isRoot) || (local && migrates),
-  );
-  if (!device) return undefined;
-  const { key, rootOnly } = device;
-  const mappable = rootOnly ? ', or replace it with a mapped device' : '';
-  const message = `Template ${vmid} cannot be copied because it uses a local device on node ${node} (${key}). Remove the device (qm set ${vmid} --delete ${key})${mappable}`;
-  return { code: 'SOURCE_USES_HOST_DEVICES', message };
-}
+export const findUnreachableNode: Rule = ({ node, status }) => {
+  if (!status) return [{ code: 'NODE_UNKNOWN', message: `Node ${node} does not exist in the cluster` }];
+  if (status.state === 'ONLINE') return [];
+  if (status.state === 'OFFLINE') return [{ code: 'NODE_OFFLINE', message: `Node ${node} is offline` }];
+  const message = status.failure?.message ?? `Node ${node} is not reporting its status`;
+  return [{ code: 'NODE_UNKNOWN', message }];
+};
 
-/** Finds a privilege that is required for cloning but has not been granted to the Proxmox account. */
-function findMissingPrivilege({ vmid, guest, facts }: HostBlockerInput): Reason | undefined {
-  if (facts.isRoot) return undefined;
-  const missing = listClonePrivileges(guest).find(
-    ({ path, privilege }) => facts.privileges.get(path)?.has(privilege) === false,
-  );
-  if (!missing) return undefined;
-  const { key, description, path, privilege } = missing;
-  const message = `Cannot clone template ${vmid}: ${key} is ${description}, and the Proxmox account does not have ${privilege} on ${path}. Grant the privilege (hub doctor shows the command) or remove ${key} from the template`;
-  return { code: 'PRIVILEGE_MISSING', message };
-}
+export const findMaintenance: Rule = ({ node, facts }) => {
+  if (!facts.maintenance.has(node)) return [];
+  return [{ code: 'NODE_IN_MAINTENANCE', message: `Node ${node} is in HA maintenance mode` }];
+};
 
-function findMissingMapping({ vmid, guest, target, migrates, facts }: HostBlockerInput): Reason | undefined {
-  if (!migrates) return undefined;
-  const missing = guest.needs.devices.find(
-    ({ mapping }) => mapping !== undefined && facts.mappings.get(mapping)?.has(target) === false,
-  );
-  if (!missing) return undefined;
-  const message = `Node ${target} has no device for mapping ${missing.mapping}, which template ${vmid} uses as ${missing.key}. Add a device for this node under Datacenter > Resource Mappings`;
-  return { code: 'SOURCE_USES_HOST_DEVICES', message };
-}
+export const findUnlistedTemplates: Rule = ({ node, status }) => {
+  if (status?.listed !== false) return [];
+  const detail = status.failure ? `: ${status.failure.message}` : '';
+  return [{ code: 'NODE_NOT_LISTED', message: `Some templates on node ${node} could not be read${detail}` }];
+};
 
-function findMissingIso({ vmid, guest, facts }: HostBlockerInput): Reason | undefined {
-  const lost = guest.disks.find(
-    ({ cdrom, storage }) => cdrom && storage !== undefined && facts.missingStorages.has(storage),
-  );
-  if (!lost) return undefined;
-  const message = `Cannot clone template ${vmid}: CD drive ${lost.drive} contains ${lost.volume}, but storage ${lost.storage} no longer exists. Eject the image (qm set ${vmid} --${lost.drive} none,media=cdrom)`;
-  return { code: 'SOURCE_ISO_LOST', message };
-}
+export const findLocalDevice: Rule = ({ guest, source, facts }) => {
+  if (!guest || !source) return [];
+  const { vmid, node, migrates, facts: { isRoot } = facts } = source;
+  return guest.needs.devices
+    .filter(({ rootOnly, local }) => (rootOnly && !isRoot) || (local && migrates))
+    .map(({ key, rootOnly }) => {
+      const mappable = rootOnly ? ', or replace it with a mapped device' : '';
+      const message = `Template ${vmid} cannot be copied because it uses a local device on node ${node} (${key}). Remove the device (qm set ${vmid} --delete ${key})${mappable}`;
+      return { code: 'SOURCE_USES_HOST_DEVICES', message };
+    });
+};
 
-/** Returns the reason a node cannot receive copies now, if any. */
-export function findNodeBlocker(node: ObservedNode, { facts }: { facts?: ClusterFacts }): Reason | undefined {
-  if (node.state === 'OFFLINE') return { code: 'NODE_OFFLINE', message: `Node ${node.name} is offline` };
-  if (node.state === 'UNKNOWN') {
-    return {
-      code: 'NODE_UNKNOWN',
-      message: node.failure?.message ?? `Node ${node.name} is not reporting its status`,
-    };
-  }
-  if (facts?.maintenance.has(node.name)) {
-    const message = `Node ${node.name} is in HA maintenance mode, so nothing is copied to it until maintenance ends`;
-    return { code: 'NODE_IN_MAINTENANCE', message };
-  }
-  if (node.listed) return undefined;
-  const detail = node.failure ? `: ${node.failure.message}` : '';
-  return {
-    code: 'NODE_NOT_LISTED',
-    message: `Some templates on node ${node.name} could not be read${detail}`,
-  };
-}
+/** Finds the privileges that are required for cloning but have not been granted to the Proxmox account. */
+export const findMissingPrivileges: Rule = ({ guest, source, facts: targetFacts }) => {
+  if (!guest || !source) return [];
+  const { vmid, location, facts = targetFacts } = source;
+  if (facts.isRoot) return [];
+  const cannotCreate = location && findPrivilegeBlocker(facts, location);
+  if (cannotCreate) return [cannotCreate];
+  return listClonePrivileges(guest)
+    .filter(({ path, privilege }) => facts.privileges.get(path)?.has(privilege) === false)
+    .map(({ key, description, path, privilege }) => ({
+      code: 'PRIVILEGE_MISSING',
+      message: `Cannot clone template ${vmid}: ${key} is ${description}, and the Proxmox account does not have ${privilege} on ${path}. Grant the privilege (hub doctor shows the command) or remove ${key} from the template`,
+    }));
+};
+
+/** Proxmox refuses to migrate a guest to a node that has no device for one of its mappings. */
+export const findUnmappedMigration: Rule = (input) => {
+  const { node, source } = input;
+  if (!source?.migrates) return [];
+  return listUnmappedDevices(input).map(({ key, mapping }) => ({
+    code: 'SOURCE_USES_HOST_DEVICES',
+    message: `Node ${node} has no device for mapping ${mapping}, which template ${source.vmid} uses as ${key}. Add a device for this node under Datacenter > Resource Mappings`,
+  }));
+};
+
+export const findLostIso: Rule = ({ guest, source, facts }) => {
+  if (!guest || !source) return [];
+  const { vmid, facts: { missingStorages } = facts } = source;
+  return guest.disks
+    .filter(({ cdrom, storage }) => cdrom && storage !== undefined && missingStorages.has(storage))
+    .map(({ drive, volume, storage }) => ({
+      code: 'SOURCE_ISO_LOST',
+      message: `Cannot clone template ${vmid}: CD drive ${drive} contains ${volume}, but storage ${storage} no longer exists. Eject the image (qm set ${vmid} --${drive} none,media=cdrom)`,
+    }));
+};
 
 /**
  * Returns a blocker if the account is not allowed to create guests. Creating a guest requires VM.Allocate on
@@ -134,54 +158,52 @@ export function lacksGuestPrivilege(
   });
 }
 
-export interface StartBlockerInput {
-  /** The guest to start, or the template it will be cloned from. */
-  guest: GuestRequirements;
-  node: string;
-  facts: ClusterFacts;
-  storages: Pick<StorageMap, 'find' | 'isSeen'>;
-}
-
-/**
- * Lists the bridges, files, devices and QEMU versions that are missing on a node but required to start the guest.
- * Callers treat these as warnings for templates and as blockers for guests that must run.
- */
-export function findStartBlockers({ guest, node, facts, storages }: StartBlockerInput): Warning[] {
-  const { networkDevices, files, devices } = guest.needs;
+export const findMissingBridges: Rule = ({ guest, node, purpose, facts }) => {
   const bridges = facts.bridges.get(node);
-  return [
-    ...networkDevices.flatMap(({ key, bridge }): Warning[] => {
-      if (bridges === undefined || bridges.has(bridge)) return [];
-      const message = `Node ${node} has no bridge or network ${bridge} (${key})`;
-      return [{ code: 'BRIDGE_MISSING', message }];
-    }),
-    ...files.flatMap((file): Warning[] => {
-      if (getFileAvailability(file, { node, facts, storages }) !== 'MISSING') return [];
-      const message = `Node ${node} is missing the file ${file.volume} (${file.key})`;
-      return [{ code: 'SNIPPET_MISSING', message }];
-    }),
-    ...devices.flatMap(({ key, mapping }): Warning[] => {
-      if (mapping === undefined || facts.mappings.get(mapping)?.has(node) !== false) return [];
-      const message = `Node ${node} has no device for mapping ${mapping} (${key})`;
-      return [{ code: 'MAPPING_MISSING', message }];
-    }),
-    ...listMachineWarnings({ guest, node, facts }),
-  ];
+  // Proxmox lists only the bridges that the account may use.
+  // An empty list proves nothing, except that a build would fail.
+  if (!guest || !bridges || (bridges.size === 0 && purpose !== 'build')) return [];
+  return guest.needs.networkDevices
+    .filter(({ bridge }) => !bridges.has(bridge))
+    .map(({ key, bridge }) => ({
+      code: 'BRIDGE_MISSING',
+      message: `Node ${node} has no bridge or network ${bridge} (${key})`,
+    }));
+};
+
+export const findMissingFiles: Rule = (input) =>
+  (input.guest?.needs.files ?? [])
+    .filter((file) => getFileAvailability(file, input) === 'MISSING')
+    .map(({ key, volume }) => ({
+      code: 'SNIPPET_MISSING',
+      message: `Node ${input.node} is missing the file ${volume} (${key})`,
+    }));
+
+export const findMissingMappings: Rule = (input) =>
+  listUnmappedDevices(input).map(({ key, mapping }) => ({
+    code: 'MAPPING_MISSING',
+    message: `Node ${input.node} has no device for mapping ${mapping} (${key})`,
+  }));
+
+function listUnmappedDevices({ guest, node, facts }: RuleInput) {
+  return (guest?.needs.devices ?? []).filter(
+    ({ mapping }) => mapping !== undefined && facts.mappings.get(mapping)?.has(node) === false,
+  );
 }
 
-function listMachineWarnings({ guest, node, facts }: Omit<StartBlockerInput, 'storages'>): Warning[] {
-  const { machine } = guest.needs;
+export const findOldQemu: Rule = ({ guest, node, facts }) => {
+  const machine = guest?.needs.machine;
   const supported = [...(facts.machines.get(node) ?? [])];
   if (!machine || supported.length === 0) return [];
   if (supported.some((version) => !isOlderVersion(version, machine.version))) return [];
   const message = `QEMU on node ${node} is too old for machine type ${machine.type} (machine)`;
   return [{ code: 'MACHINE_UNSUPPORTED', message }];
-}
+};
 
 /** Determines whether a file on a storage is available to a node. */
 export function getFileAvailability(
   { volume, storage }: Pick<RequiredFile, 'volume' | 'storage'>,
-  { node, facts, storages }: Omit<StartBlockerInput, 'guest'>,
+  { node, facts, storages }: Pick<RuleInput, 'node' | 'facts' | 'storages'>,
 ): 'PRESENT' | 'MISSING' | 'UNKNOWN' {
   if (facts.missingStorages.has(storage)) return 'MISSING';
   const nodeStorage = storages.find(node, storage);

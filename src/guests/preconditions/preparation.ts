@@ -1,7 +1,8 @@
 import type { ClusterFacts } from '../../inventory/cluster-facts.ts';
 import { isCopiedDisk } from '../../inventory/lineage/generation.ts';
 import type { TemplateDetails } from '../../inventory/observation.ts';
-import { findStartBlockers, getFileAvailability } from './blockers.ts';
+import { getFileAvailability, type TargetCluster } from './blockers.ts';
+import { checkNode } from './check.ts';
 import type { Warning } from './reasons.ts';
 import type { StorageMap } from './storage.ts';
 
@@ -16,7 +17,7 @@ export interface CopyPreparation {
   remove: string[];
 }
 
-interface PreparationInput {
+interface PreparationInput extends TargetCluster {
   vmid: number;
   guest: Pick<TemplateDetails, 'disks' | 'needs' | 'protection' | 'onboot'>;
   /** The target node. */
@@ -77,7 +78,11 @@ function listScriptWarnings(input: PreparationInput): Warning[] {
 function listHostWarnings(input: PreparationInput, removed: readonly string[]): Warning[] {
   const { needs, disks } = input.guest;
   const files = needs.files.filter(({ key }) => !removed.includes(key));
-  const missing = findStartBlockers({ ...input, guest: { disks, needs: { ...needs, files } } });
+  const { warnings: missing } = checkNode(input, {
+    node: input.node,
+    purpose: input.migration === 'remote' ? 'transfer' : 'copy',
+    guest: { disks, needs: { ...needs, files } },
+  });
   const local = input.migration === 'none' ? needs.devices.filter((device) => device.local) : [];
   return [
     ...missing.map(({ code, message }) => ({

@@ -10,6 +10,11 @@ export type ReasonCode =
   | 'NODE_UNKNOWN'
   | 'NODE_NOT_LISTED'
   | 'NODE_IN_MAINTENANCE'
+  // Host resources
+  | 'BRIDGE_MISSING'
+  | 'SNIPPET_MISSING'
+  | 'MAPPING_MISSING'
+  | 'MACHINE_UNSUPPORTED'
   // Source
   | 'SOURCE_UNAVAILABLE'
   | 'SOURCE_LOCKED'
@@ -48,21 +53,17 @@ export interface Reason {
   message: string;
 }
 
-/** Machine-readable codes for problems that do not prevent replication. */
+/** Machine-readable codes for problems that do not prevent a copy. What blocks one purpose can warn another. */
 export type WarningCode =
+  | ReasonCode
   | 'NO_DISK'
   | 'DISK_MISSING'
   | 'SETTINGS_DRIFTED'
-  | 'BRIDGE_MISSING'
-  | 'SNIPPET_MISSING'
   | 'HOST_DEVICE'
-  | 'MAPPING_MISSING'
-  | 'MACHINE_UNSUPPORTED'
   | 'POOL_NOT_ASSIGNED'
   | 'ISO_EJECTED'
   | 'HOOK_SCRIPT_REMOVED'
-  | 'OVERCOMMITTED'
-  | 'SAME_NAME';
+  | 'OVERCOMMITTED';
 
 export interface Warning {
   code: WarningCode;

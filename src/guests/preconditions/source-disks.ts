@@ -62,10 +62,15 @@ export function resolveCopySource(
   return { source: { kind, node, disks: copied, cds } };
 }
 
-/** Lists the space needed to copy the disks to `storage`, or by default to their current storages. */
+type StorageAddress = Parameters<typeof getStorageKey>[0];
+
+/**
+ * Lists the space needed to copy the disks to `storage`, or by default to their current storages. Replication,
+ * links and classes all derive the size of a copy here.
+ */
 export function listSpaceUses(
-  disks: readonly CopiedDisk[],
-  { target, storage }: { target: string; storage?: ObservedStorage },
+  disks: readonly { storage: StorageAddress; size: number }[],
+  { target, storage }: { target: string; storage?: StorageAddress },
 ): SpaceUse[] {
   return disks.map((disk) => ({
     key: getStorageKey(storage ?? disk.storage),

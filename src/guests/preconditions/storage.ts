@@ -2,6 +2,7 @@ import type { ObservedStorage } from '../../inventory/observation.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import type { GuestKind } from '../../proxmox/guests/address.ts';
 import type { Disk } from '../../proxmox/guests/disks.ts';
+import type { Reason } from './reasons.ts';
 
 /** A cluster's storages, indexed by node and name. */
 export interface StorageMap {
@@ -31,6 +32,28 @@ export function acceptsDisks(storage: ObservedStorage, kind: GuestKind): boolean
   return storage.active && storage.content.includes(kind === 'qemu' ? 'images' : 'rootdir');
 }
 
+/** The storages that will hold a guest's disks. */
+export interface DiskRequest {
+  kind: GuestKind;
+  storages: readonly string[];
+  /** Whether the storages must support linked clones. */
+  linkedClones?: boolean;
+}
+
+/** Lists the reasons why storages of a node cannot hold a guest's disks. */
+export function findStorageBlockers(map: StorageMap, node: string, request: DiskRequest): Reason[] {
+  return request.storages.flatMap((name): Reason[] => {
+    const storage = map.find(node, name);
+    if (!storage || !acceptsDisks(storage, request.kind)) {
+      const message = `Storage ${name} is unavailable on node ${node} or does not accept guest disks`;
+      return [{ code: 'STORAGE_UNAVAILABLE', message }];
+    }
+    if (!request.linkedClones || supportsLinkedClones(storage.type)) return [];
+    const message = `Storage ${name} (${storage.type}) on node ${node} does not support linked clones`;
+    return [{ code: 'STORAGE_CANNOT_HOLD_BASES', message }];
+  });
+}
+
 /** Returns a cluster-wide key: `name` for shared storage, `node/name` for local storage. */
 export function getStorageKey({
   node,
@@ -49,11 +72,19 @@ export type VolumeFormat = 'raw' | 'qcow2' | 'vmdk' | 'subvol';
 const fileTypes = new Set(['dir', 'nfs', 'cifs']);
 const blockTypes = new Set(['lvmthin', 'lvm', 'btrfs', 'rbd']);
 const thinTypes = new Set(['dir', 'nfs', 'cifs', 'btrfs', 'lvmthin', 'rbd']);
+const snapshotTypes = new Set(['btrfs', 'lvmthin', 'zfspool', 'zfs', 'rbd']);
 const fullCloneOnlyTypes = new Set(['lvm', 'iscsi', 'iscsidirect']);
 
-/** Returns whether a storage type supports linked clones. Unknown types are assumed to support them. */
+/** Returns whether a storage type supports linked clones of a guest kind, or undefined for an unknown type. */
+export function getLinkedCloneSupport(type: string, kind: GuestKind): boolean | undefined {
+  if (fileTypes.has(type) || type === 'glusterfs') return kind === 'qemu';
+  if (fullCloneOnlyTypes.has(type)) return false;
+  return snapshotTypes.has(type) ? true : undefined;
+}
+
+/** Returns whether a storage type supports linked clones of VMs. Unknown types are assumed to support them. */
 export function supportsLinkedClones(type: string): boolean {
-  return !fullCloneOnlyTypes.has(type);
+  return getLinkedCloneSupport(type, 'qemu') ?? true;
 }
 
 /** Returns whether a storage type stores images as files and therefore supports every image format. */

@@ -145,7 +145,7 @@ describe('the class source loader', () => {
   });
 });
 
-it('marks a storage as usable only if it is active, enabled and accepts the guest type', async () => {
+it('reads the nodes, and treats a disabled storage as inactive', async () => {
   const { prisma } = store;
   const storage = {
     clusterId,
@@ -173,25 +173,23 @@ it('marks a storage as usable only if it is active, enabled and accepts the gues
   });
   const measures = { pve1: { used: 4 }, pve3: { used: 4 }, 'pve1/a': { available: 7 } };
   await prisma.cluster.update({ where: { id: clusterId }, data: { measures } });
-  const nodes = await readNodes(prisma, clusterId, 'qemu');
-  expect(nodes.map(({ name, online, freeMemory }) => [name, online, freeMemory])).toEqual([
-    ['pve1', true, 6],
-    ['pve2', false, undefined],
-    ['pve3', false, undefined],
+  const nodes = await readNodes(prisma, clusterId);
+  expect(nodes.map(({ name, state, freeMemory }) => [name, state, freeMemory])).toEqual([
+    ['pve1', 'ONLINE', 6],
+    ['pve2', 'OFFLINE', undefined],
+    ['pve3', 'UNKNOWN', undefined],
   ]);
-  expect(nodes.map(({ storages }) => storages.map(({ name, usable }) => [name, usable]))).toEqual([
+  expect(nodes.map(({ storages }) => storages)).toMatchObject([
     [
-      ['a', true],
-      ['b', false],
-      ['c', false],
-      ['d', false],
+      { name: 'a', active: true, content: ['images', 'iso'] },
+      { name: 'b', active: false },
+      { name: 'c', active: false },
+      { name: 'd', active: true, content: ['rootdir'] },
     ],
-    [['a', true]],
+    [{ name: 'a', active: true }],
     [],
   ]);
   expect(nodes[0]?.storages[0]?.available).toBe(7);
-  const [containerNode] = await readNodes(prisma, clusterId, 'lxc');
-  expect(containerNode?.storages.filter(({ usable }) => usable).map(({ name }) => name)).toEqual(['d']);
 });
 
 describe('class lookup', () => {

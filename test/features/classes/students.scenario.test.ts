@@ -173,6 +173,23 @@ describe('power actions', () => {
     expect(await power({ classId, action: 'START' })).toEqual(['FAILED', 'DONE']);
   });
 
+  it('stop but do not start VMs on a node in maintenance', async () => {
+    const { classId } = await deploy('Anna\nBen');
+    await power({ classId, action: 'START', numbers: [1] });
+    const drain = (maintenance: boolean) =>
+      room.simulator.control({ do: 'set-node', node: 'pve1', maintenance });
+    await drain(true);
+    try {
+      expect(await power({ classId, action: 'START' })).toEqual(['UNCHANGED', 'FAILED']);
+      expect(await power({ classId, action: 'STOP' })).toEqual(['DONE', 'UNCHANGED']);
+      await expect(
+        room.drive(room.classes.addStudents({ classId, trigger, roster: 'Cleo' })),
+      ).rejects.toMatchObject({ code: 'NO_NODE' });
+    } finally {
+      await drain(false);
+    }
+  });
+
   it('do not affect unmanaged guests', async () => {
     const { classId, first } = await deploy('Anna');
     await room.drive(room.classes.attachMachine({ classId, vmid: unmanagedVmid }));

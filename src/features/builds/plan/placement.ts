@@ -1,22 +1,24 @@
 /** Chooses the node, storages, pool and VMIDs of a build, and lists the privileges that the build needs. */
 import {
+  checkNode,
   createSpaceLedger,
   createStorageMap,
+  findBlocker,
   getStorageKey,
   isThinStorage,
   supportsLinkedClones,
+  type Reason,
+  type TargetCluster,
 } from '../../../guests/index.ts';
-import {
-  listOnlineNodes,
-  type ClusterObservation,
-  type ObservedStorage,
-} from '../../../inventory/observation.ts';
+import type { ClusterFacts, GuestRequirements } from '../../../inventory/cluster-facts.ts';
+import type { ClusterObservation, ObservedStorage } from '../../../inventory/observation.ts';
 import { isTrusted, type TrustRule } from '../../../lib/trust.ts';
+import { parseHostRequirements } from '../../../proxmox/guests/host-requirements.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import type { DoctorCheck, PrivilegeRequirement } from '../../doctor/index.ts';
 import type { ImageSource } from '../../families/index.ts';
 import { findNodeExclusion, type ReplicationPolicy } from '../../replication/index.ts';
-import { needsCustomization } from './recipe.ts';
+import { createRecipe, needsCustomization } from './recipe.ts';
 
 /** The result of checking a precondition. A check with the level `fail` prevents the build. */
 export interface BuildCheck extends Omit<DoctorCheck, 'subject'> {
@@ -39,40 +41,54 @@ export interface PlacementInput {
   readonly source: ImageSource;
   readonly policy: ReplicationPolicy;
   readonly observation: Pick<ClusterObservation, 'nodes' | 'storages' | 'trust'>;
+  readonly facts: ClusterFacts;
   /** The size of the image file in bytes, if known. */
   readonly imageBytes?: number;
 }
 
-type PlacementResult = { placement: BuildPlacement } | { failure: BuildCheck };
+/** `checks` lists the host resources that the node lacks. */
+type PlacementResult = { placement: BuildPlacement; checks: BuildCheck[] } | { failure: BuildCheck };
 
 function fail(code: string, message: string, commands?: string[]): { failure: BuildCheck } {
   return { failure: { level: 'fail', code, message, commands } };
 }
 
+/** Returns the host resources that the built VM needs. */
+export function getBuildRequirements(source: ImageSource): GuestRequirements {
+  const options = Object.entries(createRecipe(source).options).map(
+    ([key, value]) => [key, String(value)] as const,
+  );
+  return { needs: parseHostRequirements('qemu', Object.fromEntries(options)), disks: [] };
+}
+
 /** Returns a placement on the first suitable node or, if no node is suitable, the problem of the first node. */
 export function placeBuild(input: PlacementInput): PlacementResult {
-  const { source, policy, observation } = input;
-  const online = listOnlineNodes(observation);
-  const nodes = online.filter((node) =>
-    source.node ? node === source.node : !findNodeExclusion(policy, node),
-  );
-  const results = nodes.map((node) => placeOnNode(node, input));
-  const problem = source.node
-    ? `Node ${source.node} does not exist or is not online`
-    : 'The replication policy includes no online node';
+  const { source, policy, observation, facts } = input;
+  const cluster = { nodes: observation.nodes, storages: createStorageMap(observation.storages), facts };
+  const candidates = source.node
+    ? [source.node]
+    : observation.nodes.map(({ name }) => name).filter((node) => !findNodeExclusion(policy, node));
+  const blockers = candidates.map((node) => findBlocker(cluster, { node, purpose: 'build' }));
+  const results = candidates
+    .filter((_, index) => !blockers[index])
+    .map((node) => placeOnNode(node, cluster, input));
+  const placed = results.filter((result) => 'placement' in result);
+  const problem =
+    blockers.map((blocker) => blocker?.message).join('; ') || 'The replication policy includes no node';
   return (
-    results.find((result) => 'placement' in result) ??
+    placed.find(({ checks }) => checks.every(({ level }) => level !== 'fail')) ??
+    placed[0] ??
     results[0] ??
-    fail('NODE_UNAVAILABLE', `${problem}. Set source.node to an online node: ${online.join(', ')}`)
+    fail('NODE_UNAVAILABLE', `${problem}. Try again later, or set source.node to an available node`)
   );
 }
 
 /** The storage types that can hold `import` content. */
 const importTypes: ReadonlySet<string> = new Set(['dir', 'nfs', 'cifs', 'cephfs', 'btrfs']);
 
-function placeOnNode(node: string, input: PlacementInput): PlacementResult {
+function placeOnNode(node: string, cluster: TargetCluster, input: PlacementInput): PlacementResult {
   const { source, policy, observation } = input;
-  const storages = createStorageMap(observation.storages);
+  const { storages } = cluster;
   const wanted = source.storage ?? policy.storage[node] ?? policy.storage['*'];
   const usable = storages.usable(node, 'qemu').filter(({ name }) => name === (wanted ?? name));
   const disks = usable.find(({ type }) => supportsLinkedClones(type)) ?? usable[0];
@@ -103,7 +119,21 @@ function placeOnNode(node: string, input: PlacementInput): PlacementResult {
       "The template would be outside the cluster's trust rule, so it could not be replicated. Set source.pool or source.vmidRange to a trusted pool or VMID range",
     );
   const placement = { node, disks, imports, seeds, ...location };
-  return checkSpace(placement, input) ?? { placement };
+  const { blockers, warnings } = checkNode(cluster, {
+    node,
+    purpose: 'build',
+    guest: getBuildRequirements(source),
+  });
+  const checks = [
+    ...blockers.map((reason) => toCheck('fail', reason)),
+    ...warnings.map((reason) => toCheck('warn', reason)),
+  ];
+  return checkSpace(placement, input) ?? { placement, checks };
+}
+
+function toCheck(level: BuildCheck['level'], { code, message }: Reason): BuildCheck {
+  const advice = `, or the account lacks ${requiredTo.useBridges} on it. Grant that privilege, or set source.options.net0 to "virtio,bridge=<name>"`;
+  return { level, code, message: code === 'BRIDGE_MISSING' ? message + advice : message };
 }
 
 /** Returns whether a storage holds only staging files, so that Datastore.Allocate on it endangers no disk or backup. */

@@ -1,5 +1,6 @@
 import type { z } from 'zod';
-import { isSuccess } from '../../../guests/index.ts';
+import { createStorageMap, findBlocker, isSuccess } from '../../../guests/index.ts';
+import { readClusterFacts, type ClusterFacts } from '../../../inventory/cluster-facts.ts';
 import { createLimiter, withDeadline } from '../../../lib/concurrency.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { shutDownGuest, startGuest, stopGuest } from '../../../proxmox/endpoints/guest-tasks.ts';
@@ -40,11 +41,15 @@ export async function setPower(context: ClassContext, input: SetPowerInput): Pro
   const client = getRetryingClient(context, classRow.clusterId);
   const machines = selectMachines(await readMachines(prisma, classRow.id), request);
   const located = await locateMachines(context, client, machines);
+  const facts =
+    request.action === 'START'
+      ? await readClusterFacts({ client, guests: [], nodes: [], storages: [] })
+      : undefined;
   const limiter = createLimiter(requestConcurrency);
   const results = await Promise.all(
     machines.map((machine) =>
       limiter.run(() =>
-        startTask({ store: context.store, client }, request, machine, located.get(machine.id)),
+        startTask({ store: context.store, client, facts }, request, machine, located.get(machine.id)),
       ),
     ),
   );
@@ -63,7 +68,7 @@ function selectMachines(machines: readonly MachineRow[], { numbers, teacher }: P
 }
 
 async function startTask(
-  { store, client }: { store: Store; client: ProxmoxClient },
+  { store, client, facts }: { store: Store; client: ProxmoxClient; facts?: ClusterFacts },
   { action }: PowerRequest,
   machine: MachineRow,
   guest: LocatedMachine | undefined,
@@ -73,6 +78,15 @@ async function startTask(
   if (!machine.managed) return fail('Template Hub did not create this VM. Start or stop it in Proxmox.');
   if (!guest) return fail('The VM no longer exists, or its node is unreachable. Check the VM in Proxmox.');
   if (guest.isRunning === (action === 'START')) return { machine, outcome: 'UNCHANGED' };
+  const { node } = guest.address;
+  // The node has just reported the guest, so it is online.
+  const cluster = {
+    nodes: [{ name: node, state: 'ONLINE' as const }],
+    storages: createStorageMap([]),
+    facts,
+  };
+  const blocker = action === 'START' && findBlocker(cluster, { node, purpose: 'start' });
+  if (blocker) return fail(`${blocker.message}. Start the VM later, or migrate it to another node.`);
   try {
     // The guest was located by its VMID and name, and another guest can reuse both.
     if (!(await isCreatedGuest(store, client, machine)))

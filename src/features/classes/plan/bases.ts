@@ -30,7 +30,7 @@ export interface BaseRequest {
  * own base unless the storage is shared.
  */
 export function planBases(facts: ClassFacts, { nodes, capabilities, refresh }: BaseRequest): BasePlan {
-  const online = new Set(facts.nodes.filter((node) => node.online).map(({ name }) => name));
+  const online = new Set(facts.nodes.filter(({ state }) => state === 'ONLINE').map(({ name }) => name));
   const eligible = facts.bases.filter(
     (base) => online.has(base.node) && !base.damaged && (!refresh || isCurrentBase(facts, base)),
   );

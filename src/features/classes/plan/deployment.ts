@@ -1,9 +1,10 @@
+import { lacksGuestPrivilege } from '../../../guests/index.ts';
 import { requiredTo } from '../../../proxmox/privileges.ts';
 import { ClassError } from '../errors.ts';
 import { isCurrentBase, planBases, planCopy, type BaseChoice } from './bases.ts';
 import type { ClassFacts, NodeFacts } from './facts.ts';
 import { formatTeacherName, formatUniqueName } from './names.ts';
-import { findUsableNodes, placeStudents } from './placement.ts';
+import { checkClassNode, findUsableNodes, placeStudents } from './placement.ts';
 import { addAlternatives } from './sources.ts';
 import { checkSpace, computeStorageCapabilities, type StorageCapabilities } from './storage.ts';
 import type { GuestPlan, PlannedGuest } from './types.ts';
@@ -44,7 +45,7 @@ export function planDeployment(facts: ClassFacts, request: DeploymentRequest): G
     facts,
     addAlternatives(facts, capabilities, [...bases.create, ...teacher, ...students]),
   );
-  assertCloneable(facts, create.length);
+  assertCloneable(facts, create);
   const warnings = [
     ...listWarnings(facts, { create, capabilities, overcommitted: placed.overcommitted }),
     ...checkSpace(facts, create),
@@ -99,9 +100,15 @@ export function decideFullClones({ spec }: ClassFacts, { unlinkable }: StorageCa
 }
 
 /** Throws `COPY_NOT_POSSIBLE` if the plan needs clones that Proxmox would refuse to create. */
-export function assertCloneable({ source: { cloneBlocker } }: ClassFacts, needed: number): void {
-  if (cloneBlocker === undefined || needed === 0) return;
-  throw new ClassError('COPY_NOT_POSSIBLE', `${cloneBlocker}.`);
+export function assertCloneable(facts: ClassFacts, [first]: readonly PlannedGuest[]): void {
+  if (first === undefined) return;
+  const { spec, source } = facts;
+  const location = { pool: spec.pool, vmidRange: spec.vmids };
+  const [blocker] = checkClassNode(facts, first.node, {
+    guest: source.guest,
+    source: { ...(source.substitute ?? source), migrates: false, location },
+  }).blockers;
+  if (blocker) throw new ClassError('COPY_NOT_POSSIBLE', `${blocker.message}.`);
 }
 
 /** Throws `VMID_RANGE_TOO_SMALL` if the class's range has too few free VMIDs. */
@@ -214,7 +221,7 @@ export function listWarnings(
 ): string[] {
   return [
     ...listDiskWarnings(facts),
-    ...listStartWarnings(facts, create),
+    ...listNodeWarnings(facts, create),
     ...listPrivilegeWarnings(facts, create),
     ...listMemoryWarnings(overcommitted),
     ...listSnapshotWarnings(facts, capabilities),
@@ -227,24 +234,30 @@ function listDiskWarnings({ source: { drives, name, vmid } }: ClassFacts): strin
   return [`${name} (${vmid}) has no disk, so the VMs of the class will be created without disks.`];
 }
 
-/** Warns about nodes on which guests could not start because a resource, such as a bridge, is missing. */
-function listStartWarnings({ spec, nodes }: ClassFacts, create: readonly PlannedGuest[]): string[] {
-  return nodes.flatMap(({ name, startBlockers }) => {
+/** Warns about nodes that are in maintenance or lack a resource, such as a bridge, that guests need to start. */
+function listNodeWarnings(facts: ClassFacts, create: readonly PlannedGuest[]): string[] {
+  const { spec, nodes, source } = facts;
+  if (create.length === 0) return [];
+  const candidates = nodes.filter(
+    ({ name, state }) => state === 'ONLINE' && (spec.nodes.length === 0 || spec.nodes.includes(name)),
+  );
+  return candidates.flatMap(({ name }) => {
+    const purpose = spec.start ? 'start' : 'copy';
+    const { blockers, warnings } = checkClassNode(facts, name, { purpose, guest: source.guest });
     const isUsed = create.some(({ role, node }) => role !== 'BASE' && node === name);
-    const isExcluded = spec.start && spec.nodes.length === 0 && create.length > 0;
-    if (!isUsed && !isExcluded) return [];
-    const consequence = isUsed
-      ? 'VMs on this node cannot start until this is fixed'
-      : 'no VMs are placed on this node';
-    return startBlockers.map((blocker) => `${blocker}: ${consequence}.`);
+    return isUsed
+      ? warnings.map(({ message }) => `${message}: VMs on this node cannot start until this is fixed.`)
+      : blockers.map(({ message }) => `${message}: no VMs are placed on this node.`);
   });
 }
 
 export function listPrivilegeWarnings(
-  { spec, lacksStartPrivilege }: ClassFacts,
+  { spec, cluster }: ClassFacts,
   create: readonly PlannedGuest[],
 ): string[] {
-  if (!spec.start || !lacksStartPrivilege || create.length === 0) return [];
+  const location = { pool: spec.pool, vmidRange: spec.vmids };
+  if (!spec.start || create.length === 0 || !lacksGuestPrivilege(cluster, requiredTo.startGuests, location))
+    return [];
   return [
     `The student VMs will be created but not started, because the Proxmox account lacks ${requiredTo.startGuests}. Grant the privilege (hub doctor shows the command).`,
   ];

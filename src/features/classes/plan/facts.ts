@@ -1,5 +1,6 @@
 import type { InheritedContent, SpacePolicy } from '../../../guests/index.ts';
-import type { GuestRequirements } from '../../../inventory/cluster-facts.ts';
+import type { ClusterFacts, GuestRequirements } from '../../../inventory/cluster-facts.ts';
+import type { ObservedNodeState, ObservedStorage } from '../../../inventory/observation.ts';
 import type { GuestKind } from '../../../proxmox/guests/address.ts';
 import type { ClassGuest } from './deletion.ts';
 import type { SourceTemplate } from './types.ts';
@@ -12,6 +13,7 @@ export interface ClassSpec {
   teacher: string | null;
   namePattern: string;
   vmids: VmidRange;
+  pool?: string;
   /** Nodes that may host student guests. Empty means all nodes. */
   nodes: readonly string[];
   /** Storage for the teacher's guest and the base templates. Defaults to the original's storage. */
@@ -42,8 +44,6 @@ export interface SourceFacts extends SourceTemplate {
   drives: readonly SourceDrive[];
   /** Host resources that the original and its clones require. */
   guest: GuestRequirements;
-  /** The reason why Proxmox would refuse to clone this template, if known. */
-  cloneBlocker?: string;
   /** Whether every disk of the template is a Proxmox base volume (a read-only template disk). */
   baseVolumes: boolean;
   /** Whether Proxmox reports that the template supports linked clones. */
@@ -64,29 +64,12 @@ export interface SourceFacts extends SourceTemplate {
   gone: boolean;
 }
 
-/** The status of a storage on one node. */
-export interface StorageFacts {
-  name: string;
-  type: string;
-  shared: boolean;
-  /** Whether the storage is active, enabled and accepts guest disks. */
-  usable: boolean;
-  /** The storage's total capacity, in bytes. */
-  total?: number;
-  /** Free space, in bytes. */
-  available?: number;
-}
-
 export interface NodeFacts {
   name: string;
-  online: boolean;
+  state: ObservedNodeState;
   /** Free memory, in bytes. */
   freeMemory?: number;
-  storages: readonly StorageFacts[];
-  /** Reasons why a clone could not start on this node, as sentences without a final period. */
-  startBlockers: readonly string[];
-  /** The reason why a clone cannot be migrated to this node. */
-  migrationBlocker?: string;
+  storages: readonly Omit<ObservedStorage, 'node'>[];
 }
 
 /** An existing base template of the class. */
@@ -124,11 +107,10 @@ export interface ClassFacts {
   spec: ClassSpec;
   source: SourceFacts;
   nodes: readonly NodeFacts[];
+  cluster: ClusterFacts;
   policy: SpacePolicy & { copyFrom?: 'any' | 'originals' };
   /** VMIDs in use in the cluster or reserved for active steps and students. */
   taken: ReadonlySet<number>;
-  /** Whether the Proxmox account is known to lack the privilege to start the class's guests. */
-  lacksStartPrivilege?: boolean;
   /** The VMIDs reserved for students who currently have no guest, keyed by student number. */
   reservedVmids?: ReadonlyMap<number, number>;
   teacherPresent: boolean;

@@ -1,7 +1,14 @@
+import {
+  checkNode,
+  createStorageMap,
+  type NodeCheck,
+  type NodeRequest,
+  type Reason,
+} from '../../../guests/index.ts';
 import { compareStrings } from '../../../lib/compare.ts';
 import { ClassError } from '../errors.ts';
 import type { ClassFacts, NodeFacts } from './facts.ts';
-import { findNodeBlocker, type StorageCapabilities } from './storage.ts';
+import { listNodeStorages, type StorageCapabilities } from './storage.ts';
 
 export interface NodeCapacity {
   node: string;
@@ -66,52 +73,65 @@ function compareSlots(left: Slot, right: Slot): number {
   return compareStrings(left.node, right.node);
 }
 
+/** Checks a node for a guest of the class. By default, checks only the node's state. */
+export function checkClassNode(
+  { nodes, cluster }: ClassFacts,
+  node: string,
+  request: Partial<NodeRequest> = {},
+): NodeCheck {
+  const storages = createStorageMap(listNodeStorages(nodes));
+  return checkNode({ nodes, storages, facts: cluster }, { node, purpose: 'copy', ...request });
+}
+
+/** Describes the storages that a node needs for the class's guests. */
+export function describeDisks(
+  { source }: ClassFacts,
+  { storages }: StorageCapabilities,
+): NodeRequest['disks'] {
+  return { kind: source.kind, storages: storages.map(({ name }) => name) };
+}
+
 /**
- * Returns the nodes that can host the class's guests.
+ * Returns the nodes that can host the class's guests. A node in maintenance is skipped even if the class names
+ * it, so that the class stays usable on its other nodes.
  *
- * @throws {ClassError} `NO_NODE` if an explicitly requested node is unusable, or if no node is usable.
+ * @throws {ClassError} `NO_NODE` if a requested node is unusable for another reason, or if no node is usable.
  */
 export function findUsableNodes(facts: ClassFacts, capabilities: StorageCapabilities): NodeFacts[] {
   const { spec, nodes, source, bases } = facts;
-  const findBlocker = (node: NodeFacts) =>
-    findNodeBlocker(node, capabilities) ??
-    findMigrationBlocker(node, facts, capabilities) ??
-    (spec.start ? findStartBlocker(node) : undefined);
-  for (const name of spec.nodes) assertNodeUsable(name, { nodes, findBlocker });
-  const candidates = spec.nodes.length === 0 ? nodes : nodes.filter(({ name }) => spec.nodes.includes(name));
-  const usable = candidates.filter((node) => findBlocker(node) === undefined);
-  // Without the original, no new base can be created, so each node needs access to an existing base.
-  const needsLocalBase = source.gone && !capabilities.linkToTarget;
-  const hasBase = ({ name }: NodeFacts) => bases.some(({ node }) => node === name);
-  if (usable.length > 0) return needsLocalBase ? usable.filter(hasBase) : usable;
-  const blockers = candidates.map(findBlocker).join('; ');
-  throw new ClassError('NO_NODE', `No node can host the class: ${blockers}.`, { field: ['nodes'] });
+  const fail = (message: string) => new ClassError('NO_NODE', `${message}.`, { field: ['nodes'] });
+  const candidates = spec.nodes.length > 0 ? spec.nodes : nodes.map(({ name }) => name);
+  const problems = new Map<string, string>();
+  for (const name of candidates) {
+    const blocker = findClassBlocker(facts, capabilities, name);
+    if (blocker && spec.nodes.length > 0 && blocker.code !== 'NODE_IN_MAINTENANCE')
+      throw fail(`The class cannot use node ${name}: ${blocker.message}`);
+    if (blocker) problems.set(name, blocker.message);
+    // Without the original, no new base can be created, so each node needs access to an existing base.
+    else if (source.gone && !capabilities.linkToTarget && !bases.some(({ node }) => node === name))
+      problems.set(name, `Node ${name} has no base template, and the original is no longer available`);
+  }
+  const usable = nodes.filter(({ name }) => candidates.includes(name) && !problems.has(name));
+  if (usable.length > 0) return usable;
+  throw fail(`No node can host the class: ${[...problems.values()].join('; ')}`);
 }
 
-/** Returns the reason why a clone cannot be migrated to the node, if a migration is needed. */
-function findMigrationBlocker(
-  node: NodeFacts,
-  { source, bases }: ClassFacts,
+function findClassBlocker(
+  facts: ClassFacts,
   capabilities: StorageCapabilities,
-): string | undefined {
-  const hasLocalTemplate = [source, ...source.replicas, ...bases].some(
-    (template) => template.node === node.name,
-  );
-  return hasLocalTemplate || capabilities.copyToTarget || capabilities.linkToTarget
-    ? undefined
-    : node.migrationBlocker;
-}
-
-function findStartBlocker({ startBlockers }: NodeFacts): string | undefined {
-  return startBlockers.length === 0 ? undefined : `VMs would fail to start: ${startBlockers.join(', ')}`;
-}
-
-function assertNodeUsable(
-  name: string,
-  { nodes, findBlocker }: { nodes: readonly NodeFacts[]; findBlocker(node: NodeFacts): string | undefined },
-): void {
-  const node = nodes.find((other) => other.name === name);
-  const blocker = node === undefined ? `node ${name} does not exist in the cluster` : findBlocker(node);
-  if (blocker === undefined) return;
-  throw new ClassError('NO_NODE', `The class cannot use node ${name}: ${blocker}.`, { field: ['nodes'] });
+  node: string,
+): Reason | undefined {
+  const { spec, source, bases } = facts;
+  const hasLocalTemplate = [source, ...source.replicas, ...bases].some((template) => template.node === node);
+  const migrates = !hasLocalTemplate && !capabilities.copyToTarget && !capabilities.linkToTarget;
+  const request = {
+    guest: source.guest,
+    disks: describeDisks(facts, capabilities),
+    // `assertCloneable` reports the problems of a clone that stays on its node, because they affect all nodes.
+    source: migrates ? { ...(source.substitute ?? source), migrates } : undefined,
+  };
+  const [blocker] = checkClassNode(facts, node, request).blockers;
+  if (blocker || !spec.start) return blocker;
+  const [missing] = checkClassNode(facts, node, { ...request, purpose: 'start' }).blockers;
+  return missing && { ...missing, message: `VMs would fail to start: ${missing.message}` };
 }

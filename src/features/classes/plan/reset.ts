@@ -46,7 +46,7 @@ export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
     vmid,
     after: [`remove-${vmid}`],
   }));
-  assertCloneable(facts, students.length);
+  assertCloneable(facts, students);
   const create = addAlternatives(facts, capabilities, [...bases.create, ...students]);
   assertEnoughVmids(facts, bases.create.length);
   const replaced = old.map((student): ClassGuest => ({
@@ -61,8 +61,20 @@ export function planReset(facts: ClassFacts, request: ResetRequest): GuestPlan {
     ...describeCopies(facts, capabilities),
     create,
     ...planRemovals(guests),
-    warnings: [...listPrivilegeWarnings(facts, create), ...checkSpace(facts, create)],
+    warnings: [
+      ...listMoveWarnings(old, targetNodes),
+      ...listPrivilegeWarnings(facts, create),
+      ...checkSpace(facts, create),
+    ],
   };
+}
+
+function listMoveWarnings(old: readonly StudentFacts[], targetNodes: readonly string[]): string[] {
+  return old.flatMap(({ number, node }, index) =>
+    node === targetNodes[index]
+      ? []
+      : `The VM of student ${number} moves to node ${targetNodes[index]} because the class cannot use node ${node} now.`,
+  );
 }
 
 /** Returns the outdated or damaged base templates that Template Hub is allowed to remove. */
@@ -100,7 +112,7 @@ export function findStudent({ students, nodes }: ClassFacts, number: number): St
       },
     );
   }
-  if (nodes.some(({ name, online }) => name === student.node && !online))
+  if (nodes.some(({ name, state }) => name === student.node && state !== 'ONLINE'))
     throw createResetError(student, `Node ${student.node} is offline. Try again when it is online.`);
   if (student.managed) return student;
   const message = `Cannot reset guest ${student.vmid} of student ${number} because Template Hub did not create it.`;

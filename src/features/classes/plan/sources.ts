@@ -1,5 +1,6 @@
 import type { ClassFacts } from './facts.ts';
-import { findNodeBlocker, reserveSpace, type StorageCapabilities } from './storage.ts';
+import { checkClassNode, describeDisks } from './placement.ts';
+import { reserveSpace, type StorageCapabilities } from './storage.ts';
 import type { AlternativeSource, PlannedGuest } from './types.ts';
 
 /**
@@ -18,9 +19,10 @@ export function addAlternatives(
     node,
     transfer: capabilities.copyToTarget ? 'TARGET' : 'MIGRATE',
   };
+  const disks = describeDisks(facts, capabilities);
   const holders = listHolders(facts, create).filter(
     (holder) =>
-      facts.nodes.some((other) => other.name === holder.node && !findNodeBlocker(other, capabilities)) &&
+      checkClassNode(facts, holder.node, { disks }).blockers.length === 0 &&
       !('reason' in reserveSpace(facts, create, holder.node)),
   );
   return create.map((guest) => {

@@ -1,5 +1,5 @@
-import { createSpaceLedger, getStorageKey } from '../../../guests/index.ts';
-import type { GuestKind } from '../../../proxmox/guests/address.ts';
+import { createSpaceLedger, getLinkedCloneSupport, listSpaceUses } from '../../../guests/index.ts';
+import type { ObservedStorage } from '../../../inventory/observation.ts';
 import { ClassError } from '../errors.ts';
 import type { ClassFacts, ClassSpec, NodeFacts, SourceFacts } from './facts.ts';
 import type { PlannedGuest, PlannedStorage } from './types.ts';
@@ -19,21 +19,9 @@ export interface StorageCapabilities {
 }
 
 /**
- * Storage types that are known to support linked clones. Proxmox's feature check is used for unknown types.
- */
-const linkable: Readonly<Record<GuestKind, ReadonlySet<string>>> = {
-  qemu: new Set(['dir', 'nfs', 'cifs', 'glusterfs', 'btrfs', 'lvmthin', 'zfspool', 'zfs', 'rbd']),
-  lxc: new Set(['btrfs', 'lvmthin', 'zfspool', 'zfs', 'rbd']),
-};
-const notLinkable: Readonly<Record<GuestKind, ReadonlySet<string>>> = {
-  qemu: new Set(['lvm', 'iscsi', 'iscsidirect']),
-  lxc: new Set(['lvm', 'iscsi', 'iscsidirect', 'dir', 'nfs', 'cifs', 'glusterfs']),
-};
-
-/**
  * Determines the available clone methods. Linked clone support is taken from Proxmox's feature check if the
  * bases use the original's storages and its disks are base volumes. Otherwise it is inferred from the storage
- * type.
+ * type, if that is known.
  */
 export function computeStorageCapabilities(
   spec: Pick<ClassSpec, 'storage'>,
@@ -47,8 +35,9 @@ export function computeStorageCapabilities(
   const isShared = (name: string) => types.get(name)?.shared ?? false;
   const disks = spec.storage === undefined ? listStorages(source, ['DISK']) : [spec.storage];
   const useFeatureCheck = spec.storage === undefined && source.baseVolumes;
+  const infer = (name: string) => getLinkedCloneSupport(types.get(name)?.type ?? 'unknown', source.kind);
   const unsupported = disks.find(
-    (name) => !(useFeatureCheck ? source.canLink : canLink(source, types.get(name)?.type)),
+    (name) => !(useFeatureCheck ? source.canLink : (infer(name) ?? source.canLink)),
   );
   return {
     storages: names.map((name) => ({ name, shared: isShared(name) })),
@@ -64,15 +53,8 @@ export function computeStorageCapabilities(
   };
 }
 
-/** Returns the reason why a node cannot host the class's guests, or undefined if it can. */
-export function findNodeBlocker(node: NodeFacts, capabilities: StorageCapabilities): string | undefined {
-  if (!node.online) return `node ${node.name} is not online`;
-  const names = capabilities.storages.map(({ name }) => name);
-  const missing = names.find((name) => !node.storages.some((storage) => storage.name === name));
-  if (missing !== undefined) return `storage ${missing} does not exist on node ${node.name}`;
-  const unusable = node.storages.find(({ name, usable }) => names.includes(name) && !usable);
-  if (unusable === undefined) return undefined;
-  return `storage ${unusable.name} on node ${node.name} is unavailable or does not accept disk images`;
+export function listNodeStorages(nodes: readonly NodeFacts[]): ObservedStorage[] {
+  return nodes.flatMap(({ name, storages }) => storages.map((storage) => ({ ...storage, node: name })));
 }
 
 /**
@@ -92,22 +74,20 @@ export function reserveSpace(
   create: readonly PlannedGuest[],
   sourceNode: string,
 ) {
-  const storages = nodes.flatMap((node) => node.storages.map((storage) => ({ ...storage, node: node.name })));
-  const getKey = (node: string, name: string) =>
-    getStorageKey({
-      node,
-      name,
-      shared: storages.some((storage) => storage.name === name && storage.shared),
-    });
-  const disks = source.drives.filter(({ use }) => use === 'DISK');
+  const storages = listNodeStorages(nodes);
+  const locate = (node: string, name: string) => ({
+    node,
+    name,
+    shared: storages.some((storage) => storage.name === name && storage.shared),
+  });
+  const disks = source.drives
+    .filter(({ use }) => use === 'DISK')
+    .map(({ storage, size = 0 }) => ({ storage: locate((source.substitute ?? source).node, storage), size }));
   const listUses = (guests: readonly PlannedGuest[]) =>
     guests.flatMap(({ key, node }) =>
-      disks.map(({ storage, size = 0 }) => ({
-        key: getKey(node, spec.storage ?? storage),
-        bytes: size,
-        from: getKey((source.substitute ?? source).node, storage),
-        target: key,
-      })),
+      disks.flatMap((disk) =>
+        listSpaceUses([disk], { target: key, storage: locate(node, spec.storage ?? disk.storage.name) }),
+      ),
     );
   const clones = create.filter(({ full }) => full);
   const migrated = clones.find(({ transfer }) => transfer === 'MIGRATE');
@@ -125,9 +105,4 @@ function listStorages(source: SourceFacts, uses: readonly string[]): string[] {
   return [
     ...new Set(source.drives.filter(({ use }) => uses.includes(use)).map(({ storage }) => storage)),
   ].toSorted();
-}
-
-function canLink({ kind, canLink: reported }: SourceFacts, type = 'unknown'): boolean {
-  if (linkable[kind].has(type)) return true;
-  return notLinkable[kind].has(type) ? false : reported;
 }

@@ -1,15 +1,12 @@
 import {
-  acceptsDisks,
   blockedBy,
   canCloneInPlace,
   canMigrateVolume,
   createStorageMap,
+  findBlocker,
   findConversion,
-  findHostBlocker,
-  findNodeBlocker,
   getStorageKey,
   planPreparation,
-  supportsLinkedClones,
   type CopiedDisk,
   type CopyPreparation,
   type CopySource,
@@ -19,7 +16,7 @@ import {
 } from '../../../guests/index.ts';
 import type { ObservedNode, ObservedStorage } from '../../../inventory/observation.ts';
 import type { ClusterModel, ObservedPlanTemplate } from '../../replication/index.ts';
-import { mapName } from '../link.ts';
+import { mapName, mapNetworkDevices } from '../link.ts';
 import { findOptionBlocker } from './options.ts';
 import { describeMissingPrivileges, findMissingPrivileges, listRequiredPrivileges } from './privileges.ts';
 import type { EndpointFacts, LinkPlanInput, LinkReason } from './types.ts';
@@ -75,8 +72,6 @@ function evaluateEndpoint(facts: EndpointFacts, query: DestinationQuery): Destin
     const message = `${facts.entry.host} identifies itself as node ${facts.node ?? 'unknown'}, which is not a member of cluster ${input.link.to}`;
     return blockedBy('NODE_UNKNOWN', message);
   }
-  const blocker = findNodeBlocker(node, target);
-  if (blocker) return { reason: blocker };
   const prepared = prepareForNode(node.name, query);
   if ('reason' in prepared) return prepared;
   const placed = placeDisks(node.name, query);
@@ -86,36 +81,42 @@ function evaluateEndpoint(facts: EndpointFacts, query: DestinationQuery): Destin
   return reason ? { reason } : { destination };
 }
 
-/**
- * Checks the target node as for a copy within a cluster. Also checks for missing bridges, which make a remote
- * migration fail.
- */
+/** Checks the target node, and plans the changes that the clone needs in order to migrate there. */
 function prepareForNode(
   node: string,
-  { original: { vmid, seen }, input: { link, source, target } }: DestinationQuery,
+  { original: { vmid, seen }, copy, input: { link, source, target } }: DestinationQuery,
 ): Pick<TransferDestination, 'prepare' | 'warnings'> | { reason: LinkReason } {
   const { needs } = seen.details;
-  const networkDevices = needs.networkDevices.map(({ key, bridge }) => ({
-    key,
-    bridge: mapName(link.bridge, bridge),
-  }));
-  const guest = { ...seen.details, needs: { ...needs, networkDevices } };
-  const facts = { ...source.facts, mappings: target.facts.mappings };
-  const reason = findHostBlocker({ vmid, guest, node: seen.node, target: node, migrates: true, facts });
-  if (reason) return { reason };
-  const prepared = planPreparation({
-    vmid,
-    guest,
-    node,
-    migration: 'remote',
+  const guest = {
+    ...seen.details,
+    needs: { ...needs, networkDevices: mapNetworkDevices(link, needs.networkDevices) },
+  };
+  const cluster = {
+    nodes: target.observation.nodes,
     facts: { ...target.facts, isRoot: source.facts.isRoot },
     // A storage that the target's nodes share is not shared with the source cluster.
     storages: createStorageMap(target.observation.storages.map((storage) => ({ ...storage, shared: false }))),
-  });
-  const bridge = prepared.warnings.find(({ code }) => code === 'BRIDGE_MISSING');
-  if (!bridge) return prepared;
-  const message = `${bridge.message}. Create the bridge in cluster ${link.to} or change the link's "bridge" mapping`;
-  return { reason: { code: 'BRIDGE_MISSING', message } };
+  };
+  const reason = findBlocker(
+    cluster,
+    {
+      node,
+      purpose: 'transfer',
+      guest,
+      source: { vmid, node: seen.node, migrates: true, facts: source.facts },
+      disks: {
+        kind: copy.kind,
+        storages: copy.disks.map(({ storage }) => mapName(link.storage, storage.name)),
+        linkedClones: target.policy.fullCloneOnly !== 'replicate',
+      },
+    },
+    {
+      BRIDGE_MISSING: `Create the bridge in cluster ${link.to} or change the link's "bridge" mapping`,
+      STORAGE_UNAVAILABLE: `Correct the storage in cluster ${link.to} or change the link's "storage" mapping`,
+      STORAGE_CANNOT_HOLD_BASES: `Change the link's "storage" mapping, or set fullCloneOnly: replicate in the policy of cluster ${link.to}`,
+    },
+  );
+  return reason ? { reason } : planPreparation({ ...cluster, vmid, guest, node, migration: 'remote' });
 }
 
 /** Checks that the link's token may create the guest, with all of its options, on the target node. */
@@ -138,32 +139,18 @@ function findTokenBlocker(
   return findOptionBlocker(seen, { clusterId: link.to, version, permissions, removed: prepare.remove });
 }
 
-/** Assigns each disk to the storage that the link maps it to. */
-function placeDisks(node: string, query: DestinationQuery): DiskPlacement | { reason: LinkReason } {
-  const { input, target, copy } = query;
-  const disks: DiskPlacement['disks'] = [];
-  for (const disk of copy.disks) {
-    const name = mapName(input.link.storage, disk.storage.name);
-    const storage = target.storages.find(node, name);
-    const subject = `Storage ${name} on node ${node} in cluster ${input.link.to}`;
-    if (!storage || !acceptsDisks(storage, copy.kind)) {
-      const message = `${subject} is unavailable or does not accept guest disks; change the link's "storage" mapping for ${disk.storage.name}`;
-      return blockedBy('STORAGE_UNAVAILABLE', message);
-    }
-    if (!supportsLinkedClones(storage.type) && input.target.policy.fullCloneOnly !== 'replicate') {
-      const message = `${subject} (${storage.type}) does not support linked clones; change the link's "storage" mapping, or set fullCloneOnly: replicate in that cluster's policy`;
-      return blockedBy('STORAGE_CANNOT_HOLD_BASES', message);
-    }
-    disks.push({ disk, storage });
-  }
-  return addConversion(disks, query);
-}
-
-/** Plans a conversion during cloning if the disks cannot be migrated to their target storages as they are. */
-function addConversion(
-  disks: DiskPlacement['disks'],
-  { input, source, copy }: DestinationQuery,
+/**
+ * Assigns each disk to the storage that the link maps it to. Plans a conversion during cloning if the disks
+ * cannot be migrated there as they are.
+ */
+function placeDisks(
+  node: string,
+  { input, source, target, copy }: DestinationQuery,
 ): DiskPlacement | { reason: LinkReason } {
+  const disks = copy.disks.flatMap((disk) => {
+    const storage = target.storages.find(node, mapName(input.link.storage, disk.storage.name));
+    return storage ? [{ disk, storage }] : [];
+  });
   const canSend = (format?: 'raw') =>
     canCloneInPlace(copy) &&
     disks.every(({ disk, storage }) =>

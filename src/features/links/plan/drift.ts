@@ -2,7 +2,7 @@ import { planUpdate, type PlannedUpdate } from '../../../guests/index.ts';
 import { compareCopy, describeExpectation, type Expectation } from '../../../inventory/drift.ts';
 import { withBridges } from '../../../inventory/settings.ts';
 import type { PlanTemplate } from '../../replication/index.ts';
-import { mapName, type Link } from '../link.ts';
+import { mapName, mapNetworkDevices, type Link } from '../link.ts';
 import { formatMapping } from './transfer.ts';
 import type { LinkPlanInput } from './types.ts';
 
@@ -14,10 +14,7 @@ export function compareWithOriginal(copy: PlanTemplate, original: PlanTemplate, 
   if (!copy.seen || !original.seen || copy.integrity === 'UNVERIFIED') return copy;
   const { details } = original.seen;
   const { settings, disks } = describeExpectation(details, { source: original.row, copy: copy.row });
-  const networkDevices = details.needs.networkDevices.map(({ key, bridge }) => ({
-    key,
-    bridge: mapName(link.bridge, bridge),
-  }));
+  const networkDevices = mapNetworkDevices(link, details.needs.networkDevices);
   const expected = { settings: withBridges(settings, networkDevices), disks };
   if (original.integrity === 'UNTRUSTED') {
     const integrityDetail = `Original template ${original.vmid} is not trusted in the source cluster`;
@@ -40,8 +37,8 @@ export function planCopyUpdate(
   if (integrity !== 'DRIFTED' || !seen || !expected || !original.seen) return undefined;
   const bridges = original.seen.details.needs.networkDevices.map(({ bridge }) => bridge);
   // Planning a transfer reports the missing bridge.
-  if (bridges.some((name) => target.facts.bridges.get(seen.node)?.has(mapName(link.bridge, name)) === false))
-    return undefined;
+  const visible = target.facts.bridges.get(seen.node);
+  if (visible?.size && bridges.some((name) => !visible.has(mapName(link.bridge, name)))) return undefined;
   const update = planUpdate({
     source: original.seen,
     copy: seen,

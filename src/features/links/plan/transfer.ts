@@ -194,12 +194,10 @@ function reserveSpace(
     temporary: listSpaceUses(copy.disks, { target: copy.node, storage: destination.conversion?.via }),
   });
   if ('reason' in sourceSpace) return sourceSpace;
-  const permanent = destination.disks.map(({ disk, storage }) => ({
-    key: getStorageKey(storage),
-    bytes: disk.size,
-    from: `${input.link.from}: ${getStorageKey(disk.storage)}`,
-    target: destination.node,
-  }));
+  const permanent = destination.disks
+    .flatMap(({ disk, storage }) => listSpaceUses([disk], { target: destination.node, storage }))
+    // The target cluster may have a storage with the same key as the source.
+    .map((use) => ({ ...use, from: `${input.link.from}: ${use.from}` }));
   const targetSpace = ledgers.target.reserve({ permanent, temporary: [] });
   if ('reason' in targetSpace)
     return { reason: { ...targetSpace.reason, message: `${input.link.to}: ${targetSpace.reason.message}` } };

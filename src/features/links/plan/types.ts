@@ -19,7 +19,6 @@ export type LinkReasonCode =
   | ReasonCode
   | 'NO_ENDPOINT'
   | 'TARGET_NOT_LISTED'
-  | 'BRIDGE_MISSING'
   | 'NO_FREE_VMID'
   | 'LEFTOVERS'
   | 'OPTION_REJECTED'

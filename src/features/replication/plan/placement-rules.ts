@@ -1,4 +1,4 @@
-import { findNodeBlocker, type PlannedUpdate, type Reason, type Warning } from '../../../guests/index.ts';
+import { findBlocker, type PlannedUpdate, type Reason, type Warning } from '../../../guests/index.ts';
 import type { ObservedStorage } from '../../../inventory/observation.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
 import { type SelectableTemplate, findNodeExclusion, findTemplateExclusion } from '../policy/selection.ts';
@@ -120,7 +120,7 @@ function findPlacementReasons(
       findSharedStorageExclusion(pair, { input, model }) ??
       findSameNameExclusion({ ...pair, policy, others: model.sameNames.others(source) }),
     blocker:
-      findNodeBlocker(node, model) ??
+      findBlocker(model, { node: node.name, purpose: 'copy' }) ??
       (hasSubstitute ? undefined : findSourceBlocker(source, model)) ??
       findSharedStorageBlocker(pair, { input, model }),
   };

@@ -1,12 +1,10 @@
 import {
-  acceptsDisks,
   blockedBy,
   canCloneInPlace,
   canMigrateVolume,
   findConversion,
-  getStorageKey,
+  findStorageBlockers,
   listSpaceUses,
-  supportsLinkedClones,
   type CopiedDisk,
   type CopySource,
   type Reason,
@@ -39,16 +37,9 @@ export interface RouteRequest {
 
 /** Finds the cheapest way to copy a guest to another node, or returns the reason why it is impossible. */
 export function findRoute(request: RouteRequest): RouteResult {
-  const { policyStorage, target } = request;
+  const { policyStorage } = request;
   if (policyStorage === undefined) return findRouteByNames(request);
-  const storage = findUsableStorage(request, policyStorage);
-  if (!storage) {
-    return blockedBy(
-      'STORAGE_UNAVAILABLE',
-      `Storage ${policyStorage} from the policy is unavailable on node ${target} or does not accept guest disks`,
-    );
-  }
-  return checkLinkedCloneSupport(request, [storage]) ?? routeToStorage(request, storage);
+  return checkStorages(request, [policyStorage]) ?? routeToAnyStorage(request);
 }
 
 /**
@@ -56,31 +47,40 @@ export function findRoute(request: RouteRequest): RouteResult {
  * source storages.
  */
 function findRouteByNames(request: RouteRequest): RouteResult {
-  const { source, target } = request;
-  const same = source.disks.map(({ storage }) => findUsableStorage(request, storage.name));
-  if (!same.every((storage) => storage !== undefined)) {
-    return routeToAnyStorage(request, `No storage on node ${target} accepts the template's disks`);
-  }
-  if (!canCloneInPlace(source)) return routeToAnyStorage(request, '');
-  const blocked = checkLinkedCloneSupport(request, same);
+  const { source, target, storages } = request;
+  const blocked = checkStorages(
+    request,
+    source.disks.map(({ storage }) => storage.name),
+  );
+  if (blocked?.reason.code === 'STORAGE_UNAVAILABLE' || !canCloneInPlace(source))
+    return routeToAnyStorage(request);
   if (blocked) {
-    const fallback = routeToAnyStorage(request, '');
+    const fallback = routeToAnyStorage(request);
     return 'route' in fallback ? fallback : blocked;
   }
   if (isFullyShared(request)) return routeToSameStorages(request, 'SHARED_TARGET');
-  const moves = source.disks.every((disk, index) => canMove(disk, same[index]));
-  return moves ? routeToSameStorages(request, 'LOCAL_MIGRATE') : routeToAnyStorage(request, '');
+  const moves = source.disks.every((disk) => canMove(disk, storages.find(target, disk.storage.name)));
+  return moves ? routeToSameStorages(request, 'LOCAL_MIGRATE') : routeToAnyStorage(request);
 }
 
-/** Finds a way to copy a guest to any usable target storage, avoiding disk conversion if possible. */
-function routeToAnyStorage(request: RouteRequest, message: string): RouteResult {
-  const usable = request.storages.usable(request.target, request.source.kind);
-  const candidates = usable.filter(({ type }) => supportsLinkedClones(type) || request.fullCloneOnly);
-  const results = candidates.map((storage) => routeToStorage(request, storage));
+/** Finds a way to copy a guest to any target storage that the policy allows, avoiding disk conversion if possible. */
+function routeToAnyStorage(request: RouteRequest): RouteResult {
+  const { storages, source, target, policyStorage } = request;
+  const usable = storages.usable(target, source.kind).filter(({ name }) => name === (policyStorage ?? name));
+  const results = usable
+    .filter(({ name }) => !checkStorages(request, [name]))
+    .map((storage) => routeToStorage(request, storage));
   const routes = results.flatMap((result) => ('route' in result ? [result.route] : []));
   const best = routes.find(({ method }) => method !== 'CONVERTING_CLONE') ?? routes[0];
   if (best) return { route: best };
-  return results[0] ?? checkLinkedCloneSupport(request, usable) ?? blockedBy('NO_STORAGE', message);
+  return (
+    results[0] ??
+    checkStorages(
+      request,
+      usable.map(({ name }) => name),
+    ) ??
+    blockedBy('NO_STORAGE', `No storage on node ${target} accepts the template's disks`)
+  );
 }
 
 /** Finds a way to copy all disks of a guest to a single target storage. */
@@ -129,12 +129,9 @@ function routeToSameStorages(
   { source, target, storages }: RouteRequest,
   method: 'SHARED_TARGET' | 'LOCAL_MIGRATE',
 ): RouteResult {
-  const permanent = source.disks.flatMap(({ storage, size }) => {
-    const onTarget = storages.find(target, storage.name);
-    return onTarget
-      ? [{ key: getStorageKey(onTarget), bytes: size, from: getStorageKey(storage), target }]
-      : [];
-  });
+  const permanent = source.disks.flatMap((disk) =>
+    listSpaceUses([disk], { target, storage: storages.find(target, disk.storage.name) }),
+  );
   if (method === 'SHARED_TARGET') return { route: { method, clone: { target }, permanent, temporary: [] } };
   const temporary = listSpaceUses(
     source.disks.filter(({ storage }) => !storage.shared),
@@ -153,24 +150,18 @@ function canMove({ storage, format }: CopiedDisk, to: ObservedStorage | undefine
   return canMigrateVolume({ from: storage.type, format, to: to.type });
 }
 
-function findUsableStorage(
-  { storages, target, source }: RouteRequest,
-  name: string,
-): ObservedStorage | undefined {
-  const storage = storages.find(target, name);
-  return storage && acceptsDisks(storage, source.kind) ? storage : undefined;
-}
-
-function checkLinkedCloneSupport(
-  { fullCloneOnly }: RouteRequest,
-  destinations: readonly ObservedStorage[],
-): RouteResult | undefined {
-  const unsupported = fullCloneOnly
-    ? undefined
-    : destinations.find(({ type }) => !supportsLinkedClones(type));
-  if (!unsupported) return undefined;
-  const message = `Storage ${unsupported.name} (${unsupported.type}) does not support linked clones. Choose another storage in the policy, or set fullCloneOnly: replicate`;
-  return blockedBy('STORAGE_CANNOT_HOLD_BASES', message);
+function checkStorages(
+  { storages, target, source: { kind }, fullCloneOnly }: RouteRequest,
+  names: readonly string[],
+): { reason: Reason } | undefined {
+  const [blocker] = findStorageBlockers(storages, target, {
+    kind,
+    storages: names,
+    linkedClones: !fullCloneOnly,
+  });
+  if (!blocker) return undefined;
+  const otherwise = blocker.code === 'STORAGE_CANNOT_HOLD_BASES' ? ', or set fullCloneOnly: replicate' : '';
+  return blockedBy(blocker.code, `${blocker.message}. Choose another storage in the policy${otherwise}`);
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Finds the templates that a planned copy can clone instead of the original. */
 import {
-  findNodeBlocker,
+  findBlocker,
   groupSources,
   isFileStorage,
   resolveCopySource,
@@ -59,7 +59,8 @@ function listIntactReplicas(
   if (input.policy.copyFrom === 'originals') return [];
   return (
     model.nodes
-      .filter((node) => !findNodeBlocker(node, model) && !findNodeExclusion(input.policy, node.name))
+      .filter(({ name }) => !findBlocker(model, { node: name, purpose: 'copy' }))
+      .filter(({ name }) => !findNodeExclusion(input.policy, name))
       .flatMap(({ name }) => model.replicas.get(formatPlacementKey(source.vmid, name)) ?? [])
       .filter(isObserved)
       .filter(({ integrity, seen, row }) => integrity === 'VERIFIED' && !seen.lock && !row?.passwordChangedAt)

@@ -2,8 +2,7 @@ import {
   blockedBy,
   digestContent,
   type CopySource,
-  findHostBlocker,
-  findPrivilegeBlocker,
+  findBlocker,
   getStorageKey,
   planPreparation,
   resolveCopySource,
@@ -99,11 +98,8 @@ function routeFrom(
     fullCloneOnly: policy.fullCloneOnly === 'replicate',
   });
   if ('reason' in result) return result;
-  const { facts = unknownFacts } = model;
-  const migrates = result.route.migrate !== undefined;
-  const reason =
-    findPrivilegeBlocker(facts, policy) ??
-    findHostBlocker({ vmid: copy.vmid, guest: details, node, target, migrates, facts });
+  const source = { vmid: copy.vmid, node, migrates: result.route.migrate !== undefined, location: policy };
+  const reason = findBlocker(model, { node: target, purpose: 'copy', guest: details, source });
   return reason ? { reason } : { ...result, layout: described.source };
 }
 
@@ -135,6 +131,7 @@ function prepareCopy({ reference, target, model }: DraftRequest, route: CopyRout
     guest: reference.seen.details,
     node: target,
     migration: route.migrate ? 'local' : 'none',
+    nodes: model.nodes,
     facts: model.facts ?? unknownFacts,
     storages: model.storages,
   });

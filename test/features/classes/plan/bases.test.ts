@@ -75,7 +75,7 @@ describe('planBases on shared storage', () => {
   });
 
   it('ignores a base template on an offline node', () => {
-    const nodes = [createNodeFacts('pve1'), createNodeFacts('pve2', { online: false })];
+    const nodes = [createNodeFacts('pve1'), createNodeFacts('pve2', { state: 'OFFLINE' })];
     const facts = shareStorage(createClassFacts({ bases: [base(2, 'pve2')], nodes }));
     expect(plan(facts, ['pve1']).chosen).toEqual({ pve1: 'base-pve1' });
   });

@@ -3,7 +3,14 @@ import { listWarnings } from '../../../../src/features/classes/plan/deployment.t
 import type { ClassFacts } from '../../../../src/features/classes/plan/facts.ts';
 import { computeStorageCapabilities } from '../../../../src/features/classes/plan/storage.ts';
 import type { PlannedGuest } from '../../../../src/features/classes/plan/types.ts';
-import { generation, gib, createClassFacts, createNodeFacts, createStorageFacts } from '../support/facts.ts';
+import {
+  generation,
+  gib,
+  createClassFacts,
+  createNodeFacts,
+  createStorageFacts,
+  lackBridge,
+} from '../support/facts.ts';
 
 const guest = (role: PlannedGuest['role'], node: string, bytes = 0): PlannedGuest => ({
   key: `${role}-${node}`,
@@ -40,10 +47,11 @@ it('listWarnings warns if the nodes have too little memory for the class VMs', (
 });
 
 describe('listWarnings for a node that cannot start VMs', () => {
-  const nodes = [createNodeFacts('pve1', { startBlockers: ['no vmbr1 on pve1'] }), createNodeFacts('pve2')];
   const { spec } = createClassFacts();
-  const used = ['no vmbr1 on pve1: VMs on this node cannot start until this is fixed.'];
-  const leftOut = ['no vmbr1 on pve1: no VMs are placed on this node.'];
+  const used = [
+    'Node pve1 has no bridge or network vmbr1 (net0): VMs on this node cannot start until this is fixed.',
+  ];
+  const leftOut = ['Node pve1 has no bridge or network vmbr1 (net0): no VMs are placed on this node.'];
 
   it.each([
     ['warns if the node gets student VMs', {}, [guest('STUDENT', 'pve1')], used],
@@ -64,7 +72,9 @@ describe('listWarnings for a node that cannot start VMs', () => {
     ],
     ['does not warn if nothing is created', { start: true }, [], []],
   ])('%s', (_, change, create, warnings) => {
-    expect(warn(createClassFacts({ nodes, spec: { ...spec, ...change } }), create)).toEqual(warnings);
+    expect(warn(createClassFacts({ ...lackBridge('pve1'), spec: { ...spec, ...change } }), create)).toEqual(
+      warnings,
+    );
   });
 });
 

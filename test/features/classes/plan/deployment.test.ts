@@ -166,12 +166,12 @@ describe('planDeployment validation', () => {
       nodes: [
         createNodeFacts('pve1'),
         createNodeFacts('pve2', { storages: [] }),
-        createNodeFacts('pve3', { online: false }),
+        createNodeFacts('pve3', { state: 'OFFLINE' }),
       ],
     });
     for (const [node, reason] of Object.entries({
-      pve2: 'does not exist on',
-      pve3: 'not online',
+      pve2: 'does not accept guest disks',
+      pve3: 'is offline',
       pve4: 'does not exist in the cluster',
     })) {
       const request = { ...facts, spec: { ...facts.spec, nodes: ['pve1', node] } };
@@ -182,7 +182,7 @@ describe('planDeployment validation', () => {
 
   it('rejects a cluster without a usable node', () => {
     const facts = createClassFacts({
-      nodes: [createNodeFacts('pve1', { storages: [createStorageFacts({ usable: false })] })],
+      nodes: [createNodeFacts('pve1', { storages: [createStorageFacts({ active: false })] })],
     });
     expect(() => planDeployment(facts, complete)).toThrow(expect.objectContaining({ code: 'NO_NODE' }));
   });
@@ -191,7 +191,7 @@ describe('planDeployment validation', () => {
 describe('planDeployment', () => {
   it("chooses the teacher's node by free memory if the source node is offline", () => {
     const nodes = [
-      createNodeFacts('pve1', { online: false }),
+      createNodeFacts('pve1', { state: 'OFFLINE' }),
       createNodeFacts('pve2', { freeMemory: undefined }),
       createNodeFacts('pve3', { freeMemory: gib }),
       createNodeFacts('pve4', { freeMemory: 2 * gib }),
@@ -210,7 +210,9 @@ describe('planDeployment', () => {
   });
 
   it('places the teacher VM on a node with a replica if the source node is offline', () => {
-    const nodes = ['pve1', 'pve2', 'pve3'].map((name) => createNodeFacts(name, { online: name !== 'pve1' }));
+    const nodes = ['pve1', 'pve2', 'pve3'].map((name) =>
+      createNodeFacts(name, { state: name === 'pve1' ? 'OFFLINE' : 'ONLINE' }),
+    );
     const facts = createClassFacts({ nodes });
     const source = { ...facts.source, replicas: [{ vmid: 9100, node: 'pve3', generation: 'a' }] };
     const { create } = planDeployment({ ...facts, source }, { students: 0, teacher: true });

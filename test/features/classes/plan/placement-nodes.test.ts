@@ -6,7 +6,9 @@ import {
   generation,
   createClassFacts,
   createNodeFacts,
+  createSource,
   createStorageFacts,
+  lackBridge,
   shareStorage,
 } from '../support/facts.ts';
 
@@ -15,48 +17,49 @@ const find = (facts: ClassFacts) =>
     ({ name }) => name,
   );
 const { spec, source } = createClassFacts();
+const unmovable = createSource({ serial0: '/dev/ttyS0' });
 const base = { vmid: 10_001, node: 'pve2', name: 'base', removable: true };
 
 describe('findUsableNodes', () => {
   it.each<[string, Partial<NodeFacts>, Partial<ClassFacts>, boolean]>([
     ['accepts a healthy node', {}, {}, true],
-    ['rejects an offline node', { online: false }, {}, false],
+    ['rejects an offline node', { state: 'OFFLINE' }, {}, false],
     ['rejects a node without the storage', { storages: [createStorageFacts({ name: 'other' })] }, {}, false],
     [
       'rejects a node whose storage is unavailable',
-      { storages: [createStorageFacts({ usable: false })] },
+      { storages: [createStorageFacts({ active: false })] },
       {},
       false,
     ],
     [
       'ignores an unrelated unavailable storage',
-      { storages: [createStorageFacts(), createStorageFacts({ name: 'other', usable: false })] },
+      { storages: [createStorageFacts(), createStorageFacts({ name: 'other', active: false })] },
       {},
       true,
     ],
-    ['rejects a node that VMs cannot be migrated to', { migrationBlocker: 'a device' }, {}, false],
+    ['rejects a node that VMs cannot be migrated to', {}, { source: unmovable }, false],
     [
       'accepts a node that has a base template even if migration is impossible',
-      { migrationBlocker: 'a device' },
-      { bases: [base] },
+      {},
+      { source: unmovable, bases: [base] },
       true,
     ],
     [
       'accepts a node that has a replica even if migration is impossible',
-      { migrationBlocker: 'a device' },
-      { source: { ...source, replicas: [{ vmid: 9001, node: 'pve2', generation }] } },
+      {},
+      { source: { ...unmovable, replicas: [{ vmid: 9001, node: 'pve2', generation }] } },
       true,
     ],
     [
       'accepts a node on which VMs cannot start if the class does not start its VMs',
-      { startBlockers: ['no vmbr1'] },
       {},
+      lackBridge('pve2'),
       true,
     ],
     [
       'rejects a node on which VMs cannot start if the class starts its VMs',
-      { startBlockers: ['no vmbr1'] },
-      { spec: { ...spec, start: true } },
+      {},
+      { ...lackBridge('pve2'), spec: { ...spec, start: true } },
       false,
     ],
   ])('%s', (_, node, facts, usable) => {
@@ -71,18 +74,16 @@ describe('findUsableNodes', () => {
   });
 
   it('does not require a node to accept migrations if the storage is shared', () => {
-    const facts = shareStorage(createClassFacts());
-    const nodes = facts.nodes.map((item) => ({ ...item, migrationBlocker: 'a device' }));
-    expect(find({ ...facts, nodes })).toEqual(['pve1', 'pve2', 'pve3']);
+    expect(find(shareStorage(createClassFacts({ source: unmovable })))).toEqual(['pve1', 'pve2', 'pve3']);
   });
 });
 
 it('findUsableNodes throws a descriptive error if no node is usable', () => {
   expect(() => find(createClassFacts({ spec: { ...spec, nodes: ['pve9'] } }))).toThrow(
-    'node pve9 does not exist',
+    'Node pve9 does not exist',
   );
-  const nodes = ['pve1', 'pve2'].map((name) => createNodeFacts(name, { online: false }));
-  expect(() => find(createClassFacts({ nodes }))).toThrow(/node pve1 is not online; node pve2 is not online/);
+  const nodes = ['pve1', 'pve2'].map((name) => createNodeFacts(name, { state: 'OFFLINE' }));
+  expect(() => find(createClassFacts({ nodes }))).toThrow(/Node pve1 is offline; Node pve2 is offline/);
 });
 
 it('findUsableNodes requires access to a base template if the original was deleted', () => {

@@ -87,7 +87,9 @@ describe('planReset', () => {
 
   it('rejects a reset if the node of the VM is offline', () => {
     const facts = deploy();
-    const nodes = facts.nodes.map((node) => ({ ...node, online: node.name !== facts.students[0]?.node }));
+    const nodes = facts.nodes.map((node) =>
+      node.name === facts.students[0]?.node ? { ...node, state: 'OFFLINE' as const } : node,
+    );
     expect(() => planReset({ ...facts, nodes }, { numbers: [1], refreshBase: false })).toThrow(
       expect.objectContaining({ code: 'RESET_BLOCKED' }),
     );

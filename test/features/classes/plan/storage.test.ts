@@ -1,10 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClassFacts, DriveUse } from '../../../../src/features/classes/plan/facts.ts';
-import {
-  findNodeBlocker,
-  computeStorageCapabilities,
-} from '../../../../src/features/classes/plan/storage.ts';
-import { createClassFacts, createNodeFacts, createStorageFacts } from '../support/facts.ts';
+import { computeStorageCapabilities } from '../../../../src/features/classes/plan/storage.ts';
+import { createClassFacts, createStorageFacts } from '../support/facts.ts';
 
 /** Creates class facts whose original has the given drives, as pairs of use and storage. */
 function createCase(
@@ -134,26 +131,5 @@ describe('computeStorageCapabilities', () => {
       storage: 'thick',
       type: 'lvm',
     });
-  });
-});
-
-describe('findNodeBlocker', () => {
-  const found = compute(createCase([['DISK', 'dir']]));
-
-  it.each([
-    [createNodeFacts('pve1', { online: false }), 'node pve1 is not online'],
-    [createNodeFacts('pve1', { storages: [] }), 'storage dir does not exist on node pve1'],
-    [
-      createNodeFacts('pve1', { storages: [createStorageFacts({ name: 'dir', usable: false })] }),
-      'is unavailable or does not accept',
-    ],
-  ])('explains why a node cannot host VMs', (node, reason) => {
-    expect(findNodeBlocker(node, found)).toContain(reason);
-  });
-
-  it('returns undefined for a usable node', () => {
-    expect(
-      findNodeBlocker(createNodeFacts('pve1', { storages: [createStorageFacts({ name: 'dir' })] }), found),
-    ).toBeUndefined();
   });
 });

@@ -1,20 +1,31 @@
-import type { ClassFacts, NodeFacts, StorageFacts } from '../../../../src/features/classes/plan/facts.ts';
+import type { ClassFacts, NodeFacts } from '../../../../src/features/classes/plan/facts.ts';
 import type { GuestPlan, PlannedGuest } from '../../../../src/features/classes/plan/types.ts';
+import { unknownFacts } from '../../../../src/inventory/cluster-facts.ts';
+import { parseHostRequirements } from '../../../../src/proxmox/guests/host-requirements.ts';
+
+type StorageFacts = NodeFacts['storages'][number];
 
 export const gib = 1024 ** 3;
 export const generation = '0123456789abcdef';
 
 export function createStorageFacts(change: Partial<StorageFacts> = {}): StorageFacts {
-  return { name: 'local-lvm', type: 'lvmthin', shared: false, usable: true, available: 500 * gib, ...change };
+  return {
+    name: 'local-lvm',
+    type: 'lvmthin',
+    shared: false,
+    content: ['images', 'rootdir'],
+    active: true,
+    available: 500 * gib,
+    ...change,
+  };
 }
 
 export function createNodeFacts(name: string, change: Partial<NodeFacts> = {}): NodeFacts {
   return {
     name,
-    online: true,
+    state: 'ONLINE',
     freeMemory: 64 * gib,
     storages: [createStorageFacts()],
-    startBlockers: [],
     ...change,
   };
 }
@@ -48,6 +59,7 @@ export function createClassFacts(change: Partial<ClassFacts> = {}): ClassFacts {
       gone: false,
     },
     nodes: [createNodeFacts('pve1'), createNodeFacts('pve2'), createNodeFacts('pve3')],
+    cluster: unknownFacts,
     policy: { reservePercent: 10 },
     taken: new Set([9000]),
     teacherPresent: false,
@@ -55,6 +67,20 @@ export function createClassFacts(change: Partial<ClassFacts> = {}): ClassFacts {
     students: [],
     pendingRemovals: [],
     ...change,
+  };
+}
+
+/** Returns facts in which the original uses the bridge vmbr1, which `node` lacks. */
+export function lackBridge(node: string): Pick<ClassFacts, 'source' | 'cluster'> {
+  const cluster = { ...unknownFacts, bridges: new Map([[node, new Set(['vmbr0'])]]) };
+  return { source: createSource({ net0: 'virtio,bridge=vmbr1' }), cluster };
+}
+
+/** Creates an original with the host requirements of the given options. */
+export function createSource(options: Record<string, string>): ClassFacts['source'] {
+  return {
+    ...createClassFacts().source,
+    guest: { needs: parseHostRequirements('qemu', options), disks: [] },
   };
 }
 

@@ -2,25 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { isRequested } from '../../../../src/features/replication/plan/placement-rules.ts';
 import { planReplication } from '../../../../src/features/replication/plan/planner.ts';
-import { findNodeBlocker } from '../../../../src/guests/preconditions/blockers.ts';
-import { unknownFacts } from '../../../../src/inventory/cluster-facts.ts';
-import type { ObservedNode } from '../../../../src/inventory/observation.ts';
 import { input, node, observe, row, storage, template, type TemplateInput } from './support/observed.ts';
 
 const failure = { code: 'UNREACHABLE', message: 'no response' } as const;
-
-it.each<[string | undefined, string, Partial<ObservedNode>]>([
-  [undefined, '', {}],
-  ['NODE_OFFLINE', 'Node pve1 is offline', { state: 'OFFLINE', listed: false }],
-  ['NODE_UNKNOWN', 'Node pve1 is not reporting its status', { state: 'UNKNOWN', listed: false }],
-  ['NODE_UNKNOWN', 'no response', { state: 'UNKNOWN', failure }],
-  ['NODE_NOT_LISTED', 'Some templates on node pve1 could not be read', { listed: false }],
-  ['NODE_NOT_LISTED', 'could not be read: no response', { listed: false, failure }],
-])('findNodeBlocker maps the state of a node to the code %s and the message "%s"', (code, message, state) => {
-  const reason = findNodeBlocker(node('pve1', state), { facts: unknownFacts });
-  expect(reason?.code).toBe(code);
-  expect(reason?.message ?? '').toContain(message);
-});
 
 it.each([
   [undefined, true],

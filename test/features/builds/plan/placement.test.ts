@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { placeBuild } from '../../../../src/features/builds/plan/placement.ts';
+import { imageSourceSchema } from '../../../../src/features/families/index.ts';
+import { defaultPolicy } from '../../../../src/features/replication/index.ts';
+import { unknownFacts, type ClusterFacts } from '../../../../src/inventory/cluster-facts.ts';
+import { node, storage } from '../../replication/plan/support/observed.ts';
+
+const names = ['pve1', 'pve2'];
+const observation = {
+  nodes: names.map((name) => node(name)),
+  storages: names.map((name) => storage(`${name}/local`, { content: ['images', 'import', 'iso'] })),
+};
+const maintenance = new Set(['pve1']);
+const bridges = new Map([['pve1', new Set(['lan'])]]);
+
+test.each<[string, Partial<ClusterFacts>, string | undefined, object]>([
+  ['uses the first node', {}, undefined, { placement: { node: 'pve1' }, checks: [] }],
+  ['skips a node in maintenance', { maintenance }, undefined, { placement: { node: 'pve2' } }],
+  ['skips a node without the bridge', { bridges }, undefined, { placement: { node: 'pve2' }, checks: [] }],
+  ['fails if its node is in maintenance', { maintenance }, 'pve1', { failure: { code: 'NODE_UNAVAILABLE' } }],
+  [
+    'fails if its node lacks the bridge',
+    { bridges },
+    'pve1',
+    { checks: [{ level: 'fail', code: 'BRIDGE_MISSING' }] },
+  ],
+])('a build %s', (_title, facts, requested, expected) => {
+  const source = imageSourceSchema.parse({ cluster: 'lab', image: 'debian-13', node: requested });
+  expect(
+    placeBuild({ source, policy: defaultPolicy, observation, facts: { ...unknownFacts, ...facts } }),
+  ).toMatchObject(expected);
+});
