@@ -106,17 +106,6 @@ test('no remedy adopts an edited replica or a clone that is named like a replica
   expect(await scenario.listRemedies()).not.toContainEqual(expect.stringContaining('adopt'));
 });
 
-test('adopting a modified replica accepts its current edits but not later ones', async () => {
-  const scenario = await openReplicated('one');
-  await scenario.set(100, { memory: '4096' });
-  expect(await scenario.adopt(100)).toMatchObject({ code: 0 });
-  await scenario.run();
-  expect(await scenario.resolve('debian@1.0.0', 'pve2')).toBe(100);
-  await scenario.set(100, { memory: '8192' });
-  await scenario.run();
-  expect(await scenario.show(100)).toMatchObject({ integrity: 'MODIFIED' });
-});
-
 test('a link does not transfer a build again after a replica is adopted as the original', async () => {
   const scenario = await openScenario('link', {
     families: [familyOf('debian')],

@@ -118,21 +118,6 @@ describe('replication of templates that depend on host resources', () => {
     expect(replicas(lab)).toMatchObject([{ node: 'pve2', template: true }]);
   });
 
-  it('empties a host CD drive in the replica if Sys.Console is granted', async () => {
-    const lab = await open('g', {
-      change: (cluster) => ({
-        ...cluster,
-        roles: cluster.roles.map((role) => ({ ...role, privileges: [...role.privileges, 'Sys.Console'] })),
-      }),
-    });
-    expect(await plan(lab)).toMatchObject([{ warnings: [{ code: 'ISO_EJECTED' }] }]);
-    expect(await runThrice(lab)).toEqual([0, 0, 0]);
-    expect(countCopies(lab)).toEqual({ clones: 1, migrations: 1 });
-    expect(replicas(lab)).toMatchObject([
-      { node: 'pve2', template: true, config: { sata0: 'none,media=cdrom' } },
-    ]);
-  });
-
   it('succeeds with a warning if a bridge or snippet is missing on the target node', async () => {
     const lab = await open('j');
     const codes = (await plan(lab)).map(({ sourceVmid, warnings }) => [

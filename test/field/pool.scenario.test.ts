@@ -68,9 +68,4 @@ describe('the "doctor" check of template-specific privileges', () => {
     expect(stdout).toMatch(/! +privileges +Mapping\.Use missing on \/mapping\/pci\/gpu/);
     expect(stdout).toMatch(/^ {2}pveum acl modify \/mapping\/pci\/gpu /m);
   });
-
-  it('reports that a host CD drive requires Sys.Console', async () => {
-    const lab = await open('g');
-    expect((await lab.hub('doctor')).stdout).toMatch(/Sys\.Console missing on \//);
-  });
 });

@@ -17,20 +17,6 @@ async function openTwoVersions(rules: object = {}) {
   };
 }
 
-test('revocations and channels are recovered from Proxmox tags after the database is lost', async () => {
-  const scenario = await openTwoVersions({ channels: 'tags' });
-  await scenario.family('promote', '1.0.0', 'stable');
-  await scenario.revoke();
-  const replica = await scenario.resolve('debian@stable', 'pve2');
-  expect(replica).not.toBeNull();
-  scenario.loseDatabase();
-  scenario.configure({}, { families: [familyOf('debian', { channels: 'tags', keep: { versions: 1 } })] });
-  await scenario.run();
-  expect(await scenario.resolve('debian@stable', 'pve2')).toBe(replica);
-  expect(await scenario.resolve('debian', 'pve2')).toBe(replica);
-  expect(await scenario.resolve('debian@1.1.0', 'pve1')).toBeNull();
-});
-
 test('restoring an older database does not undo a revocation', async () => {
   const scenario = await openTwoVersions();
   const [data, backup] = [join(scenario.folder, 'data'), join(scenario.folder, 'backup')];

@@ -30,17 +30,7 @@ async function open(world: string, options: CliEnvironmentOptions) {
   };
 }
 
-test('routine retention cleanup removes replicas and cross-cluster copies without approval', async () => {
-  const scenario = await open('link', { links: [labToEdge] });
-  await scenario.runTwice();
-  expect(scenario.countOld('edge')).toBe(2);
-  await scenario.release();
-  await scenario.runTwice();
-  expect([scenario.countOld(), scenario.countOld('edge')]).toEqual([1, 0]);
-  expect(await scenario.reasons()).toEqual([]);
-});
-
-test('an old version is kept in a cluster until the next version is available there', async () => {
+test('an old version is removed without approval, but only once the next version is available in its cluster', async () => {
   const scenario = await open('link', { links: [labToEdge] });
   await scenario.runTwice();
   scenario.configure({}, { links: [{ ...labToEdge, paused: true }] });
@@ -50,6 +40,12 @@ test('an old version is kept in a cluster until the next version is available th
   await scenario.runTwice();
   expect(scenario.countOld('edge')).toBe(2);
   expect(await scenario.reasons()).toContain('SUCCESSOR_NOT_READY');
+
+  scenario.configure({});
+  await scenario.runTwice();
+  await scenario.runTwice();
+  expect([scenario.countOld(), scenario.countOld('edge')]).toEqual([1, 0]);
+  expect(await scenario.reasons()).toEqual([]);
 });
 
 test('a cross-cluster copy of a retired version is kept if no other copy of that build exists', async () => {

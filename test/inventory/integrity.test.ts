@@ -1,5 +1,5 @@
 import { assert, expect, test } from 'vitest';
-import { acceptedBaseline } from '../../src/inventory/drift.ts';
+import { acceptedBaseline, toDriftColumns } from '../../src/inventory/drift.ts';
 import { assessIntegrity, type IntegrityRow } from '../../src/inventory/integrity.ts';
 import type { Lineage } from '../../src/inventory/lineage/lineage.ts';
 import type { ObservedTemplate } from '../../src/inventory/observation.ts';
@@ -36,9 +36,10 @@ function assess({ source = config, copy = config, copyDetails, pool, row, lineag
     marker: { source: 9000 },
   });
   assert(details);
+  const observed = { ...replica, details: { ...details, ...copyDetails } };
   const templates = [
     ...(source ? [template({ vmid: 9000, node: 'pve1', config: source, more: { pool } })] : []),
-    { ...replica, details: { ...details, ...copyDetails } },
+    observed,
   ];
   const context = {
     observation: observe({ templates, trust }),
@@ -49,7 +50,8 @@ function assess({ source = config, copy = config, copyDetails, pool, row, lineag
       [100, { role: 'replica', marked: true, sourceVmid: 9000, ...lineage }],
     ]),
   };
-  return { original: assessIntegrity(9000, context), replica: assessIntegrity(100, context) };
+  const { settingsBaseline: recorded } = toDriftColumns(observed, context);
+  return { original: assessIntegrity(9000, context), replica: assessIntegrity(100, context), recorded };
 }
 
 const lost = { row: null, copyDetails: { description: writeBaselineNote('', readSettings(config)) } };
@@ -80,6 +82,17 @@ test.each<[string, string, Situation]>([
   ['DISK_MISSING', 'its volume was deleted', { copyDetails: { missingDisks: ['scsi0'] } }],
 ])('a replica is %s if %s', (integrity, _change, situation) => {
   expect(assess(situation).replica.integrity).toBe(integrity);
+});
+
+test.each<[string, string, Situation]>([
+  ['VERIFIED', 'nothing changes', {}],
+  ['MODIFIED', 'it is edited again', { copy: { ...config, memory: '256' } }],
+  ['MODIFIED', 'the original is edited', { source: { ...config, memory: '256' } }],
+])('a replica with accepted edits is %s if %s', (integrity, _change, later) => {
+  const { recorded } = assess({ copy: edited, row: { settingsBaseline: acceptedBaseline } });
+  expect(assess({ copy: edited, row: { settingsBaseline: recorded }, ...later }).replica.integrity).toBe(
+    integrity,
+  );
 });
 
 test('an original whose disks were detached is not a new build', () => {

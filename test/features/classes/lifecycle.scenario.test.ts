@@ -64,6 +64,11 @@ describe('two classes with the same original and similar names', () => {
     const vmids = new Set(readRecords().guests.map(({ vmid }) => vmid));
     const records = readRecordsFor(vmids);
     const secondClass = await open('Linux 1', 4);
+    expect(firstClass.vmidLast).toBeLessThan(secondClass.vmidFirst ?? 0);
+    for (const { vmid } of await listStudents(secondClass)) {
+      expect(vmid).toBeGreaterThanOrEqual(secondClass.vmidFirst ?? 0);
+      expect(vmid).toBeLessThanOrEqual(secondClass.vmidLast ?? 0);
+    }
     expect(readRecordsFor(vmids)).toEqual(records);
     const { plan } = await environment.drive(remove(secondClass, true));
     expect(plan.remove.some(({ vmid }) => vmids.has(vmid))).toBe(false);
@@ -74,18 +79,6 @@ describe('two classes with the same original and similar names', () => {
     expect(readRecords()).toEqual(before);
     expect(await environment.store.prisma.classMachine.count()).toBe(0);
     expect(await environment.store.prisma.template.count({ where: { isClassTemplate: true } })).toBe(0);
-  });
-
-  it('get separate VMID ranges', async () => {
-    const [firstClass, secondClass] = [await open('Linux', 2), await open('linux', 2)];
-    expect(firstClass.vmidLast).toBeLessThan(secondClass.vmidFirst ?? 0);
-    for (const { id, vmidFirst, vmidLast } of [firstClass, secondClass]) {
-      const machines = await environment.store.prisma.classMachine.findMany({ where: { classId: id } });
-      for (const { vmid } of machines) {
-        expect(vmid).toBeGreaterThanOrEqual(vmidFirst ?? 0);
-        expect(vmid).toBeLessThanOrEqual(vmidLast ?? 0);
-      }
-    }
   });
 });
 

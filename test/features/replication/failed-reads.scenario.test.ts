@@ -1,4 +1,4 @@
-/** Fails each read that the first run of a server makes before it copies, one read at a time. */
+/** Fails each kind of read that the first run of a server makes before it copies, one read at a time. */
 import { expect, test } from 'vitest';
 import { TransportError, type Transport } from '../../../src/proxmox/http/transport.ts';
 import { createTestEnvironment, type EnvironmentOptions } from '../../support/environment/environment.ts';
@@ -77,20 +77,23 @@ async function runFirst(
   }
 }
 
-test.for([
-  ['replicas', 'times out'],
-  ['replicas', 'fails'],
-  ['link copies', 'times out'],
-] as const)(
-  'a run does not succeed without its %s if a read %s',
+test.for(['replicas', 'link copies'] as const)(
+  'a run does not succeed without its %s if a read fails',
   { timeout: 120_000 },
-  async ([kind, fault]) => {
+  async (kind) => {
     const options = await setups[kind]();
     const { reads, result } = await runFirst(options);
     expect(result).toBe('planned');
+    // Reads that differ only in the node or the VMID are made by the same code.
+    const distinct = new Map(reads.map((read) => [read.replaceAll(/\/nodes\/\w+|\d{3,}/g, ''), read]));
     const results: Record<string, string[]> = { planned: [], reported: [], hidden: [] };
-    for (const read of reads)
-      results[(await runFirst(options, { read, respond: faults[fault] })).result]?.push(read);
+    for (const read of distinct.values()) {
+      const timedOut = await runFirst(options, { read, respond: faults['times out'] });
+      results[timedOut.result]?.push(read);
+      // A read that the plan can do without needs no second kind of failure.
+      if (kind === 'replicas' && timedOut.result !== 'planned')
+        results[(await runFirst(options, { read, respond: faults.fails })).result]?.push(read);
+    }
     expect(results['hidden']).toEqual([]);
     expect(results['reported']).not.toEqual([]);
   },
