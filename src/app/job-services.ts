@@ -33,7 +33,6 @@ import {
   createRemoteCopyAccess,
   createTransferStepHandler,
   planTransferSteps,
-  recordStaleLocks,
   type Link,
   type LinkContext,
   type LinkService,
@@ -58,7 +57,12 @@ import {
   type Replicator,
   type ReplicatorOptions,
 } from '../features/replication/index.ts';
-import { createRemoveStepHandler, createUpdateStepHandler, type RemovalHooks } from '../guests/index.ts';
+import {
+  createRemoveStepHandler,
+  createUpdateStepHandler,
+  updateLeftoverReports,
+  type RemovalHooks,
+} from '../guests/index.ts';
 import type { JobHandlers, RunHandler } from '../jobs/index.ts';
 import type { NodeEndpoint } from '../lib/endpoint.ts';
 import { type ProxmoxClient, createProxmoxClient } from '../proxmox/client.ts';
@@ -117,9 +121,9 @@ function createPlanningHooks(options: JobServicesOptions, links: LinkContext): R
     scanListeners: [
       (scan) => restoreBuilds(options, scan),
       (scan) => recordRecovery(scan, now()),
+      (scan) => updateLeftoverReports(scan, now()),
       (scan) => reconcileUntrackedGuests(scan, now(), random),
       createRevokedCloneTracker({ clock }),
-      (scan) => recordStaleLocks(scan, now()),
       ...scanListeners,
     ],
     // 3. Copies, updates and removals are planned.

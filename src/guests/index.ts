@@ -2,7 +2,8 @@
  * Durable operations on a Proxmox guest, shared by all features. `phases/` holds the building blocks of step handlers
  * (clone, configure, migrate, convert, start, register, roll back); each inspects the guest before it acts, so it is safe
  * to repeat after a crash. `preconditions/` holds the rules that planners check first. Every deletion goes through
- * `beginDeletion` in `removal/deletion.ts`.
+ * `beginDeletion` in `removal/deletion.ts`. `leftovers/` finds, records and removes the guests that should no longer
+ * exist; a feature decides only whether it can still use such a guest.
  */
 
 export { describeLineage } from './clone-source.ts';
@@ -19,12 +20,33 @@ export {
   type PresentGuest,
 } from './inspection.ts';
 export {
+  findLeftoverReplicas,
+  findLeftoverTransfers,
+  toCloneRemoval,
+  type LeftoverTransfer,
+  type MarkedClone,
+} from './leftovers/clones.ts';
+export {
+  deleteLeftoverRecord,
+  markForRemoval,
+  readPendingRemovals,
+  recordDiscovery,
+  recordRemovalBlocker,
+  recordRemovalBlockers,
+  reportLeftover,
+  type GuestKey,
+  type LeftoverGuestRow,
+  type LeftoverIdentity,
+  type PendingGuestRemoval,
+  type RemovalBlocker,
+} from './leftovers/records.ts';
+export { tunnelTaskTypes, updateLeftoverReports } from './leftovers/reports.ts';
+export {
   awaitUnlock,
   checkRepurposed,
   classifyOwnership,
   findOwnGuest,
   fingerprintGuest,
-  formatUnlockCommand,
   hasFingerprint,
   type Ownership,
 } from './ownership.ts';
@@ -127,7 +149,6 @@ export {
 export {
   abortTask,
   awaitTask,
-  cloneTypes,
   describeTaskFailure,
   failWithoutEffect,
   findRunningTasks,

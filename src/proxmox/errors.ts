@@ -54,6 +54,16 @@ export function isProxmoxError(error: unknown, ...codes: ProxmoxErrorCode[]): er
   return error instanceof ProxmoxError && (codes.length === 0 || codes.includes(error.code));
 }
 
+/** Awaits a request, returning undefined if it fails with a `ProxmoxError`. */
+export async function ignoreProxmoxError<Result>(request: Promise<Result>): Promise<Result | undefined> {
+  try {
+    return await request;
+  } catch (error) {
+    if (isProxmoxError(error)) return undefined;
+    throw error;
+  }
+}
+
 /** Returns the minimum delay in milliseconds that the server requested before a retry, or 0. */
 export function getRetryAfterMs(error: unknown): number {
   return isProxmoxError(error) ? (error.retryAfterMs ?? 0) : 0;

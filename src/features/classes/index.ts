@@ -3,7 +3,7 @@
  * teacher's machine, and one machine per student, normally a linked clone. `service.ts` is the entry point. An
  * operation in `operations/` loads the facts, computes a plan with the pure rules in `plan/`, and submits the
  * plan as a run. `handlers/` records the results of that run. Only guests that Template Hub created for the
- * class are removed; a guest whose removal is blocked is tracked in `leftover-guests.ts` until it is gone.
+ * class are removed; a guest whose removal is blocked is tracked in `guests/leftovers/` until it is gone.
  */
 
 export { findClass } from './context.ts';

@@ -1,6 +1,6 @@
+import { readPendingRemovals } from '../../guests/index.ts';
 import type { Database } from '../../store/database.ts';
 import { findManagedBaseVmids, readBases } from './bases.ts';
-import { readPendingRemovals } from './leftover-guests.ts';
 import type { ClassRow, ClassState } from './model.ts';
 import type { IncompleteGuest } from './plan/types.ts';
 

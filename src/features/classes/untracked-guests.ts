@@ -1,14 +1,21 @@
-import { inspectVmid, readClaimedVmids, type PresentGuest } from '../../guests/index.ts';
+import {
+  inspectVmid,
+  markForRemoval,
+  readClaimedVmids,
+  recordDiscovery,
+  reportLeftover,
+  type LeftoverIdentity,
+  type PresentGuest,
+} from '../../guests/index.ts';
 import type { Marker } from '../../inventory/lineage/marker.ts';
 import { listOnlineNodes, type ClusterObservation, type ObservedGuest } from '../../inventory/observation.ts';
 import { hasProvenMarker } from '../../inventory/proof/verification.ts';
 import { toRowKind } from '../../inventory/template-rows.ts';
 import type { StepRow } from '../../jobs/index.ts';
 import type { Random } from '../../lib/clock.ts';
-import { isProxmoxError } from '../../proxmox/errors.ts';
+import { ignoreProxmoxError } from '../../proxmox/errors.ts';
 import type { Database } from '../../store/database.ts';
 import type { RecordedScan } from '../replication/index.ts';
-import { markForRemoval, deleteLeftoverRecord } from './leftover-guests.ts';
 import type { ClassRow, MachineRow } from './model.ts';
 import type { VmidRange } from './plan/vmid-range.ts';
 
@@ -25,10 +32,10 @@ interface MarkedGuest extends PresentGuest {
  */
 export async function reconcileUntrackedGuests(scan: RecordedScan, now: Date, random: Random): Promise<void> {
   const { store, observation } = scan;
-  await pruneUnknownGuests(scan);
   const candidates = await findCandidates(store.prisma, observation);
   for (const { vmid } of selectBatch(candidates, random)) {
-    const guest = await readMarkedGuest(scan, vmid);
+    // A later scan tries again if the guest cannot be read.
+    const guest = await ignoreProxmoxError(readMarkedGuest(scan, vmid));
     if (guest === undefined) continue;
     await store.transaction(async (database) => {
       const tracked = await readTrackedVmids(database, observation.clusterId);
@@ -37,51 +44,17 @@ export async function reconcileUntrackedGuests(scan: RecordedScan, now: Date, ra
   }
 }
 
-/**
- * Reads a guest and its lineage marker. Returns undefined if the guest has no marker or cannot be read; a
- * later scan tries again.
- */
+/** Reads a guest and its lineage marker. Returns undefined if the guest has no marker. */
 async function readMarkedGuest(
   { store, client, signal }: RecordedScan,
   vmid: number,
 ): Promise<MarkedGuest | undefined> {
-  try {
-    const inspection = await inspectVmid(client, vmid, signal);
-    if (inspection.state !== 'present' || inspection.marker === undefined) return undefined;
-    const { marker } = inspection;
-    // Guests created by cross-cluster transfers are tracked by the links feature.
-    if (marker.transfer !== undefined) return undefined;
-    return { ...inspection, marker, isProven: await hasProvenMarker(store, client.clusterId, inspection) };
-  } catch (error) {
-    if (isProxmoxError(error)) return undefined;
-    throw error;
-  }
-}
-
-/** Deletes the records of unknown guests that no longer exist or have since been attached to a class. */
-async function pruneUnknownGuests({ store, client, signal, observation }: RecordedScan): Promise<void> {
-  const { clusterId } = observation;
-  const rows = await store.prisma.leftoverGuest.findMany({ where: { clusterId, state: 'UNKNOWN' } });
-  for (const row of rows) {
-    const listed = observation.guests.some(({ vmid }) => vmid === row.vmid);
-    const assignments = await store.prisma.classMachine.count({ where: { clusterId, vmid: row.vmid } });
-    if (assignments > 0) await store.transaction((database) => deleteLeftoverRecord(database, row));
-    else if (!listed) await releaseIfGone({ store, client, signal, observation }, row.vmid);
-  }
-}
-
-async function releaseIfGone(
-  { store, client, signal, observation }: RecordedScan,
-  vmid: number,
-): Promise<void> {
-  try {
-    const { state } = await inspectVmid(client, vmid, signal);
-    if (state !== 'absent') return;
-    const { clusterId } = observation;
-    await store.transaction((database) => deleteLeftoverRecord(database, { clusterId, vmid }));
-  } catch (error) {
-    if (!isProxmoxError(error)) throw error;
-  }
+  const inspection = await inspectVmid(client, vmid, signal);
+  if (inspection.state !== 'present' || inspection.marker === undefined) return undefined;
+  const { marker } = inspection;
+  // Guests created by cross-cluster transfers are recovered by the links feature.
+  if (marker.transfer !== undefined) return undefined;
+  return { ...inspection, marker, isProven: await hasProvenMarker(store, client.clusterId, inspection) };
 }
 
 async function recordUntrackedGuest(
@@ -91,18 +64,31 @@ async function recordUntrackedGuest(
   now: Date,
 ): Promise<void> {
   const { address, config, marker } = guest;
-  const { vmid, node } = address;
+  const { vmid, node, kind } = address;
   const facts = await readFacts(database, guest, clusterId);
   const action = decideUntrackedGuestAction(facts);
-  const name = config.name ?? String(vmid);
+  const role = roles[marker.kind];
+  const identity = { clusterId, vmid, node, name: config.name ?? String(vmid), kind: toRowKind(kind), role };
   if (action === 'ADOPT') {
-    if (!(await adopt(database, { guest, facts, clusterId }))) return;
-  } else await recordLeftoverGuest(database, { guest, facts, clusterId }, action, now);
+    if (!(await adopt(database, identity, facts))) return;
+  } else if (action === 'REMOVE' && role !== 'REPLICA' && role !== 'TRANSFER' && facts.found !== undefined) {
+    const halfMade = facts.step?.phase !== 'DONE';
+    const member = {
+      classId: facts.found.id,
+      number: null,
+      baseVmid: role === 'STUDENT' ? marker.source : null,
+    };
+    await markForRemoval(database, { ...identity, ...member, halfMade }, now);
+  } else {
+    const message =
+      action === 'REAPPEARED'
+        ? `Guest ${vmid} on ${node} reappeared after Template Hub removed it. Attach it to a class, or remove it manually if it is not needed.`
+        : `Guest ${vmid} on ${node} has a Template Hub lineage marker but is not recorded in this database. Unless another Template Hub installation manages it, attach it to a class or remove it manually.`;
+    await reportLeftover(database, { ...identity, reason: { code: 'UNKNOWN_GUEST', message } }, now);
+  }
   const owner = marker.classId === undefined ? '' : ` of class ${marker.classId}`;
   const detail = `${actionDescriptions[action]}; lineage marker: ${marker.kind}${owner}`;
-  await database.templateChange.create({
-    data: { at: now, kind: 'UNTRACKED_FOUND', clusterId, vmid, name, node, detail },
-  });
+  await recordDiscovery(database, identity, { detail, now });
 }
 
 const actionDescriptions = {
@@ -132,49 +118,19 @@ async function readFacts(
   return { marker, step, removed: removals > 0, found: found ?? undefined, slot: slot ?? undefined };
 }
 
-interface UntrackedGuestRecord {
-  guest: MarkedGuest;
-  facts: UntrackedGuest;
-  clusterId: string;
-}
-
 /** Adds an untracked guest back to its class. Returns false if another process updated the record first. */
 async function adopt(
   database: Database,
-  { guest, facts, clusterId }: UntrackedGuestRecord,
+  { clusterId, vmid, node }: LeftoverIdentity,
+  { step, marker }: UntrackedGuest,
 ): Promise<boolean> {
-  const { vmid, node } = guest.address;
-  const { classId, name, kind } = facts.step ?? {};
-  const baseVmid = kind === 'CLASS_STUDENT' ? guest.marker.source : null;
+  const { classId, name, kind } = step ?? {};
+  const baseVmid = kind === 'CLASS_STUDENT' ? marker.source : null;
   const { count } = await database.classMachine.updateMany({
     where: { classId: classId ?? 0, name, OR: [{ vmid: null }, { state: 'MISSING' }] },
     data: { clusterId, vmid, node, state: 'PRESENT', managed: true, baseVmid },
   });
   return count > 0;
-}
-
-async function recordLeftoverGuest(
-  database: Database,
-  { guest, facts, clusterId }: UntrackedGuestRecord,
-  action: UntrackedGuestAction,
-  now: Date,
-): Promise<void> {
-  const { address, config, marker } = guest;
-  const { vmid, node, kind } = address;
-  const role = roles[marker.kind];
-  const common = { clusterId, vmid, node, name: config.name ?? String(vmid), kind: toRowKind(kind) };
-  if (action === 'REMOVE' && role !== 'REPLICA' && role !== 'TRANSFER' && facts.found !== undefined) {
-    const halfMade = facts.step?.phase !== 'DONE';
-    const base = { number: null, baseVmid: role === 'STUDENT' ? marker.source : null };
-    await markForRemoval(database, { ...common, role, classId: facts.found.id, ...base, halfMade }, now);
-    return;
-  }
-  const reason =
-    action === 'REAPPEARED'
-      ? `Guest ${vmid} on ${node} reappeared after Template Hub removed it. Attach it to a class, or remove it manually if it is not needed.`
-      : `Guest ${vmid} on ${node} has a Template Hub lineage marker but is not recorded in this database. Unless another Template Hub installation manages it, attach it to a class or remove it manually.`;
-  const data = { ...common, role, state: 'UNKNOWN', reasonCode: 'UNKNOWN_GUEST', reason } as const;
-  await database.leftoverGuest.create({ data: { ...data, since: now, lastCheckedAt: now } });
 }
 
 const roles = {

@@ -65,9 +65,3 @@ export async function tryRequest<Value>(request: Promise<Value>): Promise<Reques
     throw failure;
   }
 }
-
-/** Awaits a request, returning undefined on a Proxmox error. */
-export async function orUndefined<Value>(request: Promise<Value>): Promise<Value | undefined> {
-  const result = await tryRequest(request);
-  return 'value' in result ? result.value : undefined;
-}

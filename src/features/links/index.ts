@@ -16,4 +16,3 @@ export { checkLinkEndpoints, type LinkEndpointStatus } from './plan/privileges.t
 export type { LinkPlacement } from './plan/types.ts';
 export { recordConfiguredLinks, type LinkKey } from './repository.ts';
 export { createLinkService, diagnoseLinks, type LinkService } from './service.ts';
-export { recordStaleLocks } from './stale-locks.ts';

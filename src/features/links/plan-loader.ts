@@ -3,6 +3,7 @@ import {
   readFailureCode,
   readRejectedUpdates,
   readReservedVmids,
+  updateLeftoverReports,
 } from '../../guests/index.ts';
 import { listClonePrivileges, readClusterFacts, type ClusterFacts } from '../../inventory/cluster-facts.ts';
 import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
@@ -26,7 +27,6 @@ import { mapName, type Link } from './link.ts';
 import { planLink } from './plan/planner.ts';
 import { toNetworkPath } from './plan/privileges.ts';
 import type { EndpointFacts, LinkPlan, LinkPlanInput, RejectedTransfer } from './plan/types.ts';
-import { recordStaleLocks } from './stale-locks.ts';
 
 export interface LinkPlanOptions {
   /** The current state of the source cluster, as read from Proxmox. */
@@ -75,7 +75,7 @@ async function loadPlanInput(
   const { prisma } = context.store;
   const paths = listAclPaths(observation, link);
   await unlessScanSuperseded(context.store, target, (store) =>
-    recordStaleLocks(
+    updateLeftoverReports(
       { store, client: getClient(context, link.to), observation: target, signal },
       new Date(context.clock.now()),
     ),

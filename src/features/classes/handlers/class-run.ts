@@ -1,21 +1,20 @@
-import type { RemoveStepSpec } from '../../../guests/index.ts';
+import {
+  deleteLeftoverRecord,
+  markForRemoval,
+  readPendingRemovals,
+  recordRemovalBlocker,
+  recordRemovalBlockers,
+  type RemovalBlocker,
+  type RemoveStepSpec,
+} from '../../../guests/index.ts';
 import { createToken, type RunRow, type StepRow } from '../../../jobs/index.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { Database } from '../../../store/database.ts';
 import type { PlannerContext } from '../../replication/index.ts';
 import { releaseBases } from '../bases.ts';
 import { createRetryingClient } from '../context.ts';
-import {
-  deleteLeftoverRecord,
-  inspectPendingRemovals,
-  markForRemoval,
-  readPendingRemovals,
-  recordRemovalBlocker,
-  recordRemovalBlockers,
-  toPendingRemoval,
-  type RemovalBlocker,
-} from '../leftover-guests.ts';
 import type { ClassRow } from '../model.ts';
+import { inspectPendingRemovals, toPendingRemoval } from '../pending-removals.ts';
 import { planDeletion } from '../plan/deletion.ts';
 import { computeClassState } from '../state.ts';
 import { toClassStepSpecs } from './step-specs.ts';

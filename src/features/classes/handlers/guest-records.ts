@@ -1,8 +1,15 @@
-import { readCloneState, readRemoveOptions, recordCreatedTemplate } from '../../../guests/index.ts';
+import {
+  deleteLeftoverRecord,
+  markForRemoval,
+  readCloneState,
+  readRemoveOptions,
+  recordCreatedTemplate,
+  type GuestKey,
+} from '../../../guests/index.ts';
 import type { StepRow } from '../../../jobs/index.ts';
 import type { Database } from '../../../store/database.ts';
-import { markForRemoval, deleteLeftoverRecord, toPendingRemoval, type GuestKey } from '../leftover-guests.ts';
 import type { MachineRow } from '../model.ts';
+import { toPendingRemoval } from '../pending-removals.ts';
 
 /** Returns the database row of the guest that a step creates. Ignores manually attached guests. */
 export function findMachineRow(database: Database, step: StepRow): Promise<MachineRow | null> {

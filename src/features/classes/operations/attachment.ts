@@ -1,10 +1,10 @@
+import { deleteLeftoverRecord, type GuestKey } from '../../../guests/index.ts';
 import { listClusterResources } from '../../../proxmox/endpoints/cluster-resources.ts';
 import { getGuestConfig } from '../../../proxmox/endpoints/guest-config.ts';
 import type { Database } from '../../../store/database.ts';
 import { findClass, getRetryingClient, type ClassContext } from '../context.ts';
 import { ClassError } from '../errors.ts';
 import { attachMachineSchema, parseClassInput, type AttachMachineInput } from '../input.ts';
-import { deleteLeftoverRecord, type GuestKey } from '../leftover-guests.ts';
 import { findLastNumber, readMachines } from '../machines.ts';
 import type { MachineRow } from '../model.ts';
 

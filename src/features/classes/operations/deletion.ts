@@ -1,3 +1,4 @@
+import { markForRemoval } from '../../../guests/index.ts';
 import { toRowKind } from '../../../inventory/template-rows.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import type { Database } from '../../../store/database.ts';
@@ -17,9 +18,9 @@ import {
   type DeleteClassInput,
   type RemoveStudentsInput,
 } from '../input.ts';
-import { inspectPendingRemovals, markForRemoval, toPendingRemoval } from '../leftover-guests.ts';
 import { findStudent, readMachines, syncMachines } from '../machines.ts';
 import { mergeClassSettings, parseClassSettings, type ClassRow, type MachineRow } from '../model.ts';
+import { inspectPendingRemovals, toPendingRemoval } from '../pending-removals.ts';
 import { planDeletion, type ClassGuest } from '../plan/deletion.ts';
 import type { GuestPlan } from '../plan/types.ts';
 import { computeDeletionState, computeDeploymentState } from '../state.ts';

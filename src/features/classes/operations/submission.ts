@@ -1,10 +1,9 @@
-import { findConfirmationError } from '../../../guests/index.ts';
+import { findConfirmationError, recordRemovalBlockers } from '../../../guests/index.ts';
 import { createToken, JobError, type RunKind, type RunRow, type RunTrigger } from '../../../jobs/index.ts';
 import type { Database } from '../../../store/database.ts';
 import { findClass, findLiveClass, type ClassContext } from '../context.ts';
 import { ClassError } from '../errors.ts';
 import { toClassStepSpecs } from '../handlers/step-specs.ts';
-import { recordRemovalBlockers } from '../leftover-guests.ts';
 import { mergeClassSettings, type ClassRow, type ClassSettings, type ClassState } from '../model.ts';
 import type { ClassPlan, GuestPlan } from '../plan/types.ts';
 import { findIncompleteGuests } from '../state.ts';

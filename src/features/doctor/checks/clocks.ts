@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
+import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
 import { buildPath } from '../../../proxmox/http/call.ts';
-import { orUndefined } from '../client.ts';
 import type { DoctorCheck } from '../types.ts';
 
 /** The largest clock skew at which a login is still accepted by the cluster's other nodes. */
@@ -77,7 +77,7 @@ async function sampleClocks(
 ): Promise<{ local: number; remote: number } | undefined> {
   const before = client.clock.now();
   const path = `${buildPath('nodes', node)}/time`;
-  const response = await orUndefined(client.call({ method: 'GET', path, schema: nodeTimeSchema }));
+  const response = await ignoreProxmoxError(client.call({ method: 'GET', path, schema: nodeTimeSchema }));
   const local = (before + client.clock.now()) / 2000;
   return response && { local, remote: response.time };
 }

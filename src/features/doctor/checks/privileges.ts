@@ -3,8 +3,8 @@ import { formatTokenId, getAccountUser, parseToken, type TokenId } from '../../.
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
 import { getPermissions, type Permissions } from '../../../proxmox/endpoints/access.ts';
 import { getVersion } from '../../../proxmox/endpoints/nodes.ts';
+import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
 import { newGuestPath, requiredTo } from '../../../proxmox/privileges.ts';
-import { orUndefined } from '../client.ts';
 import type { DoctorCheck } from '../types.ts';
 import { listRolePrivileges, type PrivilegeRequirement } from './privilege-requirements.ts';
 
@@ -79,7 +79,7 @@ export async function readAccountPrivileges(
   const queryPaths = [...new Set([...wanted, ...wanted.flatMap((path) => probePaths[path] ?? [])])];
   const effective = await readPrivileges(client, queryPaths);
   if (token === undefined) return { effective };
-  const users = await orUndefined(readPrivileges(client, queryPaths, user));
+  const users = await ignoreProxmoxError(readPrivileges(client, queryPaths, user));
   return users ? { effective, users } : { effective };
 }
 

@@ -5,6 +5,7 @@ import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { createTemplateCache } from '../../../inventory/scan/cache.ts';
 import { observeCluster } from '../../../inventory/scan/scanner.ts';
 import type { ProxmoxClient } from '../../../proxmox/client.ts';
+import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
 import {
   formatReplicaName,
   planReplication,
@@ -13,7 +14,6 @@ import {
   type PlannedPlacement,
   type ReplicationPolicy,
 } from '../../replication/index.ts';
-import { orUndefined } from '../client.ts';
 import type { DoctorCheck } from '../types.ts';
 
 const separatelyCheckedCodes: ReadonlySet<ReasonCode> = new Set<ReasonCode>([
@@ -142,7 +142,7 @@ const clusterOptionsSchema = z.looseObject({ 'next-id': z.unknown() });
 
 /** Reads the datacenter's `next-id` range, falling back to the Proxmox defaults. */
 export async function readVmidRange(client: ProxmoxClient): Promise<VmidRange> {
-  const options = await orUndefined(
+  const options = await ignoreProxmoxError(
     client.call({ method: 'GET', path: '/cluster/options', schema: clusterOptionsSchema }),
   );
   const text = JSON.stringify(options?.['next-id'] ?? '');

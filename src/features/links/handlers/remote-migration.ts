@@ -1,4 +1,5 @@
 import {
+  PoolWatch,
   addVolumeAdvice,
   awaitTask,
   awaitUnlock,
@@ -17,9 +18,9 @@ import {
   isRetryableTask,
   isSuccess,
   listTargetStorages,
-  PoolWatch,
   readCloneState,
   requireVmid,
+  tunnelTaskTypes,
   type GuestInspection,
   type PresentGuest,
 } from '../../../guests/index.ts';
@@ -33,7 +34,6 @@ import { getTaskLog } from '../../../proxmox/endpoints/tasks.ts';
 import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { TaskResult } from '../../../proxmox/tasks/polling.ts';
 import type { Link } from '../link.ts';
-import { tunnelTaskTypes } from '../stale-locks.ts';
 import { allocateTargetVmid, inspectTransferTarget, type TransferTarget } from './transfer-target.ts';
 
 const migrationTaskTypes = ['qmigrate', 'vzmigrate'];

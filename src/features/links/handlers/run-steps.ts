@@ -1,4 +1,9 @@
-import { toRemoveStepSpec, type CloneStepSpec } from '../../../guests/index.ts';
+import {
+  findLeftoverTransfers,
+  toCloneRemoval,
+  type CloneStepSpec,
+  type LeftoverTransfer,
+} from '../../../guests/index.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { findChangedColumns } from '../../../inventory/record/columns.ts';
 import { toRowKind } from '../../../inventory/template-rows.ts';
@@ -9,7 +14,6 @@ import { isProxmoxError } from '../../../proxmox/errors.ts';
 import type { Store } from '../../../store/store.ts';
 import type { PlannerContext, PlannedStepSpec, PlannerResult } from '../../replication/index.ts';
 import { getClient, type LinkContext } from '../context.ts';
-import { findLeftoverClones, type LeftoverClone } from '../leftover-clones.ts';
 import type { Link } from '../link.ts';
 import { loadLinkPlan } from '../plan-loader.ts';
 import { listLinkFindings, toLinkFinding } from '../plan/findings.ts';
@@ -22,11 +26,11 @@ export async function planTransferSteps(
   context: LinkContext,
   planner: PlannerContext,
 ): Promise<PlannerResult> {
-  const { observation, client, store, signal, random } = planner;
+  const { observation, store, random } = planner;
   const links = (await readLinks(context)).filter(({ from }) => from === planner.clusterId);
   const names = await readTemplateNames(store, observation);
   await releaseClones(store, planner.clusterId);
-  const clones = await findLeftoverClones({ client, store, observation, names, signal });
+  const clones = await findLeftoverTransfers(planner, names);
   const planned: PlannerResult[] = [];
   for (const link of links) {
     const sourceClones = clones.filter(({ marker }) => marker.transfer.to === link.to);
@@ -39,7 +43,7 @@ export async function planTransferSteps(
   return {
     steps: [
       ...planned.flatMap(({ steps }) => steps),
-      ...orphaned.map((clone) => toRemovalSpec(clone, random)),
+      ...orphaned.map((clone) => toCloneRemoval(clone, random)),
     ],
     findings: planned.flatMap(({ findings = [] }) => findings),
     failure: planned.find(({ failure }) => failure)?.failure,
@@ -73,7 +77,7 @@ async function releaseClones(store: Store, clusterId: string): Promise<void> {
 
 interface LinkRunInput {
   planner: PlannerContext;
-  sourceClones: readonly LeftoverClone[];
+  sourceClones: readonly LeftoverTransfer[];
   names: ReadonlySet<string>;
 }
 
@@ -95,7 +99,7 @@ async function planStepsForLink(
     await updateCopyStates(store, plan);
     await recordComparisons(store, plan);
     const client = getClient(context, link.to);
-    const received = await findLeftoverClones({ client, store, observation: target, names, signal });
+    const received = await findLeftoverTransfers({ client, store, observation: target, signal }, names);
     const targetCopies = received.filter(
       ({ marker }) => marker.kind === 'link-copy' && marker.transfer.from === link.from,
     );
@@ -174,9 +178,9 @@ export interface LinkStepsInput {
   link: Link;
   plan: Pick<LinkPlan, 'lines' | 'steps' | 'updates'>;
   /** Leftover clones in the source cluster that were created for this link. */
-  sourceClones: readonly LeftoverClone[];
+  sourceClones: readonly LeftoverTransfer[];
   /** Copies in the target cluster that have not been converted to templates yet. */
-  targetCopies: readonly LeftoverClone[];
+  targetCopies: readonly LeftoverTransfer[];
   random: Random;
 }
 
@@ -200,7 +204,7 @@ function toLinkStepSpecs({
     .filter(({ marker }) => !deferred.some(({ sourceVmid }) => sourceVmid === marker.source))
     .map((guest): PlannedStepSpec => {
       const step = remaining.find((transfer) => isCloneFor(guest, transfer));
-      if (step === undefined) return toRemovalSpec(guest, random);
+      if (step === undefined) return toCloneRemoval(guest, random);
       remaining.splice(remaining.indexOf(step), 1);
       return toResumeSpec(guest, step, link);
     });
@@ -212,17 +216,20 @@ function toLinkStepSpecs({
   ];
 }
 
-function isCloneFor({ marker }: LeftoverClone, { sourceVmid, sourceGeneration }: PlannedTransfer): boolean {
+function isCloneFor(
+  { marker }: LeftoverTransfer,
+  { sourceVmid, sourceGeneration }: PlannedTransfer,
+): boolean {
   return marker.source === sourceVmid && marker.generation === sourceGeneration;
 }
 
-function isUnlocked({ config }: LeftoverClone): boolean {
+function isUnlocked({ config }: LeftoverTransfer): boolean {
   return config.lock === undefined;
 }
 
 /** Builds a step that resumes the interrupted transfer of an existing clone. */
 function toResumeSpec(
-  { address, marker }: LeftoverClone,
+  { address, marker }: LeftoverTransfer,
   step: PlannedTransfer,
   link: Link,
 ): PlannedStepSpec {
@@ -232,7 +239,7 @@ function toResumeSpec(
 
 /** Builds a step that converts a transferred guest. With a planned `transfer`, it can replace a rejected copy. */
 function toConversionSpec(
-  { address, config, marker }: LeftoverClone,
+  { address, config, marker }: LeftoverTransfer,
   link: Link,
   transfer: PlannedTransfer | undefined,
 ): PlannedStepSpec {
@@ -253,13 +260,6 @@ function toConversionSpec(
     recipe: {},
     adoptedIn: 'CONVERTING',
   };
-}
-
-/** Builds a step that removes an unneeded clone from the source cluster. */
-function toRemovalSpec({ address, config, marker }: LeftoverClone, random: Random): PlannedStepSpec {
-  const { vmid, node, kind: guestKind } = address;
-  const guest = { vmid, node, guestKind, name: config.name ?? `VM ${vmid}`, sourceVmid: marker.source };
-  return toRemoveStepSpec(guest, createToken(random), { halfMade: true });
 }
 
 /** Marks transferred copies as outdated or current. A scan cannot, because it reads only one cluster. */

@@ -1,10 +1,5 @@
 import { filesize } from 'filesize';
-import {
-  toNewStep,
-  toRemoveStepSpec,
-  type CloneStepSpec,
-  type RemovalTarget,
-} from '../../../guests/index.ts';
+import { findLeftoverReplicas, toCloneRemoval, toNewStep, toRemoveStepSpec } from '../../../guests/index.ts';
 import type { ClusterObservation } from '../../../inventory/observation.ts';
 import { signProvenMarkers } from '../../../inventory/proof/verification.ts';
 import {
@@ -33,13 +28,12 @@ import {
   assignUntrackedClones,
   findInterruptedCopies,
   findLeftoverSteps,
-  findUntrackedClones,
   isSamePlacement,
   listOfflineNodes,
+  listReplicaNames,
   reopenStep,
   type Reopening,
-  type UntrackedClone,
-} from './leftovers.ts';
+} from './recovery.ts';
 import { toReplicaStepSpec } from './replica-step.ts';
 
 /** Creates the handler that plans REPLICATION runs and their follow-up steps. */
@@ -174,25 +168,27 @@ function readManualRequest(run: RunRow): PlanRequest | undefined {
 }
 
 async function buildStepSpecs(
-  context: ReplicationRunContext,
+  { engine: { store, random }, cluster: { client }, signal }: ReplicationRunContext,
   scan: ClusterPlan,
   reopened: readonly Reopening[],
 ): Promise<PlannedStepSpec[]> {
-  const { random } = context.engine;
+  const { observation, policy } = scan;
   const active = reopened.filter((reopening) => reopening.active);
   const steps = scan.plan.steps.filter(
     (planned) => !active.some(({ step }) => isSamePlacement(planned, step)),
   );
-  const { adopted, surplus, rest } = assignUntrackedClones(steps, await findUntrackedClones(context, scan));
+  const names = listReplicaNames(observation, policy);
+  const clones = await findLeftoverReplicas({ store, client, observation, signal }, names);
+  const { adopted, surplus, rest } = assignUntrackedClones(steps, clones);
   return [
-    ...adopted.map(({ step, untracked }) =>
-      adopt(toReplicaStepSpec(step, scan.policy, untracked.guest.marker.token), untracked),
-    ),
-    ...rest.map((step) => toReplicaStepSpec(step, scan.policy, createToken(random))),
+    ...adopted.map(({ step, untracked: { marker, address } }): PlannedStepSpec => ({
+      ...toReplicaStepSpec(step, policy, marker.token),
+      vmid: address.vmid,
+      adoptedIn: 'CLONING',
+    })),
+    ...rest.map((step) => toReplicaStepSpec(step, policy, createToken(random))),
     ...scan.plan.updates.map((update) => ({ ...update, token: createToken(random) })),
-    ...surplus.map((untracked) =>
-      toRemoveStepSpec(toRemovalTarget(untracked), createToken(random), { halfMade: true }),
-    ),
+    ...surplus.map((clone) => toCloneRemoval(clone, random)),
   ];
 }
 
@@ -207,16 +203,6 @@ async function runPlanners(
   const store = guardStore(engine.store, lease);
   const plannerContext = { store, random, client, clusterId, observation, request, signal };
   return Promise.all(hooks.planners.map((plan) => plan(plannerContext)));
-}
-
-function adopt(spec: CloneStepSpec, { guest }: UntrackedClone): PlannedStepSpec {
-  return { ...spec, vmid: guest.address.vmid, adoptedIn: 'CLONING' };
-}
-
-function toRemovalTarget({ guest }: UntrackedClone): RemovalTarget {
-  const { address, config, marker } = guest;
-  const { vmid, node, kind: guestKind } = address;
-  return { vmid, node, guestKind, name: config.name ?? `VM ${vmid}`, sourceVmid: marker.source };
 }
 
 /** Builds the removal steps. Blocked removals are logged and checked again by the next run. */

@@ -1,18 +1,15 @@
+/** Decides how a run continues the work of earlier runs: it reopens their steps and adopts their clones. */
 import {
   classifyOwnership,
   formatCloneState,
-  inspectProvenVmid,
   inspectVmid,
   readCloneState,
-  readTaskHistory,
   type GuestInspection,
-  type PresentGuest,
+  type MarkedClone,
 } from '../../../guests/index.ts';
-import { listOnlineNodes, type ClusterObservation } from '../../../inventory/observation.ts';
+import type { ClusterObservation } from '../../../inventory/observation.ts';
 import type { StepChange, StepRow } from '../../../jobs/index.ts';
-import type { ProxmoxClient } from '../../../proxmox/client.ts';
-import { isProxmoxError } from '../../../proxmox/errors.ts';
-import { hasOwnBase } from '../../../proxmox/guests/disks.ts';
+import { ignoreProxmoxError } from '../../../proxmox/errors.ts';
 import { formatBasis, hasBasisChanged, parseBasis } from '../plan/rejections.ts';
 import type { Plan, PlannedStep, PlanRequest } from '../plan/types.ts';
 import type { ReplicationPolicy } from '../policy/policy.ts';
@@ -28,11 +25,6 @@ export interface LeftoverStep {
    * Whether a later step for the same placement also left a guest. Only one of these steps may be resumed.
    */
   isSuperseded?: boolean;
-}
-
-/** A partially created replica that has no corresponding step in the database. */
-export interface UntrackedClone {
-  guest: PresentGuest & { marker: NonNullable<PresentGuest['marker']> };
 }
 
 /** Finds steps from earlier runs that still reserve a VMID because their guest was not deleted. */
@@ -89,106 +81,20 @@ export async function findInterruptedCopies(
   });
 }
 
-/**
- * Finds incomplete replicas that no step tracks. They appear if the database was lost, or if Proxmox executed
- * a request after it had timed out. Inspects only guests that are unnamed or named like a replica.
- */
-export async function findUntrackedClones(
-  { engine, cluster, signal }: ReplicationRunContext,
-  { observation, policy }: { observation: ClusterObservation; policy: ReplicationPolicy },
-): Promise<UntrackedClone[]> {
-  const names = replicaNames(observation, policy);
-  const online = listOnlineNodes(observation);
-  const candidates = observation.guests.filter(
-    ({ template, running, name }) => !template && !running && (name === undefined || names.has(name)),
-  );
-  const inspections = candidates
-    .filter(({ node }) => online.includes(node))
-    .map(({ vmid }) =>
-      ignoreProxmoxError(inspectProvenVmid({ store: engine.store, client: cluster.client, signal }, vmid)),
-    );
-  const found = (await Promise.all(inspections)).flatMap(
-    (inspection) => (inspection && toUntrackedClone(inspection)) ?? [],
-  );
-  const tokens = found.map(({ guest }) => guest.marker.token);
-  const trackedSteps = await engine.store.prisma.replicationStep.findMany({
-    where: {
-      token: { in: tokens },
-      OR: [{ phase: { notIn: ['DONE', 'FAILED', 'CANCELLED'] } }, { vmid: { not: null } }],
-    },
-    select: { token: true },
-  });
-  const trackedTokens = new Set(trackedSteps.map(({ token }) => token));
-  const unknown = found.filter(({ guest }) => !trackedTokens.has(guest.marker.token));
-  const context = { client: cluster.client, observation, signal };
-  const finished = await Promise.all(
-    unknown.map(({ guest }) => ignoreProxmoxError(wasFinished(guest, context))),
-  );
-  return unknown.filter((_clone, index) => finished[index] === false);
-}
-
-/** Awaits a request, returning undefined if it fails with a Proxmox error. */
-async function ignoreProxmoxError<Result>(request: Promise<Result>): Promise<Result | undefined> {
-  try {
-    return await request;
-  } catch (error) {
-    if (isProxmoxError(error)) return undefined;
-    throw error;
-  }
-}
-
 /** Returns every replica name that the policy could generate for the existing templates. */
-function replicaNames({ templates, nodes }: ClusterObservation, policy: ReplicationPolicy): Set<string> {
+export function listReplicaNames(
+  { templates, nodes }: ClusterObservation,
+  policy: ReplicationPolicy,
+): Set<string> {
   const pairs = templates.flatMap(({ name, vmid }) => nodes.map((node) => ({ name, vmid, node: node.name })));
   return new Set(pairs.map((pair) => formatReplicaName(policy.namePattern, pair)));
 }
 
-function toUntrackedClone(inspection: GuestInspection): UntrackedClone | undefined {
-  if (inspection.state !== 'present' || inspection.config.template || inspection.marker?.kind !== 'replica')
-    return undefined;
-  return { guest: { ...inspection, marker: inspection.marker } };
-}
-
-interface InspectionContext {
-  client: ProxmoxClient;
-  observation: ClusterObservation;
-  signal?: AbortSignal;
-}
-
-/**
- * Returns whether a guest is a finished replica that a user turned into a regular guest, rather than an
- * incomplete copy. The evidence is a snapshot, protection that was not inherited, a start or conversion task,
- * or base volumes (Proxmox sets a VM's template flag before creating them). A container's base volumes may
- * come from an interrupted conversion, but the container is kept as a precaution.
- *
- * @throws {ProxmoxError} If the node is unreachable.
- */
-async function wasFinished(
-  { address, config, marker }: PresentGuest,
-  { client, observation, signal }: InspectionContext,
-): Promise<boolean> {
-  if (config.parent !== undefined || hasOwnBase(config.disks, address.vmid)) return true;
-  if (config.protection && !inheritsProtection(marker?.source, observation)) return true;
-  const { starts, conversions } = await readTaskHistory(client, address, { signal });
-  return starts.length > 0 || conversions.length > 0;
-}
-
-/**
- * Returns whether a clone could have inherited protection from its source or from another replica of that
- * source.
- */
-function inheritsProtection(source: number | undefined, { templates }: ClusterObservation): boolean {
-  return templates.some(
-    ({ vmid, details }) =>
-      details?.protection === true && (vmid === source || details.marker?.source === source),
-  );
-}
-
 export interface CloneAssignment {
   /** Planned steps that can reuse an existing clone that is not recorded in the database. */
-  adopted: { step: PlannedStep; untracked: UntrackedClone }[];
+  adopted: { step: PlannedStep; untracked: MarkedClone }[];
   /** Clones that are not recorded in the database and that no planned step can reuse. */
-  surplus: UntrackedClone[];
+  surplus: MarkedClone[];
   /** Planned steps that have no existing clone to reuse. */
   rest: PlannedStep[];
 }
@@ -199,14 +105,14 @@ export interface CloneAssignment {
  */
 export function assignUntrackedClones(
   steps: readonly PlannedStep[],
-  untrackedClones: readonly UntrackedClone[],
+  untrackedClones: readonly MarkedClone[],
 ): CloneAssignment {
   const rest = [...steps];
   const adopted: CloneAssignment['adopted'] = [];
-  const surplus: UntrackedClone[] = [];
+  const surplus: MarkedClone[] = [];
   for (const untracked of untrackedClones) {
     const matches = rest.filter((step) => canAdopt(untracked, step));
-    const step = matches.find(({ targetNode }) => targetNode === untracked.guest.address.node) ?? matches[0];
+    const step = matches.find(({ targetNode }) => targetNode === untracked.address.node) ?? matches[0];
     if (step === undefined) surplus.push(untracked);
     else {
       rest.splice(rest.indexOf(step), 1);
@@ -216,8 +122,7 @@ export function assignUntrackedClones(
   return { adopted, surplus, rest };
 }
 
-function canAdopt({ guest }: UntrackedClone, step: PlannedStep): boolean {
-  const { marker, address } = guest;
+function canAdopt({ marker, address }: MarkedClone, step: PlannedStep): boolean {
   const sameSource = marker.source === step.sourceVmid && marker.generation === step.sourceGeneration;
   const isOnRoute =
     address.node === step.targetNode || (step.migrate !== undefined && address.node === step.cloneSourceNode);

@@ -1,9 +1,7 @@
 import { expect, test } from 'vitest';
-import {
-  assignUntrackedClones,
-  type UntrackedClone,
-} from '../../../../src/features/replication/handlers/leftovers.ts';
+import { assignUntrackedClones } from '../../../../src/features/replication/handlers/recovery.ts';
 import type { PlannedStep } from '../../../../src/features/replication/plan/types.ts';
+import { type MarkedClone } from '../../../../src/guests/index.ts';
 import { buildPresentGuest } from '../support/inspections.ts';
 
 function planned(targetNode: string): PlannedStep {
@@ -28,10 +26,10 @@ function planned(targetNode: string): PlannedStep {
   };
 }
 
-function untracked(node: string, generation = '0123456789abcdef'): UntrackedClone {
+function untracked(node: string, generation = '0123456789abcdef'): MarkedClone {
   const { marker, ...guest } = buildPresentGuest({}, { generation });
   if (marker === undefined) throw new Error('no marker');
-  return { guest: { ...guest, marker, address: { ...guest.address, node } } };
+  return { ...guest, marker, address: { ...guest.address, node } };
 }
 
 test('a step reuses an existing clone that is missing from the database', () => {

@@ -1,84 +1,70 @@
-import {
-  cloneTypes,
-  formatUnlockCommand,
-  inspectVmid,
-  readClaimedVmids,
-  type PresentGuest,
-} from '../../guests/index.ts';
+/** Keeps the reported leftover guests up to date after each scan. */
 import { listOnlineNodes, type ObservedGuest } from '../../inventory/observation.ts';
 import { toRowKind } from '../../inventory/template-rows.ts';
 import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
-import { isProxmoxError } from '../../proxmox/errors.ts';
-import type { RecordedScan } from '../replication/index.ts';
-import { hasRunningTask, toTransferClone } from './leftover-clones.ts';
+import { ignoreProxmoxError } from '../../proxmox/errors.ts';
+import { inspectVmid, type PresentGuest } from '../inspection.ts';
+import { formatUnlockCommand } from '../ownership.ts';
+import { readClaimedVmids } from '../phases/allocate.ts';
+import { cloneTypes } from '../tasks.ts';
+import { hasRunningTask, isTransferClone, type LeftoverScan } from './clones.ts';
+import { deleteLeftoverRecord, recordDiscovery, reportLeftover, type LeftoverGuestRow } from './records.ts';
 
 /**
- * Records guests that are still locked after an interrupted clone or transfer. Runs after a scan. Only root
- * can clear such a lock, so each guest is reported with the necessary command until the lock is gone.
+ * Withdraws the reports that no longer apply, and reports guests that are still locked after an interrupted
+ * clone or transfer. Only root can clear such a lock, so the report includes the command.
  */
-export async function recordStaleLocks(scan: RecordedScan, now: Date): Promise<void> {
+export async function updateLeftoverReports(scan: LeftoverScan, now: Date): Promise<void> {
   const { store, observation } = scan;
   const { clusterId, guests } = observation;
-  const records = await store.prisma.leftoverGuest.findMany({
-    where: { clusterId, state: 'UNKNOWN', reasonCode: 'STALE_LOCK' },
-  });
-  const unlocked = records.filter(({ vmid }) =>
-    guests.some((guest) => guest.vmid === vmid && !hasCopyLock(guest)),
-  );
-  if (unlocked.length > 0) await deleteLeftoverRecords(store, unlocked);
+  const withdraw = (vmid: number) =>
+    store.transaction((database) => deleteLeftoverRecord(database, { clusterId, vmid }));
+  const reportedLocks = new Set<number>();
+  for (const report of await store.prisma.leftoverGuest.findMany({
+    where: { clusterId, state: 'UNKNOWN' },
+  })) {
+    if (await isResolved(scan, report)) await withdraw(report.vmid);
+    else if (report.reasonCode === 'STALE_LOCK') reportedLocks.add(report.vmid);
+  }
   const online = new Set(listOnlineNodes(observation));
-  const locked = guests.filter((guest) => hasCopyLock(guest) && online.has(guest.node));
+  const locked = guests.filter(({ lock, node }) => copyLocks.has(lock) && online.has(node));
   if (locked.length === 0) return;
   const claimed = await readClaimedVmids(store.prisma, clusterId);
   for (const guest of locked) {
-    const existing = records.find(({ vmid }) => vmid === guest.vmid);
+    const isReported = reportedLocks.has(guest.vmid);
     // An active step is waiting for this clone and will report its outcome.
-    if (!existing && guest.lock === 'clone' && claimed.has(guest.vmid)) continue;
-    const diagnosis = await diagnoseLock(scan, guest);
+    if (!isReported && guest.lock === 'clone' && claimed.has(guest.vmid)) continue;
+    const diagnose = guest.lock === 'create' ? diagnoseStub : diagnoseClone;
+    const diagnosis = await ignoreProxmoxError(diagnose(scan, guest));
     // The VMID may now belong to another guest, so withdraw the advice to remove it.
-    if (existing && diagnosis === 'NONE') await deleteLeftoverRecords(store, [existing]);
-    if (!existing && typeof diagnosis === 'object') await recordStaleLock(scan, guest, diagnosis.reason, now);
+    if (isReported && diagnosis === 'NONE') await withdraw(guest.vmid);
+    if (!isReported && typeof diagnosis === 'object') await reportLock(scan, guest, diagnosis.reason, now);
   }
 }
 
-async function deleteLeftoverRecords(
-  store: RecordedScan['store'],
-  rows: readonly { id: number }[],
-): Promise<void> {
-  const id = { in: rows.map((row) => row.id) };
-  await store.transaction(({ leftoverGuest }) => leftoverGuest.deleteMany({ where: { id } }));
+/** Returns whether a reported guest has since been attached to a class, removed, or freed of its stale lock. */
+async function isResolved(
+  { store, client, observation, signal }: LeftoverScan,
+  { clusterId, vmid, reasonCode }: LeftoverGuestRow,
+): Promise<boolean> {
+  const isLock = reasonCode === 'STALE_LOCK';
+  if (!isLock && (await store.prisma.classMachine.count({ where: { clusterId, vmid } })) > 0) return true;
+  const listed = observation.guests.find((guest) => guest.vmid === vmid);
+  if (listed) return isLock && !copyLocks.has(listed.lock);
+  return (await ignoreProxmoxError(inspectVmid(client, vmid, signal)))?.state === 'absent';
 }
 
-/** Records and reports a stale lock once, even if two scans find it concurrently. */
-async function recordStaleLock(
-  { store, observation }: RecordedScan,
-  guest: ObservedGuest,
-  reason: string,
+async function reportLock(
+  { store, observation: { clusterId } }: LeftoverScan,
+  { vmid, node, kind, lock, name = `VM ${vmid}` }: ObservedGuest,
+  message: string,
   now: Date,
 ): Promise<void> {
-  const { clusterId } = observation;
-  const { vmid, node } = guest;
-  const identity = { clusterId, vmid, node, name: guest.name ?? `VM ${vmid}` };
-  const data = {
-    ...identity,
-    kind: toRowKind(guest.kind),
-    role: guest.lock === 'clone' ? 'REPLICA' : 'TRANSFER',
-    state: 'UNKNOWN',
-    halfMade: true,
-    reasonCode: 'STALE_LOCK',
-    reason,
-    since: now,
-    lastCheckedAt: now,
-  } as const;
+  const role = lock === 'clone' ? 'REPLICA' : 'TRANSFER';
+  const guest = { clusterId, vmid, node, name, kind: toRowKind(kind), role, halfMade: true } as const;
   await store.transaction(async (database) => {
-    const where = { clusterId_vmid: { clusterId, vmid } };
-    const existing = await database.leftoverGuest.findUnique({ where });
-    if (existing?.reason === reason) return;
-    // Overwrite any record of a previous guest with this VMID.
-    await database.leftoverGuest.upsert({ where, create: data, update: { ...data, classId: null } });
-    await database.templateChange.create({
-      data: { ...identity, at: now, kind: 'UNTRACKED_FOUND', detail: reason },
-    });
+    if (await reportLeftover(database, { ...guest, reason: { code: 'STALE_LOCK', message } }, now))
+      await recordDiscovery(database, guest, { detail: message, now });
   });
 }
 
@@ -86,23 +72,10 @@ async function recordStaleLock(
  * The result of examining a guest's lock: an explanation if the lock is stale, NONE if it is unrelated or
  * still in use, or UNKNOWN if Proxmox gave too little information.
  */
-export type LockDiagnosis = { reason: string } | 'NONE' | 'UNKNOWN';
+type LockDiagnosis = { reason: string } | 'NONE' | 'UNKNOWN';
 
 /** Lock types used by clones and transfers. */
 const copyLocks: ReadonlySet<string | undefined> = new Set(['clone', 'create', 'migrate']);
-
-function hasCopyLock({ lock }: Pick<ObservedGuest, 'lock'>): boolean {
-  return copyLocks.has(lock);
-}
-
-async function diagnoseLock(scan: RecordedScan, guest: ObservedGuest): Promise<LockDiagnosis> {
-  try {
-    return guest.lock === 'create' ? await diagnoseStub(scan, guest) : await diagnoseClone(scan, guest);
-  } catch (error) {
-    if (isProxmoxError(error)) return 'UNKNOWN';
-    throw error;
-  }
-}
 
 /** Types of the Proxmox task that receives a remote migration on the target node. */
 export const tunnelTaskTypes = ['qmtunnel', 'vzmtunnel', 'vztunnel'];
@@ -112,7 +85,7 @@ export const tunnelTaskTypes = ['qmtunnel', 'vzmtunnel', 'vztunnel'];
  * marker yet, so it looks like any guest that is being created or restored. The only difference is that its
  * latest task, ignoring failed removals, is a migration tunnel.
  */
-async function diagnoseStub(scan: RecordedScan, guest: ObservedGuest): Promise<LockDiagnosis> {
+async function diagnoseStub(scan: LeftoverScan, guest: ObservedGuest): Promise<LockDiagnosis> {
   const { client, signal } = scan;
   const { vmid, node, kind } = guest;
   const tasks = await listNodeTasks(client, node, { source: 'all', vmid, signal });
@@ -130,15 +103,15 @@ async function diagnoseStub(scan: RecordedScan, guest: ObservedGuest): Promise<L
 }
 
 /** Determines whether a clone's lock was left behind by an interrupted clone task or transfer. */
-async function diagnoseClone(scan: RecordedScan, guest: ObservedGuest): Promise<LockDiagnosis> {
+async function diagnoseClone(scan: LeftoverScan, guest: ObservedGuest): Promise<LockDiagnosis> {
   const { client, signal } = scan;
   const inspection = await inspectVmid(client, guest.vmid, signal);
   if (inspection.state === 'present' && isUnmarkedClone(inspection)) {
     const reason = describeLeftover('A clone task', guest, inspection.config.lock);
     return (await isCloning(scan)) ? 'NONE' : { reason };
   }
-  const clone = toTransferClone(inspection);
-  if (clone?.config.lock === undefined || (await hasRunningTask({ client, signal }, clone))) return 'NONE';
+  if (!isTransferClone(inspection) || inspection.config.lock === undefined) return 'NONE';
+  if (await hasRunningTask(scan, inspection)) return 'NONE';
   const { vmid, node, kind } = guest;
   const command = `${kind === 'qemu' ? 'qm' : 'pct'} unlock ${vmid}`;
   const reason = `A transfer between clusters was interrupted and left guest ${vmid} on ${node} locked. Run "${command}" as root on ${node}; the next replication run will then recover the transfer.`;
@@ -154,7 +127,7 @@ function isUnmarkedClone({ marker, config, stub }: PresentGuest): boolean {
  * Returns whether any clone task is running. A new clone does not reveal its source, so any running clone
  * task could be the one that is creating it.
  */
-async function isCloning({ client, signal, observation }: RecordedScan): Promise<boolean> {
+async function isCloning({ client, signal, observation }: LeftoverScan): Promise<boolean> {
   const online = listOnlineNodes(observation);
   const lists = online.map((node) => listNodeTasks(client, node, { source: 'active', signal }));
   const tasks = (await Promise.all(lists)).flat();

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { reopenStep } from '../../../../src/features/replication/handlers/leftovers.ts';
+import { reopenStep } from '../../../../src/features/replication/handlers/recovery.ts';
 import type { Plan, PlannedPlacementStatus } from '../../../../src/features/replication/plan/types.ts';
 import { formatCloneState, readCloneState } from '../../../../src/guests/step-state.ts';
 import { buildPresentGuest } from '../support/inspections.ts';

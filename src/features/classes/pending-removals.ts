@@ -1,0 +1,59 @@
+import {
+  deleteLeftoverRecord,
+  readPendingRemovals,
+  type LeftoverGuestRow,
+  type PendingGuestRemoval,
+} from '../../guests/index.ts';
+import type { ProxmoxClient } from '../../proxmox/client.ts';
+import type { Store } from '../../store/store.ts';
+import { inspectClassGuest, type ClassGuestInspection } from './guest-inspection.ts';
+import type { MachineRow } from './model.ts';
+import type { ClassGuest } from './plan/deletion.ts';
+
+/** Returns the pending-removal record for a class guest, or undefined if the guest was never created. */
+export function toPendingRemoval(
+  { clusterId, vmid, node, name, role, classId, number, baseVmid }: MachineRow,
+  kind: LeftoverGuestRow['kind'],
+): PendingGuestRemoval | undefined {
+  if (clusterId === null || vmid === null) return undefined;
+  const identity = { node: node ?? '', name: name ?? String(vmid) };
+  return { clusterId, vmid, kind, ...identity, role, classId, number, baseVmid };
+}
+
+/**
+ * Inspects the guests of a class that are pending removal. Deletes the records of guests that no longer
+ * exist, or that a user has taken over by removing the lineage marker.
+ */
+export async function inspectPendingRemovals(
+  store: Store,
+  client: ProxmoxClient,
+  classId: number,
+): Promise<ClassGuest[]> {
+  const rows = await readPendingRemovals(store.prisma, classId);
+  const inspections = await Promise.all(
+    rows.map(async (row) => ({ row, inspection: await inspectClassGuest(client, { ...row, classId }) })),
+  );
+  const guests: ClassGuest[] = [];
+  for (const { row, inspection } of inspections) {
+    if (inspection.status === 'GONE' || inspection.status === 'OTHER')
+      await store.transaction((database) => deleteLeftoverRecord(database, row));
+    else guests.push(toGuest(row, inspection));
+  }
+  return guests;
+}
+
+function toGuest(row: LeftoverGuestRow, inspection: ClassGuestInspection): ClassGuest {
+  const { role, number, vmid, node, name, baseVmid, halfMade } = row;
+  return {
+    // Class guests never have these two roles. BASE is the closest match.
+    role: role === 'REPLICA' || role === 'TRANSFER' ? 'BASE' : role,
+    number: number ?? undefined,
+    vmid,
+    name,
+    managed: true,
+    halfMade,
+    baseVmid: baseVmid ?? undefined,
+    ...inspection,
+    node: inspection.node ?? node,
+  };
+}

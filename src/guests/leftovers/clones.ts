@@ -1,0 +1,150 @@
+/** Finds incomplete clones that no step tracks, so that a run can resume or remove them. */
+import type { Marker } from '../../inventory/lineage/marker.ts';
+import { listOnlineNodes, type ClusterObservation } from '../../inventory/observation.ts';
+import { createToken, finalPhases } from '../../jobs/index.ts';
+import type { Random } from '../../lib/clock.ts';
+import type { ProxmoxClient } from '../../proxmox/client.ts';
+import { listNodeTasks } from '../../proxmox/endpoints/tasks.ts';
+import { ignoreProxmoxError } from '../../proxmox/errors.ts';
+import { hasOwnBase } from '../../proxmox/guests/disks.ts';
+import type { Store } from '../../store/store.ts';
+import { inspectProvenVmid, type GuestInspection, type PresentGuest } from '../inspection.ts';
+import { toRemoveStepSpec, type RemoveStepSpec } from '../step-spec.ts';
+import { readTaskHistory } from '../tasks.ts';
+
+/** A scan of a cluster, with the means to inspect its guests. */
+export interface LeftoverScan {
+  client: ProxmoxClient;
+  store: Store;
+  observation: ClusterObservation;
+  signal?: AbortSignal;
+}
+
+/** A guest that has a lineage marker and is not a template. */
+export interface MarkedClone extends PresentGuest {
+  marker: Marker;
+}
+
+/** A guest that a transfer created in the source or target cluster. */
+interface TransferClone extends MarkedClone {
+  marker: Marker & { transfer: NonNullable<Marker['transfer']> };
+}
+
+export interface LeftoverTransfer extends TransferClone {
+  /** Whether a Proxmox task is still running for the clone. */
+  busy: boolean;
+}
+
+/**
+ * Finds incomplete replicas. They appear if the database was lost, or if Proxmox executed a request after it
+ * had timed out. Inspects only guests that are unnamed or have one of the `names`.
+ */
+export async function findLeftoverReplicas(
+  scan: LeftoverScan,
+  names: ReadonlySet<string>,
+): Promise<MarkedClone[]> {
+  const clones = await findAbandonedClones(scan, (name) => name === undefined || names.has(name));
+  const replicas = clones.filter(({ marker }) => marker.kind === 'replica');
+  const finished = await Promise.all(replicas.map((guest) => ignoreProxmoxError(wasFinished(scan, guest))));
+  return replicas.filter((_guest, index) => finished[index] === false);
+}
+
+/**
+ * Finds guests with one of the `names` that unfinished transfers left behind: clones that were not migrated, and
+ * copies that were not converted to templates.
+ */
+export async function findLeftoverTransfers(
+  scan: LeftoverScan,
+  names: ReadonlySet<string>,
+): Promise<LeftoverTransfer[]> {
+  const clones = await findAbandonedClones(scan, (name) => name !== undefined && names.has(name));
+  return Promise.all(
+    clones
+      .filter(isTransferClone)
+      .map(async (guest) => ({ ...guest, busy: await hasRunningTask(scan, guest) })),
+  );
+}
+
+/** Builds the step that removes a leftover clone. */
+export function toCloneRemoval({ address, config, marker }: MarkedClone, random: Random): RemoveStepSpec {
+  const { vmid, node, kind: guestKind } = address;
+  const guest = { vmid, node, guestKind, name: config.name ?? `VM ${vmid}`, sourceVmid: marker.source };
+  return toRemoveStepSpec(guest, createToken(random), { halfMade: true });
+}
+
+/** Finds stopped clones with a proven marker that no step tracks. An unreadable guest waits for the next run. */
+async function findAbandonedClones(
+  scan: LeftoverScan,
+  isCandidate: (name: string | undefined) => boolean,
+): Promise<MarkedClone[]> {
+  const online = new Set(listOnlineNodes(scan.observation));
+  const inspections = await Promise.all(
+    scan.observation.guests
+      .filter(
+        ({ template, running, name, node }) => !template && !running && online.has(node) && isCandidate(name),
+      )
+      .map(({ vmid }) => ignoreProxmoxError(inspectProvenVmid(scan, vmid))),
+  );
+  const clones = inspections.filter(isMarkedClone);
+  const steps = await scan.store.prisma.replicationStep.findMany({
+    where: { token: { in: clones.map(({ marker }) => marker.token) } },
+    select: { token: true, phase: true, vmid: true },
+  });
+  return clones.filter(({ marker }) => {
+    const step = steps.find(({ token }) => token === marker.token);
+    if (step === undefined) return true;
+    // A replica step that has ended still tracks its guest for as long as it keeps the VMID.
+    return (
+      finalPhases.some((phase) => phase === step.phase) && (marker.kind !== 'replica' || step.vmid === null)
+    );
+  });
+}
+
+function isMarkedClone(guest: GuestInspection | undefined): guest is MarkedClone {
+  return guest?.state === 'present' && !guest.config.template && guest.marker !== undefined;
+}
+
+export function isTransferClone(guest: GuestInspection): guest is TransferClone {
+  return isMarkedClone(guest) && guest.marker.transfer !== undefined;
+}
+
+/**
+ * Returns whether a task is running for a transfer clone. Proxmox lists clone tasks under the source VMID.
+ */
+export async function hasRunningTask(
+  { client, signal }: LeftoverScan,
+  { address, marker }: TransferClone,
+): Promise<boolean> {
+  const tasks = await listNodeTasks(client, address.node, { source: 'active', signal });
+  const ids = [address.vmid, marker.source].map(String);
+  return tasks.some(({ running, id }) => running && id !== undefined && ids.includes(id));
+}
+
+/**
+ * Returns whether a guest is a finished replica that a user turned into a regular guest, rather than an
+ * incomplete copy. The evidence is a snapshot, protection that was not inherited, a start or conversion task,
+ * or base volumes (Proxmox sets a VM's template flag before creating them). A container's base volumes may
+ * come from an interrupted conversion, but the container is kept as a precaution.
+ *
+ * @throws {ProxmoxError} If the node is unreachable.
+ */
+async function wasFinished(
+  { client, observation, signal }: LeftoverScan,
+  { address, config, marker }: MarkedClone,
+): Promise<boolean> {
+  if (config.parent !== undefined || hasOwnBase(config.disks, address.vmid)) return true;
+  if (config.protection && !inheritsProtection(marker.source, observation)) return true;
+  const { starts, conversions } = await readTaskHistory(client, address, { signal });
+  return starts.length > 0 || conversions.length > 0;
+}
+
+/**
+ * Returns whether a clone could have inherited protection from its source or from another replica of that
+ * source.
+ */
+function inheritsProtection(source: number, { templates }: ClusterObservation): boolean {
+  return templates.some(
+    ({ vmid, details }) =>
+      details?.protection === true && (vmid === source || details.marker?.source === source),
+  );
+}
