@@ -50,7 +50,31 @@ export interface ImportViolation {
 /** Returns every violation in `sources`, which maps POSIX paths relative to `src/` to source code. */
 export function findImportViolations(sources: ReadonlyMap<string, string>): ImportViolation[] {
   const graph = new Map([...sources].map(([file, source]) => [file, listImports(file, source)]));
-  return [...[...graph].flatMap(([file, targets]) => checkFile(file, targets)), ...findCycles(graph)];
+  return [
+    ...[...graph].flatMap(([file, targets]) => checkFile(file, targets)),
+    ...findCycles(graph),
+    ...findCycles(buildDashboardGraph(sources)),
+  ];
+}
+
+/**
+ * Returns the imports between the folders of the dashboard, which has no allow list. Type imports do not count,
+ * because texts are keyed by the types of their pages.
+ */
+function buildDashboardGraph(sources: ReadonlyMap<string, string>): Map<string, string[]> {
+  const graph = new Map<string, string[]>();
+  for (const [file, source] of sources) {
+    if (!isWithin(file, 'dashboard')) continue;
+    const folder = posix.dirname(file);
+    const targets = listImports(file, source.replaceAll(/^import type [^;]*;/gm, ''))
+      .filter((target) => sources.has(target))
+      .map((target) => posix.dirname(target));
+    graph.set(
+      folder,
+      [...new Set([...(graph.get(folder) ?? []), ...targets])].filter((target) => target !== folder),
+    );
+  }
+  return graph;
 }
 
 /** The helpers that run the whole job engine, relative to `test/`. */

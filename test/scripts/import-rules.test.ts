@@ -59,3 +59,16 @@ test.each([
   ]);
   expect(findTierViolations(sources).map(({ code }) => code)).toEqual(codes);
 });
+
+test.each([
+  ['import', ['CYCLE']],
+  ['import type', []],
+])('an `%s` that closes a cycle between dashboard folders results in %j', (keyword, codes) => {
+  const sources = {
+    'dashboard/a/one.ts': "import { b } from '../b/two.ts';",
+    'dashboard/a/two.ts': '',
+    'dashboard/b/one.ts': `${keyword} { A } from '../a/two.ts';`,
+    'dashboard/b/two.ts': '',
+  };
+  expect(check(sources)).toEqual(codes);
+});

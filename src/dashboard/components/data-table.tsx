@@ -11,7 +11,7 @@ import { ArrowDown, ArrowUp, ChevronsUpDown } from 'lucide-preact';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { tableTexts as texts } from '../texts/common.ts';
-import { compareNames } from './format.ts';
+import { compareNames } from '../texts/format.ts';
 import { Pager, usePagination } from './pager.tsx';
 
 /** Maximum number of rows rendered at once. Lists that the server paginates must not use larger pages. */

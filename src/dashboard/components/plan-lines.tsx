@@ -1,6 +1,6 @@
 import { graphql, type FragmentOf } from '../live/graphql.ts';
+import { formatBytes } from '../texts/format.ts';
 import { planTexts as texts } from '../texts/plan.ts';
-import { formatBytes } from './format.ts';
 
 export const planFields = graphql(`
   fragment Plan on ReplicationPlan {

@@ -1,5 +1,5 @@
 import { now } from '../live/connection.ts';
-import { formatAge, formatDuration, formatDateTime } from './format.ts';
+import { formatAge, formatDuration, formatDateTime } from '../texts/format.ts';
 
 /** Renders a relative time with the exact time as a tooltip, or `fallback` if `at` is null. */
 export function Age({ at, fallback }: { at: string | null; fallback?: string }) {

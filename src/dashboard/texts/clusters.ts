@@ -1,6 +1,6 @@
-import { formatNumber } from '../components/format.ts';
 import type { ClusterRow } from '../live/fragments.ts';
 import { pluralize } from './common.ts';
+import { formatNumber } from './format.ts';
 
 export const clusterStatusLabels: Readonly<Record<ClusterRow['status'], string>> = {
   ONLINE: 'Online',

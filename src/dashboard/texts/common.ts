@@ -1,4 +1,4 @@
-import { formatNumber } from '../components/format.ts';
+import { formatNumber } from './format.ts';
 
 /** Formats a count with its noun: "1 copy", "2 copies". */
 export function pluralize(count: number, singular: string, plural = `${singular}s`): string {

@@ -1,5 +1,5 @@
-import { formatNumber } from '../components/format.ts';
 import { pluralize } from './common.ts';
+import { formatNumber } from './format.ts';
 
 /** Returns a formatter for phrases such as "1 is blocked" and "2 are blocked". */
 const formatStateCount = (state: string) => (count: number) =>

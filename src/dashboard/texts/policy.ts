@@ -1,5 +1,5 @@
-import type { PlanState } from '../pages/clusters/plan-difference.ts';
-import type { IncludeMode, Policy, PolicyForm, TagRule } from '../pages/clusters/policy-form.ts';
+import type { PlanState } from '../pages/policy/plan-difference.ts';
+import type { IncludeMode, Policy, PolicyForm, TagRule } from '../pages/policy/policy-form.ts';
 import { pluralize } from './common.ts';
 
 const patterns = 'Comma-separated. Use * as a wildcard.';

@@ -1,6 +1,6 @@
-import { formatNumber } from '../components/format.ts';
 import type { RunRow, StepRow } from '../live/fragments.ts';
 import { pluralize } from './common.ts';
+import { formatNumber } from './format.ts';
 import { runKindLabels } from './states.ts';
 
 /** Names a run. A BUILD run has a step only if it builds, and has no family if it only deletes leftover guests. */

@@ -1,10 +1,10 @@
 import { useState } from 'preact/hooks';
 import { CheckField } from '../../actions/fields.tsx';
 import { ActionSheet, type ActionRequest } from '../../actions/sheets.tsx';
-import { formatBytes } from '../../components/format.ts';
 import { Lines } from '../../components/plan-lines.tsx';
 import { send } from '../../live/client.ts';
 import { classDialogTexts, classPlanTexts, classTexts as texts } from '../../texts/classes.ts';
+import { formatBytes } from '../../texts/format.ts';
 import { planTexts } from '../../texts/plan.ts';
 import { parseStudents } from './class-form.ts';
 import {

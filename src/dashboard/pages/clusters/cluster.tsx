@@ -2,7 +2,6 @@ import { useRoute } from 'preact-iso/router';
 import { ClusterTags } from '../../components/cluster-tags.tsx';
 import { DataTable } from '../../components/data-table.tsx';
 import { Fact } from '../../components/fact.tsx';
-import { formatBytes, formatDuration, formatDateTime } from '../../components/format.ts';
 import { usePageTitle, useSearchParams } from '../../components/hooks.ts';
 import { Card, PageHeader } from '../../components/page.tsx';
 import { ProgressBar } from '../../components/progress.tsx';
@@ -12,13 +11,14 @@ import { now } from '../../live/connection.ts';
 import { useQuery } from '../../live/queries.ts';
 import { canActAs } from '../../live/session.ts';
 import { clusterStatusLabels, clustersTexts, clusterTexts as texts } from '../../texts/clusters.ts';
+import { formatBytes, formatDuration, formatDateTime } from '../../texts/format.ts';
 import { policyTexts } from '../../texts/policy.ts';
 import { Links } from '../links/links.tsx';
+import { PolicyEditor } from '../policy/policy-editor.tsx';
 import { ClusterActions } from './cluster-actions.tsx';
 import { clusterDocument, type ClusterView } from './documents.ts';
 import { Findings } from './findings.tsx';
 import { PendingRemovals } from './pending-removals.tsx';
-import { PolicyEditor } from './policy-editor.tsx';
 
 /** Renders the cluster page, which has a status view and a replication policy view. */
 export function ClusterPage() {

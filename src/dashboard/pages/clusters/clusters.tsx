@@ -8,8 +8,8 @@ import { clusterFields } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { clustersTexts as texts } from '../../texts/clusters.ts';
-import { sumPlacements } from '../overview/coverage.ts';
-import { FirstSteps } from '../overview/first-steps.tsx';
+import { sumPlacements } from './coverage.ts';
+import { FirstSteps } from './first-steps.tsx';
 
 const clustersDocument = graphql(
   `

@@ -1,5 +1,5 @@
 import { graphql, type ResultOf } from '../../live/graphql.ts';
-import { policyFields } from './policy-form.ts';
+import { policyFields } from '../policy/policy-form.ts';
 
 export const clusterDocument = graphql(
   `

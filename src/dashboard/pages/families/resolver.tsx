@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks';
-import { compareNames } from '../../components/format.ts';
 import { QueryResult } from '../../components/query-result.tsx';
 import { Snippet } from '../../components/snippet.tsx';
 import { useQuery } from '../../live/queries.ts';
 import { toAbsoluteUrl } from '../../live/urls.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
 import { resolveTexts as texts } from '../../texts/families.ts';
+import { compareNames } from '../../texts/format.ts';
 import { resolveDocument, familyRefreshOptions, type Family } from './documents.ts';
 
 /** Renders a form that looks up the VMID for a channel and node, and shows matching shell commands. */

@@ -1,6 +1,6 @@
 import { parseInteger, parseList } from '../../actions/input-parsers.ts';
 import { graphql, type FragmentOf } from '../../live/graphql.ts';
-import { formatBandwidth, parseBandwidth, readSelection, toSelectionForm } from '../clusters/policy-form.ts';
+import { formatBandwidth, parseBandwidth, readSelection, toSelectionForm } from '../policy/policy-form.ts';
 
 /** Selects every rule of a link. A rule missing from this fragment is lost when the form is saved. */
 export const ruleFields = graphql(`

@@ -7,7 +7,7 @@ import { graphql } from '../../live/graphql.ts';
 import { refetchAll } from '../../live/queries.ts';
 import { linksTexts as texts } from '../../texts/clusters.ts';
 import { policyChoices, policyFieldTexts } from '../../texts/policy.ts';
-import { ScheduleFields, SelectionFields } from '../clusters/policy-fields.tsx';
+import { ScheduleFields, SelectionFields } from '../policy/policy-fields.tsx';
 import { toRulesForm, toRulesInput, type Rules } from './rules-form.ts';
 
 const setDocument = graphql(

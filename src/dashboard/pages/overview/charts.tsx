@@ -2,7 +2,6 @@ import { useComputed } from '@preact/signals';
 import { useState } from 'preact/hooks';
 import { isOption } from '../../actions/input-parsers.ts';
 import { BarChart, Legend } from '../../components/chart.tsx';
-import { formatBytes, formatNumber } from '../../components/format.ts';
 import { Card } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { ViewSwitcher } from '../../components/selectors.tsx';
@@ -10,6 +9,7 @@ import { activeRuns } from '../../live/active-runs.ts';
 import { now } from '../../live/connection.ts';
 import { ignoreRunProgress } from '../../live/patch-runs.ts';
 import { useQuery } from '../../live/queries.ts';
+import { formatBytes, formatNumber } from '../../texts/format.ts';
 import { chartTexts as texts } from '../../texts/overview.ts';
 import {
   divideStorage,

@@ -8,7 +8,7 @@ import type { ClusterRow } from '../../live/fragments.ts';
 import { canActAs } from '../../live/session.ts';
 import { clusterCardTexts as texts } from '../../texts/overview.ts';
 import { resumeDocument, scanDocument } from '../clusters/cluster-actions.tsx';
-import { sumPlacements, type PlacementCount } from './coverage.ts';
+import { sumPlacements, type PlacementCount } from '../clusters/coverage.ts';
 
 interface ClusterCardProps {
   readonly cluster: ClusterRow;

@@ -11,9 +11,9 @@ import { changeFields, clusterFields, type ChangeRow } from '../../live/fragment
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { overviewTexts as texts } from '../../texts/overview.ts';
+import { FirstSteps } from '../clusters/first-steps.tsx';
 import { useRunHistory, StorageBars, ThroughputCard } from './charts.tsx';
 import { ClusterCard } from './cluster-card.tsx';
-import { FirstSteps } from './first-steps.tsx';
 import { ProblemsCard, Tiles, problemFields, Summary } from './summary.tsx';
 import { type History, storageDocument } from './usage.ts';
 import './overview.css';

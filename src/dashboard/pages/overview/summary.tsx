@@ -1,13 +1,13 @@
 import { CircleCheck } from 'lucide-preact';
 import { useState } from 'preact/hooks';
-import { formatBytes } from '../../components/format.ts';
 import { Card, EmptyState, PageHeader } from '../../components/page.tsx';
 import { StateIcon } from '../../components/state-icon.tsx';
 import { activeRuns } from '../../live/active-runs.ts';
 import type { ClusterRow } from '../../live/fragments.ts';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
+import { formatBytes } from '../../texts/format.ts';
 import { overviewTexts as texts, problemTexts } from '../../texts/overview.ts';
-import { describeCoverage, sumPlacements, type PlacementCount } from './coverage.ts';
+import { describeCoverage, sumPlacements, type PlacementCount } from '../clusters/coverage.ts';
 import { type History, sum, type StorageData } from './usage.ts';
 
 export const problemFields = graphql(`

@@ -4,7 +4,6 @@ import { userErrorFields } from '../../actions/action.tsx';
 import { parseInteger } from '../../actions/input-parsers.ts';
 import { FormSheet } from '../../actions/sheets.tsx';
 import { Fact } from '../../components/fact.tsx';
-import { formatBytes } from '../../components/format.ts';
 import { usePageTitle } from '../../components/hooks.ts';
 import { Card, PageHeader } from '../../components/page.tsx';
 import { foundNoNewImage, RunProgress, RunState } from '../../components/progress.tsx';
@@ -17,6 +16,7 @@ import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { session, canActAs } from '../../live/session.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
+import { formatBytes } from '../../texts/format.ts';
 import {
   nameRun,
   runsTexts,

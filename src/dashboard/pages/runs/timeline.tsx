@@ -1,11 +1,11 @@
 import { scaleUtc } from 'd3-scale';
 import { Legend } from '../../components/chart.tsx';
-import { compareNames, formatDuration } from '../../components/format.ts';
 import { useIncrementalCount } from '../../components/hooks.ts';
 import { memo } from '../../components/memo.tsx';
 import { Card } from '../../components/page.tsx';
 import { now } from '../../live/connection.ts';
 import type { RunRow, StepRow } from '../../live/fragments.ts';
+import { compareNames, formatDuration } from '../../texts/format.ts';
 import { timelineTexts as texts } from '../../texts/runs.ts';
 import { phaseLabels } from '../../texts/states.ts';
 

@@ -1,6 +1,6 @@
-import { compareNames } from '../../components/format.ts';
 import type { DisplayState } from '../../components/state-icon.tsx';
 import type { Placement, TemplateRow } from '../../live/fragments.ts';
+import { compareNames } from '../../texts/format.ts';
 
 /** Template filter names, also used as URL parameters. */
 export const filterNames = ['cluster', 'state', 'node', 'tag', 'pool', 'os', 'storage'] as const;

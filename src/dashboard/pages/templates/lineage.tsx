@@ -1,11 +1,11 @@
 import { ArrowRightLeft, Box, Copy, GraduationCap } from 'lucide-preact';
-import { compareNames } from '../../components/format.ts';
 import { Card } from '../../components/page.tsx';
 import { QueryResult } from '../../components/query-result.tsx';
 import { collectPages, send } from '../../live/client.ts';
 import { graphql } from '../../live/graphql.ts';
 import { useLiveQuery } from '../../live/queries.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
+import { compareNames } from '../../texts/format.ts';
 import { lineageTexts as texts } from '../../texts/templates.ts';
 import { buildLineage, lineageFields, type Branch, type LineageRow } from './lineage-tree.ts';
 import { getTemplatePath, TemplateTag } from './template-tag.tsx';

@@ -1,7 +1,6 @@
 import { signal } from '@preact/signals';
 import { useCallback, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { ClusterTags } from '../../components/cluster-tags.tsx';
-import { formatBytes } from '../../components/format.ts';
 import { useHasBeenVisible, useIncrementalCount } from '../../components/hooks.ts';
 import { memo, useRenderCache } from '../../components/memo.tsx';
 import { Menu } from '../../components/menu.tsx';
@@ -10,6 +9,7 @@ import { StateIcon } from '../../components/state-icon.tsx';
 import type { Placement, TemplateRow } from '../../live/fragments.ts';
 import { canActAs } from '../../live/session.ts';
 import { useClusters } from '../../live/use-clusters.ts';
+import { formatBytes } from '../../texts/format.ts';
 import { osLabels, placementLabels } from '../../texts/states.ts';
 import { templatesTexts as texts } from '../../texts/templates.ts';
 import { isCovered, isRequired, getDisplayState } from './filter.ts';

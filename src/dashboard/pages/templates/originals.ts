@@ -1,9 +1,9 @@
-import { compareNames } from '../../components/format.ts';
 import type { Activity } from '../../live/activity.ts';
 import { send } from '../../live/client.ts';
 import { templateFields, type TemplateRow } from '../../live/fragments.ts';
 import { graphql } from '../../live/graphql.ts';
 import { printQuery, type LiveQueryOptions } from '../../live/queries.ts';
+import { compareNames } from '../../texts/format.ts';
 
 /** The original templates loaded so far, with their status on each node. */
 export interface Originals {

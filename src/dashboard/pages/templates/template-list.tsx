@@ -1,6 +1,5 @@
 import { useRef, useState } from 'preact/hooks';
 import { DataTable, type Column } from '../../components/data-table.tsx';
-import { formatBytes } from '../../components/format.ts';
 import { useSearchParams } from '../../components/hooks.ts';
 import { EmptyState } from '../../components/page.tsx';
 import { Pager, usePagination } from '../../components/pager.tsx';
@@ -9,6 +8,7 @@ import { Age } from '../../components/time.tsx';
 import { graphql, type ResultOf } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
 import { useClusterNames } from '../../live/use-clusters.ts';
+import { formatBytes } from '../../texts/format.ts';
 import { listTexts as texts, templatesTexts } from '../../texts/templates.ts';
 import { getTemplatePath, TemplateTag } from './template-tag.tsx';
 

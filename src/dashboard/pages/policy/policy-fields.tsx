@@ -7,14 +7,14 @@ import {
   type FieldBinding,
 } from '../../actions/fields.tsx';
 import { parseList } from '../../actions/input-parsers.ts';
-import { compareNames } from '../../components/format.ts';
 import { Card } from '../../components/page.tsx';
 import { graphql } from '../../live/graphql.ts';
 import { useQuery } from '../../live/queries.ts';
+import { compareNames } from '../../texts/format.ts';
 import { policyChoices as choices, policyFieldTexts, policyTexts as texts } from '../../texts/policy.ts';
-import type { ClusterView } from './documents.ts';
+import type { ClusterView } from '../clusters/documents.ts';
 import type { Policy, PolicyForm, SelectionForm } from './policy-form.ts';
-import './clusters.css';
+import '../clusters/clusters.css';
 
 interface PolicyFieldsProps {
   readonly cluster: Pick<ClusterView, 'clusterId' | 'nodes' | 'storages'>;

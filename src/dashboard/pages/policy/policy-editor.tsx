@@ -9,7 +9,7 @@ import { send } from '../../live/client.ts';
 import { canActAs } from '../../live/session.ts';
 import { planTexts } from '../../texts/plan.ts';
 import { policyFieldTexts, policyTexts as texts } from '../../texts/policy.ts';
-import type { ClusterView } from './documents.ts';
+import type { ClusterView } from '../clusters/documents.ts';
 import { comparePlans, type PlanDifference } from './plan-difference.ts';
 import { PolicyFields } from './policy-fields.tsx';
 import {

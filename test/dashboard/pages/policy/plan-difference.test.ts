@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { comparePlans } from '../../../../src/dashboard/pages/clusters/plan-difference.ts';
-import type { Plan } from '../../../../src/dashboard/pages/clusters/policy-form.ts';
+import { comparePlans } from '../../../../src/dashboard/pages/policy/plan-difference.ts';
+import type { Plan } from '../../../../src/dashboard/pages/policy/policy-form.ts';
 
 type Line = Plan['lines'][number];
 

@@ -2,12 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildSchema, getNamedType, isInputObjectType, type GraphQLInputObjectType } from 'graphql';
 import { describe, expect, it } from 'vitest';
-import {
-  toFile,
-  toForm,
-  toInput,
-  type Policy,
-} from '../../../../src/dashboard/pages/clusters/policy-form.ts';
+import { toFile, toForm, toInput, type Policy } from '../../../../src/dashboard/pages/policy/policy-form.ts';
 import { validatePolicy } from '../../../../src/features/replication/policy/validation.ts';
 
 const schema = buildSchema(readFileSync(join(import.meta.dirname, '../../../../schema.graphql'), 'utf8'));

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { PlacementStatus } from '../../../../src/dashboard/live/fragments.ts';
-import { describeCoverage } from '../../../../src/dashboard/pages/overview/coverage.ts';
+import { describeCoverage } from '../../../../src/dashboard/pages/clusters/coverage.ts';
 import { createCluster } from '../../support/rows.ts';
 
 function countIn(clusterId: string, ...counts: readonly [PlacementStatus, number][]) {

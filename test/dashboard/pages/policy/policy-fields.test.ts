@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { layOutWeek } from '../../../../src/dashboard/pages/clusters/policy-fields.tsx';
+import { layOutWeek } from '../../../../src/dashboard/pages/policy/policy-fields.tsx';
 
 describe('weekly quiet hours chart', () => {
   it('starts on Monday and continues overnight ranges on the next day', () => {
