@@ -163,7 +163,7 @@ function findExpectation(vmid: number, context: DriftContext): Expectation | und
   if (origin)
     return row?.originSettings ? expectationSchema.parse(JSON.parse(row.originSettings)) : undefined;
   const source = templatesByVmid.get(sourceVmid);
-  if (sourceReused || !source?.seen || !source.details) return undefined;
+  if (sourceReused || !source?.isRead || !source.details) return undefined;
   if (sourceGeneration !== undefined && sourceGeneration !== source.details.generation) return undefined;
   // The replicas of a stale or edited link copy follow the original in the other cluster.
   if (lineages.get(sourceVmid)?.origin && checkDrift(source, context))

@@ -36,7 +36,7 @@ const rules: readonly IntegrityRule[] = [checkProof, checkTrust, checkRemoteTrus
  */
 export function assessIntegrity(vmid: number, context: IntegrityContext): IntegrityResult {
   const template = context.templatesByVmid.get(vmid);
-  if (!template?.seen) {
+  if (!template?.isRead) {
     const { integrity = 'VERIFIED', integrityDetail = null } = context.rows.get(vmid) ?? {};
     return { integrity, integrityDetail };
   }

@@ -133,7 +133,7 @@ export interface ObservedTemplate {
   pool?: string;
   lock?: string;
   /** Whether this scan verified the template: its node is online and its configuration is current. */
-  seen: boolean;
+  isRead: boolean;
   /** Details from the template's configuration; undefined if the read failed (see `failure`). */
   details?: TemplateDetails;
   /** The result of verifying the template's lineage. Set by `proveObservation`. */

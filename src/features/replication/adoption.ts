@@ -43,7 +43,7 @@ export async function adoptTemplate(
     );
   const template = observation.templates.find((candidate) => candidate.vmid === vmid);
   const claim = listClaims(observation).find((candidate) => candidate.vmid === vmid);
-  if (!template?.seen || !claim)
+  if (!template?.isRead || !claim)
     rejectAdoption(row, `The template cannot be read. Check that node ${row.node} is online.`);
   const step = await prisma.replicationStep.findFirst({
     where: { clusterId, vmid, phase: { notIn: [...finalPhases] } },

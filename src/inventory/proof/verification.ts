@@ -119,8 +119,8 @@ export async function signProvenMarkers(
   { clusterId, templates }: ClusterObservation,
 ): Promise<void> {
   for (const template of templates) {
-    const { vmid, seen, details, proof } = template;
-    if (!seen || !details || !proof?.unsigned || details.lock !== undefined) continue;
+    const { vmid, isRead, details, proof } = template;
+    if (!isRead || !details || !proof?.unsigned || details.lock !== undefined) continue;
     if (!store.vault.canEncrypt && !proof.isRedirected) continue;
     const description = markDescription(
       details.description,

@@ -44,7 +44,7 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
   const rows = input.rows.filter((row) => !isNewer(row, observation.at));
   const byVmid = Map.groupBy(rows, ({ vmid }) => vmid);
   const newer = new Set(input.rows.filter((row) => isNewer(row, observation.at)).map(({ vmid }) => vmid));
-  const templates = observation.templates.filter(({ seen, vmid }) => seen && !newer.has(vmid));
+  const templates = observation.templates.filter(({ isRead, vmid }) => isRead && !newer.has(vmid));
   const primaryRows = new Map(
     templates.map((template) => [
       template.vmid,
@@ -89,8 +89,8 @@ export function reconcileTemplates(input: ReconcileInput): TemplateChanges {
     const duplicates = (byVmid.get(template.vmid) ?? []).filter((other) => other !== row);
     for (const duplicate of duplicates) markRowMissing(duplicate, { observation, result, isDuplicate: true });
   }
-  for (const { vmid, node, seen } of observation.templates)
-    if (!seen)
+  for (const { vmid, node, isRead } of observation.templates)
+    if (!isRead)
       for (const row of byVmid.get(vmid) ?? [])
         updateUnobservedRow(row, node, {
           templatesByVmid,
@@ -124,7 +124,7 @@ function choosePrimaryRow(
 /** Returns whether the template at a row's VMID was replaced, which invalidates the stored lineage. */
 function isRowStale(row: TemplateRow, templatesByVmid: ReadonlyMap<number, ObservedTemplate>): boolean {
   const template = templatesByVmid.get(row.vmid);
-  if (!template?.seen) return false;
+  if (!template?.isRead) return false;
   const { name, details } = template;
   if (row.imported) {
     const source = templatesByVmid.get(row.sourceVmid ?? 0);
@@ -187,7 +187,7 @@ function computeState({
   if (role !== 'replica' || sourceVmid === undefined) return 'PRESENT';
   if (gone.has(sourceVmid)) return 'ORPHANED';
   const source = templatesByVmid.get(sourceVmid);
-  const generation = source?.seen === true ? source.details?.generation : undefined;
+  const generation = source?.isRead === true ? source.details?.generation : undefined;
   if (generation === undefined)
     return row?.state === 'OUTDATED' || row?.state === 'ORPHANED' ? row.state : 'PRESENT';
   if (isReopenedSince(existingRows.get(sourceVmid), row)) return 'OUTDATED';

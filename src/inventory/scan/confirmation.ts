@@ -90,12 +90,12 @@ async function readTemplate(
       lock,
       name: read.name,
       tags: read.tags,
-      seen: read.details !== undefined,
+      isRead: read.details !== undefined,
       details: read.details,
     };
   } catch (error) {
     const failure = toScanFailure(error, signal);
-    return { vmid, kind, node, lock, name: row.name ?? `VM ${vmid}`, tags, seen: false, failure };
+    return { vmid, kind, node, lock, name: row.name ?? `VM ${vmid}`, tags, isRead: false, failure };
   }
 }
 
@@ -130,14 +130,14 @@ async function rereadSources(
   const { client, cache, sources, nodes, signal } = options;
   const templates = await Promise.all(
     observation.templates.map(async (template) => {
-      const { vmid, node, seen } = template;
-      if (!seen || !sources.includes(vmid) || nodes.includes(node)) return template;
+      const { vmid, node, isRead } = template;
+      if (!isRead || !sources.includes(vmid) || nodes.includes(node)) return template;
       try {
         const read = await readGuest(client, { ...template, template: true }, signal);
         cache.guests.delete(vmid);
-        return { ...template, seen: read.details !== undefined, details: read.details };
+        return { ...template, isRead: read.details !== undefined, details: read.details };
       } catch (error) {
-        return { ...template, seen: false, details: undefined, failure: toScanFailure(error, signal) };
+        return { ...template, isRead: false, details: undefined, failure: toScanFailure(error, signal) };
       }
     }),
   );

@@ -223,13 +223,13 @@ function toObservedTemplate(
   const { vmid, kind, node, pool, lock } = row;
   if (read?.details) {
     return [
-      { vmid, kind, node, name: read.name, tags: read.tags, pool, lock, seen: true, details: read.details },
+      { vmid, kind, node, name: read.name, tags: read.tags, pool, lock, isRead: true, details: read.details },
     ];
   }
   const isTemplate = row.template === true || (row.template === undefined && known.has(vmid));
   if (!failure || !isTemplate) return [];
   return [
-    { vmid, kind, node, name: row.name ?? `VM ${vmid}`, tags: row.tags, pool, lock, seen: false, failure },
+    { vmid, kind, node, name: row.name ?? `VM ${vmid}`, tags: row.tags, pool, lock, isRead: false, failure },
   ];
 }
 
@@ -237,7 +237,7 @@ function toOfflineTemplate(row: GuestResource, cache: TemplateCache): ObservedTe
   const { vmid, kind, node, tags, pool, lock } = row;
   const cached = cache.guests.get(vmid);
   const name = row.name ?? cached?.name ?? `VM ${vmid}`;
-  return { vmid, kind, node, name, tags, pool, lock, seen: false, details: cached?.details };
+  return { vmid, kind, node, name, tags, pool, lock, isRead: false, details: cached?.details };
 }
 
 /** Merges each guest's resource list entry with the data read from its configuration. */

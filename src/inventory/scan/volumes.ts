@@ -40,8 +40,9 @@ export async function checkTemplateVolumes(
 }
 
 async function checkTemplate(template: ObservedTemplate, check: VolumeCheck): Promise<ObservedTemplate> {
-  const { vmid, seen, details } = template;
-  if (!seen || !details || details.missingDisks !== undefined || details.lock !== undefined) return template;
+  const { vmid, isRead, details } = template;
+  if (!isRead || !details || details.missingDisks !== undefined || details.lock !== undefined)
+    return template;
   const missingDisks = await findMissingDisks(template, details, check).catch((error: unknown) => {
     check.signal?.throwIfAborted();
     // A failure is cached too, so that a storage that times out does not delay every scan.

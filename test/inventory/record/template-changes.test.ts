@@ -55,7 +55,7 @@ describe('a replica', () => {
   it('can be marked as OUTDATED even if its node is offline', () => {
     const stored = { isReplica: true, sourceVmid: 100, sourceGeneration: 'f'.repeat(16), node: 'pve3' };
     const row = templateRow({ id: 2, vmid: 101, ...stored });
-    const { updates } = reconcile([original, { ...replica(), seen: false }], [row]);
+    const { updates } = reconcile([original, { ...replica(), isRead: false }], [row]);
     expect(updates).toEqual([{ id: 2, columns: { node: 'pve2', state: 'OUTDATED' } }]);
   });
 
@@ -66,7 +66,7 @@ describe('a replica', () => {
       node: 'pve1',
       marker: { kind: 'link-copy', source: 9000, transfer },
     });
-    const later = template({ vmid: 701, name: former.name, node: 'pve2', more: { seen: false } });
+    const later = template({ vmid: 701, name: former.name, node: 'pve2', more: { isRead: false } });
     const origin = { sourceClusterId: 'north', sourceVmid: 9000, copiedAt: new Date(2000) };
     const { creates } = reconcile([former, later], [templateRow({ id: 2, vmid: 701, ...origin })]);
     expect(creates).toMatchObject([{ vmid: 700, isReplica: true, sourceVmid: 701 }]);
@@ -98,7 +98,7 @@ describe('a class base', () => {
       sourceGeneration: 'f'.repeat(16),
     };
     const row = templateRow({ id: 2, vmid: 101, node: 'pve3', ...stored });
-    const { updates } = reconcile([original, { ...replica(), seen: false }], [row]);
+    const { updates } = reconcile([original, { ...replica(), isRead: false }], [row]);
     expect(updates).toEqual([{ id: 2, columns: { node: 'pve2', state: 'PRESENT' } }]);
   });
 

@@ -62,10 +62,10 @@ describe('confirmObservation', () => {
     const rebuild = () => Object.assign(source?.config ?? {}, { smbios1: 'uuid=another' });
     const before = (await confirm(['pve2'])).templates[0];
     const after = (await confirm(['pve2'], { before: rebuild })).templates[0];
-    expect(after).toMatchObject({ seen: true });
+    expect(after).toMatchObject({ isRead: true });
     expect(after?.details?.generation).not.toBe(before?.details?.generation);
     const turnBack = () => Object.assign(source ?? {}, { template: false });
-    expect((await confirm(['pve2'], { before: turnBack })).templates[0]).toMatchObject({ seen: false });
+    expect((await confirm(['pve2'], { before: turnBack })).templates[0]).toMatchObject({ isRead: false });
   });
 
   it("rereads a template's configuration only if the template is a replication source or has changed", async () => {
@@ -77,7 +77,7 @@ describe('confirmObservation', () => {
     const before = () => Object.assign(cluster.guests[0] ?? {}, { name: 'renamed' });
     const seen = await confirm(['pve1'], { sources: [], before });
     expect(cluster.takeCalls()).toContain(configuration);
-    expect(seen.templates).toMatchObject([{ name: 'renamed', seen: true }]);
+    expect(seen.templates).toMatchObject([{ name: 'renamed', isRead: true }]);
   });
 
   it('includes templates that have reappeared since the scan', async () => {
@@ -91,8 +91,8 @@ describe('confirmObservation', () => {
     const seen = await confirmObservation({ client, observation, cache, nodes: ['pve2'], sources: [] });
     expect(seen.gone).toEqual([200]);
     expect(seen.templates).toMatchObject([
-      { vmid: 201, name: 't201', seen: true },
-      { vmid: 202, name: 'VM 202', seen: false, failure: { code: 'FORBIDDEN' } },
+      { vmid: 201, name: 't201', isRead: true },
+      { vmid: 202, name: 'VM 202', isRead: false, failure: { code: 'FORBIDDEN' } },
     ]);
     expect(seen.nodes[1]).toMatchObject({ listed: false, guests: 2 });
   });
@@ -133,6 +133,10 @@ describe('confirmObservation', () => {
   it('marks an unreadable source as unverified', async () => {
     const before = () => void cluster.faults.set('/nodes/pve1/qemu/100', 'GUEST_NOT_FOUND');
     const seen = await confirm(['pve2'], { before });
-    expect(seen.templates[0]).toMatchObject({ vmid: 100, seen: false, failure: { code: 'GUEST_NOT_FOUND' } });
+    expect(seen.templates[0]).toMatchObject({
+      vmid: 100,
+      isRead: false,
+      failure: { code: 'GUEST_NOT_FOUND' },
+    });
   });
 });

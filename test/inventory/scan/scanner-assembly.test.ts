@@ -40,7 +40,7 @@ function summarize(entry: GuestReadResult, known: number[] = []) {
   const found = assemble({ guestReads: [entry], known: new Set(known) });
   const [seen] = found.templates;
   const { gone, complete, nodes } = found;
-  return { template: seen && [seen.name, seen.seen], gone, complete, listed: nodes.map((n) => n.listed) };
+  return { template: seen && [seen.name, seen.isRead], gone, complete, listed: nodes.map((n) => n.listed) };
 }
 
 const good = { gone: [], complete: true, listed: [true, true] };
@@ -126,9 +126,9 @@ it('a scan keeps the last known state of templates on offline nodes', () => {
   cache.guests.set(101, { ...config, details });
   const unseen = [row({ vmid: 102 }), row({ vmid: 101 }), row({ vmid: 100, name: 'listed' })];
   expect(assemble({ unseen, cache }).templates).toMatchObject([
-    { vmid: 100, name: 'listed', seen: false, details: undefined },
-    { vmid: 101, name: 'read', seen: false, details },
-    { vmid: 102, name: 'VM 102', seen: false, details: undefined },
+    { vmid: 100, name: 'listed', isRead: false, details: undefined },
+    { vmid: 101, name: 'read', isRead: false, details },
+    { vmid: 102, name: 'VM 102', isRead: false, details: undefined },
   ]);
 });
 

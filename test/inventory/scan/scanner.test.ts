@@ -63,7 +63,7 @@ describe('observeCluster', () => {
       name: 't100',
       tags: ['gold'],
       pool: 'base',
-      seen: true,
+      isRead: true,
       details: { diskBytes: 10 * 2 ** 30, linkedClones: true, marker: undefined },
     });
   });
@@ -189,7 +189,7 @@ describe('an incomplete scan', () => {
       Object.assign(cluster.guests[0] ?? {}, { stale });
       cluster.takeCalls();
       const seen = await observe(100, 101);
-      expect(seen.templates[0]).toMatchObject({ vmid: 100, seen: false, name: 't100' });
+      expect(seen.templates[0]).toMatchObject({ vmid: 100, isRead: false, name: 't100' });
       expect(seen.nodes[0]).toMatchObject({
         state: 'OFFLINE',
         listed: false,
@@ -239,7 +239,7 @@ describe('an incomplete scan', () => {
   it('reports an unreadable template as unverified', async () => {
     cluster.faults.set('/nodes/pve2/qemu/101/config', 'SERVER_ERROR');
     const seen = await observe(100);
-    expect(seen.templates[1]).toMatchObject({ vmid: 101, seen: false, failure: { code: 'SERVER_ERROR' } });
+    expect(seen.templates[1]).toMatchObject({ vmid: 101, isRead: false, failure: { code: 'SERVER_ERROR' } });
     expect(seen.nodes[1]).toMatchObject({ listed: false, failure: { code: 'SERVER_ERROR' } });
     expect(seen.complete).toBe(false);
     // A read failure for a tracked template does not affect the rest of its node.

@@ -84,11 +84,11 @@ function evaluateEndpoint(facts: EndpointFacts, query: DestinationQuery): Destin
 /** Checks the target node, and plans the changes that the clone needs in order to migrate there. */
 function prepareForNode(
   node: string,
-  { original: { vmid, seen }, copy, input: { link, source, target } }: DestinationQuery,
+  { original: { vmid, observed }, copy, input: { link, source, target } }: DestinationQuery,
 ): Pick<TransferDestination, 'prepare' | 'warnings'> | { reason: LinkReason } {
-  const { needs } = seen.details;
+  const { needs } = observed.details;
   const guest = {
-    ...seen.details,
+    ...observed.details,
     needs: { ...needs, networkDevices: mapNetworkDevices(link, needs.networkDevices) },
   };
   const cluster = {
@@ -103,7 +103,7 @@ function prepareForNode(
       node,
       purpose: 'transfer',
       guest,
-      source: { vmid, node: seen.node, migrates: true, facts: source.facts },
+      source: { vmid, node: observed.node, migrates: true, facts: source.facts },
       disks: {
         kind: copy.kind,
         storages: copy.disks.map(({ storage }) => mapName(link.storage, storage.name)),
@@ -123,20 +123,20 @@ function prepareForNode(
 function findTokenBlocker(
   { disks, facts: { permissions }, prepare }: TransferDestination,
   node: ObservedNode,
-  { original: { seen }, input: { link, target } }: DestinationQuery,
+  { original: { observed }, input: { link, target } }: DestinationQuery,
 ): LinkReason | undefined {
   const version = node.version ?? target.observation.version;
   const guest = {
     storages: [...new Set(disks.map(({ storage }) => storage.name))],
     bridges: [
-      ...new Set(seen.details.needs.networkDevices.map(({ bridge }) => mapName(link.bridge, bridge))),
+      ...new Set(observed.details.needs.networkDevices.map(({ bridge }) => mapName(link.bridge, bridge))),
     ],
-    cloudinit: seen.details.disks.some(({ cloudinit }) => cloudinit),
+    cloudinit: observed.details.disks.some(({ cloudinit }) => cloudinit),
   };
   const missing = findMissingPrivileges(listRequiredPrivileges(guest, version), permissions);
   if (missing.length > 0)
     return { code: 'PRIVILEGE_MISSING', message: describeMissingPrivileges(missing, link.to) };
-  return findOptionBlocker(seen, { clusterId: link.to, version, permissions, removed: prepare.remove });
+  return findOptionBlocker(observed, { clusterId: link.to, version, permissions, removed: prepare.remove });
 }
 
 /**

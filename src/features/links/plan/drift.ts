@@ -11,8 +11,8 @@ export type ComparedCopy = PlanTemplate & { expected?: Expectation };
 
 /** Compares a link copy with its original, after applying the link's bridge mapping to the original. */
 export function compareWithOriginal(copy: PlanTemplate, original: PlanTemplate, link: Link): ComparedCopy {
-  if (!copy.seen || !original.seen || copy.integrity === 'UNVERIFIED') return copy;
-  const { details } = original.seen;
+  if (!copy.observed || !original.observed || copy.integrity === 'UNVERIFIED') return copy;
+  const { details } = original.observed;
   const { settings, disks } = describeExpectation(details, { source: original.row, copy: copy.row });
   const networkDevices = mapNetworkDevices(link, details.needs.networkDevices);
   const expected = { settings: withBridges(settings, networkDevices), disks };
@@ -21,7 +21,7 @@ export function compareWithOriginal(copy: PlanTemplate, original: PlanTemplate, 
     return { ...copy, expected, integrity: 'UNTRUSTED', integrityDetail };
   }
   if (original.integrity !== 'VERIFIED') return copy;
-  const drift = compareCopy(copy.seen, copy.row, expected);
+  const drift = compareCopy(copy.observed, copy.row, expected);
   return { ...copy, expected, integrity: 'VERIFIED', integrityDetail: null, ...drift };
 }
 
@@ -30,18 +30,18 @@ export function compareWithOriginal(copy: PlanTemplate, original: PlanTemplate, 
  * affected settings.
  */
 export function planCopyUpdate(
-  { seen, expected, integrity }: ComparedCopy,
+  { observed, expected, integrity }: ComparedCopy,
   original: PlanTemplate,
   { link, target, rejectedUpdates }: LinkPlanInput,
 ): PlannedUpdate | undefined {
-  if (integrity !== 'DRIFTED' || !seen || !expected || !original.seen) return undefined;
-  const bridges = original.seen.details.needs.networkDevices.map(({ bridge }) => bridge);
+  if (integrity !== 'DRIFTED' || !observed || !expected || !original.observed) return undefined;
+  const bridges = original.observed.details.needs.networkDevices.map(({ bridge }) => bridge);
   // Planning a transfer reports the missing bridge.
-  const visible = target.facts.bridges.get(seen.node);
+  const visible = target.facts.bridges.get(observed.node);
   if (visible?.size && bridges.some((name) => !visible.has(mapName(link.bridge, name)))) return undefined;
   const update = planUpdate({
-    source: original.seen,
-    copy: seen,
+    source: original.observed,
+    copy: observed,
     expected: expected.settings,
     permissions: target.endpoints.find(({ node }) => node !== undefined)?.permissions,
     rejected: rejectedUpdates,
@@ -51,7 +51,7 @@ export function planCopyUpdate(
       ...update,
       targetNode: update.sourceNode,
       remoteClusterId: link.to,
-      remoteNode: seen.node,
+      remoteNode: observed.node,
       recipe: { ...update.recipe, bridges: formatMapping(bridges, link.bridge) },
     }
   );

@@ -23,7 +23,7 @@ const firstReleases: readonly (readonly [RegExp, string])[] = [
   [/^(?:allow-ksm|entrypoint|env)$/, '9.0'],
 ];
 
-type Template = ObservedPlanTemplate['seen'];
+type Template = ObservedPlanTemplate['observed'];
 
 interface OptionTarget extends Pick<EndpointFacts, 'permissions'> {
   clusterId: string;

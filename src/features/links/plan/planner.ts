@@ -67,9 +67,9 @@ function planOriginal(original: PlanTemplate, context: TransferContext, blocker?
   const copy = findCopy(original, context);
   if (!copy || !isCurrent(copy, original)) return planNewCopy({ original, copy }, context, blocker);
   // After the database was lost, the original may be recorded under another of its equivalent generations.
-  const isSameBuild = original.seen?.details.equivalentGenerations?.includes(copy.row?.buildId ?? '');
+  const isSameBuild = original.observed?.details.equivalentGenerations?.includes(copy.row?.buildId ?? '');
   const buildId =
-    isSameBuild && original.row?.generation === original.seen?.details.generation
+    isSameBuild && original.row?.generation === original.observed?.details.generation
       ? original.row?.buildId
       : undefined;
   const compared = { ...compareWithOriginal(copy, original, input.link), buildId };
@@ -139,11 +139,11 @@ function planNewCopy(
  */
 function findCopy(original: PlanTemplate, { input, target }: TransferContext): PlanTemplate | undefined {
   const { vmid } = original;
-  const identify = ({ name, seen }: PlanTemplate) => ({
+  const identify = ({ name, observed }: PlanTemplate) => ({
     vmid,
     name,
-    tags: seen?.tags ?? [],
-    pool: seen?.pool,
+    tags: observed?.tags ?? [],
+    pool: observed?.pool,
   });
   const copies = target.sources.filter(
     ({ lineage: { origin } }) => origin?.clusterId === input.link.from && origin.vmid === vmid,
@@ -162,8 +162,8 @@ function findCopy(original: PlanTemplate, { input, target }: TransferContext): P
 }
 
 /** Returns whether the original is an adopted replica with the same build as the link copy. */
-function hasAdoptedBuild({ row }: Pick<PlanTemplate, 'row'>, { seen }: PlanTemplate): boolean {
-  const marker = seen?.details.marker;
+function hasAdoptedBuild({ row }: Pick<PlanTemplate, 'row'>, { observed }: PlanTemplate): boolean {
+  const marker = observed?.details.marker;
   return marker?.kind === 'original' && marker.build !== undefined && marker.build === row?.buildId;
 }
 
@@ -171,7 +171,7 @@ function hasAdoptedBuild({ row }: Pick<PlanTemplate, 'row'>, { seen }: PlanTempl
 function isCurrent({ lineage, row }: PlanTemplate, original: PlanTemplate): boolean {
   if (isReopenedSince(original.row, row)) return false;
   if (hasAdoptedBuild({ row }, original)) return true;
-  const originalGeneration = original.seen?.details.generation;
+  const originalGeneration = original.observed?.details.generation;
   const copyGeneration = lineage.origin?.generation;
   return (
     originalGeneration === undefined ||
@@ -180,16 +180,18 @@ function isCurrent({ lineage, row }: PlanTemplate, original: PlanTemplate): bool
   );
 }
 
-function hasGeneration({ seen }: PlanTemplate, generation: string | undefined): boolean {
-  return (seen?.details.equivalentGenerations ?? [seen?.details.generation]).some((id) => id === generation);
+function hasGeneration({ observed }: PlanTemplate, generation: string | undefined): boolean {
+  return (observed?.details.equivalentGenerations ?? [observed?.details.generation]).some(
+    (id) => id === generation,
+  );
 }
 
 function findExclusion(
-  { vmid, name, seen }: PlanTemplate,
+  { vmid, name, observed }: PlanTemplate,
   { input, hasCopy }: { input: LinkPlanInput; hasCopy: boolean },
 ): LinkReason | undefined {
   const { link, request } = input;
-  const template = { vmid, name, tags: seen?.tags ?? [], pool: seen?.pool };
+  const template = { vmid, name, tags: observed?.tags ?? [], pool: observed?.pool };
   const { include, exclude } = link.templates;
   if (matchesSelector(exclude, template))
     return {
@@ -222,7 +224,7 @@ function findVersionExclusion(vmid: number, { retired, revoked }: LinkPlanInput)
 }
 
 function isObserved(item: PlanTemplate): item is ObservedPlanTemplate {
-  return item.seen !== undefined;
+  return item.observed !== undefined;
 }
 
 /**

@@ -36,7 +36,7 @@ type TransferResult = { step: PlannedTransfer; warnings: Warning[] } | { reason:
 /** Plans the transfer of one original, or returns the reason why the transfer would fail. */
 export function planTransfer(original: ObservedPlanTemplate, context: TransferContext): TransferResult {
   const { input, source } = context;
-  const { kind, node, details } = original.seen;
+  const { kind, node, details } = original.observed;
   const blocker = findAccountBlocker(input);
   if (blocker) return { reason: blocker };
   const described = resolveCopySource({ kind, node, disks: details.disks }, source.storages);
@@ -82,7 +82,7 @@ export function listPoolWarnings({ link, target }: LinkPlanInput, copy?: PlanTem
   const warn = (message: string): Warning[] => [{ code: 'POOL_NOT_ASSIGNED', message }];
   if (copy) {
     // Proxmox reports a guest's pool only to accounts with Pool.Audit.
-    if (!copy.seen || copy.seen.pool !== undefined || !has(requiredTo.readPools)) return [];
+    if (!copy.observed || copy.observed.pool !== undefined || !has(requiredTo.readPools)) return [];
     return warn(
       `Transferred template ${copy.vmid} is not in pool ${pool}. In cluster ${link.to}, run: pveum pool modify ${pool} --vms ${copy.vmid}`,
     );
@@ -116,8 +116,8 @@ function toPlannedTransfer(
   original: ObservedPlanTemplate,
   { copy, destination, vmid, input }: TransferDetails,
 ): PlannedTransfer {
-  const { seen, name } = original;
-  const { details, kind, node } = seen;
+  const { observed, name } = original;
+  const { details, kind, node } = observed;
   const storages = [...new Set(copy.disks.map(({ storage }) => storage.name))].sort();
   const bridges = [...new Set(details.needs.networkDevices.map(({ bridge }) => bridge))].sort();
   const { link, target } = input;

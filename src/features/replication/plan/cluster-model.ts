@@ -98,7 +98,7 @@ function joinTemplates(
   const rowsByVmid = new Map(chosen.map((row) => [row.vmid, row]));
   const context = { observation, templatesByVmid, rows: rowsByVmid, lineages };
   const items = templates.map((template): PlanTemplate => {
-    const { vmid, kind, name, node, details, seen } = template;
+    const { vmid, kind, name, node, details, isRead } = template;
     const lineage = lineageOf(vmid);
     const row = rowsByVmid.get(vmid);
     return {
@@ -109,7 +109,7 @@ function joinTemplates(
       lineage,
       row,
       ...assessIntegrity(vmid, context),
-      seen: seen && details ? { ...template, details } : undefined,
+      observed: isRead && details ? { ...template, details } : undefined,
     };
   });
   for (const row of chosen) {
@@ -154,10 +154,10 @@ export interface PlanTemplate extends IntegrityResult {
   lineage: Lineage;
   row?: PlanRow;
   /** The template's scan result, or undefined if the scan could not read the template. */
-  seen?: ObservedTemplate & { details: TemplateDetails };
+  observed?: ObservedTemplate & { details: TemplateDetails };
 }
 
-export type ObservedPlanTemplate = PlanTemplate & { seen: NonNullable<PlanTemplate['seen']> };
+export type ObservedPlanTemplate = PlanTemplate & { observed: NonNullable<PlanTemplate['observed']> };
 
 /**
  * Returns whether a replica has its source's disk content. It does not if its generation is known to differ from the
@@ -165,7 +165,7 @@ export type ObservedPlanTemplate = PlanTemplate & { seen: NonNullable<PlanTempla
  */
 export function isSameBuild({ lineage, row }: PlanTemplate, source: PlanTemplate): boolean {
   if (isReopenedSince(source.row, row)) return false;
-  const generation = source.seen?.details.generation;
+  const generation = source.observed?.details.generation;
   const { sourceGeneration } = lineage;
   return generation === undefined || sourceGeneration === undefined || generation === sourceGeneration;
 }

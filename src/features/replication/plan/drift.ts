@@ -61,12 +61,17 @@ export function planReplicaUpdate(
   source: PlanTemplate,
   { input }: PlanContext,
 ): PlannedUpdate | undefined {
-  if (replica.integrity !== 'DRIFTED' || source.integrity !== 'VERIFIED' || !replica.seen || !source.seen)
+  if (
+    replica.integrity !== 'DRIFTED' ||
+    source.integrity !== 'VERIFIED' ||
+    !replica.observed ||
+    !source.observed
+  )
     return undefined;
   return planUpdate({
-    source: source.seen,
-    copy: replica.seen,
-    expected: source.seen.details.settings,
+    source: source.observed,
+    copy: replica.observed,
+    expected: source.observed.details.settings,
     permissions: input.facts?.permissions,
     rejected: input.rejectedUpdates,
   });
@@ -80,10 +85,10 @@ export function listMetadataWarnings({ input: { policy }, model }: PlanContext):
     model.sources.filter(({ lineage }) => lineage.role === 'original').map((source) => [source.vmid, source]),
   );
   const pairs = [...model.replicas.values()].flat().flatMap((replica) => {
-    const { seen, lineage, integrity } = replica;
+    const { observed, lineage, integrity } = replica;
     const original = lineage.sourceReused ? undefined : originals.get(lineage.sourceVmid ?? 0);
-    if (!seen || !original?.seen || integrity !== 'VERIFIED') return [];
-    return isSameBuild(replica, original) ? [{ replica: seen, original: original.seen }] : [];
+    if (!observed || !original?.observed || integrity !== 'VERIFIED') return [];
+    return isSameBuild(replica, original) ? [{ replica: observed, original: original.observed }] : [];
   });
   return [...listPoolWarnings(pairs, policy.pool), ...(policy.tags ? [] : listTagWarnings(pairs))];
 }

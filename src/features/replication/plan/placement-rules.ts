@@ -168,7 +168,7 @@ export function listExcludedReplicas({ input, model }: PlanContext): number[] {
     findTemplateExclusion(input.policy, toSelectable(source), true) ??
     findSharedStorageExclusion({ source, node }, { input, model });
   return model.sources
-    .filter(({ seen, integrity }) => seen && integrity === 'VERIFIED')
+    .filter(({ observed, integrity }) => observed && integrity === 'VERIFIED')
     .flatMap((source) =>
       model.nodes
         .filter(({ name }) => isExcluded(source, name))
@@ -181,8 +181,8 @@ export function listExcludedReplicas({ input, model }: PlanContext): number[] {
  * Returns the properties that selection rules match. If the scan could not read the template, uses its last
  * known tags and pool.
  */
-function toSelectable({ vmid, name, seen, row }: PlanTemplate): SelectableTemplate {
-  if (seen) return { vmid, name, tags: seen.tags, pool: seen.pool };
+function toSelectable({ vmid, name, observed, row }: PlanTemplate): SelectableTemplate {
+  if (observed) return { vmid, name, tags: observed.tags, pool: observed.pool };
   return { vmid, name, tags: row?.tags ? row.tags.split(';') : [], pool: row?.pool ?? undefined };
 }
 
@@ -214,7 +214,7 @@ export function isRequested(
 /** Returns the reason a source cannot currently be copied to any node, if there is one. */
 export function findSourceBlocker(source: PlanTemplate, model: ClusterModel): Reason | undefined {
   const online = model.nodes.some(({ name, state }) => name === source.node && state === 'ONLINE');
-  if (!source.seen || !online) {
+  if (!source.observed || !online) {
     const message = `The scan could not read template ${source.vmid} on node ${source.node ?? 'unknown'}`;
     return { code: 'SOURCE_UNAVAILABLE', message };
   }
@@ -222,7 +222,7 @@ export function findSourceBlocker(source: PlanTemplate, model: ClusterModel): Re
     const message = `Template ${source.vmid} cannot be copied until it is repaired. ${source.integrityDetail}`;
     return { code: 'SOURCE_NOT_VERIFIED', message };
   }
-  const lock = source.seen.lock ?? source.seen.details.lock;
+  const lock = source.observed.lock ?? source.observed.details.lock;
   if (lock === undefined) return undefined;
   return {
     code: 'SOURCE_LOCKED',
@@ -258,7 +258,7 @@ function findSharedStorages(
   { source, node }: CopyCandidate,
   { input: { policy }, model }: PlanContext,
 ): readonly ObservedStorage[] | undefined {
-  const disks = source.seen?.details.disks ?? [];
+  const disks = source.observed?.details.disks ?? [];
   const names = disks.flatMap(({ storage, cdrom, unused }) => (cdrom || unused ? [] : (storage ?? [])));
   const storages = names.flatMap((name) => model.storages.find(node, name) ?? []);
   const isShared = storages.length === names.length && storages.every(({ shared }) => shared);

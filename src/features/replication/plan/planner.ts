@@ -153,7 +153,7 @@ function bySizeDescending(a: PlacementEvaluation, b: PlacementEvaluation): numbe
 }
 
 function getCopyBytes({ candidate }: PlacementEvaluation): number {
-  return candidate?.source.seen?.details.diskBytes ?? 0;
+  return candidate?.source.observed?.details.diskBytes ?? 0;
 }
 
 function bySourceAndNode(a: PlannedPlacement, b: PlannedPlacement): number {

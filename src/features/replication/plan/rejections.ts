@@ -85,7 +85,7 @@ export function computeBasis({ step, source, copy, policy, storages, facts }: Ba
     .flatMap(({ available }) => available ?? []);
   const { method, clone, migrate, prepare, cloneSourceVmid, storages: storageKeys } = step;
   return {
-    template: digestTemplate([source.seen.details.digest, copy.seen.details.digest]),
+    template: digestTemplate([source.observed.details.digest, copy.observed.details.digest]),
     policy: digest([storage, namePattern, vmidRange, bandwidthLimit, fullCloneOnly, overcommit]),
     storages: digestStorages(nodeStorages),
     rights: facts?.permissions && digestPrivileges(facts.permissions, [source.vmid, cloneSourceVmid]),

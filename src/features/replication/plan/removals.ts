@@ -56,11 +56,11 @@ function decideRemoval(
   planned: ReadonlySet<string>,
 ): RemovalDecision | undefined {
   const { policy } = input;
-  const { lineage, seen, vmid, name } = replica;
+  const { lineage, observed, vmid, name } = replica;
   const { sourceVmid } = lineage;
-  const marker = seen?.details.marker;
-  if (!lineage.marked || !seen || !marker || sourceVmid === undefined) return undefined;
-  const { node, kind: guestKind } = seen;
+  const marker = observed?.details.marker;
+  if (!lineage.marked || !observed || !marker || sourceVmid === undefined) return undefined;
+  const { node, kind: guestKind } = observed;
   if (!isRequested(input.request, { source: { vmid: sourceVmid }, node })) return undefined;
   if (!model.nodes.some((candidate) => candidate.name === node && candidate.state === 'ONLINE'))
     return undefined;
@@ -70,7 +70,7 @@ function decideRemoval(
   if (lineage.sourceReused) {
     if (policy.orphans !== 'remove' || lineage.classId !== undefined) return undefined;
     const isConfirmed = input.observation.templates.some(
-      (candidate) => candidate.vmid === sourceVmid && candidate.seen && candidate.details,
+      (candidate) => candidate.vmid === sourceVmid && candidate.isRead && candidate.details,
     );
     return isConfirmed ? { removal: { ...removal, cause: 'ORPHANED' }, when: 'NOW' } : undefined;
   }
@@ -81,7 +81,7 @@ function decideRemoval(
   }
   if (lineage.renewed && isReferencedByMarker(vmid, model)) return undefined;
   if (source && policy.outdated === 'replace') {
-    const when = decideOutdatedRemoval({ ...replica, seen }, { source, model, planned });
+    const when = decideOutdatedRemoval({ ...replica, observed }, { source, model, planned });
     return when && { removal: { ...removal, cause: 'REPLACED' }, when };
   }
   const orphaned = !source && model.gone.has(sourceVmid) && lineage.classId === undefined;
@@ -95,10 +95,10 @@ function decideLinkCopyRemoval(
   copy: PlanTemplate,
   { input, model }: PlanContext,
 ): RemovalDecision | undefined {
-  const { lineage, seen, vmid, name } = copy;
-  const marker = seen?.details.marker;
-  if (!lineage.origin || !seen || !marker || !input.retired?.has(vmid)) return undefined;
-  const { node, kind: guestKind } = seen;
+  const { lineage, observed, vmid, name } = copy;
+  const marker = observed?.details.marker;
+  if (!lineage.origin || !observed || !marker || !input.retired?.has(vmid)) return undefined;
+  const { node, kind: guestKind } = observed;
   const isOnline = model.nodes.some((candidate) => candidate.name === node && candidate.state === 'ONLINE');
   if (!isOnline || !isRequested(input.request, { source: copy, node })) return undefined;
   const { source: sourceVmid, token: markerToken } = marker;
@@ -126,7 +126,7 @@ function maySourceReappear(sourceVmid: number, kind: GuestKind, { observation, r
  * own replicas, because their lineage is resolved through it.
  */
 function isReferencedByMarker(vmid: number, { replicas }: ClusterModel): boolean {
-  return [...replicas.values()].flat().some(({ seen }) => seen?.details.marker?.source === vmid);
+  return [...replicas.values()].flat().some(({ observed }) => observed?.details.marker?.source === vmid);
 }
 
 /**
@@ -137,7 +137,7 @@ function decideOutdatedRemoval(
   replica: ObservedPlanTemplate,
   { source, model, planned }: { source: PlanTemplate; model: ClusterModel; planned: ReadonlySet<string> },
 ): RemovalDecision['when'] | undefined {
-  const { node } = replica.seen;
+  const { node } = replica.observed;
   const pair = formatPlacementKey(source.vmid, node);
   if (isCurrentReplica(replica, source) || model.running.has(pair)) return undefined;
   const current = model.replicas.get(pair)?.filter((other) => isCurrentReplica(other, source)) ?? [];
@@ -160,8 +160,8 @@ export function planOriginalRemovals({ input, model }: PlanContext): PlannedOrig
   for (const { vmid, removeAfter, blocker, tags: _tags, ...original } of input.pendingRemovals ?? []) {
     const source = model.sources.find((candidate) => candidate.vmid === vmid);
     const isOriginal = source?.lineage.role === 'original' && !source.lineage.origin;
-    if (!isOriginal || !source.seen || source.name !== original.name) continue;
-    const { node, kind: guestKind } = source.seen;
+    if (!isOriginal || !source.observed || source.name !== original.name) continue;
+    const { node, kind: guestKind } = source.observed;
     if (!isRequested(input.request, { source, node })) continue;
     if (!model.nodes.some(({ name, state }) => name === node && state === 'ONLINE')) continue;
     const copies = [...[...model.replicas.values()].flat(), ...model.sources].filter(

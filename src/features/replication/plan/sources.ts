@@ -30,25 +30,28 @@ import type { StepDraft } from './step-draft.ts';
  */
 export function listCopies(source: PlanTemplate, context: PlanContext): ObservedPlanTemplate[] {
   if (!isObserved(source)) return listSubstitutes(source, context);
-  const { generation, settings } = source.seen.details;
+  const { generation, settings } = source.observed.details;
   const replicas = listIntactReplicas(source, generation, context)
     // Accepted manual edits must not spread to other nodes.
-    .filter(({ seen }) => listDifferences(seen.details, settings).length === 0)
+    .filter(({ observed }) => listDifferences(observed.details, settings).length === 0)
     .filter(
-      ({ seen }) =>
+      ({ observed }) =>
         context.input.policy.tags !== undefined ||
-        formatOwnTags(seen.tags) === formatOwnTags(source.seen.tags),
+        formatOwnTags(observed.tags) === formatOwnTags(source.observed.tags),
     );
   return [source, ...replicas];
 }
 
 /** Lists the replicas that can be cloned while the source's node is offline, the most complete first. */
 export function listSubstitutes(source: PlanTemplate, context: PlanContext): ObservedPlanTemplate[] {
-  const { row, node, integrity, seen: observed } = source;
+  const { row, node, integrity, observed } = source;
   if (observed || integrity !== 'VERIFIED' || !row?.generation) return [];
   if (!context.model.nodes.some(({ name, state }) => name === node && state === 'OFFLINE')) return [];
   if (row.onSharedStorage && context.input.policy.sharedStorage === 'skip') return [];
-  return selectSubstitutes(listIntactReplicas(source, row.generation, context), ({ seen }) => seen.details);
+  return selectSubstitutes(
+    listIntactReplicas(source, row.generation, context),
+    ({ observed }) => observed.details,
+  );
 }
 
 function listIntactReplicas(
@@ -63,7 +66,10 @@ function listIntactReplicas(
       .filter(({ name }) => !findNodeExclusion(input.policy, name))
       .flatMap(({ name }) => model.replicas.get(formatPlacementKey(source.vmid, name)) ?? [])
       .filter(isObserved)
-      .filter(({ integrity, seen, row }) => integrity === 'VERIFIED' && !seen.lock && !row?.passwordChangedAt)
+      .filter(
+        ({ integrity, observed, row }) =>
+          integrity === 'VERIFIED' && !observed.lock && !row?.passwordChangedAt,
+      )
       .filter(({ lineage }) => lineage.marked && lineage.sourceGeneration === generation)
       // A template that was temporarily a regular guest may have been modified.
       .filter(({ row }) => !isReopenedSince(source.row, row) && !isReopenedSince(row, row))
@@ -72,7 +78,7 @@ function listIntactReplicas(
 }
 
 function isObserved(item: PlanTemplate): item is ObservedPlanTemplate {
-  return item.seen !== undefined;
+  return item.observed !== undefined;
 }
 
 /** A template that can be cloned. An entry without a VMID refers to a planned copy. */
@@ -135,7 +141,7 @@ function listHolders(
   siblings: readonly StepDraft[],
   context: PlanContext,
 ): Holder[] {
-  const existing = copies.flatMap(({ vmid, seen: { kind, node, details } }) => {
+  const existing = copies.flatMap(({ vmid, observed: { kind, node, details } }) => {
     const resolved = resolveCopySource({ kind, node, disks: details.disks }, context.model.storages);
     return 'source' in resolved ? { vmid, layout: resolved.source } : [];
   });

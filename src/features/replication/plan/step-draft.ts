@@ -75,7 +75,7 @@ function givesSameResult(request: DraftRequest, { copy, route }: SelectedRoute):
   const { reference } = request;
   if (copy === reference) return true;
   const { prepare } = prepareCopy(request, route);
-  return digestContent(copy.seen.details, prepare) === digestContent(reference.seen.details, prepare);
+  return digestContent(copy.observed.details, prepare) === digestContent(reference.observed.details, prepare);
 }
 
 /** Ranks routes by whether they need temporary space on the source node, then by copy method. */
@@ -87,7 +87,7 @@ function routeFrom(
   copy: ObservedPlanTemplate,
   { target, policy, model }: DraftRequest,
 ): { route: CopyRoute; layout: CopySource } | { reason: Reason } {
-  const { kind, node, details } = copy.seen;
+  const { kind, node, details } = copy.observed;
   const described = resolveCopySource({ kind, node, disks: details.disks }, model.storages);
   if ('reason' in described) return described;
   const result = findRoute({
@@ -128,7 +128,7 @@ function buildDraft(
 function prepareCopy({ reference, target, model }: DraftRequest, route: CopyRoute) {
   return planPreparation({
     vmid: reference.vmid,
-    guest: reference.seen.details,
+    guest: reference.observed.details,
     node: target,
     migration: route.migrate ? 'local' : 'none',
     nodes: model.nodes,
@@ -142,25 +142,25 @@ function buildStep(
   { copy, route, prepare }: SelectedRoute & { prepare: CopyPreparation },
 ): Omit<PlannedStep, 'basis'> {
   const { vmid, name, lineage } = source;
-  const { seen } = reference;
+  const { observed } = reference;
   const writtenStorages = [...route.temporary, ...route.permanent].map(({ key }) => key);
   return {
     kind: 'REPLICA',
-    guestKind: seen.kind,
+    guestKind: observed.kind,
     method: route.method,
     sourceVmid: vmid,
-    sourceNode: source.node ?? seen.node,
-    sourceGeneration: source.seen?.details.generation ?? source.row?.generation ?? unknownGeneration,
-    content: digestContent(seen.details, prepare),
+    sourceNode: source.node ?? observed.node,
+    sourceGeneration: source.observed?.details.generation ?? source.row?.generation ?? unknownGeneration,
+    content: digestContent(observed.details, prepare),
     cloneSourceVmid: copy.vmid,
-    cloneSourceNode: copy.seen.node,
+    cloneSourceNode: copy.observed.node,
     targetNode: target,
     targetStorage: route.targetStorage,
     clone: route.clone,
     migrate: route.migrate,
     prepare,
     name: formatReplicaName(policy.namePattern, { name, node: target, vmid }),
-    bytes: copy.seen.details.diskBytes,
+    bytes: copy.observed.details.diskBytes,
     bandwidthLimit: policy.bandwidthLimit,
     storages: [...new Set([...listSourceStorageKeys(copy, model), ...writtenStorages])].sort(),
     replacesVmid,
@@ -168,10 +168,10 @@ function buildStep(
   };
 }
 
-function listSourceStorageKeys({ seen }: ObservedPlanTemplate, model: ClusterModel): string[] {
-  return seen.details.disks.flatMap(({ storage, cdrom, unused }) => {
+function listSourceStorageKeys({ observed }: ObservedPlanTemplate, model: ClusterModel): string[] {
+  return observed.details.disks.flatMap(({ storage, cdrom, unused }) => {
     const found =
-      storage === undefined || cdrom || unused ? undefined : model.storages.find(seen.node, storage);
+      storage === undefined || cdrom || unused ? undefined : model.storages.find(observed.node, storage);
     return found ? [getStorageKey(found)] : [];
   });
 }

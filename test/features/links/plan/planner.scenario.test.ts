@@ -126,7 +126,7 @@ describe('the transfer planner', () => {
 });
 
 describe('planLink', () => {
-  const unread = template({ vmid: 500, node: 'pve3', more: { seen: false, details: undefined } });
+  const unread = template({ vmid: 500, node: 'pve3', more: { isRead: false, details: undefined } });
   const unprivileged = {
     ...endpoints[0],
     entry: { host: 'a', port: 8006 },

@@ -44,7 +44,7 @@ it.each([
 it('the cluster model keeps a template that is merely absent from a scan', () => {
   const rows = [row(201), row(202, { state: 'MISSING' }), row(203), row(204, { state: 'ORPHANED' })];
   const model = buildClusterModel(input({ ...cluster(), gone: [203] }, { rows }));
-  expect(model.sources.map(({ vmid, seen }) => [vmid, seen])).toEqual([
+  expect(model.sources.map(({ vmid, observed }) => [vmid, observed])).toEqual([
     [201, undefined],
     [204, undefined],
   ]);

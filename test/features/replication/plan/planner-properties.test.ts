@@ -87,11 +87,11 @@ describe('planReplication', () => {
         .map(({ name }) => name);
       for (const { targetNode, cloneSourceVmid } of plan.steps) {
         expect(online).toContain(targetNode);
-        expect(templates.find(({ vmid }) => vmid === cloneSourceVmid)?.seen).toBe(true);
+        expect(templates.find(({ vmid }) => vmid === cloneSourceVmid)?.isRead).toBe(true);
       }
       for (const { vmid } of plan.removals) {
         const removed = templates.find((item) => item.vmid === vmid);
-        expect(removed?.seen).toBe(true);
+        expect(removed?.isRead).toBe(true);
         expect(removed?.details?.marker?.kind).toBe('replica');
       }
     });

@@ -137,7 +137,7 @@ describe('planReplication', () => {
     const observation = cluster(
       template({ vmid: 100, node: 'pve1' }),
       template({ vmid: 101, node: 'pve1', more: { lock: 'backup' } }),
-      template({ vmid: 102, node: 'pve1', more: { seen: false } }),
+      template({ vmid: 102, node: 'pve1', more: { isRead: false } }),
     );
     observation.nodes[1] = node('pve2', { state: 'OFFLINE', listed: false });
     observation.nodes.push(

@@ -47,7 +47,7 @@ describe('originals with the same name', () => {
     const off = {
       ...seen,
       nodes: seen.nodes.map((node) => (node.name === 'pve1' ? { ...node, state: 'OFFLINE' as const } : node)),
-      templates: seen.templates.map((item) => (item.node === 'pve1' ? { ...item, seen: false } : item)),
+      templates: seen.templates.map((item) => (item.node === 'pve1' ? { ...item, isRead: false } : item)),
     };
     expect(planReplication(input(off, { policy: { sameName: 'merge' } })).steps).toEqual([]);
   });

@@ -78,7 +78,16 @@ export function template({
     token: 't',
     ...marker,
   };
-  return { vmid, kind, node, name, tags: [], seen: true, details: { ...details, marker: own }, ...overrides };
+  return {
+    vmid,
+    kind,
+    node,
+    name,
+    tags: [],
+    isRead: true,
+    details: { ...details, marker: own },
+    ...overrides,
+  };
 }
 
 /** Three nodes, each with `local` (dir) and `thin` (lvmthin), and `san` (nfs) shared by all. */

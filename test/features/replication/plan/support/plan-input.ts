@@ -236,7 +236,7 @@ export const planInput: fc.Arbitrary<PlanInput> = fc
   });
 
 function hideOffline(item: ObservedTemplate, all: ClusterObservation['nodes']): ObservedTemplate {
-  return { ...item, seen: all.some(({ name, state }) => name === item.node && state === 'ONLINE') };
+  return { ...item, isRead: all.some(({ name, state }) => name === item.node && state === 'ONLINE') };
 }
 
 function buildCopy(
