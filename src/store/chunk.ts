@@ -5,8 +5,8 @@
 const maxBatchRows = 100;
 
 /** Splits rows into batches for bulk statements. */
-export function chunk<Row>(rows: readonly Row[]): Row[][] {
-  return Array.from({ length: Math.ceil(rows.length / maxBatchRows) }, (_, index) =>
-    rows.slice(index * maxBatchRows, (index + 1) * maxBatchRows),
+export function chunk<Row>(rows: readonly Row[], size = maxBatchRows): Row[][] {
+  return Array.from({ length: Math.ceil(rows.length / size) }, (_, index) =>
+    rows.slice(index * size, (index + 1) * size),
   );
 }

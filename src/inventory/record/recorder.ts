@@ -121,6 +121,12 @@ async function unassignVersions(database: Database, { changes }: TemplateChanges
     });
 }
 
+/**
+ * Prisma's plan for an insert takes memory for every value, and a template has many columns. First scans are
+ * recorded concurrently, so larger batches would determine the server's peak memory.
+ */
+const templatesPerInsert = 20;
+
 /** Applies row changes and returns the IDs of the new rows by VMID. */
 async function writeRows(database: Database, diff: TemplateChanges, at: Date): Promise<Map<number, number>> {
   // Apply updates first, so that duplicate rows are retired before new rows are inserted.
@@ -128,7 +134,7 @@ async function writeRows(database: Database, diff: TemplateChanges, at: Date): P
     await database.template.update({ where: { id }, data: columns });
   if (diff.verified.length > 0) await markVerified(database, diff.verified, at);
   const created = new Map<number, number>();
-  for (const batch of chunk(diff.creates)) {
+  for (const batch of chunk(diff.creates, templatesPerInsert)) {
     const data = batch.map((columns) => ({ ...columns, createdAt: at, lastVerifiedAt: at }));
     const rows = await database.template.createManyAndReturn({ data, select: { id: true, vmid: true } });
     for (const { id, vmid } of rows) created.set(vmid, id);
