@@ -56,8 +56,6 @@ const settings: Record<keyof Settings, string> = {
   DASHBOARD: 'Serve the dashboard at `/`.',
   GRAPHIQL: 'Serve GraphiQL at `/graphiql`.',
   INTROSPECTION: 'Allow schema introspection.',
-  PERSISTED_OPERATIONS: 'JSON file that maps operation IDs to GraphQL documents.',
-  PERSISTED_ONLY: 'Reject operations that are not in `PERSISTED_OPERATIONS`.',
   LOG_LEVEL: `One of ${logLevels.map(code).join(', ')}.`,
   LOG_FORMAT: '`json`, `pretty`, or `auto` (pretty on a terminal, otherwise JSON).',
 };

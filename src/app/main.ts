@@ -104,7 +104,6 @@ export async function createTemplateHub(options: TemplateHubOptions): Promise<Te
         certificate && nextConfig.certificate && nextConfig.certificate.cert !== certificate.cert;
       if (isRenewed) server.useCertificate((certificate = nextConfig.certificate));
       const changes = await clusters.replace(nextConfig, () => recordConfigured(dependencies, nextConfig));
-      server.clearResponseCache();
       const restartRequired = describeRestartRequired(config, nextConfig);
       return [...(isRenewed ? ['server TLS certificate'] : []), ...changes, ...restartRequired];
     },
@@ -210,7 +209,7 @@ const openWarning =
   'Authentication is disabled, so every local user has full access. Enable it with: hub token create <name> --role admin';
 
 function readSettings(config: Config): ServerSettings {
-  const { host, port, dashboard, graphiql, introspection, persistedOperations, scanInterval } = config;
+  const { host, port, dashboard, graphiql, introspection, scanInterval } = config;
   const { apiToken, oidc, certificate, trustProxy, streams, connections, perMinute } = config;
   return {
     host,
@@ -218,7 +217,6 @@ function readSettings(config: Config): ServerSettings {
     dashboard,
     graphiql,
     introspection,
-    persistedOperations,
     scanInterval,
     oidc,
     certificate,

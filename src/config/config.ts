@@ -51,14 +51,6 @@ export interface ClusterConfig {
   readonly replication?: unknown;
 }
 
-/** GraphQL documents that clients can execute by ID. */
-export interface PersistedOperations {
-  /** GraphQL documents keyed by ID. The ID is usually the document's SHA-256 hash. */
-  readonly documents: ReadonlyMap<string, string>;
-  /** Whether to reject operations that are not in `documents`. */
-  readonly only: boolean;
-}
-
 /** Default concurrency and rate limits. */
 export const defaultLimits = {
   streams: { each: 1000, all: 2000 },
@@ -107,7 +99,6 @@ export interface Config {
   /** Whether GraphiQL is served. */
   readonly graphiql: boolean;
   readonly introspection: boolean;
-  readonly persistedOperations?: PersistedOperations;
   /** The server's TLS certificate and key. If set, the server uses HTTPS. */
   readonly certificate?: ServerTlsConfig;
   /** Maximum concurrent streams, per client and in total. */

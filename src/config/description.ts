@@ -41,9 +41,6 @@ const settingReaders: { readonly [Name in keyof Settings]: (config: Config) => S
   DASHBOARD: ({ dashboard }) => dashboard,
   GRAPHIQL: ({ graphiql }) => graphiql,
   INTROSPECTION: ({ introspection }) => introspection,
-  PERSISTED_OPERATIONS: ({ persistedOperations }) =>
-    persistedOperations && `${persistedOperations.documents.size} documents`,
-  PERSISTED_ONLY: ({ persistedOperations }) => persistedOperations?.only ?? false,
   TLS_CERT_FILE: ({ certificate }) => certificate?.files[0],
   TLS_KEY_FILE: ({ certificate }) => certificate?.files[1],
   MAX_STREAMS_PER_CLIENT: ({ streams }) => streams.each,
@@ -119,7 +116,6 @@ const startupSettings: readonly (readonly [string, (config: Config) => unknown])
   ['API_TOKEN', ({ apiToken }) => apiToken?.reveal()],
   ['SECRET_KEY', ({ secretKeys }) => secretKeys?.map((key) => key.reveal())],
   ['DATABASE_URL', ({ databaseUrl }) => databaseUrl],
-  ['PERSISTED_OPERATIONS', ({ persistedOperations }) => persistedOperations],
 ];
 
 function describeCluster(before: ClusterConfig | undefined, after: ClusterConfig): string[] {

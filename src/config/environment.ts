@@ -41,8 +41,6 @@ const environmentSchema = z.object({
   DASHBOARD: booleanField(true),
   GRAPHIQL: booleanField(true),
   INTROSPECTION: booleanField(true),
-  PERSISTED_OPERATIONS: optionalString(),
-  PERSISTED_ONLY: booleanField(false),
   TLS_CERT_FILE: optionalString(),
   TLS_KEY_FILE: optionalString(),
   MAX_STREAMS_PER_CLIENT: countField(defaultLimits.streams.each),
@@ -68,7 +66,6 @@ export function readSettings(environment: Environment, issues: ConfigIssue[]): S
   const invalidKeys = new Set(zodIssues.map((issue) => issue.path[0]));
   const validFields = Object.entries(environment).filter(([name]) => !invalidKeys.has(name));
   const settings = environmentSchema.parse(Object.fromEntries(validFields));
-  checkPersisted(settings, issues);
   validateOidcSettings(settings, issues);
   return result.success ? settings : undefined;
 }
@@ -150,14 +147,6 @@ function strongTokenField() {
 
 function isStrong(token: string): boolean {
   return token.length >= minTokenLength && new Set(token).size >= minDistinctCharacters;
-}
-
-function checkPersisted(settings: Settings, issues: ConfigIssue[]): void {
-  if (!settings.PERSISTED_ONLY || settings.PERSISTED_OPERATIONS) return;
-  issues.push({
-    where: 'PERSISTED_ONLY',
-    message: 'requires PERSISTED_OPERATIONS, the file of allowed operations',
-  });
 }
 
 function isPostgresqlUrl(url: string): boolean {

@@ -12,7 +12,7 @@ import {
   singleClusterVariables,
   variableForEntryKey,
 } from './clusters.ts';
-import type { ClusterConfig, Config, PersistedOperations } from './config.ts';
+import type { ClusterConfig, Config } from './config.ts';
 import {
   findUnknownSettings,
   listSecretKeys,
@@ -75,7 +75,6 @@ export function loadConfig(options: LoadOptions): Config {
     rules: options.linkRules,
     issues,
   });
-  const persistedOperations = settings && readPersistedOperations(settings, context);
   const certificate = settings && readServerTls(settings, context);
   if (!settings || issues.length > 0) throw new ConfigError(issues, warnings);
   warnings.push(...openFiles.map(describeWorldReadable));
@@ -84,7 +83,6 @@ export function loadConfig(options: LoadOptions): Config {
     families,
     links,
     openFiles,
-    persistedOperations,
     certificate,
   };
 }
@@ -145,27 +143,6 @@ function readClusters(context: LoadContext): ClusterConfig[] {
   context.warnings.push(...findUnusedSecrets(entries ?? [], context.environment));
   context.issues.push(...findDuplicateClusters(entries ?? [], nameEntry));
   return clusters.filter((cluster) => cluster !== undefined);
-}
-
-const persistedOperationsSchema = z.record(z.string().min(1), z.string().min(1));
-
-/** Reads the persisted operations file, if one is configured. */
-function readPersistedOperations(settings: Settings, context: LoadContext): PersistedOperations | undefined {
-  const { PERSISTED_OPERATIONS: file, PERSISTED_ONLY: only } = settings;
-  if (file === undefined) return undefined;
-  try {
-    const documents = persistedOperationsSchema.parse(
-      JSON.parse(readTextFile(resolve(context.folder, file))),
-    );
-    return { documents: new Map(Object.entries(documents)), only };
-  } catch (error) {
-    const reason =
-      error instanceof z.ZodError
-        ? 'expected a JSON object that maps operation IDs to GraphQL documents'
-        : describeError(error);
-    context.issues.push({ where: 'PERSISTED_OPERATIONS', message: `cannot load ${file}: ${reason}` });
-    return undefined;
-  }
 }
 
 /** A cluster's identity and addresses, without credentials. */

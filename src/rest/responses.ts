@@ -8,7 +8,7 @@ const legacyTime = z
   );
 
 /** Converts a GraphQL timestamp to the legacy format. */
-const formattedTime = z.string().transform(formatLegacyTime).nullable();
+const formattedTime = z.coerce.date().transform(formatLegacyTime).nullable();
 
 export const templateRow = z.object({
   id: z.int().describe('Database ID.'),
@@ -71,39 +71,35 @@ const unknownNode = 'unknown';
 
 /** GraphQL result of `documents.nodes`. */
 export const nodesResult = z.object({
-  data: z.object({
-    nodeDistribution: z
-      .object({
-        templateVmid: z.int(),
-        templateName: z.string(),
-        clusterIp: z.string().nullable(),
-        otherClusters: z.array(z.string()),
-        nodes: z.array(
-          z.object({
-            node: z.string().nullable(),
-            vmid: z.int(),
-            name: z.string(),
-            isOriginal: z.boolean(),
-            lastVerifiedAt: formattedTime,
-          }),
-        ),
-      })
-      .nullable(),
-  }),
+  nodeDistribution: z
+    .object({
+      templateVmid: z.int(),
+      templateName: z.string(),
+      clusterIp: z.string().nullable(),
+      otherClusters: z.array(z.string()),
+      nodes: z.array(
+        z.object({
+          node: z.string().nullable(),
+          vmid: z.int(),
+          name: z.string(),
+          isOriginal: z.boolean(),
+          lastVerifiedAt: formattedTime,
+        }),
+      ),
+    })
+    .nullable(),
 });
 
-export type DistributionResult = NonNullable<z.output<typeof nodesResult>['data']['nodeDistribution']>;
+export type DistributionResult = NonNullable<z.output<typeof nodesResult>['nodeDistribution']>;
 
 /** Converts the GraphQL result of `documents.stats` to the legacy response. */
 export const statsResult = z
   .object({
-    data: z.object({
-      stats: z.looseObject({
-        templatesByNode: z.array(z.object({ node: z.string().nullable(), count: z.int() })),
-      }),
+    stats: z.looseObject({
+      templatesByNode: z.array(z.object({ node: z.string().nullable(), count: z.int() })),
     }),
   })
-  .transform(({ data: { stats } }) => {
+  .transform(({ stats }) => {
     const { templatesByNode, ...counts } = stats;
     return { ...counts, templates_by_node: sumByNode(templatesByNode) };
   });
@@ -148,59 +144,33 @@ function sumByNode(counts: readonly { node: string | null; count: number }[]): R
 }
 
 /**
- * Converts an ISO timestamp to the legacy format, which is UTC without a time zone suffix. Fractional seconds
+ * Converts a time to the legacy format, which is UTC without a time zone suffix. Fractional seconds
  * have six digits and are omitted if zero.
  */
-function formatLegacyTime(at: string): string {
-  const [seconds, fraction] = at.slice(0, -1).split('.');
+function formatLegacyTime(at: Date): string {
+  const [seconds, fraction] = at.toISOString().slice(0, -1).split('.');
   return fraction === '000' ? `${seconds}` : `${seconds}.${fraction}000`;
 }
 
-const pageInfoSchema = z.object({ hasNextPage: z.boolean(), endCursor: z.string().nullable() });
+/** Converts a template that a list document selected to the legacy format. */
+const listedTemplate = templateRow.extend({
+  source_cluster_id: z
+    .string()
+    .nullable()
+    .transform((id) => id ?? undefined),
+  last_verified_at: formattedTime,
+});
 
-/** One page of templates, serialized as comma-separated JSON objects in the legacy REST format. */
-export interface SerializedRows {
-  readonly text: string;
-  /** Cursor of the next page, or null on the last page. */
-  readonly next: string | null;
-}
+/** GraphQL result of `documents.list`. */
+export const listResult = z.object({
+  templates: z.object({
+    pageInfo: z.object({ hasNextPage: z.boolean(), endCursor: z.string().nullable() }),
+    nodes: z.array(listedTemplate),
+  }),
+});
 
-/**
- * Extracts the rows from the JSON result of `documents.list` without parsing them. The query's aliases
- * already produce the legacy keys in the legacy order.
- */
-export function extractPage(json: string): SerializedRows {
-  const [head, pageInfo = '{}'] =
-    /^\{"data":\{"templates":\{"pageInfo":(\{[^}]*\}),"nodes":\[/.exec(json) ?? [];
-  if (head === undefined) throw new TypeError('Unexpected GraphQL response format for the template list');
-  const { hasNextPage, endCursor } = pageInfoSchema.parse(JSON.parse(pageInfo));
-  return {
-    text: rewriteRows(json.slice(head.length, -']}}}'.length)),
-    next: hasNextPage ? endCursor : null,
-  };
-}
-
-/** Extracts the rows from the JSON result of `documents.byName`. */
-export function extractList(json: string): string {
-  const head = '{"data":{"templatesByName":[';
-  if (!json.startsWith(head))
-    throw new TypeError('Unexpected GraphQL response format when looking up templates by name');
-  return rewriteRows(json.slice(head.length, -']}}'.length));
-}
-
-/**
- * Rewrites serialized rows for the legacy API by reformatting timestamps and removing `source_cluster_id` if
- * it is null. Text replacement is safe here because the patterns contain unescaped quotes, which cannot occur
- * inside a JSON string.
- */
-function rewriteRows(rows: string): string {
-  return rows
-    .replaceAll('"source_cluster_id":null,', '')
-    .replaceAll(
-      /"last_verified_at":"([^"]*)"/g,
-      (_all, time: string) => `"last_verified_at":"${formatLegacyTime(time)}"`,
-    );
-}
+/** GraphQL result of `documents.byName`. */
+export const byNameResult = z.object({ templatesByName: z.array(listedTemplate) });
 
 /** Response body of /api/families/{family}/channels/{channel}. */
 export const channelResponse = z.object({
@@ -219,14 +189,12 @@ export const channelResponse = z.object({
 
 /** GraphQL result of `documents.channel`. */
 const channelResult = z.object({
-  data: z.object({
-    resolveTemplate: z.object({
-      family: z.string(),
-      version: z.string().nullable(),
-      template: channelResponse.omit({ family: true, version: true }).nullable(),
-      reasonCode: z.string().nullable(),
-      reason: z.string().nullable(),
-    }),
+  resolveTemplate: z.object({
+    family: z.string(),
+    version: z.string().nullable(),
+    template: channelResponse.omit({ family: true, version: true }).nullable(),
+    reasonCode: z.string().nullable(),
+    reason: z.string().nullable(),
   }),
 });
 
@@ -238,10 +206,9 @@ export type ChannelLookup =
 /** Maps the reason for a failed channel lookup to an HTTP status. Unlisted reasons result in 404. */
 const statusByReason: Readonly<Record<string, number>> = { REVOKED: 410, NODE_AMBIGUOUS: 400 };
 
-/** Parses the JSON result of `documents.channel`. */
-export function readChannel(json: string): ChannelLookup {
-  const { family, version, template, reason, reasonCode } = channelResult.parse(JSON.parse(json)).data
-    .resolveTemplate;
+/** Converts the GraphQL result of `documents.channel`. */
+export function readChannel(data: unknown): ChannelLookup {
+  const { family, version, template, reason, reasonCode } = channelResult.parse(data).resolveTemplate;
   if (template && version !== null) return { found: { family, version, ...template } };
   const code = reasonCode ?? 'NOT_ON_NODE';
   return {

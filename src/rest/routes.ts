@@ -1,6 +1,5 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
-import type { GraphqlContext } from '../graphql/context.ts';
-import type { OperationResult, Executor } from '../graphql/execution/executor.ts';
+import type { ExecutionResult } from 'graphql';
 import { documents } from './documents.ts';
 import {
   channelParameters,
@@ -14,94 +13,82 @@ import {
 } from './parameters.ts';
 import {
   emptyStats,
-  extractList,
-  extractPage,
+  byNameResult,
+  listResult,
   nodesResult,
   prefersText,
   readChannel,
   statsResult,
   toNodesResponse,
   type DistributionResult,
-  type SerializedRows,
 } from './responses.ts';
 
 export interface RestResponse {
   readonly status: number;
-  /** The JSON body. Large bodies are streamed in chunks that are loaded on demand. */
-  readonly json: string | AsyncIterable<string>;
+  readonly json: string;
   readonly headers?: Readonly<Record<string, string>>;
   /** A plain text body. If set, it is sent instead of `json`. */
   readonly text?: string;
 }
 
-export interface RestRequest {
+interface RestRequest {
   /** The undecoded path, without the query string. */
   readonly path: string;
   readonly query: URLSearchParams;
   readonly accept?: string;
-  readonly context: GraphqlContext;
-  readonly signal?: AbortSignal;
 }
+
+type Variables = Readonly<Record<string, unknown>>;
+
+/** Executes a GraphQL document for the caller. */
+type Execute = (source: string, variables: Variables) => Promise<ExecutionResult>;
 
 export interface RestRoute {
-  /** Prisma models that the route reads. */
-  readonly models: readonly string[];
-  /** Handles a request. Client errors become responses; server errors are thrown. */
-  handle(request: RestRequest): Promise<RestResponse>;
-}
-
-/** The REST routes: four from the legacy API and one that looks up the template of a release channel. */
-export type RestRoutes = Readonly<Record<'list' | 'nodes' | 'stats' | 'byName' | 'channel', RestRoute>>;
-
-const templateModels = ['Template', 'Cluster', 'Class', 'Node', 'FamilyVersion'];
-
-/** Creates the REST routes, each backed by a GraphQL document. */
-export function createRestRoutes(executor: Executor): RestRoutes {
-  return {
-    list: createRoute(executor, documents.list, templateModels, listTemplates),
-    nodes: createRoute(executor, documents.nodes, templateModels, showNodes),
-    stats: createRoute(executor, documents.stats, templateModels, showStats),
-    byName: createRoute(executor, documents.byName, templateModels, listByName),
-    channel: createRoute(executor, documents.channel, [], showChannel),
+  /** The SQL tables that the response depends on. Without them, the response is not cached. */
+  readonly tables?: readonly string[];
+  /**
+   * Validates a request. Requests with equal `input` get the same response from `load`.
+   * @throws {ParameterError} If a parameter is missing or invalid.
+   */
+  read(request: RestRequest): {
+    readonly input: unknown;
+    readonly load: (execute: Execute) => Promise<RestResponse>;
   };
 }
 
-/** Thrown if the GraphQL query fails with `CLUSTER_NOT_FOUND`. */
-class UnknownClusterError extends Error {}
+const templateTables = ['templates', 'clusters', 'classes', 'nodes'];
 
-/** Executes the route's GraphQL document and returns the result as JSON. */
-type RunDocument = (variables: Record<string, unknown>, request: RestRequest) => Promise<string>;
+/** The REST routes by URL: four from the legacy API and one that looks up the template of a release channel. */
+export const restRoutes: Readonly<Record<string, RestRoute>> = {
+  '/api/templates': createRoute(readListFilter, listTemplates, templateTables),
+  '/api/templates/nodes': createRoute(readOriginal, showNodes, templateTables),
+  '/api/templates/stats': createRoute(readCluster, showStats, templateTables),
+  '/api/templates/by-name/:name': createRoute(readTemplateName, listByName, [
+    ...templateTables,
+    'family_versions',
+  ]),
+  // A scheduled revocation changes this response without a write.
+  '/api/families/:family/channels/:channel': createRoute(readChannelRequest, showChannel),
+};
 
-function createRoute(
-  executor: Executor,
-  source: string,
-  models: readonly string[],
-  work: (run: RunDocument, request: RestRequest) => Promise<RestResponse>,
+function createRoute<Input>(
+  readInput: (request: RestRequest) => Input,
+  load: (input: Input, execute: Execute) => Promise<RestResponse>,
+  tables?: readonly string[],
 ): RestRoute {
-  const operation = executor.prepare(source);
-  if ('errors' in operation)
-    throw new AggregateError(operation.errors, 'The GraphQL document of a REST route failed validation');
-  const run: RunDocument = async (variables, { context, signal }) =>
-    serializeResult(await executor.execute(operation, { variables, context, signal }));
   return {
-    models,
-    handle: async (request) => {
-      try {
-        return await work(run, request);
-      } catch (error) {
-        if (error instanceof ParameterError) return jsonResponse(400, { error: error.message });
-        throw error;
-      }
+    tables,
+    read: (request) => {
+      const input = readInput(request);
+      return { input, load: (execute) => load(input, execute) };
     },
   };
 }
 
-function serializeResult(result: OperationResult): string {
-  const { errors } = result.result;
-  if (errors?.some(({ extensions }) => extensions['code'] === 'CLUSTER_NOT_FOUND'))
-    throw new UnknownClusterError();
+/** Returns a result's data. @throws {AggregateError} If the result has errors. */
+function requireData({ data, errors }: ExecutionResult): unknown {
   if (errors) throw new AggregateError(errors, errors[0]?.message);
-  return JSON.stringify(result.result);
+  return data;
 }
 
 function jsonResponse(
@@ -112,12 +99,9 @@ function jsonResponse(
   return { status, json: JSON.stringify(value), ...(headers && { headers }) };
 }
 
-/** Number of templates per response chunk. Longer lists are streamed to avoid blocking other requests. */
-const batchSize = 1000;
-
-async function listTemplates(run: RunDocument, request: RestRequest): Promise<RestResponse> {
-  const values = readParameters(listParameters, request.query);
-  const where = {
+function readListFilter({ query }: RestRequest): Variables {
+  const values = readParameters(listParameters, query);
+  return {
     state: { ne: 'MISSING' },
     clusterId: equals(values.cluster_id),
     clusterIp: values.cluster_id === undefined ? equals(values.cluster_ip) : undefined,
@@ -127,66 +111,78 @@ async function listTemplates(run: RunDocument, request: RestRequest): Promise<Re
     isClassTemplate: equals(values.is_class_template),
     classId: equals(values.class_id),
   };
-  const read = async (after: string | null) =>
-    extractPage(await run({ where, first: batchSize, after }, request));
-  const first = await read(null);
-  return { status: 200, json: first.next === null ? `[${first.text}]` : writePages(first, read) };
 }
 
-async function* writePages(
-  first: SerializedRows,
-  read: (after: string | null) => Promise<SerializedRows>,
-): AsyncGenerator<string> {
-  yield `[${first.text}`;
-  for (let { next } = first; next !== null;) {
-    // Without yielding, a fast client would block all other requests until the list ends.
+/** Number of templates per query. Longer lists are read in pages, which bounds memory use. */
+const pageSize = 1000;
+
+async function listTemplates(where: Variables, execute: Execute): Promise<RestResponse> {
+  const pages: string[] = [];
+  for (let after: string | null = null; ;) {
+    const result = await execute(documents.list, { where, first: pageSize, after });
+    const { nodes, pageInfo } = listResult.parse(requireData(result)).templates;
+    if (nodes.length > 0) pages.push(JSON.stringify(nodes).slice(1, -1));
+    if (!pageInfo.hasNextPage) return { status: 200, json: `[${pages.join(',')}]` };
+    after = pageInfo.endCursor;
+    // SQLite is synchronous, so a long list would otherwise block all other requests.
     await yieldToEventLoop();
-    const page = await read(next);
-    if (page.text !== '') yield `,${page.text}`;
-    ({ next } = page);
   }
-  yield ']';
 }
 
-async function listByName(run: RunDocument, request: RestRequest): Promise<RestResponse> {
+function readTemplateName(request: RestRequest): Variables {
   const name = decodeName(request.path.slice(request.path.lastIndexOf('/') + 1));
-  if (name === '') return jsonResponse(404, { error: 'No route matches this path.' });
-  return { status: 200, json: `[${extractList(await run({ name, ...readCluster(request) }, request))}]` };
+  return { name, ...readCluster(request) };
 }
 
-async function showNodes(run: RunDocument, request: RestRequest): Promise<RestResponse> {
+async function listByName(variables: Variables, execute: Execute): Promise<RestResponse> {
+  if (variables['name'] === '') return jsonResponse(404, { error: 'No route matches this path.' });
+  const { templatesByName } = byNameResult.parse(requireData(await execute(documents.byName, variables)));
+  return jsonResponse(200, templatesByName);
+}
+
+function readOriginal(request: RestRequest): Variables {
   if (readText('vmid', request.query) === undefined) throw new ParameterError('vmid parameter required');
   const { vmid } = readParameters(nodesParameters, request.query);
-  const result = await run({ vmid, ...readCluster(request) }, request);
-  const { nodeDistribution: found } = nodesResult.parse(JSON.parse(result)).data;
+  return { vmid, ...readCluster(request) };
+}
+
+async function showNodes(variables: Variables, execute: Execute): Promise<RestResponse> {
+  const { nodeDistribution: found } = nodesResult.parse(
+    requireData(await execute(documents.nodes, variables)),
+  );
   if (!found) return jsonResponse(404, { error: 'Original template not found' });
   return jsonResponse(200, toNodesResponse(found), ambiguityWarning(found));
 }
 
 /** Returns template counts. For compatibility with the legacy API, an unknown cluster has zero counts. */
-async function showStats(run: RunDocument, request: RestRequest): Promise<RestResponse> {
-  try {
-    return jsonResponse(200, statsResult.parse(JSON.parse(await run(readCluster(request), request))));
-  } catch (error) {
-    if (error instanceof UnknownClusterError) return jsonResponse(200, emptyStats);
-    throw error;
-  }
+async function showStats(variables: Variables, execute: Execute): Promise<RestResponse> {
+  const result = await execute(documents.stats, variables);
+  const isUnknown = result.errors?.some(({ extensions }) => extensions['code'] === 'CLUSTER_NOT_FOUND');
+  return jsonResponse(200, isUnknown ? emptyStats : statsResult.parse(requireData(result)));
+}
+
+interface ChannelRequest {
+  readonly variables: Variables;
+  readonly asText: boolean;
+}
+
+function readChannelRequest({ path, query, accept }: RestRequest): ChannelRequest {
+  const { node, cluster_id: clusterId } = readParameters(channelParameters, query);
+  if (node === undefined && clusterId === undefined) throw new ParameterError('node or cluster_id required');
+  const [, family = '', channel = ''] = /^\/api\/families\/([^/]*)\/channels\/([^/]*)$/.exec(path) ?? [];
+  const variables = { family: decodeName(family), channel: decodeName(channel), node, clusterId };
+  return { variables, asText: prefersText(accept) };
 }
 
 /** Handles a channel lookup. A plain-text response contains only the VMID or the error message. */
-async function showChannel(run: RunDocument, request: RestRequest): Promise<RestResponse> {
-  const { node, cluster_id: clusterId } = readParameters(channelParameters, request.query);
-  if (node === undefined && clusterId === undefined) throw new ParameterError('node or cluster_id required');
-  const [, family = '', channel = ''] =
-    /^\/api\/families\/([^/]*)\/channels\/([^/]*)$/.exec(request.path) ?? [];
-  const names = { family: decodeName(family), channel: decodeName(channel) };
-  const result = readChannel(await run({ ...names, node, clusterId }, request));
+async function showChannel({ variables, asText }: ChannelRequest, execute: Execute): Promise<RestResponse> {
+  const result = readChannel(requireData(await execute(documents.channel, variables)));
   const isFound = 'found' in result;
   const json = isFound
     ? jsonResponse(200, result.found)
     : jsonResponse(result.status, { error: result.error, code: result.code });
   const text = isFound ? String(result.found.vmid) : result.error;
-  return prefersText(request.accept) ? { ...json, text } : json;
+  return asText ? { ...json, text } : json;
 }
 
 function readCluster({ query }: RestRequest) {

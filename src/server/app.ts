@@ -1,65 +1,52 @@
 import { randomUUID } from 'node:crypto';
 import type { Server, ServerOptions } from 'node:http';
 import { Server as SecureServer } from 'node:https';
+import { constants } from 'node:zlib';
+import compress from '@fastify/compress';
+import etag from '@fastify/etag';
 import fastify, { type FastifyInstance, type FastifyRequest } from 'fastify';
 import { LRUCache } from 'lru-cache';
 import { Registry } from 'prom-client';
 import { getAccessScope, isHubAdmin, type Caller } from '../access/caller.ts';
 import { defaultLimits, type ServerTlsConfig } from '../config/config.ts';
 import { createContext } from '../graphql/context.ts';
-import { createExecutor } from '../graphql/execution/executor.ts';
-import { createSchema } from '../graphql/schema/index.ts';
 import { createServerState } from '../graphql/server-state.ts';
 import { createMigrationCheck } from '../store/migrations.ts';
 import { createScopedStore } from '../store/scoped-store.ts';
 import type { Store } from '../store/store.ts';
 import { installAuthentication } from './auth/hooks.ts';
 import { createStreamGuard } from './auth/stream-guard.ts';
-import { installCacheHooks } from './cache/hooks.ts';
-import { createResponseCache, type ResponseCache } from './cache/response-cache.ts';
-import { createTickCache } from './cache/tick-cache.ts';
 import { handleClientError, handleFrameworkError, installErrorHandlers } from './error-handlers.ts';
-import { validatePersistedOperations } from './graphql/persisted-operations.ts';
-import { createHubYoga } from './graphql/yoga.ts';
+import { createServerYoga } from './graphql/yoga.ts';
 import { createRateLimiter, createStreamLimiter } from './limits.ts';
 import { createServerMetrics } from './metrics/server-metrics.ts';
 import { createStoreMetrics } from './metrics/store-metrics.ts';
 import type { HubServerOptions } from './options.ts';
 import { toPublicPath, toRoutePath } from './public-url.ts';
+import { createResponseCache } from './response/cache.ts';
 import { authRoutes } from './routes/auth.ts';
 import { dashboardRoute, findDashboard } from './routes/dashboard.ts';
 import { graphiqlRoute } from './routes/graphiql.ts';
 import { graphqlRoute } from './routes/graphql.ts';
 import { healthRoutes, probeRoutes } from './routes/health.ts';
 import { metricsRoute } from './routes/metrics.ts';
-import { openapiRoute, restRoutes } from './routes/rest.ts';
+import { apiRoutes, openapiRoute } from './routes/rest.ts';
 import { traceRequests } from './tracing.ts';
 
-const defaultCacheBytes = 8_000_000;
+/** Size of the REST response cache. A list of 50,000 templates takes about 13 MB. */
+const defaultCacheBytes = 24_000_000;
 /** Maximum request body size, in bytes. */
 const bodyLimit = 100_000;
 /** Maximum length of a percent-encoded path parameter. */
 const maxParamLength = 8000;
 
-export interface HttpApp {
-  readonly app: FastifyInstance;
-  readonly cache: ResponseCache;
-}
-
 /**
  * Creates the Fastify application. Hooks run in the order they are installed. Aborting `closing` ends all
  * streams.
  */
-export function createHttpApp(options: HubServerOptions, closing: AbortSignal): HttpApp {
+export function createHttpApp(options: HubServerOptions, closing: AbortSignal): FastifyInstance {
   const { settings, store, services, logger, clock } = options;
-  const { persistedOperations, cacheBytes = defaultCacheBytes } = settings;
   const app = createFastify(settings);
-  const revision = createTickCache(() => store.revision.current());
-  app.addHook('onRequest', (_request, _reply, done) => {
-    revision.onRequest();
-    done();
-  });
-  const cache = createResponseCache({ revision, tables: store.tables, maxBytes: cacheBytes });
   const registry = options.registry ?? new Registry();
   const storeMetrics = createStoreMetrics({ store, clock, logger, registry });
   const metrics = createServerMetrics(registry, storeMetrics.refresh);
@@ -71,27 +58,19 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
     checkMigrations: createMigrationCheck(store),
   };
   installRawBodyParser(app);
+  installEncoding(app);
   installErrorHandlers(app, logger);
   metrics.install(app);
   traceRequests(app);
   const limits = settings.perMinute ?? defaultLimits.perMinute;
   const mutations = createRateLimiter(limits.mutations, clock);
   const requests = createRateLimiter(limits.requests, clock);
-  const { authenticate, audit, sessions, oidc } = installAuthentication(app, options, { revision, requests });
-  installCacheHooks(app, cache, metrics);
+  const { authenticate, audit, sessions, oidc } = installAuthentication(app, options, requests);
 
-  const schema = createSchema();
-  validatePersistedOperations(schema, persistedOperations);
-  const executor = createExecutor({
-    schema,
-    introspection: settings.introspection ?? true,
-    logger,
-    clock,
-  });
   const graphiql = settings.graphiql ?? true;
   const server = createServerState({ store, clock, graphiql, settings: settings.displayedSettings });
   const storeFor = createScopedStoreCache(store);
-  const createContextFor = (unlimited: boolean) => (request: FastifyRequest, signal: AbortSignal) =>
+  const createContextFor = (unlimited: boolean) => (request: FastifyRequest, signal?: AbortSignal) =>
     createContext({
       caller: request.caller,
       clientAddress: request.ip,
@@ -106,9 +85,8 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
       server,
     });
 
-  const yoga = createHubYoga({ executor, persistedOperations, logger, mutations });
+  const yoga = createServerYoga(options, mutations);
   void app.register(graphqlRoute, {
-    clock,
     yoga,
     closing,
     createContext: createContextFor(false),
@@ -116,7 +94,12 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
     streamLimiter: createStreamLimiter(settings.streams ?? defaultLimits.streams),
     graphiql,
   });
-  void app.register(restRoutes, { cache, clock, executor, createContext: createContextFor(true) });
+  const cache = createResponseCache({
+    revision: store.revision,
+    maxBytes: settings.cacheBytes ?? defaultCacheBytes,
+    countLookup: metrics.countLookup,
+  });
+  void app.register(apiRoutes, { yoga, cache, createContext: createContextFor(true) });
   void app.register(healthRoutes, probes);
   void app.register(probeRoutes, probes);
   void app.register(metricsRoute, { metrics });
@@ -126,7 +109,7 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
   const dashboard = (settings.dashboard ?? true) ? findDashboard() : undefined;
   if (dashboard !== undefined) void app.register(dashboardRoute, { folder: dashboard });
   else app.get('/', (request, reply) => reply.redirect(toPublicPath(request, '/graphql')));
-  return { app, cache };
+  return app;
 }
 
 function createFastify(settings: HubServerOptions['settings']): FastifyInstance {
@@ -144,7 +127,7 @@ function createFastify(settings: HubServerOptions['settings']): FastifyInstance 
     ...transportOptions(settings.certificate, { headersTimeout: 10_000, connectionsCheckingInterval: 1000 }),
     trustProxy: settings.trustProxy?.length ? [...settings.trustProxy] : false,
     genReqId: createRequestIdGenerator(),
-    // Routes parse the query string themselves, so that cache hits skip the work.
+    // Routes parse the query string themselves.
     routerOptions: { maxParamLength, querystringParser: () => ({}) },
     frameworkErrors: handleFrameworkError,
     clientErrorHandler: handleClientError,
@@ -167,6 +150,20 @@ function installRawBodyParser(app: FastifyInstance): void {
   // Fastify matches an explicit content type faster than the wildcard.
   const types = ['application/json', '*'];
   app.addContentTypeParser(types, { parseAs: 'buffer' }, (_request, body, done) => done(null, body));
+}
+
+/** Adds ETags and compression. The ETags are weak because they identify the uncompressed body. */
+function installEncoding(app: FastifyInstance): void {
+  void app.register(etag, { weak: true });
+  void app.register(compress, {
+    encodings: ['br', 'gzip'],
+    // Shorter bodies already fit into one packet.
+    threshold: 1400,
+    // The fastest settings already shrink a page of templates to a tenth of its size.
+    brotliOptions: { params: { [constants.BROTLI_PARAM_QUALITY]: 2 } },
+    zlibOptions: { level: 1 },
+    globalDecompression: false,
+  });
 }
 
 /** Returns HTTPS options if a certificate is configured, and HTTP options otherwise. */

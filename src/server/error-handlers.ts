@@ -2,8 +2,7 @@ import { STATUS_CODES } from 'node:http';
 import type { Socket } from 'node:net';
 import type { ConnectionError, FastifyError, FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { Logger } from '../telemetry/logger.ts';
-import { replyError } from './response/reply.ts';
-import { sendReply } from './response/writer.ts';
+import { replyError, sendReply } from './response/reply.ts';
 
 /**
  * Installs handlers that format non-GraphQL errors as `{"error": "…"}`. Details of unexpected errors go only

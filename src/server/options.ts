@@ -1,5 +1,5 @@
 import type { Registry } from 'prom-client';
-import type { ServerTlsConfig, PersistedOperations } from '../config/config.ts';
+import type { ServerTlsConfig } from '../config/config.ts';
 import type { OidcConfig } from '../config/oidc.ts';
 import type { SettingView } from '../graphql/server-state.ts';
 import type { Services } from '../graphql/services.ts';
@@ -34,9 +34,7 @@ export interface ServerSettings {
   readonly graphiql?: boolean;
   /** Whether schema introspection is allowed. Default true. */
   readonly introspection?: boolean;
-  /** Operations that clients can execute by ID. */
-  readonly persistedOperations?: PersistedOperations;
-  /** Maximum size of the response cache, in bytes. A value of 0 disables the cache. Default: 8 MB. */
+  /** Maximum size of the REST response cache, in bytes. A value of 0 disables the cache. Default: 24 MB. */
   readonly cacheBytes?: number;
   /** The configuration shown to administrators, with secrets redacted. */
   readonly displayedSettings?: readonly SettingView[];

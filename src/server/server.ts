@@ -1,10 +1,11 @@
 import type { AddressInfo } from 'node:net';
+import type { FastifyInstance } from 'fastify';
 import type { ServerTlsConfig } from '../config/config.ts';
 import { isLoopback } from '../config/environment.ts';
 import type { Clock } from '../lib/clock.ts';
 import { formatEndpoint } from '../lib/endpoint.ts';
 import { HubError } from '../lib/hub-error.ts';
-import { createHttpApp, replaceCertificate, type HttpApp } from './app.ts';
+import { createHttpApp, replaceCertificate } from './app.ts';
 import type { HubServerOptions } from './options.ts';
 
 /** The HTTP server: GraphQL, the REST routes, health and metrics. */
@@ -18,8 +19,6 @@ export interface HubServer {
   readonly url: string;
   /** Replaces the TLS certificate. Does nothing on a plain HTTP server. */
   useCertificate(certificate: ServerTlsConfig): void;
-  /** Discards all cached responses. Must be called after a configuration change. */
-  clearResponseCache(): void;
   /** Ends streams, waits up to 5 seconds for active requests, and closes the server. */
   close(): Promise<void>;
 }
@@ -38,8 +37,8 @@ const shutdownTimeoutMs = 5000;
 /** Creates the HTTP server. The routes are built on first use, because CLI commands never need them. */
 export function createHubServer(options: HubServerOptions): HubServer {
   const closing = new AbortController();
-  let http: HttpApp | undefined;
-  const getApp = () => (http ??= createHttpApp(options, closing.signal)).app;
+  let http: FastifyInstance | undefined;
+  const getApp = () => (http ??= createHttpApp(options, closing.signal));
   let url = '';
   return {
     get url() {
@@ -56,10 +55,9 @@ export function createHubServer(options: HubServerOptions): HubServer {
       return { url, host, port };
     },
     useCertificate: (certificate) => replaceCertificate(getApp(), certificate),
-    clearResponseCache: () => http?.cache.clear(),
     close: async () => {
       closing.abort();
-      if (http) await closeGracefully(http.app, options.clock);
+      if (http) await closeGracefully(http, options.clock);
     },
   };
 }
@@ -78,7 +76,7 @@ export function getListeningPort(address: AddressInfo | string | null): number {
   return address.port;
 }
 
-async function closeGracefully(app: HttpApp['app'], clock: Clock): Promise<void> {
+async function closeGracefully(app: FastifyInstance, clock: Clock): Promise<void> {
   const done = new AbortController();
   const deadline = clock.sleep(shutdownTimeoutMs, done.signal).then(
     () => app.server.closeAllConnections(),

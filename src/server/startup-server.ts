@@ -3,8 +3,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import { createServer as createSecureServer } from 'node:https';
 import type { ServerSettings } from './options.ts';
 import { livePath } from './paths.ts';
-import { replyError, replyJson, type Reply } from './response/reply.ts';
-import { serializeReply, writeSerializedReply } from './response/writer.ts';
+import { replyError, replyJson, securityHeaders, type Reply } from './response/reply.ts';
 import { getListeningPort } from './server.ts';
 
 /** A temporary server that handles requests until the database is available. */
@@ -20,8 +19,10 @@ export async function openStartupServer(
   settings: Pick<ServerSettings, 'host' | 'port' | 'certificate'>,
 ): Promise<StartupServer> {
   const { host, port, certificate } = settings;
-  const handler = ({ url }: IncomingMessage, response: ServerResponse) =>
-    writeSerializedReply(response, serializeReply(startupReply(url)));
+  const handler = ({ url }: IncomingMessage, response: ServerResponse) => {
+    const { status, headers, body } = startupReply(url);
+    response.writeHead(status, { ...securityHeaders, ...headers }).end(body);
+  };
   const server = certificate
     ? createSecureServer({ cert: certificate.cert, key: certificate.key.reveal() }, handler)
     : createServer(handler);

@@ -30,7 +30,6 @@ const entry = { id: 'lab', name: 'Lab', host: 'pve1', token: 'a@pve!b=c', ca_fil
 /** Each setting that takes a path, with a function that points it to the file `named`. */
 const pathSettings: readonly (readonly [string, () => Record<string, string>])[] = [
   ['CLUSTERS_FILE', () => ({ CLUSTERS_FILE: 'named' })],
-  ['PERSISTED_OPERATIONS', () => ({ PERSISTED_OPERATIONS: 'named' })],
   [
     'ca_file',
     () => {

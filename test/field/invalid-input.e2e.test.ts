@@ -167,24 +167,3 @@ describe('a read-only command with a typo in DATABASE_URL', () => {
     expect(existsSync(join(place.folder, 'hbu.db'))).toBe(false);
   });
 });
-
-describe('validation of persisted operations', () => {
-  const place = createTempFolder();
-  afterAll(() => place.remove());
-
-  it('reports every invalid operation at startup', async () => {
-    const operations = { good: '{ stats { totalTemplates } }', old: '{ stats { total } }', cut: '{ stats {' };
-    writeFileSync(join(place.folder, 'operations.json'), JSON.stringify(operations));
-    const { code, stderr } = await runHubInProcess(['serve', '--offline', '--port', '0'], {
-      folder: place.folder,
-      environment: { PERSISTED_OPERATIONS: 'operations.json' },
-    });
-    expect(code).toBe(1);
-    expect(stderr).toMatch(
-      /^PERSISTED_OPERATIONS contains operations that do not match the schema \(schema\.graphql\):$/m,
-    );
-    expect(stderr).toMatch(/^ {2}old: Cannot query scenario "total" on type "Stats"/m);
-    expect(stderr).toMatch(/^ {2}cut: Syntax Error/m);
-    expect(stderr).not.toMatch(/good|at .*\.ts:/);
-  });
-});

@@ -54,8 +54,7 @@ function readSchema(path: string, status: number): z.ZodType {
 }
 
 test('the server serves the OpenAPI document with an ETag', async () => {
-  // The ETag is weak if the response is compressed.
-  expect(etag).toMatch(/^(?:W\/)?"[\w-]+"$/);
+  expect(etag).toMatch(/^W\/".+"$/);
   const again = await fetch(`${hub.url}/openapi.json`, { headers: { 'if-none-match': etag } });
   expect(again.status).toBe(304);
 });

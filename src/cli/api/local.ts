@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { print } from '@0no-co/graphql.web';
-import { graphql } from 'graphql';
 import { createAuditLog } from '../../access/audit-log.ts';
 import { systemCaller } from '../../access/caller.ts';
 import { createContext } from '../../graphql/context.ts';
+import { createGraphqlYoga, executeDocument } from '../../graphql/execution/yoga.ts';
 import { createSchema } from '../../graphql/schema/index.ts';
 import { createServerState } from '../../graphql/server-state.ts';
 import type { Services } from '../../graphql/services.ts';
@@ -12,7 +12,7 @@ import type { Store } from '../../store/store.ts';
 import { readResult, type ApiClient } from './client.ts';
 import { parseResponse } from './graphql.ts';
 
-/** Creates an in-process API client that does not limit page size, query cost or execution time. */
+/** Creates an in-process API client that does not limit page size, query cost or execution time, or mask errors. */
 export function createLocalApi(options: {
   store: Store;
   services: Services;
@@ -20,12 +20,12 @@ export function createLocalApi(options: {
   close: () => Promise<void>;
 }): ApiClient {
   const { store, services, clock, close } = options;
-  const schema = createSchema();
+  const yoga = createGraphqlYoga({ schema: createSchema(), introspection: true });
   const server = createServerState({ store, clock });
   const audit = createAuditLog({ store, clock, logger: silentLogger });
   return {
-    request: async (document, variableValues) => {
-      const contextValue = createContext({
+    request: async (document, variables) => {
+      const context = createContext({
         store,
         services,
         clock,
@@ -37,7 +37,7 @@ export function createLocalApi(options: {
         trigger: 'COMMAND',
         requestId: randomUUID(),
       });
-      const result = await graphql({ schema, source: print(document), variableValues, contextValue });
+      const result = await executeDocument(yoga, { source: print(document), variables, context });
       return readResult(toJson(result), document);
     },
     close,

@@ -1,8 +1,42 @@
 import { PothosValidationError } from '@pothos/core';
-import { GraphQLError } from 'graphql';
+import { GraphQLError, type ExecutionResult } from 'graphql';
+import { handleStreamOrSingleExecutionResult, type Plugin } from 'graphql-yoga';
 import type { Logger } from '../../telemetry/logger.ts';
+import type { GraphqlContext } from '../context.ts';
 
-export interface MaskOptions {
+/** Masks the errors in results. Yoga's `maskedErrors` option cannot do this, because it lacks the request ID. */
+export function useErrorMasking(
+  logger: Pick<Logger, 'error'>,
+  redaction: RedactionOptions,
+): Plugin<GraphqlContext> {
+  const maskResult =
+    ({ requestId }: GraphqlContext) =>
+    ({ result, setResult }: { result: ExecutionResult; setResult: (masked: ExecutionResult) => void }) => {
+      const errors = result.errors?.map((error) => maskError(error, { logger, requestId, redaction }));
+      if (errors) setResult({ ...result, errors });
+    };
+  return {
+    onExecute: ({ context }) => ({
+      onExecuteDone: (done) => handleStreamOrSingleExecutionResult(done, maskResult(context)),
+    }),
+    onSubscribe: ({ context }) => ({
+      onSubscribeResult: (done) => handleStreamOrSingleExecutionResult(done, maskResult(context)),
+    }),
+  };
+}
+
+/** Masks an error that occurs outside of a resolver. Errors other than `GraphQLError` are logged. */
+export function maskRequestError(error: unknown, logger: Pick<Logger, 'error'>): GraphQLError {
+  if (!(error instanceof GraphQLError)) {
+    logger.error({ err: error }, 'GraphQL request failed');
+    const extensions = { code: 'INTERNAL_SERVER_ERROR' };
+    return new GraphQLError('Internal server error. See the server log for details.', { extensions });
+  }
+  if (typeof error.extensions['code'] === 'string') return error;
+  return rewrite(error, error.message, { ...error.extensions, code: 'BAD_REQUEST' });
+}
+
+interface MaskOptions {
   readonly logger: Pick<Logger, 'error'>;
   readonly requestId: string;
   readonly redaction: RedactionOptions;
@@ -12,7 +46,7 @@ export interface MaskOptions {
  * Prepares an error for the client. Expected errors keep their message and always get a code. Unexpected
  * errors are logged and replaced with a generic message that contains the request ID.
  */
-export function maskError(error: GraphQLError, { logger, requestId, redaction }: MaskOptions): GraphQLError {
+function maskError(error: GraphQLError, { logger, requestId, redaction }: MaskOptions): GraphQLError {
   if (typeof error.extensions['code'] === 'string') return error;
   const { originalError } = error;
   if (originalError === undefined)
@@ -28,7 +62,7 @@ export function maskError(error: GraphQLError, { logger, requestId, redaction }:
   return rewrite(error, message, { code: 'INTERNAL_SERVER_ERROR', requestId });
 }
 
-function rewrite(error: GraphQLError, message: string, extensions: Record<string, string>): GraphQLError {
+function rewrite(error: GraphQLError, message: string, extensions: Record<string, unknown>): GraphQLError {
   return new GraphQLError(message, { nodes: error.nodes, path: error.path, extensions });
 }
 

@@ -3,18 +3,22 @@ import { maxDepthRule } from '@escape.tech/graphql-armor-max-depth';
 import { maxDirectivesRule } from '@escape.tech/graphql-armor-max-directives';
 import { complexityFromQuery } from '@pothos/plugin-complexity';
 import {
+  getOperationAST,
   GraphQLError,
   introspectionFromSchema,
   Kind,
   validate,
   visit,
   type DocumentNode,
+  type ExecutionArgs,
   type FieldNode,
   type GraphQLSchema,
   type SelectionNode,
   type ValidationContext,
   type ValidationRule,
 } from 'graphql';
+import type { Plugin } from 'graphql-yoga';
+import type { GraphqlContext } from '../context.ts';
 import { RequestError } from '../errors.ts';
 import { redactErrorMessage, type RedactionOptions } from './error-masking.ts';
 
@@ -40,77 +44,44 @@ export const limits = {
   cost: 5000,
 } as const;
 
-export interface CostRequest {
-  readonly document: DocumentNode;
-  readonly variables: Record<string, unknown>;
-}
-
-export interface CostResult {
-  /** The estimated cost, or undefined if the variables are invalid. */
-  readonly cost?: number;
-  /** The error to report if the cost exceeds the limit or the variables are invalid. */
-  readonly error?: GraphQLError;
-}
-
-export type CostEstimator = (request: CostRequest) => CostResult;
-
-/**
- * Creates a cost estimator. Only page size variables affect the cost, so results are cached per document and
- * combination of page sizes.
- */
-export function createCostEstimator(schema: GraphQLSchema, redaction: RedactionOptions): CostEstimator {
-  const cache = new WeakMap<DocumentNode, CachedCosts>();
-  return ({ document, variables }) => {
-    let costs = cache.get(document);
-    if (!costs)
-      cache.set(document, (costs = { pageVariables: listPageVariables(document), results: new Map() }));
-    const key = toPageSizeKey(costs.pageVariables.map((name) => variables[name]));
-    const cached = key === undefined ? undefined : costs.results.get(key);
-    if (cached) return cached;
+/** Rejects an operation that exceeds the cost limit, and reports the cost in the `X-Query-Cost` header. */
+export function useCostLimit(schema: GraphQLSchema, redaction: RedactionOptions): Plugin<GraphqlContext> {
+  function checkCost(args: ExecutionArgs): { cost?: number; error?: GraphQLError } {
     try {
-      const result = checkCost(complexityFromQuery(document, { schema, variables }).complexity);
-      if (key !== undefined && costs.results.size < maxCachedCosts) costs.results.set(key, result);
-      return result;
+      const variables = args.variableValues ?? {};
+      const cost = complexityFromQuery(selectOperation(args), { schema, variables }).complexity;
+      if (cost <= limits.cost) return { cost };
+      const reason = `its cost of ${cost} exceeds the limit of ${limits.cost}. Request smaller pages or fewer fields.`;
+      return { cost, error: tooComplex(reason) };
     } catch (error) {
       // Reject invalid variables here, so that execution never starts with an unknown cost.
       if (error instanceof GraphQLError) return { error: badInput(error, redaction) };
       throw error;
     }
+  }
+  return {
+    onExecute({ args, context, setResultAndStopExecution }) {
+      if (context.unlimited) return undefined;
+      const { cost, error } = checkCost(args);
+      const extensions =
+        cost === undefined ? undefined : { http: { headers: { 'x-query-cost': String(cost) } } };
+      if (error) return setResultAndStopExecution({ errors: [error], extensions });
+      return { onExecuteDone: ({ result, setResult }) => setResult({ ...result, extensions }) };
+    },
+    onSubscribe({ args, setResultAndStopExecution }) {
+      const { error } = checkCost(args);
+      if (error) setResultAndStopExecution({ errors: [error] });
+    },
   };
 }
 
-interface CachedCosts {
-  readonly pageVariables: readonly string[];
-  /** Cached costs, keyed by the values of `pageVariables`. */
-  readonly results: Map<string, CostResult>;
-}
-
-/** Builds a cache key from page sizes. Returns undefined if the client sent a non-numeric value. */
-function toPageSizeKey(values: readonly unknown[]): string | undefined {
-  const arePageSizes = values.every(
-    (value) => typeof value === 'number' || value === null || value === undefined,
+/** Removes the operations that are not executed from a document, because Pothos measures only the first one. */
+function selectOperation({ document, operationName }: ExecutionArgs): DocumentNode {
+  const operation = getOperationAST(document, operationName);
+  const definitions = document.definitions.filter(
+    (node) => node === operation || node.kind === Kind.FRAGMENT_DEFINITION,
   );
-  return arePageSizes ? values.map(String).join() : undefined;
-}
-
-/** Maximum number of cost estimates cached per document. */
-const maxCachedCosts = 200;
-
-function listPageVariables(document: DocumentNode): string[] {
-  const names = new Set<string>();
-  visit(document, {
-    [Kind.ARGUMENT]: ({ name, value }) => {
-      if (value.kind === Kind.VARIABLE && (name.value === 'first' || name.value === 'last'))
-        names.add(value.name.value);
-    },
-  });
-  return [...names];
-}
-
-function checkCost(cost: number): CostResult {
-  if (cost <= limits.cost) return { cost };
-  const reason = `its cost of ${cost} exceeds the limit of ${limits.cost}. Request smaller pages or fewer fields.`;
-  return { cost, error: tooComplex(reason) };
+  return { ...document, definitions };
 }
 
 function tooComplex(reason: string): RequestError {

@@ -3,13 +3,11 @@ import { createAuditLog, type AuditLog } from '../../access/audit-log.ts';
 import { anonymousCaller, accessScopeKey, type Caller } from '../../access/caller.ts';
 import { createTokenCache } from '../../access/token-cache.ts';
 import { isBehindProxy, isLoopback } from '../../config/environment.ts';
-import type { Store } from '../../store/store.ts';
 import type { Logger } from '../../telemetry/logger.ts';
 import { rateLimitKey, tooManyRequests, type RateLimiter } from '../limits.ts';
 import type { HubServerOptions } from '../options.ts';
 import { isPublicPath, livePath, readyPath } from '../paths.ts';
-import { replyError, type Reply } from '../response/reply.ts';
-import { sendReply } from '../response/writer.ts';
+import { replyError, sendReply, type Reply } from '../response/reply.ts';
 import { createAuthenticator, type Authenticator, type AuthResult } from './authenticator.ts';
 import { createOidc, type Oidc } from './oidc.ts';
 import { createSessionService, type SessionService } from './sessions.ts';
@@ -27,9 +25,9 @@ export interface Authentication {
 export function installAuthentication(
   app: FastifyInstance,
   { settings, store, logger, clock }: HubServerOptions,
-  { revision, requests }: { revision: Store['revision']; requests: RateLimiter },
+  requests: RateLimiter,
 ): Authentication {
-  const tokenCache = createTokenCache({ store, revision, clock, logger });
+  const tokenCache = createTokenCache({ store, revision: store.revision, clock, logger });
   app.addHook('onClose', () => tokenCache.flush());
   const sessions = createSessionService({ store, clock });
   const oidc = createOidc(settings.oidc, { clock, logger });

@@ -82,6 +82,6 @@ function validateString(text: string): void {
 }
 
 /** Creates a `BAD_REQUEST` error with the given HTTP status. */
-export function badRequestError(status: number, message: string): GraphQLError {
+function badRequestError(status: number, message: string): GraphQLError {
   return new GraphQLError(message, { extensions: { code: 'BAD_REQUEST', http: { status } } });
 }

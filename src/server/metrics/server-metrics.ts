@@ -33,19 +33,13 @@ export function createServerMetrics(registry: Registry, refresh: () => Promise<v
     buckets,
     registers: [registry],
   });
-  // Lookups are on the hot path, so they use plain numbers that are copied to the counter on each scrape.
-  const outcomes = { hit: 0, miss: 0 };
   const lookups = new Counter({
     name: 'template_hub_response_cache_lookups_total',
-    help: 'Number of response cache lookups, by outcome (hit or miss).',
+    help: 'Number of REST response cache lookups, by outcome (hit or miss).',
     labelNames: ['outcome'],
-    registers: [],
-    collect() {
-      this.reset();
-      for (const [outcome, count] of Object.entries(outcomes)) this.inc({ outcome }, count);
-    },
+    registers: [registry],
   });
-  registry.registerMetric(lookups);
+  for (const outcome of ['hit', 'miss']) lookups.inc({ outcome }, 0);
   const children = new Map<string, Histogram.Internal<string>>();
   const find = (route: string | undefined, status: number) => {
     const key = `${route} ${status}`;
@@ -63,9 +57,7 @@ export function createServerMetrics(registry: Registry, refresh: () => Promise<v
         done();
       });
     },
-    countLookup: (outcome) => {
-      outcomes[outcome] += 1;
-    },
+    countLookup: (outcome) => lookups.inc({ outcome }),
     render: async () => {
       await refresh();
       return { type: registry.contentType, text: await Registry.merge([processMetrics, registry]).metrics() };

@@ -1,5 +1,5 @@
-import { hash } from 'node:crypto';
-import type { IncomingHttpHeaders } from 'node:http';
+import type { Readable } from 'node:stream';
+import type { FastifyReply } from 'fastify';
 
 /** A buffered HTTP response. */
 export interface Reply {
@@ -14,6 +14,9 @@ export const jsonContentType = 'application/json; charset=utf-8';
 /** Header that forbids caching a response. */
 export const noStore = { 'cache-control': 'no-store' };
 
+/** Header that lets only the client cache a response, which it must revalidate with `If-None-Match`. */
+export const revalidate = { 'cache-control': 'private, no-cache' };
+
 /** Headers added to every response to prevent MIME sniffing and cross-origin embedding. */
 export const securityHeaders: Readonly<Record<string, string>> = {
   'x-content-type-options': 'nosniff',
@@ -22,12 +25,8 @@ export const securityHeaders: Readonly<Record<string, string>> = {
 
 /** Creates a JSON response. It ends with a newline for compatibility with the legacy application. */
 export function replyJson(status: number, value: unknown, headers: Reply['headers'] = {}): Reply {
-  return replyJsonText(status, JSON.stringify(value), headers);
-}
-
-/** Creates a response from serialized JSON. */
-export function replyJsonText(status: number, json: string, headers: Reply['headers'] = {}): Reply {
-  return { status, headers: { 'content-type': jsonContentType, ...headers }, body: `${json}\n` };
+  const body = `${JSON.stringify(value)}\n`;
+  return { status, headers: { 'content-type': jsonContentType, ...headers }, body };
 }
 
 /** Creates a plain-text response with a trailing newline. */
@@ -40,18 +39,11 @@ export function replyError(status: number, message: string, headers: Reply['head
   return replyJson(status, { error: message }, headers);
 }
 
-/** Computes a strong ETag from the body. */
-export function computeEtag(body: Buffer | string): string {
-  return `"${hash('sha256', body, 'base64url').slice(0, 27)}"`;
-}
-
-/** Converts a response to 304 if its ETag matches `If-None-Match`. */
-export function applyIfNoneMatch(reply: Reply, headers: IncomingHttpHeaders): Reply {
-  const condition = headers['if-none-match'];
-  const { etag } = reply.headers;
-  if (condition === undefined || etag === undefined || reply.status !== 200) return reply;
-  const tags = condition.split(',').map((tag) => tag.trim().replace(/^W\//, ''));
-  if (condition.trim() !== '*' && !tags.includes(etag.replace(/^W\//, ''))) return reply;
-  const { 'content-type': _type, 'content-encoding': _encoding, ...remaining } = reply.headers;
-  return { status: 304, headers: remaining, body: '' };
+/** Sends a response. Fastify's plugins then add the ETag and compress the body. */
+export function sendReply(
+  reply: FastifyReply,
+  { status, headers, body }: Omit<Reply, 'body'> & { readonly body: Reply['body'] | Readable },
+): FastifyReply {
+  void reply.code(status).headers({ ...securityHeaders, 'x-request-id': reply.request.id, ...headers });
+  return status === 204 ? reply.send() : reply.send(body);
 }

@@ -20,8 +20,7 @@ import {
 } from '../auth/sessions.ts';
 import { rateLimitKey, tooManyRequests, type RateLimiter } from '../limits.ts';
 import { toPublicPath } from '../public-url.ts';
-import { noStore, replyError, replyJson, type Reply } from '../response/reply.ts';
-import { sendReply } from '../response/writer.ts';
+import { noStore, replyError, replyJson, sendReply, type Reply } from '../response/reply.ts';
 import { rejectOtherMethods } from './methods.ts';
 import { callbackRoute, loginRoute, pendingLoginSchema, replyRedirect } from './oidc-login.ts';
 

@@ -6,7 +6,7 @@ import serveFiles from '@fastify/static';
 import type { FastifyInstance } from 'fastify';
 import { assetsPath, dashboardPages } from '../paths.ts';
 import { toPublicPath } from '../public-url.ts';
-import { computeEtag, type Reply } from '../response/reply.ts';
+import type { Reply } from '../response/reply.ts';
 import { addReadOnlyRoute } from './methods.ts';
 
 /** The Content Security Policy that restricts the dashboard to same-origin assets and requests. */
@@ -59,5 +59,5 @@ async function renderIndex(folder: string, basePath: string): Promise<Reply> {
   const html = await readFile(join(folder, 'index.html'), 'utf8');
   const body = html.replace(/<base href="[^"]*"/, `<base href="${basePath}"`);
   const headers = { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-cache' };
-  return { status: 200, headers: { ...headers, etag: computeEtag(body) }, body };
+  return { status: 200, headers, body };
 }

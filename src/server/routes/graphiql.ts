@@ -1,6 +1,4 @@
 import { hash } from 'node:crypto';
-import { promisify } from 'node:util';
-import { gzip } from 'node:zlib';
 import helmet from '@fastify/helmet';
 import type { FastifyInstance } from 'fastify';
 import { LRUCache } from 'lru-cache';
@@ -12,7 +10,7 @@ import {
   type GraphiqlExample,
 } from '../graphql/graphiql-examples.ts';
 import { toPublicPath } from '../public-url.ts';
-import { computeEtag, type Reply } from '../response/reply.ts';
+import { revalidate, type Reply } from '../response/reply.ts';
 import { addReadOnlyRoute } from './methods.ts';
 
 /** Serves /graphiql as a self-contained page that cannot be embedded in an iframe. */
@@ -27,37 +25,25 @@ export async function graphiqlRoute(
   });
   const pages = new LRUCache<string, Promise<Page>>({ max: maxCachedPages });
   addReadOnlyRoute(app, '/graphiql', async (request): Promise<Reply> => {
-    const { caller, headers } = request;
-    const example = await findGraphiqlExample(storeFor(caller));
+    const example = await findGraphiqlExample(storeFor(request.caller));
     const key = JSON.stringify(example);
     let page = pages.get(key);
     if (!page) pages.set(key, (page = renderPage(example, toPublicPath(request, '/graphql'))));
-    const { plain, compressed, etag, policy } = await page;
-    const isCompressed = /\bgzip\b/.test(headers['accept-encoding'] ?? '');
-    return {
-      status: 200,
-      headers: {
-        'content-type': 'text/html; charset=utf-8',
-        'cache-control': 'private, no-cache',
-        vary: 'Accept-Encoding',
-        'content-security-policy': policy,
-        etag,
-        ...(isCompressed ? { 'content-encoding': 'gzip' } : {}),
-      },
-      body: isCompressed ? compressed : plain,
+    const { body, policy } = await page;
+    const headers = {
+      ...revalidate,
+      'content-type': 'text/html; charset=utf-8',
+      'content-security-policy': policy,
     };
+    return { status: 200, headers, body };
   });
 }
-
-const compress = promisify(gzip);
 
 /** Maximum number of cached GraphiQL pages (9 MB each). Pages vary because examples depend on the caller. */
 const maxCachedPages = 3;
 
 interface Page {
-  readonly plain: Buffer;
-  readonly compressed: Buffer;
-  readonly etag: string;
+  readonly body: Buffer;
   /** Value of the Content-Security-Policy header. */
   readonly policy: string;
 }
@@ -72,9 +58,7 @@ async function renderPage(example: GraphiqlExample, endpoint: string): Promise<P
     defaultTabs: createGraphiqlTabs(example).map((query) => ({ query })),
     shouldPersistHeaders: false,
   });
-  const plain = Buffer.from(html);
-  const compressed = await compress(plain, { level: 6 });
-  return { plain, compressed, etag: computeEtag(plain), policy: buildContentSecurityPolicy(html) };
+  return { body: Buffer.from(html), policy: buildContentSecurityPolicy(html) };
 }
 
 /**

@@ -1,18 +1,15 @@
+import { Readable } from 'node:stream';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { GraphqlContext } from '../../graphql/context.ts';
-import type { Clock } from '../../lib/clock.ts';
+import type { Yoga } from '../../graphql/execution/yoga.ts';
 import type { StreamGuard } from '../auth/stream-guard.ts';
-import type { YogaContext } from '../graphql/executor-plugin.ts';
-import type { HubYoga } from '../graphql/yoga.ts';
 import type { StreamLimiter } from '../limits.ts';
 import { toPublicPath } from '../public-url.ts';
-import { replyError, type Reply } from '../response/reply.ts';
-import { createDisconnectSignal, sendReply, streamBody, type StreamedReply } from '../response/writer.ts';
+import { replyError, revalidate, sendReply, type Reply } from '../response/reply.ts';
 import { rejectOtherMethods } from './methods.ts';
 
 export interface GraphqlRouteOptions {
-  readonly yoga: HubYoga;
-  readonly clock: Clock;
+  readonly yoga: Yoga;
   /** Signals server shutdown, which ends all streams. */
   readonly closing: AbortSignal;
   createContext(request: FastifyRequest, signal: AbortSignal): GraphqlContext;
@@ -23,31 +20,61 @@ export interface GraphqlRouteOptions {
 }
 
 /** A response that streams server-sent events. */
-interface EventStream extends StreamedReply {
-  /** Ends the subscription, so that the client receives `complete`. */
-  end(): void;
+interface EventStream {
+  readonly headers: Reply['headers'];
+  readonly body: AsyncIterable<Uint8Array>;
+  /** Ends the event source rather than the connection, so that the client receives `complete`. */
+  readonly end: () => void;
 }
 
-/** Registers /graphql, which delegates to Yoga and caches eligible responses. */
+/** Registers /graphql, which delegates to Yoga. */
 export async function graphqlRoute(app: FastifyInstance, options: GraphqlRouteOptions): Promise<void> {
-  const handler = async (request: FastifyRequest, reply: FastifyReply) => {
+  const { yoga, closing, streamGuard, streamLimiter } = options;
+  const openStreams = new Set<EventStream>();
+  closing.addEventListener('abort', () => {
+    for (const { end } of openStreams) end();
+  });
+
+  async function handler(request: FastifyRequest, reply: FastifyReply) {
     if (options.graphiql && isBrowserNavigation(request))
       return sendReply(reply, redirectToGraphiql(request));
-    const signal = createDisconnectSignal(reply);
-    const response = await fetchFromYoga(request, signal, options);
-    if (!('end' in response)) return sendReply(reply, response);
-    const releaseSlot = options.streamLimiter.take(request.caller, request.ip);
-    if (!releaseSlot || request.method === 'HEAD') await discardStream(response);
-    if (!releaseSlot) return sendReply(reply, tooManyStreams);
-    const stopGuard = options.streamGuard.watch({ request, scopeKey: request.scopeKey, end: response.end });
-    try {
-      await streamBody(reply, response, options.clock);
-    } finally {
+    const ended = new AbortController();
+    const end = () => ended.abort();
+    reply.raw.once('close', () => {
+      if (!reply.raw.writableFinished) end();
+    });
+    const hub = options.createContext(request, ended.signal);
+    const response = await yoga.fetch(`http://localhost${request.url}`, toRequestInit(request), { hub });
+    const { status, body } = response;
+    const headers = readHeaders(response);
+    if (body && /^(text\/event-stream|multipart\/mixed)/.test(headers['content-type'] ?? ''))
+      return sendStream(reply, { headers: { 'x-accel-buffering': 'no', ...headers }, body, end });
+    return sendReply(reply, { status, headers: { ...revalidate, ...headers }, body: await response.text() });
+  }
+
+  async function sendStream(reply: FastifyReply, stream: EventStream) {
+    const { request } = reply;
+    const { headers, body, end } = stream;
+    if (request.method === 'HEAD' || reply.raw.destroyed) {
+      await discardStream(stream);
+      return sendReply(reply, { status: 200, headers, body: '' });
+    }
+    const releaseSlot = streamLimiter.take(request.caller, request.ip);
+    if (!releaseSlot) {
+      await discardStream(stream);
+      return sendReply(reply, tooManyStreams);
+    }
+    const stopGuard = streamGuard.watch({ request, scopeKey: request.scopeKey, end });
+    openStreams.add(stream);
+    if (closing.aborted) end();
+    reply.raw.once('close', () => {
+      openStreams.delete(stream);
       stopGuard();
       releaseSlot();
-    }
-    return reply;
-  };
+    });
+    return sendReply(reply, { status: 200, headers, body: Readable.from(body) });
+  }
+
   app.get('/graphql', handler);
   app.post('/graphql', handler);
   const methods = ['PUT', 'PATCH', 'DELETE'];
@@ -75,29 +102,14 @@ function isBrowserNavigation({ method, headers, url }: FastifyRequest): boolean 
   return method !== 'POST' && url === '/graphql' && (headers.accept ?? '').includes('text/html');
 }
 
-async function fetchFromYoga(
-  request: FastifyRequest,
-  signal: AbortSignal,
-  { yoga, createContext, closing }: GraphqlRouteOptions,
-): Promise<Reply | EventStream> {
-  const context = createContext(request, signal);
-  const yogaContext: YogaContext = { hub: { context, closing } };
-  const response = await yoga.fetch(`http://localhost${request.url}`, toRequestInit(request), yogaContext);
+/** Returns Yoga's response headers, without those that Fastify and Node set. */
+function readHeaders(response: Response): Record<string, string> {
   const headers: Record<string, string> = {};
   response.headers.forEach((value, key) => {
     const name = key.toLowerCase();
-    // These headers are set when the response is sent, possibly compressed or from the cache.
     if (name !== 'content-length' && name !== 'connection') headers[name] = value;
   });
-  const { ended, cost } = yogaContext.hub;
-  if (/^(text\/event-stream|multipart\/mixed)/.test(headers['content-type'] ?? '') && response.body)
-    return {
-      headers: { 'x-accel-buffering': 'no', ...headers },
-      body: response.body,
-      end: () => ended?.abort(),
-    };
-  if (cost !== undefined) headers['x-query-cost'] = String(cost);
-  return { status: response.status, headers, body: await response.text() };
+  return headers;
 }
 
 function toRequestInit({

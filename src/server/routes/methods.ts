@@ -1,6 +1,5 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
-import { replyError, type Reply } from '../response/reply.ts';
-import { sendReply } from '../response/writer.ts';
+import { replyError, sendReply, type Reply } from '../response/reply.ts';
 
 const writeMethods = ['POST', 'PUT', 'PATCH', 'DELETE'];
 const readMethods = 'GET, HEAD, OPTIONS';
@@ -9,15 +8,9 @@ const readMethods = 'GET, HEAD, OPTIONS';
 export function addReadOnlyRoute(
   app: FastifyInstance,
   url: string,
-  handler: (
-    request: FastifyRequest,
-    reply: FastifyReply,
-  ) => Reply | FastifyReply | Promise<Reply | FastifyReply>,
+  handler: (request: FastifyRequest, reply: FastifyReply) => Reply | Promise<Reply>,
 ): void {
-  app.get(url, async (request, reply) => {
-    const response = await handler(request, reply);
-    return 'body' in response ? sendReply(reply, response) : response;
-  });
+  app.get(url, async (request, reply) => sendReply(reply, await handler(request, reply)));
   rejectOtherMethods(app, { url, methods: writeMethods, allowed: readMethods });
 }
 

@@ -1,74 +1,61 @@
-import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
+import type { FastifyInstance, FastifyRequest } from 'fastify';
 import type { GraphqlContext } from '../../graphql/context.ts';
-import type { Executor } from '../../graphql/execution/executor.ts';
-import type { Clock } from '../../lib/clock.ts';
+import { executeDocument, type Yoga } from '../../graphql/execution/yoga.ts';
 import { describeRestApi } from '../../rest/openapi.ts';
-import { createRestRoutes, type RestRoute } from '../../rest/routes.ts';
-import { responseCacheKey, type ResponseCache, type CacheableReply } from '../cache/response-cache.ts';
+import { ParameterError } from '../../rest/parameters.ts';
+import { restRoutes, type RestResponse, type RestRoute } from '../../rest/routes.ts';
 import { splitUrl } from '../paths.ts';
 import { toPublicPath } from '../public-url.ts';
+import type { ResponseCache } from '../response/cache.ts';
 import {
-  computeEtag,
   jsonContentType,
+  replyError,
   replyJson,
-  replyJsonText,
   replyText,
+  revalidate,
   type Reply,
 } from '../response/reply.ts';
-import { createDisconnectSignal, sendReply, streamBody } from '../response/writer.ts';
 import { addReadOnlyRoute } from './methods.ts';
 
 export interface RestRouteOptions {
-  readonly executor: Executor;
+  readonly yoga: Yoga;
   readonly cache: ResponseCache;
-  readonly clock: Clock;
-  createContext(request: FastifyRequest, signal: AbortSignal): GraphqlContext;
+  createContext(request: FastifyRequest): GraphqlContext;
 }
 
-/** A streamed response, which is never cached. */
-interface ChunkedResponse {
-  readonly chunks: AsyncIterable<string>;
-}
-
-/** Registers the /api routes. Successful responses are cached until the underlying data changes. */
-export async function restRoutes(app: FastifyInstance, options: RestRouteOptions): Promise<void> {
-  const { list, nodes, stats, byName, channel } = createRestRoutes(options.executor);
-  const serve = (url: string, route: RestRoute) =>
-    addReadOnlyRoute(app, url, async (request, reply) => {
-      const response = await options.cache.compute<ChunkedResponse>(responseCacheKey(request), () =>
-        executeRoute(route, { request, reply, options }),
-      );
-      if (!('chunks' in response)) return sendReply(reply, response);
-      const body = endWithNewline(response.chunks);
-      await streamBody(reply, { headers: { 'content-type': jsonContentType }, body }, options.clock);
-      return reply;
+/** Registers the /api routes. A response is cached until one of the tables that its route names changes. */
+export async function apiRoutes(app: FastifyInstance, options: RestRouteOptions): Promise<void> {
+  for (const [url, route] of Object.entries(restRoutes))
+    addReadOnlyRoute(app, url, async (request) => {
+      try {
+        return await respond(route, request, options);
+      } catch (error) {
+        if (error instanceof ParameterError) return replyError(400, error.message);
+        throw error;
+      }
     });
-  serve('/api/templates', list);
-  serve('/api/templates/nodes', nodes);
-  serve('/api/templates/stats', stats);
-  serve('/api/templates/by-name/:name', byName);
-  serve('/api/families/:family/channels/:channel', channel);
 }
 
-async function executeRoute(
-  route: RestRoute,
-  { request, reply, options }: { request: FastifyRequest; reply: FastifyReply; options: RestRouteOptions },
-): Promise<CacheableReply | ChunkedResponse> {
-  const signal = createDisconnectSignal(reply);
-  const context = options.createContext(request, signal);
-  const { accept } = request.headers;
-  const result = await route.handle({ ...splitUrl(request.url), accept, context, signal });
-  const { status, json, headers, text } = result;
-  if (typeof json !== 'string') return { chunks: json };
-  const response =
-    text === undefined ? replyJsonText(status, json, headers) : replyText(status, text, headers);
-  return { ...response, cacheable: status === 200 && route.models.length > 0, models: route.models };
+function respond(route: RestRoute, request: FastifyRequest, options: RestRouteOptions): Promise<Reply> {
+  const { input, load } = route.read({ ...splitUrl(request.url), accept: request.headers.accept });
+  // A client's disconnect does not cancel the load, because other requests may be waiting for it.
+  const loadReply = async () => {
+    const context = options.createContext(request);
+    return toReply(
+      await load((source, variables) => executeDocument(options.yoga, { source, variables, context })),
+    );
+  };
+  if (!route.tables) return loadReply();
+  // The key has the parsed input rather than the URL, so that other spellings cannot multiply a large response.
+  const key = JSON.stringify([request.scopeKey, request.routeOptions.url, input]);
+  return options.cache(key, route.tables, loadReply);
 }
 
-/** Appends a newline for compatibility with the legacy application. */
-async function* endWithNewline(chunks: AsyncIterable<string>): AsyncGenerator<string> {
-  yield* chunks;
-  yield '\n';
+function toReply({ status, json, text, ...response }: RestResponse): Reply {
+  const headers = { ...revalidate, ...response.headers };
+  if (text !== undefined) return replyText(status, text, headers);
+  // Unlike a string, a Buffer is not copied for each client. The legacy application also ended with a newline.
+  return { status, headers: { 'content-type': jsonContentType, ...headers }, body: Buffer.from(`${json}\n`) };
 }
 
 /** Registers /openapi.json. The document is generated on the first request and reused. */
@@ -77,12 +64,6 @@ export async function openapiRoute(app: FastifyInstance): Promise<void> {
   addReadOnlyRoute(
     app,
     '/openapi.json',
-    (request) => (reply ??= createOpenapiReply(toPublicPath(request, '/'))),
+    (request) => (reply ??= replyJson(200, describeRestApi(toPublicPath(request, '/')), revalidate)),
   );
-}
-
-function createOpenapiReply(basePath: string): Reply {
-  const document = describeRestApi(basePath);
-  const etag = computeEtag(JSON.stringify(document));
-  return replyJson(200, document, { 'cache-control': 'private, no-cache', etag });
 }

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { Agent } from 'node:http';
 import { join } from 'node:path';
 import { buildSchema } from 'graphql';
-import { timeLimits } from '../../../src/graphql/execution/executor.ts';
+import { timeLimits } from '../../../src/graphql/execution/time-limits.ts';
 import { startFuzzedServer, type FuzzedServer } from './fuzzed-server.ts';
 import { createChoice, type Choice } from './generate/choice.ts';
 import type { FuzzRequest } from './generate/fuzz-request.ts';

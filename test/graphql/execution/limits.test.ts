@@ -1,13 +1,15 @@
 import { getIntrospectionQuery } from 'graphql';
 import { expect, test } from 'vitest';
-import { createPreparer } from '../../../src/graphql/execution/documents.ts';
+import { createGraphqlYoga } from '../../../src/graphql/execution/yoga.ts';
 import { createSchema } from '../../../src/graphql/schema/index.ts';
 
-const prepare = createPreparer({ schema: createSchema(), introspection: true });
+const { schema, parse, validate } = createGraphqlYoga({
+  schema: createSchema(),
+  introspection: true,
+}).getEnveloped();
 
 function errorCode(source: string): unknown {
-  const prepared = prepare(source);
-  return 'errors' in prepared ? prepared.errors[0]?.extensions['code'] : undefined;
+  return validate(schema, parse(source))[0]?.extensions['code'];
 }
 
 function repeat(length: number, write: (index: number) => string): string {

@@ -102,7 +102,7 @@ describe('the documented permission table', () => {
     const logger = createLogger({ level: 'fatal', format: 'json' });
     const closing = new AbortController();
     const options = { settings, store: hub.store, services: {}, logger, clock: systemClock };
-    const { app } = createHttpApp(options, closing.signal);
+    const app = createHttpApp(options, closing.signal);
     const paths = new Set<string>();
     app.addHook('onRoute', ({ url }) => void paths.add(url));
     await app.ready();
@@ -113,11 +113,6 @@ describe('the documented permission table', () => {
   });
 });
 
-/** Sends a request three times, so that its response is cached for the third request and the next caller. */
-async function repeatRequest<Result>(work: () => Promise<Result>): Promise<Result[]> {
-  return [await work(), await work(), await work()];
-}
-
 test.each(listRows('Query'))('the query $action enforces its documented permissions', async (row) => {
   const write = queries[fieldOf(row)];
   // Presets are the same for every installation, so they mention no cluster.
@@ -125,9 +120,7 @@ test.each(listRows('Query'))('the query $action enforces its documented permissi
   for (const caller of callers) {
     const expected = expectedAccess(caller, row);
     for (const fixture of [fixtures.cluster1, fixtures.cluster2]) {
-      const responses = await repeatRequest(() => sendOperation(caller, write?.(fixture) ?? ''));
-      expect(new Set(responses.map((response) => JSON.stringify(response))).size, caller.name).toBe(1);
-      const [{ data, code } = { data: '', code: '' }] = responses;
+      const { data, code } = await sendOperation(caller, write?.(fixture) ?? '');
       if (expected === 'unknown') expect(code, caller.name).toBe('UNAUTHENTICATED');
       else if (expected === 'no') expect([code, data], caller.name).toEqual(['FORBIDDEN', 'null']);
       else if (expected === 'all') expect(data, caller.name).toMatch(content);
@@ -262,15 +255,13 @@ test.each(listRows('/'))('the route $action enforces its documented permissions'
   for (const caller of callers) {
     const expected = expectedAccess(caller, row);
     const path = routes[row.action]?.(fixtures.cluster2) ?? '';
-    const [first, , third] = await repeatRequest(() => send(caller, path));
-    expect(third?.status).toBe(first?.status);
-    for (const { status, text } of [first, third].filter((response) => response !== undefined)) {
-      if (expected === 'unknown') expect(status, caller.name).toBe(401);
-      else if (expected === 'no') expect(status, caller.name).toBe(403);
-      // The callback fails because no login was started.
-      else if (row.action === '/auth/callback') expect(status, caller.name).toBe(400);
-      else expect([200, 302, 303], caller.name).toContain(status);
-      if (expected === 'scoped') expect(text, caller.name).not.toMatch(/cluster1|10\.220\.15/);
-    }
+    // The GraphiQL page has 9 MB.
+    const { status, text } = await send(caller, row.action === '/graphiql' ? `HEAD ${path}` : path);
+    if (expected === 'unknown') expect(status, caller.name).toBe(401);
+    else if (expected === 'no') expect(status, caller.name).toBe(403);
+    // The callback fails because no login was started.
+    else if (row.action === '/auth/callback') expect(status, caller.name).toBe(400);
+    else expect([200, 302, 303], caller.name).toContain(status);
+    if (expected === 'scoped') expect(text, caller.name).not.toMatch(/cluster1|10\.220\.15/);
   }
 });

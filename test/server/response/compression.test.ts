@@ -1,8 +1,6 @@
 import { request as sendRequest, type IncomingHttpHeaders } from 'node:http';
 import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { createCachedResponse } from '../../../src/server/cache/response-cache.ts';
-import { negotiateEncoding } from '../../../src/server/response/compression.ts';
 import { startHub, type StartedHub } from '../start-hub.ts';
 
 let hub: StartedHub;
@@ -36,48 +34,26 @@ function send(query: string, headers: Record<string, string> = {}) {
 test.each([
   ['br', 'gzip, deflate, br', brotliDecompressSync],
   ['gzip', 'gzip;q=1.0, br;q=0', gunzipSync],
-])(
-  'the server uses %s to compress both cached and uncached large responses',
-  async (encoding, accepted, decode) => {
-    const query = `${large} # ${encoding}`;
-    const plain = await send(query);
-    expect(plain.headers['content-encoding']).toBeUndefined();
-    expect(plain.headers['vary']).toBe('Accept-Encoding');
-    // Repeat the request to cover both cache misses and cache hits.
-    for (const round of [1, 2, 3, 4]) {
-      const sent = await send(query, { 'accept-encoding': accepted });
-      expect(sent.headers, `round ${round}`).toMatchObject({
-        'content-encoding': encoding,
-        vary: 'Accept-Encoding',
-        etag: `W/${plain.headers.etag}`,
-        'content-length': String(sent.body.length),
-        'content-type': plain.headers['content-type'],
-      });
-      expect(decode(sent.body)).toEqual(plain.body);
-      expect(sent.body.length).toBeLessThan(plain.body.length / 4);
-    }
-    const { etag = '' } = (await send(query, { 'accept-encoding': accepted })).headers;
-    for (const taken of [accepted, 'identity']) {
-      const cached = await send(query, { 'accept-encoding': taken, 'if-none-match': etag });
-      expect(cached).toMatchObject({ status: 304, headers: { vary: 'Accept-Encoding' } });
-      expect(cached.headers['content-encoding']).toBeUndefined();
-      expect(cached.body).toHaveLength(0);
-    }
-  },
-);
-
-test('the server compresses a cached response only once per encoding', () => {
-  const headers = { 'content-type': 'application/json' };
-  const cached = createCachedResponse({
-    status: 200,
-    headers,
-    body: JSON.stringify(Array(1000).fill('the same')),
+])('the server uses %s to compress large responses', async (encoding, accepted, decode) => {
+  const query = `${large} # ${encoding}`;
+  const plain = await send(query);
+  expect(plain.headers['content-encoding']).toBeUndefined();
+  const sent = await send(query, { 'accept-encoding': accepted });
+  expect(sent.headers).toMatchObject({
+    'content-encoding': encoding,
+    vary: 'accept-encoding',
+    etag: plain.headers.etag,
+    'content-type': plain.headers['content-type'],
   });
-  const form = cached.getVariant('br');
-  expect(form.head.headers['content-encoding']).toBe('br');
-  expect(cached.getVariant('gzip, br')).toBe(form);
-  expect(cached.getVariant('gzip')).not.toBe(form);
-  expect(cached.getVariant('gzip')).toBe(cached.getVariant('gzip, deflate'));
+  expect(decode(sent.body)).toEqual(plain.body);
+  expect(sent.body.length).toBeLessThan(plain.body.length / 4);
+  const { etag = '' } = sent.headers;
+  for (const taken of [accepted, 'identity']) {
+    const cached = await send(query, { 'accept-encoding': taken, 'if-none-match': etag });
+    expect(cached.status).toBe(304);
+    expect(cached.headers['content-encoding']).toBeUndefined();
+    expect(cached.body).toHaveLength(0);
+  }
 });
 
 test('the server does not compress small responses or event streams', async () => {
@@ -89,22 +65,3 @@ test('the server does not compress small responses or event streams', async () =
   expect(stream.headers['content-encoding'] ?? 'none').toBe('none');
   expect(stream.body.toString()).toMatch(/^:\n\nevent: next\ndata: \{"data"/);
 });
-
-test.each([
-  [undefined, undefined],
-  ['', undefined],
-  ['identity', undefined],
-  ['gzip', 'gzip'],
-  ['br;q=0.5, gzip', 'gzip'],
-  ['identity, gzip;q=0.5', undefined],
-  ['gzip;q=0.5', 'gzip'],
-  ['*', 'br'],
-  ['GZIP;q=0.5, BR', 'br'],
-  ['br;q=0.0, gzip', 'gzip'],
-  ['brotli, gzipped', undefined],
-])(
-  'negotiateEncoding selects the best supported encoding, if any, for "Accept-Encoding: %s"',
-  (accepted, encoding) => {
-    expect(negotiateEncoding(accepted)).toBe(encoding);
-  },
-);

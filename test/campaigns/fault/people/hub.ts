@@ -11,7 +11,7 @@ import { createFamilyService, familySchema } from '../../../../src/features/fami
 import { linkRulesSchema } from '../../../../src/features/links/index.ts';
 import { replicationPolicySchema } from '../../../../src/features/replication/index.ts';
 import { createContext, type ContextOptions } from '../../../../src/graphql/context.ts';
-import { createExecutor, type Executor } from '../../../../src/graphql/execution/executor.ts';
+import { createGraphqlYoga, executeDocument } from '../../../../src/graphql/execution/yoga.ts';
 import { createSchema } from '../../../../src/graphql/schema/index.ts';
 import { createServerState } from '../../../../src/graphql/server-state.ts';
 import type { Random } from '../../../../src/lib/clock.ts';
@@ -29,7 +29,7 @@ import { driveUntil } from '../../../support/environment/drive-until.ts';
 import { ServerLifetime, type KillPoint } from '../../../support/environment/server-lifetime.ts';
 import { buildClustersFile, intendedRules, locations } from './world.ts';
 
-const schema = createSchema();
+const yoga = createGraphqlYoga({ schema: createSchema(), introspection: true });
 const logger = createSilentLogger();
 const environment = { SCAN_INTERVAL: '0', REPLICATION_INTERVAL: '0', REPLICATE_AT_START: 'false' };
 const secretKeys = ['the key survives the loss of the database'];
@@ -145,9 +145,7 @@ export class Hub {
     const store = await openStore({ url: await createTestDatabase(this.#files.database), secretKeys });
     // Simulated crashes do not affect the operating system, so commits need not wait for the disk.
     await store.prisma.$queryRawUnsafe('PRAGMA synchronous = OFF');
-    // The executor's clock never advances, so requests do not time out.
-    const clock = new ManualClock();
-    return { store, executor: createExecutor({ schema, introspection: true, logger, clock }) };
+    return { store };
   }
 
   async #boot(store: Store): Promise<void> {
@@ -203,9 +201,6 @@ export class Hub {
 
   async #respond(source: string, variables: Record<string, unknown>, role: Role): Promise<string> {
     if (!this.#server || !this.#database) throw new Error('The server is not running');
-    const { executor } = this.#database;
-    const operation = executor.prepare(source);
-    if ('errors' in operation) throw new Error(`${source} is invalid: ${JSON.stringify(operation.errors)}`);
     const context = createContext({
       ...this.#server.context,
       caller: { name: role.toLowerCase(), role, clusters: null, tokenId: null },
@@ -214,8 +209,7 @@ export class Hub {
       trigger: 'MUTATION',
       requestId: 'people',
     });
-    const response = await executor.execute(operation, { variables, context });
-    return JSON.stringify(response.result);
+    return JSON.stringify(await executeDocument(yoga, { source, variables, context }));
   }
 
   /** Advances the clock until the promise settles. Returns undefined if the server is killed first. */

@@ -1,12 +1,12 @@
 import { request as sendRequest } from 'node:http';
+import type { ExecutionResult } from 'graphql';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { localAdmin } from '../../../../src/access/caller.ts';
 import { createContext } from '../../../../src/graphql/context.ts';
-import { createExecutor } from '../../../../src/graphql/execution/executor.ts';
+import { createGraphqlYoga } from '../../../../src/graphql/execution/yoga.ts';
 import { createSchema } from '../../../../src/graphql/schema/index.ts';
 import { createServerState, type ServerState } from '../../../../src/graphql/server-state.ts';
 import { systemClock as clock } from '../../../../src/lib/clock.ts';
-import { createLogger } from '../../../../src/telemetry/logger.ts';
 import { startHub, type StartedHub } from '../../../server/start-hub.ts';
 import { watchStatements } from '../../../support/watch-statements.ts';
 
@@ -62,19 +62,16 @@ test('500 identical activity subscriptions share their database queries', { time
   expect(forAll).toBeLessThan(2 * forOne);
 });
 
-/** Subscribes without HTTP. `signal` ends the event source and, if `isDisconnect` is set, also the request. */
+/** Subscribes without HTTP. `signal` ends the event source. */
 async function subscribe({
   signal,
-  isDisconnect = false,
   server = createServerState({ store: hub.store, clock }),
 }: {
   signal: AbortSignal;
-  isDisconnect?: boolean;
   server?: ServerState;
 }) {
   const { store } = hub;
-  const logger = createLogger({ level: 'fatal', format: 'json' });
-  const executor = createExecutor({ schema: createSchema(), introspection: true, logger, clock });
+  const yoga = createGraphqlYoga({ schema: createSchema(), introspection: true });
   const context = createContext({
     store,
     services: {},
@@ -87,14 +84,13 @@ async function subscribe({
     requestId: 'test',
     signal,
   });
-  const operation = executor.prepare('subscription { activity { clusters { name } } }');
-  if ('errors' in operation) throw new AggregateError(operation.errors);
-  const stream = await executor.subscribe(operation, {
-    variables: {},
-    context,
-    signal: isDisconnect ? signal : undefined,
+  const enveloped = yoga.getEnveloped(context);
+  const document = enveloped.parse('subscription { activity { clusters { name } } }');
+  const stream: AsyncIterator<ExecutionResult> = await enveloped.subscribe({
+    schema: enveloped.schema,
+    document,
+    contextValue: context,
   });
-  if (!(Symbol.asyncIterator in stream)) throw new TypeError('no stream');
   return stream;
 }
 
@@ -125,7 +121,8 @@ test('a subscription stops listening if its client disconnects while an event is
     disconnected.abort();
     return read(after, caller);
   });
-  const stream = await subscribe({ signal: disconnected.signal, server, isDisconnect: true });
-  await expect(stream.next()).rejects.toMatchObject({ name: 'AbortError' });
+  const stream = await subscribe({ signal: disconnected.signal, server });
+  await stream.next();
+  expect(await stream.next()).toMatchObject({ done: true });
   await expect.poll(() => stopListening).toHaveBeenCalledOnce();
 });

@@ -2,10 +2,10 @@ import { GraphQLInt, GraphQLObjectType, GraphQLSchema, type GraphQLFieldConfig }
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { systemCaller } from '../../../src/access/caller.ts';
 import { createContext, type GraphqlContext } from '../../../src/graphql/context.ts';
-import { createExecutor, timeLimits } from '../../../src/graphql/execution/executor.ts';
+import { timeLimits, useTimeLimits } from '../../../src/graphql/execution/time-limits.ts';
+import { createGraphqlYoga, executeDocument } from '../../../src/graphql/execution/yoga.ts';
 import { createServerState } from '../../../src/graphql/server-state.ts';
 import { ManualClock } from '../../../src/lib/manual-clock.ts';
-import { createLogger } from '../../../src/telemetry/logger.ts';
 import { startHub, type StartedHub } from '../../server/start-hub.ts';
 
 let hub: StartedHub;
@@ -15,9 +15,9 @@ beforeAll(async () => {
 afterAll(() => hub.close());
 
 /**
- * Creates an executor whose only field never resolves, and records the abort signals that the field receives.
+ * Creates a Yoga instance whose only field never resolves, and records the abort signals that the field receives.
  */
-function createStuckExecutor() {
+function createStuckYoga() {
   const clock = new ManualClock();
   const signals: (AbortSignal | undefined)[] = [];
   const stuck: GraphQLFieldConfig<unknown, GraphqlContext> = {
@@ -31,8 +31,7 @@ function createStuckExecutor() {
     query: new GraphQLObjectType({ name: 'Query', fields: { stuck } }),
     mutation: new GraphQLObjectType({ name: 'Mutation', fields: { stuck } }),
   });
-  const logger = createLogger({ level: 'fatal', format: 'json' });
-  const executor = createExecutor({ schema, introspection: true, logger, clock });
+  const yoga = createGraphqlYoga({ schema, introspection: true, plugins: [useTimeLimits(clock)] });
   const context = createContext({
     store: hub.store,
     services: {},
@@ -44,20 +43,16 @@ function createStuckExecutor() {
     trigger: 'MUTATION',
     requestId: 'test',
   });
-  const execute = async (source: string, signal?: AbortSignal) => {
-    const operation = executor.prepare(source);
-    if ('errors' in operation) throw new AggregateError(operation.errors);
-    const response = await executor.execute(operation, { variables: {}, context, signal });
-    return response.result;
-  };
+  const execute = (source: string, signal?: AbortSignal) =>
+    executeDocument(yoga, { source, variables: {}, context: { ...context, signal } });
   return { clock, execute, signals };
 }
 
 test.each([
   ['query', timeLimits.query, 'REQUEST_TIMEOUT'],
   ['mutation', timeLimits.mutation, 'OUTCOME_UNKNOWN'],
-])('the GraphQL executor aborts a %s that exceeds its time limit', async (kind, limit, code) => {
-  const { clock, execute, signals } = createStuckExecutor();
+])('the server aborts a %s that exceeds its time limit', async (kind, limit, code) => {
+  const { clock, execute, signals } = createStuckYoga();
   const response = execute(`${kind} { stuck }`);
   await clock.advance(limit - 1);
   expect(signals[0]?.aborted).toBe(false);
@@ -72,12 +67,12 @@ test.each([
 test.each([
   ['disconnects', (client: AbortController) => setImmediate(() => client.abort())],
   ['has already disconnected', (client: AbortController) => client.abort()],
-])('the GraphQL executor aborts an operation if the client %s', async (_when, disconnect) => {
-  const { clock, execute, signals } = createStuckExecutor();
+])('the server aborts an operation if the client %s', async (_when, disconnect) => {
+  const { clock, execute, signals } = createStuckYoga();
   const client = new AbortController();
   disconnect(client);
   const response = execute('{ stuck }', client.signal);
-  await expect(response).rejects.toMatchObject({ name: expect.stringMatching(/^Abort/) });
+  expect(await response).toMatchObject({ errors: [{ extensions: { code: 'CLIENT_GONE' } }] });
   for (const signal of signals) expect(signal?.aborted).toBe(true);
   await clock.advance(1000);
   expect(clock.sleeping).toBe(0);

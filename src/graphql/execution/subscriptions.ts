@@ -1,15 +1,36 @@
 import {
+  createSourceEventStream,
   executeSubscriptionEvent,
   Kind,
+  mapSourceToResponseEvent,
+  validateSubscriptionArgs,
   visit,
+  type ExecutionArgs,
   type ExecutionResult,
   type OperationDefinitionNode,
   type ValidatedSubscriptionArgs,
 } from 'graphql';
+import type { Plugin } from 'graphql-yoga';
 import { accessScopeKey } from '../../access/caller.ts';
 import type { GraphqlContext } from '../context.ts';
 
-export type ExecuteEvent = (
+/** Starts subscriptions whose events are shared. A subscription ends when its context's signal aborts. */
+export function useSharedEvents(): Plugin<GraphqlContext> {
+  const executeEvent = createEventExecutor();
+  return {
+    onSubscribe({ context, setSubscribeFn }) {
+      setSubscribeFn(async (input: ExecutionArgs) => {
+        const args = validateSubscriptionArgs(input);
+        if (!('schema' in args)) return { errors: args };
+        const events = await createSourceEventStream(args);
+        if (!(Symbol.asyncIterator in events)) return events;
+        return mapSourceToResponseEvent(args, events, (event) => executeEvent(event, context));
+      });
+    },
+  };
+}
+
+type ExecuteEvent = (
   args: ValidatedSubscriptionArgs,
   context: GraphqlContext,
 ) => ExecutionResult | Promise<ExecutionResult>;
@@ -18,7 +39,7 @@ export type ExecuteEvent = (
  * Creates an executor for subscription events. Each event is executed once for all subscribers that have the
  * same operation, variables and access scope, so additional subscribers add no database load.
  */
-export function createEventExecutor(): ExecuteEvent {
+function createEventExecutor(): ExecuteEvent {
   const results = new WeakMap<object, Map<string, ExecutionResult | Promise<ExecutionResult>>>();
   const operations = new WeakMap<OperationDefinitionNode, Operation>();
   let count = 0;
@@ -32,9 +53,7 @@ export function createEventExecutor(): ExecuteEvent {
     const key = JSON.stringify([entry.number, accessScopeKey(context.caller), values]);
     let eventResults = results.get(event);
     if (!eventResults) results.set(event, (eventResults = new Map()));
-    // The result is shared, so execution must continue if the first client disconnects.
-    const result =
-      eventResults.get(key) ?? executeSubscriptionEvent({ ...args, externalAbortSignal: undefined });
+    const result = eventResults.get(key) ?? executeSubscriptionEvent(args);
     eventResults.set(key, result);
     return result;
   };

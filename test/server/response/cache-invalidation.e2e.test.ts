@@ -21,11 +21,11 @@ afterAll(async () => {
   await postgres.stop();
 });
 
-const responseSchema = z.object({ templates: z.object({ nodes: z.tuple([z.object({ vmid: z.int() })]) }) });
+const responseSchema = z.tuple([z.object({ proxmox_vmid: z.int() })]);
 
 async function readVmid(hub: StartedHub): Promise<number> {
-  const { data } = await hub.query('{ templates(first: 1) { nodes { vmid } } }');
-  return responseSchema.parse(data).templates.nodes[0].vmid;
+  const response = await fetch(`${hub.url}/api/templates`);
+  return responseSchema.parse(await response.json())[0].proxmox_vmid;
 }
 
 /** Returns the number of response cache hits. */

@@ -1,0 +1,94 @@
+import { getOperationAST, GraphQLError, type ExecutionArgs, type ExecutionResult } from 'graphql';
+import type { Plugin } from 'graphql-yoga';
+import type { Clock } from '../../lib/clock.ts';
+import type { GraphqlContext } from '../context.ts';
+import { RequestError } from '../errors.ts';
+
+/** Operation timeouts in milliseconds. Mutations get more time because they may wait for Proxmox. */
+export const timeLimits = { query: 10_000, mutation: 60_000 } as const;
+
+/** Aborts an operation if it exceeds its time limit or its client disconnects. */
+export function useTimeLimits(clock: Clock): Plugin<GraphqlContext> {
+  const deadlines = createDeadlines(clock);
+  return {
+    onExecute({ context: { signal }, executeFn, setExecuteFn }) {
+      setExecuteFn(async (args: ExecutionArgs): Promise<ExecutionResult> => {
+        const isMutation = getOperationAST(args.document, args.operationName)?.operation === 'mutation';
+        const kind = isMutation ? 'mutation' : 'query';
+        const stop = new AbortController();
+        const release = deadlines.watch(timeLimits[kind], () => stop.abort(timeoutError(kind)));
+        const onDisconnect = () => stop.abort(disconnectError());
+        // Avoid AbortSignal.any: it retains the signals and their listeners until the next full garbage collection.
+        signal?.addEventListener('abort', onDisconnect);
+        if (signal?.aborted) onDisconnect();
+        try {
+          const abortable = { ...args, abortSignal: stop.signal };
+          return await executeFn(abortable);
+        } catch (error) {
+          if (stop.signal.reason instanceof GraphQLError) return { errors: [stop.signal.reason] };
+          throw error;
+        } finally {
+          signal?.removeEventListener('abort', onDisconnect);
+          release();
+        }
+      });
+    },
+  };
+}
+
+function disconnectError(): GraphQLError {
+  return new GraphQLError('The client disconnected.', { extensions: { code: 'CLIENT_GONE' } });
+}
+
+/** A timeout only ends the wait for a resolver, so a mutation continues in the background. */
+function timeoutError(kind: keyof typeof timeLimits): RequestError {
+  const timedOut = `The operation timed out after ${timeLimits[kind] / 1000} s`;
+  if (kind === 'query') return new RequestError('REQUEST_TIMEOUT', `${timedOut}. Request less data.`);
+  return new RequestError(
+    'OUTCOME_UNKNOWN',
+    `${timedOut}, and its outcome is unknown: it may still take effect. Check the result before you try again.`,
+  );
+}
+
+/** Enforces operation timeouts. */
+interface Deadlines {
+  /** Calls `stop` after `limit` milliseconds. Returns a function that cancels the timeout. */
+  watch(limit: number, stop: () => void): () => void;
+}
+
+const deadlineCheckIntervalMs = 500;
+
+interface Deadline {
+  readonly until: number;
+  readonly stop: () => void;
+}
+
+/**
+ * Creates a timeout tracker that checks all deadlines in one polling loop, which is cheaper than one timer
+ * per request. The loop runs only while a deadline is pending.
+ */
+function createDeadlines(clock: Clock): Deadlines {
+  const watched = new Set<Deadline>();
+  let isPolling = false;
+  async function poll(): Promise<void> {
+    isPolling = true;
+    while (watched.size > 0) {
+      await clock.sleep(deadlineCheckIntervalMs);
+      const now = clock.now();
+      for (const deadline of watched) {
+        if (deadline.until > now) continue;
+        watched.delete(deadline);
+        deadline.stop();
+      }
+    }
+    isPolling = false;
+  }
+  return {
+    watch: (limit, stop) => {
+      const deadline = { until: clock.now() + limit, stop };
+      watched.add(deadline);
+      if (!isPolling) void poll();
+      return () => watched.delete(deadline);
+    },
+  };
+}
