@@ -1,8 +1,7 @@
-import { basename, dirname, resolve } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { z } from 'zod';
 import type { NodeEndpoint } from '../lib/endpoint.ts';
 import { describeWorldReadable, isWorldReadable } from '../lib/file-permissions.ts';
-import { describeError } from '../lib/hub-error.ts';
 import { clusterEntrySchema, listNodeEndpoints } from './cluster-entry.ts';
 import { chooseClustersFile, readClustersFile } from './clusters-file.ts';
 import {
@@ -27,7 +26,6 @@ import { buildOidcConfig } from './oidc.ts';
 import { addClusterSecrets, findUnusedSecrets, listSecretSettings, withSecrets } from './secret-sources.ts';
 import type { Secret } from './secret.ts';
 import { readServerTls } from './server-tls.ts';
-import { readTextFile } from './text-file.ts';
 
 export interface LoadOptions {
   readonly environment: Environment;

@@ -16,6 +16,8 @@ const renamedVariables: ReadonlyMap<string, string> = new Map([
 const removedVariables: ReadonlySet<string> = new Set([
   'DATABASE_READ_URL',
   'DATABASE_READ_URL_FILE',
+  'PERSISTED_ONLY',
+  'PERSISTED_OPERATIONS',
   'SQL_PLANNER',
 ]);
 

@@ -88,6 +88,7 @@ export function createHttpApp(options: HubServerOptions, closing: AbortSignal): 
   const yoga = createServerYoga(options, mutations);
   void app.register(graphqlRoute, {
     yoga,
+    clock,
     closing,
     createContext: createContextFor(false),
     streamGuard: createStreamGuard({ clock, authenticate }),

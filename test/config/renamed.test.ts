@@ -61,11 +61,14 @@ test('the configuration loader accepts the new names of renamed settings', () =>
   });
 });
 
-test.each(['DATABASE_READ_URL', 'DATABASE_READ_URL_FILE', 'SQL_PLANNER'])(
-  'the removed setting %s is rejected',
-  (name) => {
-    expect(() => load({ environment: { [name]: 'value' } })).toThrow(
-      expect.objectContaining({ code: 'CONFIG_INVALID', issues: [expect.objectContaining({ where: name })] }),
-    );
-  },
-);
+test.each([
+  'DATABASE_READ_URL',
+  'DATABASE_READ_URL_FILE',
+  'PERSISTED_ONLY',
+  'PERSISTED_OPERATIONS',
+  'SQL_PLANNER',
+])('the removed setting %s is rejected', (name) => {
+  expect(() => load({ environment: { [name]: 'value' } })).toThrow(
+    expect.objectContaining({ code: 'CONFIG_INVALID', issues: [expect.objectContaining({ where: name })] }),
+  );
+});

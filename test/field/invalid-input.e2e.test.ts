@@ -1,5 +1,5 @@
 /** Tests that mistyped names produce errors instead of empty or unrelated results. */
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { nodeSchema } from '../../src/simulator/world/schema.ts';

@@ -53,10 +53,21 @@ function createEventExecutor(): ExecuteEvent {
     const key = JSON.stringify([entry.number, accessScopeKey(context.caller), values]);
     let eventResults = results.get(event);
     if (!eventResults) results.set(event, (eventResults = new Map()));
-    const result = eventResults.get(key) ?? executeSubscriptionEvent(args);
+    const result = eventResults.get(key) ?? executeAndSerialize(args);
     eventResults.set(key, result);
     return result;
   };
+}
+
+/** Executes an event. Yoga uses `stringify` if it is present, so all subscribers also share the JSON. */
+async function executeAndSerialize(
+  args: ValidatedSubscriptionArgs,
+): Promise<ExecutionResult & { stringify?: () => string }> {
+  const result = await executeSubscriptionEvent(args);
+  // Errors are masked for each subscriber.
+  if (result.errors) return result;
+  const json = JSON.stringify(result);
+  return { ...result, stringify: () => json };
 }
 
 interface Operation {

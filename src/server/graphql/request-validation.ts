@@ -1,12 +1,13 @@
 import { GraphQLError } from 'graphql';
-import type { GraphQLParams, Plugin } from 'graphql-yoga';
+import type { GraphQLParams } from 'graphql-yoga';
+import type { YogaPlugin } from '../../graphql/execution/yoga.ts';
 import { isStorable, unstorableMessage } from '../../lib/validation.ts';
 
 /**
  * Rejects non-JSON POST requests to prevent CSRF: any web page can send forms or plain text without a
  * preflight.
  */
-export function useJsonOnly(): Plugin {
+export function useJsonOnly(): YogaPlugin {
   return {
     onRequestParse({ request, setRequestParser }) {
       if (request.method !== 'POST') return;
@@ -44,7 +45,7 @@ function parseJson(text: string): unknown {
 const maxNesting = 60;
 
 /** Rejects malformed JSON in URLs, NUL characters and excessively nested parameters. */
-export function useWellFormedParams(): Plugin {
+export function useWellFormedParams(): YogaPlugin {
   return {
     onRequestParse({ requestParser, setRequestParser }) {
       if (requestParser) setRequestParser((request) => rejectInvalidJson(() => requestParser(request)));

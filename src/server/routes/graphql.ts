@@ -1,7 +1,10 @@
+import type { ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import type { GraphqlContext } from '../../graphql/context.ts';
 import type { Yoga } from '../../graphql/execution/yoga.ts';
+import { sleepUnlessAborted, type Clock } from '../../lib/clock.ts';
 import type { StreamGuard } from '../auth/stream-guard.ts';
 import type { StreamLimiter } from '../limits.ts';
 import { toPublicPath } from '../public-url.ts';
@@ -10,6 +13,7 @@ import { rejectOtherMethods } from './methods.ts';
 
 export interface GraphqlRouteOptions {
   readonly yoga: Yoga;
+  readonly clock: Clock;
   /** Signals server shutdown, which ends all streams. */
   readonly closing: AbortSignal;
   createContext(request: FastifyRequest, signal: AbortSignal): GraphqlContext;
@@ -29,7 +33,7 @@ interface EventStream {
 
 /** Registers /graphql, which delegates to Yoga. */
 export async function graphqlRoute(app: FastifyInstance, options: GraphqlRouteOptions): Promise<void> {
-  const { yoga, closing, streamGuard, streamLimiter } = options;
+  const { yoga, clock, closing, streamGuard, streamLimiter } = options;
   const openStreams = new Set<EventStream>();
   closing.addEventListener('abort', () => {
     for (const { end } of openStreams) end();
@@ -72,7 +76,8 @@ export async function graphqlRoute(app: FastifyInstance, options: GraphqlRouteOp
       stopGuard();
       releaseSlot();
     });
-    return sendReply(reply, { status: 200, headers, body: Readable.from(body) });
+    const events = Readable.from(body).on('pause', () => void disconnectIfStalled(reply.raw, clock));
+    return sendReply(reply, { status: 200, headers, body: events });
   }
 
   app.get('/graphql', handler);
@@ -91,6 +96,22 @@ async function discardStream({ body, end }: EventStream): Promise<void> {
   const chunks = body[Symbol.asyncIterator]();
   await chunks.next();
   await chunks.return?.();
+}
+
+/** Maximum time to wait for a client to read an event. */
+const drainTimeoutMs = 10_000;
+
+/** Closes the connection of a client that does not catch up with its stream in time. */
+async function disconnectIfStalled(response: ServerResponse, clock: Clock): Promise<void> {
+  if (!response.writableNeedDrain) return;
+  const resumed = new AbortController();
+  const resume = () => resumed.abort();
+  response.once('drain', resume).once('close', resume);
+  await sleepUnlessAborted(clock, drainTimeoutMs, resumed.signal);
+  // If the event loop was blocked until the timeout, a drain event may still be pending.
+  await nextTurn();
+  response.off('close', resume);
+  if (!resumed.signal.aborted) response.destroy();
 }
 
 const tooManyStreams = replyError(429, 'Too many open streams. Close a stream or retry later.', {

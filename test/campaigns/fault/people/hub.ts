@@ -65,7 +65,7 @@ export class Hub {
   readonly #folder = mkdtempSync(join(tmpdir(), 'template-hub-people-'));
   readonly #files = { database: join(this.#folder, 'hub.db'), file: join(this.#folder, 'backup.db') };
   #lifetime = new ServerLifetime();
-  #database: { store: Store; executor: Executor } | undefined;
+  #store: Store | undefined;
   #server: Server | undefined;
 
   constructor(options: HubOptions) {
@@ -76,9 +76,9 @@ export class Hub {
   }
 
   async start(killAt?: KillPoint): Promise<void> {
-    this.#database ??= await this.#openDatabase();
+    this.#store ??= await this.#openDatabase();
     this.#lifetime = new ServerLifetime(killAt);
-    await this.#drive(this.#boot(this.#lifetime.watchStore(this.#database.store)));
+    await this.#drive(this.#boot(this.#lifetime.watchStore(this.#store)));
   }
 
   async stop(): Promise<void> {
@@ -120,15 +120,15 @@ export class Hub {
   }
 
   async readFiles(): Promise<DatabaseFiles> {
-    await this.#database?.store.prisma.$queryRawUnsafe('PRAGMA wal_checkpoint(TRUNCATE)');
+    await this.#store?.prisma.$queryRawUnsafe('PRAGMA wal_checkpoint(TRUNCATE)');
     return { database: readFileSync(this.#files.database), backup: readFileSync(this.#files.file) };
   }
 
   /** Restarts the server with the last backup or with an empty database. */
   async replaceDatabase(replacement: 'backup' | 'empty'): Promise<void> {
     await this.stop();
-    await this.#database?.store.close();
-    this.#database = undefined;
+    await this.#store?.close();
+    this.#store = undefined;
     if (replacement === 'backup') await restoreSqlite({ ...this.#files, now: this.#options.clock.now() });
     else for (const suffix of ['', '-wal', '-shm']) rmSync(this.#files.database + suffix, { force: true });
     await this.start();
@@ -137,7 +137,7 @@ export class Hub {
   async close(): Promise<void> {
     this.#lifetime.kill();
     this.#options.clock.end();
-    await this.#database?.store.close();
+    await this.#store?.close();
     rmSync(this.#folder, { recursive: true, force: true });
   }
 
@@ -145,7 +145,7 @@ export class Hub {
     const store = await openStore({ url: await createTestDatabase(this.#files.database), secretKeys });
     // Simulated crashes do not affect the operating system, so commits need not wait for the disk.
     await store.prisma.$queryRawUnsafe('PRAGMA synchronous = OFF');
-    return { store };
+    return store;
   }
 
   async #boot(store: Store): Promise<void> {
@@ -200,7 +200,7 @@ export class Hub {
   }
 
   async #respond(source: string, variables: Record<string, unknown>, role: Role): Promise<string> {
-    if (!this.#server || !this.#database) throw new Error('The server is not running');
+    if (!this.#server || !this.#store) throw new Error('The server is not running');
     const context = createContext({
       ...this.#server.context,
       caller: { name: role.toLowerCase(), role, clusters: null, tokenId: null },

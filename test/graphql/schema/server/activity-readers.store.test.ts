@@ -105,7 +105,7 @@ test('a slow subscriber receives only the latest state of each object', async ()
     await clock.sleep(300);
   }
   const { value } = await stream.next();
-  expect(value).toEqual({ data: { activity: { clusters: [{ name: 'last' }] } } });
+  expect(value.data).toEqual({ activity: { clusters: [{ name: 'last' }] } });
   const next = stream.next();
   ended.abort();
   expect(await next).toMatchObject({ done: true });
