@@ -1,5 +1,5 @@
 import { basename, dirname } from 'node:path';
-import { z } from 'zod';
+import type { z } from 'zod';
 import type { NodeEndpoint } from '../lib/endpoint.ts';
 import { describeWorldReadable, isWorldReadable } from '../lib/file-permissions.ts';
 import { clusterEntrySchema, listNodeEndpoints } from './cluster-entry.ts';

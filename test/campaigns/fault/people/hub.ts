@@ -15,7 +15,7 @@ import { createGraphqlYoga, executeDocument } from '../../../../src/graphql/exec
 import { createSchema } from '../../../../src/graphql/schema/index.ts';
 import { createServerState } from '../../../../src/graphql/server-state.ts';
 import type { Random } from '../../../../src/lib/clock.ts';
-import { ManualClock } from '../../../../src/lib/manual-clock.ts';
+import type { ManualClock } from '../../../../src/lib/manual-clock.ts';
 import { createProxmoxClient } from '../../../../src/proxmox/client.ts';
 import { backUpSqlite, restoreSqlite } from '../../../../src/store/sqlite/backup.ts';
 import { openStore, type Store } from '../../../../src/store/store.ts';
