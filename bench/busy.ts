@@ -1,7 +1,7 @@
 /**
  * `npm run -s bench -- busy`: measures a server during a replication run of 248 steps. The server and the
  * simulator run as separate processes. The first phase measures CPU use without clients, as a fraction of one
- * core. The second measures the response cache hit rate for 50 list queries at 100 requests per second.
+ * core. The second measures it with 50 list queries at 100 requests per second.
  */
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -22,10 +22,10 @@ const programs: Program[] = [];
 try {
   const hub = await startHub();
   await waitFor(runIsBusy);
-  const own = await measureOwnCpu(hub);
-  const hitRate = await measureHitRate();
+  const own = await measureCpu(hub, () => setTimeout(seconds * 1000));
+  const loaded = await measureCpu(hub, sendLists);
   print(`Replication run of ${stepsOfRun} steps with the default policy, ${seconds} s per phase`);
-  print(`BUSY hit_rate=${hitRate.toFixed(3)} own_cpu=${own.toFixed(3)}`);
+  print(`BUSY loaded_cpu=${loaded.toFixed(3)} own_cpu=${own.toFixed(3)}`);
 } finally {
   for (const program of programs.toReversed()) await program.stop();
   rmSync(folder, { recursive: true });
@@ -65,26 +65,21 @@ async function runIsBusy(): Promise<true | undefined> {
   return stepsTotal === stepsOfRun && copying >= 2 ? true : undefined;
 }
 
-async function measureOwnCpu(hub: Program): Promise<number> {
+/** Returns the fraction of one core that the server uses during `phase`. */
+async function measureCpu(hub: Program, phase: () => Promise<void>): Promise<number> {
   const before = hub.readCpu();
   const started = performance.now();
-  await setTimeout(seconds * 1000);
+  await phase();
   return (hub.readCpu() - before) / ((performance.now() - started) / 1000);
 }
 
-async function measureHitRate(): Promise<number> {
-  // A response is cached only on its second request.
-  for (const list of [...lists, ...lists]) await sendQuery(list);
-  const before = await readLookups();
+async function sendLists(): Promise<void> {
   const requests: Promise<unknown>[] = [];
   for (let iteration = 0; iteration < seconds * requestsPerSecond; iteration += 1) {
     requests.push(sendQuery(lists[iteration % lists.length] ?? ''));
     await setTimeout(1000 / requestsPerSecond);
   }
   await Promise.all(requests);
-  const after = await readLookups();
-  const hits = after.hit - before.hit;
-  return hits / (hits + after.miss - before.miss);
 }
 
 async function sendQuery(body: string): Promise<unknown> {
@@ -98,18 +93,6 @@ async function sendQuery(body: string): Promise<unknown> {
   });
   const result = z.looseObject({ errors: z.never().optional() }).parse(await response.json());
   return result;
-}
-
-/** Reads the response cache hit and miss counters. */
-async function readLookups(): Promise<{ hit: number; miss: number }> {
-  const text = await (await fetch(`${url}/metrics`)).text();
-  const read = (outcome: string) =>
-    Number(
-      new RegExp(`template_hub_response_cache_lookups_total\\{outcome="${outcome}"\\} (\\d+)`).exec(
-        text,
-      )?.[1] ?? 0,
-    );
-  return { hit: read('hit'), miss: read('miss') };
 }
 
 function print(line: string): void {
