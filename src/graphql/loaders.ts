@@ -8,15 +8,20 @@ import type {
   TemplateChange,
 } from '../../prisma/generated/sqlite/client.ts';
 import type { ClassStatus } from '../features/classes/index.ts';
-import { readRunWaits, type EffectivePolicy, type RunWait } from '../features/replication/index.ts';
+import {
+  readPlacements,
+  readRunWaits,
+  type EffectivePolicy,
+  type Placement,
+  type RunWait,
+} from '../features/replication/index.ts';
 import { isReplicaOf, isSourceOf } from '../inventory/lineage/sql.ts';
 import type { Clock } from '../lib/clock.ts';
 import { RowRef } from '../store/sql/row-ref.ts';
 import { join, sql } from '../store/sql/sql.ts';
 import type { Store } from '../store/store.ts';
 import type { Services } from './services.ts';
-import type { LinkRead, SubqueryRead } from './sql/descriptors.ts';
-import { placements, type Placement } from './sql/reads/placements.ts';
+import type { LinkRead } from './sql/descriptors.ts';
 import { loadKeyed, writeOrder, type RowsToLoad } from './sql/rows.ts';
 
 /** A row ID and the Prisma selection to load. */
@@ -67,7 +72,10 @@ export function createLoaders({ store, services, clock }: LoaderOptions): Loader
     steps: createRowLoader<StepQuery, ReplicationStep>((query, where) =>
       store.prisma.replicationStep.findMany({ ...query, where }),
     ),
-    placements: createLoader<number, Placement[]>((ids) => loadSubquery(store, placements, ids), []),
+    placements: createLoader<number, Placement[]>(
+      (ids) => readPlacements(store.prisma, { id: { in: [...ids] } }),
+      [],
+    ),
     change: createIdLoader((rows) => store.prisma.templateChange.findMany(rows)),
     event: createIdLoader((rows) => store.prisma.hubEvent.findMany(rows)),
     // Look up the replicator on each call: a configuration reload can replace it during a subscription.
@@ -87,6 +95,9 @@ export function createLoaders({ store, services, clock }: LoaderOptions): Loader
   };
 }
 
+/** Each key uses one bind parameter, and a statement can have 32,766. */
+const maxBatchSize = 10_000;
+
 /** Creates a loader from a function that returns a map. Keys not in the map resolve to `missing`. */
 function createLoader<Key, Value>(
   loadMany: (keys: readonly Key[]) => Promise<ReadonlyMap<Key, Value>>,
@@ -97,7 +108,11 @@ function createLoader<Key, Value>(
     return keys.map((key) => values.get(key) ?? missing);
   };
   // A subscription keeps its loaders across events, so cached values would become stale.
-  return new DataLoader(load, { cache: false, batchScheduleFn: (dispatch) => void setImmediate(dispatch) });
+  return new DataLoader(load, {
+    cache: false,
+    maxBatchSize,
+    batchScheduleFn: (dispatch) => void setImmediate(dispatch),
+  });
 }
 
 function createIdLoader<Row extends { id: number }>(
@@ -191,23 +206,5 @@ async function findLinked(
   const byOrigin = Map.groupBy(pairs, (pair) => pair.origin);
   return new Map(
     [...byOrigin].map(([id, linked]) => [id, linked.flatMap((pair) => rows.get(pair.id) ?? [])]),
-  );
-}
-
-const subqueryResultSchema = z.array(z.object({ id: z.number(), gathered: z.string() }));
-
-/** Evaluates a subquery field for many templates in one statement. */
-async function loadSubquery<Value>(
-  store: Store,
-  read: SubqueryRead<Value>,
-  ids: readonly number[],
-): Promise<Map<number, Value>> {
-  const row = new RowRef(store, 'Template', 't');
-  const found = await store.prisma.$queryRaw(
-    sql`SELECT ${row.column('id')} AS id, ${read.write(row)} AS gathered FROM ${row.from}
-        WHERE ${row.column('id')} IN (${join([...ids])})`,
-  );
-  return new Map(
-    subqueryResultSchema.parse(found).map(({ id, gathered }) => [id, read.finish(JSON.parse(gathered))]),
   );
 }

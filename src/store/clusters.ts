@@ -1,9 +1,9 @@
+import { sqltag as sql, type Sql } from '@prisma/client/runtime/client';
 import { listEndpointAliases, type ClusterEndpoints } from '../lib/endpoint.ts';
 import { describeUnknownCluster } from '../lib/suggestions.ts';
 import { trustRuleSchema, type TrustRule } from '../lib/trust.ts';
 import type { Database } from './database.ts';
 import { isUniqueViolation } from './errors.ts';
-import { sql, type Sql } from './sql/sql.ts';
 import type { Store } from './store.ts';
 
 /** The cluster settings that are saved in the database. Credentials are never saved. */

@@ -1,9 +1,9 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
+import { raw, sqltag as sql } from '@prisma/client/runtime/client';
 import type { Prisma } from '../../prisma/generated/sqlite/client.ts';
 import type { Clock } from '../lib/clock.ts';
 import { chunk } from './chunk.ts';
 import type { Database } from './database.ts';
-import { raw, sql } from './sql/sql.ts';
 import type { Store } from './store.ts';
 
 /** How long history records are kept, in milliseconds. A value of 0 keeps the records forever. */

@@ -1,23 +1,14 @@
 import { z } from 'zod';
-import {
-  Integrity,
-  NodeState,
-  PlacementDecisionStatus,
-  TemplateState,
-} from '../../../prisma/generated/sqlite/enums.ts';
+import { compareStrings } from '../../lib/compare.ts';
 import { splitNames } from '../../proxmox/lenient-schemas.ts';
 import type { Database } from '../../store/database.ts';
-import { encodeColumns } from '../../store/sql/json-codec.ts';
-import { RowRef, type SqlTarget } from '../../store/sql/row-ref.ts';
-import { all, sql, type Sql } from '../../store/sql/sql.ts';
+import type { Store } from '../../store/store.ts';
 import {
   computePlacementStatus,
-  hasPlacements,
-  isPlacementNode,
   matchesSelector,
+  readPlacementRecords,
   replicationPolicySchema,
-  selectDecision,
-  selectReplica,
+  type OriginalPlacements,
 } from '../replication/index.ts';
 
 /** Template IDs of the originals that are not known to be fully replicated. */
@@ -51,7 +42,7 @@ interface Gap extends VersionBlocker {
   readonly isOrphaned?: boolean;
 }
 
-type CoverageStore = SqlTarget & { readonly prisma: Database };
+type CoverageStore = Pick<Store, 'scope'> & { readonly prisma: Database };
 
 /** Determines which originals cannot be cloned in every location that the policies and links require. */
 export async function readCoverage(store: CoverageStore): Promise<Coverage> {
@@ -89,57 +80,38 @@ export function describeBlockers(blockers: readonly VersionBlocker[]): string[] 
   return omitted > 0 ? [...sentences, `Other affected locations: ${omitted}.`] : sentences;
 }
 
-const text = z.string().nullable();
-const placementSchema = z
-  .tuple([
-    z.string(),
-    z.string(),
-    z.enum(NodeState),
-    text,
-    z.enum(TemplateState).nullable(),
-    z.enum(Integrity).nullable(),
-    z.enum(PlacementDecisionStatus).nullable(),
-    text,
-    text,
-    z.literal([0, 1]).transform(Boolean),
-  ])
-  .transform(
-    ([
-      clusterId,
-      node,
-      nodeState,
-      nodeErrorCode,
-      guest,
-      integrity,
-      verdict,
-      verdictCode,
-      reason,
-      isRetired,
-    ]) => ({
-      clusterId,
-      node,
-      nodeState,
-      nodeErrorCode,
-      guest,
-      integrity,
-      verdict,
-      verdictCode,
-      reason,
-      isRetired,
-    }),
-  );
-const groups = z.array(z.object({ facts: z.string(), ids: z.string() }));
-
 /** Lists the required locations in which one version, or any original, cannot be cloned. */
 export async function readGaps(store: CoverageStore, versionId?: number): Promise<Gap[]> {
-  const rows = groups.parse(await store.prisma.$queryRaw(selectGroups(store, versionId)));
-  const nodeGaps = rows.flatMap(({ facts, ids }) => {
-    const placement = placementSchema.parse(JSON.parse(facts));
-    const { clusterId, node } = placement;
-    const gap = findNodeGap(placement);
-    return gap ? [{ ...gap, clusterId, node, ids: ids.split(',').map(Number) }] : [];
+  return [...(await readNodeGaps(store, versionId)), ...(await readLinkGaps(store, versionId))];
+}
+
+/** Lists the gaps on nodes, sorted by cluster and node. Originals with the same reason on a node share a gap. */
+async function readNodeGaps({ prisma }: CoverageStore, versionId: number | undefined): Promise<Gap[]> {
+  const retired = await prisma.familyVersion.findMany({
+    where: { id: versionId, retiredAt: { not: null }, revokedFrom: null },
+    select: { id: true },
   });
-  return [...nodeGaps, ...(await readLinkGaps(store, versionId))];
+  const retiredIds = new Set<number | null>(retired.map(({ id }) => id));
+  const selections =
+    versionId === undefined
+      ? (await prisma.cluster.findMany({ select: { id: true } })).map(({ id }) => ({
+          clusterId: id,
+          isClassTemplate: false,
+        }))
+      : [{ versionId }];
+  const gaps = new Map<string, Gap & { ids: number[] }>();
+  for (const where of selections)
+    for (const { original, nodes } of await readPlacementRecords(prisma, where))
+      for (const records of nodes) {
+        const found = findNodeGap(records, retiredIds.has(original.versionId));
+        if (!found) continue;
+        const [clusterId, node] = [original.clusterId, records.node.name];
+        const key = `${clusterId} ${node} ${found.reason}`;
+        const gap = gaps.get(key) ?? { ...found, clusterId, node, ids: [] };
+        gap.ids.push(original.id);
+        gaps.set(key, gap);
+      }
+  return [...gaps].sort(([a], [b]) => compareStrings(a, b)).map(([, gap]) => gap);
 }
 
 const notCopied = {
@@ -147,68 +119,41 @@ const notCopied = {
   reason: 'The node does not have an up-to-date replica of this version yet',
 } as const;
 
-function findNodeGap(placement: z.output<typeof placementSchema>): Pick<Gap, 'kind' | 'reason'> | undefined {
-  const { nodeState, integrity, verdictCode, reason } = placement;
-  const status = computePlacementStatus({ ...placement, phase: null });
+function findNodeGap(
+  { node, guest, decision }: OriginalPlacements['nodes'][number],
+  isRetired: boolean,
+): Pick<Gap, 'kind' | 'reason'> | undefined {
+  const decisionCode = decision?.reasonCode ?? null;
+  const status = computePlacementStatus({
+    nodeState: node.state,
+    nodeErrorCode: node.lastErrorCode,
+    guest: guest?.state ?? null,
+    phase: null,
+    decision: decision?.status ?? null,
+    decisionCode,
+  });
   if (status === 'UNKNOWN')
     return { kind: 'UNKNOWN', reason: 'The last scan could not list the templates on the node' };
-  if (nodeState !== 'ONLINE') return { kind: 'UNAVAILABLE', reason: 'The node is not online' };
-  if (verdictCode === 'NODE_IN_MAINTENANCE')
+  if (node.state !== 'ONLINE') return { kind: 'UNAVAILABLE', reason: 'The node is not online' };
+  if (decisionCode === 'NODE_IN_MAINTENANCE')
     return { kind: 'UNAVAILABLE', reason: 'The node is in HA maintenance mode' };
   switch (status) {
     case 'PRESENT':
-      if (integrity === 'VERIFIED') return undefined;
+      if (guest?.integrity === 'VERIFIED') return undefined;
       return {
         kind: 'LACKING',
-        reason: `Lookups do not return the template because its integrity status is ${integrity}`,
+        reason: `Lookups do not return the template because its integrity status is ${guest?.integrity}`,
       };
     case 'SHARED':
       return undefined;
     case 'EXCLUDED':
       // These exclusions are stored until the next plan, even if the version is back in use.
-      return !placement.isRetired && (verdictCode === 'VERSION_RETIRED' || verdictCode === 'VERSION_REVOKED')
+      return !isRetired && (decisionCode === 'VERSION_RETIRED' || decisionCode === 'VERSION_REVOKED')
         ? notCopied
         : undefined;
     default:
-      return reason === null ? notCopied : { kind: 'LACKING', reason };
+      return decision ? { kind: 'LACKING', reason: decision.reason } : notCopied;
   }
-}
-
-/** Groups placements with identical inputs, so that their status is computed only once per group. */
-function selectGroups(target: SqlTarget, versionId: number | undefined): Sql {
-  const original = new RowRef(target, 'Template', 't');
-  const node = original.sibling('Node');
-  const version = original.sibling('FamilyVersion');
-  const placement = { original, node };
-  const fromGuest = (column: string) =>
-    sql`CASE WHEN ${node.column('name')} = ${original.column('node')} THEN ${original.column(column)}
-      ELSE ${selectReplica(placement, (row) => row.column(column))} END`;
-  const fromDecision = (column: string) => selectDecision(placement, (row) => row.column(column));
-  const isRetired = version.exists(
-    sql`${version.column('id')} = ${original.column('versionId')}
-      AND ${version.column('retiredAt')} IS NOT NULL AND ${version.column('revokedFrom')} IS NULL`,
-  );
-  const encodedFacts = encodeColumns(
-    node,
-    ['clusterId', 'name', 'state', 'lastErrorCode'],
-    [
-      fromGuest('state'),
-      fromGuest('integrity'),
-      fromDecision('status'),
-      fromDecision('reasonCode'),
-      // Messages differ for each template and would prevent grouping.
-      versionId === undefined ? sql`CAST(NULL AS TEXT)` : fromDecision('reason'),
-      sql`CASE WHEN ${isRetired} THEN 1 ELSE 0 END`,
-    ],
-  );
-  const isSelected =
-    versionId === undefined
-      ? sql`${original.column('isClassTemplate')} = FALSE`
-      : sql`${original.column('versionId')} = ${versionId}`;
-  return sql`SELECT facts, string_agg(CAST(id AS TEXT), ',') AS ids FROM (
-    SELECT ${encodedFacts} AS facts, ${original.column('id')} AS id FROM ${original.from} CROSS JOIN ${node.from}
-    WHERE ${all([isSelected, hasPlacements(original), isPlacementNode(node, original)])}) AS places
-    GROUP BY facts ORDER BY facts`;
 }
 
 const { paused, templates } = replicationPolicySchema.shape;

@@ -17,12 +17,7 @@ export {
 } from './handlers/original-removal.ts';
 export { createRevokedCloneTracker } from './handlers/revoked-clones.ts';
 export { lookUpTemplate } from './lookup.ts';
-export {
-  findVersionInstance,
-  resolveTemplate,
-  type Resolution,
-  type ResolutionRequest,
-} from './plan/resolution.ts';
+export type { Resolution } from './plan/resolution.ts';
 export { latestChannel } from './plan/channels.ts';
 export { parseVersionBuilds } from './plan/claims.ts';
 export { computeRemovalDate, fingerprintRules, formatUnpinnedMark } from './plan/retention.ts';
@@ -31,12 +26,6 @@ export { imagePresetNames, imagePresets, type ImagePreset, type ImagePresetName 
 export { createFamilyReconciler, reconcileFamilies, recoverRevocations } from './reconciler.ts';
 export type { ChannelMoveResult, RevocationResult } from './releases.ts';
 export { findFamily, loadFamilyLookup, readFamilies } from './repository.ts';
-export {
-  collectResolutionFacts,
-  parseResolutionFact,
-  selectResolvedVersion,
-  type ResolutionFact,
-} from './resolution-query.ts';
 export { createFamilyService, type FamilyService } from './service.ts';
 export {
   findImageFormat,

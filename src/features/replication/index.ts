@@ -8,17 +8,8 @@ export { listOverrideWarnings, readPolicy } from './effective-policy.ts';
 export { parsePlanFindings, type PlanFinding } from './findings.ts';
 export { replicaStepHandler } from './handlers/replica-step.ts';
 export { createReplicationRunHandler } from './handlers/replication-run.ts';
-export {
-  computePlacementStatus,
-  hasPlacements,
-  isPlacementNode,
-  noGuestsVisibleCode,
-  selectDecision,
-  selectLatestStep,
-  selectPlacementState,
-  selectReplica,
-  type PlacementStatus,
-} from './placement-status.ts';
+export { computePlacementStatus, type Placement, type PlacementStatus } from './placement-status.ts';
+export { readPlacementRecords, readPlacements, type OriginalPlacements } from './placements.ts';
 export {
   buildClusterModel,
   type ClusterModel,

@@ -1,12 +1,16 @@
 import type {
+  Node,
+  PlacementDecision,
+  ReplicationStep,
+  Template,
+} from '../../../prisma/generated/sqlite/client.ts';
+import type {
+  Integrity,
   NodeState,
   PlacementDecisionStatus,
   StepPhase,
   TemplateState,
 } from '../../../prisma/generated/sqlite/enums.ts';
-import { isNotReused } from '../../inventory/lineage/sql.ts';
-import type { RowRef } from '../../store/sql/row-ref.ts';
-import { all, sql, type Sql } from '../../store/sql/sql.ts';
 
 /** The replication status of one original on one node. */
 export type PlacementStatus =
@@ -31,16 +35,16 @@ export interface PlacementFacts {
   /** The phase of the most recent step for this template and node, if any. */
   readonly phase: StepPhase | null;
   /** The status that the most recent plan recorded to explain why the replica is missing, if any. */
-  readonly verdict: PlacementDecisionStatus | null;
-  readonly verdictCode: string | null;
+  readonly decision: PlacementDecisionStatus | null;
+  readonly decisionCode: string | null;
 }
 
 /** The error code recorded for a node if Proxmox listed no guests during the scan. */
-export const noGuestsVisibleCode = 'NO_GUESTS_VISIBLE';
+const noGuestsVisibleCode = 'NO_GUESTS_VISIBLE';
 
 /** Computes a placement's status. Observed guests and active steps take precedence over the last plan. */
 export function computePlacementStatus(facts: PlacementFacts): PlacementStatus {
-  const { guest, phase, verdict: decision, nodeState } = facts;
+  const { guest, phase, decision, nodeState } = facts;
   const isSeen = nodeState !== 'UNKNOWN' && facts.nodeErrorCode !== noGuestsVisibleCode;
   if (guest !== null && guest !== 'OUTDATED') return isSeen ? 'PRESENT' : 'UNKNOWN';
   if (phase === 'PLANNED') return 'WAITING';
@@ -49,7 +53,7 @@ export function computePlacementStatus(facts: PlacementFacts): PlacementStatus {
   if (!isSeen) return 'UNKNOWN';
   if (decision === 'EXCLUDED' || decision === 'SHARED') {
     // The failure of an on-demand copy is more informative than the exclusion.
-    return phase === 'FAILED' && facts.verdictCode === 'ON_DEMAND' ? 'FAILED' : decision;
+    return phase === 'FAILED' && facts.decisionCode === 'ON_DEMAND' ? 'FAILED' : decision;
   }
   if (nodeState === 'OFFLINE' || decision === 'BLOCKED') return 'BLOCKED';
   return phase === 'FAILED' || decision === 'FAILED' ? 'FAILED' : 'MISSING';
@@ -57,76 +61,110 @@ export function computePlacementStatus(facts: PlacementFacts): PlacementStatus {
 
 const finishedPhases: ReadonlySet<StepPhase> = new Set(['DONE', 'FAILED', 'CANCELLED']);
 
-/** Builds the SQL condition that matches existing original templates and class base templates. */
-export function hasPlacements(original: RowRef): Sql {
-  return all([sql`${original.column('isReplica')} = FALSE`, sql`${original.column('state')} <> 'MISSING'`]);
+/** The replication status of an original on one node. */
+export interface Placement {
+  readonly node: string;
+  readonly status: PlacementStatus;
+  /** Whether the original template is on this node. */
+  readonly original: boolean;
+  /** VMID of the template that exists or is being created on the node. */
+  readonly vmid: number | null;
+  /** Database ID of the original or replica on the node, if any. */
+  readonly templateId: number | null;
+  /** Database ID of the latest copy step. Null unless that step is pending, running or failed. */
+  readonly stepId: number | null;
+  readonly reasonCode: string | null;
+  readonly reason: string | null;
 }
 
-/** Builds the SQL condition that matches the nodes for which a template has a replication status. */
-export function isPlacementNode(node: RowRef, original: RowRef): Sql {
-  return sql`${node.column('clusterId')} = ${original.column('clusterId')}`;
+export type PlacementNode = Pick<Node, 'name' | 'state' | 'lastErrorCode' | 'lastErrorMessage'>;
+
+export type PlacementGuest = Pick<Template, 'id' | 'vmid' | 'state' | 'integrity' | 'isReplica'>;
+
+/** The database records that determine the replication status of a template on one node. */
+export interface PlacementRecords {
+  /** The original or replica on the node, if any. */
+  readonly guest: PlacementGuest | null;
+  /** The latest step that copies the original to the node, if any. */
+  readonly step: Pick<ReplicationStep, 'id' | 'phase' | 'vmid' | 'errorCode' | 'errorMessage'> | null;
+  /** Why the node has no up-to-date replica, if the latest plan recorded a reason. */
+  readonly decision: Pick<PlacementDecision, 'status' | 'reasonCode' | 'reason'> | null;
+}
+
+/** Computes the replication status of an original template on one node, and the reason for that status. */
+export function computePlacement(
+  node: PlacementNode,
+  { guest, step: last, decision }: PlacementRecords,
+): Placement {
+  const step = last?.phase === 'DONE' || last?.phase === 'CANCELLED' ? null : last;
+  const status = computePlacementStatus({
+    nodeState: node.state,
+    nodeErrorCode: node.lastErrorCode,
+    guest: guest && toPlacementState(guest),
+    phase: step?.phase ?? null,
+    decision: decision?.status ?? null,
+    decisionCode: decision?.reasonCode ?? null,
+  });
+  return {
+    node: node.name,
+    status,
+    original: guest?.isReplica === false,
+    vmid: guest?.vmid ?? step?.vmid ?? null,
+    templateId: guest?.id ?? null,
+    stepId: step?.phase === 'FAILED' && settledStatuses.has(status) ? null : (step?.id ?? null),
+    ...findReason(status, node, { step, decision }),
+  };
+}
+
+const differentFromOriginal: ReadonlySet<Integrity> = new Set(['DRIFTED', 'MODIFIED', 'DISK_MISSING']);
+
+/** Returns a template's state. A replica that differs from its original counts as OUTDATED. */
+export function toPlacementState({ isReplica, state, integrity }: PlacementGuest): TemplateState {
+  return isReplica && state === 'PRESENT' && differentFromOriginal.has(integrity) ? 'OUTDATED' : state;
+}
+
+/** Statuses in which a placement is in its desired state, so earlier failures no longer matter. */
+const settledStatuses: ReadonlySet<PlacementStatus> = new Set(['PRESENT', 'SHARED', 'EXCLUDED']);
+
+type Reason = Pick<Placement, 'reasonCode' | 'reason'>;
+
+function findReason(
+  status: PlacementStatus,
+  node: PlacementNode,
+  { step, decision }: Pick<PlacementRecords, 'step' | 'decision'>,
+): Reason {
+  const planned = { reasonCode: decision?.reasonCode ?? null, reason: decision?.reason ?? null };
+  const stepError = { reasonCode: step?.errorCode ?? null, reason: step?.errorMessage ?? null };
+  switch (status) {
+    case 'UNKNOWN':
+      return explainNode(node);
+    case 'BLOCKED':
+      return node.state === 'ONLINE' ? planned : explainNode(node);
+    case 'WAITING':
+    case 'IN_PROGRESS':
+      return stepError;
+    case 'FAILED':
+      return step ? { ...stepError, reasonCode: stepError.reasonCode ?? 'STEP_FAILED' } : planned;
+    case 'OUTDATED':
+      return decision ? planned : stepError;
+    case 'EXCLUDED':
+    case 'SHARED':
+      return planned;
+    default:
+      return { reasonCode: null, reason: null };
+  }
 }
 
 /**
- * Builds a scalar subquery that reads from an original's replica on a node, or yields NULL if there is no
- * replica.
+ * Error codes that reliably explain why a node's state is unknown. Other codes may be stale, because node
+ * errors are not cleared while a cluster is unreachable.
  */
-export function selectReplica(
-  { original, node }: { original: RowRef; node: RowRef },
-  select: (replica: RowRef) => Sql,
-): Sql {
-  const replica = node.sibling('Template');
-  const condition = all([
-    sql`${replica.column('clusterId')} = ${original.column('clusterId')}`,
-    sql`${replica.column('sourceVmid')} = ${original.column('vmid')}`,
-    // The concatenation stops SQLite from using the node index, which would scan all of the node's templates
-    // for every original.
-    sql`(${replica.column('node')} || '') = ${node.column('name')}`,
-    sql`${replica.column('isReplica')}`,
-    sql`NOT ${replica.column('isClassTemplate')} <> ${original.column('isClassTemplate')}`,
-    sql`${replica.column('state')} <> 'MISSING'`,
-    isNotReused(original, replica),
-  ]);
-  // Prefer a current replica to an outdated one.
-  const order = sql`${selectPlacementState(replica)} = 'OUTDATED', ${replica.column('state')} = 'OUTDATED', ${replica.column('id')}`;
-  return sql`(SELECT ${select(replica)} FROM ${replica.from} WHERE ${condition} ORDER BY ${order} LIMIT 1)`;
-}
+const currentNodeErrorCodes: ReadonlySet<string> = new Set(['NODE_UNKNOWN', noGuestsVisibleCode]);
 
-/** Selects a template's state as text. A replica that differs from its original counts as OUTDATED. */
-export function selectPlacementState(template: RowRef): Sql {
-  const differs = sql`${template.column('isReplica')} AND ${template.column('state')} = 'PRESENT'
-    AND ${template.column('integrity')} IN ('DRIFTED', 'MODIFIED', 'DISK_MISSING')`;
-  return sql`(CASE WHEN ${differs} THEN 'OUTDATED' ELSE CAST(${template.column('state')} AS TEXT) END)`;
-}
-
-/** Builds a scalar subquery over a placement's latest step. Yields NULL if there is no step. */
-export function selectLatestStep(
-  { original, node }: { original: RowRef; node: RowRef },
-  select: (step: RowRef) => Sql,
-): Sql {
-  const step = node.sibling('ReplicationStep');
-  const condition = all([
-    sql`${step.column('clusterId')} = ${original.column('clusterId')}`,
-    sql`${step.column('sourceVmid')} = ${original.column('vmid')}`,
-    sql`${step.column('targetNode')} = ${node.column('name')}`,
-    sql`${step.column('kind')} = 'REPLICA'`,
-  ]);
-  return sql`(SELECT ${select(step)} FROM ${step.from} WHERE ${condition} ORDER BY ${step.column('id')} DESC LIMIT 1)`;
-}
-
-/**
- * Builds a scalar subquery over the last plan's decision for a placement. Yields NULL if there is no
- * decision.
- */
-export function selectDecision(
-  { original, node }: { original: RowRef; node: RowRef },
-  select: (decision: RowRef) => Sql,
-): Sql {
-  const decision = node.sibling('PlacementDecision');
-  const condition = all([
-    sql`${decision.column('clusterId')} = ${original.column('clusterId')}`,
-    sql`${decision.column('sourceVmid')} = ${original.column('vmid')}`,
-    sql`${decision.column('node')} = ${node.column('name')}`,
-  ]);
-  return sql`(SELECT ${select(decision)} FROM ${decision.from} WHERE ${condition})`;
+function explainNode({ name, state, lastErrorCode, lastErrorMessage }: PlacementNode): Reason {
+  if (state === 'OFFLINE') return { reasonCode: 'NODE_OFFLINE', reason: `Node ${name} is offline` };
+  if (lastErrorCode !== null && currentNodeErrorCodes.has(lastErrorCode))
+    return { reasonCode: lastErrorCode, reason: lastErrorMessage };
+  const reason = `The state of node ${name} is unknown because the last scan did not reach it`;
+  return { reasonCode: 'NODE_UNKNOWN', reason };
 }

@@ -1,74 +1,56 @@
-import { z } from 'zod';
-import { PlacementDecisionStatus, StepPhase, TemplateState } from '../../../prisma/generated/sqlite/enums.ts';
-import { encodeColumns } from '../../store/sql/json-codec.ts';
-import { RowRef } from '../../store/sql/row-ref.ts';
-import { all, isOneOf, sql } from '../../store/sql/sql.ts';
+import { compareStrings } from '../../lib/compare.ts';
+import type { Database } from '../../store/database.ts';
 import {
   computePlacementStatus,
-  hasPlacements,
-  isPlacementNode,
-  selectDecision,
-  selectLatestStep,
-  selectReplica,
+  readPlacementRecords,
+  readPlacements,
+  type OriginalPlacements,
   type PlacementStatus,
 } from '../replication/index.ts';
 import { createProblem, formatGuest, type Problem, type ProblemSource } from './problem.ts';
 
-const text = z.string().nullable();
-const rowsSchema = z.array(z.object({ facts: z.string() }));
-const factsSchema = z.tuple([
-  z.string(),
-  z.int(),
-  z.string(),
-  z.string(),
-  text,
-  z.enum(TemplateState).nullable(),
-  z.enum(StepPhase).nullable(),
-  text,
-  text,
-  z.enum(PlacementDecisionStatus).nullable(),
-  text,
-  text,
-]);
+/** The number of placements in a cluster that have a particular status. */
+export interface PlacementCount {
+  readonly clusterId: string;
+  readonly status: PlacementStatus;
+  readonly count: number;
+}
+
+/**
+ * Counts the placements in one cluster or in all, including orphaned replicas and excluding class templates.
+ * The result is sorted by cluster, then by status.
+ */
+export async function countPlacements(prisma: Database, onlyClusterId?: string): Promise<PlacementCount[]> {
+  const clusters = await prisma.cluster.findMany({ where: { id: onlyClusterId }, select: { id: true } });
+  const result: PlacementCount[] = [];
+  for (const { id: clusterId } of clusters) {
+    const counts = new Map<PlacementStatus, number>();
+    for (const placements of (await readPlacements(prisma, { clusterId, isClassTemplate: false })).values())
+      for (const { status } of placements) counts.set(status, (counts.get(status) ?? 0) + 1);
+    result.push(...[...counts].map(([status, count]) => ({ clusterId, status, count })));
+  }
+  return result.sort(
+    (a, b) => compareStrings(a.clusterId, b.clusterId) || compareStrings(a.status, b.status),
+  );
+}
 
 /**
  * Reports each online node where a required replica is missing or outdated. Unavailable nodes are reported
  * separately.
  */
-export const readPlacementProblems: ProblemSource = async (store, clusterIds) => {
-  const original = new RowRef(store, 'Template', 't');
-  const node = original.sibling('Node');
-  const placement = { original, node };
-  const replicaState = selectReplica(placement, (replica) => replica.column('state'));
-  const columns = encodeColumns(
-    original,
-    ['clusterId', 'vmid', 'name'],
-    [
-      node.column('name'),
-      node.column('lastErrorCode'),
-      replicaState,
-      ...['phase', 'errorCode', 'errorMessage'].map((name) =>
-        selectLatestStep(placement, (step) => step.column(name)),
-      ),
-      ...['status', 'reasonCode', 'reason'].map((name) =>
-        selectDecision(placement, (decision) => decision.column(name)),
-      ),
-    ],
-  );
-  const condition = all([
-    isOneOf(original.column('clusterId'), clusterIds),
-    hasPlacements(original),
-    isPlacementNode(node, original),
-    sql`${original.column('isClassTemplate')} = FALSE`,
-    sql`${original.column('integrity')} NOT IN ('UNVERIFIED', 'UNTRUSTED')`,
-    sql`${node.column('state')} = 'ONLINE'`,
-    sql`${node.column('name')} <> ${original.column('node')}`,
-    sql`coalesce(${replicaState}, 'OUTDATED') = 'OUTDATED'`,
-  ]);
-  const rows = await store.prisma.$queryRaw(
-    sql`SELECT ${columns} AS facts FROM ${original.from} CROSS JOIN ${node.from} WHERE ${condition}`,
-  );
-  return rowsSchema.parse(rows).flatMap(({ facts }) => toProblem(factsSchema.parse(JSON.parse(facts))) ?? []);
+export const readPlacementProblems: ProblemSource = async ({ prisma }, clusterIds) => {
+  const problems: Problem[][] = [];
+  for (const clusterId of clusterIds) {
+    const originals = await readPlacementRecords(prisma, {
+      clusterId,
+      node: { not: null },
+      isClassTemplate: false,
+      integrity: { notIn: ['UNVERIFIED', 'UNTRUSTED'] },
+    });
+    for (const { original, nodes } of originals)
+      problems.push(nodes.flatMap((records) => toProblem(original, records) ?? []));
+  }
+  return problems.flat();
 };
 
 const statusProblems: Partial<Record<PlacementStatus, Pick<Problem, 'kind' | 'message'>>> = {
@@ -80,21 +62,31 @@ const statusProblems: Partial<Record<PlacementStatus, Pick<Problem, 'kind' | 'me
   IN_PROGRESS: { kind: 'PENDING', message: 'The copy is in progress' },
 };
 
-function toProblem(facts: z.output<typeof factsSchema>): Problem | undefined {
-  const [clusterId, vmid, name, node, nodeErrorCode, guest, ...attempt] = facts;
-  const [phase, errorCode, errorMessage, verdict, verdictCode, reason] = attempt;
-  const status = computePlacementStatus({
-    nodeState: 'ONLINE',
-    nodeErrorCode,
+function toProblem(
+  { clusterId, vmid, name }: OriginalPlacements['original'],
+  {
+    node: { name: node, state: nodeState, lastErrorCode },
     guest,
-    phase,
-    verdict,
-    verdictCode,
+    step,
+    decision,
+  }: OriginalPlacements['nodes'][number],
+): Problem | undefined {
+  if (nodeState !== 'ONLINE' || guest?.isReplica === false) return undefined;
+  const status = computePlacementStatus({
+    nodeState,
+    nodeErrorCode: lastErrorCode,
+    // A replica that differs from its original is reported as an integrity problem instead.
+    guest: guest?.state ?? null,
+    phase: step?.phase ?? null,
+    decision: decision?.status ?? null,
+    decisionCode: decision?.reasonCode ?? null,
   });
   const problem = statusProblems[status];
   if (!problem) return undefined;
   const [code, message] =
-    status === 'FAILED' && phase === 'FAILED' ? [errorCode, errorMessage] : [verdictCode, reason];
+    status === 'FAILED' && step?.phase === 'FAILED'
+      ? [step.errorCode, step.errorMessage]
+      : [decision?.reasonCode, decision?.reason];
   const command = problem.kind === 'BLOCKED' ? 'plan' : 'run';
   return createProblem(
     { clusterId, node, vmid },

@@ -32,6 +32,7 @@ import './templates/changes.ts';
 import './templates/filters.ts';
 import './templates/mutations.ts';
 import './templates/queries.ts';
+import './templates/lookups.ts';
 import './templates/stats.ts';
 import './templates/types.ts';
 import './webhooks/mutations.ts';

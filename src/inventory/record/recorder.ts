@@ -1,7 +1,7 @@
+import { raw, sqltag as sql } from '@prisma/client/runtime/client';
 import type { ChangeKind } from '../../../prisma/generated/sqlite/enums.ts';
 import { chunk } from '../../store/chunk.ts';
 import type { Database } from '../../store/database.ts';
-import { raw, sql } from '../../store/sql/sql.ts';
 import type { Store } from '../../store/store.ts';
 import type { FamilyLookup } from '../lineage/lineage.ts';
 import { mergeMeasurements } from '../measurements.ts';

@@ -1,12 +1,11 @@
 import type { ClusterStatus } from '../../../prisma/generated/sqlite/enums.ts';
 import {
+  countPlacements,
   listProblems,
   problemModels,
   readSourceHealth,
   type SourceHealth,
 } from '../../features/status/index.ts';
-import { resolveAggregate } from '../../graphql/sql/aggregates.ts';
-import { placementCounts } from '../../graphql/sql/reads/placement-counts.ts';
 import type { Clock } from '../../lib/clock.ts';
 import { isUnchanged, type TableVersions } from '../../store/revision.ts';
 import { resolveTableNames } from '../../store/sql/tables.ts';
@@ -188,7 +187,7 @@ interface CachedStatusCounts {
 
 /** Creates a function that counts placements and problems, and caches the counts. */
 export function createStatusCounter({ store, clock }: { store: Store; clock: Pick<Clock, 'now'> }) {
-  const tables = resolveTableNames(store.tables, [...(placementCounts.cacheModels ?? []), ...problemModels]);
+  const tables = resolveTableNames(store.tables, problemModels);
   let cached: CachedStatusCounts | undefined;
   const isFresh = ({ at, versions, dependsOnTime }: CachedStatusCounts) =>
     Math.abs(clock.now() - at) < minStatusCacheMs ||
@@ -209,7 +208,7 @@ export function createStatusCounter({ store, clock }: { store: Store; clock: Pic
 }
 
 async function countStatus(store: Store, clock: Pick<Clock, 'now'>): Promise<StatusCounts> {
-  const placements = (await resolveAggregate(placementCounts, {}, store)) ?? [];
+  const placements = await countPlacements(store.prisma);
   const problems = (await listProblems(store, clock)).map(({ clusterId, kind, severity }) => ({
     cluster: clusterId ?? '',
     kind,

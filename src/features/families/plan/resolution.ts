@@ -78,10 +78,10 @@ export function resolveTemplate(request: ResolutionRequest, facts: ResolutionFac
 }
 
 /** Returns the template at the requested location, preferring an original to a replica. */
-export function findVersionInstance<Found extends VersionInstance>(
-  instances: readonly Found[],
+function findVersionInstance(
+  instances: readonly VersionInstance[],
   request: ResolutionRequest,
-): Found | undefined {
+): VersionInstance | undefined {
   const matches = instances.filter((instance) => matchesLocation(instance, request));
   return matches.find(({ isReplica }) => !isReplica) ?? matches[0];
 }

@@ -1,52 +1,6 @@
-import {
-  collectResolutionFacts,
-  findVersionInstance,
-  lookUpTemplate,
-  parseResolutionFact,
-  resolveTemplate,
-  selectResolvedVersion,
-  type Resolution,
-  type ResolutionFact,
-  type ResolutionRequest,
-} from '../../../features/families/index.ts';
+import { lookUpTemplate, type Resolution } from '../../../features/families/index.ts';
 import { RequestError } from '../../errors.ts';
-import { describeRoot, plainType, type AggregateRead } from '../../sql/descriptors.ts';
 import { builder } from '../builder.ts';
-import { TemplateRef } from '../templates/types.ts';
-
-const resolutionModels = [
-  'Family',
-  'FamilyChannel',
-  'FamilyVersion',
-  'Template',
-  'Node',
-  'Cluster',
-  'ReplicationStep/still',
-] as const;
-
-/** The query that finds which template to clone for a given family and channel. */
-const templateResolution: AggregateRead<ResolutionRequest, ResolutionRequest, ResolutionFact, Resolution> = {
-  kind: 'aggregate',
-  read: (request) => {
-    if (typeof request.node === 'string' || typeof request.clusterId === 'string') return request;
-    throw new RequestError('BAD_USER_INPUT', 'Specify the clone\'s location with "node" or "clusterId".');
-  },
-  select: (request, target, { write }) => selectResolvedVersion(request, target, write),
-  cacheModels: resolutionModels,
-  parse: parseResolutionFact,
-  // Revocations depend on the current time, and failed lookups need an explanation. The resolver handles
-  // both.
-  needsResolver: (facts, request) => {
-    const { pointer, instances } = collectResolutionFacts(facts);
-    const instance = findVersionInstance(instances, request);
-    return !instance?.isCertain || (pointer?.revokedFrom ?? null) !== null;
-  },
-  aggregate: (facts, request) => {
-    const { pointer, instances } = collectResolutionFacts(facts);
-    const clusterIds = instances.map(({ clusterId }) => clusterId);
-    return resolveTemplate(request, { pointer, instances, clusterIds: clusterIds.slice(0, 1) }, 0);
-  },
-};
 
 const ResolutionReason = builder.enumType('ResolutionReason', {
   description: 'Reason why `resolveTemplate` found no template to clone.',
@@ -65,7 +19,6 @@ const ResolutionReason = builder.enumType('ResolutionReason', {
 
 const TemplateResolution = builder.objectRef<Resolution>('TemplateResolution').implement({
   description: 'The template to clone, or the reason why none is available.',
-  extensions: plainType,
   fields: (t) => ({
     family: t.exposeString('family', { description: 'Name of the requested family.' }),
     version: t.exposeString('version', {
@@ -88,11 +41,13 @@ const TemplateResolution = builder.objectRef<Resolution>('TemplateResolution').i
       description: 'Cluster ID.',
       resolve: ({ instance }) => instance?.clusterId,
     }),
-    template: t.expose('instance', {
-      type: TemplateRef,
+    template: t.prismaField({
+      type: 'Template',
       nullable: true,
       description:
         'The template to clone, with details such as its storages and whether it supports linked clones.',
+      resolve: (query, { instance }, _args, { loaders }) =>
+        instance && loaders.templates.load({ id: instance.id, query }),
     }),
     reasonCode: t.expose('reasonCode', {
       type: ResolutionReason,
@@ -122,12 +77,12 @@ builder.queryField('resolveTemplate', (t) =>
           'Cluster ID. Required if `node` is omitted or several clusters have a node of that name.',
       }),
     },
-    extensions: {
-      ...describeRoot(templateResolution),
-    },
     description:
       'Returns the template to clone on a node for the given family and channel. If that node has no copy and cannot use the template on shared storage, the result gives the reason.',
-    resolve: (_parent, args, context) =>
-      lookUpTemplate(context.store, templateResolution.read(args), context.clock.now()),
+    resolve: (_parent, args, { store, clock }) => {
+      if (typeof args.node !== 'string' && typeof args.clusterId !== 'string')
+        throw new RequestError('BAD_USER_INPUT', 'Specify the clone\'s location with "node" or "clusterId".');
+      return lookUpTemplate(store, args, clock.now());
+    },
   }),
 );

@@ -1,7 +1,5 @@
-import { resolveAggregate } from '../../sql/aggregates.ts';
-import { describeField, describeRoot, plainType } from '../../sql/descriptors.ts';
-import { placementCounts, type PlacementCount } from '../../sql/reads/placement-counts.ts';
-import { placements, type Placement } from '../../sql/reads/placements.ts';
+import type { Placement } from '../../../features/replication/index.ts';
+import { countPlacements, type PlacementCount } from '../../../features/status/index.ts';
 import { builder } from '../builder.ts';
 import { requireCluster } from '../clusters/arguments.ts';
 
@@ -47,7 +45,6 @@ const PlacementStatus = builder.enumType('PlacementStatus', {
 const PlacementRef = builder.objectRef<Placement>('Placement').implement({
   description:
     'The last recorded replication status of an original template on one node. To check the current status in Proxmox, call `replicate` with `dryRun`.',
-  extensions: plainType,
   fields: (t) => ({
     node: t.exposeString('node', { description: 'Name of the node.' }),
     status: t.expose('status', { type: PlacementStatus, description: 'Placement status.' }),
@@ -93,11 +90,8 @@ builder.prismaObjectField('Template', 'placements', (t) =>
   t.field({
     type: [PlacementRef],
     select: { id: true },
-    // One statement reads all placements of a page. `Placement.template` carries the cost of nested fields.
+    // The placements of a page are read together. `Placement.template` carries the cost of nested fields.
     complexity: { field: 1, multiplier: 1 },
-    extensions: {
-      ...describeField(placements),
-    },
     description:
       'The status of an original on each node of its cluster, sorted by node name. For an orphaned replica, the list contains only the node that hosts the replica. For all other templates, the list is empty.',
     resolve: ({ id }, _args, { loaders }) => loaders.placements.load(id),
@@ -107,7 +101,6 @@ builder.prismaObjectField('Template', 'placements', (t) =>
 const PlacementCountRef = builder.objectRef<PlacementCount>('PlacementCount').implement({
   description:
     'The number of placements (combinations of a template and a node) with a particular status in one cluster.',
-  extensions: plainType,
   fields: (t) => ({
     clusterId: t.exposeString('clusterId', { description: 'Cluster ID, as defined in the clusters file.' }),
     status: t.expose('status', { type: PlacementStatus, description: 'Placement status.' }),
@@ -121,14 +114,11 @@ builder.queryField('placementCounts', (t) =>
   t.field({
     type: [PlacementCountRef],
     args: { clusterId: t.arg.string({ description: 'Filter by cluster ID.' }) },
-    extensions: {
-      ...describeRoot(placementCounts),
-    },
     description:
       'Counts placements (combinations of a template and a node), grouped by cluster and replication status. Includes original templates and orphaned replicas, but not class templates.',
-    resolve: async (_parent, args, { prisma, store }) => {
+    resolve: async (_parent, args, { prisma }) => {
       await requireCluster(prisma, args);
-      return [...((await resolveAggregate(placementCounts, args, store)) ?? [])];
+      return countPlacements(prisma, args.clusterId ?? undefined);
     },
   }),
 );

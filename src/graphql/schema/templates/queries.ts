@@ -1,18 +1,10 @@
-import { resolveAggregate } from '../../sql/aggregates.ts';
-import { describeRoot, plainType } from '../../sql/descriptors.ts';
+import { RequestError } from '../../errors.ts';
+import { parseIdArguments, type IdArguments } from '../../ids.ts';
+import { describeRoot } from '../../sql/descriptors.ts';
 import { validateFilter, writeWhere, type Where } from '../../sql/filters.ts';
 import { pageComplexity, totalCountField, type PageArguments, type PagedList } from '../../sql/pagination.ts';
-import {
-  distribution,
-  nearestTemplate,
-  type CrossClusterDistribution,
-  type Instance,
-} from '../../sql/reads/distribution.ts';
-import { templateLookup, templatesByName } from '../../sql/reads/templates.ts';
-import { resolveList, resolveOne, resolvePage } from '../../sql/resolvers.ts';
-import { numberKeys } from '../../sql/rows.ts';
+import { resolvePage } from '../../sql/resolvers.ts';
 import { builder } from '../builder.ts';
-import { clusterArguments, requireCluster, requireNode } from '../clusters/arguments.ts';
 import { readOrder, templateFilter, TemplateOrder, TemplateWhere } from './filters.ts';
 import { TemplateRef } from './types.ts';
 
@@ -44,11 +36,13 @@ builder.queryFields((t) => ({
       vmid: t.arg.int({ description: 'VMID of the template. Use together with `clusterId`.' }),
     },
     description: 'Returns a template by ID or by cluster and VMID, or null if not found.',
-    extensions: describeRoot(templateLookup),
-    resolve: (query, _parent, args, { prisma, store }) =>
-      resolveOne(templateLookup, { args, store, keys: numberKeys }, (rows) =>
-        prisma.template.findMany({ ...query, ...rows }),
-      ),
+    resolve: (query, _parent, args, { prisma }) =>
+      prisma.template.findFirst({
+        ...query,
+        where: readTemplateKey(args),
+        // If several rows share a cluster and VMID, a present template takes precedence over a missing one.
+        orderBy: [{ missingSince: { sort: 'asc', nulls: 'first' } }, { id: 'asc' }],
+      }),
   }),
   templates: t.connection(
     {
@@ -80,124 +74,25 @@ builder.queryFields((t) => ({
     },
     { name: 'TemplateEdge', description: 'A template and its cursor.' },
   ),
-  templatesByName: t.prismaField({
-    type: ['Template'],
-    args: {
-      name: t.arg.string({ required: true, description: 'Exact template name. Case-sensitive.' }),
-      ...clusterArguments,
-    },
-    complexity: { field: 1, multiplier: 20 },
-    description:
-      'Lists the templates with a given name, and the replicas of originals with that name. Revoked builds, outdated replicas and templates that are not verified are excluded.',
-    extensions: describeRoot(templatesByName),
-    resolve: (query, _parent, args, { prisma, store }) =>
-      resolveList(templatesByName, { args, store, keys: numberKeys }, (rows) =>
-        prisma.template.findMany({ ...query, ...rows }),
-      ),
-  }),
 }));
 
-builder.queryFields((t) => ({
-  nearestTemplate: t.field({
-    type: TemplateRef,
-    nullable: true,
-    args: {
-      vmid: t.arg.int({ required: true, description: 'VMID of the original template.' }),
-      node: t.arg.string({ required: true, description: 'Node on which the clone will be created.' }),
-      ...clusterArguments,
-    },
-    description:
-      'Returns the template (original or replica) that is the best source for a clone on the given node, or null if none exists. Revoked builds, outdated replicas and templates that are not verified are excluded.',
-    extensions: describeRoot(nearestTemplate),
-    resolve: async (_parent, args, { prisma, store }) => {
-      await requireCluster(prisma, args);
-      const found = await resolveAggregate(nearestTemplate, args, store);
-      if (found) await requireNode(prisma, { clusterId: found.clusterId, name: args.node });
-      return found;
-    },
-  }),
-}));
+interface TemplateArguments extends IdArguments {
+  readonly clusterId?: string | null;
+  readonly vmid?: number | null;
+}
 
-const NodeInstance = builder.objectRef<Instance>('NodeInstance').implement({
-  description: 'An original template or one of its replicas, together with the node that hosts it.',
-  extensions: plainType,
-  fields: (t) => ({
-    node: t.exposeString('node', {
-      nullable: true,
-      description: 'Node name. Null only for records imported from the legacy database.',
-    }),
-    vmid: t.exposeInt('vmid', { description: 'VMID of the original or replica.' }),
-    name: t.exposeString('name', { description: 'Name of the original or replica.' }),
-    isOriginal: t.boolean({
-      description: 'Whether the template is the original rather than a replica.',
-      resolve: ({ isReplica }) => !isReplica,
-    }),
-    lastVerifiedAt: t.expose('lastVerifiedAt', {
-      type: 'DateTime',
-      nullable: true,
-      description:
-        'When a scan last found the template in Proxmox. Null if no scan has found the template yet.',
-    }),
-    template: t.field({
-      type: TemplateRef,
-      description: 'The full template record.',
-      resolve: (template) => template,
-    }),
-  }),
-});
-
-const NodeDistribution = builder.objectRef<CrossClusterDistribution>('NodeDistribution').implement({
-  description: 'The nodes that host an original template or its replicas.',
-  extensions: plainType,
-  fields: (t) => ({
-    templateVmid: t.int({
-      description: 'VMID of the original template.',
-      resolve: ({ original }) => original.vmid,
-    }),
-    templateName: t.string({
-      description: 'Name of the original template.',
-      resolve: ({ original }) => original.name,
-    }),
-    clusterIp: t.string({
-      nullable: true,
-      description: 'Cluster address. Null only for records imported from the legacy database.',
-      resolve: ({ original }) => original.clusterIp,
-    }),
-    clusterId: t.string({
-      nullable: true,
-      description:
-        'ID of the cluster that hosts the original template. Null if no configured cluster has the address in `clusterIp`.',
-      resolve: ({ original }) => original.clusterId,
-    }),
-    original: t.expose('original', { type: TemplateRef, description: 'The original.' }),
-    nodes: t.expose('instances', {
-      type: [NodeInstance],
-      description:
-        'The original template, followed by its replicas in order of database ID. Class templates are excluded.',
-    }),
-    remoteCopies: t.expose('remoteCopies', {
-      type: [TemplateRef],
-      description:
-        'Copies of the original template that were transferred to other clusters, sorted by database ID. Each copy is replicated independently within the receiving cluster.',
-    }),
-    otherClusters: t.exposeStringList('otherClusters', {
-      description:
-        'IDs or addresses of other clusters that also have an original with this VMID. To query one of those originals, pass `clusterId` or `clusterIp`.',
-    }),
-  }),
-});
-
-builder.queryField('nodeDistribution', (t) =>
-  t.field({
-    type: NodeDistribution,
-    nullable: true,
-    args: {
-      vmid: t.arg.int({ required: true, description: 'VMID of the original template.' }),
-      ...clusterArguments,
-    },
-    description:
-      'Returns the nodes that host an original template or its replicas, or null if the original is not found. If the VMID exists in several clusters, the original with the oldest database record is used. Revoked builds, outdated replicas and templates that are not verified are excluded.',
-    extensions: describeRoot(distribution),
-    resolve: (_parent, args, { store }) => resolveAggregate(distribution, args, store),
-  }),
-);
+/**
+ * Parses the arguments that identify a template.
+ * @throws {RequestError} `BAD_USER_INPUT` unless exactly one form of identifier is given.
+ */
+function readTemplateKey({ clusterId, vmid, ...named }: TemplateArguments) {
+  const id = parseIdArguments('Template', named);
+  const location = [clusterId, vmid].filter((value) => value !== null && value !== undefined);
+  if (id !== undefined && location.length === 0) return { id };
+  if (id === undefined && typeof clusterId === 'string' && typeof vmid === 'number')
+    return { clusterId, vmid };
+  throw new RequestError(
+    'BAD_USER_INPUT',
+    'Specify the template by "id", by "databaseId", or by "clusterId" and "vmid".',
+  );
+}

@@ -1,28 +1,24 @@
-import { resolveAggregate } from '../../sql/aggregates.ts';
-import { describeRoot, plainType } from '../../sql/descriptors.ts';
-import {
-  sumCounts,
-  sumCountsBy,
-  templateCounts,
-  type TemplateCounts,
-  type TemplateCount,
-  type TemplateGroup,
-} from '../../sql/reads/template-counts.ts';
+import type { Template } from '../../../../prisma/generated/sqlite/client.ts';
+import { whereCluster } from '../../../inventory/template-lookup.ts';
+import { compareStrings } from '../../../lib/compare.ts';
 import { builder } from '../builder.ts';
 import { clusterArguments, requireCluster } from '../clusters/arguments.ts';
 import { TemplateState } from '../enums.ts';
 
-interface NodeCountShape extends TemplateCount {
-  readonly node: string | null;
+interface TemplateCount {
+  readonly count: number;
+  /** Total disk size of the templates, in bytes. Unknown sizes count as 0. */
+  readonly bytes: bigint;
 }
 
-interface ClusterCountShape extends TemplateCount {
-  readonly clusterId: string | null;
-  readonly clusterIp: string | null;
-}
+/** The columns that templates are grouped by, in the order of the covering index. */
+const groupColumns = ['clusterId', 'node', 'isReplica', 'isClassTemplate', 'state', 'clusterIp'] as const;
 
-interface StateCountShape extends TemplateCount {
-  readonly state: typeof TemplateState.$inferType;
+type TemplateGroup = TemplateCount & Pick<Template, (typeof groupColumns)[number]>;
+
+interface TemplateCounts {
+  readonly present: readonly TemplateGroup[];
+  readonly missing: readonly TemplateGroup[];
 }
 
 const descriptions = {
@@ -30,10 +26,9 @@ const descriptions = {
   bytes: 'Total disk size of the templates, in bytes. Templates of unknown size are not included.',
 };
 
-const NodeCount = builder.objectRef<NodeCountShape>('NodeCount').implement({
+const NodeCount = builder.objectRef<TemplateCount & Pick<Template, 'node'>>('NodeCount').implement({
   description:
     'Number and total size of the templates on a node. Nodes with the same name in different clusters are combined.',
-  extensions: plainType,
   fields: (t) => ({
     node: t.exposeString('node', {
       nullable: true,
@@ -44,26 +39,26 @@ const NodeCount = builder.objectRef<NodeCountShape>('NodeCount').implement({
   }),
 });
 
-const ClusterCount = builder.objectRef<ClusterCountShape>('ClusterCount').implement({
-  description: 'Number and total size of the templates in a cluster.',
-  extensions: plainType,
-  fields: (t) => ({
-    clusterId: t.exposeString('clusterId', {
-      nullable: true,
-      description: 'Cluster ID. Null if unknown.',
+const ClusterCount = builder
+  .objectRef<TemplateCount & Pick<Template, 'clusterId' | 'clusterIp'>>('ClusterCount')
+  .implement({
+    description: 'Number and total size of the templates in a cluster.',
+    fields: (t) => ({
+      clusterId: t.exposeString('clusterId', {
+        nullable: true,
+        description: 'Cluster ID. Null if unknown.',
+      }),
+      clusterIp: t.exposeString('clusterIp', {
+        nullable: true,
+        description: 'Cluster address, without the port.',
+      }),
+      count: t.exposeInt('count', { description: descriptions.count }),
+      bytes: t.expose('bytes', { type: 'BigInt', description: descriptions.bytes }),
     }),
-    clusterIp: t.exposeString('clusterIp', {
-      nullable: true,
-      description: 'Cluster address, without the port.',
-    }),
-    count: t.exposeInt('count', { description: descriptions.count }),
-    bytes: t.expose('bytes', { type: 'BigInt', description: descriptions.bytes }),
-  }),
-});
+  });
 
-const StateCount = builder.objectRef<StateCountShape>('StateCount').implement({
+const StateCount = builder.objectRef<TemplateCount & Pick<Template, 'state'>>('StateCount').implement({
   description: 'Number and total size of the templates in a given state.',
-  extensions: plainType,
   fields: (t) => ({
     state: t.expose('state', { type: TemplateState, description: 'Template state.' }),
     count: t.exposeInt('count', { description: descriptions.count }),
@@ -74,7 +69,6 @@ const StateCount = builder.objectRef<StateCountShape>('StateCount').implement({
 const Stats = builder.objectRef<TemplateCounts>('Stats').implement({
   description:
     'Template statistics. Each template is counted in only one category, so a replica of a class template counts as a class template. Missing templates are counted separately.',
-  extensions: plainType,
   fields: (t) => ({
     totalTemplates: t.int({
       description: 'Number of templates, excluding templates that no longer exist in Proxmox.',
@@ -108,44 +102,42 @@ const Stats = builder.objectRef<TemplateCounts>('Stats').implement({
       type: [NodeCount],
       description:
         'Number and total size of the templates on each node. Nodes with the same name in different clusters are combined.',
-      resolve: ({ present }) => countByNode(present),
+      resolve: ({ present }) =>
+        sumCountsBy(present, ({ node }) => node ?? '').map((total) => ({
+          ...total,
+          node: total.node === '' ? null : total.node,
+        })),
     }),
     templatesByCluster: t.field({
       type: [ClusterCount],
       description: 'Totals per cluster.',
-      resolve: ({ present }) => countByCluster(present),
+      resolve: ({ present }) =>
+        sumCountsBy(present, ({ clusterId, clusterIp }) => `${clusterId ?? ''} ${clusterIp ?? ''}`),
     }),
     templatesByState: t.field({
       type: [StateCount],
       description:
         'Number and total size of the templates in each state, including templates that no longer exist in Proxmox.',
-      resolve: ({ present, missing }) => countByState([...present, ...missing]),
+      resolve: ({ present, missing }) => sumCountsBy([...present, ...missing], ({ state }) => state),
     }),
   }),
 });
 
-function countByNode(groups: readonly TemplateGroup[]): NodeCountShape[] {
-  const byName = sumCountsBy(groups, ({ node }) => node ?? '');
-  return byName.map(({ key, total }) => ({ node: key === '' ? null : key, ...total }));
+function sumCounts(groups: readonly TemplateCount[]): TemplateCount {
+  return {
+    count: groups.reduce((sum, { count }) => sum + count, 0),
+    bytes: groups.reduce((sum, { bytes }) => sum + bytes, 0n),
+  };
 }
 
-function countByCluster(groups: readonly TemplateGroup[]): ClusterCountShape[] {
-  const byCluster = sumCountsBy(
-    groups,
-    ({ clusterId, clusterIp }) => `${clusterId ?? ''} ${clusterIp ?? ''}`,
-  );
-  return byCluster.map(({ groups: [first], total }) => ({
-    clusterId: first.clusterId,
-    clusterIp: first.clusterIp,
-    ...total,
-  }));
-}
-
-function countByState(groups: readonly TemplateGroup[]): StateCountShape[] {
-  return sumCountsBy(groups, ({ state }) => state).map(({ groups: [first], total }) => ({
-    state: first.state,
-    ...total,
-  }));
+/** Merges the groups that have the same key. The result is sorted by key. */
+function sumCountsBy(
+  groups: readonly TemplateGroup[],
+  getKey: (group: TemplateGroup) => string,
+): TemplateGroup[] {
+  return [...Map.groupBy(groups, getKey)]
+    .sort(([left], [right]) => compareStrings(left, right))
+    .flatMap(([, members]) => (members[0] ? { ...members[0], ...sumCounts(members) } : []));
 }
 
 builder.queryField('stats', (t) =>
@@ -153,10 +145,23 @@ builder.queryField('stats', (t) =>
     type: Stats,
     args: clusterArguments,
     description: 'Returns template statistics for one or all clusters.',
-    extensions: describeRoot(templateCounts),
-    resolve: async (_parent, args, { prisma, store }) => {
+    resolve: async (_parent, args, { prisma }) => {
       await requireCluster(prisma, args);
-      return (await resolveAggregate(templateCounts, args, store)) ?? { present: [], missing: [] };
+      const rows = await prisma.template.groupBy({
+        by: [...groupColumns],
+        where: whereCluster(args),
+        _count: true,
+        _sum: { diskBytes: true },
+      });
+      const groups = rows.map(({ _count, _sum, ...group }) => ({
+        ...group,
+        count: _count,
+        bytes: _sum.diskBytes ?? 0n,
+      }));
+      return {
+        present: groups.filter(({ state }) => state !== 'MISSING'),
+        missing: groups.filter(({ state }) => state === 'MISSING'),
+      };
     },
   }),
 );

@@ -1,4 +1,5 @@
-import { latestChannel, resolveTemplate } from '../../../../src/features/families/index.ts';
+import { latestChannel } from '../../../../src/features/families/index.ts';
+import { resolveTemplate } from '../../../../src/features/families/plan/resolution.ts';
 import { readResolutionFacts } from '../../../../src/features/families/resolution-query.ts';
 import type { SimulatorRequest } from '../../../../src/simulator/http/message.ts';
 import type { ClusterState, GuestState } from '../../../../src/simulator/state.ts';

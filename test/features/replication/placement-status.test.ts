@@ -3,7 +3,7 @@ import {
   computePlacement,
   type PlacementRecords,
   type PlacementNode,
-} from '../../../../src/graphql/sql/reads/placements.ts';
+} from '../../../src/features/replication/placement-status.ts';
 
 const online: PlacementNode = { name: 'b', state: 'ONLINE', lastErrorCode: null, lastErrorMessage: null };
 const offline: PlacementNode = { ...online, state: 'OFFLINE' };
@@ -15,8 +15,8 @@ const blind: PlacementNode = {
   lastErrorMessage: 'no privileges',
 };
 
-const original = { id: 1, vmid: 111, state: 'PRESENT', isReplica: false } as const;
-const replica = { id: 2, vmid: 201, state: 'PRESENT', isReplica: true } as const;
+const original = { id: 1, vmid: 111, state: 'PRESENT', integrity: 'VERIFIED', isReplica: false } as const;
+const replica = { id: 2, vmid: 201, state: 'PRESENT', integrity: 'VERIFIED', isReplica: true } as const;
 const outdated = { ...replica, state: 'OUTDATED' } as const;
 
 const cloning = { id: 7, phase: 'CLONING', vmid: 300, errorCode: null, errorMessage: null } as const;
@@ -48,7 +48,7 @@ test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
   [
     'a replica that an earlier plan blocked',
     online,
-    { guest: replica, verdict: noSpace },
+    { guest: replica, decision: noSpace },
     ['PRESENT', 201, null, null],
   ],
   [
@@ -64,11 +64,17 @@ test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
     ['UNKNOWN', 201, null, 'NO_GUESTS_VISIBLE'],
   ],
 
+  [
+    'a replica that differs from its original',
+    online,
+    { guest: { ...replica, integrity: 'DRIFTED' } },
+    ['OUTDATED', 201, null, null],
+  ],
   ['an outdated replica', online, { guest: outdated }, ['OUTDATED', 201, null, null]],
   [
     'an outdated replica that the policy retains',
     online,
-    { guest: outdated, verdict: retained },
+    { guest: outdated, decision: retained },
     ['OUTDATED', 201, null, 'OUTDATED_KEPT'],
   ],
   [
@@ -106,7 +112,7 @@ test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
   [
     'a running step on a node that an earlier plan excluded',
     online,
-    { step: cloning, verdict: excluded },
+    { step: cloning, decision: excluded },
     ['IN_PROGRESS', 300, 7, null],
   ],
   ['a queued step', online, { step: planned }, ['WAITING', null, 7, null]],
@@ -117,42 +123,42 @@ test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
     ['WAITING', null, 7, 'STORAGE_LOCK_TIMEOUT'],
   ],
 
-  ['an excluded node', online, { verdict: excluded }, ['EXCLUDED', null, null, 'EXCLUDED_NODE']],
+  ['an excluded node', online, { decision: excluded }, ['EXCLUDED', null, null, 'EXCLUDED_NODE']],
   [
     'an excluded node with a failed step',
     online,
-    { verdict: excluded, step: failed },
+    { decision: excluded, step: failed },
     ['EXCLUDED', null, null, 'EXCLUDED_NODE'],
   ],
   [
     'an excluded node that is offline',
     offline,
-    { verdict: excluded },
+    { decision: excluded },
     ['EXCLUDED', null, null, 'EXCLUDED_NODE'],
   ],
   [
     'an on-demand replica that was not requested',
     online,
-    { verdict: onDemand },
+    { decision: onDemand },
     ['EXCLUDED', null, null, 'ON_DEMAND'],
   ],
   [
     'an on-demand replica whose copy failed',
     online,
-    { verdict: onDemand, step: failed },
+    { decision: onDemand, step: failed },
     ['FAILED', null, 7, 'STORAGE_FULL'],
   ],
-  ['a template on shared storage', online, { verdict: shared }, ['SHARED', null, null, 'SHARED_STORAGE']],
+  ['a template on shared storage', online, { decision: shared }, ['SHARED', null, null, 'SHARED_STORAGE']],
 
   ['an offline node', offline, {}, ['BLOCKED', null, null, 'NODE_OFFLINE']],
   [
     'an offline node without free space',
     offline,
-    { verdict: noSpace },
+    { decision: noSpace },
     ['BLOCKED', null, null, 'NODE_OFFLINE'],
   ],
   ['an offline node with a failed step', offline, { step: failed }, ['BLOCKED', null, 7, 'NODE_OFFLINE']],
-  ['a node without free space', online, { verdict: noSpace }, ['BLOCKED', null, null, 'NO_SPACE']],
+  ['a node without free space', online, { decision: noSpace }, ['BLOCKED', null, null, 'NO_SPACE']],
 
   ['a failed step', online, { step: failed }, ['FAILED', null, 7, 'STORAGE_FULL']],
   [
@@ -164,13 +170,13 @@ test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
   [
     'a previously rejected copy',
     online,
-    { verdict: rejected },
+    { decision: rejected },
     ['FAILED', null, null, 'PREVIOUSLY_REJECTED'],
   ],
   [
     'a previously rejected copy with a cancelled step',
     online,
-    { verdict: rejected, step: cancelled },
+    { decision: rejected, step: cancelled },
     ['FAILED', null, null, 'PREVIOUSLY_REJECTED'],
   ],
 
@@ -178,7 +184,7 @@ test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
   [
     'an excluded node in an unknown state',
     unknown,
-    { verdict: excluded },
+    { decision: excluded },
     ['UNKNOWN', null, null, 'NODE_UNKNOWN'],
   ],
   [
@@ -194,11 +200,11 @@ test.each<[string, PlacementNode, Partial<PlacementRecords>, Expected]>([
   [
     'a retained outdated replica that was since deleted',
     online,
-    { verdict: retained },
+    { decision: retained },
     ['MISSING', null, null, null],
   ],
 ])('the placement status and reason code are correct for %s', (_name, node, records, expected) => {
-  const placed = computePlacement(node, { guest: null, step: null, verdict: null, ...records });
+  const placed = computePlacement(node, { guest: null, step: null, decision: null, ...records });
   expect([placed.status, placed.vmid, placed.stepId, placed.reasonCode]).toEqual(expected);
   expect(placed.original).toBe(records.guest === original);
   expect(placed.templateId).toBe(records.guest?.id ?? null);

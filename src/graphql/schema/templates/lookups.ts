@@ -1,0 +1,137 @@
+import {
+  findDistribution,
+  findNearestTemplate,
+  findTemplatesByName,
+  whereRemoteCopyOf,
+  type Distribution,
+  type ServableTemplate,
+} from '../../../inventory/template-lookup.ts';
+import { builder } from '../builder.ts';
+import { clusterArguments, requireCluster, requireNode } from '../clusters/arguments.ts';
+
+builder.queryFields((t) => ({
+  templatesByName: t.prismaField({
+    type: ['Template'],
+    args: {
+      name: t.arg.string({ required: true, description: 'Exact template name. Case-sensitive.' }),
+      ...clusterArguments,
+    },
+    complexity: { field: 1, multiplier: 20 },
+    description:
+      'Lists the templates with a given name, and the replicas of originals with that name. Revoked builds, outdated replicas and templates that are not verified are excluded.',
+    resolve: async (query, _parent, args, { prisma }) => {
+      const ids = (await findTemplatesByName(prisma, args)).map(({ id }) => id);
+      return prisma.template.findMany({ ...query, where: { id: { in: ids } }, orderBy: { id: 'asc' } });
+    },
+  }),
+  nearestTemplate: t.prismaField({
+    type: 'Template',
+    nullable: true,
+    args: {
+      vmid: t.arg.int({ required: true, description: 'VMID of the original template.' }),
+      node: t.arg.string({ required: true, description: 'Node on which the clone will be created.' }),
+      ...clusterArguments,
+    },
+    description:
+      'Returns the template (original or replica) that is the best source for a clone on the given node, or null if none exists. Revoked builds, outdated replicas and templates that are not verified are excluded.',
+    resolve: async (query, _parent, args, { prisma }) => {
+      await requireCluster(prisma, args);
+      const found = await findNearestTemplate(prisma, args);
+      if (!found) return null;
+      await requireNode(prisma, { clusterId: found.clusterId, name: args.node });
+      return prisma.template.findUnique({ ...query, where: { id: found.id } });
+    },
+  }),
+}));
+
+const NodeInstance = builder.objectRef<ServableTemplate>('NodeInstance').implement({
+  description: 'An original template or one of its replicas, together with the node that hosts it.',
+  fields: (t) => ({
+    node: t.exposeString('node', {
+      nullable: true,
+      description: 'Node name. Null only for records imported from the legacy database.',
+    }),
+    vmid: t.exposeInt('vmid', { description: 'VMID of the original or replica.' }),
+    name: t.exposeString('name', { description: 'Name of the original or replica.' }),
+    isOriginal: t.boolean({
+      description: 'Whether the template is the original rather than a replica.',
+      resolve: ({ isReplica }) => !isReplica,
+    }),
+    lastVerifiedAt: t.expose('lastVerifiedAt', {
+      type: 'DateTime',
+      nullable: true,
+      description:
+        'When a scan last found the template in Proxmox. Null if no scan has found the template yet.',
+    }),
+    template: t.prismaField({
+      type: 'Template',
+      description: 'The full template record.',
+      resolve: async (query, { id }, _args, { loaders }) => {
+        const template = await loaders.templates.load({ id, query });
+        if (template) return template;
+        throw new Error(`Template ${id} was deleted during the request`);
+      },
+    }),
+  }),
+});
+
+const NodeDistribution = builder.objectRef<Distribution>('NodeDistribution').implement({
+  description: 'The nodes that host an original template or its replicas.',
+  fields: (t) => ({
+    templateVmid: t.int({
+      description: 'VMID of the original template.',
+      resolve: ({ original }) => original.vmid,
+    }),
+    templateName: t.string({
+      description: 'Name of the original template.',
+      resolve: ({ original }) => original.name,
+    }),
+    clusterIp: t.string({
+      nullable: true,
+      description: 'Cluster address. Null only for records imported from the legacy database.',
+      resolve: ({ original }) => original.clusterIp,
+    }),
+    clusterId: t.string({
+      nullable: true,
+      description:
+        'ID of the cluster that hosts the original template. Null if no configured cluster has the address in `clusterIp`.',
+      resolve: ({ original }) => original.clusterId,
+    }),
+    original: t.prismaField({
+      type: 'Template',
+      description: 'The original.',
+      resolve: (query, { original: { id } }, _args, { prisma }) =>
+        prisma.template.findUniqueOrThrow({ ...query, where: { id } }),
+    }),
+    nodes: t.expose('instances', {
+      type: [NodeInstance],
+      description:
+        'The original template, followed by its replicas in order of database ID. Class templates are excluded.',
+    }),
+    remoteCopies: t.prismaField({
+      type: ['Template'],
+      description:
+        'Copies of the original template that were transferred to other clusters, sorted by database ID. Each copy is replicated independently within the receiving cluster.',
+      resolve: (query, { original }, _args, { prisma }) =>
+        prisma.template.findMany({ ...query, where: whereRemoteCopyOf(original), orderBy: { id: 'asc' } }),
+    }),
+    otherClusters: t.exposeStringList('otherClusters', {
+      description:
+        'IDs or addresses of other clusters that also have an original with this VMID. To query one of those originals, pass `clusterId` or `clusterIp`.',
+    }),
+  }),
+});
+
+builder.queryField('nodeDistribution', (t) =>
+  t.field({
+    type: NodeDistribution,
+    nullable: true,
+    args: {
+      vmid: t.arg.int({ required: true, description: 'VMID of the original template.' }),
+      ...clusterArguments,
+    },
+    description:
+      'Returns the nodes that host an original template or its replicas, or null if the original is not found. If the VMID exists in several clusters, the original with the oldest database record is used. Revoked builds, outdated replicas and templates that are not verified are excluded.',
+    resolve: (_parent, args, { prisma }) => findDistribution(prisma, args),
+  }),
+);

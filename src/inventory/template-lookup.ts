@@ -1,0 +1,195 @@
+/** Lookups that tell clients which template to clone. They return only templates that are safe to clone. */
+import type { Prisma, Template } from '../../prisma/generated/sqlite/client.ts';
+import type { Database } from '../store/database.ts';
+import { isSameCluster } from './lineage/sql.ts';
+
+/** Identifies a cluster. As in the REST API, `clusterId` takes precedence over `clusterIp`. */
+export interface ClusterFilter {
+  readonly clusterIp?: string | null;
+  readonly clusterId?: string | null;
+}
+
+/** Matches the templates of a cluster, or all templates if no cluster is given. */
+export function whereCluster({ clusterId, clusterIp }: ClusterFilter): Prisma.TemplateWhereInput {
+  return typeof clusterId === 'string' ? { clusterId } : { clusterIp: clusterIp ?? undefined };
+}
+
+const columns = {
+  id: true,
+  name: true,
+  vmid: true,
+  clusterIp: true,
+  clusterId: true,
+  node: true,
+  isReplica: true,
+  buildId: true,
+  onSharedStorage: true,
+  lastVerifiedAt: true,
+} as const;
+
+/** An original or a replica that a lookup may return. */
+export type ServableTemplate = Pick<Template, keyof typeof columns>;
+
+const servable: Prisma.TemplateWhereInput = {
+  integrity: 'VERIFIED',
+  state: { not: 'MISSING' },
+  NOT: { isReplica: true, state: 'OUTDATED' },
+};
+
+/**
+ * Lists the matching templates that exist, are verified, and are neither outdated replicas nor revoked builds.
+ * The result is sorted by ID.
+ */
+async function findServable(prisma: Database, where: Prisma.TemplateWhereInput): Promise<ServableTemplate[]> {
+  const rows = await prisma.template.findMany({
+    where: { AND: [where, servable] },
+    select: columns,
+    orderBy: { id: 'asc' },
+  });
+  // A replica shares only its build ID with the member of a version, so no relation leads to the revocation.
+  const buildIds = new Set(rows.flatMap(({ buildId }) => buildId ?? []));
+  if (buildIds.size === 0) return rows;
+  const revoked = await prisma.template.findMany({
+    where: { buildId: { in: [...buildIds] }, version: { revokedFrom: { not: null }, revokesLater: false } },
+    select: { buildId: true },
+  });
+  return rows.filter((row) => !revoked.some(({ buildId }) => buildId === row.buildId));
+}
+
+/** An orphaned replica has lost its original, so an original that now has the same VMID is unrelated. */
+const attachedReplica: Prisma.TemplateWhereInput = {
+  isReplica: true,
+  isClassTemplate: false,
+  state: { not: 'ORPHANED' },
+};
+
+/**
+ * Lists the templates with an exact name and the replicas of originals with that name, sorted by ID. Class
+ * templates do not count as replicas.
+ */
+export async function findTemplatesByName(
+  prisma: Database,
+  { name, ...cluster }: ClusterFilter & { readonly name: string },
+): Promise<ServableTemplate[]> {
+  const inCluster = whereCluster(cluster);
+  const originals = await prisma.template.findMany({
+    where: { ...inCluster, name, isReplica: false, isClassTemplate: false, state: { not: 'MISSING' } },
+    select: { vmid: true, clusterId: true, clusterIp: true },
+  });
+  const replicas = [
+    ...Map.groupBy(originals, ({ clusterId, clusterIp }) => clusterId ?? clusterIp).values(),
+  ].map((group) => ({
+    ...attachedReplica,
+    ...whereSameCluster(group[0]),
+    sourceVmid: { in: group.map(({ vmid }) => vmid) },
+  }));
+  return findServable(prisma, { ...inCluster, OR: [{ name }, ...replicas] });
+}
+
+/** Legacy rows of unconfigured clusters have no cluster ID and are matched by address. */
+function whereSameCluster({ clusterId = null, clusterIp = null }: ClusterFilter = {}) {
+  return clusterId === null ? { clusterId, clusterIp } : { clusterId };
+}
+
+/** The locations of an original and its replicas. */
+export interface Distribution {
+  readonly original: ServableTemplate;
+  /** The original followed by its replicas, which are sorted by ID. Excludes class templates. */
+  readonly instances: readonly ServableTemplate[];
+  /** Other clusters that have an original with the same VMID, by ID or, without one, by address. */
+  readonly otherClusters: readonly string[];
+}
+
+type OriginalFilter = ClusterFilter & { readonly vmid: number };
+
+/** Locates an original and its replicas by VMID. Returns null if the original may not be served. */
+export async function findDistribution(
+  prisma: Database,
+  filter: OriginalFilter,
+): Promise<Distribution | null> {
+  return toDistribution(prisma, await findInstances(prisma, filter));
+}
+
+/** Lists the originals with a VMID, which can exist in several clusters, and their replicas. */
+function findInstances(prisma: Database, { vmid, ...cluster }: OriginalFilter): Promise<ServableTemplate[]> {
+  return findServable(prisma, {
+    ...whereCluster(cluster),
+    isClassTemplate: false,
+    state: { not: 'ORPHANED' },
+    OR: [
+      { isReplica: false, vmid },
+      { isReplica: true, sourceVmid: vmid },
+    ],
+  });
+}
+
+async function toDistribution(
+  prisma: Database,
+  rows: readonly ServableTemplate[],
+): Promise<Distribution | null> {
+  const originals = rows.filter(({ isReplica }) => !isReplica);
+  const original = await chooseOriginal(prisma, originals);
+  if (!original) return null;
+  const replicas = rows.filter((row) => row.isReplica && isSameCluster(row, original));
+  const others = originals.filter((row) => !isSameCluster(row, original));
+  return {
+    original,
+    instances: [original, ...replicas],
+    otherClusters: [
+      ...new Set(others.map(({ clusterId, clusterIp }) => clusterId ?? clusterIp ?? 'unknown')),
+    ],
+  };
+}
+
+/** Prefers an original in a configured cluster, because a removed cluster may merely have been given a new ID. */
+async function chooseOriginal(
+  prisma: Database,
+  originals: readonly ServableTemplate[],
+): Promise<ServableTemplate | undefined> {
+  if (originals.length <= 1) return originals[0];
+  const removed = await prisma.cluster.findMany({ where: { configured: false }, select: { id: true } });
+  return originals.find(({ clusterId }) => !removed.some(({ id }) => id === clusterId)) ?? originals[0];
+}
+
+/**
+ * Finds the best template to clone for a node. The order of preference is: on the node itself, on shared
+ * storage, on any online node. The original is preferred over an equally ranked replica. Returns null if the
+ * original may not be served.
+ */
+export async function findNearestTemplate(
+  prisma: Database,
+  { node: target, ...filter }: OriginalFilter & { readonly node: string },
+): Promise<ServableTemplate | null> {
+  const rows = await findInstances(prisma, filter);
+  const nodes = await prisma.node.findMany({
+    where: { clusterId: { in: [...new Set(rows.flatMap(({ clusterId }) => clusterId ?? []))] } },
+    select: { clusterId: true, name: true, state: true },
+  });
+  const findNode = (clusterId: string | null, name: string | null) =>
+    nodes.find((node) => node.clusterId === clusterId && node.name === name);
+  const rank = ({ clusterId, node, onSharedStorage }: ServableTemplate) => {
+    if (node === target) return 0;
+    const unreachable = findNode(clusterId, node)?.state === 'ONLINE' ? 0 : 2;
+    return (onSharedStorage ? 1 : 2) + unreachable;
+  };
+  // The same VMID can exist in several clusters. Prefer those that have the node.
+  const nearby = rows.filter(({ clusterId }) => findNode(clusterId, target));
+  const distribution = await toDistribution(prisma, nearby.length > 0 ? nearby : rows);
+  return distribution?.instances.toSorted((a, b) => rank(a) - rank(b))[0] ?? null;
+}
+
+/** Matches the link copies of an original, including those of a build that the original has replaced. */
+export function whereRemoteCopyOf({
+  clusterId,
+  vmid,
+  name,
+  buildId,
+}: ServableTemplate): Prisma.TemplateWhereInput {
+  return {
+    isReplica: false,
+    sourceClusterId: { in: clusterId === null ? [] : [clusterId] },
+    sourceVmid: vmid,
+    state: { not: 'MISSING' },
+    OR: [{ buildId }, { name }, { state: 'OUTDATED' }],
+  };
+}
