@@ -92,25 +92,18 @@ async function readNodeGaps({ prisma }: CoverageStore, versionId: number | undef
     select: { id: true },
   });
   const retiredIds = new Set<number | null>(retired.map(({ id }) => id));
-  const selections =
-    versionId === undefined
-      ? (await prisma.cluster.findMany({ select: { id: true } })).map(({ id }) => ({
-          clusterId: id,
-          isClassTemplate: false,
-        }))
-      : [{ versionId }];
+  const where = versionId === undefined ? { isClassTemplate: false } : { versionId };
   const gaps = new Map<string, Gap & { ids: number[] }>();
-  for (const where of selections)
-    for (const { original, nodes } of await readPlacementRecords(prisma, where))
-      for (const records of nodes) {
-        const found = findNodeGap(records, retiredIds.has(original.versionId));
-        if (!found) continue;
-        const [clusterId, node] = [original.clusterId, records.node.name];
-        const key = `${clusterId} ${node} ${found.reason}`;
-        const gap = gaps.get(key) ?? { ...found, clusterId, node, ids: [] };
-        gap.ids.push(original.id);
-        gaps.set(key, gap);
-      }
+  for (const { original, nodes } of await readPlacementRecords(prisma, where, { skipHealthy: true }))
+    for (const records of nodes) {
+      const found = findNodeGap(records, retiredIds.has(original.versionId));
+      if (!found) continue;
+      const [clusterId, node] = [original.clusterId, records.node.name];
+      const key = `${clusterId} ${node} ${found.reason}`;
+      const gap = gaps.get(key) ?? { ...found, clusterId, node, ids: [] };
+      gap.ids.push(original.id);
+      gaps.set(key, gap);
+    }
   return [...gaps].sort(([a], [b]) => compareStrings(a, b)).map(([, gap]) => gap);
 }
 

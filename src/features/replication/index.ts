@@ -8,7 +8,12 @@ export { listOverrideWarnings, readPolicy } from './effective-policy.ts';
 export { parsePlanFindings, type PlanFinding } from './findings.ts';
 export { replicaStepHandler } from './handlers/replica-step.ts';
 export { createReplicationRunHandler } from './handlers/replication-run.ts';
-export { computePlacementStatus, type Placement, type PlacementStatus } from './placement-status.ts';
+export {
+  computePlacement,
+  computePlacementStatus,
+  type Placement,
+  type PlacementStatus,
+} from './placement-status.ts';
 export { readPlacementRecords, readPlacements, type OriginalPlacements } from './placements.ts';
 export {
   buildClusterModel,

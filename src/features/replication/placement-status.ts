@@ -79,7 +79,7 @@ export interface Placement {
 
 export type PlacementNode = Pick<Node, 'name' | 'state' | 'lastErrorCode' | 'lastErrorMessage'>;
 
-export type PlacementGuest = Pick<Template, 'id' | 'vmid' | 'state' | 'integrity' | 'isReplica'>;
+type PlacementGuest = Pick<Template, 'id' | 'vmid' | 'state' | 'integrity' | 'isReplica'>;
 
 /** The database records that determine the replication status of a template on one node. */
 export interface PlacementRecords {
@@ -119,7 +119,7 @@ export function computePlacement(
 const differentFromOriginal: ReadonlySet<Integrity> = new Set(['DRIFTED', 'MODIFIED', 'DISK_MISSING']);
 
 /** Returns a template's state. A replica that differs from its original counts as OUTDATED. */
-export function toPlacementState({ isReplica, state, integrity }: PlacementGuest): TemplateState {
+function toPlacementState({ isReplica, state, integrity }: PlacementGuest): TemplateState {
   return isReplica && state === 'PRESENT' && differentFromOriginal.has(integrity) ? 'OUTDATED' : state;
 }
 

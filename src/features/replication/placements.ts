@@ -1,138 +1,161 @@
+import { empty, raw, sqltag as sql } from '@prisma/client/runtime/client';
 import type { Prisma, Template } from '../../../prisma/generated/sqlite/client.ts';
+import type {
+  Integrity,
+  PlacementDecisionStatus,
+  StepPhase,
+  TemplateState,
+} from '../../../prisma/generated/sqlite/enums.ts';
 import type { Database } from '../../store/database.ts';
 import {
   computePlacement,
-  toPlacementState,
   type Placement,
-  type PlacementGuest,
   type PlacementNode,
   type PlacementRecords,
 } from './placement-status.ts';
 
-const guestColumns = {
+const originalColumns = {
   id: true,
   vmid: true,
+  name: true,
+  clusterId: true,
   node: true,
   state: true,
   integrity: true,
-  isClassTemplate: true,
+  isReplica: true,
+  versionId: true,
 } as const;
-const originalColumns = { ...guestColumns, name: true, clusterId: true, versionId: true } as const;
 
-/** An original or class base template, and what is recorded about it on each node of its cluster. */
+/** An original or class base template, and what is recorded about it on the nodes of its cluster. */
 export interface OriginalPlacements {
   readonly original: Pick<Template, keyof typeof originalColumns> & { readonly clusterId: string };
   /** Sorted by node name. */
   readonly nodes: readonly (PlacementRecords & { readonly node: PlacementNode })[];
+  /** The number of nodes that `skipHealthy` left out. The status of each is PRESENT. */
+  readonly skipped: number;
 }
 
-/** For more originals than this, it is cheaper to read their whole clusters than to list their VMIDs. */
-const maxListedVmids = 500;
-
 /**
- * Reads the placement records of the existing originals that match `where`, in at most six statements. To
- * limit memory use, read a whole inventory one cluster at a time.
+ * Reads the placement records of the existing originals that match `where`, in three statements.
+ *
+ * @param options.skipHealthy - Leaves out the online nodes that have a verified, up-to-date replica. This makes
+ * reading a whole inventory several times faster.
  */
 export async function readPlacementRecords(
   prisma: Database,
   where: Prisma.TemplateWhereInput,
+  { skipHealthy }: { readonly skipHealthy: boolean },
 ): Promise<OriginalPlacements[]> {
-  const rows = await prisma.template.findMany({
+  const templates = await prisma.template.findMany({
     where: { AND: where, isReplica: false, state: { not: 'MISSING' } },
     select: originalColumns,
   });
-  const originals = rows.flatMap(({ clusterId, ...row }) =>
+  const originals = templates.flatMap(({ clusterId, ...row }) =>
     clusterId === null ? [] : { ...row, clusterId },
   );
   if (originals.length === 0) return [];
-  const clusterId = { in: [...new Set(originals.map((original) => original.clusterId))] };
-  const vmids = originals.map(({ vmid }) => vmid);
-  const sources = { clusterId, sourceVmid: vmids.length > maxListedVmids ? undefined : { in: vmids } };
-
-  // Steps are read before replicas, so that a copy that finishes in between does not appear to be missing.
-  const steps = groupBySource(await readUnsettledSteps(prisma, sources));
-  const [nodes, replicas, decisions] = await Promise.all([
-    prisma.node.findMany({
-      where: { clusterId },
-      select: { clusterId: true, name: true, state: true, lastErrorCode: true, lastErrorMessage: true },
-      orderBy: { name: 'asc' },
-    }),
-    prisma.template
-      .findMany({
-        // An orphaned replica is unrelated to an original that has reused the VMID of its source.
-        where: { ...sources, isReplica: true, state: { notIn: ['MISSING', 'ORPHANED'] } },
-        select: { ...guestColumns, clusterId: true, sourceVmid: true, isReplica: true },
-      })
-      .then(groupBySource),
-    prisma.placementDecision.findMany({ where: sources }).then(groupBySource),
-  ]);
-  const nodesByCluster = Map.groupBy(nodes, (node) => node.clusterId);
-
-  return originals.map((original) => {
-    const key = toSourceKey({ clusterId: original.clusterId, sourceVmid: original.vmid });
-    const copies = (replicas.get(key) ?? []).filter(
-      (row) => row.isClassTemplate === original.isClassTemplate,
-    );
-    const guests = [{ ...original, isReplica: false }, ...copies.sort(compareReplicas)];
-    const [ownSteps, ownDecisions] = [steps.get(key), decisions.get(key)];
-    return {
-      original,
-      nodes: (nodesByCluster.get(original.clusterId) ?? []).map((node) => ({
-        node,
-        guest: guests.find((guest) => guest.node === node.name) ?? null,
-        step: ownSteps?.find(({ targetNode }) => targetNode === node.name) ?? null,
-        decision: ownDecisions?.find((decision) => decision.node === node.name) ?? null,
-      })),
-    };
-  });
-}
-
-/** Reads the latest copy step of each placement, if that step is queued, running or failed. */
-async function readUnsettledSteps(prisma: Database, sources: Prisma.ReplicationStepWhereInput) {
-  const where = { ...sources, kind: 'REPLICA' } as const;
-  const steps = await prisma.replicationStep.findMany({
-    where: { ...where, phase: { notIn: ['DONE', 'CANCELLED'] } },
+  const nodes = await prisma.node.findMany({
+    where: { clusterId: { in: [...new Set(originals.map(({ clusterId }) => clusterId))] } },
     select: {
       id: true,
       clusterId: true,
-      sourceVmid: true,
-      targetNode: true,
-      phase: true,
-      vmid: true,
-      errorCode: true,
-      errorMessage: true,
+      name: true,
+      state: true,
+      lastErrorCode: true,
+      lastErrorMessage: true,
     },
-    orderBy: { id: 'asc' },
+    orderBy: { name: 'asc' },
   });
-  const [oldest] = steps;
-  if (!oldest) return [];
-  const latest = await prisma.replicationStep.groupBy({
-    by: ['clusterId', 'sourceVmid', 'targetNode'],
-    where: { ...where, id: { gte: oldest.id } },
-    _max: { id: true },
+  const rows = await selectPlacementRows(
+    prisma,
+    originals.map(({ id }) => id),
+    skipHealthy,
+  );
+  const nodesByCluster = Map.groupBy(nodes, ({ clusterId }) => clusterId);
+  const rowsByOriginal = Map.groupBy(rows, ({ originalId }) => originalId);
+  return originals.map((original) => {
+    const clusterNodes = nodesByCluster.get(original.clusterId) ?? [];
+    const records = clusterNodes.flatMap((node) => {
+      const row = rowsByOriginal.get(original.id)?.find(({ nodeId }) => nodeId === node.id);
+      if (!row) return [];
+      const guest = node.name === original.node ? original : toReplica(row);
+      return { node, guest, step: toStep(row), decision: toDecision(row) };
+    });
+    return { original, nodes: records, skipped: clusterNodes.length - records.length };
   });
-  const latestIds = new Set(latest.map(({ _max }) => _max.id));
-  return steps.filter(({ id }) => latestIds.has(id));
 }
 
-interface SourceColumns {
-  readonly clusterId: string | null;
-  readonly sourceVmid: number | null;
+/** An original on one node. The other columns of a group are null if its first column is. */
+interface PlacementRow {
+  readonly originalId: number;
+  readonly nodeId: number;
+
+  readonly replicaId: number | null;
+  readonly replicaVmid: number;
+  readonly state: TemplateState;
+  readonly integrity: Integrity;
+
+  readonly stepId: number | null;
+  readonly stepVmid: number | null;
+  readonly phase: StepPhase;
+  readonly errorCode: string | null;
+  readonly errorMessage: string | null;
+
+  readonly status: PlacementDecisionStatus | null;
+  readonly reasonCode: string;
+  readonly reason: string;
 }
 
-function toSourceKey({ clusterId, sourceVmid }: SourceColumns): string {
-  return `${sourceVmid} ${clusterId}`;
+/**
+ * The replicas of `original` on `node`. An orphaned replica is unrelated to an original that has reused its
+ * source's VMID. The flags are not compared with `=`, which would make SQLite choose a less selective index.
+ */
+const replicasOnNode = sql`FROM templates candidate
+  WHERE candidate.cluster_id = original.cluster_id AND candidate.source_vmid = original.proxmox_vmid
+    AND candidate.node = node.name AND candidate.state NOT IN ('MISSING', 'ORPHANED')
+    AND candidate.is_replica AND NOT (candidate.is_class_template <> original.is_class_template)`;
+
+const isNotHealthy = sql`AND (node.state <> 'ONLINE' OR node.last_error_code IS NOT NULL OR node.name = original.node
+  OR NOT EXISTS (SELECT 1 ${replicasOnNode} AND candidate.state = 'PRESENT' AND candidate.integrity = 'VERIFIED'))`;
+
+/**
+ * Joins originals to each node of their cluster, with the best replica, the latest copy step and the placement
+ * decision. Prisma cannot express these joins, which have no foreign keys. Access scopes do not apply to raw SQL,
+ * so `originalIds` must come from the caller's Prisma client.
+ */
+function selectPlacementRows(prisma: Database, originalIds: readonly number[], skipHealthy: boolean) {
+  return prisma.$queryRaw<PlacementRow[]>(sql`
+    SELECT original.id AS "originalId", node.id AS "nodeId",
+      replica.id AS "replicaId", replica.proxmox_vmid AS "replicaVmid", replica.state, replica.integrity,
+      step.id AS "stepId", step.vmid AS "stepVmid", step.phase,
+      step.error_code AS "errorCode", step.error_message AS "errorMessage",
+      decision.status, decision.reason_code AS "reasonCode", decision.reason
+    FROM templates original
+    CROSS JOIN nodes node
+    LEFT JOIN templates replica ON replica.id = (
+      SELECT candidate.id ${replicasOnNode}
+      ORDER BY candidate.state = 'OUTDATED', candidate.integrity IN ('DRIFTED', 'MODIFIED', 'DISK_MISSING'), candidate.id
+      LIMIT 1)
+    LEFT JOIN replication_steps step ON step.id = (
+      SELECT max(id) FROM replication_steps
+      WHERE cluster_id = original.cluster_id AND source_vmid = original.proxmox_vmid
+        AND target_node = node.name AND kind = 'REPLICA')
+    LEFT JOIN plan_verdicts decision ON decision.cluster_id = original.cluster_id
+      AND decision.source_vmid = original.proxmox_vmid AND decision.node = node.name
+    WHERE original.id IN (${raw(originalIds.join(','))}) AND node.cluster_id = original.cluster_id
+      ${skipHealthy ? isNotHealthy : empty}`);
 }
 
-function groupBySource<Row extends SourceColumns>(rows: readonly Row[]): Map<string, Row[]> {
-  return Map.groupBy(rows, toSourceKey);
+function toReplica({ replicaId: id, replicaVmid: vmid, state, integrity }: PlacementRow) {
+  return id === null ? null : { id, vmid, state, integrity, isReplica: true };
 }
 
-/** Sorts up-to-date replicas first, then those that differ from the original, then those of an earlier build. */
-function compareReplicas(a: PlacementGuest, b: PlacementGuest): number {
-  const rank = (replica: PlacementGuest) =>
-    Number(toPlacementState(replica) === 'OUTDATED') + Number(replica.state === 'OUTDATED');
-  return rank(a) - rank(b) || a.id - b.id;
+function toStep({ stepId: id, stepVmid: vmid, phase, errorCode, errorMessage }: PlacementRow) {
+  return id === null ? null : { id, vmid, phase, errorCode, errorMessage };
+}
+
+function toDecision({ status, reasonCode, reason }: PlacementRow) {
+  return status === null ? null : { status, reasonCode, reason };
 }
 
 /**
@@ -144,7 +167,7 @@ export async function readPlacements(
   where: Prisma.TemplateWhereInput,
 ): Promise<Map<number, Placement[]>> {
   const placements = new Map<number, Placement[]>();
-  for (const { original, nodes } of await readPlacementRecords(prisma, where))
+  for (const { original, nodes } of await readPlacementRecords(prisma, where, { skipHealthy: false }))
     placements.set(
       original.id,
       nodes.map((records) => computePlacement(records.node, records)),

@@ -1,9 +1,10 @@
+import type { Prisma } from '../../../prisma/generated/sqlite/client.ts';
 import { compareStrings } from '../../lib/compare.ts';
 import type { Database } from '../../store/database.ts';
 import {
+  computePlacement,
   computePlacementStatus,
   readPlacementRecords,
-  readPlacements,
   type OriginalPlacements,
   type PlacementStatus,
 } from '../replication/index.ts';
@@ -21,17 +22,26 @@ export interface PlacementCount {
  * The result is sorted by cluster, then by status.
  */
 export async function countPlacements(prisma: Database, onlyClusterId?: string): Promise<PlacementCount[]> {
-  const clusters = await prisma.cluster.findMany({ where: { id: onlyClusterId }, select: { id: true } });
-  const result: PlacementCount[] = [];
-  for (const { id: clusterId } of clusters) {
-    const counts = new Map<PlacementStatus, number>();
-    for (const placements of (await readPlacements(prisma, { clusterId, isClassTemplate: false })).values())
-      for (const { status } of placements) counts.set(status, (counts.get(status) ?? 0) + 1);
-    result.push(...[...counts].map(([status, count]) => ({ clusterId, status, count })));
+  const counts = new Map<string, PlacementCount>();
+  const add = (clusterId: string | null, status: PlacementStatus, count: number) => {
+    if (clusterId === null || count === 0) return;
+    const key = `${clusterId} ${status}`;
+    counts.set(key, { clusterId, status, count: count + (counts.get(key)?.count ?? 0) });
+  };
+  const where = { clusterId: onlyClusterId, isClassTemplate: false };
+  for (const { original, nodes, skipped } of await readPlacementRecords(prisma, where, {
+    skipHealthy: true,
+  })) {
+    add(original.clusterId, 'PRESENT', skipped);
+    for (const records of nodes) add(original.clusterId, computePlacement(records.node, records).status, 1);
   }
-  return result.sort(
-    (a, b) => compareStrings(a.clusterId, b.clusterId) || compareStrings(a.status, b.status),
-  );
+  const orphans = await prisma.template.groupBy({
+    by: ['clusterId'],
+    where: { ...where, state: 'ORPHANED', node: { not: null } },
+    _count: true,
+  });
+  for (const { clusterId, _count } of orphans) add(clusterId, 'ORPHANED', _count);
+  return [...counts].sort(([a], [b]) => compareStrings(a, b)).map(([, count]) => count);
 }
 
 /**
@@ -39,18 +49,16 @@ export async function countPlacements(prisma: Database, onlyClusterId?: string):
  * separately.
  */
 export const readPlacementProblems: ProblemSource = async ({ prisma }, clusterIds) => {
-  const problems: Problem[][] = [];
-  for (const clusterId of clusterIds) {
-    const originals = await readPlacementRecords(prisma, {
-      clusterId,
-      node: { not: null },
-      isClassTemplate: false,
-      integrity: { notIn: ['UNVERIFIED', 'UNTRUSTED'] },
-    });
-    for (const { original, nodes } of originals)
-      problems.push(nodes.flatMap((records) => toProblem(original, records) ?? []));
-  }
-  return problems.flat();
+  const where: Prisma.TemplateWhereInput = {
+    clusterId: { in: [...clusterIds] },
+    node: { not: null },
+    isClassTemplate: false,
+    integrity: { notIn: ['UNVERIFIED', 'UNTRUSTED'] },
+  };
+  const originals = await readPlacementRecords(prisma, where, { skipHealthy: true });
+  return originals.flatMap(({ original, nodes }) =>
+    nodes.flatMap((records) => toProblem(original, records) ?? []),
+  );
 };
 
 const statusProblems: Partial<Record<PlacementStatus, Pick<Problem, 'kind' | 'message'>>> = {
